@@ -53,6 +53,7 @@ export function FileTable({ cluster, owner, onRestore }: FileTableProps) {
   });
   if (files.length === 0) return null;
   const isOnDisk = files.some((file) => file.name === deleted && file.notUploaded);
+  const loss = files.find((file) => file.name === deleted)?.kept ?? null;
   const shown = files.filter(({ kept }, index) => showsAll || index < initialRows || kept !== null);
   const remove = (file: string): void =>
     step.mutate({ step: 'deleteFile', id, file }, { onSettled: () => setDeleted(null) });
@@ -85,6 +86,9 @@ export function FileTable({ cluster, owner, onRestore }: FileTableProps) {
         busy={step.isPending}
         onConfirm={() => deleted !== null && remove(deleted)}
       >
+        {loss !== null && (
+          <p className="mb-2 rounded-base bg-warn-soft px-3 py-2 text-warn-text">{t('deleteKept', loss)}</p>
+        )}
         <span className="break-all">
           {t('deleteText', { name: deleted ?? '', folder: isOnDisk ? t('disk') : folder })}
         </span>

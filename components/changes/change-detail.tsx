@@ -5,6 +5,7 @@ import { OldNew } from '@/components/ui/change-row';
 import { useDisplay } from '@/components/ui/display';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ChangeRow, CopyEndpoints } from '@/lib/api/changes';
+import { itemUnitOf } from '@/lib/api/job-kinds';
 import { formatBytes } from '@/lib/base/format';
 import { useChangePreview } from '@/lib/queries/change-previews';
 import { useCluster } from '@/lib/queries/clusters';
@@ -18,7 +19,7 @@ interface ChangeDetailProps {
 
 const withValues: ReadonlySet<string> = new Set(['create', 'set', 'acl', 'delete', 'quota', 'reconfig']);
 
-/** Shows the effect of a change: old → new, or the number of znodes of a job. */
+/** Shows the effect of a change: old → new, or the size of a job. */
 export function ChangeDetail({ cluster, change }: ChangeDetailProps) {
   const t = useTranslations('changes.detail');
   const journal = useTranslations('journal');
@@ -29,7 +30,7 @@ export function ChangeDetail({ cluster, change }: ChangeDetailProps) {
   if (items !== null && restoredTo !== undefined)
     return t(kind === 'import' ? 'fromBackup' : 'toTime', { count: items, time: clock(restoredTo) });
   if (change.itemKind !== undefined && outcome === 'done') return <Preview cluster={cluster} id={id} />;
-  if (items !== null) return t('znodes', { count: items });
+  if (items !== null) return t(itemUnitOf(kind), { count: items });
   if (outcome !== 'done' && recorded?.uncertain !== true)
     return <span title={message ?? undefined}>{code}</span>;
   if (recorded?.sessionEnded === true) return t('sessionEnded');

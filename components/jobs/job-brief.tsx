@@ -8,11 +8,18 @@ import { pagePaths } from '@/lib/queries/paths';
 import { JobFacts } from './job-facts';
 import { JobProgress } from './job-progress';
 import { PathList } from './path-list';
+import { SkippedChildren } from './skipped-children';
 
 /** Shows a plan or its progress in the terminal. */
 export function JobBrief({ view }: { readonly view: JobView }) {
   const t = useTranslations('terminal');
-  if (view.state !== 'planned') return <JobProgress view={view} />;
+  if (view.state !== 'planned')
+    return (
+      <div className="flex flex-col gap-2">
+        <JobProgress view={view} />
+        <SkippedChildren view={view} />
+      </div>
+    );
   return (
     <div className="flex flex-col gap-2">
       {view.ops.delete > 0 && <SystemWarnings cluster={view.cluster} path={view.path} />}

@@ -9,6 +9,7 @@ import { formatBytes, formatDuration, formatList, formatNumber } from '@/lib/bas
 import { Skeleton } from '@/components/ui/panel';
 import { jobOpNames } from './op-names';
 import { FinishFacts } from './finish-facts';
+import { SkippedChildren } from './skipped-children';
 import { Warning } from './warning';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
@@ -41,9 +42,9 @@ export function JobFacts({ view }: { readonly view: JobView }) {
   return (
     <div className="flex flex-col gap-3 text-sm">
       <Summary view={view} />
-      {view.source === 'recorder' && tenseOf(view) === 'ahead' && (
-        <TreeOriginNote origin={{ source: view.source, zxid: view.zxid ?? null }} />
-      )}
+      <SkippedChildren view={view} />
+      <QuotaChanges view={view} />
+      {tenseOf(view) === 'ahead' && <Origin view={view} />}
       <CertaintyNote certainty={view.certainty} className="rounded-base" />
       <Warning
         icon={Zap}
@@ -93,6 +94,25 @@ export function JobFacts({ view }: { readonly view: JobView }) {
         </p>
       )}
     </div>
+  );
+}
+
+function Origin({ view: { kind, restoredTo, source, zxid = null } }: { readonly view: JobView }) {
+  const t = useTranslations('jobs');
+  if (source !== 'recorder') return null;
+  // Next to a backup or a point in time, "read at zxid" would seem to describe what is restored.
+  if (zxid !== null && (kind === 'import' || restoredTo !== undefined))
+    return <p className="tnum text-xs text-ink-3">{t('compared', { zxid })}</p>;
+  return <TreeOriginNote origin={{ source, zxid }} />;
+}
+
+function QuotaChanges({ view: { quotaChanges, state } }: { readonly view: JobView }) {
+  const t = useTranslations('jobs');
+  if (quotaChanges === undefined) return null;
+  return (
+    <p>
+      {t('quotaChanges', quotaChanges)} {state === 'planned' && t('quotaChangesUnsaved')}
+    </p>
   );
 }
 
@@ -218,7 +238,7 @@ function Forecast({ view }: { readonly view: JobView }) {
       {leastSeconds >= shownSecondsMin && (
         <>{t('takes', { time: formatDuration(leastSeconds * 1_000, locale) })} </>
       )}
-      {t(`undo.${undoCoverage(view)}`)}
+      {t(view.cleanup === undefined ? 'meantime.znode' : 'meantime.child')} {t(`undo.${undoCoverage(view)}`)}
     </>
   );
 }

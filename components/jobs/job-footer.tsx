@@ -11,7 +11,7 @@ import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobView } from '@/lib/api/jobs';
 import type { Downloads } from '@/lib/queries/download';
 import { jobPlanUrl, jobReportUrl } from '@/lib/queries/jobs';
-import { isAhead, purposeOf } from './job-subject';
+import { isAhead, purposeOf, shownCountOf } from './job-subject';
 import type { JobForm } from './use-job-form';
 
 export interface JobActions {
@@ -90,8 +90,8 @@ export function JobFooter(props: JobFooterProps) {
 function FileLink({ view, linkTo }: Pick<JobFooterProps, 'linkTo'> & { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const { cluster, id, kind, state, items } = view;
-  // Copies and moves read their values when they run, so a saved plan would not contain them.
-  const isSavable = state === 'planned' && jobKindOf(kind).source === null;
+  // Copies and moves read their values when they run, so a saved plan would not contain them. Nor can it hold quotas.
+  const isSavable = state === 'planned' && jobKindOf(kind).source === null && view.quotaChanges === undefined;
   const wasDeclined = view.approval !== null && (view.approval.decided?.how ?? 'refused') === 'refused';
   if (items === 0 || !(isSavable || (!isAhead(view) && !wasDeclined))) return null;
   const link = isSavable
@@ -135,7 +135,7 @@ function MainButtons({ cluster, view, form, busy }: JobFooterProps & { readonly 
       busy={busy}
       onClick={() => form.run()}
     >
-      {view.resumable ? t('resume') : t(`run.${purposeOf(view)}`, { count: view.items })}
+      {view.resumable ? t('resume') : t(`run.${purposeOf(view)}`, { count: shownCountOf(view, view.items) })}
     </SubmitButton>
   );
 }

@@ -5,7 +5,6 @@ import { useDisplay } from '@/components/ui/display';
 import { formatDuration, formatNumber } from '@/lib/base/format';
 import type { JobView } from '@/lib/api/jobs';
 import { ProgressBar } from '@/components/ui/progress-bar';
-import { SkippedChildren } from './skipped-children';
 import { useFaultText } from './use-fault-text';
 
 /** Shorter durations are not worth showing. */
@@ -50,7 +49,6 @@ export function JobProgress({ view }: { readonly view: JobView }) {
         {status}
         {view.state === 'running' && left !== null && ` · ${t('leftAtLeast', { time: left })}`}
       </p>
-      <SkippedChildren view={view} />
       {view.faults.length > 0 && (
         <ul aria-label={t('faults')} className="max-h-40 overflow-auto text-xs" tabIndex={0}>
           {view.faults.map((fault, index) => (

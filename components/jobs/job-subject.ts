@@ -29,6 +29,18 @@ export function purposeOf({ kind, path, undoes, restoredTo, ops }: JobSubject): 
   return (['create', 'set', 'acl'] as const).find((op) => (ops?.[op] ?? 0) > 0) ?? kind;
 }
 
+/**
+ * Returns the number for a job's title, button or toast. `total` counts items, which include the counter and final ACL
+ * steps. Those are neither znodes nor changes that the user asked for.
+ */
+export function shownCountOf(subject: JobSubject, total: number): number {
+  const purpose = purposeOf(subject);
+  if (['moveTree', 'import', 'restoreBackup', 'restoreTime'].includes(purpose)) return total;
+  const { create = 0, counter = 0, finalAcl = 0 } = subject.ops ?? {};
+  if (['create', 'copyTree', 'restoreDeleted'].includes(purpose)) return create;
+  return total > counter + finalAcl ? total - counter - finalAcl : total;
+}
+
 /** Whether the job has not begun and still may. */
 export function isAhead({ state }: Pick<JobSubject, 'state'>): boolean {
   return state === undefined || state === 'planning' || state === 'planned' || state === 'waiting';

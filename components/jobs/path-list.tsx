@@ -18,7 +18,7 @@ export function PathList({ label, paths }: { readonly label: string; readonly pa
       {paths.map(({ path, note }, index) => (
         // A long path wraps beside its note. Only phones lack the room for both on one line.
         <li key={`${index} ${path}`} className="flex gap-x-2 max-phone:flex-wrap">
-          {note !== null && <span className="shrink-0 text-ink-3">{note}</span>}
+          {note !== null && <span className="max-w-full shrink-0 text-ink-3">{note}</span>}
           <span className="min-w-0 break-all">
             <VisibleText text={path} />
           </span>

@@ -3,11 +3,15 @@
 import { useTranslations } from 'use-intl';
 import { useToast } from '@/components/ui/toast';
 import type { JobView } from '@/lib/api/jobs';
-import { purposeOf } from './job-subject';
+import { purposeOf, shownCountOf } from './job-subject';
 
 export function useDoneToast(): (view: JobView) => void {
   const t = useTranslations('jobs');
   const toast = useToast();
-  return (view) =>
-    toast({ tone: 'good', title: t(`done.${purposeOf(view)}`, { count: view.done }), detail: view.path });
+  return (view) => {
+    const done = t(`done.${purposeOf(view)}`, { count: shownCountOf(view, view.done) });
+    const skipped = view.skipped?.children ?? 0;
+    const title = skipped > 0 ? `${done} · ${t('list.skipped', { count: skipped })}` : done;
+    toast({ tone: skipped > 0 ? 'info' : 'good', title, detail: view.path });
+  };
 }

@@ -7,7 +7,7 @@ import { useDisplay } from '@/components/ui/display';
 import { useNow } from '@/components/ui/now';
 import { formatTime } from '@/lib/base/format';
 import { visibleName } from '@/lib/base/visible-name';
-import { isAhead, purposeOf, type JobSubject } from './job-subject';
+import { isAhead, purposeOf, shownCountOf, type JobSubject } from './job-subject';
 
 /** Names a job. Only one that has completed is named in the past tense, like the change that it made. */
 export function useJobAction(): (subject: JobSubject) => ChangeAction {
@@ -26,9 +26,10 @@ export function useJobAction(): (subject: JobSubject) => ChangeAction {
 /** Describes the changes that a job undoes, such as "3 changes by session 0x1 (10.0.0.7)". */
 export function useUndoneText(): (subject: JobSubject) => string {
   const t = useTranslations('jobs.undone');
-  return ({ undoes = {}, path, state, items = 0 }) => {
+  return (subject) => {
+    const { undoes = {}, path, state, items = 0 } = subject;
     const { session, client, zxid, address, entry } = undoes;
-    const count = state === 'planning' ? 0 : items;
+    const count = state === 'planning' ? 0 : shownCountOf(subject, items);
     if (entry !== undefined) return t('entry', { kind: entry.kind, path });
     if (zxid !== undefined) return t('transaction', { zxid });
     if (session === undefined)

@@ -83,7 +83,7 @@ function RequestNotice({ job }: { readonly job: JobView }) {
     >
       {t(`requested.${ops.length === 1 ? ops[0]! : 'other'}`, {
         name: asked.name ?? t('someone'),
-        count: job.items,
+        count: ops.length === 1 ? job.ops[ops[0]!] : job.items,
       })}
       {' · '}
       <Time at={asked.at} />

@@ -166,3 +166,8 @@ export const jobKindOf = (kind: JobKind): JobKindDefinition => jobKindTable[kind
 export function findJobKind(kind: string): JobKindDefinition | null {
   return Object.hasOwn(jobKindTable, kind) ? jobKindOf(kind as JobKind) : null;
 }
+
+/** Returns what the items of a history entry count. Most jobs can change a znode twice, or advance counters. */
+export function itemUnitOf(kind: string): 'znodes' | 'changes' {
+  return kind === 'aclTree' || (findJobKind(kind)?.isDeletion ?? true) ? 'znodes' : 'changes';
+}

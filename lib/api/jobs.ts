@@ -275,6 +275,8 @@ export const jobView = z.object({
     )
     // Plans from earlier versions lack this field.
     .default([]),
+  /** The changed znodes under /zookeeper/quota, and how many of them hold limits. Such a plan cannot be saved. */
+  quotaChanges: z.object({ quotas: z.int(), znodes: z.int() }).optional(),
   /** Znodes whose previous state cannot be stored in the history. */
   lostCount: z.int().default(0),
   lost: z.array(z.object({ path: z.string(), why: irreversibleReason })).default([]),

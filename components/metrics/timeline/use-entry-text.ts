@@ -4,6 +4,7 @@ import { useTranslations } from 'use-intl';
 import { actionKindOf, useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
 import { useDisplay } from '@/components/ui/display';
 import { useProblemText } from '@/components/ui/problem-text';
+import { itemUnitOf } from '@/lib/api/job-kinds';
 import { leaderChangeValues } from '@/lib/api/departure-figures';
 import type { LeaderTerm, MemberRole } from '@/lib/api/overview';
 import type { TimelineEntry } from '@/lib/api/timeline';
@@ -139,9 +140,9 @@ function useMemberParts(): (entry: MemberEntry) => Parts {
 
 function useChangeDetail(): (change: Change) => string | null {
   const t = useTranslations('timeline');
-  return ({ outcome, items, undoes, reason }) => {
+  return ({ kind, outcome, items, undoes, reason }) => {
     const notes = [
-      items !== null && t('znodes', { count: items }),
+      items !== null && t(itemUnitOf(kind), { count: items }),
       outcome !== 'done' && t(`change.${outcome}`),
       undoes !== null && t('change.undo'),
       reason,

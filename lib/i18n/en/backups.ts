@@ -79,6 +79,8 @@ export const backups = {
     delete: 'Delete {name}',
     deleteTitle: 'Delete this backup?',
     deleteText: '{name} will be deleted from {folder}. This cannot be undone.',
+    deleteKept:
+      'This is the last backup from before {kind, select, replaced {the tree was emptied or replaced} older {the tree went back to older data} other {a large part of the tree was deleted}} (znodes: {nodesBefore, number} before, {nodesAfter, number} after). It may be the only copy of the lost data.',
     deleteConfirm: 'Delete backup',
     more: '{count, plural, one {Show # older file} other {Show # older files}}',
   },

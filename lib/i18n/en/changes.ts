@@ -17,9 +17,10 @@ export const changes = {
   detail: {
     znodes: '{count, plural, one {# znode} other {# znodes}}',
     znodesOrMore: '{count, number}+ znodes',
-    fromBackup: '{count, plural, one {# znode} other {# znodes}} from the backup of {time}',
-    toTime: '{count, plural, one {# znode} other {# znodes}} to the state at {time}',
-    copied: '{count, plural, one {# znode} other {# znodes}} from {source}',
+    changes: '{count, plural, one {# change} other {# changes}}',
+    fromBackup: '{count, plural, one {# change} other {# changes}} from the backup of {time}',
+    toTime: '{count, plural, one {# change} other {# changes}} to the state at {time}',
+    copied: '{count, plural, one {# change} other {# changes}}, from {source}',
     sessionEnded: 'Its session ended',
     notBefore: 'at {from} or later',
     between: 'between {from} and {to}',

@@ -76,10 +76,18 @@ export const jobs = {
     delete: 'delete',
   },
   unchanged: '{count, plural, one {# znode} other {# znodes}} unchanged.',
+  meantime: {
+    znode: 'Znodes that change in the meantime are skipped.',
+    child: 'If anything in a child’s subtree changes in the meantime, the whole child is skipped.',
+  },
+  compared: 'Compared with the target’s current state (the recorder’s copy at zxid {zxid})',
+  quotaChanges:
+    'This includes {quotas, plural, =0 {quota data} one {# quota} other {# quotas}}, stored in {znodes, plural, one {# znode} other {# znodes}} under /zookeeper/quota.',
+  quotaChangesUnsaved: 'A plan that changes quotas cannot be saved as a file.',
   undo: {
-    all: 'Znodes that change in the meantime are skipped. You can undo this job later.',
-    some: 'Znodes that change in the meantime are skipped. You can undo this job later, except for the znodes listed below.',
-    none: 'Znodes that change in the meantime are skipped. You cannot undo this job.',
+    all: 'You can undo this job later.',
+    some: 'You can undo this job later, except for the znodes listed below.',
+    none: 'You cannot undo this job.',
     versions:
       'You cannot undo this job, because its values are too large for the history. Export the znodes first if you may need them again.',
     names:
@@ -388,9 +396,9 @@ export const jobs = {
     toHelp: 'The new path of the znode. Its parent must exist, and the path itself must not.',
     toWrong: 'Enter a valid path outside the subtree.',
     copyNote:
-      'Values and ACLs are copied exactly. Ephemerals are not copied. Containers and TTL znodes become persistent, because members do not report these types. Versions and zxids start again.',
+      'Values and ACLs are copied exactly. Ephemerals and quotas are not copied. Containers and TTL znodes keep their types only if the plan is read from the recorder’s copy; otherwise they become persistent. Versions and zxids start again.',
     moveNote:
-      'The znodes are copied first, and deleted here only after everything is copied. Ephemerals and their parents stay. Containers and TTL znodes become persistent, because members do not report these types.',
+      'The znodes are copied first, and deleted here only after everything is copied. Ephemerals and their parents stay. Quotas are not moved. Containers and TTL znodes keep their types only if the plan is read from the recorder’s copy; otherwise they become persistent.',
   },
   acl: {
     title: 'Change all ACLs in {count} subtrees',

@@ -9,7 +9,7 @@ export const journal = {
   approver: 'Approved by',
   field: 'Changed field',
   openNode: 'Open znode',
-  showItems: 'Show {count, plural, one {# changed znode} other {# changed znodes}}',
+  showItems: 'Show {count, plural, one {# change} other {# changes}}',
   showJob: 'Show all its changes',
   empty: 'No changes to this znode',
   emptyNext: 'Only changes made in this console are kept. Start the recorder on the Changes page to see all.',

@@ -76,7 +76,7 @@ export const node = {
       set: '{name} asked to change the value of {count, plural, one {# znode} other {# znodes}}',
       acl: '{name} asked to change the ACL of {count, plural, one {# znode} other {# znodes}}',
       delete: '{name} asked to delete {count, plural, one {# znode} other {# znodes}}',
-      other: '{name} asked to change {count, plural, one {# znode} other {# znodes}}',
+      other: '{name} asked to make {count, plural, one {# change} other {# changes}}',
     },
     note: '{name}: {note}',
     someone: 'an unknown user',

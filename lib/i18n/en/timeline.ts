@@ -60,6 +60,7 @@ export const timeline = {
     show: '{count, plural, one {Show # event} other {Show # events}}',
     parts: 'Events of the restart',
   },
+  changes: '{count, plural, one {# change} other {# changes}}',
   znodes: '{count, plural, one {# znode} other {# znodes}}',
   otherClient: 'Another client',
   change: {

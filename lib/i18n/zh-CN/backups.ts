@@ -78,6 +78,8 @@ export const backups: Translation<typeof source> = {
     delete: '删除 {name}',
     deleteTitle: '删除此备份？',
     deleteText: '将从 {folder} 中删除 {name}。此操作无法撤销。',
+    deleteKept:
+      '这是{kind, select, replaced {树被清空或替换} older {树回退到较旧的数据} other {树的很大一部分被删除}}之前的最后一个备份（znode 数：之前 {nodesBefore, number}，之后 {nodesAfter, number}）。它可能是丢失数据的唯一副本。',
     deleteConfirm: '删除备份',
     more: '显示另外 {count, plural, other {#}} 个较旧的文件',
   },

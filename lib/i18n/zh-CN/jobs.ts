@@ -68,10 +68,18 @@ export const jobs: Translation<typeof source> = {
   },
   ops: { counter: '计数器', finalAcl: '最终 ACL', create: '创建', set: '修改值', acl: 'ACL', delete: '删除' },
   unchanged: '{count, plural, other {#}} 个 znode 不变。',
+  meantime: {
+    znode: '期间被他人修改的 znode 会被跳过。',
+    child: '如果某个子 znode 的子树在此期间有任何变更，则跳过整个子 znode。',
+  },
+  compared: '已与目标的当前状态比较（记录器的副本，截至 zxid {zxid}）',
+  quotaChanges:
+    '其中包括{quotas, plural, =0 {配额数据} other { # 个配额}}，存储在 /zookeeper/quota 下的 {znodes, plural, other {#}} 个 znode 中。',
+  quotaChangesUnsaved: '修改配额的计划无法保存为文件。',
   undo: {
-    all: '期间被他人修改的 znode 会被跳过。此任务之后可以撤销。',
-    some: '期间被他人修改的 znode 会被跳过。此任务之后可以撤销，但下方列出的 znode 除外。',
-    none: '期间被他人修改的 znode 会被跳过。此任务无法撤销。',
+    all: '此任务之后可以撤销。',
+    some: '此任务之后可以撤销，但下方列出的 znode 除外。',
+    none: '此任务无法撤销。',
     versions: '此任务无法撤销：其值超出变更历史为单个任务保留的上限。如以后可能需要这些 znode，请先导出。',
     names: '此任务无法撤销：znode 数量过多，变更历史只保留其路径。如以后可能需要这些 znode，请先导出。',
     nothing:
@@ -150,11 +158,11 @@ export const jobs: Translation<typeof source> = {
   substitutionsNext: '展开一项变更可查看每处替换。',
   ignoredCopied: '{count, plural, other {#}} 个 znode 尚无值，被忽略的字段将从左侧复制：',
   beginAnew: '新建 znode 的版本、时间和 zxid 将重新开始。',
-  counters: '{count, plural, other {# 个 znode}}的顺序计数器仍然过低：',
+  counters: '{count, plural, other {# 个 znode}} 的顺序计数器仍然过低：',
   countersNext:
     '在那里新建的顺序子 znode 会排在已恢复的 znode 之前。计数器到达某个已恢复的名称时，顺序创建会一直以 NodeExists 失败，直到该 znode 被删除。',
   finish: {
-    reused: '{count, plural, other {# 个 znode}}下新建的顺序子 znode 将重复使用旧编号：',
+    reused: '{count, plural, other {# 个 znode}} 下新建的顺序子 znode 将重复使用旧编号：',
     why: {
       limit: '需要跳过的编号过多',
       acl: 'ACL 不允许控制台创建和删除子 znode',
@@ -166,7 +174,7 @@ export const jobs: Translation<typeof source> = {
     countersHow:
       '任务通过不留痕迹的事务跳过 {count, plural, other {# 个编号}}。监听这些 znode 的客户端会收到通知。',
     next: '到 {next, number}',
-    acls: '{count, plural, other {# 个 znode}}的 ACL 将在创建子 znode 后设置：',
+    acls: '{count, plural, other {# 个 znode}} 的 ACL 将在创建子 znode 后设置：',
     aclsHow: '在此之前，一个额外的条目允许控制台创建子 znode 并设置 ACL。',
     aclsOpen: '在此之前，任何人都可以在那里创建子 znode 并修改 ACL。为控制台配置此集群的凭据即可避免。',
     aclsNext: '如果任务停止，请继续运行它以设置 ACL。ACL 禁止删除子 znode 时，撤销无法删除它们。',
@@ -366,9 +374,9 @@ export const jobs: Translation<typeof source> = {
     toHelp: '该 znode 将位于此路径；其父 znode 须已存在，而此路径须不存在。',
     toWrong: '请输入该子树之外的有效路径。',
     copyNote:
-      '值和 ACL 会原样复制。临时 znode 不会复制。成员不报告哪些是容器 znode 或 TTL znode，因此它们会变为持久 znode。版本与 zxid 重新开始。',
+      '值和 ACL 会原样复制。临时 znode 和配额不会复制。仅当计划读取自记录器的副本时，容器 znode 和 TTL znode 才会保留其类型，否则会变为持久 znode。版本与 zxid 重新开始。',
     moveNote:
-      '先复制，全部就位后才在此删除。临时 znode 及其上级保留在原处。成员不报告哪些是容器 znode 或 TTL znode，因此它们会变为持久 znode。',
+      '先复制，全部就位后才在此删除。临时 znode 及其上级保留在原处。配额不会随之移动。仅当计划读取自记录器的副本时，容器 znode 和 TTL znode 才会保留其类型，否则会变为持久 znode。',
   },
   acl: {
     title: '修改 {count} 棵子树中的全部 ACL',

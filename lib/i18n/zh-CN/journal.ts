@@ -12,7 +12,7 @@ export const journal: Translation<typeof source> = {
   approver: '审批人',
   field: '变更的字段',
   openNode: '打开 znode',
-  showItems: '查看变更的 {count, plural, other {#}} 个 znode',
+  showItems: '查看 {count, plural, other {#}} 项变更',
   showJob: '查看该任务的全部变更',
   empty: '此 znode 没有变更',
   emptyNext: '目前只保存通过本控制台所做的变更。在“变更”页启动记录器，即可看到全部变更。',

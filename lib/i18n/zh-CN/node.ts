@@ -72,7 +72,7 @@ export const node: Translation<typeof source> = {
       set: '{name} 申请修改 {count, plural, other {# 个 znode}} 的值',
       acl: '{name} 申请修改 {count, plural, other {# 个 znode}} 的 ACL',
       delete: '{name} 申请删除 {count, plural, other {# 个 znode}}',
-      other: '{name} 申请修改 {count, plural, other {# 个 znode}}',
+      other: '{name} 申请进行 {count, plural, other {# 项变更}}',
     },
     someone: '未知用户',
     view: '查看申请',

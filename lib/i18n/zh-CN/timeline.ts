@@ -61,6 +61,7 @@ export const timeline: Translation<typeof source> = {
     show: '{count, plural, other {显示 # 个事件}}',
     parts: '重启期间的事件',
   },
+  changes: '{count, plural, other {#}} 项变更',
   znodes: '{count, plural, other {# 个 znode}}',
   otherClient: '其他客户端',
   change: {

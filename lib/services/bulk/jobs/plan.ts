@@ -2,7 +2,8 @@ import 'server-only';
 import { LRUCache } from 'lru-cache';
 import { certaintyOf, type Doubt } from '@/lib/api/certainty';
 import { jobListedMax, type PlanSkipReason, type IrreversibleReason } from '@/lib/api/jobs';
-import { parentPath } from '@/lib/protocol/path';
+import { isWithin, parentPath } from '@/lib/protocol/path';
+import { limitsName, quotaRoot } from '@/lib/protocol/quota';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { Stat } from '@/lib/protocol/data';
@@ -182,6 +183,7 @@ export class PlanBuilder {
     this.facts.ops[op] += 1;
     if (op === 'create' && stage !== lastStage) this.parents.noteCreate(item, seq);
     this.noteRules(item);
+    if (isWithin(path, quotaRoot)) this.noteQuotaChange(path);
     this.facts.undo = this.history.add(item, bytes);
     this.batchedBytes += item.data?.byteLength ?? 0;
     if (this.batch.length >= batchItems || this.batchedBytes >= batchBytes) this.flush();
@@ -211,6 +213,12 @@ export class PlanBuilder {
   amend(seq: number, args: ItemArgs): void {
     if (this.batch.some((item) => item.seq === seq)) this.flush();
     this.store.amend?.(seq, args);
+  }
+
+  private noteQuotaChange(path: string): void {
+    const total = (this.facts.quotaChanges ??= { quotas: 0, znodes: 0 });
+    total.znodes += 1;
+    if (path.endsWith(limitsName)) total.quotas += 1;
   }
 
   private noteRules({ path, args: { substitutions = [], copiesIgnored = false } }: NewItem): void {

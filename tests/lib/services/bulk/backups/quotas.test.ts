@@ -68,7 +68,8 @@ test('an import sets a quota only if the role allows that', async () => {
     items: 1,
     left: [{ path: '/a/new', why: 'quotaRole' }],
   });
-  const { sample } = await planBy('olga', '/new');
+  const { sample, quotaChanges } = await planBy('olga', '/new');
+  expect(quotaChanges).toEqual({ quotas: 1, znodes: 3 });
   expect(sample.map(({ path }) => path)).toEqual([
     '/new',
     '/zookeeper/quota/new',

@@ -1,0 +1,89 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { IntlProvider } from 'use-intl';
+import { expect, test } from 'vitest';
+import { JobFacts } from '@/components/jobs/job-facts';
+import { shownCountOf } from '@/components/jobs/job-subject';
+import { jobView, type JobView } from '@/lib/api/jobs';
+import { messagesFor } from '@/lib/i18n/messages';
+
+const ops = { create: 0, set: 0, acl: 0, delete: 0 };
+
+const viewOf = (fields: Partial<JobView>): JobView =>
+  jobView.parse({
+    id: 'j',
+    cluster: 'c',
+    path: '/runs',
+    roots: 1,
+    state: 'planned',
+    plannedAt: 1,
+    by: { name: null, address: null, reason: null },
+    resumable: false,
+    read: 0,
+    leastSeconds: 0,
+    unchanged: 0,
+    bytes: 0,
+    ephemeralCount: 0,
+    ephemerals: [],
+    leftCount: 0,
+    left: [],
+    refusedCount: 0,
+    refused: [],
+    lockout: [],
+    sample: [],
+    done: 0,
+    faultCount: 0,
+    faults: [],
+    error: null,
+    ...fields,
+  });
+
+const textOf = (locale: 'en' | 'zh-CN', view: JobView): string =>
+  renderToStaticMarkup(
+    <IntlProvider locale={locale} messages={messagesFor(locale)} timeZone="UTC">
+      <JobFacts view={view} />
+    </IntlProvider>,
+  ).replace(/(\s*<[^>]*>\s*)+/g, ' ');
+
+const cleanup = viewOf({
+  kind: 'deleteChildren',
+  cleanup: { before: 1, ageOf: 'subtree', recent: 0 },
+  ops: { ...ops, delete: 15 },
+  items: 15,
+});
+
+test('only the review of a cleanup by age says that whole children are skipped', () => {
+  expect(textOf('en', cleanup)).toContain('the whole child is skipped. You can undo');
+  expect(textOf('en', { ...cleanup, cleanup: undefined })).toContain('Znodes that change in the meantime');
+});
+
+test('the skipped children directly follow the headline of a cleanup', () => {
+  const listed = [{ path: '/runs/a', why: 'value', znode: '/runs/a/state', restored: 0 } as const];
+  const view: JobView = { ...cleanup, state: 'done', done: 10, skipped: { children: 1, znodes: 5, listed } };
+  expect(textOf('en', view)).toContain('10 znodes were deleted 1 child was skipped: /runs/a');
+  expect(textOf('zh-CN', view)).toContain('已删除 10 个 znode 已跳过 1 个子 znode： /runs/a');
+});
+
+test('the review of a restore names its quotas, and says that the zxid is that of the target', () => {
+  const view = viewOf({
+    kind: 'import',
+    restoredTo: 1,
+    source: 'recorder',
+    zxid: '0x1c5',
+    ops: { ...ops, create: 4 },
+    items: 4,
+    quotaChanges: { quotas: 1, znodes: 3 },
+  });
+  expect(textOf('en', view)).toMatch(
+    /1 quota, stored in 3 znodes .* cannot be saved .* target’s current .*0x1c5/,
+  );
+  expect(textOf('zh-CN', view)).toMatch(/包括 1 个配额.* 3 个 znode .*目标的当前状态.*0x1c5/);
+});
+
+test('counter and final ACL steps count neither as copied znodes nor as undone changes', () => {
+  const steps = { ops: { ...ops, create: 39, counter: 4, finalAcl: 1 }, items: 44 };
+  const countOf = (fields: Partial<JobView>): number => shownCountOf(viewOf({ ...steps, ...fields }), 44);
+  expect(countOf({ kind: 'copyTree' })).toBe(39);
+  expect(countOf({ kind: 'undoChanges', undoes: { kinds: ['delete'] } })).toBe(39);
+  expect(countOf({ kind: 'restore' })).toBe(39);
+  expect(countOf({ kind: 'import' })).toBe(44);
+});
