@@ -136,6 +136,38 @@ test.each([false, true])(
   },
 );
 
+test('a container that vanishes just before its children are restored comes back too', async () => {
+  await plant(client, table('/vanish/t', 0));
+  await plant(client, { '/vanish/t/parts': '' });
+  const parts = Array.from({ length: 150 }, (_, at) => `/vanish/t/parts/p${at}`);
+  await plant(
+    client,
+    Object.fromEntries(
+      parts.flatMap((path) => [
+        [path, ''],
+        [`${path}/columns`, 'c'],
+      ]),
+    ),
+  );
+  const before = Object.keys(await contentsOf(client, '/vanish')).sort();
+  const planned = await plan(await cleanupOf('/vanish'));
+  let [transactions, vanished] = [0, 0];
+  proxy.before = async ({ isTransaction, bytes }) => {
+    if (!isTransaction || bytes < 1_000) return;
+    if ((transactions += 1) === 1) await client.setData('/vanish/t/state', null, -1);
+    if (transactions !== 2) return;
+    // The members do the same with emptied containers, at a time of their choice.
+    for (const path of parts)
+      await client.delete(path, -1).then(
+        () => (vanished += 1),
+        () => {},
+      );
+  };
+  expect(await run(planned, 'vanish')).toMatchObject({ state: 'done', skipped: { children: 1 } });
+  expect(vanished).toBeGreaterThan(0);
+  expect(Object.keys(await contentsOf(client, '/vanish')).sort()).toEqual(before);
+});
+
 test('stopping the job restores the child in progress', async () => {
   await plant(client, table('/stop/t', 150));
   const before = await contentsOf(client, '/stop');

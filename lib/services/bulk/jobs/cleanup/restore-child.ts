@@ -4,7 +4,7 @@ import { advanceCounter } from '@/lib/data/subtree/advance-counter';
 import { sequenceNumberOf } from '@/lib/base/sequence-numbers';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { parentPath } from '@/lib/protocol/path';
+import { ancestorPaths, parentPath } from '@/lib/protocol/path';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { journalSafely } from '@/lib/services/core/journal/journal';
 import { applyChunk, type ItemFailure } from '../apply';
@@ -43,6 +43,8 @@ const notRestored = ({ message }: ItemFailure): ItemFailure => ({
 class ChildRestore {
   /** The ancestors of deleted znodes. Members may have deleted those that are containers. */
   private readonly parents = new Set<string>();
+  /** The items of those parents. */
+  private readonly parentSeqs = new Map<string, number>();
   /** The parents of deleted znodes that have sequence numbers. */
   private readonly queues = new Set<string>();
 
@@ -72,6 +74,7 @@ class ChildRestore {
     const { writer } = this;
     const { store } = writer;
     for await (const rows of pagesOf(store, this.partial)) {
+      for (const { path, seq } of rows) if (this.parents.has(path)) this.parentSeqs.set(path, seq);
       const pending = rows.filter(({ state }) => state === itemStates.pending);
       const parents = pending.filter(({ path }) => this.parents.has(path)).map(({ seq }) => seq);
       const reads = await writer.read(parents, 'stats');
@@ -94,13 +97,10 @@ class ChildRestore {
     saved: ReadonlyMap<number, SavedZnode>,
     reason: ItemFailure,
   ): Promise<void> {
-    const { store, context } = this.writer;
-    const creates = deleted.map((item): JobItem => {
-      const { acl, data } = saved.get(item.seq)!;
-      const undoes = journalSafely((journal) => journal.findItem(context.job.id, item))?.row.id;
-      return { ...item, op: 'create', data, args: { acl, kind: item.args.kind, undoes } };
-    });
+    const { store } = this.writer;
+    const creates = deleted.map((item) => this.createOf(item, saved.get(item.seq)!));
     const faults = await this.create(creates);
+    await this.retryOrphans(creates, faults);
     const settlements: Settlement[] = [];
     const whole: number[] = [];
     for (const item of deleted) {
@@ -117,6 +117,39 @@ class ChildRestore {
       ...settlements,
       { seqs: whole, state: 'skipped', reason },
     ]);
+  }
+
+  private createOf(item: JobItem, { acl, data }: SavedZnode): JobItem {
+    const undoes = journalSafely((journal) => journal.findItem(this.writer.context.job.id, item))?.row.id;
+    return { ...item, op: 'create', data, args: { acl, kind: item.args.kind, undoes } };
+  }
+
+  /** Members may delete an emptied container until its first child is back. It is then created again, together with its children. */
+  private async retryOrphans(creates: readonly JobItem[], faults: Map<number, ItemFailure>): Promise<void> {
+    const { writer, partial } = this;
+    for (const tried = new Set<number>(); ;) {
+      const orphans = creates.filter(({ seq }) => faults.get(seq)?.code === 'NONODE');
+      const ancestors = new Set(orphans.flatMap(({ path }) => ancestorPaths(path)));
+      const seqs = [...ancestors]
+        .flatMap((path) => (path === partial.path ? [] : (this.parentSeqs.get(path) ?? [])))
+        .filter((seq) => !tried.has(seq) && !faults.has(seq));
+      const gone = (await writer.read(seqs, 'stats')).filter(({ now }) => now === null);
+      const parents = gone.flatMap(({ item }) => {
+        tried.add(item.seq);
+        const saved = writer.store.saved([item.seq], batchValueBytes).znodes.get(item.seq);
+        return saved === undefined
+          ? []
+          : { create: this.createOf(item, saved), counter: saved.counter, item };
+      });
+      if (parents.length === 0) return;
+      const again = await this.create([...parents.map(({ create }) => create), ...orphans]);
+      for (const { seq } of orphans) {
+        const fault = again.get(seq);
+        if (fault === undefined) faults.delete(seq);
+        else faults.set(seq, fault);
+      }
+      for (const { item, counter } of parents) if (!again.has(item.seq)) await this.advance(item, counter);
+    }
   }
 
   /** Returns the failures by item. */
