@@ -102,5 +102,8 @@ export function verifyCommand(
   const addresses =
     ensemble.addressesWithout(without) ?? (ensemble.isStandalone ? 'HOST:PORT' : 'HOST:PORT,HOST:PORT');
   const options = against === null ? [] : ['--against', ...sourceOf(against)];
+  // Without this, verify would suspect that the logs are elsewhere.
+  if (against?.logs === 0 && against.logDir !== against.snapDir && against.folders.length > 1)
+    options.push('--log-dir', against.logDir!);
   return shellLine(['zkData', 'recover', 'verify', addresses, ...options]);
 }

@@ -243,7 +243,7 @@ export class Steps {
   /** `kept` is the member whose data the ensemble must have afterwards. */
   verify(kept: MemberReport | null): Step {
     const member =
-      kept !== null && this.hasCopy(kept) && kept.faults.length === 0 && !kept.mayHaveLogDir ? kept : null;
+      kept !== null && this.hasCopy(kept) && kept.faults.length === 0 && kept.logs !== 0 ? kept : null;
     const command = verifyCommand(this.ensemble, [], member && asCopied(member));
     const text = `Check that all members serve the same data${member ? `, and that it includes the copy of ${labelOf(member)}` : ''}.`;
     return this.step('verify', member ? [member] : [], text, command);

@@ -148,6 +148,13 @@ describe('the next step', () => {
     expect(commandsOf(await inspect(configs), 'verify').join()).toContain('zk1:2181,zk2:2182,[::1]:2183');
   });
 
+  test('ends with a check that can pass if the newest folder has no logs', async () => {
+    const reports = (await inspectAll(await ensemble([5, 5, 5]))).members.map((one) => ({ ...one, logs: 0 }));
+    expect(commandsOf(inspectionOf(reports), 'verify')).toEqual([
+      'zkData recover verify HOST:PORT,HOST:PORT',
+    ]);
+  });
+
   test('builds for observers that were not inspected', async () => {
     const [report] = (await inspectAll(await ensemble([5]))).members;
     const voters = ['1', '5', '9'].map((id) => ({ id, peer: `zk${id}:2888:3888`, client: null }));
