@@ -19,12 +19,12 @@ const lastChoice = (count: number): number => count - 1;
 
 const accidents: [string, number, Ending][] = [
   ['two members lose their logs', 34, 'whole'],
-  ['two empty members serve, and only the third is inspected', 4, 'whole'],
+  ['two empty members serve', 86, 'whole'],
   ['two members serve without their logs', 59, 'whole'],
   ['two members serve without their last log', 9, 'whole'],
   ['two empty members served, but took no writes', 43, 'whole'],
   ['two members are restored from old copies', 15, 'whole'],
-  ['two empty members have taken writes', 30, 'chosen'],
+  ['two empty members have taken writes', 89, 'chosen'],
   ['two restored members have taken writes', 16, 'chosen'],
   ['files are one level too high, and an epoch file is empty', 29, 'whole'],
 ];

@@ -103,7 +103,8 @@ async function lifeOfFile(
     expect(await openUploads()).not.toContain(store.folder);
     expect(countOf(store.actions, size === 'large' ? 'create' : 'put')).toBeLessThanOrEqual(3);
     step = 'read';
-    const [listed, downloaded] = await Promise.all([store.list(), store.download()]);
+    // One after the other, so that a request has the same position in every run.
+    const [listed, downloaded] = [await store.list(), await store.download()];
     expect([...listed]).toEqual([[nameAt(0), contents[size].length]]);
     expect(downloaded.equals(contents[size])).toBe(true);
     await deleteObject(store.access, store.key);
