@@ -9,7 +9,7 @@ import { RecoverError } from './error';
 export const epochMax = 2_147_000_000;
 /** Zxids below 2^53 are exact in the doubles that some clients keep them in. This leaves 65,536 elections. */
 export const exactEpochMax = 2 ** 21 - 2 ** 16;
-const marginMin = 10_000;
+export const epochMarginMin = 10_000;
 /** An older source counts as this old, so that a wrong time cannot use up the epochs. */
 const earliestMs = Date.UTC(2026, 0, 1);
 
@@ -18,7 +18,7 @@ const earliestMs = Date.UTC(2026, 0, 1);
  * day, and by 30 per hour after a year. A constant rate would be too slow at first, or soon exceed `exactEpochMax`.
  */
 export function defaultEpoch(highest: number, lastWriteMs: number, nowMs: number): number {
-  const least = highest + marginMin;
+  const least = highest + epochMarginMin;
   if (least >= epochMax)
     throw new RecoverError(
       'arguments',

@@ -1,13 +1,11 @@
 import path from 'node:path';
 import { shellLine } from '@/lib/base/shell-line';
-import { epochOf } from '@/lib/protocol/zxid';
+import { epochMarginMin } from '@/server/recover/epoch';
 import { isServersFolder, type Ensemble } from './advice-ensemble';
+import { highestEpochOf } from './inspect-newest';
 import { hasFault, type MemberReport } from './inspect-report';
 
 /** The shell commands of the advice. None deletes or overwrites data. */
-
-/** The least by which `build` raises the epoch. */
-const epochMargin = 10_000;
 
 export const stampOf = (time: string): string => time.replace(/[-:]|\.\d+/g, '');
 
@@ -74,21 +72,18 @@ export function idOptions({ ids, size }: Ensemble): string[] {
   return ids === null ? ['--members', String(size)] : ['--ids', ids.join(',')];
 }
 
-const highestEpochOf = ({ lastZxid, currentEpoch, acceptedEpoch }: MemberReport): number =>
-  Math.max(epochOf(BigInt(lastZxid)), currentEpoch ?? 0, acceptedEpoch ?? 0);
-
 export function buildCommand(ensemble: Ensemble, source: MemberReport, out: string, at?: string): string {
   const isCut = source.faultDetails.some(({ losesData, repair }) => losesData && repair === null);
   const point = at ?? (isCut ? source.lastZxid : undefined);
   // Members refuse clients that have seen a later epoch, such as that of an earlier build.
   const highest = Math.max(...ensemble.all.map(highestEpochOf));
-  const isBehind = highest - highestEpochOf(source) > epochMargin / 2;
+  const isBehind = highest - highestEpochOf(source) > epochMarginMin / 2;
   const [folder, ...logs] = sourceOf(source);
   const options = [
     ...logs,
     ...(point === undefined ? [] : ['--at', point]),
     ...(hasFault(source, 'digestBreak') ? ['--ignore-digests'] : []),
-    ...(isBehind ? ['--epoch', String(highest + epochMargin)] : []),
+    ...(isBehind ? ['--epoch', String(highest + epochMarginMin)] : []),
     ...idOptions(ensemble),
   ];
   return shellLine(['zkData', 'recover', 'build', folder!, '--out', out, ...options]);

@@ -147,10 +147,11 @@ export function historiesOf(all: readonly MemberReport[]): MemberReport[] {
   return groups.map(newest).sort((a, b) => (b.znodes ?? 0) - (a.znodes ?? 0));
 }
 
+export const highestEpochOf = ({ lastZxid, currentEpoch, acceptedEpoch }: MemberReport): number =>
+  Math.max(epochOf(BigInt(lastZxid)), currentEpoch ?? 0, acceptedEpoch ?? 0);
+
 /** The members that have not agreed to the epoch of `newest`. In a running ensemble, these are never a quorum. */
 export function outsideEpochOf(newest: MemberReport, members: readonly MemberReport[]): MemberReport[] {
   const epoch = epochOf(zxidOf(newest));
-  const highest = (one: MemberReport): number =>
-    Math.max(one.acceptedEpoch ?? 0, one.currentEpoch ?? 0, epochOf(zxidOf(one)));
-  return members.filter((one) => highest(one) < epoch);
+  return members.filter((one) => highestEpochOf(one) < epoch);
 }

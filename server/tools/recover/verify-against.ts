@@ -1,3 +1,4 @@
+import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { Stat } from '@/lib/protocol/data';
 import { ancestorPaths, parentPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
@@ -19,8 +20,7 @@ export interface Inclusion {
 
 const reasonsMax = 5;
 
-const createsOf = ({ cversion, numChildren }: Stat): number => (cversion + numChildren) / 2;
-const deletesOf = (stat: Stat): number => createsOf(stat) - stat.numChildren;
+const deletesOf = (stat: Stat): number => nextSequence(stat) - stat.numChildren;
 
 const isSame = (witness: Witness, stat: Stat): boolean =>
   stat.czxid === BigInt(witness.czxid) && stat.ctime === BigInt(witness.ctime);
@@ -34,8 +34,8 @@ function olderAspect(witness: Witness, stat: Stat): string | null {
     return `${witness.path} lacks the write ${witness.mzxid}`;
   if (isBehind(stat.aversion, witness.aversion)) return `${witness.path} has an older ACL`;
   // The cversion on the wire counts creates twice.
-  if (isBehind(createsOf(stat) * 2, witness.creates * 2))
-    return `${witness.path} lacks ${witness.creates - createsOf(stat)} of ${witness.creates} creations of children`;
+  if (isBehind(nextSequence(stat) * 2, witness.creates * 2))
+    return `${witness.path} lacks ${witness.creates - nextSequence(stat)} of ${witness.creates} creations of children`;
   if (isBehind(deletesOf(stat) * 2, witness.deletes * 2))
     return `${witness.path} lacks deletions of children`;
   return null;

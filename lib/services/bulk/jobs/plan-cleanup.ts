@@ -9,7 +9,7 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode, WalkPosition } from '@/lib/data/subtree/walk';
 import type { Stat } from '@/lib/protocol/data';
 import { KeeperError } from '@/lib/protocol/errors';
-import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
+import { isEphemeral } from '@/lib/protocol/owners';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { wideParentAdvice } from '@/lib/services/core/clusters/long-lists';
 import { requirePath } from '@/lib/services/core/clusters/views';
@@ -50,10 +50,9 @@ function rootOf(place: WalkPosition): string {
   return at.path;
 }
 
-/** What the run needs to notice a change anywhere in a child, to size its transactions, and to restore a znode. */
-function wholeChildArgs({ cversion, numChildren, dataLength, ephemeralOwner }: Stat): ItemArgs {
-  const kind = nodeKindOf(ephemeralOwner);
-  return { cversion, numChildren, reads: dataLength, ...(kind.kind !== 'persistent' && { kind }) };
+/** What the run needs to notice a change anywhere in a child, and to size its transactions. */
+function wholeChildArgs({ cversion, numChildren, dataLength }: Stat): ItemArgs {
+  return { cversion, numChildren, reads: dataLength };
 }
 
 class OldChildren {
