@@ -28,7 +28,9 @@ import { pagePaths } from '@/lib/queries/paths';
 import { useSavedPaths } from '@/lib/queries/saved-paths';
 import { useHomePath } from '@/lib/queries/permissions';
 import { useInvalidateNode } from '@/lib/queries/znodes';
-import { deletionOf, useJobActions, useMarkedActions, TreeJobs, type SubtreeDialog } from './tree-jobs';
+import { deletionOf, type SubtreeDialog } from './subtree-dialog';
+import { useJobActions, useMarkedActions } from './tree-actions';
+import { TreeJobs } from './tree-jobs';
 import { ValueChange } from '../value-change';
 import type { TreeMenuActions } from '@/components/tree/row-menu';
 

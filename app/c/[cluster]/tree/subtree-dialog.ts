@@ -1,0 +1,26 @@
+import type { JobRequest } from '@/lib/api/jobs';
+
+/** The open dialog for an action on one or more subtrees. */
+export type SubtreeDialog =
+  | {
+      readonly kind: 'job';
+      readonly cluster: string;
+      readonly request: JobRequest;
+      /** The user has already confirmed, so the plan is shown only if it has something to warn about. */
+      readonly isConfirmed?: boolean;
+    }
+  | {
+      readonly kind: 'copy';
+      readonly from: { readonly cluster: string; readonly paths: readonly string[] };
+      readonly isMove: boolean;
+      /** The znode of the page's cluster on which the paths were pasted or dropped. Null asks for a destination. */
+      readonly at: string | null;
+    }
+  | { readonly kind: 'acl'; readonly paths: readonly string[] }
+  | { readonly kind: 'cleanup'; readonly path: string }
+  | { readonly kind: 'quota'; readonly path: string }
+  | { readonly kind: 'import'; readonly path: string };
+
+export function deletionOf(cluster: string, paths: readonly string[]): SubtreeDialog {
+  return { kind: 'job', cluster, request: { kind: 'deleteTree', paths: [...paths] } };
+}
