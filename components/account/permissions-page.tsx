@@ -1,10 +1,9 @@
 'use client';
 
-import { ShieldCheck } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
-import { EmptyState, ErrorState, CompactEmptyState } from '@/components/ui/states';
+import { ErrorState, CompactEmptyState } from '@/components/ui/states';
 import { permissionsImplyingRead } from '@/lib/access/permissions';
 import type { AccessResponse } from '@/lib/api/access';
 import { useAccess } from '@/lib/queries/access';
@@ -12,20 +11,9 @@ import { AccessAnswer } from './access-answer';
 import { AccessForm } from './access-form';
 import { RoleList } from './role-list';
 import { useAccessUrlState } from './use-access-url-state';
-import { useVisitor } from './visitor';
 
 /** Explains why a user has or lacks a permission: the details from the login, and the roles that apply. */
 export function PermissionsPage() {
-  const t = useTranslations('account.rights');
-  if (useVisitor().needsLogin) return <PermissionDetails />;
-  return (
-    <EmptyState heading="h1" icon={ShieldCheck} title={t('noLogin')}>
-      {t('noLoginNext')}
-    </EmptyState>
-  );
-}
-
-function PermissionDetails() {
   const t = useTranslations('account.rights');
   const url = useAccessUrlState();
   const { data, error, refetch } = useAccess(url.question);

@@ -48,6 +48,8 @@ export interface Destination<Name extends string> {
   readonly name: Name;
   /** It is hidden from users who do not have this permission anywhere in the cluster. */
   readonly right?: Grant['can'][number];
+  /** It exists only on a console with a login (true), or only on one without (false). */
+  readonly login?: boolean;
   readonly href: (cluster: string) => string;
 }
 
@@ -117,15 +119,16 @@ export const pages: readonly PageEntry[] = [
   ...consolePages,
 ];
 
-const administration: readonly Destination<'clusters' | 'users' | 'roles'>[] = [
+const administration: readonly Destination<'clusters' | 'access' | 'users' | 'roles'>[] = [
   { name: 'clusters', right: 'settings', href: pagePaths.clusterSettings },
-  { name: 'users', right: 'settings', href: pagePaths.users },
-  { name: 'roles', right: 'settings', href: pagePaths.roles },
+  { name: 'access', login: false, href: pagePaths.access },
+  { name: 'users', right: 'settings', login: true, href: pagePaths.users },
+  { name: 'roles', right: 'settings', login: true, href: pagePaths.roles },
 ];
 
 const personal: readonly Destination<'rights' | 'tokens' | 'api'>[] = [
-  { name: 'rights', href: () => pagePaths.rights() },
-  { name: 'tokens', href: pagePaths.tokens },
+  { name: 'rights', login: true, href: () => pagePaths.rights() },
+  { name: 'tokens', login: true, href: pagePaths.tokens },
   { name: 'api', href: pagePaths.api },
 ];
 

@@ -39,6 +39,7 @@ const parts: readonly (Destination<
 /** Only the palette shows these, so they are not part of the first load. */
 const accountIcons = {
   clusters: Settings,
+  access: Shield,
   users: UserRound,
   roles: Shield,
   rights: ShieldCheck,

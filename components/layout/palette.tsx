@@ -166,7 +166,8 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
   const t = useTranslations('frame');
   const may = usePermissions(cluster);
   const view = useCluster(cluster);
-  const hasPassword = useVisitor().person?.way === 'password';
+  const { person, needsLogin } = useVisitor();
+  const hasPassword = person?.way === 'password';
   const completion = completionOf(useDeferredValue(text));
   const known = useQuery(completionQuery(cluster, completion)).data ?? [];
   const clusters = useSuggestedClusters(text.trimStart().startsWith('/') ? '' : text.trim());
@@ -177,7 +178,7 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
       first === undefined || first.source === 'console' ? [] : [{ id, title: first.name }],
     ),
     pages: destinations
-      .filter(({ name }) => !needsLiveCluster(name, view))
+      .filter(({ name, login = needsLogin }) => login === needsLogin && !needsLiveCluster(name, view))
       .filter(({ name, right = 'read' }) => may.has(right) && (name !== 'password' || hasPassword))
       .map(({ name }) => ({
         page: name,

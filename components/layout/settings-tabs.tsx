@@ -29,6 +29,8 @@ export function AccountTabs() {
 
 function Tabs({ cluster, tabs }: { readonly cluster: string; readonly tabs: readonly SettingsTab[] }) {
   const t = useTranslations('frame');
+  const { needsLogin } = useVisitor();
+  const shown = tabs.filter(({ login = needsLogin }) => login === needsLogin);
   const current = pageAt(cluster, usePathname());
   if (current === undefined || !settingsPages.includes(current)) return null;
   return (
@@ -36,7 +38,7 @@ function Tabs({ cluster, tabs }: { readonly cluster: string; readonly tabs: read
       aria-label={t('settings')}
       className="flex gap-1 overflow-x-auto border-b border-line bg-surface px-1 sm:px-3"
     >
-      {tabs.map((page) => (
+      {shown.map((page) => (
         <Link
           key={page.name}
           href={page.href(cluster)}

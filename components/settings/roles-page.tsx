@@ -1,19 +1,16 @@
 'use client';
 
-import { ShieldCheck } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import { CompactEmptyState, EmptyState } from '@/components/ui/states';
+import { CompactEmptyState } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import type { RoleView, RuleScopeView } from '@/lib/api/roles';
 import { pagePaths } from '@/lib/queries/paths';
 import { useRoles } from '@/lib/queries/users';
 import { SettingsPage } from './settings-page';
-import { YamlBlock } from './yaml-block';
-import { loginExample } from './login-example';
 
 /** Shows the roles, masks and approval rules of the configuration file. */
 export function RolesPage() {
@@ -25,31 +22,18 @@ export function RolesPage() {
     </Link>
   );
   return (
-    <SettingsPage
-      title={t('title')}
-      note={t('about')}
-      query={query}
-      actions={query.data?.roles.length ? check : undefined}
-    >
-      {({ roles, masked, approval }) =>
-        roles.length === 0 ? (
+    <SettingsPage title={t('title')} note={t('about')} query={query} actions={check}>
+      {({ roles, masked, approval }) => (
+        <>
           <Panel flush>
-            <EmptyState icon={ShieldCheck} title={t('none')} actions={<YamlBlock text={loginExample} />}>
-              {t('noneNext')}
-            </EmptyState>
+            <RoleTable roles={roles} />
           </Panel>
-        ) : (
-          <>
-            <Panel flush>
-              <RoleTable roles={roles} />
-            </Panel>
-            <div className="grid items-start gap-3 lg:grid-cols-2">
-              <Rules kind="masked" rules={masked} />
-              <Rules kind="approval" rules={approval} />
-            </div>
-          </>
-        )
-      }
+          <div className="grid items-start gap-3 lg:grid-cols-2">
+            <Rules kind="masked" rules={masked} />
+            <Rules kind="approval" rules={approval} />
+          </div>
+        </>
+      )}
     </SettingsPage>
   );
 }

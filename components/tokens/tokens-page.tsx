@@ -56,8 +56,8 @@ function List({ tokens }: { readonly tokens: TokensResponse }) {
   if (tokens.tokens.length > 0) return <TokenTable tokens={tokens} />;
   const { block } = tokens;
   return (
-    <EmptyState icon={KeyRound} title={block === null ? t('none') : t(`blocked.${block}`)}>
-      {block === null ? t('noneNext') : t(`blockedNext.${block}`)}
+    <EmptyState icon={KeyRound} title={t(block === null ? 'none' : 'blocked')}>
+      {t(block === null ? 'noneNext' : 'blockedNext')}
     </EmptyState>
   );
 }

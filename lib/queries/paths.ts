@@ -42,6 +42,8 @@ export const pagePaths = {
   editCluster: (cluster: string) => `/settings/clusters/${encode(cluster)}`,
   addCredentials: (cluster: string, path: string) =>
     withQuery(`/settings/clusters/${encode(cluster)}`, { credentials: path }),
+  /** Replaces the pages of users, roles, permissions and tokens on a console without a login. */
+  access: () => '/settings/access',
   users: () => '/settings/users',
   roles: () => '/settings/roles',
   password: () => '/account/password',

@@ -39,7 +39,7 @@ test('the Settings pages keep the navigation of the cluster that was open', asyn
   const tabs = page.getByRole('navigation', { name: 'Settings' });
   await tabs.getByRole('link', { name: 'API' }).click();
   await page.getByRole('heading', { name: 'Znodes' }).waitFor();
-  await tabs.getByRole('link', { name: 'Tokens' }).click();
+  await tabs.getByRole('link', { name: 'Access' }).click();
   await page.getByText('This console has no login').waitFor();
   expect(await axeFaults(page)).toEqual([]);
   const tree = page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Tree' });

@@ -1,5 +1,6 @@
 import type { Metadata } from 'next';
 import { UsersPage } from '@/components/settings/users/users-page';
+import { withLogin } from '../../account/with-login';
 import { pageTitle } from '../../c/page-title';
 
 export function generateMetadata(): Promise<Metadata> {
@@ -7,5 +8,5 @@ export function generateMetadata(): Promise<Metadata> {
 }
 
 export default function Page() {
-  return <UsersPage />;
+  return withLogin(<UsersPage />);
 }

@@ -18,7 +18,7 @@ export function PasswordPage() {
   if (person?.way !== 'password')
     return (
       <EmptyState heading="h1" icon={KeyRound} title={t('notLocal')}>
-        {t(person === null ? 'noLoginNext' : 'notLocalNext')}
+        {t('notLocalNext')}
       </EmptyState>
     );
   return (

@@ -4,7 +4,6 @@ import { KeyRound, Pencil, Plus, Trash2, UserRound } from 'lucide-react';
 import { parseAsString, useQueryState } from 'nuqs';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { useVisitor } from '@/components/account/visitor';
 import { Badge } from '@/components/ui/badge';
 import { Button, IconButton } from '@/components/ui/button';
 import { SearchInput } from '@/components/ui/input';
@@ -13,13 +12,11 @@ import { Panel } from '@/components/ui/panel';
 import { EmptyState } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { CopyLine, Num } from '@/components/ui/values';
+import { Num } from '@/components/ui/values';
 import type { UserView } from '@/lib/api/users';
 import { pagePaths } from '@/lib/queries/paths';
 import { useUsers } from '@/lib/queries/users';
-import { loginExample } from '../login-example';
 import { SettingsPage } from '../settings-page';
-import { YamlBlock } from '../yaml-block';
 import { AddUserDialog, GroupsDialog, RemoveUserDialog, ResetPasswordDialog } from './user-dialogs';
 
 const filterThreshold = 8;
@@ -63,20 +60,10 @@ export function UsersPage() {
 
 function UsersOff() {
   const t = useTranslations('settings.users');
-  const { needsLogin } = useVisitor();
   return (
     <Panel flush>
       <EmptyState icon={UserRound} title={t('off')}>
-        <div className="flex flex-col items-center gap-2">
-          <p>{t(needsLogin ? 'offNext' : 'noLoginNext')}</p>
-          {!needsLogin && (
-            <>
-              <YamlBlock text={loginExample} />
-              <p>{t('firstUser')}</p>
-              <CopyLine line="zoodeck user add NAME --group admins" what={t('command')} />
-            </>
-          )}
-        </div>
+        {t('offNext')}
       </EmptyState>
     </Panel>
   );

@@ -105,8 +105,6 @@ export const account = {
     includeRead:
       'These permissions include Read, so they also show names, values and the history: {permissions}',
     why: 'Why?',
-    noLogin: 'This console has no login',
-    noLoginNext: 'Everyone who can reach it has all permissions.',
   },
   open: {
     note: 'Everyone who can reach this console can change its clusters.',

@@ -232,6 +232,15 @@ export const settings = {
     hostKey: 'The jump host presented this key. Compare the fingerprint with the one from its administrator.',
     trust: 'Trust host key',
   },
+  access: {
+    title: 'Access',
+    noLogin: 'This console has no login',
+    next: 'Everyone who can reach it has all permissions, and programs need no token. A login adds users, roles and tokens.',
+    configure: 'Add these lines to the configuration file:',
+    restart: 'Restart the console. Later changes to users and roles need no restart.',
+    firstUser: 'Add the first user:',
+    command: 'command',
+  },
   users: {
     title: 'Users',
     about: 'Local accounts that log in with a password.',
@@ -242,10 +251,6 @@ export const settings = {
     off: 'Local users are turned off',
     offNext:
       'People log in through your identity provider, directory or proxy. To allow local users too, add users: true to login in the configuration file, and restart the console.',
-    noLoginNext:
-      'This console has no login. To require one, put these lines in the configuration file and restart the console:',
-    firstUser: 'Then add the first user:',
-    command: 'command',
     name: 'Name',
     groups: 'Groups',
     roles: 'Roles',
@@ -298,15 +303,11 @@ export const settings = {
     changed: 'Your password was changed.',
     notLocal: 'The console has no password for you',
     notLocalNext: 'Change your password at your identity provider or in your directory.',
-    noLoginNext: 'This console has no login.',
   },
   roles: {
     title: 'Roles',
     about: 'Read-only here. Edit the configuration file to change them; no restart is needed.',
     check: 'Check a permission',
-    none: 'No roles are in force',
-    noneNext:
-      'This console has no login, so everyone who can reach it has all permissions. To change that, put these lines in the configuration file and restart the console:',
     name: 'Role',
     who: 'Assigned to',
     clusters: 'Clusters',

@@ -4,11 +4,8 @@ export const tokens = {
   create: 'Create token',
   none: 'No tokens yet',
   noneNext: 'Create one for each script or program, so that you can revoke each separately.',
-  blocked: { noLogin: 'This console has no login', isToken: 'A token cannot create tokens' },
-  blockedNext: {
-    noLogin: 'Programs can use its API without a token. Add login to its configuration to change that.',
-    isToken: 'Log in to create one.',
-  },
+  blocked: 'A token cannot create tokens',
+  blockedNext: 'Log in to create one.',
   columns: {
     name: 'Name',
     owner: 'Owner',

@@ -105,8 +105,6 @@ export const account: Translation<typeof source> = {
     },
     includeRead: '以下权限包含“读取”，因此也能查看名称、值和历史记录：{permissions}',
     why: '为什么？',
-    noLogin: '此控制台没有登录功能',
-    noLoginNext: '能访问它的任何人都可以执行任何操作。',
   },
   open: {
     note: '能访问此控制台的任何人都可以更改其集群。',

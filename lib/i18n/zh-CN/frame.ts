@@ -34,6 +34,7 @@ export const frame: Translation<typeof source> = {
     clusters: '集群',
     addCluster: '添加集群',
     editCluster: '编辑集群',
+    access: '访问控制',
     users: '用户',
     roles: '角色',
     password: '修改密码',
@@ -81,6 +82,7 @@ export const frame: Translation<typeof source> = {
       '设置, 配置, 重新加载, 编辑集群, 移除集群, clusters, settings, configuration, reload, yaml, edit cluster, remove cluster',
     addCluster:
       '新建集群, 连接, 连接字符串, add cluster, new cluster, connect, connection string, 打开快照, 上传快照, open snapshot, upload snapshot',
+    access: '登录, 用户, 角色, 权限, 令牌, 密码, access, login, users, roles, permissions, tokens, password',
     users: '账号, 添加用户, 重置密码, 组, users, account, add user, reset password, group',
     roles: '权限, 脱敏, 审批规则, roles, permission, rbac, mask, approval rule',
     password: '账号, 密码, change password, password, account, credential',

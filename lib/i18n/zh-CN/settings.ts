@@ -224,6 +224,15 @@ export const settings: Translation<typeof source> = {
     hostKey: '跳板机出示了此密钥。请与其管理员提供的指纹核对。',
     trust: '信任主机密钥',
   },
+  access: {
+    title: '访问控制',
+    noLogin: '此控制台未启用登录',
+    next: '能访问它的任何人都拥有全部权限，程序也无需令牌。启用登录后即可使用用户、角色和令牌。',
+    configure: '在配置文件中添加以下内容：',
+    restart: '重启控制台。此后修改用户和角色无需重启。',
+    firstUser: '添加第一个用户：',
+    command: '命令',
+  },
   users: {
     title: '用户',
     about: '使用密码登录的本地账号。',
@@ -234,9 +243,6 @@ export const settings: Translation<typeof source> = {
     off: '本地用户已关闭',
     offNext:
       '用户通过身份提供方、目录服务或代理登录。如需同时允许本地用户，请在配置文件的 login 中添加 users: true，然后重启控制台。',
-    noLoginNext: '此控制台没有登录功能。如需启用，请在配置文件中写入以下内容并重启控制台：',
-    firstUser: '然后添加第一个用户：',
-    command: '命令',
     name: '用户名',
     groups: '组',
     roles: '角色',
@@ -289,15 +295,11 @@ export const settings: Translation<typeof source> = {
     changed: '您的密码已修改。',
     notLocal: '控制台没有保存您的密码',
     notLocalNext: '请在身份提供方或目录服务中修改密码。',
-    noLoginNext: '此控制台没有登录功能。',
   },
   roles: {
     title: '角色',
     about: '此处为只读。如需更改，请编辑配置文件，无需重启。',
     check: '检查权限',
-    none: '没有生效的角色',
-    noneNext:
-      '此控制台没有登录功能，能访问它的任何人都拥有全部权限。如需更改，请在配置文件中写入以下内容并重启控制台：',
     name: '角色',
     who: '适用对象',
     clusters: '集群',

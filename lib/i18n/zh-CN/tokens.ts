@@ -4,11 +4,8 @@ export const tokens = {
   create: '创建令牌',
   none: '还没有令牌',
   noneNext: '请为每个脚本或程序单独创建，以便单独移除。',
-  blocked: { noLogin: '本控制台未启用登录', isToken: '令牌不能创建令牌' },
-  blockedNext: {
-    noLogin: '程序无需令牌即可使用其 API。如需限制，请在配置中加入 login。',
-    isToken: '请登录后再创建。',
-  },
+  blocked: '令牌不能创建令牌',
+  blockedNext: '请登录后再创建。',
   columns: { name: '名称', owner: '所有者', limits: '权限', ends: '到期', used: '最近使用', remove: '移除' },
   nobody: '无（服务令牌）',
   everything: '与所有者相同',
