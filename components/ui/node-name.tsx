@@ -1,4 +1,5 @@
-import type { Difference } from '@/lib/base/readable-names';
+import type { ClipboardEventHandler } from 'react';
+import { differenceOf, type Difference } from '@/lib/base/readable-names';
 import { cx } from './cx';
 import { VisibleText } from './visible-text';
 
@@ -11,28 +12,30 @@ export interface NodeNameProps {
   readonly quietFrom?: number;
   /** The tooltip. Defaults to the name. */
   readonly title?: string;
-  /** The positions at which the name differs from its neighbours. They stay visible. */
-  readonly difference?: Difference | null;
+  /** The neighbours. The parts in which the name differs from them stay visible. */
+  readonly others?: readonly string[];
+  readonly onCopy?: ClipboardEventHandler<HTMLElement>;
   /** Underlines the name, because it is stored differently. */
   readonly isDecoded?: boolean;
 }
 
 /** A znode's name, truncated to fit without hiding the part that differs from its siblings. */
 export function NodeName(props: NodeNameProps) {
-  const { name, quietFrom = name.length, title = name, difference = null } = props;
+  const { name, quietFrom = name.length, title = name, others = [], onCopy } = props;
+  const difference = differenceOf(name, others);
   const look = cx('min-w-0 font-mono text-xs whitespace-pre', props.isDecoded === true && 'explained');
   const boundaries = cutsOf(name, difference);
   const part = (from: number, to: number) => <Part name={name} from={from} to={to} quietFrom={quietFrom} />;
   if (boundaries.length === 0) {
     return (
-      <span className={cx('block truncate', look)} title={title}>
+      <span className={cx('block truncate', look)} title={title} onCopy={onCopy}>
         {part(0, name.length)}
       </span>
     );
   }
   const last = boundaries.length - 1;
   return (
-    <span className={cx('flex', look)} title={title}>
+    <span className={cx('flex', look)} title={title} onCopy={onCopy}>
       {/* Screen readers would read the segments as separate words, so they get the whole name here. */}
       <span className="sr-only select-none">{name}</span>
       {[0, ...boundaries].map((from, index) => (

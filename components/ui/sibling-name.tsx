@@ -1,15 +1,7 @@
 'use client';
 
-import {
-  dependsOnSiblings,
-  differenceOf,
-  distinctName,
-  readableName,
-  type Clock,
-} from '@/lib/base/readable-names';
-import { useDisplay } from './display';
-import { clockOf } from '@/lib/base/format';
-import { NodeName } from './node-name';
+import { dependsOnSiblings } from '@/lib/base/readable-names';
+import { ReadablePath } from './readable-path';
 
 /** The number of neighbours to compare on each side: about one screen. */
 const neighboursMax = 30;
@@ -32,20 +24,5 @@ export function SiblingName({
   /** The number of trailing characters to dim. */
   readonly quiet?: number;
 }) {
-  const { zone } = useDisplay();
-  const clock: Clock = clockOf(zone);
-  const siblings = around === '' ? [] : around.split('/');
-  const shown = distinctName(name, siblings, clock);
-  // A name that stays encoded must be compared with the stored names.
-  const isKept = shown !== readableName(name, clock);
-  const others = isKept ? siblings : siblings.map((other) => readableName(other, clock));
-  return (
-    <NodeName
-      name={shown}
-      title={shown === name ? name : `${shown}\n${name}`}
-      isDecoded={shown !== name}
-      quietFrom={shown.length - quiet}
-      difference={differenceOf(shown, others)}
-    />
-  );
+  return <ReadablePath path={name} truncate among={around === '' ? [] : around.split('/')} quiet={quiet} />;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { differenceOf, nameHas, readableName } from '@/lib/base/readable-names';
+import { differenceOf, nameHas, readableName, readablePath } from '@/lib/base/readable-names';
 
 const provider = (host: number) =>
   `dubbo%3A%2F%2F10.0.0.${host}%3A20880%2Fcom.example.OrderService%3Fapplication%3Dorders%26side%3Dprovider`;
@@ -34,4 +34,32 @@ test('finds the first and last word in which a name differs from its siblings', 
 test('does not decode a name that would look like a path or hide characters', () => {
   for (const name of ['%2e%2e%2f%00', 'a%2Fb', 'a%E2%80%AEb', '%zz']) expect(readableName(name)).toBe(name);
   expect(readableName('a%20b')).toBe('a b');
+});
+
+const dubbo = (url: string) =>
+  encodeURIComponent(url.replace('?', '/com.example.OrderService?anyhost=true&'));
+
+test.each([
+  [provider(21), 'dubbo://10.0.0.21:20880'],
+  [dubbo('tri://[::1]:50051?application=a&group=gray&version=2.0'), 'tri://[::1]:50051 gray 2.0'],
+  [dubbo('consumer://10.0.0.5?application=shop&pid=7'), 'consumer://10.0.0.5 shop'],
+  [dubbo('condition://0.0.0.0?name=canary&rule=a%3Db'), 'condition://0.0.0.0 canary'],
+  [dubbo('dubbo://ann:secret@10.0.0.5:1?side=provider'), 'dubbo://10.0.0.5:1'],
+  [encodeURIComponent(`http://a:80/orders?q=${'x'.repeat(99)}`), 'http://a:80/orders'],
+  ['%41', 'A'],
+  ['%2F'.repeat(200), `${'%2F'.repeat(16)}…${'%2F'.repeat(5)}`],
+])('shortens %s to %s and a checksum', (name, wanted) => {
+  const [text, checksum] = readablePath(`/a/${name}`).split(' #');
+  expect(text).toBe(`/a/${wanted}`);
+  expect(checksum).toMatch(/^[\da-f]{6}$/);
+});
+
+test('the restarts of one provider have different short names', () => {
+  const starts = Array.from({ length: 500 }, (_, index) => 1_766_900_003_000 + index);
+  const names = starts.map((at) => readablePath(dubbo(`dubbo://10.0.0.5:20880?timestamp=${at}`)));
+  expect(new Set(names).size).toBe(starts.length);
+});
+
+test('a readable path shows hidden characters, also decoded ones', () => {
+  expect(readablePath('/a /b%20/c')).toBe('/a␣/b␣/c');
 });

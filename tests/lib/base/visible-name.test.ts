@@ -44,10 +44,11 @@ test('no two siblings look the same', () => {
   );
 });
 
-test('shows raw timestamps for siblings that fall in the same second', () => {
+test('shows milliseconds for siblings that fall in the same second', () => {
   const siblings = ['job-1766489040001', 'job-1766489040002', 'job-1766489041000'];
   expect(siblings.map((name) => distinctName(name, siblings))).toEqual([
-    ...siblings.slice(0, 2),
+    'job-2025-12-23 11:24:00.001',
+    'job-2025-12-23 11:24:00.002',
     'job-2025-12-23 11:24:01',
   ]);
 });

@@ -1,0 +1,55 @@
+'use client';
+
+import { useCallback, type ClipboardEvent } from 'react';
+import { clockOf } from '@/lib/base/format';
+import { checksumAtEnd, distinctName, readablePath, shortPath } from '@/lib/base/readable-names';
+import { useDisplay } from './display';
+import { NodeName } from './node-name';
+import { VisibleText } from './visible-text';
+
+/** Returns a function that makes a path or a name readable for a plain text: a title, a toast or a label. */
+export function useReadablePath(): (path: string) => string {
+  const { zone } = useDisplay();
+  return useCallback((path: string) => readablePath(path, clockOf(zone)), [zone]);
+}
+
+export interface ReadablePathProps {
+  /** A path, a relative path or a name, as it is stored. */
+  readonly path: string;
+  /** Fits it on one line in the mono face. Otherwise it is inline text in the surrounding style. */
+  readonly truncate?: boolean;
+  /** The paths shown near it, at most about a screenful. Truncation keeps the part that differs from them. */
+  readonly among?: readonly string[];
+  /** The number of trailing characters to dim when it is truncated. */
+  readonly quiet?: number;
+}
+
+/** A znode's path or name, decoded and short. Hovering shows the stored text, and copying all of it copies that. */
+export function ReadablePath({ path, truncate = false, among = [], quiet = 0 }: ReadablePathProps) {
+  const clock = clockOf(useDisplay().zone);
+  const shown = distinctName(path, among, clock);
+  const isDecoded = shown !== path;
+  const checksum = isDecoded ? (checksumAtEnd.exec(shown)?.[0].length ?? 0) : 0;
+  const stored = isDecoded ? { title: `${shown}\n${path}`, onCopy: copier(path) } : {};
+  if (truncate) {
+    // A name that stays encoded must be compared with the stored names.
+    const others = shown === shortPath(path, clock) ? among.map((other) => shortPath(other, clock)) : among;
+    const quietFrom = shown.length - (checksum || quiet);
+    return <NodeName name={shown} others={others} isDecoded={isDecoded} quietFrom={quietFrom} {...stored} />;
+  }
+  if (!isDecoded) return <VisibleText text={path} />;
+  return (
+    <span className="explained" {...stored}>
+      <VisibleText text={shown} />
+    </span>
+  );
+}
+
+/** A short name is useless in a command or a configuration, so a selection of all of it copies the stored text. */
+const copier = (path: string) => (event: ClipboardEvent<HTMLElement>) => {
+  const selected = (getSelection()?.toString() ?? '').replace(/\s/g, '');
+  const shown = (event.currentTarget.querySelector('.sr-only') ?? event.currentTarget).textContent;
+  if (selected !== shown.replace(/\s/g, '')) return;
+  event.clipboardData.setData('text/plain', path);
+  event.preventDefault();
+};
