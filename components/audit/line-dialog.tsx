@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { Link } from '@/components/ui/link';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { Time } from '@/components/ui/time';
 import { CopyLine } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
@@ -38,7 +39,7 @@ export function LineDialog({ line, onWho, onClose }: LineDialogProps) {
     cluster,
     path: line.cluster !== null && line.path !== null && (
       <Link href={pagePaths.tree(line.cluster, line.path)} className="link font-mono text-xs">
-        <VisibleText text={line.path} />
+        <ReadablePath path={line.path} />
       </Link>
     ),
     result: t(`results.${line.result}`),

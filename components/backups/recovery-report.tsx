@@ -3,10 +3,10 @@
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { Table, type Column } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { CopyLine, Num } from '@/components/ui/values';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { RecoveryBuild, RecoveryPlan } from '@/lib/api/recovery-builds';
 import { formatDuration, formatNumber } from '@/lib/base/format';
 import { pagePaths } from '@/lib/queries/paths';
@@ -124,7 +124,7 @@ function Losses(props: { readonly lost: Lost; readonly hasLaterSpans: boolean })
 function Path({ path }: { readonly path: string }) {
   return (
     <span className="font-mono text-xs break-all whitespace-normal">
-      <VisibleText text={path} />
+      <ReadablePath path={path} />
     </span>
   );
 }

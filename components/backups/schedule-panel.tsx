@@ -8,10 +8,10 @@ import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { Panel } from '@/components/ui/panel';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import { Time } from '@/components/ui/time';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { BackupSchedule } from '@/lib/api/backups';
 import { useBackupStep } from '@/lib/queries/backups';
 import { FileTable, type FileTableProps } from './file-table';
@@ -112,14 +112,13 @@ function ScheduleActions({ cluster, schedule, onEdit }: Omit<SchedulePanelProps,
 
 function ScheduleFacts({ schedule }: { readonly schedule: BackupSchedule }) {
   const t = useTranslations('backups.facts');
+  const readable = useReadablePath();
   const describeSchedule = useScheduleText();
   const { paths, when, timeZone, folder, destination, keep, nextAt, running, asked } = schedule;
   return (
     <dl className="flex flex-wrap gap-x-8 gap-y-2 px-3 py-2.5">
       <Fact name={t('paths')}>
-        <span className="font-mono text-xs break-all">
-          <VisibleText text={paths.join(', ')} />
-        </span>
+        <span className="font-mono text-xs break-all">{paths.map(readable).join(', ')}</span>
       </Fact>
       <Fact name={t('times')}>{describeSchedule(when, timeZone)}</Fact>
       <Fact name={t('last')}>

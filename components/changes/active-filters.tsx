@@ -5,8 +5,8 @@ import { useContext, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { PlanContext } from '@/components/ui/plan-offer';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { Switch } from '@/components/ui/switch';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useHomePath } from '@/lib/queries/permissions';
 import {
@@ -45,7 +45,7 @@ export function ActiveFilters({ cluster, params, onParams, mayUndo }: ActiveFilt
             onRemove={() => onParams({ path: null })}
             remove={t('dropFilter', { name: t('path') })}
           >
-            <VisibleText text={path} />
+            <ReadablePath path={path} />
           </Chip>
           <Switch checked={below} onChange={(next) => onParams({ below: next })} className="!text-xs">
             {t('below')}
@@ -82,16 +82,17 @@ export function ActiveFilters({ cluster, params, onParams, mayUndo }: ActiveFilt
 
 function HiddenChips({ params: { hide, ephemerals }, onParams }: FilterProps) {
   const t = useTranslations('changes.hide');
+  const readable = useReadablePath();
   return (
     <>
       {hide.map((path) => (
         <Chip
           key={path}
           name={t('hidden')}
-          remove={t('show', { path })}
+          remove={t('show', { path: readable(path) })}
           onRemove={() => onParams({ hide: hide.filter((other) => other !== path) })}
         >
-          <VisibleText text={path} />
+          <ReadablePath path={path} />
         </Chip>
       ))}
       {!ephemerals && (

@@ -3,6 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { OldNew } from '@/components/ui/change-row';
 import { useDisplay } from '@/components/ui/display';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ChangeRow, CopyEndpoints } from '@/lib/api/changes';
 import { itemUnitOf } from '@/lib/api/job-kinds';
@@ -71,8 +72,9 @@ interface CopySourceProps {
 /** The row's subject is the destination, so that a long source cannot push it out of sight. */
 function CopySource({ cluster, from, count }: CopySourceProps) {
   const t = useTranslations('changes.detail');
+  const readable = useReadablePath();
   const label = useCluster(from.cluster)?.label ?? from.cluster;
-  const source = from.cluster === cluster ? from.path : `${label} ${from.path}`;
+  const source = from.cluster === cluster ? readable(from.path) : `${label} ${readable(from.path)}`;
   const text = t('copied', { count, source });
   return (
     <span title={text}>

@@ -10,11 +10,11 @@ import { Dialog } from '@/components/ui/dialog';
 import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { Skeleton } from '@/components/ui/panel';
 import { PlanContext } from '@/components/ui/plan-offer';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import type { ValueChangeProps } from '@/components/ui/value-change';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useChange, useUndo } from '@/lib/queries/changes';
@@ -118,12 +118,13 @@ function useDetails(cluster: string, id: number, mayChange: boolean) {
 
 function useDirectUndo(cluster: string, onDone: () => void) {
   const t = useTranslations('journal.undo');
+  const readable = useReadablePath();
   const toast = useToast();
   const { mutate, isPending, error } = useUndo(cluster);
   const [reason, setReason] = useState('');
   const run = ({ id, path }: ChangeRow): void => {
     const onSuccess = (): void => {
-      toast({ tone: 'good', title: t('done'), detail: path });
+      toast({ tone: 'good', title: t('done'), detail: readable(path) });
       onDone();
     };
     mutate({ id, path, reason }, { onSuccess });
@@ -156,7 +157,7 @@ function Subject({ cluster, change }: { readonly cluster: string; readonly chang
   if (change.copy !== null) return <CopyRoute copy={change.copy} target={cluster} />;
   return (
     <span className="font-mono wrap-anywhere">
-      <VisibleText text={change.path} />
+      <ReadablePath path={change.path} />
     </span>
   );
 }

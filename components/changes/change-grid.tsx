@@ -4,6 +4,7 @@ import { EyeOff } from 'lucide-react';
 import { useId, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { useReadablePath } from '@/components/ui/readable-path';
 import type { ChangeRow } from '@/lib/api/changes';
 import { parentPath } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
@@ -181,6 +182,7 @@ function GridRow({ grid, id, line, index, heightPx, isExpanded, onExpand, onOpen
 /** Shortcuts for the pointer. The details of a change have the same actions. */
 function HoverActions({ grid, group }: { readonly grid: ChangeGridProps; readonly group: ChangeGroup }) {
   const t = useTranslations('changes');
+  const readable = useReadablePath();
   const mayChange = useCluster(grid.cluster)?.refusesChanges === null;
   const { subject, items } = group;
   const path = items.length > 1 && subject.endsWith('*') ? parentPath(subject) : subject;
@@ -191,8 +193,8 @@ function HoverActions({ grid, group }: { readonly grid: ChangeGridProps; readonl
         <button
           type="button"
           tabIndex={-1}
-          aria-label={t('hide.path', { path })}
-          title={t('hide.path', { path })}
+          aria-label={t('hide.path', { path: readable(path) })}
+          title={t('hide.path', { path: readable(path) })}
           onClick={() => onHide(path)}
           className="flex size-6 items-center justify-center rounded-base text-ink-3 hover:bg-selected hover:text-ink"
         >

@@ -4,6 +4,7 @@ import { Eye, Radio } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { useCluster } from '@/lib/queries/clusters';
 import { useLiveState } from '@/lib/queries/live';
 import { watchKey } from '@/lib/queries/live-client';
@@ -12,6 +13,7 @@ import type { LiveChanges } from './use-live-changes';
 /** Says whether a watch reports other clients' changes, on a cluster without a recorder. */
 export function LiveBadge({ cluster, live }: { readonly cluster: string; readonly live: LiveChanges }) {
   const t = useTranslations('changes.live');
+  const readable = useReadablePath();
   const { connection, watches } = useLiveState();
   const session = useCluster(cluster)?.session.state;
   const { target, tooMany } = live;
@@ -38,7 +40,11 @@ export function LiveBadge({ cluster, live }: { readonly cluster: string; readonl
   const watch = status === undefined ? 'connecting' : status.active ? 'open' : 'inactive';
   const shown = connection !== 'open' ? connection : watch;
   return (
-    <Badge tone={shown === 'open' ? 'good' : 'warn'} icon={Radio} title={t('hint', { path: target.path })}>
+    <Badge
+      tone={shown === 'open' ? 'good' : 'warn'}
+      icon={Radio}
+      title={t('hint', { path: readable(target.path) })}
+    >
       {t(`states.${shown}`)}
     </Badge>
   );

@@ -2,6 +2,7 @@
 
 import { Undo2 } from 'lucide-react';
 import { useTranslations } from 'use-intl';
+import { useReadablePath } from '@/components/ui/readable-path';
 import type { ChangeResponse } from '@/lib/api/changes';
 import type { UndoOffer } from './undo-offer';
 
@@ -13,6 +14,7 @@ export interface UndoFactsProps {
 /** Says what an undo does and what it cannot restore, or why there is none. */
 export function UndoFacts({ data: { change, undo }, offer }: UndoFactsProps) {
   const t = useTranslations('journal.undo');
+  const readable = useReadablePath();
   const isPlanned = offer?.kind === 'job' || offer?.kind === 'subtree' || offer?.kind === 'planned';
   // The facts above say who undid it. A user who may change nothing has no use for the rest.
   if (offer === null && (change.undoneBy !== null || undo.block === null)) return null;
@@ -34,7 +36,7 @@ export function UndoFacts({ data: { change, undo }, offer }: UndoFactsProps) {
           <ul className="mt-1 list-disc pl-4 text-xs">
             {undo.counters?.map((counter) => (
               <li key={counter.path} className="break-words">
-                {t('counter', counter)}
+                {t('counter', { ...counter, path: readable(counter.path) })}
               </li>
             ))}
             {undo.loses.map((loss) => (

@@ -2,6 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { Link } from '@/components/ui/link';
+import { useReadableText } from '@/components/ui/readable-path';
 import type { CheckResult } from '@/lib/api/checks';
 import { pagePaths } from '@/lib/queries/paths';
 
@@ -17,6 +18,7 @@ const previewMax = 5;
 /** Shows how many znodes fail the check, and lists the first ones. */
 export function CheckResultSummary({ cluster, result, isPreview = false }: CheckResultSummaryProps) {
   const t = useTranslations('checks.result');
+  const readableText = useReadableText();
   const { state, total, wrong, unread } = result;
   const findings = isPreview ? result.findings.slice(0, previewMax) : result.findings;
   const more = wrong + unread - findings.length;
@@ -28,10 +30,10 @@ export function CheckResultSummary({ cluster, result, isPreview = false }: Check
           {findings.map(({ path, text }) => (
             <li key={path}>
               {isPreview ? (
-                text
+                readableText(text)
               ) : (
                 <Link href={pagePaths.tree(cluster, path)} className="link inline-block">
-                  {text}
+                  {readableText(text)}
                 </Link>
               )}
             </li>

@@ -8,6 +8,7 @@ import { OldNew } from '@/components/ui/change-row';
 import { useDisplay } from '@/components/ui/display';
 import { SearchInput } from '@/components/ui/input';
 import { Skeleton } from '@/components/ui/panel';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { VisibleText } from '@/components/ui/visible-text';
@@ -122,6 +123,7 @@ interface LineProps {
 
 function Line({ row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
   const t = useTranslations('compare.list');
+  const readable = useReadablePath();
   const Icon = isOpen ? ChevronDown : ChevronRight;
   return (
     <li className="border-b border-line last:border-b-0">
@@ -129,7 +131,7 @@ function Line({ row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
         {onMark !== null && (
           <input
             type="checkbox"
-            aria-label={t('select', { path: row.path })}
+            aria-label={t('select', { path: readable(row.path) })}
             checked={isMarked}
             disabled={row.is === 'unread'}
             onChange={() => onMark(!isMarked)}
@@ -144,7 +146,7 @@ function Line({ row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
           <Icon aria-hidden size={13} className="text-ink-3" />
           <ListMark list={row.is} />
           <span className="font-mono text-xs break-all">
-            <VisibleText text={row.path} />
+            <ReadablePath path={row.path} />
           </span>
           <Preview row={row} />
         </button>

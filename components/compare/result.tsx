@@ -8,10 +8,10 @@ import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { Panel } from '@/components/ui/panel';
 import { ProgressBar } from '@/components/ui/progress-bar';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { Segmented } from '@/components/ui/segmented';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
 import type { ValueChangeProps } from '@/components/ui/value-change';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { Certainty } from '@/lib/api/certainty';
 import type { ComparisonList, ComparisonView } from '@/lib/api/comparisons';
 import type { JobRequest } from '@/lib/api/jobs';
@@ -260,6 +260,7 @@ interface SyncActionsProps {
 
 function SyncActions({ view, counts, marked, onSync }: SyncActionsProps) {
   const t = useTranslations('compare.bring');
+  const readable = useReadablePath();
   const { side } = view.right;
   if (counts.left + counts.right + counts.different === 0) return null;
   if (side.kind !== 'tree' || side.at !== undefined)
@@ -286,9 +287,7 @@ function SyncActions({ view, counts, marked, onSync }: SyncActionsProps) {
           disabled={isStale}
           onClick={() => sync({ lists: ['left', 'different', 'right'] })}
         >
-          <span className="truncate">
-            <VisibleText text={t('all', { path: side.path })} />
-          </span>
+          <span className="truncate">{t('all', { path: readable(side.path) })}</span>
         </Button>
       )}
       <Button disabled={isStale || counts.left === 0} onClick={() => sync({ lists: ['left'] })}>

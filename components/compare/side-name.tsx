@@ -2,6 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { ClusterPathLabel } from '@/components/ui/copy-route';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { Time } from '@/components/ui/time';
 import type { ComparedSide } from '@/lib/api/comparisons';
 
@@ -10,7 +11,7 @@ export function SideName({ side }: { readonly side: ComparedSide }) {
   if (side.kind === 'upload')
     return (
       <span className="font-mono text-xs wrap-anywhere">
-        {side.name ?? t('kinds.upload')} {side.path === '/' ? '' : side.path}
+        {side.name ?? t('kinds.upload')} {side.path !== '/' && <ReadablePath path={side.path} />}
       </span>
     );
   return (

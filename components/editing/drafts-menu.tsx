@@ -4,7 +4,7 @@ import { PencilLine } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Menu, MenuItem } from '@/components/ui/menu';
-import { VisibleText } from '@/components/ui/visible-text';
+import { ReadablePath } from '@/components/ui/readable-path';
 import type { DraftKey } from '@/lib/queries/draft-store';
 
 export interface DraftsMenuProps {
@@ -31,7 +31,7 @@ export function DraftsMenu({ drafts, onOpen }: DraftsMenuProps) {
           onSelect={() => onOpen(draft)}
         >
           <span className="line-clamp-2 max-w-60 font-mono text-xs wrap-anywhere">
-            <VisibleText text={draft.path} />
+            <ReadablePath path={draft.path} />
           </span>
         </MenuItem>
       ))}

@@ -1,6 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { useToast } from '@/components/ui/toast';
 import type { UndoBlock } from '@/lib/api/changes';
 import { ApiError } from '@/lib/api/errors';
@@ -18,6 +19,7 @@ export interface SavedChange {
 /** Returns a function that reports a saved change, and offers to undo it. */
 export function useSavedToast(cluster: string): (saved: SavedChange) => void {
   const t = useTranslations('editing.undo');
+  const readable = useReadablePath();
   const errors = useTranslations('errors');
   const blocks = useTranslations('journal.undo.blocks');
   const toast = useToast();
@@ -25,14 +27,14 @@ export function useSavedToast(cluster: string): (saved: SavedChange) => void {
   const undo = async (id: number, { path, reason }: SavedChange): Promise<void> => {
     try {
       await mutateAsync({ id, path, reason });
-      toast({ tone: 'good', title: t('done'), detail: path });
+      toast({ tone: 'good', title: t('done'), detail: readable(path) });
     } catch (error) {
       const cause = error instanceof ApiError ? errors(`${error.code}.title`) : (error as Error).message;
       const block = error instanceof ApiError ? (error.details['block'] as UndoBlock | undefined) : undefined;
       toast({
         tone: 'danger',
         title: cause,
-        detail: block === undefined ? t('failed', { path }) : blocks(block),
+        detail: block === undefined ? t('failed', { path: readable(path) }) : blocks(block),
       });
     }
   };
@@ -40,6 +42,11 @@ export function useSavedToast(cluster: string): (saved: SavedChange) => void {
     const { title, path, change } = saved;
     const action =
       change === null ? undefined : { label: t('action'), onClick: () => void undo(change, saved) };
-    toast({ tone: 'good', title, detail: title.includes(path) ? undefined : path, action });
+    toast({
+      tone: 'good',
+      title,
+      detail: title.includes(readable(path)) ? undefined : readable(path),
+      action,
+    });
   };
 }

@@ -18,6 +18,7 @@ import { useRegisteredActions } from '@/components/ui/actions';
 import { cx } from '@/components/ui/cx';
 import { Dialog } from '@/components/ui/dialog';
 import { Input } from '@/components/ui/input';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { KeyHint } from '@/components/ui/values';
 import { useSessionNames } from '@/lib/queries/client-details';
@@ -206,6 +207,7 @@ interface EntryRowProps {
 
 function EntryRow({ id, entry, current, onHover, onChoose }: EntryRowProps) {
   const t = useTranslations('frame.palette');
+  const readable = useReadablePath();
   const action = entry.kind === 'action' ? entry.action : null;
   const isName =
     ['action', 'page', 'cluster', 'client'].includes(entry.kind) ||
@@ -235,14 +237,14 @@ function EntryRow({ id, entry, current, onHover, onChoose }: EntryRowProps) {
           disabled ? 'text-ink-3' : action?.danger === true && 'text-danger-text',
         )}
       >
-        {paletteLabelOf(entry)}
+        {!isName && 'path' in entry ? <ReadablePath path={entry.path} truncate /> : paletteLabelOf(entry)}
       </span>
       <span className="ml-auto flex min-w-0 items-center gap-2 text-xs text-ink-3">
         <span className="truncate">
           {entry.kind === 'action'
-            ? (entry.action.hint ?? entry.subject)
+            ? (entry.action.hint ?? readable(entry.subject))
             : entry.kind === 'bookmark' && entry.name !== ''
-              ? entry.path
+              ? readable(entry.path)
               : entry.kind !== 'path' && t(entry.kind)}
         </span>
         {current && !disabled && <KeyHint keys={['↵']} />}

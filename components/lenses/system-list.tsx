@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Input } from '@/components/ui/input';
 import { Panel } from '@/components/ui/panel';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { LensView } from '@/lib/api/lenses';
 import { ToneIcon } from './finding-list';
@@ -67,7 +68,7 @@ export function SystemList({ lenses, selected, onSelect }: SystemListProps) {
                   <VisibleText text={systemLabelOf(lens)} />
                 </span>
                 <span className="block font-mono text-xs text-ink-2">
-                  <VisibleText text={lens.root} />
+                  <ReadablePath path={lens.root} />
                 </span>
               </span>
             </button>

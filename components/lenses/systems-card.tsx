@@ -3,7 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import { VisibleText } from '@/components/ui/visible-text';
+import { ReadablePath } from '@/components/ui/readable-path';
 import type { LensView } from '@/lib/api/lenses';
 import { useLenses } from '@/lib/queries/lenses';
 import { pagePaths } from '@/lib/queries/paths';
@@ -53,7 +53,7 @@ function SystemRow({ cluster, lens }: { readonly cluster: string; readonly lens:
       <ToneIcon tone={state === 'good' ? (worst?.tone ?? state) : state} />
       <div className="min-w-0">
         <Link href={pagePaths.systems(cluster, { system, root })} className="link font-medium wrap-anywhere">
-          {systemName(system)} <VisibleText text={root} />
+          {systemName(system)} <ReadablePath path={root} />
         </Link>
         <p className="text-sm wrap-anywhere text-ink-2">
           {(worst && firstSentence(worst.text)) ??

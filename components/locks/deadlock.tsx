@@ -3,7 +3,7 @@
 import { TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
-import { VisibleText } from '@/components/ui/visible-text';
+import { ReadablePath } from '@/components/ui/readable-path';
 import type { DeadlockCycle } from '@/lib/api/locks';
 
 /** Shows a cycle of sessions that wait for each other. */
@@ -26,7 +26,7 @@ export function Deadlock({ cluster, cycle }: { readonly cluster: string; readonl
                 holder: () => name(index + 1),
                 path: () => (
                   <code className="text-xs">
-                    <VisibleText text={path} />
+                    <ReadablePath path={path} />
                   </code>
                 ),
               })}

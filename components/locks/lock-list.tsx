@@ -10,8 +10,8 @@ import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { SearchInput } from '@/components/ui/input';
-import { NodeName } from '@/components/ui/node-name';
 import { Panel, Skeleton } from '@/components/ui/panel';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { EmptyState } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Unknown } from '@/components/ui/values';
@@ -114,6 +114,7 @@ export function LockList({ cluster, list, onOpen, onRelease }: LockListProps) {
 
 function usePathColumn(onOpen: (path: string) => void): Column<LockRow> {
   const t = useTranslations('locks');
+  const readable = useReadablePath();
   const problems = useTranslations('problems');
   return useMemo(
     () => ({
@@ -124,12 +125,12 @@ function usePathColumn(onOpen: (path: string) => void): Column<LockRow> {
         <>
           <button
             type="button"
-            aria-label={path}
+            aria-label={readable(path)}
             onClick={() => onOpen(path)}
             className="link block max-w-full"
           >
             {/* An election without a queue consists of a single znode. */}
-            <NodeName name={kind === 'leader' ? joinPath(path, holder.name) : path} />
+            <ReadablePath path={kind === 'leader' ? joinPath(path, holder.name) : path} truncate />
           </button>
           <span className="block text-xs text-ink-3">
             {t(`kinds.${use}`)}
@@ -144,7 +145,7 @@ function usePathColumn(onOpen: (path: string) => void): Column<LockRow> {
         </>
       ),
     }),
-    [t, problems, onOpen],
+    [t, readable, problems, onOpen],
   );
 }
 
@@ -154,6 +155,7 @@ function useLockColumns(
   onRelease: LockListProps['onRelease'],
 ): readonly Column<LockRow>[] {
   const t = useTranslations('locks');
+  const readable = useReadablePath();
   const path = usePathColumn(onOpen);
   return useMemo((): readonly Column<LockRow>[] => {
     const release: Column<LockRow> = {
@@ -163,7 +165,7 @@ function useLockColumns(
       phone: 'aside',
       cell: (row) => (
         <Button
-          aria-label={t('release.of', { path: row.path })}
+          aria-label={t('release.of', { path: readable(row.path) })}
           onClick={() =>
             onRelease?.({
               path: row.path,
@@ -224,5 +226,5 @@ function useLockColumns(
       },
       ...(onRelease === null ? [] : [release]),
     ];
-  }, [cluster, path, onRelease, t]);
+  }, [cluster, path, onRelease, t, readable]);
 }

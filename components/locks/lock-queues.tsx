@@ -8,9 +8,9 @@ import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { formatNumber } from '@/lib/base/format';
-import { NodeName } from '@/components/ui/node-name';
 import { SequenceLimitNote } from '@/components/ui/sequence-limit-note';
 import { Panel } from '@/components/ui/panel';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
@@ -42,6 +42,7 @@ export interface LockQueuesProps {
 export function LockQueues(props: LockQueuesProps) {
   const { cluster, locks, searched, busy, onRefresh, onBack, onRelease } = props;
   const t = useTranslations('locks');
+  const readable = useReadablePath();
   const words = useTranslations('sessions');
   const watches = useReadWatches(cluster);
   const waits = locks.queues.some(({ entries }) => entries.some(({ waitsFor }) => waitsFor !== null));
@@ -57,7 +58,7 @@ export function LockQueues(props: LockQueuesProps) {
         </Button>
         <h2 className="min-w-0 text-sm">
           <Link href={pagePaths.tree(cluster, locks.path)} className="link">
-            <NodeName name={locks.path} />
+            <ReadablePath path={locks.path} truncate />
           </Link>
         </h2>
         <span className="ml-auto flex flex-wrap items-center gap-2">
@@ -93,7 +94,7 @@ export function LockQueues(props: LockQueuesProps) {
         </p>
       )}
       {locks.queues.length === 0 && (
-        <EmptyState icon={ListOrdered} title={t('none', { path: locks.path })}>
+        <EmptyState icon={ListOrdered} title={t('none', { path: readable(locks.path) })}>
           {t('noneNext', { count: locks.children })} {!searched && t('noneSearch')}
         </EmptyState>
       )}
@@ -227,7 +228,7 @@ function useColumns({ cluster, path, queue, onRelease }: QueueProps): readonly C
         className: 'max-w-72',
         cell: ({ name }) => (
           <Link href={pagePaths.tree(cluster, joinPath(path, name))} className="link block">
-            <NodeName name={name} />
+            <ReadablePath path={name} truncate />
           </Link>
         ),
       },

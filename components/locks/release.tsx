@@ -19,6 +19,7 @@ import type { LockEntry, LockOwner } from '@/lib/api/locks';
 import { joinPath } from '@/lib/protocol/path';
 import { usePlannedJob } from '@/lib/queries/planned-job';
 import { EquivalentCommands } from '@/components/ui/equivalent-commands';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { deleteCommands } from '@/lib/shell/changes';
 
 /** A request to take a lock away from its holder. */
@@ -42,6 +43,7 @@ interface ReleaseDialogProps {
 /** Deletes a holder's znode with the same plan, checks and audit entry as any deletion, and shows who is affected. */
 export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDialogProps) {
   const t = useTranslations('locks.release');
+  const readable = useReadablePath();
   const common = useTranslations('common');
   const toast = useToast();
   const cancel = useRef<HTMLButtonElement>(null);
@@ -52,7 +54,7 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
     cluster.id,
     { kind: 'deleteTree', paths: [znode], czxid: holder.czxid ?? undefined },
     () => {
-      toast({ tone: 'good', title: t('done'), detail: path });
+      toast({ tone: 'good', title: t('done'), detail: readable(path) });
       onDone();
     },
   );
@@ -62,7 +64,7 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
     onClose();
   };
   const requested = (): void => {
-    toast({ tone: 'good', title: t('requested'), detail: path });
+    toast({ tone: 'good', title: t('requested'), detail: readable(path) });
     onClose();
   };
   const isGone = (isApiError(error) && meansGone(error)) || (view !== undefined && foundNothing(view));
@@ -124,7 +126,7 @@ function Parties({ cluster, release }: { readonly cluster: string; readonly rele
     <dl className="grid grid-cols-[max-content_minmax(0,1fr)] gap-x-3 gap-y-1 rounded-base border border-line px-3 py-2">
       <dt className="text-ink-2">{t('deletes')}</dt>
       <dd className="font-mono text-xs break-all">
-        <VisibleText text={joinPath(path, holder.name)} />
+        <ReadablePath path={joinPath(path, holder.name)} />
       </dd>
       <dt className="text-ink-2">{t('holder')}</dt>
       <dd className="break-all">

@@ -6,8 +6,8 @@ import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
-import { NodeName } from '@/components/ui/node-name';
 import { Panel, Skeleton } from '@/components/ui/panel';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Num } from '@/components/ui/values';
@@ -34,6 +34,7 @@ const titles = {
 
 export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProps) {
   const t = useTranslations('locks');
+  const readable = useReadablePath();
   const common = useTranslations('common');
   const { locale } = useDisplay();
   const { query, stop } = useLockScan(cluster, id);
@@ -54,7 +55,7 @@ export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProp
       title={
         <span className="flex items-center gap-1.5">
           {running && <LoaderCircle aria-hidden size={14} className="animate-spin text-accent-text" />}
-          <span className="wrap-anywhere">{t(titles[scan.state], { path: scan.path })}</span>
+          <span className="wrap-anywhere">{t(titles[scan.state], { path: readable(scan.path) })}</span>
         </span>
       }
       note={
@@ -118,13 +119,8 @@ function useColumns(onOpen: (path: string) => void): readonly Column<Found>[] {
         head: t('columns.node'),
         className: 'max-w-96',
         cell: ({ path }) => (
-          <button
-            type="button"
-            aria-label={path}
-            onClick={() => onOpen(path)}
-            className="link block max-w-full"
-          >
-            <NodeName name={path} />
+          <button type="button" onClick={() => onOpen(path)} className="link block max-w-full">
+            <ReadablePath path={path} truncate />
           </button>
         ),
       },

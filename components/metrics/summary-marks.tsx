@@ -3,6 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
+import { useReadableText } from '@/components/ui/readable-path';
 import { Time } from '@/components/ui/time';
 import { Tooltip } from '@/components/ui/tooltip';
 import { VisibleText } from '@/components/ui/visible-text';
@@ -28,6 +29,7 @@ const listedMax = 5;
 /** An icon above each group of marks. It names the events, and opens Metrics at their time. */
 export function SummaryMarks({ entries, range, margin, hrefAt, isRepeat }: SummaryMarksProps) {
   const t = useTranslations('metrics.summary');
+  const readableText = useReadableText();
   const describe = useTimelineEntryText();
   return (
     <div
@@ -42,7 +44,7 @@ export function SummaryMarks({ entries, range, margin, hrefAt, isRepeat }: Summa
           <>
             {group.slice(0, listedMax).map((entry, index) => (
               <p key={index} className="wrap-anywhere">
-                <Time at={entry.at} /> <VisibleText text={describe(entry).what} />
+                <Time at={entry.at} /> <VisibleText text={readableText(describe(entry).what)} />
               </p>
             ))}
             {group.length > listedMax && <p>{t('more', { count: group.length - listedMax })}</p>}

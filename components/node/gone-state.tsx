@@ -6,8 +6,8 @@ import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { PlanContext } from '@/components/ui/plan-offer';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { EmptyState } from '@/components/ui/states';
-import { VisibleText } from '@/components/ui/visible-text';
 import { nodeName, parentPath } from '@/lib/protocol/path';
 import { useRestoreDeleted } from '@/lib/queries/deleted-subtree';
 import { usePointInTime } from '@/lib/queries/point-in-time';
@@ -50,6 +50,7 @@ export function GoneState(props: GoneStateProps) {
 
 function GoneNow({ cluster, path, seen, bookmark, refusal, onCreate, onGo }: GoneStateProps) {
   const t = useTranslations('node');
+  const readable = useReadablePath();
   const tPlaces = useTranslations('places');
   const deletion = useLastChange(cluster, path, null);
   const mayCreate = refusal('edit', 'at', path) === null;
@@ -63,7 +64,7 @@ function GoneNow({ cluster, path, seen, bookmark, refusal, onCreate, onGo }: Gon
   const actions = (
     <>
       {trimmed !== path && trimmed !== '' && (
-        <Button onClick={() => onGo(trimmed)}>{t('gone.withoutBlanks', { path: trimmed })}</Button>
+        <Button onClick={() => onGo(trimmed)}>{t('gone.withoutBlanks', { path: readable(trimmed) })}</Button>
       )}
       <Button onClick={() => onGo(parentPath(path))}>{t('actions.parent')}</Button>
       {mayCreate && (
@@ -81,7 +82,7 @@ function GoneNow({ cluster, path, seen, bookmark, refusal, onCreate, onGo }: Gon
           {t.rich('gone.parentGone', {
             path: () => (
               <span className="font-mono text-xs wrap-anywhere">
-                <VisibleText text={top} />
+                <ReadablePath path={top} />
               </span>
             ),
           })}

@@ -6,6 +6,7 @@ import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
+import { useReadableText } from '@/components/ui/readable-path';
 import { Time } from '@/components/ui/time';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ClusterView } from '@/lib/api/clusters';
@@ -89,6 +90,7 @@ const failuresShownMax = 2;
 export function NodeNotices(props: NodeStatusProps) {
   const { cluster, path } = props;
   const t = useTranslations('node.checks');
+  const readableText = useReadableText();
   const failing = useChecksAt(cluster.id, path).filter(({ state }) => state === 'failing');
   return (
     <>
@@ -105,7 +107,7 @@ export function NodeNotices(props: NodeStatusProps) {
             </Link>
           }
         >
-          <VisibleText text={finding ?? ''} />
+          <VisibleText text={readableText(finding ?? '')} />
         </NoticeBar>
       ))}
     </>

@@ -5,8 +5,8 @@ import { EyeOff, Milestone } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { EmptyState } from '@/components/ui/states';
-import { VisibleText } from '@/components/ui/visible-text';
 import { joinPath } from '@/lib/protocol/path';
 import { useChildren } from '@/lib/queries/children';
 import { pagePaths } from '@/lib/queries/paths';
@@ -53,7 +53,7 @@ function ChildLinks({ cluster, path, onGo }: Omit<RestrictedStateProps, 'error'>
   return data?.names.slice(0, namesMax).map((name) => (
     <Button key={name} onClick={() => onGo(joinPath(path, name))}>
       <span className="font-mono text-xs">
-        <VisibleText text={name} />
+        <ReadablePath path={name} />
       </span>
     </Button>
   ));

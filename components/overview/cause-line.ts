@@ -1,12 +1,12 @@
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { remainingCauses } from '@/lib/api/causes';
 import type { Reasoning } from '@/lib/api/evidence';
 import { originSentences } from '@/lib/api/problem-figures';
 import { problemKinds } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import { inLanguage } from '@/lib/base/localized-text';
-import { visibleName } from '@/lib/base/visible-name';
 
 const namedMax = 3;
 
@@ -27,11 +27,12 @@ export function useCauseLine(): (problem: Reasoning) => string | undefined {
 /** Returns a function that names a problem's znode and client in one line, unless its title does. */
 export function useOriginLine(): (problem: Problem) => string | undefined {
   const t = useTranslations('problems.origin');
+  const readable = useReadablePath();
   const { locale } = useDisplay();
   return (problem) => {
     if (problemKinds[problem.kind].place === null) return undefined;
     const sentences = originSentences(problem, locale).map(({ key, values, subject }) =>
-      t.markup(key, { ...values, subject: () => visibleName(subject.text) }),
+      t.markup(key, { ...values, subject: () => readable(subject.text) }),
     );
     return sentences.join(' ') || undefined;
   };

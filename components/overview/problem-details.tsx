@@ -9,9 +9,9 @@ import { useDisplay } from '@/components/ui/display';
 import { ReasoningView } from '@/components/ui/evidence';
 import { Link } from '@/components/ui/link';
 import { useProblemText } from '@/components/ui/problem-text';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { RecoveryLink } from '@/components/ui/recovery-link';
 import { CopyLine } from '@/components/ui/values';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { originSentences, problemCommand, type OriginSentence } from '@/lib/api/problem-figures';
 import { problemKinds } from '@/lib/api/problem-kinds';
@@ -142,7 +142,7 @@ function Subject({
   }
   return (
     <Link href={pagePaths.tree(cluster, subject.text)} className="link font-mono text-xs break-all">
-      <VisibleText text={subject.text} />
+      <ReadablePath path={subject.text} />
     </Link>
   );
 }

@@ -18,6 +18,7 @@ import { isApiError } from '@/lib/api/errors';
 import type { QuotaLimits, QuotaResponse } from '@/lib/api/quotas';
 import { useQuota, useSetQuota } from '@/lib/queries/quotas';
 import { EquivalentCommands } from '@/components/ui/equivalent-commands';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { quotaCommands } from '@/lib/shell/changes';
 import { LimitFields } from './limit-fields';
 import { Enforcement, OtherQuotas, QuotaChanges, QuotaUsageFacts } from './quota-facts';
@@ -35,6 +36,7 @@ export interface QuotaDialogProps {
 /** Shows a path's usage and limits, and previews what saving changes. */
 export function QuotaDialog(props: QuotaDialogProps) {
   const t = useTranslations('quota');
+  const readable = useReadablePath();
   const common = useTranslations('common');
   const query = useQuota(props.cluster.id, props.path);
   if (query.data !== undefined) return <QuotaEditor {...props} quota={query.data} />;
@@ -43,7 +45,7 @@ export function QuotaDialog(props: QuotaDialogProps) {
       open
       cluster={props.cluster}
       onOpenChange={(open) => !open && props.onClose()}
-      title={t('title', { path: props.path })}
+      title={t('title', { path: readable(props.path) })}
       footer={<Button onClick={props.onClose}>{common('close')}</Button>}
     >
       {query.error === null ? (
@@ -60,13 +62,19 @@ type EditorProps = QuotaDialogProps & { readonly quota: QuotaResponse };
 /** Writes the limits, or deletes the quota, if it is still the one that the form shows. */
 function useSave({ cluster, path, quota }: EditorProps, reason: string, onSaved: () => void) {
   const t = useTranslations('quota');
+  const readable = useReadablePath();
   const report = useSavedToast(cluster.id);
   const { mutateAsync } = useSetQuota(cluster.id);
   return useMutation({
     mutationFn: (limits: QuotaLimits | null) =>
       mutateAsync({ path, limits, version: quota.version, czxid: quota.czxid, reason }),
     onSuccess: ({ limits, change }) => {
-      report({ title: t(limits === null ? 'deleted' : 'saved', { path }), path, change, reason });
+      report({
+        title: t(limits === null ? 'deleted' : 'saved', { path: readable(path) }),
+        path,
+        change,
+        reason,
+      });
       onSaved();
     },
   });
@@ -101,6 +109,7 @@ function TheirChanges({ base, quota }: { readonly base: QuotaForm; readonly quot
 function QuotaEditor(props: EditorProps) {
   const { cluster, path, quota, refused, onClose } = props;
   const t = useTranslations('quota');
+  const readable = useReadablePath();
   const common = useTranslations('common');
   const edit = useQuotaEdit(cluster.id, path, quota);
   const { form, reason, merge } = edit;
@@ -127,7 +136,7 @@ function QuotaEditor(props: EditorProps) {
         losesInput={false}
         cluster={cluster}
         onOpenChange={(open) => !open && !save.isPending && onClose()}
-        title={t('title', { path })}
+        title={t('title', { path: readable(path) })}
         description={t('description')}
         initialFocus={first}
         footer={
@@ -198,12 +207,13 @@ interface ConfirmDeleteProps {
 
 function ConfirmDelete({ cluster, path, open, busy, onClose, onConfirm }: ConfirmDeleteProps) {
   const t = useTranslations('quota');
+  const readable = useReadablePath();
   return (
     <AlertDialog
       open={open}
       cluster={cluster}
       onOpenChange={(next) => !next && !busy && onClose()}
-      title={t('deleteTitle', { path })}
+      title={t('deleteTitle', { path: readable(path) })}
       confirm={t('delete')}
       danger
       busy={busy}

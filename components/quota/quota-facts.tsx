@@ -3,6 +3,7 @@
 import { TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { Bytes, CopyLine, Num } from '@/components/ui/values';
 import type { QuotaResponse } from '@/lib/api/quotas';
@@ -35,7 +36,9 @@ export function OtherQuotas({ quota }: { readonly quota: QuotaResponse }) {
       <p className="font-medium text-warn-text">{t(quota.above === null ? 'below' : 'above')}</p>
       <ul className="font-mono text-xs break-all">
         {paths.map((path) => (
-          <li key={path}>{path}</li>
+          <li key={path}>
+            <ReadablePath path={path} />
+          </li>
         ))}
       </ul>
       <p className="text-ink-2">{t('nested')}</p>

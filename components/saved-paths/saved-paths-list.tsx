@@ -5,8 +5,8 @@ import { useState, type FormEvent, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { Input } from '@/components/ui/input';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { CompactEmptyState } from '@/components/ui/states';
-import { VisibleText } from '@/components/ui/visible-text';
 import { bookmarkNameMax, bookmarksMax, type Bookmark } from '@/lib/base/saved-paths';
 import { useSavedPaths, type SavedPathsStore } from '@/lib/queries/saved-paths';
 
@@ -85,13 +85,12 @@ function GoButton({
   return (
     <button
       type="button"
-      title={path}
       onClick={() => onGo(path)}
       className="flex min-h-7 min-w-0 grow items-center gap-2 rounded-base px-2 text-left hover:bg-hover"
     >
       {name !== '' && <span className="shrink-0 font-medium">{name}</span>}
-      <span className="truncate font-mono text-xs text-ink-2">
-        <VisibleText text={path} />
+      <span className="min-w-0 text-ink-2">
+        <ReadablePath path={path} truncate />
       </span>
     </button>
   );
@@ -106,6 +105,7 @@ interface BookmarkRowProps {
 function BookmarkRow({ bookmark, store, onGo }: BookmarkRowProps) {
   const { path, name } = bookmark;
   const t = useTranslations('places');
+  const readable = useReadablePath();
   const common = useTranslations('common');
   const [draft, setDraft] = useState<string | null>(null);
   const submit = (event: FormEvent): void => {
@@ -119,8 +119,8 @@ function BookmarkRow({ bookmark, store, onGo }: BookmarkRowProps) {
         <form onSubmit={submit} className="flex min-h-8 items-center gap-1">
           <Input
             autoFocus
-            aria-label={t('name', { path })}
-            placeholder={path}
+            aria-label={t('name', { path: readable(path) })}
+            placeholder={readable(path)}
             maxLength={bookmarkNameMax}
             value={draft}
             onChange={(event) => setDraft(event.target.value)}
@@ -141,8 +141,16 @@ function BookmarkRow({ bookmark, store, onGo }: BookmarkRowProps) {
   return (
     <li className="flex min-h-8 items-center">
       <GoButton path={path} name={name} onGo={onGo} />
-      <IconButton icon={Pencil} label={t('renameOf', { path })} onClick={() => setDraft(name)} />
-      <IconButton icon={X} label={t('removeOf', { path })} onClick={() => store.toggle(path)} />
+      <IconButton
+        icon={Pencil}
+        label={t('renameOf', { path: readable(path) })}
+        onClick={() => setDraft(name)}
+      />
+      <IconButton
+        icon={X}
+        label={t('removeOf', { path: readable(path) })}
+        onClick={() => store.toggle(path)}
+      />
     </li>
   );
 }

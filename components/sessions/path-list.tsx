@@ -2,7 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { Link } from '@/components/ui/link';
-import { NodeName } from '@/components/ui/node-name';
+import { ReadablePath } from '@/components/ui/readable-path';
 import type { TruncatedPaths } from '@/lib/api/sessions';
 import { pagePaths } from '@/lib/queries/paths';
 
@@ -16,7 +16,7 @@ export function PathList({ cluster, paths }: { readonly cluster: string; readonl
         {paths.paths.map((path) => (
           <li key={path} className="flex">
             <Link href={pagePaths.tree(cluster, path)} className="link block min-w-0 py-1">
-              <NodeName name={path} />
+              <ReadablePath path={path} truncate />
             </Link>
           </li>
         ))}

@@ -10,8 +10,8 @@ import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { SearchInput } from '@/components/ui/input';
-import { NodeName } from '@/components/ui/node-name';
 import { Skeleton } from '@/components/ui/panel';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { Segmented } from '@/components/ui/segmented';
 import { sortRows } from '@/components/ui/sort';
@@ -190,7 +190,7 @@ function PathTable({ reading, address }: TableProps) {
         head: t('path'),
         width: 'minmax(180px, 1fr)',
         sortKey: ({ path }) => path,
-        cell: ({ path }) => <NodeName name={path} />,
+        cell: ({ path }) => <ReadablePath path={path} truncate />,
       },
       {
         key: 'watchers',
@@ -294,16 +294,17 @@ function useOrdered<Row>(
 function Watchers(props: { readonly cluster: string; readonly path: string; readonly onClose: () => void }) {
   const { cluster, path, onClose } = props;
   const t = useTranslations('sessions.watches');
+  const readable = useReadablePath();
   const { data } = useWatchers(cluster, path);
   return (
     <section
-      aria-label={t('watchersOf', { path })}
+      aria-label={t('watchersOf', { path: readable(path) })}
       onKeyDown={(event) => event.key === 'Escape' && onClose()}
       className="min-w-0 overflow-clip rounded-base border border-line bg-surface"
     >
       <header className="flex min-h-9 items-center gap-1 border-b border-line py-1 pr-1 pl-3">
         <h2 className="min-w-0 grow text-xs">
-          <NodeName name={path} />
+          <ReadablePath path={path} truncate />
         </h2>
         <IconButton icon={X} label={t('close')} onClick={onClose} />
       </header>

@@ -8,8 +8,8 @@ import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { MissingParts } from '@/components/ui/missing-parts';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { ExportView } from '@/lib/api/transfer';
 import { forgetExport, useExport, useStartExport, type FollowedExport } from '@/lib/queries/exports';
 
@@ -54,7 +54,7 @@ function ExportRow({ item }: { readonly item: FollowedExport }) {
       <StateIcon state={state} />
       <div className="min-w-0 grow">
         <p role={isOver && state !== 'done' ? 'alert' : 'status'} className="font-medium wrap-anywhere">
-          {t.rich(`titles.${state}`, { path: () => <VisibleText text={path} /> })}
+          {t.rich(`titles.${state}`, { path: () => <ReadablePath path={path} /> })}
         </p>
         {view !== undefined && <Amount view={view} />}
         {view !== undefined && (!isOver || state === 'done') && <TreeOriginNote origin={view} />}

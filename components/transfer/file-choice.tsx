@@ -6,6 +6,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Field, Input } from '@/components/ui/input';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { Switch } from '@/components/ui/switch';
 import { joinPath } from '@/lib/protocol/path';
 import { droppedFiles, listedFiles, type FileSelection } from './chosen-files';
@@ -102,6 +103,7 @@ interface ZnodePreviewProps {
 
 function ZnodePreview({ to, chosen, keepTop, asItIs }: ZnodePreviewProps) {
   const t = useTranslations('transfer');
+  const readable = useReadablePath();
   const names = asItIs ? chosen.files.map(({ name }) => name) : chosen.names;
   if (names === null) return null;
   const files = names.filter((name) => !name.endsWith('/'));
@@ -109,7 +111,7 @@ function ZnodePreview({ to, chosen, keepTop, asItIs }: ZnodePreviewProps) {
   const below = chosen.top === null || keepTop ? first : first.slice(chosen.top.length + 1);
   return (
     <p className="text-xs break-words text-ink-2">
-      {t('becomes', { count: files.length, path: joinPath(to, below) })}
+      {t('becomes', { count: files.length, path: readable(joinPath(to, below)) })}
     </p>
   );
 }

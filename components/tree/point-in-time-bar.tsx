@@ -3,6 +3,7 @@
 import { ArchiveRestore, FolderClock, History, X } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { Time } from '@/components/ui/time';
 import { useRecorder } from '@/lib/queries/recorder';
 import { PointInTimePicker } from './point-in-time-picker';
@@ -22,6 +23,7 @@ export interface PointInTimeBarProps {
 /** A banner for the tree at a point in time. It offers to return to the live tree, or to restore the subtree. */
 export function PointInTimeBar({ cluster, at, path, onTime, refused, onRestore }: PointInTimeBarProps) {
   const t = useTranslations('tree.moment');
+  const readable = useReadablePath();
   const since = useRecorder(cluster).data?.kept?.since ?? null;
   return (
     <section
@@ -47,7 +49,7 @@ export function PointInTimeBar({ cluster, at, path, onTime, refused, onRestore }
         <Button
           icon={ArchiveRestore}
           disabled={refused !== null}
-          title={refused ?? t('restoreHint', { path })}
+          title={refused ?? t('restoreHint', { path: readable(path) })}
           onClick={onRestore}
         >
           {t('restore')}

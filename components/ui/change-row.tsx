@@ -9,6 +9,7 @@ import type { ChangeAction } from './change-kinds';
 import { cx } from './cx';
 import { useDisplay } from './display';
 import { Link } from './link';
+import { ReadablePath, useReadablePath } from './readable-path';
 import { Time } from './time';
 import { VisibleText } from './visible-text';
 
@@ -103,17 +104,9 @@ export function ChangeRow(props: ChangeRowProps) {
 function Subject({ subject, isUndone = false, className }: ChangeRowProps & { readonly className?: string }) {
   const classes = cx(cell, controls, 'order-2 flex-1', isUndone && 'text-ink-3 line-through', className);
   if (typeof subject !== 'string') return <span className={classes}>{subject}</span>;
-  const isPath = subject.startsWith('/');
   return (
-    // A long path loses its beginning, because its end distinguishes it from its neighbours.
-    <span
-      title={subject}
-      dir={isPath ? 'rtl' : undefined}
-      className={cx(classes, isPath && 'text-left font-mono text-xs')}
-    >
-      <bdi dir="ltr">
-        <VisibleText text={subject} />
-      </bdi>
+    <span title={subject} className={classes}>
+      {subject.startsWith('/') ? <ReadablePath path={subject} truncate /> : <VisibleText text={subject} />}
     </span>
   );
 }
@@ -121,9 +114,11 @@ function Subject({ subject, isUndone = false, className }: ChangeRowProps & { re
 function Action(props: ChangeRowProps) {
   const { action, subject, repeats = 1, hasMore, expanded, onToggle, isNested = false, onOpen, href } = props;
   const t = useTranslations('changeRow');
+  const readable = useReadablePath();
   const { locale } = useDisplay();
   const { icon: Icon, label, tone } = action;
-  const name = typeof subject === 'string' ? t('open', { action: label, subject }) : undefined;
+  const words = typeof subject === 'string' && subject.startsWith('/') ? readable(subject) : subject;
+  const name = typeof words === 'string' ? t('open', { action: label, subject: words }) : undefined;
   // The control's ::before covers the row, so that a click anywhere opens it.
   const control =
     'min-w-0 truncate text-left before:absolute before:inset-0 focus-visible:outline-none focus-visible:before:outline-2 focus-visible:before:-outline-offset-2 focus-visible:before:outline-accent-text';

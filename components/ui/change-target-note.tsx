@@ -1,10 +1,10 @@
-import { VisibleText } from './visible-text';
+import { ReadablePath } from './readable-path';
 
 /** The full path that a dialog changes. The dialog's frame names the cluster. */
 export function ChangeTargetNote({ path }: { readonly path: string }) {
   return (
     <span className="block font-mono text-xs leading-5 text-ink wrap-anywhere">
-      <VisibleText text={path} />
+      <ReadablePath path={path} />
     </span>
   );
 }

@@ -6,7 +6,7 @@ import type { CopyEndpoints } from '@/lib/api/changes';
 import { joinPath } from '@/lib/protocol/path';
 import { useNamedCluster } from '@/lib/queries/clusters';
 import { ClusterName } from './cluster-name';
-import { VisibleText } from './visible-text';
+import { ReadablePath } from './readable-path';
 
 export interface CopyRouteProps {
   readonly copy: CopyEndpoints;
@@ -37,7 +37,7 @@ export function ClusterPathLabel({ cluster, path }: ClusterPathLabelProps) {
       {/* A cluster that is no longer configured has no colour. */}
       {view === undefined ? <span>{cluster}</span> : <ClusterName cluster={view} />}
       <span className="font-mono text-xs wrap-anywhere">
-        <VisibleText text={path} />
+        <ReadablePath path={path} />
       </span>
     </span>
   );

@@ -1,5 +1,5 @@
 import type { ClipboardEventHandler } from 'react';
-import { differenceOf, type Difference } from '@/lib/base/readable-names';
+import { checksumAtEnd, differenceOf } from '@/lib/base/readable-names';
 import { cx } from './cx';
 import { VisibleText } from './visible-text';
 
@@ -19,48 +19,76 @@ export interface NodeNameProps {
   readonly isDecoded?: boolean;
 }
 
-/** A znode's name, truncated to fit without hiding the part that differs from its siblings. */
+/** A name or a path, truncated to fit without hiding the part that differs. Pages use `ReadablePath` for znodes. */
 export function NodeName(props: NodeNameProps) {
   const { name, quietFrom = name.length, title = name, others = [], onCopy } = props;
-  const difference = differenceOf(name, others);
   const look = cx('min-w-0 font-mono text-xs whitespace-pre', props.isDecoded === true && 'explained');
-  const boundaries = cutsOf(name, difference);
-  const part = (from: number, to: number) => <Part name={name} from={from} to={to} quietFrom={quietFrom} />;
-  if (boundaries.length === 0) {
+  const segments = segmentsOf(name, others).filter(({ from }, index, all) => from !== all[index + 1]?.from);
+  const parts = segments.map(({ from }, index) => (
+    <bdi key={index} dir="ltr">
+      <Part name={name} from={from} to={segments[index + 1]?.from ?? name.length} quietFrom={quietFrom} />
+    </bdi>
+  ));
+  if (segments.length === 1) {
     return (
-      <span className={cx('block truncate', look)} title={title} onCopy={onCopy}>
-        {part(0, name.length)}
+      <span className={cx('block', segments[0]!.look, look)} title={title} onCopy={onCopy}>
+        {parts}
       </span>
     );
   }
-  const last = boundaries.length - 1;
   return (
-    <span className={cx('flex', look)} title={title} onCopy={onCopy}>
+    <span className={cx('flex overflow-hidden', look)} title={title} onCopy={onCopy}>
       {/* Screen readers would read the segments as separate words, so they get the whole name here. */}
       <span className="sr-only select-none">{name}</span>
-      {[0, ...boundaries].map((from, index) => (
-        <span key={index} aria-hidden className={segmentClass(index, last, difference !== null)}>
-          {part(from, boundaries[index] ?? name.length)}
+      {segments.map((segment, index) => (
+        <span key={index} aria-hidden className={segment.look}>
+          {parts[index]}
         </span>
       ))}
     </span>
   );
 }
 
-/** Returns the indexes at which a new segment begins. */
-function cutsOf(name: string, difference: Difference | null): number[] {
-  if (name.length <= tailLength * 2) return [];
-  if (difference === null) return [name.length - tailLength];
-  const { first, last } = difference;
-  const cuts = first > 5 ? [first] : [];
-  return last - first > 16 ? [...cuts, last] : cuts;
+interface Segment {
+  readonly from: number;
+  /** Segments shrink in turn: common parts first, and the differing part last. */
+  readonly look: string;
 }
 
-/** Segments shrink in turn: the common prefix first, and the differing part last. */
-function segmentClass(index: number, last: number, differs: boolean): string {
-  if (!differs) return index === 0 ? 'truncate' : 'shrink-0';
-  if (index === 0) return 'min-w-[5ch] shrink-[100000] truncate';
-  return index <= last ? 'min-w-[12ch] shrink-[300] truncate' : 'min-w-0 truncate';
+const whole = { from: 0, look: 'truncate' };
+/** A long path loses its beginning, because its end distinguishes it from its neighbours. */
+const withoutStart = 'truncate text-left [direction:rtl]';
+const shortUrl = /^(.*?)([a-z][a-z\d+.-]*:\/\/)([^ /]*)[^#]*( #[\da-f]{6})$/i;
+
+function segmentsOf(name: string, others: readonly string[]): Segment[] {
+  const url = checksumAtEnd.test(name) ? shortUrl.exec(name) : null;
+  if (url !== null) {
+    const [, parent = '', protocol = '', host = '', checksum = ''] = url;
+    return [
+      { from: 0, look: cx('shrink-[100000000]', withoutStart) },
+      { from: parent.length, look: 'truncate' },
+      { from: parent.length + protocol.length, look: 'max-w-[calc(100%-8ch)] shrink-0 truncate' },
+      {
+        from: parent.length + protocol.length + host.length,
+        look: 'shrink-[10000] overflow-hidden text-ellipsis',
+      },
+      { from: name.length - checksum.length, look: 'shrink-0' },
+    ];
+  }
+  const difference = differenceOf(name, others);
+  if (difference === null && name.startsWith('/')) return [{ from: 0, look: withoutStart }];
+  if (name.length <= tailLength * 2) return [whole];
+  if (difference === null) return [whole, { from: name.length - tailLength, look: 'shrink-0' }];
+  const { first, last } = difference;
+  const cuts = [...(first > 5 ? [first] : []), ...(last - first > 16 ? [last] : [])];
+  if (cuts.length === 0) return [whole];
+  return [
+    { from: 0, look: 'min-w-[5ch] shrink-[100000] truncate' },
+    ...cuts.map((from, index) => ({
+      from,
+      look: index < cuts.length - 1 ? 'min-w-[12ch] shrink-[300] truncate' : 'truncate',
+    })),
+  ];
 }
 
 interface PartProps {

@@ -2,7 +2,7 @@
 
 import { useCallback, type ClipboardEvent } from 'react';
 import { clockOf } from '@/lib/base/format';
-import { checksumAtEnd, distinctName, readablePath, shortPath } from '@/lib/base/readable-names';
+import { checksumAtEnd, distinctName, readablePath, shortenUrls, shortPath } from '@/lib/base/readable-names';
 import { useDisplay } from './display';
 import { NodeName } from './node-name';
 import { VisibleText } from './visible-text';
@@ -11,6 +11,12 @@ import { VisibleText } from './visible-text';
 export function useReadablePath(): (path: string) => string {
   const { zone } = useDisplay();
   return useCallback((path: string) => readablePath(path, clockOf(zone)), [zone]);
+}
+
+/** Returns a function that shortens the encoded names in a sentence that the server wrote. */
+export function useReadableText(): (text: string) => string {
+  const { zone } = useDisplay();
+  return useCallback((text: string) => shortenUrls(text, clockOf(zone)), [zone]);
 }
 
 export interface ReadablePathProps {

@@ -13,6 +13,7 @@ import { useDisplay } from './display';
 import { Link } from './link';
 import { PlanOffer } from './plan-offer';
 import { cx } from './cx';
+import { ReadablePath, useReadablePath, useReadableText } from './readable-path';
 import { scrollInDialog } from './scroll-in-dialog';
 import { CopyLine } from './values';
 
@@ -56,7 +57,7 @@ export function CompactEmptyState({ icon: Icon = Inbox, title, children }: Empty
 
 export interface ErrorStateProps {
   readonly error: unknown;
-  /** The affected path or member, shown unchanged. */
+  /** The affected path or member. */
   readonly subject?: string;
   readonly onRetry?: () => void;
   /** Buttons for further next steps. */
@@ -72,7 +73,11 @@ export function ErrorState({ error, subject, onRetry, actions, className }: Erro
     <div role="alert" className={cx('flex flex-col items-center gap-2 px-4 py-8 text-center', className)}>
       <CircleAlert aria-hidden size={20} className="text-danger-text" />
       <p className="text-sm font-medium">{errorText.title}</p>
-      {subject !== undefined && <p className="font-mono text-xs break-all text-ink-2">{subject}</p>}
+      {subject !== undefined && (
+        <p className="font-mono text-xs break-all text-ink-2">
+          <ReadablePath path={subject} />
+        </p>
+      )}
       <p className="max-w-prose text-sm text-balance text-ink-2">{errorText.next}</p>
       {errorText.enableWith !== null && <CopyLine line={errorText.enableWith} what={t('configLine')} />}
       {errorText.detail !== null && (
@@ -126,7 +131,9 @@ export function ErrorNote({ error, subject, onRetry, actions, className }: Error
         <p className={cx('font-medium', tone)}>
           {errorText.title}
           {subject !== undefined && (
-            <span className="ml-1.5 font-mono text-xs font-normal break-all">{subject}</span>
+            <span className="ml-1.5 font-mono text-xs font-normal break-all">
+              <ReadablePath path={subject} />
+            </span>
           )}
         </p>
         <p className="text-ink-2">{errorText.next}</p>
@@ -155,12 +162,14 @@ export interface ErrorText {
 /** Translates an error. Every `ApiErrorCode` needs its own text, or this does not compile. */
 export function useErrorText(error: unknown): ErrorText {
   const t = useTranslations('errors');
+  const readableText = useReadableText();
+  const readable = useReadablePath();
   const past = useTranslations('recorder.certainty');
   const { locale, zone } = useDisplay();
   const check = outcomeCheckOf(error);
   if (check !== null) {
     const { found, why, path } = check;
-    const next = t(`lost.${why}`, { path: path ?? '' });
+    const next = t(`lost.${why}`, { path: readable(path ?? '') });
     return { title: t(`lostAnswer.${found}`), next, detail: null, enableWith: null };
   }
   const certainty = error instanceof ApiError && (error.details['certainty'] as Certainty | undefined);
@@ -185,7 +194,7 @@ export function useErrorText(error: unknown): ErrorText {
       title: t(`${error.code}.title`),
       next: t(`${error.code}.next`),
       // The message would only repeat the configuration line.
-      detail: error.message === '' || typeof line === 'string' ? null : error.message,
+      detail: error.message === '' || typeof line === 'string' ? null : readableText(error.message),
       enableWith: typeof line === 'string' ? line : null,
     };
   }

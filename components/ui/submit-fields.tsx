@@ -3,6 +3,7 @@
 import { UserCheck } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { ConfirmButton, type ConfirmButtonProps } from './confirm-button';
+import { useReadablePath } from './readable-path';
 import { ReasonField } from './reason-field';
 import { Switch } from './switch';
 import { useToast } from './toast';
@@ -62,7 +63,8 @@ export function SubmitButton({ submission, danger, disabled, children, ...rest }
 /** Returns a function that reports a submitted change of a path. */
 export function useSubmittedToast(): (mode: SubmitState['mode'], path: string) => void {
   const t = useTranslations('node.approval.submitted');
+  const readable = useReadablePath();
   const toast = useToast();
   return (mode, path) =>
-    toast({ tone: 'good', title: t(mode === 'emergency' ? 'emergency' : 'request'), detail: path });
+    toast({ tone: 'good', title: t(mode === 'emergency' ? 'emergency' : 'request'), detail: readable(path) });
 }

@@ -3,7 +3,7 @@
 import { ChevronRight } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
-import { VisibleText } from '@/components/ui/visible-text';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { pathNames } from '@/lib/protocol/path';
 import { DrillLink } from './path-links';
 import type { UsageUrlState } from './use-usage-url-state';
@@ -27,7 +27,7 @@ export function Breadcrumbs({ url }: { readonly url: UsageUrlState }) {
                 index === names.length ? 'bg-selected font-semibold' : 'text-accent-text',
               )}
             >
-              <VisibleText text={name} />
+              <ReadablePath path={name} />
             </DrillLink>
           </li>
         ))}

@@ -7,8 +7,8 @@ import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
-import { NodeName } from '@/components/ui/node-name';
 import { Panel } from '@/components/ui/panel';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { saveText } from '@/components/ui/save-text';
 import { sortRows } from '@/components/ui/sort';
 import { Table, type Column } from '@/components/ui/table';
@@ -104,7 +104,7 @@ function useColumns({ cluster, url, root, result, snapshotAt }: ChildrenTablePro
             path={joinPath(root.path, name)}
             className={children > 0 ? 'link min-w-0 py-1' : 'min-w-0 py-1'}
           >
-            <NodeName name={name} />
+            <ReadablePath path={name} truncate />
           </DrillLink>
           {unreadable > 0 && (
             <Badge tone="warn" icon={EyeOff} title={t('unreadable', { count: unreadable })}>

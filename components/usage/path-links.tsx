@@ -5,8 +5,8 @@ import type { ComponentProps } from 'react';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { Tooltip } from '@/components/ui/tooltip';
-import { visibleName } from '@/lib/base/visible-name';
 import { isSystem } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
@@ -59,13 +59,14 @@ export interface PathLinksProps {
 /** Links a znode to the tree, to its changes and to a plan that deletes its old children. */
 export function PathLinks({ cluster, path, hasChildren }: PathLinksProps) {
   const t = useTranslations('usage.links');
+  const readable = useReadablePath();
   const { isWritable, mayClean } = useCleanup(cluster, path);
 
   const link = (name: 'tree' | 'changes' | 'cleanup', Icon: LucideIcon, href: string) => (
     <Tooltip content={t(name)}>
       <Link
         href={href}
-        aria-label={t('of', { action: t(name), path: visibleName(path) })}
+        aria-label={t('of', { action: t(name), path: readable(path) })}
         className="inline-flex size-6 items-center justify-center rounded-base text-ink-3 hover:bg-selected hover:text-accent-text"
       >
         <Icon aria-hidden size={14} />

@@ -3,8 +3,8 @@
 import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { NodeName } from '@/components/ui/node-name';
 import { Panel } from '@/components/ui/panel';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { ShareBar } from './cells';
 import { DrillLink, PathLinks } from './path-links';
 import type { UsageUrlState } from './use-usage-url-state';
@@ -57,7 +57,7 @@ export function Ranking({ cluster, url, title, color, rows, actions, empty, ...n
                 path={path}
                 className="col-span-full max-w-fit min-w-0 py-1 hover:text-accent-text sm:col-span-1"
               >
-                <NodeName name={path} />
+                <ReadablePath path={path} truncate />
               </DrillLink>
               <div className="tnum row-start-2 flex min-h-5 flex-wrap items-center gap-x-2 text-xs text-ink-3">
                 {detail}

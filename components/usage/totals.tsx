@@ -2,8 +2,8 @@
 
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { UsageMeasure, UsageResult } from '@/lib/api/usage';
 import { DrillLink } from './path-links';
 import { mainSubtree, type UsageNode } from './usage-tree';
@@ -58,7 +58,7 @@ function Answer({ url, root, result }: Omit<TotalsProps, 'isSnapshot'>) {
       b: (text) => <strong className="tnum font-semibold">{text}</strong>,
       path: () => (
         <DrillLink url={url} path={node.path} className="link font-mono text-sm font-semibold">
-          <VisibleText text={node.path} />
+          <ReadablePath path={node.path} />
         </DrillLink>
       ),
     });

@@ -12,10 +12,9 @@ import {
 } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { shortcutOf } from '@/components/ui/shortcuts';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { UsageMeasure } from '@/lib/api/usage';
-import { visibleName } from '@/lib/base/visible-name';
 import { parentPath } from '@/lib/protocol/path';
 import { neighbour, tileHeadPx, tilesOf, type Tile } from './treemap-layout';
 import type { UsageNode } from './usage-tree';
@@ -127,7 +126,7 @@ function Description({ tile, root, by }: { readonly tile: Tile } & Omit<TreemapP
   return (
     <>
       <span className="truncate font-mono text-ink">
-        <VisibleText text={(node ?? parent).path} />
+        <ReadablePath path={(node ?? parent).path} />
       </span>
       <span className="text-ink-2">
         {node === null ? `${t(restKey(by))}: ${amount(by, value)}` : size(node)}
@@ -150,13 +149,14 @@ interface TileProps extends Omit<TreemapProps, 'root'> {
 
 const TileView = memo(function TileView({ tile, id, isActive = false, depth, ...shared }: TileProps) {
   const t = useTranslations('usage.map');
+  const readable = useReadablePath();
   const { amount, size } = useFigures();
   const { node, parent, value, color, x, y, width, height, tiles } = tile;
   const { by, onOpen, onPoint } = shared;
   const tint = (percent: number): string => `color-mix(in oklab, ${color} ${percent}%, var(--surface))`;
   const percent = tints[tiles.length === 0 ? Math.max(1, depth) : depth]!;
   const name =
-    node === null ? t(restKey(by)) : visibleName(node.path.slice(parent.path.length).replace(/^\//, ''));
+    node === null ? t(restKey(by)) : readable(node.path.slice(parent.path.length).replace(/^\//, ''));
 
   const label = `${name}: ${node === null ? amount(by, value) : size(node)}`;
   return (

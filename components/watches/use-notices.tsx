@@ -4,8 +4,8 @@ import { useRouter } from 'next/navigation';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { OldNew } from '@/components/ui/change-row';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { useToast } from '@/components/ui/toast';
-import { visibleName } from '@/lib/base/visible-name';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { covers } from './coverage';
@@ -26,6 +26,7 @@ export interface NoticeOptions {
 /** Announces new changes. There is only ever one toast, which the next change replaces. */
 export function useNotices(cluster: string, log: ShownLog, { isListed, isWriting }: NoticeOptions): void {
   const t = useTranslations('watches');
+  const readable = useReadablePath();
   const toast = useToast();
   const router = useRouter();
   const textOf = useEntryText();
@@ -49,7 +50,7 @@ export function useNotices(cluster: string, log: ShownLog, { isListed, isWriting
     const { action, subject, note, target } = textOf(entry);
     const title = t('notice', {
       action: action.label,
-      subject: visibleName(subject),
+      subject: readable(subject),
       count: entry.group === 'subtree' ? 1 : entry.unseen,
     });
     const preview = entry.group === undefined ? entry.preview : undefined;

@@ -5,8 +5,8 @@ import { Badge } from '@/components/ui/badge';
 import { useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
 import { ChangeRow, ChangeRows, OldNew } from '@/components/ui/change-row';
 import { useDisplay } from '@/components/ui/display';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { formatDuration } from '@/lib/base/format';
-import { visibleName } from '@/lib/base/visible-name';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
 import { unseenOf, type WatchEntry } from './watch-log';
@@ -23,6 +23,7 @@ export interface EntryText {
 /** Returns the words of an entry, which rows, toasts and desktop notifications share. */
 export function useEntryText(): (entry: WatchEntry) => EntryText {
   const t = useTranslations('watches');
+  const readable = useReadablePath();
   const actionOf = useChangeAction();
   const { locale } = useDisplay();
   return (entry) => {
@@ -37,7 +38,7 @@ export function useEntryText(): (entry: WatchEntry) => EntryText {
     }
     const notes = [
       group === 'subtree' && t('notes.znodes', { count: entry.repeats }),
-      group === 'siblings' && t('notes.latest', { name: visibleName(nodeName(path)) }),
+      group === 'siblings' && t('notes.latest', { name: readable(nodeName(path)) }),
       children?.from !== undefined && t('notes.childrenFrom', { from: children.from, to: children.to }),
       children !== undefined && children.from === undefined && t('children', { count: children.to }),
       omitted !== undefined && t(`omitted.${omitted}`),
@@ -85,7 +86,7 @@ export function WatchRows({ cluster, entries, seen }: WatchRowsProps) {
             action={action}
             subject={subject}
             repeats={entry.group === 'subtree' ? 1 : entry.repeats}
-            detail={<EntryDetail entry={entry} note={note} />}
+            detail={(note !== '' || entry.preview !== undefined) && <EntryDetail entry={entry} note={note} />}
             who={entry.by === null ? undefined : t(`by.${entry.by}`)}
             status={unseenOf(entry, seen) > 0 ? <Badge tone="accent">{t('new')}</Badge> : undefined}
             href={target === null ? undefined : pagePaths.tree(cluster, target)}

@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { buttonClass, IconButton } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { Table, type Column } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { Tooltip } from '@/components/ui/tooltip';
@@ -28,6 +29,7 @@ const tones: Readonly<Record<WatchStatus['state'], Tone>> = {
 
 export function WatchTable({ cluster, log }: { readonly cluster: string; readonly log: ShownLog }) {
   const t = useTranslations('watches');
+  const readable = useReadablePath();
   const { watches, put } = useWatchList(cluster);
   const statusOf = useWatchStatus(cluster);
   const columns: readonly Column<Watch>[] = [
@@ -36,12 +38,8 @@ export function WatchTable({ cluster, log }: { readonly cluster: string; readonl
       head: t('columns.path'),
       className: 'w-[30%] max-w-0',
       cell: ({ path }) => (
-        <Link
-          href={pagePaths.tree(cluster, path)}
-          title={path}
-          className="link block truncate font-mono text-xs"
-        >
-          <VisibleText text={path} />
+        <Link href={pagePaths.tree(cluster, path)} className="link block">
+          <ReadablePath path={path} truncate />
         </Link>
       ),
     },
@@ -50,7 +48,7 @@ export function WatchTable({ cluster, log }: { readonly cluster: string; readonl
       head: t('mode'),
       cell: ({ path, mode }) => (
         <ModeSelect
-          label={t('modeOf', { path })}
+          label={t('modeOf', { path: readable(path) })}
           value={mode}
           onChange={(next) => put({ path, mode: next })}
         />
@@ -140,14 +138,15 @@ function Current({ cluster, watch, status, marks }: CurrentProps) {
 
 function Actions({ cluster, watch }: { readonly cluster: string; readonly watch: Watch }) {
   const t = useTranslations('watches');
+  const readable = useReadablePath();
   const { put, remove } = useWatchList(cluster);
   const { path, isMuted = false } = watch;
   return (
     <span className="flex justify-end">
-      <Tooltip content={t('history', { path })}>
+      <Tooltip content={t('history', { path: readable(path) })}>
         <Link
           href={pagePaths.changes(cluster, path)}
-          aria-label={t('history', { path })}
+          aria-label={t('history', { path: readable(path) })}
           className={buttonClass('quiet', 'w-7 !px-0')}
         >
           <History aria-hidden size={15} />
@@ -155,10 +154,10 @@ function Actions({ cluster, watch }: { readonly cluster: string; readonly watch:
       </Tooltip>
       <IconButton
         icon={isMuted ? BellOff : Bell}
-        label={t(isMuted ? 'unmute' : 'mute', { path })}
+        label={t(isMuted ? 'unmute' : 'mute', { path: readable(path) })}
         onClick={() => put({ ...watch, isMuted: !isMuted })}
       />
-      <IconButton icon={X} label={t('stopPath', { path })} onClick={() => remove(path)} />
+      <IconButton icon={X} label={t('stopPath', { path: readable(path) })} onClick={() => remove(path)} />
     </span>
   );
 }

@@ -43,7 +43,7 @@ export const checksumAtEnd = / #[\da-f]{6}$/;
  * Returns the name as every page shows it. A name that loses information ends in a checksum of the stored name, so that
  * it differs from other names even where they are not known.
  */
-export function shortName(name: string, clock: Clock = utcClock): string {
+function shortName(name: string, clock: Clock = utcClock): string {
   const whole = readableName(name, clock);
   if (!percent.test(name)) return whole;
   if (whole.length <= shortLengthMax) {
@@ -80,6 +80,13 @@ export function shortPath(path: string, clock: Clock = utcClock): string {
 /** Returns a path or a name for a plain text, such as a title: short, and with its hidden characters visible. */
 export const readablePath = (path: string, clock: Clock = utcClock): string =>
   visibleName(shortPath(path, clock));
+
+/** A final period belongs to the sentence. */
+const urlInText = /(?<![\w%.+-])[a-z][a-z\d+.-]*%3A%2F%2F[\w%.*+~-]*[\w%*+~-]/gi;
+
+/** Shortens the encoded URLs in a sentence whose paths are not known separately, such as a message of the server. */
+export const shortenUrls = (text: string, clock: Clock = utcClock): string =>
+  text.replace(urlInText, (name) => shortName(name, clock));
 
 /** Returns the short form, or the stored one if another path or name in the list would look the same. */
 export function distinctName(name: string, siblings: readonly string[], clock: Clock = utcClock): string {

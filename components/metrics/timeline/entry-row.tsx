@@ -8,6 +8,7 @@ import { IconButton } from '@/components/ui/button';
 import { ChangeRow, ChangeRows, OldNew } from '@/components/ui/change-row';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { useReadableText } from '@/components/ui/readable-path';
 import { VisibleText } from '@/components/ui/visible-text';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Note, TimelineEntry } from '@/lib/api/timeline';
@@ -74,6 +75,7 @@ const wrapped = 'block py-1 whitespace-pre-wrap wrap-anywhere';
 
 function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: TimelineEntry }) {
   const t = useTranslations('timeline');
+  const readableText = useReadableText();
   const { cluster, pinnedAt } = list;
   const { locale } = useDisplay();
   const { action, subject, detail, who } = useTimelineEntryText()(entry);
@@ -105,7 +107,7 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
           subject={
             isSentence ? (
               <span className={wrapped}>
-                {kind === 'note' ? subject : <VisibleText text={subject} />}
+                {kind === 'note' ? subject : <VisibleText text={readableText(subject)} />}
                 {duration && <span className="text-xs whitespace-nowrap text-ink-2"> · {duration}</span>}
               </span>
             ) : (

@@ -7,6 +7,7 @@ import { ChangeRow, ChangeRows } from '@/components/ui/change-row';
 import { Dialog } from '@/components/ui/dialog';
 import { useDisplay } from '@/components/ui/display';
 import { Panel, Skeleton } from '@/components/ui/panel';
+import { useReadableText } from '@/components/ui/readable-path';
 import { CompactEmptyState, ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import { VisibleText } from '@/components/ui/visible-text';
@@ -117,6 +118,7 @@ function Metrics({ reply }: { readonly reply: MetricChangesResponse }) {
 
 function Events({ cluster, from, to }: Lookback) {
   const t = useTranslations('metrics.changed');
+  const readableText = useReadableText();
   const textOf = useTimelineEntryText();
   const { data, error, refetch } = useTimeline(cluster, { range: '15m', from, to, refresh: 'off' });
   if (data === undefined)
@@ -134,7 +136,7 @@ function Events({ cluster, from, to }: Lookback) {
         const { action, subject, detail, who } = textOf(entry);
         const wrapped = (
           <span className="block py-1 whitespace-normal wrap-anywhere">
-            <VisibleText text={subject} />
+            <VisibleText text={readableText(subject)} />
           </span>
         );
         const href = pageOfEntry(cluster, entry);

@@ -2,6 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { Field } from '@/components/ui/input';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { Select } from '@/components/ui/select';
 import { permissionLetters, presetNames } from '@/lib/api/acl-rules';
 import type { ClusterView } from '@/lib/api/clusters';
@@ -21,6 +22,7 @@ interface AclFieldProps {
 
 export function AclField({ cluster, ancestor, parentAcl, chosen, isChecked, onChange }: AclFieldProps) {
   const t = useTranslations('node.create');
+  const readable = useReadablePath();
   const common = useTranslations('common');
   const choice = aclChoiceOf(chosen, parentAcl);
   const warning = aclWarningOf(choice, parentAcl);
@@ -41,7 +43,11 @@ export function AclField({ cluster, ancestor, parentAcl, chosen, isChecked, onCh
           placeholder={parentAcl === undefined ? common('loading') : t('aclChoose')}
           onChange={onChange}
           options={[
-            { value: 'parent', label: t('aclParent', { path: ancestor }), disabled: parentAcl?.acl === null },
+            {
+              value: 'parent',
+              label: t('aclParent', { path: readable(ancestor) }),
+              disabled: parentAcl?.acl === null,
+            },
             ...presetNames.map((preset) => ({ value: preset, label: t(`aclPresets.${preset}`) })),
           ]}
         />
@@ -55,7 +61,7 @@ export function AclField({ cluster, ancestor, parentAcl, chosen, isChecked, onCh
       )}
       {warning !== null && (
         <p role="status" className="rounded-base bg-warn-soft px-3 py-2 text-sm wrap-anywhere text-warn-text">
-          {t(`aclWarnings.${warning}`, { path: ancestor })}
+          {t(`aclWarnings.${warning}`, { path: readable(ancestor) })}
         </p>
       )}
     </div>

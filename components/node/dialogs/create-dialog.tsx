@@ -16,10 +16,10 @@ import { ErrorNote } from '@/components/ui/states';
 import { SubmitButton, SubmitFields } from '@/components/ui/submit-fields';
 import { MoreAbout } from '@/components/terms/term';
 import { Switch } from '@/components/ui/switch';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { ClusterView } from '@/lib/api/clusters';
 import { createModes, type CreateMode } from '@/lib/queries/create-modes';
 import { EquivalentCommands } from '@/components/ui/equivalent-commands';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { createCommands } from '@/lib/shell/changes';
 import { AclField } from './create-acl-field';
 import {
@@ -46,6 +46,7 @@ import { useCreateForm, type CreateFormState } from './use-create-form';
 export function CreateDialog(props: CreateDialogProps) {
   const { cluster, parent, name, onClose } = props;
   const t = useTranslations('node.create');
+  const readable = useReadablePath();
   const common = useTranslations('common');
   const state = useCreateForm(cluster, parent, name ?? '');
   const { form, set, missing } = state;
@@ -72,7 +73,7 @@ export function CreateDialog(props: CreateDialogProps) {
       losesInput={false}
       cluster={cluster}
       onOpenChange={(open) => !open && !create.isPending && onClose()}
-      title={t('title', { path: parent })}
+      title={t('title', { path: readable(parent) })}
       initialFocus={nameInput}
       footer={
         <>
@@ -157,7 +158,7 @@ function MissingParentsField({ missing: paths, form, set }: CreateFormState) {
       <ul className="flex flex-col font-mono text-xs">
         {paths.map((path) => (
           <li key={path} className="wrap-anywhere">
-            {path}
+            <ReadablePath path={path} />
           </li>
         ))}
       </ul>
@@ -306,7 +307,7 @@ function ResultLine({ parent, form }: { readonly parent: string; readonly form: 
     <p className="text-xs text-ink-2" role="status">
       {t('result')}{' '}
       <span className="font-mono break-all text-ink">
-        <VisibleText text={targetPath(parent, form)} />
+        <ReadablePath path={targetPath(parent, form)} />
         {sequential && <span className="text-ink-3">0000000000</span>}
       </span>
       {sequential && <> ({t('resultSequence')})</>}

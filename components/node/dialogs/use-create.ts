@@ -3,6 +3,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { useSavedToast } from '@/components/editing/use-saved-toast';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { useSubmittedToast } from '@/components/ui/submit-fields';
 import { sameAcl } from '@/lib/api/acl-rules';
 import type { ClusterView } from '@/lib/api/clusters';
@@ -27,6 +28,7 @@ export function useCreate(
   state: CreateFormState,
 ) {
   const t = useTranslations('node.create');
+  const readable = useReadablePath();
   const client = useQueryClient();
   const { form } = state;
   const { reason } = form;
@@ -41,7 +43,7 @@ export function useCreate(
     onClose();
     state.discard();
     if (submission.mode === 'request') return announce('request', path);
-    report({ title: t('created', { path }), path, change, reason });
+    report({ title: t('created', { path: readable(path) }), path, change, reason });
     onCreated(path);
   };
   const create = useMutation({

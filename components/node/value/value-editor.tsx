@@ -3,6 +3,7 @@
 import { useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslations } from 'use-intl';
+import { useReadablePath } from '@/components/ui/readable-path';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { readOnlyCauseOf, type Draft } from './draft';
@@ -45,6 +46,7 @@ const revisionOf = (cluster: string, { path, czxid, version, raw, open, layout }
 
 function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: DraftEditorProps) {
   const t = useTranslations('node.value');
+  const readable = useReadablePath();
   const { draft } = value;
   const { shape } = draft;
   const [wrapLines, setWrapLines] = useState(true);
@@ -62,7 +64,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
   const shared = {
     text: draft.text,
     readOnly: isLocked,
-    label: t('editor', { path: draft.path }),
+    label: t('editor', { path: readable(draft.path) }),
     onSave,
     onFocused: () => {
       if (value.choice.fields === true && editing !== false) value.choose({ fields: false });

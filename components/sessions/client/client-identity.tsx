@@ -3,7 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { sourceIcons, useNameText } from '@/components/clients/name-sources';
 import { Link } from '@/components/ui/link';
-import { NodeName } from '@/components/ui/node-name';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { CopyButton, CopyId } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ClientResponse, KnownName } from '@/lib/api/clients';
@@ -65,7 +65,7 @@ function NameFact({ cluster, name }: { readonly cluster: string; readonly name: 
       {source === 'range' && <span className="block font-mono text-xs text-ink-3">{origin}</span>}
       {source === 'application' && origin !== null && (
         <Link href={pagePaths.tree(cluster, origin)} className="link block">
-          <NodeName name={origin} />
+          <ReadablePath path={origin} truncate />
         </Link>
       )}
     </Fact>

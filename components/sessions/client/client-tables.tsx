@@ -4,8 +4,8 @@ import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
-import { NodeName } from '@/components/ui/node-name';
 import { Panel } from '@/components/ui/panel';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { Table, type Column } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import type { ClientResponse, ClientSession } from '@/lib/api/clients';
@@ -81,7 +81,7 @@ export function ClientLocks({ cluster, client }: ClientTableProps) {
       className: 'w-1/2 max-w-0 min-w-36',
       cell: ({ path }) => (
         <Link href={pagePaths.locks(cluster, path)} className="link block">
-          <NodeName name={path} />
+          <ReadablePath path={path} truncate />
         </Link>
       ),
     },

@@ -5,6 +5,7 @@ import { useRouter } from 'next/navigation';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Panel, Skeleton } from '@/components/ui/panel';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import type { ManagedCluster } from '@/lib/api/managed-clusters';
 import { pagePaths } from '@/lib/queries/paths';
@@ -19,6 +20,7 @@ import { ManageOff } from './manage-off';
 /** Adds credentials where the cluster is defined, and then returns to the znode that needs them. */
 export function CredentialsPage({ id, path }: { readonly id: string; readonly path: string }) {
   const t = useTranslations('settings');
+  const readable = useReadablePath();
   const query = useManagedClusters();
   const cluster = query.data?.clusters.find((one) => one.id === id && one.inactive !== 'overridden');
   return (
@@ -39,7 +41,7 @@ export function CredentialsPage({ id, path }: { readonly id: string; readonly pa
         return (
           <>
             <p className="max-w-prose wrap-anywhere text-ink-2">
-              {t('credentials.form', { path })} {!isEditable && t('credentials.copy')}
+              {t('credentials.form', { path: readable(path) })} {!isEditable && t('credentials.copy')}
             </p>
             <ClusterForm
               cluster={isEditable ? cluster : null}
@@ -55,6 +57,7 @@ export function CredentialsPage({ id, path }: { readonly id: string; readonly pa
 
 function FileSteps({ cluster, path }: { readonly cluster: ManagedCluster; readonly path: string }) {
   const t = useTranslations('settings.credentials');
+  const readable = useReadablePath();
   const router = useRouter();
   const client = useQueryClient();
   const reload = useReload();
@@ -80,7 +83,7 @@ function FileSteps({ cluster, path }: { readonly cluster: ManagedCluster; readon
     <>
       <Panel>
         <ol className="flex max-w-prose list-decimal flex-col gap-3 pl-5 wrap-anywhere">
-          <li>{t('secret', { file, path })}</li>
+          <li>{t('secret', { file, path: readable(path) })}</li>
           <li>
             <p className="mb-1">{isInFile ? t('entry', { id }) : t('newEntry')}</p>
             <YamlBlock text={yaml.join('\n')} />

@@ -6,6 +6,7 @@ import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { Field, Input } from '@/components/ui/input';
 import { Skeleton } from '@/components/ui/panel';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { Select } from '@/components/ui/select';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
@@ -51,6 +52,7 @@ export default function ProtobufDialog(props: ProtobufDialogProps) {
 function Editor(props: ProtobufDialogProps & { readonly known: ProtobufResponse }) {
   const { cluster, path, bytes, known, onClose, onSaved } = props;
   const t = useTranslations('protobuf');
+  const readable = useReadablePath();
   const common = useTranslations('common');
   const toast = useToast();
   const change = useChangeProtobuf(cluster);
@@ -68,7 +70,10 @@ function Editor(props: ProtobufDialogProps & { readonly known: ProtobufResponse 
         onSuccess: () => {
           toast({
             tone: 'good',
-            title: next === null ? t('ended', { path: at }) : t('saved', { path: at, message }),
+            title:
+              next === null
+                ? t('ended', { path: readable(at) })
+                : t('saved', { path: readable(at), message }),
           });
           onSaved();
           onClose();
@@ -85,7 +90,7 @@ function Editor(props: ProtobufDialogProps & { readonly known: ProtobufResponse 
         <>
           {rule !== null && !rule.isConfigured && (
             <Button disabled={change.isPending} onClick={() => save(null, rule.path)}>
-              {t('end', { path: rule.path })}
+              {t('end', { path: readable(rule.path) })}
             </Button>
           )}
           <Button onClick={onClose}>{common('cancel')}</Button>
