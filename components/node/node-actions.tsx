@@ -1,55 +1,57 @@
 'use client';
 
 import { Ellipsis, FilePlus2 } from 'lucide-react';
-import { Fragment, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import type { Action } from '@/components/ui/actions';
 import { Button, IconButton } from '@/components/ui/button';
-import { Menu, MenuItem, MenuSeparator } from '@/components/ui/menu';
 import { Tooltip } from '@/components/ui/tooltip';
-import type { NodeActionGroups } from './use-node-actions';
+import { selectionFor, useZnodeCommands } from '@/components/ui/znode-commands';
 
-export interface NodeActionsProps {
-  readonly actions: NodeActionGroups;
+interface CreateOffer {
+  readonly onCreate: () => void;
+  readonly canCreate: boolean;
+  /** Why the user cannot create a child. */
+  readonly refused: string | null;
+}
+
+export interface NodeActionsProps extends CreateOffer {
+  readonly path: string;
   /** Shown before the menu. */
   readonly children: ReactNode;
 }
 
-/** Delete is in the menu, so that it always takes more than one click. */
-export function NodeActions({ actions, children }: NodeActionsProps) {
+/** The buttons in a znode's header. Its menu is the same as that of its row. */
+export function NodeActions({ path, children, ...offer }: NodeActionsProps) {
   const t = useTranslations('node.actions');
+  const { menu, setMenu, marks } = useZnodeCommands();
   return (
     <div className="flex shrink-0 items-center gap-1 @max-lg:ml-auto">
       {children}
-      <Menu align="end" trigger={<IconButton icon={Ellipsis} label={t('more')} />}>
-        {actions.menu.map((group, index) => (
-          <Fragment key={group[0]?.id}>
-            {index > 0 && <MenuSeparator />}
-            {group.map(({ id, label, icon, disabled, hint, danger, run }) => (
-              <MenuItem key={id} icon={icon} disabled={disabled} hint={hint} danger={danger} onSelect={run}>
-                {label}
-              </MenuItem>
-            ))}
-          </Fragment>
-        ))}
-      </Menu>
-      <CreateButton action={actions.create} />
+      <IconButton
+        icon={Ellipsis}
+        label={t('more')}
+        aria-haspopup="menu"
+        onClick={({ currentTarget: anchor }) =>
+          setMenu(menu?.anchor === anchor ? null : { paths: selectionFor(marks, path), anchor })
+        }
+      />
+      <CreateButton {...offer} />
     </div>
   );
 }
 
-function CreateButton({ action }: { readonly action: Action }) {
-  const off = action.disabled === true;
+function CreateButton({ onCreate, canCreate, refused }: CreateOffer) {
+  const t = useTranslations('node.actions');
   const button = (
     <Button
       tone="primary"
       icon={FilePlus2}
-      aria-disabled={off || undefined}
-      onClick={() => !off && action.run()}
+      aria-disabled={!canCreate || undefined}
+      onClick={() => canCreate && onCreate()}
     >
-      <span className="hidden sm:inline">{action.label}</span>
-      <span className="sr-only sm:hidden">{action.label}</span>
+      <span className="hidden sm:inline">{t('create')}</span>
+      <span className="sr-only sm:hidden">{t('create')}</span>
     </Button>
   );
-  return action.hint === undefined ? button : <Tooltip content={action.hint}>{button}</Tooltip>;
+  return refused === null ? button : <Tooltip content={refused}>{button}</Tooltip>;
 }

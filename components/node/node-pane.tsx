@@ -4,7 +4,6 @@ import { ArrowLeft } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useEffect, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import type { Action } from '@/components/ui/actions';
 import { IconButton } from '@/components/ui/button';
 import { SequenceLimitNote } from '@/components/ui/sequence-limit-note';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
@@ -18,7 +17,7 @@ import type { TabsState } from './node-tabs';
 import { PathBar } from './path-bar';
 import { ProvenanceLine } from './provenance-line';
 import { useBookmark, type BookmarkState } from './use-bookmark';
-import { useNodeActions, type NodeActionGroups } from './use-node-actions';
+import { usePaneActions } from './use-pane-actions';
 import { useRefusal } from './use-refusal';
 import { useShownNode, type ShownNode } from './use-shown-node';
 import { ValueSkeleton } from './value/value-skeleton';
@@ -51,16 +50,9 @@ const StrandedDrafts = dynamic(() => import('./stranded-drafts').then((module) =
 export interface NodePaneProps extends TabsState {
   readonly path: string;
   readonly watchButton: ReactNode;
-  readonly watchActions: readonly Action[];
-  readonly onChanges: (path: string) => void;
-  readonly onLocks: (path: string) => void;
-  readonly onWatchers: (path: string) => void;
-  readonly onSession: (id: string) => void;
   readonly onQuota: () => void;
-  readonly onDelete: (path: string) => void;
   /** Phones show the tree and the znode as separate views, with a back button. */
   readonly onBack: () => void;
-  readonly moreActions: (node: NodeResponse | undefined) => readonly Action[];
   readonly owner: (node: NodeResponse) => ReactNode;
 }
 
@@ -74,11 +66,10 @@ export function NodePane(props: NodePaneProps) {
   const [editingAt, setEditingAt] = useState<string | null>(null);
   const present = gone ? undefined : node;
   const bookmark = useBookmark(cluster.id, path, present !== undefined);
-  const actions = useNodeActions({
+  usePaneActions({
     path,
-    node: present,
-    refusal,
-    isAncestorOnly: isAncestorOnlyError(query.error),
+    exists: present !== undefined,
+    readOnly: refusal('edit', 'at', path),
     bookmark,
     sync,
     onSync: setSync,
@@ -87,20 +78,16 @@ export function NodePane(props: NodePaneProps) {
       props.onTab('value');
       setEditingAt(path);
     },
-    onCreate: () => props.onCreate(path),
-    onDelete: () => props.onDelete(path),
-    watch: props.watchActions,
-    onChanges: () => props.onChanges(path),
-    onLocks: () => props.onLocks(path),
-    onWatchers: () => props.onWatchers(path),
-    onSession: props.onSession,
-    more: props.moreActions(present),
   });
   const hasStatus = usePointInTime() === null && (gone || node !== undefined);
   const status = { cluster, path, node: present };
   return (
     <section aria-label={path} className="flex h-full min-h-0 flex-col bg-surface">
-      <PaneHeader {...props} actions={actions} bookmark={bookmark}>
+      <PaneHeader
+        {...props}
+        mayHaveChildren={present !== undefined || isAncestorOnlyError(query.error)}
+        bookmark={bookmark}
+      >
         {hasStatus && <NodeSummary {...status} />}
       </PaneHeader>
       {hasStatus && <NodeNotices {...status} />}
@@ -151,19 +138,29 @@ export function NodePane(props: NodePaneProps) {
 }
 
 interface PaneHeaderProps extends NodePaneProps {
-  readonly actions: NodeActionGroups;
+  /** A user who sees only this znode's name may still need to create the granted paths below it. */
+  readonly mayHaveChildren: boolean;
   readonly bookmark: BookmarkState;
   readonly children: ReactNode;
 }
 
-function PaneHeader({ path, actions, bookmark, watchButton, onBack, onGo, children }: PaneHeaderProps) {
+function PaneHeader(props: PaneHeaderProps) {
+  const { path, bookmark, watchButton, onBack, onGo, children } = props;
+  const refused = useRefusal(props.cluster)('edit', 'child', path);
   const t = useTranslations('node.path');
   return (
     <header className="@container flex flex-col gap-1 border-b border-line px-3 py-2">
       <div className="flex items-start gap-x-2 gap-y-1 @max-lg:flex-wrap">
         <IconButton icon={ArrowLeft} label={t('back')} className="md:hidden" onClick={onBack} />
         <PathBar key={path} path={path} onGo={onGo} bookmark={bookmark} />
-        <NodeActions actions={actions}>{watchButton}</NodeActions>
+        <NodeActions
+          path={path}
+          refused={refused}
+          canCreate={refused === null && props.mayHaveChildren}
+          onCreate={() => props.onCreate(path)}
+        >
+          {watchButton}
+        </NodeActions>
       </div>
       <div className="flex min-h-5 flex-wrap items-center gap-x-2 gap-y-1 text-xs text-ink-2">{children}</div>
     </header>

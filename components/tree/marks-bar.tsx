@@ -1,42 +1,34 @@
 'use client';
 
-import { X } from 'lucide-react';
+import { Ellipsis, X } from 'lucide-react';
 import { useTranslations } from 'use-intl';
-import { useRegisterActions, type Action } from '@/components/ui/actions';
 import { IconButton } from '@/components/ui/button';
+import { useZnodeCommands } from '@/components/ui/znode-commands';
+import { noMarks } from './marks';
 
-export interface MarksBarProps {
-  readonly count: number;
-  readonly actions: readonly Action[];
-  readonly onClear: () => void;
-}
-
-/** Shows the number of selected znodes and their bulk actions, and registers these with the command palette. */
-export function MarksBar({ count, actions, onClear }: MarksBarProps) {
+/** Shows the number of selected znodes. It covers the tree's status line, so that no row moves. */
+export function MarksBar() {
   const t = useTranslations('tree.marks');
-  const summary = t('count', { count });
-  const clear: Action = { id: 'unmark', icon: X, label: t('clear'), run: onClear };
-  useRegisterActions({ subject: summary, actions: [...actions, clear] });
+  const { marks, setMarks, menu, setMenu } = useZnodeCommands();
+  const summary = t('count', { count: marks.size });
   return (
     <div
       role="toolbar"
       aria-label={summary}
-      className="flex items-center gap-0.5 border-b border-line bg-accent-soft py-1 pr-2 pl-3"
+      className="absolute inset-x-0 bottom-0 flex h-8 items-center gap-0.5 border-t border-line bg-accent-soft pr-1 pl-3"
     >
-      <span role="status" className="tnum mr-auto text-sm font-medium text-accent-text">
+      <span role="status" className="tnum mr-auto text-xs font-medium text-accent-text">
         {summary}
       </span>
-      {[...actions, clear].map(({ id, icon, label, hint, disabled, danger, run }) => (
-        <IconButton
-          key={id}
-          icon={icon}
-          label={label}
-          hint={hint === undefined ? label : `${label}: ${hint}`}
-          aria-disabled={disabled === true || undefined}
-          className={danger === true && disabled !== true ? '!text-danger-text' : undefined}
-          onClick={() => disabled !== true && run()}
-        />
-      ))}
+      <IconButton
+        icon={Ellipsis}
+        label={t('actions')}
+        aria-haspopup="menu"
+        onClick={({ currentTarget }) =>
+          setMenu(menu?.anchor === currentTarget ? null : { paths: [...marks], anchor: currentTarget })
+        }
+      />
+      <IconButton icon={X} label={t('clear')} onClick={() => setMarks(noMarks)} />
     </div>
   );
 }

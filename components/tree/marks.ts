@@ -1,4 +1,4 @@
-import { nodeName, parentPath } from '@/lib/protocol/path';
+import { isDescendant, isWithin, nodeName, parentPath } from '@/lib/protocol/path';
 import type { Folder, TreeRow } from './tree-model';
 
 /** The paths that are selected in the tree for a bulk action. */
@@ -18,6 +18,28 @@ export function marksOf(paths: Iterable<string>): Marks {
 export function toggled(marks: Marks, path: string): Marks {
   if (!marks.has(path)) return marksOf([...marks, path]);
   return new Set([...marks].filter((other) => other !== path));
+}
+
+/** Returns the selected paths. Without marks, that is the one that has the focus or is shown. */
+export const selectionOf = (marks: Marks, current: string): string[] =>
+  marks.size > 0 ? [...marks] : [current];
+
+/**
+ * Returns the selection that a first Ctrl+click extends: the shown znode, if it has a row. A folder that was only clicked
+ * to reach the row is left out, or deleting two of its children would delete all of them.
+ */
+export function startingMarks(rows: readonly TreeRow[], shown: string, clicked: string): Marks {
+  const hasRow = rows.some((row) => row.kind === 'node' && row.path === shown && row.isDeleted !== true);
+  return hasRow && !isWithin(clicked, shown) ? marksOf([shown]) : noMarks;
+}
+
+export function withoutDescendants(marks: Marks, folder: string): Marks {
+  return new Set([...marks].filter((path) => !isDescendant(path, folder)));
+}
+
+/** Nothing can be put into itself, and a move to the present parent would change nothing. */
+export function canDrop(paths: readonly string[], at: string, isMove: boolean): boolean {
+  return paths.every((path) => !isWithin(at, path) && !(isMove && parentPath(path) === at));
 }
 
 export function pathsBetweenRows(rows: readonly TreeRow[], from: number, to: number): string[] {

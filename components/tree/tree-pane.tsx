@@ -6,7 +6,6 @@ import { useMemo, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { DraftsMenuProps } from '@/components/editing/drafts-menu';
 import { useClusterDrafts } from '@/components/editing/use-draft';
-import type { Action } from '@/components/ui/actions';
 import { IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
@@ -15,11 +14,7 @@ import { useLensNames } from '@/lib/queries/lenses';
 import { draftMarksOf } from './draft-marks';
 import { TreeView } from './tree-view';
 import type { Expansion } from './use-expanded';
-import { useMarks } from './use-marks';
 import { useTree } from './use-tree';
-import type { TreeMenuActions } from './row-menu';
-
-const MarksBar = dynamic(() => import('./marks-bar').then((module) => module.MarksBar), { ssr: false });
 
 const DraftsMenu = dynamic(
   () => import('@/components/editing/drafts-menu').then((module) => module.DraftsMenu),
@@ -33,8 +28,6 @@ export interface TreePaneProps {
   readonly filter: string;
   readonly onFilter: (filter: string) => void;
   readonly onSelect: (path: string) => void;
-  readonly menu: TreeMenuActions;
-  readonly bulkActions: (paths: readonly string[]) => readonly Action[];
   readonly onDraft: DraftsMenuProps['onOpen'];
   /** Additional tools, shown after the filter. */
   readonly tools: ReactNode;
@@ -46,7 +39,6 @@ export function TreePane(props: TreePaneProps) {
   const { locale } = useDisplay();
   const labels = useLensNames(cluster);
   const tree = useTree(cluster, '/', expansion.expanded, filter);
-  const marking = useMarks(tree.folders);
   const drafts = useClusterDrafts(cluster);
   const draftMarks = useMemo(() => draftMarksOf(drafts), [drafts]);
   const counts = {
@@ -67,15 +59,9 @@ export function TreePane(props: TreePaneProps) {
         <IconButton icon={ChevronsDownUp} label={t('collapseAll')} onClick={expansion.collapseAll} />
         {props.tools}
       </div>
-      {marking.marks.size > 0 && (
-        <MarksBar
-          count={marking.marks.size}
-          actions={props.bulkActions([...marking.marks])}
-          onClear={marking.clear}
-        />
-      )}
       <div className="min-h-0 grow">
         <TreeView
+          cluster={cluster}
           labels={labels}
           drafts={draftMarks}
           rows={tree.rows}
@@ -85,8 +71,6 @@ export function TreePane(props: TreePaneProps) {
           onExpand={expansion.expand}
           onCollapse={expansion.collapse}
           onReload={tree.reload}
-          marking={marking}
-          menu={props.menu}
         />
       </div>
       <div className="flex h-8 shrink-0 items-center border-t border-line pr-1 pl-3">

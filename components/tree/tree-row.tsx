@@ -4,12 +4,14 @@ import {
   CheckSquare,
   ChevronRight,
   CircleAlert,
+  Ellipsis,
   File,
   FileText,
   Folder,
   FolderOpen,
   LoaderCircle,
   RotateCw,
+  Scissors,
   Trash2,
 } from 'lucide-react';
 import { memo, type CSSProperties } from 'react';
@@ -31,7 +33,7 @@ const deepestLevel = 26;
 const deepIndentPx = 3;
 
 /** Indents a row, and draws a guide line below the chevron of each ancestor. */
-function indent(level: number): CSSProperties {
+export function indent(level: number): CSSProperties {
   const plain = Math.min(level, deepLevel) - 1;
   const deep = Math.max(0, Math.min(level, deepestLevel) - deepLevel);
   return {
@@ -71,6 +73,10 @@ export interface NodeRowProps {
   readonly shown: boolean;
   readonly selected: boolean;
   readonly marked: boolean;
+  /** The row's menu is open, or a dragged row is over it. */
+  readonly isTarget: boolean;
+  /** It waits to be pasted. */
+  readonly isCut: boolean;
   readonly active: boolean;
   readonly top: number;
 }
@@ -92,16 +98,13 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
       aria-selected={selected}
       aria-current={shown || undefined}
       data-index={index}
+      draggable={row.path !== '/' && !isDeleted}
       style={{ transform: `translateY(${top}px)`, height: rowHeightPx, ...indent(row.level) }}
       className={cx(
         '@container absolute top-0 left-0 flex w-full items-center pr-2 text-sm',
-        isDeleted
-          ? 'bg-danger-soft text-danger-text'
-          : shown
-            ? 'bg-selected'
-            : marked
-              ? 'bg-accent-soft'
-              : 'hover:bg-hover',
+        isDeleted ? 'bg-danger-soft text-danger-text' : selected ? 'bg-selected' : 'hover:bg-hover',
+        props.isTarget && 'outline-1 -outline-offset-1 outline-accent-text',
+        props.isCut && 'text-ink-3 italic',
         active && activeClass,
       )}
     >
@@ -125,10 +128,16 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
       <span
         className={cx(
           'relative mr-1.5 w-3.5 shrink-0',
-          !isDeleted && (shown || marked ? 'text-accent-text' : 'text-ink-3'),
+          !isDeleted && (selected ? 'text-accent-text' : 'text-ink-3'),
         )}
       >
-        {marked ? <CheckSquare aria-hidden size={14} /> : iconOf(row, stat, leaf)}
+        {marked ? (
+          <CheckSquare aria-hidden size={14} />
+        ) : props.isCut ? (
+          <Scissors aria-hidden size={14} />
+        ) : (
+          iconOf(row, stat, leaf)
+        )}
       </span>
       <Name name={row.name} around={around} isDeleted={isDeleted} />
       {label !== undefined && <span className="relative ml-2 truncate text-xs text-ink-2">{label}</span>}
@@ -142,6 +151,14 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
           <RowMarks path={row.path} name={row.name} row={stat} />
         )}
         {changes > 0 && <span className="sr-only">{t('changed')}</span>}
+        {/* Not every phone opens a context menu on a long press. */}
+        <span
+          data-menu
+          aria-hidden
+          className="-mr-2 ml-1 hidden h-7 w-9 items-center justify-center text-ink-3 pointer-coarse:flex"
+        >
+          <Ellipsis size={14} />
+        </span>
       </span>
     </div>
   );

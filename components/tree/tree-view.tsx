@@ -1,33 +1,40 @@
 'use client';
 
 import { useVirtualizer, type VirtualItem } from '@tanstack/react-virtual';
+import dynamic from 'next/dynamic';
 import {
   useCallback,
   useEffect,
   useId,
+  useImperativeHandle,
   useMemo,
   useRef,
   useState,
-  type KeyboardEvent,
-  type MouseEvent,
+  type DragEvent,
+  type RefObject,
 } from 'react';
 import { useTranslations } from 'use-intl';
+import { useZnodeCommands } from '@/components/ui/znode-commands';
+import { parentPath } from '@/lib/protocol/path';
 import { useRowStats } from '@/lib/queries/live';
 import type { RowStats } from '@/lib/queries/row-stats';
+import { useZnodeClipboard } from '@/lib/queries/znode-clipboard';
 import type { DraftMarks } from './draft-marks';
-import { pathsBetweenRows, siblings, type Marks } from './marks';
-import { commandFor, typeAhead, type KeyContext, type TreeCommand } from './tree-keys';
-import { TreeMenu } from './tree-menu';
-import { namesAround, nearestRow, type Folder, type NodeRow, type TreeRow } from './tree-model';
-import { TreeNodeRow, TreeNoteRow, rowHeightPx } from './tree-row';
-import type { Marking } from './use-marks';
+import type { Marks } from './marks';
+import { RenameField } from './rename-field';
+import { namesAround, type Folder, type NodeRow, type TreeRow } from './tree-model';
+import { TreeNodeRow, TreeNoteRow, indent, rowHeightPx } from './tree-row';
+import { useDrag } from './use-drag';
+import { useMarks } from './use-marks';
+import { indexOf, pointedIndex, useTreeInput } from './use-tree-input';
 import { useVisibleWatches } from './use-visible-watches';
-import type { TreeMenuActions } from './row-menu';
+
+const MarksBar = dynamic(() => import('./marks-bar').then((module) => module.MarksBar), { ssr: false });
 
 const overscanRows = 24;
-const typeAheadMs = 700;
 
 export interface TreeViewProps {
+  readonly cluster: string;
   readonly rows: readonly TreeRow[];
   readonly folders: ReadonlyMap<string, Folder>;
   /** Readable labels for znodes whose names are ids, by path. */
@@ -38,8 +45,6 @@ export interface TreeViewProps {
   readonly onExpand: (paths: readonly string[]) => void;
   readonly onCollapse: (path: string) => void;
   readonly onReload: (path: string) => void;
-  readonly marking: Marking;
-  readonly menu: TreeMenuActions;
 }
 
 /**
@@ -47,9 +52,14 @@ export interface TreeViewProps {
  * scroll out of view without losing the focus.
  */
 export function TreeView(props: TreeViewProps) {
-  const { rows, folders, selected, marking } = props;
+  const { rows, folders, selected } = props;
+  const marking = useMarks(rows, folders, selected);
+  const clipboard = useZnodeClipboard();
+  const cut = clipboard?.isCut === true && clipboard.cluster === props.cluster ? clipboard.paths : [];
+  const { menu } = useZnodeCommands();
   const t = useTranslations('tree');
   const base = useId();
+  const tree = useRef<HTMLDivElement>(null);
   const scroller = useRef<HTMLDivElement>(null);
   const { rows: stats, revision } = useRowStats();
   const [active, setActive] = useState(selected);
@@ -71,128 +81,90 @@ export function TreeView(props: TreeViewProps) {
       row.isDeleted === true || (!row.expanded && stats.get(row.path)?.stat?.numChildren === 0),
     [stats],
   );
-  const { perform, toggle, onClick } = useTreeCommands(props, active, setActive, virtualizer.scrollToIndex);
-  const marked = marking.marks.size > 0;
-  const keys = useTreeKeys({ rows, index: activeIndex, isLeaf, marked }, perform, props.onReload, scroller);
-  const onDoubleClick = (event: MouseEvent): void => {
-    const { row, on } = rowOf(rows, event);
-    if (row?.kind === 'node' && !isLeaf(row) && !on('chevron')) toggle(row);
+  const { scrollToIndex } = virtualizer;
+  const focus = { active, activeIndex, setActive, scroller, scrollToIndex };
+  const input = useTreeInput({ ...props, ...focus, stats, marking, isLeaf, hasCut: cut.length > 0 });
+  const rowAt = (event: DragEvent): NodeRow | null => {
+    const row = rows[pointedIndex(event)];
+    return row?.kind === 'node' && row.isDeleted !== true ? row : null;
   };
+  const drag = useDrag(rowAt, (path) => stats.get(path)?.stat?.numChildren !== 0 && props.onExpand([path]));
+  const menuRow = menu?.paths.length === 1 && 'x' in menu.anchor ? menu.paths[0]! : null;
   return (
-    <TreeMenu
-      rows={rows}
-      activeIndex={activeIndex}
-      actions={props.menu}
-      isLeaf={isLeaf}
-      onExpand={props.onExpand}
-      onCollapse={props.onCollapse}
-      marking={marking}
-    >
-      <div ref={scroller} className="h-full overflow-y-auto overscroll-contain" tabIndex={-1}>
+    <>
+      <div ref={scroller} className="relative h-full overflow-y-auto overscroll-contain" tabIndex={-1}>
         <div
+          ref={tree}
           role="tree"
           aria-label={t('label')}
           aria-multiselectable
           tabIndex={0}
           aria-activedescendant={`${base}-${activeIndex}`}
-          onKeyDown={keys}
-          onClick={onClick}
-          onDoubleClick={onDoubleClick}
+          {...input}
+          {...drag.handlers}
           style={{ height: virtualizer.getTotalSize() }}
           className="group/tree relative min-h-full w-full outline-none select-none"
         >
           <Rows
+            {...props}
             base={base}
             items={items}
-            rows={rows}
-            folders={folders}
             stats={stats}
             activeIndex={activeIndex}
-            selected={selected}
             marks={marking.marks}
+            cut={cut}
+            target={drag.over ?? menuRow}
             isLeaf={isLeaf}
-            labels={props.labels}
-            drafts={props.drafts}
           />
         </div>
+        <RowRenamer rows={rows} folders={folders} tree={tree} />
       </div>
-    </TreeMenu>
+      {marking.marks.size > 0 && <MarksBar />}
+    </>
   );
 }
 
-function useTreeCommands(
-  props: TreeViewProps,
-  active: string,
-  setActive: (active: string) => void,
-  scrollToIndex: (index: number) => void,
-) {
-  const { rows, marking } = props;
-  // A range selection is anchored at the row that had the focus before its first key press or click.
-  const range = useRef({ from: active, to: active });
-  const focusRow = (index: number): void => {
-    const row = rows[index];
-    if (row !== undefined) setActive(activeKey(row));
-    scrollToIndex(index);
-  };
-  const markTo = (index: number): void => {
-    const row = rows[index];
-    if (row === undefined) return;
-    const from = range.current.to === active ? range.current.from : active;
-    range.current = { from, to: activeKey(row) };
-    marking.set(pathsBetweenRows(rows, indexOf(rows, from), index));
-    focusRow(index);
-  };
-  const perform = (command: TreeCommand): void => {
-    switch (command.kind) {
-      case 'expand':
-        return props.onExpand(command.paths);
-      case 'collapse':
-        setActive(command.path);
-        return props.onCollapse(command.path);
-      case 'select':
-        return props.onSelect(command.path);
-      case 'mark':
-        return marking.toggle(command.path);
-      case 'markTo':
-        return markTo(command.index);
-      case 'markSiblings':
-        return marking.set(siblings(rows, command.path));
-      case 'unmark':
-        return marking.clear();
-      case 'move':
-        return focusRow(command.index);
-    }
-  };
-  const toggle = (row: NodeRow): void =>
-    perform(row.expanded ? { kind: 'collapse', path: row.path } : { kind: 'expand', paths: [row.path] });
-  const onClick = (event: MouseEvent): void => {
-    const { row, index, on } = rowOf(rows, event);
-    if (row === undefined) return;
-    if (row.kind === 'node' && event.shiftKey) return markTo(index);
-    setActive(activeKey(row));
-    if (row.kind === 'note') return on('retry') ? props.onReload(row.path) : undefined;
-    if (event.ctrlKey || event.metaKey) return marking.toggle(row.path);
-    return on('chevron') ? toggle(row) : props.onSelect(row.path);
-  };
-  return { perform, toggle, onClick };
+interface RowRenamerProps extends Pick<TreeViewProps, 'rows' | 'folders'> {
+  readonly tree: RefObject<HTMLElement | null>;
 }
 
-/** Returns the row under the pointer, and a test for whether the pointer is on its chevron or retry button. */
-function rowOf(
-  rows: readonly TreeRow[],
-  event: MouseEvent,
-): {
-  readonly row: TreeRow | undefined;
-  readonly index: number;
-  readonly on: (part: 'chevron' | 'retry') => boolean;
-} {
-  const target = event.target as HTMLElement;
-  const index = Number(target.closest<HTMLElement>('[data-index]')?.dataset['index'] ?? -1);
-  return {
-    row: rows[index],
-    index,
-    on: (part) => target.closest(`[data-${part}]`) !== null,
+/** Lays the field for a new name over its row. It is not part of the row, which is removed when it scrolls away. */
+function RowRenamer({ rows, folders, tree }: RowRenamerProps) {
+  const { rename, renameInTree } = useZnodeCommands();
+  const [renamed, setRenamed] = useState<string | null>(null);
+  const rowIndex = (path: string | null): number =>
+    rows.findIndex((row) => row.kind === 'node' && row.path === path);
+  useImperativeHandle(renameInTree, () => (path: string) => {
+    const isOnScreen = rowIndex(path) >= 0 && tree.current?.offsetParent instanceof Element;
+    if (isOnScreen) setRenamed(path);
+    return isOnScreen;
+  });
+  if (renamed === null) return null;
+  const index = rowIndex(renamed);
+  const row = rows[index];
+  if (row === undefined) {
+    setRenamed(null);
+    return null;
+  }
+  const onDone = (name: string | null): void => {
+    tree.current?.focus({ preventScroll: true });
+    setRenamed(null);
+    if (name !== null) rename(renamed, name);
   };
+  return (
+    <div
+      style={{ top: index * rowHeightPx, left: indent(row.level).paddingLeft }}
+      className="absolute right-1 ml-8"
+    >
+      <RenameField
+        key={renamed}
+        path={renamed}
+        siblings={folders.get(parentPath(renamed))?.names}
+        onDone={onDone}
+        onLeave={() => setRenamed(null)}
+      />
+    </div>
+  );
 }
 
 interface RowsProps {
@@ -204,6 +176,8 @@ interface RowsProps {
   readonly activeIndex: number;
   readonly selected: string;
   readonly marks: Marks;
+  readonly cut: readonly string[];
+  readonly target: string | null;
   readonly isLeaf: (row: NodeRow) => boolean;
   readonly labels: Readonly<Record<string, string>>;
   readonly drafts: DraftMarks;
@@ -218,6 +192,8 @@ function Rows({
   activeIndex,
   selected,
   marks,
+  cut,
+  target,
   isLeaf,
   labels,
   drafts,
@@ -247,6 +223,8 @@ function Rows({
         // Without marked rows, the shown znode counts as selected.
         selected={marks.size === 0 ? row.path === selected : marks.has(row.path)}
         marked={marks.has(row.path)}
+        isCut={cut.includes(row.path)}
+        isTarget={row.path === target}
         {...shared}
       />
     );
@@ -256,16 +234,6 @@ function Rows({
 function keyOf(row: TreeRow | undefined, index: number): string | number {
   if (row === undefined) return index;
   return row.kind === 'node' ? row.path : `${row.path}\0${row.note}`;
-}
-
-/** Note rows can have the focus too. The zero byte keeps their key distinct from any path. */
-function activeKey(row: TreeRow): string {
-  return row.kind === 'node' ? row.path : `${row.path}\0note`;
-}
-
-function indexOf(rows: readonly TreeRow[], active: string): number {
-  const index = rows.findIndex((row) => activeKey(row) === active);
-  return index >= 0 ? index : nearestRow(rows, active.split('\0')[0] ?? '/');
 }
 
 /** Scrolls a newly selected row into view, once. Later changes to the list do not scroll. */
@@ -292,37 +260,4 @@ function isInViewport(scroller: HTMLDivElement | null, index: number): boolean {
   if (scroller === null) return false;
   const top = index * rowHeightPx - scroller.scrollTop;
   return top >= 0 && top + rowHeightPx <= scroller.clientHeight;
-}
-
-function useTreeKeys(
-  context: Omit<KeyContext, 'pageRows'>,
-  perform: (command: TreeCommand) => void,
-  reload: (path: string) => void,
-  scroller: { readonly current: HTMLDivElement | null },
-): (event: KeyboardEvent) => void {
-  const { rows, index } = context;
-  const typed = useRef({ text: '', at: 0 });
-  return (event) => {
-    const row = rows[index];
-    if (row?.kind === 'note' && row.note === 'fault' && event.key === 'Enter') {
-      event.preventDefault();
-      return reload(row.path);
-    }
-    const pageRows = Math.max(1, Math.floor((scroller.current?.clientHeight ?? 0) / rowHeightPx) - 1);
-    // During type-ahead, a space is part of the text. Otherwise it marks the row.
-    const typing = performance.now() - typed.current.at < typeAheadMs && typed.current.text !== '';
-    const command = typing && event.key === ' ' ? null : commandFor(event, { ...context, pageRows });
-    if (command !== null) {
-      event.preventDefault();
-      return perform(command);
-    }
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (event.key.length !== 1 || event.key === '?') return;
-    const text = typing ? typed.current.text + event.key : event.key;
-    typed.current = { text, at: performance.now() };
-    const found = typeAhead(rows, index, text);
-    event.preventDefault();
-    event.stopPropagation();
-    if (found !== null) perform({ kind: 'move', index: found });
-  };
 }

@@ -13,7 +13,15 @@ export interface Action {
   /** Why it is disabled. */
   readonly hint?: string;
   readonly danger?: boolean;
+  /** Its keyboard shortcut, from the table of shortcuts. */
+  readonly chord?: string;
 }
+
+/** Disables an action if there is a reason to. */
+export const refusedBy = (reason: string | null): Pick<Action, 'disabled' | 'hint'> => ({
+  disabled: reason !== null,
+  hint: reason ?? undefined,
+});
 
 export interface ActionGroup {
   /** The target of the actions, such as a znode's path. */

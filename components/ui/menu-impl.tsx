@@ -39,7 +39,9 @@ export interface MenuChoiceProps<Value extends string> {
   }[];
 }
 
-const row =
+export const menuPopupClass =
+  'pop max-h-(--available-height) min-w-44 overflow-y-auto rounded-base bg-surface p-1 shadow-lift';
+export const menuRowClass =
   'flex min-h-7 cursor-default items-center gap-2 rounded-base px-2 text-sm outline-none select-none data-disabled:text-ink-3 data-highlighted:bg-hover';
 
 /** Mounted on the first click, so it starts open. */
@@ -49,9 +51,7 @@ export function Menu({ trigger, align = 'start', children }: MenuProps) {
       <Base.Trigger render={trigger} />
       <Base.Portal>
         <Base.Positioner align={align} sideOffset={4} className="z-50">
-          <Base.Popup className="pop max-h-(--available-height) min-w-44 overflow-y-auto rounded-base bg-surface p-1 shadow-lift">
-            {children}
-          </Base.Popup>
+          <Base.Popup className={menuPopupClass}>{children}</Base.Popup>
         </Base.Positioner>
       </Base.Portal>
     </Base.Root>
@@ -63,7 +63,7 @@ export function MenuItem({ icon: Icon, onSelect, disabled, danger, hint, childre
     <Base.Item
       disabled={disabled}
       onClick={onSelect}
-      className={cx(row, danger === true && 'text-danger-text')}
+      className={cx(menuRowClass, danger === true && 'text-danger-text')}
     >
       <span className="w-4">{Icon !== undefined && <Icon aria-hidden size={14} />}</span>
       <span className="grow">{children}</span>
@@ -83,7 +83,7 @@ export function MenuChoice<Value extends string>({
       <Base.GroupLabel className="px-2 pt-1.5 pb-1 text-xs font-medium text-ink-3">{label}</Base.GroupLabel>
       <Base.RadioGroup value={value} onValueChange={(next) => onChange(next as Value)}>
         {options.map(({ value: item, label: text, icon: Icon }) => (
-          <Base.RadioItem key={item} value={item} closeOnClick className={row}>
+          <Base.RadioItem key={item} value={item} closeOnClick className={menuRowClass}>
             <span className="w-4">{Icon !== undefined && <Icon aria-hidden size={14} />}</span>
             <span className="grow">{text}</span>
             <Base.RadioItemIndicator>

@@ -45,6 +45,13 @@ export const shortcutTable = {
     treeMenu: ['Shift+F10'],
     treeType: ['a–z'],
   },
+  selection: {
+    rename: ['F2'],
+    delete: ['Delete', 'mod+Backspace'],
+    copy: ['mod+c'],
+    cut: ['mod+x'],
+    paste: ['mod+v'],
+  },
   value: {
     edit: ['e', 'Enter'],
     valueAll: ['mod+a'],
@@ -132,6 +139,7 @@ const keyLabels: Readonly<Record<string, string>> = {
   ArrowRight: '→',
   Enter: '↵',
   Escape: 'Esc',
+  Delete: 'Del',
   PageUp: 'PgUp',
   PageDown: 'PgDn',
 };

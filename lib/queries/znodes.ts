@@ -24,7 +24,7 @@ export interface WithReason {
 export const isAncestorOnlyError = (error: unknown): boolean =>
   isApiError(error, 'FORBIDDEN') && error.details['isWay'] === true;
 
-async function readNode(
+export async function readNode(
   cluster: string,
   path: string,
   how: { full?: boolean; sync?: boolean; reveal?: boolean; at?: number },

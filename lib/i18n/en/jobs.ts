@@ -446,7 +446,6 @@ export const jobs = {
       '{path} may be partly deleted. Resume the job to finish it, or discard the job to restore the deleted znodes.',
   },
   menu: {
-    copy: 'Copy or move',
     acl: 'Apply ACL to subtree',
     cleanup: 'Clean up children',
   },

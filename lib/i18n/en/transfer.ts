@@ -1,7 +1,15 @@
 export const transfer = {
-  export: 'Export',
-  exportCsv: 'Export as CSV',
-  exportFiles: 'Export as files (zip)',
+  export: {
+    title: '{count, plural, one {Export this subtree} other {Export # subtrees}}',
+    format: 'Format',
+    formats: { backup: 'Backup', csv: 'CSV', zip: 'Files (zip)' },
+    help: {
+      backup: 'Values and ACLs, to import again',
+      csv: 'Paths and values, for a spreadsheet',
+      zip: 'One file for each value',
+    },
+    start: 'Export',
+  },
   import: 'Import a file or folder',
   importHelp:
     'Accepts backups from this console, ZooNavigator, zkui, zk_shell, zoocreeper and NiFi, and CSV, .properties, .env, YAML or JSON files. Each file in a folder or zip becomes a znode. You review the changes first.',
@@ -44,6 +52,5 @@ export const transfer = {
     stop: 'Stop',
     hide: 'Continue in background',
     close: 'Close',
-    notBegun: 'The export could not start',
   },
 } as const;

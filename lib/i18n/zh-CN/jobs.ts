@@ -421,5 +421,5 @@ export const jobs: Translation<typeof source> = {
     restored: '已恢复 {count, plural, other {#}} 个被删除的 znode。',
     partial: '{path} 可能已被部分删除。继续执行任务可完成删除；放弃任务则会恢复已删除的 znode。',
   },
-  menu: { copy: '复制或移动', acl: '将 ACL 应用到子树', cleanup: '清理子 znode' },
+  menu: { acl: '将 ACL 应用到子树', cleanup: '清理子 znode' },
 };

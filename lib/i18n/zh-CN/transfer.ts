@@ -2,9 +2,13 @@ import type { transfer as source } from '../en/transfer';
 import type { Translation } from '../shape';
 
 export const transfer: Translation<typeof source> = {
-  export: '导出',
-  exportCsv: '导出为 CSV',
-  exportFiles: '导出为文件（zip）',
+  export: {
+    title: '{count, plural, =1 {导出此子树} other {导出 # 个子树}}',
+    format: '格式',
+    formats: { backup: '备份', csv: 'CSV', zip: '文件（zip）' },
+    help: { backup: '值与 ACL，可再次导入', csv: '路径与值，适合电子表格', zip: '每个值一个文件' },
+    start: '导出',
+  },
   import: '导入文件或文件夹',
   importHelp:
     '可读取本控制台的备份、CSV、ZooNavigator、zkui、zk_shell、zoocreeper 和 NiFi 的备份，以及 .properties、.env、YAML 和 JSON 格式的配置文件。文件夹或 zip 中的每个文件成为一个 znode。执行前可先预览变更。',
@@ -44,6 +48,5 @@ export const transfer: Translation<typeof source> = {
     stop: '停止',
     hide: '在后台继续',
     close: '关闭',
-    notBegun: '无法开始导出',
   },
 };

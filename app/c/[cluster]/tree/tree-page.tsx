@@ -4,20 +4,20 @@ import { TextSearch } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
 import { parseAsInteger, parseAsString, parseAsStringLiteral, useQueryState } from 'nuqs';
-import { useCallback, useMemo, useState } from 'react';
+import { useCallback, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { NodePane } from '@/components/node/node-pane';
 import { nodeTabs, type NodeTab } from '@/components/node/tab-names';
 import { useRefusal } from '@/components/node/use-refusal';
 import { SavedPathsButton } from '@/components/saved-paths/saved-paths-button';
+import { SidePane } from '@/components/tree/side-pane';
 import { TreePane } from '@/components/tree/tree-pane';
-
 import { useExpanded } from '@/components/tree/use-expanded';
 import { IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Skeleton } from '@/components/ui/panel';
 import { PlanContext } from '@/components/ui/plan-offer';
-import { useWatchActions } from '@/components/watches/use-watch-actions';
+import { ZnodeCommandsContext } from '@/components/ui/znode-commands';
 import { WatchButton } from '@/components/watches/watch-button';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobRequest } from '@/lib/api/jobs';
@@ -27,12 +27,11 @@ import { PointInTimeProvider, usePointInTime } from '@/lib/queries/point-in-time
 import { pagePaths } from '@/lib/queries/paths';
 import { useSavedPaths } from '@/lib/queries/saved-paths';
 import { useHomePath } from '@/lib/queries/permissions';
-import { useInvalidateNode } from '@/lib/queries/znodes';
-import { deletionOf, type SubtreeDialog } from './subtree-dialog';
-import { useJobActions, useMarkedActions } from './tree-actions';
+import { setZnodeClipboard } from '@/lib/queries/znode-clipboard';
+import type { SubtreeDialog } from './subtree-dialog';
 import { TreeJobs } from './tree-jobs';
+import { useCommands } from './use-znode-commands';
 import { ValueChange } from '../value-change';
-import type { TreeMenuActions } from '@/components/tree/row-menu';
 
 /** Shows the tree and the znode, now or at a past time. On a phone, tree and znode are separate views. */
 export function TreePage({ clusterId }: { readonly clusterId: string }) {
@@ -80,6 +79,12 @@ const StartPane = dynamic(
     ssr: false,
   },
 );
+const ZnodeMenu = dynamic(() => import('./znode-menu').then((module) => module.ZnodeMenu), { ssr: false });
+const RenameDialog = dynamic(
+  () => import('@/components/tree/rename-dialog').then((module) => module.RenameDialog),
+  { ssr: false },
+);
+
 interface Creating {
   readonly parent: string;
   readonly name?: string;
@@ -99,13 +104,12 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
   const expansion = useExpanded(path, start);
   const [creating, setCreating] = useState<Creating | null>(null);
   const [dialog, setDialog] = useState<SubtreeDialog | null>(null);
-  const remove = useCallback((at: string) => setDialog(deletionOf(cluster.id, [at])), [cluster.id]);
+  const [renaming, setRenaming] = useState<string | null>(null);
+  const commands = useCommands({ cluster, path, onDialog: setDialog, onRename: setRenaming });
   const go = (to: string): void => {
     void setPath(to);
     if (to !== path) void url.setChildFilter(null);
   };
-  const markedActions = useMarkedActions(cluster, setDialog);
-  const menu = useTreeMenu(cluster, setPath, setCreating, remove);
   const plan = useCallback(
     (request: JobRequest) => {
       setCreating(null);
@@ -115,67 +119,67 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
   );
   return (
     <PlanContext value={plan}>
-      <div className="flex h-full min-h-0 flex-col">
-        <PastBar cluster={cluster} path={path} onDialog={setDialog} />
-        <div className="flex min-h-0 grow">
-          <h1 className="sr-only">{t('title')}</h1>
-          <div
-            className={cx(
-              'min-h-0 w-full shrink-0 border-r border-line md:block md:w-[clamp(260px,30vw,440px)]',
-              url.path !== null && 'hidden',
+      <ZnodeCommandsContext value={commands}>
+        <div className="flex h-full min-h-0 flex-col">
+          <PastBar cluster={cluster} path={path} onDialog={setDialog} />
+          <div className="flex min-h-0 grow">
+            <h1 className="sr-only">{t('title')}</h1>
+            <SidePane className={url.path !== null && 'hidden'}>
+              <TreePane
+                cluster={cluster.id}
+                selected={showsStartPane ? '' : path}
+                expansion={expansion}
+                filter={url.filter}
+                onFilter={(next) => void url.setFilter(next === '' ? null : next)}
+                onSelect={go}
+                onDraft={(draft) => {
+                  go(draft.path);
+                  void url.setTab(draft.part === 'acl' ? 'acl' : 'value');
+                }}
+                tools={<TreeTools cluster={cluster.id} path={path} filter={url.filter} onGo={go} />}
+              />
+            </SidePane>
+            <div className={cx('flex min-h-0 min-w-0 grow flex-col', url.path === null && 'hidden md:flex')}>
+              <div className="min-h-0 grow">
+                {showsStartPane ? (
+                  <StartPane cluster={cluster.id} onGo={go} />
+                ) : (
+                  <SelectedNode
+                    cluster={cluster}
+                    path={path}
+                    url={url}
+                    onGo={go}
+                    onCreate={(parent, name) => setCreating({ parent, name })}
+                    onDialog={setDialog}
+                  />
+                )}
+              </div>
+            </div>
+            <ZnodeMenu
+              cluster={cluster}
+              path={showsStartPane ? null : path}
+              onCreate={(parent) => setCreating({ parent })}
+              onDialog={setDialog}
+            />
+            {renaming !== null && (
+              <RenameDialog cluster={cluster} path={renaming} onClose={() => setRenaming(null)} />
             )}
-          >
-            <TreePane
-              cluster={cluster.id}
-              selected={showsStartPane ? '' : path}
-              expansion={expansion}
-              filter={url.filter}
-              onFilter={(next) => void url.setFilter(next === '' ? null : next)}
-              onSelect={go}
-              onDraft={(draft) => {
-                go(draft.path);
-                void url.setTab(draft.part === 'acl' ? 'acl' : 'value');
-              }}
-              menu={menu}
-              bulkActions={time === null ? markedActions : noActions}
-              tools={<TreeTools cluster={cluster.id} path={path} filter={url.filter} onGo={go} />}
+            <NodeDialogs
+              cluster={cluster}
+              path={path}
+              creating={creating}
+              dialog={dialog}
+              onCreating={setCreating}
+              onDialog={setDialog}
+              onGo={go}
+              onExpand={expansion.expand}
             />
           </div>
-          <div className={cx('flex min-h-0 min-w-0 grow flex-col', url.path === null && 'hidden md:flex')}>
-            <div className="min-h-0 grow">
-              {showsStartPane ? (
-                <StartPane cluster={cluster.id} onGo={go} />
-              ) : (
-                <SelectedNode
-                  cluster={cluster}
-                  path={path}
-                  url={url}
-                  onGo={go}
-                  onCreate={(parent, name) => setCreating({ parent, name })}
-                  onDelete={remove}
-                  onDialog={setDialog}
-                />
-              )}
-            </div>
-          </div>
-          <NodeDialogs
-            cluster={cluster}
-            path={path}
-            creating={creating}
-            dialog={dialog}
-            onCreating={setCreating}
-            onDialog={setDialog}
-            onGo={go}
-            onExpand={expansion.expand}
-          />
         </div>
-      </div>
+      </ZnodeCommandsContext>
     </PlanContext>
   );
 }
-
-/** A past tree is read-only. */
-const noActions = () => [];
 
 interface PastBarProps {
   readonly cluster: ClusterView;
@@ -241,17 +245,13 @@ interface SelectedNodeProps {
   readonly url: ReturnType<typeof useTreeUrlState>;
   readonly onGo: (path: string) => void;
   readonly onCreate: (parent: string, name?: string) => void;
-  readonly onDelete: (path: string) => void;
   readonly onDialog: (dialog: SubtreeDialog) => void;
 }
 
-/** The selected znode, with links to other pages and the tabs that other features provide. */
-function SelectedNode({ cluster, path, url, onGo, onCreate, onDelete, onDialog }: SelectedNodeProps) {
-  const router = useRouter();
+/** The selected znode, with the tabs that other features provide. */
+function SelectedNode({ cluster, path, url, onGo, onCreate, onDialog }: SelectedNodeProps) {
   const refusal = useRefusal(cluster);
-  const jobActions = useJobActions(cluster, path, onDialog);
   const isPast = usePointInTime() !== null;
-  const watchActions = useWatchActions(cluster.id);
   const { id } = cluster;
   return (
     <NodePane
@@ -263,14 +263,7 @@ function SelectedNode({ cluster, path, url, onGo, onCreate, onDelete, onDialog }
       onFilter={(next) => void url.setChildFilter(next === '' ? null : next)}
       onGo={onGo}
       watchButton={!isPast && <WatchButton cluster={id} path={path} />}
-      watchActions={isPast ? [] : watchActions(path)}
-      onChanges={(at) => router.push(pagePaths.changes(id, at))}
-      onLocks={(at) => router.push(pagePaths.locks(id, at))}
-      onWatchers={(at) => router.push(pagePaths.sessions(id, { view: 'watches', watched: at }))}
-      onSession={(session) => router.push(pagePaths.sessions(id, { id: session }))}
       onCreate={onCreate}
-      onDelete={onDelete}
-      moreActions={isPast ? noActions : jobActions}
       onBack={() => void url.setPath(null)}
       onQuota={() => onDialog({ kind: 'quota', path })}
       owner={(node) => !isPast && <OwnerPanel key={node.path} cluster={id} stat={node.stat} />}
@@ -321,6 +314,8 @@ function NodeDialogs(props: NodeDialogsProps) {
             props.onExpand([request.into ? request.to : parentPath(request.to)]);
             if (dialog?.kind === 'job' && dialog.cluster === cluster.id) onGo(request.to);
           }
+          // What was cut is no longer there.
+          if (request.kind === 'moveTree') setZnodeClipboard(null);
           // Return to the present, where the restored znodes now exist.
           if (request.kind === 'undoChanges') void setTime(null);
           if (request.kind !== 'deleteTree') return;
@@ -329,29 +324,6 @@ function NodeDialogs(props: NodeDialogsProps) {
         }}
       />
     </>
-  );
-}
-
-function useTreeMenu(
-  cluster: ClusterView,
-  setPath: (path: string) => unknown,
-  setCreating: (creating: Creating) => void,
-  setDeleting: (path: string) => void,
-): TreeMenuActions {
-  const watch = useWatchActions(cluster.id);
-  const invalidate = useInvalidateNode(cluster.id);
-  const refusal = useRefusal(cluster);
-  return useMemo(
-    () => ({
-      open: (at) => void setPath(at),
-      refresh: invalidate,
-      watch,
-      create: (parent) => setCreating({ parent }),
-      createRefusal: (parent) => refusal('edit', 'child', parent),
-      remove: setDeleting,
-      removeRefusal: (at) => refusal('delete', 'below', at),
-    }),
-    [setPath, invalidate, watch, refusal, setCreating, setDeleting],
   );
 }
 

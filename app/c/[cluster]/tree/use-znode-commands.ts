@@ -1,0 +1,120 @@
+'use client';
+
+import { useEffect, useRef, useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { useRefusal } from '@/components/node/use-refusal';
+import { noMarks, selectionOf } from '@/components/tree/marks';
+import type { MenuRequest, ZnodeCommand, ZnodeCommands } from '@/components/ui/znode-commands';
+import { shortcutOf } from '@/components/ui/shortcuts';
+import { useToast } from '@/components/ui/toast';
+import { copyText } from '@/components/ui/values';
+import type { ClusterView } from '@/lib/api/clusters';
+import { isSystem, joinPath, parentPath } from '@/lib/protocol/path';
+import { usePointInTime } from '@/lib/queries/point-in-time';
+import { setZnodeClipboard, useZnodeClipboard } from '@/lib/queries/znode-clipboard';
+import { deletionOf, type SubtreeDialog } from './subtree-dialog';
+
+export interface CommandsInput {
+  readonly cluster: ClusterView;
+  /** The znode that the page shows. */
+  readonly path: string;
+  readonly onDialog: (dialog: SubtreeDialog) => void;
+  /** Asks for the name in a dialog, because the tree does not show the znode. */
+  readonly onRename: (path: string) => void;
+}
+
+/** Returns the commands of a file manager for the znodes of the Tree page, and binds their keys. */
+export function useCommands({ cluster, path, onDialog, onRename }: CommandsInput): ZnodeCommands {
+  const toast = useToast();
+  const clipboard = useZnodeClipboard();
+  const refusal = useCommandRefusal(cluster, clipboard !== null);
+  const [menu, setMenu] = useState<MenuRequest | null>(null);
+  const [marked, setMarked] = useState({ path, marks: noMarks });
+  // Opening a znode selects it alone.
+  if (marked.path !== path) setMarked({ path, marks: noMarks });
+  const renameInTree = useRef<((path: string) => boolean) | null>(null);
+  const allows = (command: ZnodeCommand, paths: readonly string[]): boolean => {
+    const reason = refusal(command, paths);
+    if (reason !== null) toast({ id: 'znode-command', title: reason });
+    return reason === null;
+  };
+  const from = (paths: readonly string[]) => ({ cluster: cluster.id, paths: [...paths] });
+  const run: ZnodeCommands['run'] = (command, paths) => {
+    const [first] = paths;
+    if (first === undefined || !allows(command, paths)) return;
+    if (command === 'delete') return onDialog(deletionOf(cluster.id, paths));
+    if (command === 'rename') return renameInTree.current?.(first) === true ? undefined : onRename(first);
+    if (command === 'paste' && clipboard !== null) {
+      const source = { cluster: clipboard.cluster, paths: clipboard.paths };
+      return onDialog({ kind: 'copy', from: source, isMove: clipboard.isCut, at: first });
+    }
+    setZnodeClipboard({ ...from(paths), isCut: command === 'cut' });
+    void copyText(paths.join('\n'));
+  };
+  const commands: ZnodeCommands = {
+    refusal,
+    run,
+    runKey: (event, paths) => {
+      const command = shortcutOf(event, 'selection');
+      if (command === null) return false;
+      event.preventDefault();
+      if (!event.repeat) run(command, paths);
+      return true;
+    },
+    rename: (at, name) => {
+      const to = joinPath(parentPath(at), name);
+      const request = { kind: 'moveTree', from: from([at]), to, into: false } as const;
+      onDialog({ kind: 'job', cluster: cluster.id, request, isConfirmed: true });
+    },
+    drop: (paths, at, isMove) => {
+      if (allows(isMove ? 'cut' : 'copy', paths)) onDialog({ kind: 'copy', from: from(paths), isMove, at });
+    },
+    menu,
+    setMenu,
+    marks: marked.marks,
+    setMarks: (marks) => setMarked({ path, marks }),
+    renameInTree,
+  };
+  usePageKeys(commands, selectionOf(marked.marks, path));
+  return commands;
+}
+
+function useCommandRefusal(cluster: ClusterView, hasClipboard: boolean): ZnodeCommands['refusal'] {
+  const t = useTranslations('node.actions');
+  const refusal = useRefusal(cluster);
+  const isPast = usePointInTime() !== null;
+  const removal = (path: string): string | null =>
+    refusal('delete', 'below', path) ?? (path === '/' ? t('root') : isSystem(path) ? t('system') : null);
+  const move = (path: string): string | null => removal(path) ?? refusal('jobs', 'below', path);
+  const refusals: Record<ZnodeCommand, (path: string) => string | null> = {
+    delete: removal,
+    rename: move,
+    cut: move,
+    copy: (path) => (isPast ? t('past') : path === '/' ? t('root') : refusal('read', 'below', path)),
+    paste: (path) => refusal('edit', 'child', path) ?? (hasClipboard ? null : t('noClipboard')),
+  };
+  return (command, paths) => {
+    if (paths.length > 1 && (command === 'rename' || command === 'paste')) return t('onlyOne');
+    return paths.map(refusals[command]).find((reason) => reason !== null) ?? null;
+  };
+}
+
+const ownsKeys =
+  'input, textarea, select, [contenteditable], [role=textbox], [role=grid], [role=dialog], [role=alertdialog], [role=menu]';
+
+/** Makes the keys work outside the tree too: after a change of cluster or page, the focus is elsewhere. */
+function usePageKeys({ runKey }: ZnodeCommands, selection: readonly string[]): void {
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      const { target } = event;
+      if (event.defaultPrevented || !(target instanceof HTMLElement) || target.closest(ownsKeys) !== null)
+        return;
+      const command = shortcutOf(event, 'selection');
+      // On another control, Delete or Ctrl+C could be meant for that control or for selected text.
+      const isIdle = target.matches('body, main') && getSelection()?.isCollapsed !== false;
+      if (isIdle || command === 'paste' || command === 'rename') runKey(event, selection);
+    };
+    document.addEventListener('keydown', onKey);
+    return () => document.removeEventListener('keydown', onKey);
+  });
+}
