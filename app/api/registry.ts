@@ -102,6 +102,7 @@ declare module '@/lib/queries/routes' {
     'clusters/[cluster]/uploads/[id]': typeof import('./clusters/[cluster]/uploads/[id]/route');
     'clusters/[cluster]/usage': typeof import('./clusters/[cluster]/usage/route');
     'clusters/[cluster]/usage/writes': typeof import('./clusters/[cluster]/usage/writes/route');
+    'clusters/[cluster]/values': typeof import('./clusters/[cluster]/values/route');
     'clusters/[cluster]/watchers': typeof import('./clusters/[cluster]/watchers/route');
     'clusters/[cluster]/watches': typeof import('./clusters/[cluster]/watches/route');
     console: typeof import('./console/route');

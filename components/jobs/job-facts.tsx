@@ -13,7 +13,7 @@ import { SkippedChildren } from './skipped-children';
 import { Warning } from './warning';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
-import { jobKindOf } from '@/lib/api/job-kinds';
+import { jobKindOf, ruleKindOf } from '@/lib/api/job-kinds';
 import type { JobView } from '@/lib/api/jobs';
 
 /** Shows the progress of planning: the znodes read so far, and the total if it is known. */
@@ -231,6 +231,7 @@ const shownSecondsMin = 20;
 /** Shows how long a job will take, and whether it can be undone. */
 function Forecast({ view }: { readonly view: JobView }) {
   const { leastSeconds } = view;
+  const { isAtomic } = jobKindOf(ruleKindOf(view.kind, view));
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
   return (
@@ -238,7 +239,8 @@ function Forecast({ view }: { readonly view: JobView }) {
       {leastSeconds >= shownSecondsMin && (
         <>{t('takes', { time: formatDuration(leastSeconds * 1_000, locale) })} </>
       )}
-      {t(view.cleanup === undefined ? 'meantime.znode' : 'meantime.child')} {t(`undo.${undoCoverage(view)}`)}
+      {t(`meantime.${isAtomic ? 'atomic' : view.cleanup === undefined ? 'znode' : 'child'}`)}{' '}
+      {t(`undo.${undoCoverage(view)}`)}
     </>
   );
 }

@@ -38,6 +38,7 @@ const marks: Readonly<Record<ActionKind, readonly [LucideIcon, Tone]>> = {
   createPath: [CirclePlus, 'good'],
   set: [PencilLine, 'accent'],
   change: [PencilLine, 'accent'],
+  setValues: [PencilLine, 'accent'],
   acl: [KeyRound, 'warn'],
   aclTree: [KeyRound, 'warn'],
   delete: [CircleMinus, 'danger'],

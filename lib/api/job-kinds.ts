@@ -28,6 +28,8 @@ interface JobKindDefinition {
   readonly warnedPaths: (request: never, cluster: string) => readonly string[];
   /** Whether a plan that is opened later, without its request, shows these warnings for its root. */
   readonly warnsWhenOpened: boolean;
+  /** All items are sent in one transaction, so all are applied or none. */
+  readonly isAtomic?: true;
   /** The key in the `jobs` catalogue for a plan without items, if the general text does not fit. */
   readonly emptyText?: 'cleanup.nothing';
   /** The key in the `jobs` catalogue for a note about the znodes that a plan creates. */
@@ -143,6 +145,18 @@ export const jobKindTable = {
     warnedPaths: noPaths,
     warnsWhenOpened: true,
   },
+  setValues: {
+    access: 'singleChange',
+    confirmsDeletes: false,
+    recordedValues: 'none',
+    source: null,
+    isDeletion: false,
+    ephemerals: 'stay',
+    titlePaths: noPaths,
+    warnedPaths: noPaths,
+    warnsWhenOpened: false,
+    isAtomic: true,
+  },
   deleteChildren: {
     access: 'delete',
     confirmsDeletes: true,
@@ -161,6 +175,17 @@ export type JobKind = keyof typeof jobKindTable;
 export const jobKinds = Object.keys(jobKindTable) as readonly JobKind[];
 
 export const jobKindOf = (kind: JobKind): JobKindDefinition => jobKindTable[kind];
+
+/**
+ * Returns the kind whose `access` and `isAtomic` apply to a job. The undo of a transaction is a transaction too, and
+ * needs no more permissions than it.
+ */
+export function ruleKindOf<Kind extends string>(
+  kind: Kind,
+  { undoes }: { readonly undoes?: { readonly entry?: { readonly kind: string } | undefined } | undefined },
+): Kind | 'setValues' {
+  return kind === 'restore' && undoes?.entry?.kind === 'setValues' ? 'setValues' : kind;
+}
 
 /** Returns null for a kind of change that is not a kind of job, such as `createPath`. */
 export function findJobKind(kind: string): JobKindDefinition | null {

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { changesFilter, shownKinds } from './changes';
 import { aclEntry, base64, expectedCzxid, znodePath } from './common';
 import { comparisonLists } from './comparisons';
-import { cleanupDaysMax, syncPathsMax, jobRootsMax } from './limits';
+import { cleanupDaysMax, syncPathsMax, jobRootsMax, setValuesMax } from './limits';
 
 /** The body of POST /jobs: one schema for each kind in job-kinds.ts. */
 
@@ -46,6 +46,16 @@ export const childAge = z.enum(['subtree', 'creation']);
 
 export const jobRequest = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('change'), change: plannedChange }),
+  /** Sets all values in one transaction, or none if a znode is not the version that the user saw. */
+  z.object({
+    kind: z.literal('setValues'),
+    values: z
+      .array(
+        z.object({ path: znodePath, data: base64.nullable(), version: z.int().min(0), czxid: expectedCzxid }),
+      )
+      .min(1)
+      .max(setValuesMax),
+  }),
   /** `czxid` needs a single path. */
   z.object({ kind: z.literal('deleteTree'), paths, czxid: expectedCzxid }),
   /** Deletes children with their subtrees, and keeps the znode. A mistyped key must not select all children. */

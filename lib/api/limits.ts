@@ -2,6 +2,11 @@
 export const watchesPerStreamMax = 200;
 export const childrenPageMax = 20_000;
 export const statsPageMax = 200;
+/** One request for a table's values has at most this many znodes, and omits values above this size. */
+export const listedValuesMax = 100;
+export const listedValueBytesMax = 2_048;
+/** The values that one transaction sets. */
+export const setValuesMax = 100;
 /** A TTL has 40 bits of milliseconds: almost 35 years. */
 export const ttlMsMax = 2 ** 40 - 1;
 /** The maximum number of missing parents that one request creates. */

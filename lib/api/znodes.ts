@@ -12,7 +12,7 @@ import {
   version,
   znodePath,
 } from './common';
-import { childrenPageMax, statsPageMax, ttlMsMax } from './limits';
+import { childrenPageMax, listedValuesMax, statsPageMax, ttlMsMax } from './limits';
 import { protobufHint } from './protobuf';
 
 /** Larger values are only loaded with `full=1`. */
@@ -102,6 +102,20 @@ export const childSummary = z.object({
 export type ChildSummary = z.infer<typeof childSummary>;
 export const statsResponse = z.object({ path: z.string(), children: z.array(childSummary) });
 export type StatsResponse = z.infer<typeof statsResponse>;
+
+/** POST /values {paths, at}: reads the rows on screen like GET /node, but omits all values that are not short. */
+export const valuesRequest = z.object({
+  paths: z.array(znodePath).max(listedValuesMax),
+  at: pointInTime.optional(),
+});
+const listedValue = z.object({
+  path: z.string(),
+  /** For a znode that is only an ancestor of permitted paths, both `node` and `fault` are null. */
+  node: nodeResponse.nullable(),
+  fault: partError.nullable(),
+});
+export type ListedValue = z.infer<typeof listedValue>;
+export const valuesResponse = z.object({ values: z.array(listedValue) });
 
 export const createModes = [
   'persistent',

@@ -18,6 +18,7 @@ const formCluster = { connect: '127.0.0.1:1', auth: [{ scheme: 'digest' }] };
 export const bodies: Readonly<Record<string, unknown>> = {
   'POST clusters/[cluster]/node': { ...node, data: null, mode: 'persistent', acl: null },
   'POST clusters/[cluster]/stats': { ...node, names: [] },
+  'POST clusters/[cluster]/values': { paths: ['/a'] },
   'POST clusters/[cluster]/sample': null,
   'DELETE clusters/[cluster]/sample': null,
   'POST clusters/[cluster]/living': null,

@@ -8,6 +8,7 @@ export const routes = {
     'POST clusters/[cluster]/digest': 'Computes the digest ACL id for a user name and password',
     'GET clusters/[cluster]/children': 'Lists the children of a znode, a page at a time',
     'POST clusters/[cluster]/stats': 'Reads the Stats of many znodes',
+    'POST clusters/[cluster]/values': 'Reads many znodes, and omits their long values',
     'GET clusters/[cluster]/create-modes': 'Lists the kinds of znodes that can be created',
     'GET clusters/[cluster]/missing-parents':
       'Lists the missing parents of a new znode, and says whether a mask covers it',

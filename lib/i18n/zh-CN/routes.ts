@@ -10,6 +10,7 @@ export const routes: Translation<typeof source> = {
     'POST clusters/[cluster]/digest': '根据用户名和密码计算 digest ACL 的 ID',
     'GET clusters/[cluster]/children': '分页列出子 znode',
     'POST clusters/[cluster]/stats': '批量读取 znode 的 Stat',
+    'POST clusters/[cluster]/values': '批量读取 znode，并省略较长的值',
     'GET clusters/[cluster]/create-modes': '列出可创建的 znode 类型',
     'GET clusters/[cluster]/missing-parents': '列出新 znode 缺少的父 znode，并说明其值是否会脱敏',
     'GET clusters/[cluster]/quota': '读取 znode 的配额和用量',

@@ -30,6 +30,7 @@ const harmless = [
   'PUT clusters/[cluster]/protobuf',
   'DELETE clusters/[cluster]/protobuf',
   'POST clusters/[cluster]/stats',
+  'POST clusters/[cluster]/values',
   'POST clusters/[cluster]/digest',
   'POST clusters/[cluster]/jobs/[id]/effects',
   'POST clusters/[cluster]/exports',

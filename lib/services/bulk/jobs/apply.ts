@@ -49,7 +49,7 @@ export interface PendingItem {
 }
 
 /** An item with the znode's current state and the value to write. */
-interface PreparedItem {
+export interface PreparedItem {
   readonly item: JobItem;
   readonly now: ImageParts | null;
   readonly data: Buffer | null;
@@ -96,7 +96,7 @@ async function readStat(client: ZooKeeperClient, path: string): Promise<ImagePar
   return stat === null ? null : { stat: stat === 'hidden' ? null : stat, data: 'noAuth', acl: null };
 }
 
-async function prepareItem(
+export async function prepareItem(
   client: ZooKeeperClient,
   item: JobItem,
   { source, keepsImages }: Pick<ChunkContext, 'source' | 'keepsImages'>,
@@ -123,7 +123,7 @@ async function prepareItem(
   return { item, now, data: from.data === null ? null : Buffer.from(from.data) };
 }
 
-function operationOf({ item, data, temporaryAcl: acl }: PreparedItem): MultiOp {
+export function operationOf({ item, data, temporaryAcl: acl }: PreparedItem): MultiOp {
   const { path, args } = item;
   if (item.op === 'delete') return { op: 'delete', path, version: args.version ?? 0 };
   if (item.op === 'set') return { op: 'setData', path, data, version: args.version ?? 0 };
@@ -140,9 +140,9 @@ function afterOf({ item, now, data }: PreparedItem, stat: ImageParts['stat']): N
   return imageOf({ stat, data: item.op === 'acl' ? (now?.data ?? null) : data, acl });
 }
 
-const beforeOf = ({ item, now }: PreparedItem): NodeImage | null => now && imageBefore(item, now);
+export const beforeOf = ({ item, now }: PreparedItem): NodeImage | null => now && imageBefore(item, now);
 
-function sent(one: PreparedItem, stat: Stat | null, place: JournaledWrite): AppliedItem {
+export function sent(one: PreparedItem, stat: Stat | null, place: JournaledWrite): AppliedItem {
   const before = beforeOf(one);
   const applied = { item: one.item, how: 'sent', place } as const;
   if (!isRecreated(before?.czxid, stat))
@@ -151,8 +151,12 @@ function sent(one: PreparedItem, stat: Stat | null, place: JournaledWrite): Appl
   return { ...applied, fault: lostRace, before: null, after: afterOf({ ...one, now: unread }, stat) };
 }
 
-function notDone(one: PreparedItem, fault: ItemFailure): AppliedItem {
+export function notDone(one: PreparedItem, fault: ItemFailure): AppliedItem {
   return { item: one.item, fault, how: 'not', before: beforeOf(one), after: null };
+}
+
+export function alreadyDone(one: PreparedItem): AppliedItem {
+  return { item: one.item, fault: null, how: 'stood', before: null, after: beforeOf(one) };
 }
 
 /** These errors concern the session or the member, not one item. */
@@ -181,7 +185,10 @@ async function sendAcls(client: ZooKeeperClient, items: readonly PreparedItem[])
 }
 
 /** Sends one transaction, and splits it if it exceeds jute.maxbuffer. */
-async function sendTogether(client: ZooKeeperClient, items: readonly PreparedItem[]): Promise<AppliedItem[]> {
+export async function sendTogether(
+  client: ZooKeeperClient,
+  items: readonly PreparedItem[],
+): Promise<AppliedItem[]> {
   try {
     return await transact(client, items);
   } catch (error) {
@@ -316,7 +323,7 @@ export async function applyChunk(
         : checkItem(one);
     if (verdict === 'send') sending.push(withTemporaryAcl(one, context));
     else if (verdict !== 'done') out.push(notDone(one, verdict));
-    else out.push({ item: one.item, fault: null, how: 'stood', before: null, after: beforeOf(one) });
+    else out.push(alreadyDone(one));
   });
   context.begin(sending.map((one) => ({ item: one.item, before: beforeOf(one) })));
   if (sending.length === 0) return out;

@@ -1,5 +1,5 @@
 import 'server-only';
-import { jobKindOf } from '@/lib/api/job-kinds';
+import { jobKindOf, ruleKindOf, type JobKind } from '@/lib/api/job-kinds';
 import type { JobState } from '@/lib/api/jobs';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -10,6 +10,7 @@ import { requireAllowed } from '@/lib/services/core/access/decide';
 import { restorerIn } from '@/lib/services/core/acls/identities';
 import { meter } from '@/lib/services/core/meter/meter';
 import { applyChunk, dependencyFailure, type AppliedItem } from './apply';
+import { applyAtomically } from './apply-atomically';
 import { withFirstChildren } from './expiring-parents';
 import { FinishRun } from './finish-run';
 import { JobJournal } from './job-journal';
@@ -79,7 +80,12 @@ export class JobRun {
   private readonly journal: JobJournal;
   private readonly window = new ReadWindow();
 
+  private readonly ruleKind: JobKind;
+  private readonly isAtomic: boolean;
+
   constructor(private readonly context: RunContext) {
+    this.ruleKind = ruleKindOf(context.job.kind, context.job.facts);
+    this.isAtomic = jobKindOf(this.ruleKind).isAtomic === true;
     this.journal = new JobJournal(context.job);
   }
 
@@ -94,7 +100,7 @@ export class JobRun {
       const failedSteps = await finish.runNext();
       this.faults += failedSteps ?? 0;
       if (failedSteps !== null) continue;
-      const next = store.items.next(job.id, chunkItems.delete, chunkBytes);
+      const next = store.items.next(job.id, chunkItems.delete, this.isAtomic ? Infinity : chunkBytes);
       const [first] = next;
       if (first === undefined) return this.faults === 0 ? 'done' : 'failed';
       // A move deletes the source only after everything was copied.
@@ -105,11 +111,10 @@ export class JobRun {
       const load = loadWatchOf(cluster);
       const { items, done, faults } = store.counts(job.id);
       // A transaction costs each member a disk write, so even on a busy ensemble it has more znodes than a batch of reads.
-      const chunk = withFirstChildren(
-        chunkOf(next.slice(0, 4 * (await load.batchSize(items - done - faults)))),
-        next,
-      );
-      requireItems(chunk, job.actor, job.kind);
+      const chunk = this.isAtomic
+        ? next
+        : withFirstChildren(chunkOf(next.slice(0, 4 * (await load.batchSize(items - done - faults)))), next);
+      requireItems(chunk, job.actor, this.ruleKind);
       await pacesOf(cluster).writes.wait(chunk.length * (first.op === 'delete' ? deleteCost : 1));
       await this.perform(cluster, chunk);
       load.noteBatch({ count: chunk.length, bytes: 0, roundTripMs: 0 });
@@ -145,7 +150,7 @@ export class JobRun {
       const hasTemporaryAcl = items.some(({ args }) => args.temporaryAcl !== undefined);
       const restorer = hasTemporaryAcl ? await restorerIn(cluster, client) : undefined;
       try {
-        return await applyChunk(client, items, {
+        return await (this.isAtomic ? applyAtomically : applyChunk)(client, items, {
           source: ({ cluster: of, path }) =>
             withReconnectRetry(clusterOf(of), cancelled, (at) => readParts(at, path)),
           begin: (sending) => this.journal.begin(sending),

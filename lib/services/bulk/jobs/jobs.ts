@@ -1,7 +1,7 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { ApiError, isApiError } from '@/lib/api/errors';
-import { jobKindOf } from '@/lib/api/job-kinds';
+import { jobKindOf, ruleKindOf } from '@/lib/api/job-kinds';
 import type { ApprovalRequest, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
@@ -80,17 +80,18 @@ export async function planJob(
   const actor = currentActor();
   const id = randomUUID();
   const requestFacts = planner.facts?.(cluster, request);
+  const ruleKind = ruleKindOf(request.kind, requestFacts ?? {});
   const active = takeSlot(id);
   const roots = planner.roots(request);
   const plan = new PlanBuilder(
     {
       add(items) {
-        requireItems(items, actor, request.kind);
+        requireItems(items, actor, ruleKind);
         store.items.add(id, items);
       },
       remove: (seqs) => store.items.remove(id, seqs),
       amend: (seq, args) => store.items.amend(id, seq, args),
-      permits: (item) => permitsItem(item, actor, request.kind),
+      permits: (item) => permitsItem(item, actor, ruleKind),
     },
     () => active.stopAsked,
     pathNeedsApproval,
@@ -194,10 +195,11 @@ async function requireSameClusters(job: JobRecord): Promise<void> {
 function requireControl(job: JobRecord): void {
   Object.assign(currentAuditContext(), { act: 'jobs', paths: [job.path] } satisfies Partial<AuditContext>);
   requireJobs(job);
-  if (!isSingle(job.kind) || !needsLogin() || isOwnJob(job)) return;
+  const ruleKind = ruleKindOf(job.kind, job.facts);
+  if (!isSingle(ruleKind) || !needsLogin() || isOwnJob(job)) return;
   const items = [...jobs().store.items.all(job.id)];
   const unknown = { cluster: job.cluster, op: 'set', path: job.path, args: {} } as const;
-  requireItems(items.length > 0 ? items : [unknown], currentActor(), job.kind);
+  requireItems(items.length > 0 ? items : [unknown], currentActor(), ruleKind);
 }
 
 /** Runs a planned job, or resumes an interrupted or stopped one. If it is already running, only returns its state. */

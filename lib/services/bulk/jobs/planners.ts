@@ -6,6 +6,7 @@ import { cleanupPlanner } from './plan-cleanup';
 import { copyPlanner } from './plan-copy';
 import { importPlanner } from './plan-import';
 import { jobUndoPlanner } from './plan-restore';
+import { setValuesPlanner } from './plan-set-values';
 import { syncPlanner } from './plan-sync';
 import { aclTreePlanner, deleteTreePlanner } from './plan-trees';
 import { undoChangesPlanner } from './plan-undo-changes';
@@ -22,6 +23,7 @@ const planners: { readonly [Kind in JobKind]: Planner<JobRequestOf<Kind>> } = {
   undoChanges: undoChangesPlanner,
   bringOver: syncPlanner,
   change: changePlanner,
+  setValues: setValuesPlanner,
   deleteChildren: cleanupPlanner,
 };
 

@@ -42,6 +42,8 @@ export function jobsUnderWay(cluster: ClusterSettings): {
 function changesZnode({ id, cluster, kind, path: root, facts }: JobRecord, path: string): boolean {
   const { store } = jobs();
   if (store.counts(id).items > searchedItemsMax) return path === root;
+  // The table of the parent shows these values.
+  if (kind === 'setValues' && path === root) return true;
   const [first] = isSingle(kind) ? store.items.sample(id, 1) : [];
   if (first?.op === 'create' && parentPath(first.path) === path) return true;
   // A move has items outside its root, and a create may add parents above it.

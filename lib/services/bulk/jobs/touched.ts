@@ -3,7 +3,7 @@ import type { RolePermission } from '@/lib/access/permissions';
 import type { ClusterPermissions } from '@/lib/access/roles';
 import type { ChangeKind } from '@/lib/api/changes';
 import { ApiError, isApiError } from '@/lib/api/errors';
-import { findJobKind, jobKindOf, type JobKind } from '@/lib/api/job-kinds';
+import { findJobKind, jobKindOf, ruleKindOf, type JobKind } from '@/lib/api/job-kinds';
 import type { ItemOp } from '@/lib/api/jobs';
 import { consoleHost } from '@/lib/config/host';
 import type { Actor } from '@/lib/services/core/access/actor';
@@ -42,7 +42,7 @@ export function requireNeeded(kind: JobKind, needed: readonly Needed[]): Touched
 /** A stored job, or the summary entry of the journal, which may also have the kind `createPath`. */
 type Job = Pick<JobRecord, 'cluster' | 'path'> & {
   readonly kind: ChangeKind;
-  readonly facts: Pick<JobRecord['facts'], 'copy' | 'touched'>;
+  readonly facts: Pick<JobRecord['facts'], 'copy' | 'touched' | 'undoes'>;
 };
 
 /** Returns the subtrees of a job. For one planned while login was disabled, only their common ancestor is known. */
@@ -60,7 +60,7 @@ export function touchedBy({ cluster, path, kind, facts }: Job): readonly Touched
 export const hasJobPermission = (job: Job, right: RolePermission): boolean =>
   touchedBy(job).every(({ cluster, paths }) => {
     const access = currentPermissions(cluster);
-    const has = isSingle(job.kind) ? access.at : access.below;
+    const has = isSingle(ruleKindOf(job.kind, job.facts)) ? access.at : access.below;
     return access.hasAll(right) || paths.every((path) => has(right, path));
   });
 
@@ -69,7 +69,7 @@ export const seesJob = (job: Job): boolean => !needsLogin() || hasJobPermission(
 
 /** Throws unless the caller may run or stop the job in every subtree that it changes. */
 export function requireJobs(job: JobRecord): void {
-  const { access } = jobKindOf(job.kind);
+  const { access } = jobKindOf(ruleKindOf(job.kind, job.facts));
   if (!needsLogin() || access === 'singleChange') return;
   for (const { cluster, paths, isSource } of touchedBy(job))
     if (isSource !== true) requirePermission(findCluster(cluster), access, { below: paths });

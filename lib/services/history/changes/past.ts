@@ -136,14 +136,14 @@ async function pastValue(
   options: NodeOptions,
   change: ReadChange,
 ): Promise<Omit<NodeResponse, 'path' | 'stat' | 'provenance'>> {
-  const { path, full, reveal } = options;
+  const { path, full, reveal, bytesMax = valueBytesEager } = options;
   const client = clusterSession(cluster).use();
   const whole = change.images().before;
   // The change was dropped in the meantime, with the oldest part of the history.
   if (!whole) throw unknownPastError(path, change.atMs, ['beforeHistory']);
   const gate = new ValueGate(cluster, { reveals: reveal ? 'all' : undefined });
   const image = (await gate.image(path, imageOf(whole), { isRecorded: true }))!;
-  const isTooLarge = !full && image.dataOmitted === null && image.dataLength > valueBytesEager;
+  const isTooLarge = !full && image.dataOmitted === null && image.dataLength > bytesMax;
   if (!isTooLarge && image.dataOmitted === null && image.dataLength > 0) await gate.noteRevealed(path);
   return {
     data: isTooLarge ? null : image.data,

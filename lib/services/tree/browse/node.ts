@@ -20,6 +20,8 @@ export interface NodeOptions {
   readonly path: string;
   /** Also reads a value larger than `valueBytesEager`. */
   readonly full: boolean;
+  /** Replaces `valueBytesEager`. */
+  readonly bytesMax?: number;
   /** First waits until the member has caught up with the leader. */
   readonly sync: boolean;
   /** Also returns a masked value. */
@@ -46,14 +48,16 @@ type Value = Pick<NodeResponse, 'stat' | 'data' | 'dataOmitted' | 'provenance'>;
 async function readValue(
   cluster: ClusterSettings,
   client: ZooKeeperClient,
-  { path, full, reveal }: NodeOptions,
+  { path, full, reveal, bytesMax = valueBytesEager }: NodeOptions,
 ): Promise<Value> {
   const gate = new ValueGate(cluster, { reveals: reveal ? 'all' : undefined });
   const valueOf = async (read: Awaited<ReturnType<ZooKeeperClient['getData']>>): Promise<Value> => {
     const { data, stat } = read.value;
     const seen = await visibleStat(cluster.id, client, path, stat);
     // Check again, because the znode may have received its value after the Stat was read.
-    const dataOmitted = stat.dataLength > 0 ? await gate.refusal(path) : null;
+    const isTooLarge = !full && stat.dataLength > bytesMax;
+    const dataOmitted =
+      stat.dataLength > 0 ? ((await gate.refusal(path)) ?? (isTooLarge ? 'tooLarge' : null)) : null;
     const shown = dataOmitted === null ? dataView(data) : null;
     if (dataOmitted === null && stat.dataLength > 0) await gate.noteRevealed(path);
     return { stat: seen, data: shown, dataOmitted, provenance: provenanceOf(read) };
@@ -67,7 +71,7 @@ async function readValue(
   const omitted = { stat, data: null, provenance: provenanceOf(found) };
   const refusal = found.value.dataLength > 0 ? await gate.refusal(path) : null;
   if (refusal !== null) return { ...omitted, dataOmitted: refusal };
-  if (!full && found.value.dataLength > valueBytesEager) return { ...omitted, dataOmitted: 'tooLarge' };
+  if (!full && found.value.dataLength > bytesMax) return { ...omitted, dataOmitted: 'tooLarge' };
   try {
     return valueOf(await client.getData(path));
   } catch (error) {

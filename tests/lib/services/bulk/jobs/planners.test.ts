@@ -36,6 +36,7 @@ const requests: { readonly [Kind in JobKind]: () => Omit<JobRequestOf<Kind>, 'ki
   undoChanges: () => ({ path: '/app', from: 5 }),
   bringOver: () => ({ path: '/app', comparison: 'id', lists: [], paths: [] }),
   change: () => ({ change: { op: 'set', path: '/app', data: null, version: 0 } }),
+  setValues: () => ({ values: [{ path: '/app/a', data: null, version: 0 }] }),
   deleteChildren: () => ({ path: '/app' }),
 };
 const requestOf = (kind: JobKind) => ({ kind, ...requests[kind]() }) as JobRequestOf<JobKind>;

@@ -312,6 +312,10 @@ async function checkWrites(): Promise<void> {
   };
   await startAgain();
   await callAll(withMethod('PUT', 'PATCH'), [`${own}/cart`]);
+  await callAll(
+    routes.filter(({ id }) => id === fullId('POST ./values')),
+    places,
+  );
   await callAll(withMethod('POST'), [`${own}/cart`]);
   for (const user of users) for (const id of user.ids['jobs'] ?? []) await user.ended('jobs', id);
   await callAll(

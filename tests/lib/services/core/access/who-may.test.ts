@@ -167,6 +167,7 @@ PUT    clusters/[cluster]/uploads/[id]                  login      no         ye
 DELETE clusters/[cluster]/uploads/[id]                  login      no         yes        yes        yes
 GET    clusters/[cluster]/usage                         login      yes        no         yes        yes
 GET    clusters/[cluster]/usage/writes                  login      yes        no         yes        yes
+POST   clusters/[cluster]/values                        login      yes        no         yes        yes
 GET    clusters/[cluster]/watchers                      login      no         no         yes        yes
 GET    clusters/[cluster]/watches                       login      no         yes        yes        yes
 POST   clusters/[cluster]/watches                       login      no         yes        yes        yes
