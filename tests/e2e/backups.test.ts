@@ -10,6 +10,7 @@ import { Writer } from '../support/writer';
 import { axeFaultsLightAndDark } from './axe';
 import { pageUrl } from './pages';
 import { setStage, type Stage } from './scene';
+import { chooseAction } from './znode-menu';
 
 // Scheduled backups in the browser: one from the configuration file, one created on the page.
 let dir: string;
@@ -45,8 +46,7 @@ afterAll(async () => {
 test('shows a configured schedule, and creates, runs, edits and removes one from the tree', async () => {
   const { page, faults, close } = await stage.open();
   await page.goto(pageUrl(stage.console.url, 'prod', 'tree', '/app'));
-  await page.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('menuitem', { name: 'Back up on a schedule…' }).click();
+  await chooseAction(page, 'Tools', 'Back up on a schedule…');
   const dialog = page.getByRole('dialog');
   expect(await dialog.getByLabel('Subtrees').inputValue()).toBe('/app');
   await dialog.getByLabel('Name').fill('every hour');

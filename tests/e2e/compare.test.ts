@@ -6,6 +6,7 @@ import { startApacheEnsemble, type Ensemble } from '../support/ensemble';
 import { config, makeConfig, onPurpose, plant, treeOf } from '../support/planted';
 import { axeFaultsLightAndDark } from './axe';
 import { setStage, type Stage } from './scene';
+import { chooseAction } from './znode-menu';
 
 /**
  * Two Apache ensembles. The second has a copy of the first one's configuration, with 20 seeded differences of every
@@ -35,8 +36,7 @@ test('finds the differences, ignores five of them by rules, and syncs the rest',
   const before = await treeOf(clients[1]!, '/');
   const { page, faults, close } = await stage.open({}, [/comparisons\/gone/]);
   await page.goto(`${stage.console.url}/c/staging/tree?path=%2Fconfig`);
-  await page.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('menuitem', { name: 'Compare with…' }).click();
+  await chooseAction(page, 'Tools', 'Compare with…');
   const right = page.getByRole('group', { name: 'Right side' });
   await right.getByText('production').first().waitFor();
   expect(await right.getByLabel('Path').inputValue()).toBe('/config');

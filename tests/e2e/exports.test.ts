@@ -7,6 +7,7 @@ import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { connectTo } from '../support/connect';
 import { startConsole, type RunningConsole } from '../support/console';
 import { pageUrl } from './pages';
+import { chooseAction, exportShown } from './znode-menu';
 
 /** Tests downloading backups in a browser and restoring them. */
 
@@ -22,11 +23,7 @@ afterAll(async () => {
   await Promise.all([closePages(), running?.stop()]);
 });
 
-const choose = async (page: Page, path: string, action: RegExp): Promise<void> => {
-  await page.goto(pageUrl(running.url, 'local', 'tree', path));
-  await page.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('menuitem', { name: action }).click();
-};
+const show = (page: Page, path: string) => page.goto(pageUrl(running.url, 'local', 'tree', path));
 
 test('an exported subtree is restored after it was deleted', async () => {
   for (const path of ['/shop', '/shop/a', '/shop/b'])
@@ -34,14 +31,16 @@ test('an exported subtree is restored after it was deleted', async () => {
   // The page shows the znode while it is deleted, so a 404 is expected.
   const { page, faults, close } = await openPage(browser, {}, [/404 \(Not Found\)/]);
   const saved = page.waitForEvent('download');
-  await choose(page, '/shop', /^Export$/);
+  await show(page, '/shop');
+  await exportShown(page);
   const file = await (await saved).path();
   const exports = page.getByRole('region', { name: 'Exports' });
   await exports.getByText('Exported /shop').waitFor();
   await exports.getByText('3 znodes').waitFor();
   await exports.getByRole('button', { name: 'Close' }).click();
   for (const path of ['/shop/a', '/shop/b', '/shop']) await client.delete(path, 0);
-  await choose(page, '/', /^Import a file/);
+  await show(page, '/');
+  await chooseAction(page, 'Import…');
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('File', { exact: true }).setInputFiles(file);
   await expect.poll(() => dialog.getByLabel('Into path').inputValue()).toBe('/shop');
@@ -72,7 +71,8 @@ test('stopping a running export reports it and makes the download fail', async (
   onTestFinished(() => clearInterval(busy));
   const { page, close } = await openPage(browser);
   const saved = page.waitForEvent('download');
-  await choose(page, '/many', /^Export$/);
+  await show(page, '/many');
+  await exportShown(page);
   const exports = page.getByRole('region', { name: 'Exports' });
   await exports.getByText('Exporting /many').waitFor();
   const download = await saved;

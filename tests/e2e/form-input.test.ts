@@ -10,6 +10,7 @@ import { otherClient } from '../support/other-client';
 import { axeFaults } from './axe';
 import { pageUrl } from './pages';
 import { openPageAs, startWithLogin } from './people';
+import { chooseAction } from './znode-menu';
 
 // Forms keep their input and other clients' changes, against an Apache member.
 let member: Member;
@@ -60,15 +61,11 @@ async function openCreate(path: string, cluster?: string): Promise<void> {
   await open(path, cluster);
   await button('Create child').first().click();
 }
-async function openMenuItem(name: RegExp): Promise<void> {
-  await button('More actions').click();
-  await page.getByRole('menuitem', { name }).click();
-}
 
 test('a stray click keeps a form open, Escape asks first, and keyboard shortcuts submit it', async () => {
   await create('/source');
   await open('/source');
-  await openMenuItem(/^Copy or move/);
+  await chooseAction(page, 'Duplicate…');
   await field('To path').fill('/target');
   await page.mouse.click(5, 600);
   await page.keyboard.press('Escape');
@@ -82,10 +79,10 @@ test('a stray click keeps a form open, Escape asks first, and keyboard shortcuts
 
 test('a choice in a dropdown counts as input, and an untouched form closes at once', async () => {
   await open('/jail');
-  await openMenuItem(/^Copy or move/);
+  await chooseAction(page, 'Duplicate…');
   await field('To path').press('Escape');
   await form().waitFor({ state: 'detached' });
-  await openMenuItem(/^Copy or move/);
+  await chooseAction(page, 'Duplicate…');
   await form().getByRole('combobox').click();
   await page.getByRole('option', { name: /jail/ }).click();
   await button('Close').click();
@@ -203,14 +200,14 @@ test('a quota draft survives a reload, and merges with a recreated quota', async
   const stored = async () => (await client.getData(limits)).value.data?.toString();
   await create('/shop');
   await open('/shop');
-  await openMenuItem(/^Quota/);
+  await chooseAction(page, 'Tools', 'Quota…');
   await field('Znodes, soft').fill('5');
   await page.keyboard.press('Enter');
   await button('Undo').waitFor();
-  await openMenuItem(/^Quota/);
+  await chooseAction(page, 'Tools', 'Quota…');
   await field('Znodes, soft').fill('6');
   await page.reload();
-  await openMenuItem(/^Quota/);
+  await chooseAction(page, 'Tools', 'Quota…');
   expect(await field('Znodes, soft').inputValue()).toBe('6');
   await client.delete(limits, 0);
   await client.create(limits, Buffer.from('count=7,bytes=900'), openAcl, 'persistent');

@@ -10,6 +10,7 @@ import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
 import { Writer } from '../support/writer';
 import { axeFaults, axeFaultsLightAndDark } from './axe';
 import { pageUrl, screens } from './pages';
+import { chooseAction } from './znode-menu';
 
 // Forms that depend on the members' enabled features: our server with all of them, and an Apache server with its
 // defaults.
@@ -146,8 +147,7 @@ test('a create whose reply was lost shows its actual outcome', async () => {
 
 async function openQuota(page: Page, cluster: string, path: string): Promise<void> {
   await page.goto(pageUrl(console.url, cluster, 'tree', path));
-  await page.getByRole('button', { name: /^(More actions|更多操作)$/ }).click();
-  await page.getByRole('menuitem', { name: /^(Quota|配额)…$/ }).click();
+  await chooseAction(page, /^(Tools|工具)$/, /^(Quota|配额)…$/);
   await page.getByRole('dialog').locator('form').waitFor();
 }
 
@@ -181,8 +181,7 @@ test('a quota is previewed, saved, shown with its usage, undone and deleted', as
 
   await writer.create('/stock', 'x'.repeat(2_048));
   await page.goto(pageUrl(console.url, 'zoodeck', 'tree', '/stock'));
-  await page.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('menuitem', { name: /^Copy or move/ }).click();
+  await chooseAction(page, 'Duplicate…');
   await dialog.getByLabel('To path').fill('/shop/stock');
   await dialog.getByRole('button', { name: 'Review changes', exact: true }).click();
   await dialog.getByText('The plan exceeds a hard quota:').waitFor();

@@ -10,6 +10,7 @@ import { Writer } from '../support/writer';
 import { axeFaults } from './axe';
 import { pageUrl, replaceValue } from './pages';
 import { setStage, type Stage } from './scene';
+import { chooseAction, exportShown } from './znode-menu';
 
 // Tests the history in the browser: what changed, why, and undo. One server is configured as two clusters, one of which
 // requires reasons.
@@ -112,8 +113,7 @@ test('a subtree is copied, deleted after typing its name, and the deletion is un
   const { page, faults, close } = await stage.open({}, [/404/]);
   const dialog = page.getByRole('dialog');
   await page.goto(pageUrl(stage.console.url, 'plain', 'tree', '/fleet'));
-  await page.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('menuitem', { name: /^Copy or move/ }).click();
+  await chooseAction(page, 'Duplicate…');
   await dialog.getByLabel('To path').fill('/fleet-b');
   await dialog.getByRole('button', { name: 'Review changes' }).click();
   await dialog.getByText('3 znodes to create').waitFor();
@@ -154,18 +154,14 @@ test('an export is downloaded as a file, and imported after its plan is reviewed
   const { page, faults, close } = await stage.open({}, [/404/]);
   const dialog = page.getByRole('dialog');
   await page.goto(pageUrl(stage.console.url, 'plain', 'tree', '/site'));
-  const menu = async (name: string | RegExp) => {
-    await page.getByRole('button', { name: 'More actions' }).click();
-    await page.getByRole('menuitem', { name }).click();
-  };
-  const [file] = await Promise.all([page.waitForEvent('download'), menu(/^Export$/)]);
+  const [file] = await Promise.all([page.waitForEvent('download'), exportShown(page)]);
   expect(file.suggestedFilename()).toBe('plain-site.jsonl.gz');
   const saved = await file.path();
   await writer.set('/site/a', 'two');
   await writer.create('/site/extra');
   const holder = otherClient(member.port);
   await holder.create('/site/held', null, openAcl, 'ephemeral');
-  await menu(/^Import a file/);
+  await chooseAction(page, 'Import…');
   await dialog.getByLabel('File', { exact: true }).setInputFiles(saved);
   await dialog.getByRole('switch', { name: 'Delete znodes that are not in the file' }).click();
   expect(await axeFaults(page)).toEqual([]);
@@ -188,8 +184,7 @@ test('a subtree is searched by value on request, and a result links to its znode
   await writer.create('/find/db', 'jdbc:mysql://primary/orders');
   const { page, faults, close } = await stage.open();
   await page.goto(pageUrl(stage.console.url, 'plain', 'tree', '/find'));
-  await page.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('menuitem', { name: 'Search below' }).click();
+  await chooseAction(page, 'Tools', 'Search below');
   await page.getByText('Search this cluster').waitFor();
   await page.getByLabel('Text to find').fill('PRIMARY');
   await page.getByRole('switch', { name: 'Value' }).click();

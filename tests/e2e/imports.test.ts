@@ -8,6 +8,7 @@ import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 import { Writer } from '../support/writer';
 import { pageUrl } from './pages';
+import { chooseAction } from './znode-menu';
 
 /** Tests importing exports back to their original path, and importing users' own files. */
 
@@ -41,8 +42,7 @@ test('a large export is imported to its original path, and a plan names its only
   const dialog = page.getByRole('dialog');
   const choose = async (buffer: Buffer) => {
     await page.goto(pageUrl(running.url, 'local', 'tree', '/'));
-    await page.getByRole('button', { name: 'More actions' }).click();
-    await page.getByRole('menuitem', { name: /^Import a file/ }).click();
+    await chooseAction(page, 'Import…');
     const file = { name: 'big.jsonl', mimeType: 'application/x-ndjson', buffer };
     await dialog.getByLabel('File', { exact: true }).setInputFiles(file);
     const to = dialog.getByLabel('Into path');
@@ -71,8 +71,7 @@ test('a click on a button of a dialog counts, even if the dialog grows while the
     (resolve) => void page.route('**/jobs/*/items?*', resolve, { times: 1 }),
   );
   await page.goto(pageUrl(running.url, 'local', 'tree', '/'));
-  await page.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('menuitem', { name: /^Import a file/ }).click();
+  await chooseAction(page, 'Import…');
   await dialog.getByLabel('Into path').fill('/pressed');
   const buffer = Buffer.from(JSON.stringify({ a: 1, b: 2, c: 3, d: 4, e: 5, f: 6, g: 7 }));
   await dialog
@@ -100,8 +99,7 @@ test('imports a folder and a CSV file, and reports a parse error with its file a
   const dialog = page.getByRole('dialog');
   const open = async (to: string) => {
     await page.goto(pageUrl(running.url, 'local', 'tree', '/'));
-    await page.getByRole('button', { name: 'More actions' }).click();
-    await page.getByRole('menuitem', { name: /^Import a file/ }).click();
+    await chooseAction(page, 'Import…');
     await dialog.getByLabel('Into path').fill(to);
   };
   const plan = () => dialog.getByRole('button', { name: 'Review changes' }).click();

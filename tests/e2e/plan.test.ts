@@ -5,6 +5,7 @@ import { Writer } from '../support/writer';
 import { axeFaults } from './axe';
 import { pageUrl } from './pages';
 import { setStage, type Stage } from './scene';
+import { chooseAction } from './znode-menu';
 
 // Tests job plans in the browser, between a trial cluster and a production cluster.
 let stage: Stage;
@@ -29,8 +30,7 @@ test('a copy to production names the cluster everywhere, and lists each change o
   const { page, faults, close } = await stage.open({}, [/404/]);
   const dialog = page.getByRole('dialog');
   await page.goto(pageUrl(stage.console.url, 'trial', 'tree', '/shop'));
-  await page.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('menuitem', { name: /^Copy or move/ }).click();
+  await chooseAction(page, 'Duplicate…');
   await dialog.getByRole('combobox', { name: 'To cluster' }).click();
   await page.getByRole('option', { name: /Live/ }).click();
   await dialog.getByLabel('To path').fill('/shop');

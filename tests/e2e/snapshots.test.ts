@@ -16,6 +16,7 @@ import { root } from '../support/member';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { axeFaults } from './axe';
+import { chooseAction } from './znode-menu';
 
 const patience = { timeout: 60_000 };
 const children: Child[] = [];
@@ -95,8 +96,7 @@ test('opens a damaged data folder read-only, copies from it to a sandbox, and re
 
   await page.goto(url + pagePaths.tree('snapshot', '/shop'));
   await page.getByText('second', { exact: true }).first().waitFor();
-  await page.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('menuitem', { name: /^Copy or move/ }).click();
+  await chooseAction(page, 'Duplicate…');
   await page.getByLabel('To path').fill('/mine/shop');
   await page.getByRole('button', { name: 'Review changes' }).click();
   await page

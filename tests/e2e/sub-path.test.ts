@@ -7,6 +7,7 @@ import { startConsole, type RunningConsole } from '../support/console';
 import { startHttpProxy, type HttpProxyOptions } from '../support/http-proxy';
 import { Writer } from '../support/writer';
 import { pageUrl } from './pages';
+import { exportShown } from './znode-menu';
 
 // Tests the console below a sub-path that is set at startup or by the proxy. No URL that it generates may leave the
 // sub-path.
@@ -74,11 +75,7 @@ describe.each(ways)('behind $name', (way) => {
       );
       expect(status).toBe(200);
       await page.keyboard.press('Escape');
-      await page.getByRole('button', { name: 'More actions' }).click();
-      const [file] = await Promise.all([
-        page.waitForEvent('download'),
-        page.getByRole('menuitem', { name: /^Export$/ }).click(),
-      ]);
+      const [file] = await Promise.all([page.waitForEvent('download'), exportShown(page)]);
       expect(gunzipSync(await readFile((await file.path())!)).toString()).toContain('"path":"/child"');
       expect(asked.filter((url) => !url.startsWith(proxy.url))).toEqual([]);
       expect(proxy.strays).toEqual([]);

@@ -12,3 +12,9 @@ export async function chooseAction(page: Page, ...names: readonly (string | RegE
   await page.getByRole('button', { name: /^(More actions|更多操作)$/ }).click();
   for (const name of names) await menuItem(page, name).click();
 }
+
+/** Starts an export of the shown znode in the default format. */
+export async function exportShown(page: Page): Promise<void> {
+  await chooseAction(page, 'Export…');
+  await page.getByRole('dialog').getByRole('button', { name: 'Export', exact: true }).click();
+}

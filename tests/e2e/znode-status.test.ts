@@ -11,6 +11,7 @@ import { until } from '../support/wait';
 import { axeFaultsLightAndDark } from './axe';
 import { replaceValue } from './pages';
 import { openPageAs, startWithLogin } from './people';
+import { chooseAction } from './znode-menu';
 
 // Tests what a znode's page shows about approval, checks and its deletion. The bundled ensemble has a recorder.
 let running: RunningConsole;
@@ -133,8 +134,7 @@ test('a znode shows its failing check', async () => {
   await open('/checked');
   await page.getByText('The check “Has workers” is failing').waitFor();
   await page.getByRole('link', { name: '1 check is failing' }).waitFor();
-  await button('More actions').click();
-  await page.getByRole('menuitem', { name: 'Add check' }).click();
+  await chooseAction(page, 'Tools', 'Add check');
   await page.waitForURL(/\/checks/);
   expect(ann.faults).toEqual([]);
 });
