@@ -19,8 +19,8 @@ export const phone: BrowserContextOptions = {
 };
 
 const roles = [
-  '{ name: everything, who: [ann, bob], can: [all] }',
-  '{ name: readers, who: [rita], can: [read] }',
+  "{ name: everything, who: ['user:ann', 'user:bob'], can: [all] }",
+  "{ name: readers, who: ['user:rita'], can: [read] }",
 ];
 
 /**
