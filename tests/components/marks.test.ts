@@ -1,9 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import {
+  canDrop,
   pathsBetweenRows,
   marksMax,
   marksOf,
   siblings,
+  startingMarks,
+  withoutDescendants,
   withoutDeletedMarks,
   toggled,
 } from '@/components/tree/marks';
@@ -35,6 +38,25 @@ describe('multi-selection', () => {
   test('siblings are the rows with the same parent', () => {
     expect(siblings(rows, '/b')).toEqual(['/a', '/b', '/c']);
     expect(siblings(rows, '/a/x')).toEqual(['/a/x', '/a/y']);
+  });
+
+  test('a first Ctrl+click keeps the shown znode selected, unless it is hidden or a folder above the row', () => {
+    expect([...startingMarks(rows, '/a/x', '/b')]).toEqual(['/a/x']);
+    expect([...startingMarks(rows, '/b/hidden', '/a')]).toEqual([]);
+    expect([...startingMarks(rows, '/a', '/a/x')]).toEqual([]);
+    expect([...startingMarks(rows, '/a', '/a')]).toEqual([]);
+  });
+
+  test('closing a folder deselects only what it hides', () => {
+    expect([...withoutDescendants(marksOf(['/a', '/a/x', '/ab']), '/a')]).toEqual(['/a', '/ab']);
+  });
+
+  test('rows cannot be dropped into themselves, or moved to where they are', () => {
+    expect(canDrop(['/a', '/b'], '/a/x', false)).toBe(false);
+    expect(canDrop(['/a'], '/a', false)).toBe(false);
+    expect(canDrop(['/a/x'], '/a', true)).toBe(false);
+    expect(canDrop(['/a/x'], '/a', false)).toBe(true);
+    expect(canDrop(['/a'], '/ab', true)).toBe(true);
   });
 
   test('the selection is limited to the number of paths that one job accepts', () => {

@@ -95,7 +95,8 @@ test('a cleanup link selects only old children, and the tree’s menu can delete
   await job.getByText('There are no children to delete.').waitFor();
   await job.getByRole('button', { name: 'Change the age' }).click();
   expect(await form.getByLabel('Older than (days)').inputValue()).toBe('7');
-  await choose(page, '/queue', /^Clean up children/);
+  await show(page, '/queue');
+  await chooseAction(page, 'Tools', 'Clean up children…');
   await form.getByRole('button', { name: 'All children' }).click();
   await form.getByRole('button', { name: 'Review changes' }).click();
   await job.getByLabel('Type queue to confirm').fill('queue');

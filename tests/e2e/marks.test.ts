@@ -7,6 +7,7 @@ import { until } from '../support/wait';
 import { axeFaultsLightAndDark } from './axe';
 import { screens, overflowOf } from './pages';
 import { inTree as workInTree, readOnlyCluster, setScene, type Scene } from './scene';
+import { menuItem, treeRow as row } from './znode-menu';
 
 // Tests selecting many znodes in the tree, by pointer and by keyboard, and bulk actions on them.
 let scene: Scene;
@@ -24,9 +25,11 @@ const inTree = (
   expected: readonly RegExp[] = [],
 ) => workInTree(scene, cluster, path, work, {}, expected);
 
-const row = (page: Page, name: string) =>
-  page.getByRole('treeitem').filter({ has: page.getByText(name, { exact: true }) });
 const bar = (page: Page, count: number) => page.getByRole('toolbar', { name: `${count} selected` });
+async function chooseForSelection(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Actions on the selection' }).click();
+  await menuItem(page, name).click();
+}
 /** Returns only the names, because the rest of a row loads later. */
 const selected = async (page: Page) =>
   (await page.getByRole('treeitem', { selected: true }).allInnerTexts()).map((text) => text.split('\n')[0]);
@@ -48,9 +51,11 @@ describe('against Apache’s server', () => {
       kind,
       '/clicked/ca',
       async (page) => {
+        const before = await row(page, 'cb').boundingBox();
         await row(page, 'cb').click({ modifiers: ['Control'] });
-        await bar(page, 1).waitFor();
-        expect(await selected(page)).toEqual(['cb']);
+        await bar(page, 2).waitFor();
+        expect(await selected(page)).toEqual(['ca', 'cb']);
+        expect(await row(page, 'cb').boundingBox()).toEqual(before);
         // The open znode does not change.
         expect(await row(page, 'ca').getAttribute('aria-current')).toBe('true');
         await row(page, 'cd').click({ modifiers: ['Shift'] });
@@ -66,9 +71,9 @@ describe('against Apache’s server', () => {
         await writer().remove('/clicked/cf');
         await bar(page, 2).waitFor();
 
-        await bar(page, 2).getByRole('button', { name: 'Delete selected' }).click();
+        await row(page, 'cd').click({ button: 'right' });
+        await menuItem(page, 'Delete…').click();
         await page.getByText('2 znodes with').waitFor();
-        await page.getByLabel('Type 2 to confirm').fill('2');
         await page.getByRole('button', { name: 'Delete 2 znodes' }).click();
         await until('deleted', async () =>
           (await writer().exists('/clicked/cb')) || (await writer().exists('/clicked/cd')) ? undefined : true,
@@ -102,30 +107,23 @@ describe('against Apache’s server', () => {
     });
   });
 
-  test('selected znodes are exported as one file, copied below one parent, and get a new ACL', async () => {
+  test('selected znodes are exported as one file, get a new ACL, and are copied below one parent', async () => {
     await family(kind, '/acted', ['ea', 'eb']);
     await writer().create('/acted-target', 'x');
     await inTree(
       kind,
       '/acted/ea',
       async (page) => {
-        await row(page, 'ea').click({ modifiers: ['Control'] });
         await row(page, 'eb').click({ modifiers: ['Control'] });
 
         const download = page.waitForEvent('download');
-        await bar(page, 2).getByRole('button', { name: 'Export' }).click();
+        await chooseForSelection(page, 'Export…');
+        await page.getByRole('button', { name: 'Export', exact: true }).click();
         const file = gunzipSync(await readFile(await (await download).path())).toString();
         const paths = file.split('\n').flatMap((line) => /"path":"([^"]+)"/.exec(line)?.[1] ?? []);
         expect(paths).toEqual(['/ea', '/eb']);
 
-        await bar(page, 2).getByRole('button', { name: 'Copy or move…' }).click();
-        await page.getByLabel('Parent path').fill('/acted-target');
-        await page.keyboard.press('Enter');
-        await page.getByRole('button', { name: 'Copy 2 znodes' }).click();
-        await until('copied', async () => ((await writer().exists('/acted-target/eb')) ? true : undefined));
-        await page.getByRole('region', { name: '/acted-target' }).waitFor();
-
-        await bar(page, 2).getByRole('button', { name: 'Set ACL…' }).click();
+        await chooseForSelection(page, 'Set ACL…');
         const dialog = page.getByRole('dialog');
         await dialog.getByRole('combobox', { name: 'ACL' }).click();
         await page.getByRole('option', { name: 'Read-only for everyone' }).click();
@@ -136,6 +134,12 @@ describe('against Apache’s server', () => {
         await until('the ACL', async () =>
           (await writer().acl('/acted/eb'))[0]?.perms === 1 ? true : undefined,
         );
+
+        await chooseForSelection(page, 'Duplicate…');
+        await page.getByLabel('Parent path').fill('/acted-target');
+        await page.getByRole('button', { name: 'Copy 2 znodes' }).click();
+        await until('copied', async () => ((await writer().exists('/acted-target/eb')) ? true : undefined));
+        await page.getByRole('region', { name: '/acted-target' }).waitFor();
       },
       [/404/],
     );
@@ -146,15 +150,17 @@ test('a read-only cluster allows export, but disables changes', async () => {
   await family('apache', '/only-read', ['ra']);
   await inTree(readOnlyCluster, '/only-read/ra', async (page) => {
     await row(page, 'ra').click({ modifiers: ['Control'] });
+    await page.getByRole('button', { name: 'Actions on the selection' }).click();
     for (const [name, disabled] of [
-      ['Delete selected…', 'true'],
-      ['Set ACL…', 'true'],
-      ['Export', null],
+      [/^Delete…/, 'true'],
+      [/^Move to…/, 'true'],
+      [/^Set ACL…/, 'true'],
+      [/^Export…/, null],
+      [/^Copy$/, null],
     ] as const) {
-      const button = bar(page, 1).getByRole('button', { name });
-      expect([name, await button.getAttribute('aria-disabled')]).toEqual([name, disabled]);
+      expect([name, await menuItem(page, name).getAttribute('aria-disabled')]).toEqual([name, disabled]);
     }
-    await bar(page, 1).getByRole('button', { name: 'Delete selected…' }).click({ force: true });
+    await menuItem(page, /^Delete…/).click({ force: true });
     expect(await page.getByRole('dialog').count()).toBe(0);
   });
 });
