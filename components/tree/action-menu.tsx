@@ -2,7 +2,7 @@
 
 import { Menu } from '@base-ui/react/menu';
 import { ChevronRight } from 'lucide-react';
-import { Fragment, useMemo, useState } from 'react';
+import { Fragment, useMemo, useState, type ReactNode } from 'react';
 import type { Action } from '@/components/ui/actions';
 import { cx } from '@/components/ui/cx';
 import { menuPopupClass, menuRowClass, MenuSeparator } from '@/components/ui/menu-impl';
@@ -30,7 +30,9 @@ export function ActionMenu({ label, hasHeading, anchor, groups, onClose }: Actio
   const [opener] = useState(() => button ?? document.activeElement);
   const position = useMemo(
     () =>
-      anchor instanceof HTMLElement ? anchor : { getBoundingClientRect: () => new DOMRect(anchor.x, anchor.y, 0, 0) },
+      anchor instanceof HTMLElement
+        ? anchor
+        : { getBoundingClientRect: () => new DOMRect(anchor.x, anchor.y, 0, 0) },
     [anchor],
   );
   // The focus returns before an action runs, so that a dialog or a field can take it and give it back.
@@ -46,8 +48,9 @@ export function ActionMenu({ label, hasHeading, anchor, groups, onClose }: Actio
   const item = (action: Action) => <Item key={action.id} action={action} onChoose={close} />;
   return (
     <Menu.Root open onOpenChange={onOpenChange}>
-      <Menu.Portal>
+      <Menu.Portal container={document.getElementById('content')}>
         <Menu.Positioner
+          positionMethod="fixed"
           anchor={position}
           align={button === null ? 'start' : 'end'}
           sideOffset={button === null ? 0 : 4}
@@ -69,6 +72,7 @@ export function ActionMenu({ label, hasHeading, anchor, groups, onClose }: Actio
                     'actions' in entry ? (
                       <Nested key={entry.id} submenu={entry}>
                         {entry.actions.map(item)}
+                        <Reasons entries={entry.actions} />
                       </Nested>
                     ) : (
                       item(entry)
@@ -76,6 +80,7 @@ export function ActionMenu({ label, hasHeading, anchor, groups, onClose }: Actio
                   )}
                 </Fragment>
               ))}
+            <Reasons entries={groups.flat()} />
           </Menu.Popup>
         </Menu.Positioner>
       </Menu.Portal>
@@ -88,6 +93,7 @@ function Item({ action, onChoose }: { readonly action: Action; readonly onChoose
   return (
     <Menu.Item
       disabled={disabled}
+      title={hint}
       closeOnClick={false}
       onClick={() => {
         onChoose();
@@ -97,22 +103,29 @@ function Item({ action, onChoose }: { readonly action: Action; readonly onChoose
     >
       <Icon aria-hidden size={14} className="shrink-0" />
       <span className="grow whitespace-nowrap">{label}</span>
-      {hint !== undefined ? (
-        <span className="max-w-[45vw] truncate pl-4 text-xs text-ink-3" title={hint}>
-          {hint}
+      {chord !== undefined && !disabled && (
+        <span aria-hidden className="flex pl-4 pointer-coarse:hidden">
+          <KeyHint keys={keysOf(chord, '')} />
         </span>
-      ) : (
-        chord !== undefined && (
-          <span aria-hidden className="flex pl-4 pointer-coarse:hidden">
-            <KeyHint keys={keysOf(chord, '')} />
-          </span>
-        )
       )}
     </Menu.Item>
   );
 }
 
-function Nested({ submenu, children }: { readonly submenu: Submenu; readonly children: React.ReactNode }) {
+/** Says once why items are disabled. Screen readers get each item's reason from its title. */
+function Reasons({ entries }: { readonly entries: readonly MenuEntry[] }) {
+  const reasons = new Set(entries.flatMap((entry) => ('actions' in entry ? [] : (entry.hint ?? []))));
+  if (reasons.size === 0) return null;
+  return (
+    <div aria-hidden className="mt-1 max-w-56 border-t border-line px-2 pt-1.5 pb-1 text-xs text-ink-3">
+      {[...reasons].map((reason) => (
+        <p key={reason}>{reason}</p>
+      ))}
+    </div>
+  );
+}
+
+function Nested({ submenu, children }: { readonly submenu: Submenu; readonly children: ReactNode }) {
   const { icon: Icon, label } = submenu;
   return (
     <Menu.SubmenuRoot>
@@ -122,7 +135,7 @@ function Nested({ submenu, children }: { readonly submenu: Submenu; readonly chi
         <ChevronRight aria-hidden size={14} className="text-ink-3" />
       </Menu.SubmenuTrigger>
       <Menu.Portal>
-        <Menu.Positioner alignOffset={-4} sideOffset={2} className="z-50">
+        <Menu.Positioner positionMethod="fixed" alignOffset={-4} sideOffset={2} className="z-50">
           <Menu.Popup finalFocus={(how) => how === 'keyboard'} className={cx(menuPopupClass, 'outline-none')}>
             {children}
           </Menu.Popup>

@@ -52,6 +52,7 @@ export function RenameField({ path, siblings = [], id, onDone, onLeave }: Rename
         aria-label={t('name')}
         aria-invalid={problem !== null || undefined}
         aria-describedby={note === null ? undefined : errorId}
+        className="!-outline-offset-1"
         autoCapitalize="none"
         enterKeyHint="done"
         value={name}

@@ -154,7 +154,7 @@ function RowRenamer({ rows, folders, tree }: RowRenamerProps) {
   return (
     <div
       style={{ top: index * rowHeightPx, left: indent(row.level).paddingLeft }}
-      className="absolute right-1 ml-8"
+      className="absolute right-1 ml-9"
     >
       <RenameField
         key={renamed}

@@ -126,7 +126,7 @@ describe('by keyboard and mouse', () => {
   test('a reader’s keys change nothing, and say why', async () => {
     const page = await select('/config/payment/server.port', { user: 'rita' });
     await page.keyboard.press('Delete');
-    await page.getByText('Requires the “delete” permission').waitFor();
+    await page.getByText('You don’t have permission to change this cluster').waitFor();
     await page.keyboard.press('F2');
     expect(await page.getByRole('textbox', { name: 'New name' }).count()).toBe(0);
     expect(await dialog(page).count()).toBe(0);
