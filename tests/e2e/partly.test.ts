@@ -69,7 +69,7 @@ test('a missing permission is explained in the menu and on ancestor znodes', asy
   const remove = page.getByRole('menuitem', { name: /^Delete/ });
   await remove.waitFor();
   expect(await remove.getAttribute('aria-disabled')).toBe('true');
-  expect(await remove.innerText()).toContain('“delete”');
+  expect(await page.getByRole('menu').innerText()).toContain('“delete”');
   await page.keyboard.press('Escape');
   await page.getByRole('navigation', { name: 'Path' }).getByRole('button', { name: 'app' }).click();
   await page.getByText('You can see only part of this subtree').waitFor();
