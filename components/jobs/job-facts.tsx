@@ -116,8 +116,8 @@ function QuotaChanges({ view: { quotaChanges, state } }: { readonly view: JobVie
   );
 }
 
-/** Shows how the rules of a sync change the values. */
-function RuleEffects({ view: { substitutions, ignoredCopied } }: { readonly view: JobView }) {
+/** Shows how a replacement or the rules of a sync change the values. */
+function RuleEffects({ view: { substitutions, ignoredCopied, brokenFormats } }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   return (
     <>
@@ -132,6 +132,15 @@ function RuleEffects({ view: { substitutions, ignoredCopied } }: { readonly view
             path,
             note: t('items.substitutions', { count }),
           }))}
+        </Warning>
+      )}
+      {brokenFormats !== undefined && (
+        <Warning
+          icon={Replace}
+          count={brokenFormats.count}
+          words={t('brokenFormats', { count: brokenFormats.count })}
+        >
+          {brokenFormats.listed.map(({ path, format }) => ({ path, note: format }))}
         </Warning>
       )}
       {ignoredCopied !== undefined && (

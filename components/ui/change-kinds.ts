@@ -10,6 +10,7 @@ import {
   Gauge,
   GitCompareArrows,
   KeyRound,
+  Replace,
   ListOrdered,
   ListTree,
   PencilLine,
@@ -57,6 +58,7 @@ const marks: Readonly<Record<ActionKind, readonly [LucideIcon, Tone]>> = {
   restoreTime: [ArchiveRestore, 'accent'],
   restore: [Undo2, 'neutral'],
   undoChanges: [Undo2, 'neutral'],
+  replaceText: [Replace, 'accent'],
   bringOver: [GitCompareArrows, 'accent'],
   gap: [TriangleAlert, 'warn'],
 };

@@ -123,6 +123,18 @@ export const jobKindTable = {
     warnedPaths: noPaths,
     warnsWhenOpened: false,
   },
+  replaceText: {
+    access: 'jobs',
+    confirmsDeletes: true,
+    recordedValues: 'none',
+    source: null,
+    isDeletion: false,
+    ephemerals: 'stay',
+    titlePaths: ({ znodes }: { readonly znodes: readonly { readonly path: string }[] }) =>
+      znodes.map(({ path }) => path),
+    warnedPaths: noPaths,
+    warnsWhenOpened: false,
+  },
   bringOver: {
     access: 'jobs',
     confirmsDeletes: true,

@@ -3,6 +3,7 @@ import { changesFilter, shownKinds } from './changes';
 import { aclEntry, base64, expectedCzxid, znodePath } from './common';
 import { comparisonLists } from './comparisons';
 import { cleanupDaysMax, syncPathsMax, jobRootsMax, setValuesMax } from './limits';
+import { searchPattern, searchResultsMax } from './searches';
 
 /** The body of POST /jobs: one schema for each kind in job-kinds.ts. */
 
@@ -82,6 +83,16 @@ export const jobRequest = z.discriminatedUnion('kind', [
     ...changesFilter,
     /** Only these kinds. For example, `delete` alone restores deleted znodes. */
     kinds: z.array(z.enum(shownKinds)).optional(),
+  }),
+  /** Replaces the matches of a search in these values. One that has changed since the search is left out. */
+  searchPattern.extend({
+    kind: z.literal('replaceText'),
+    /** For a regular expression, `$1` to `$9` are its groups, `$&` is the match, and `$$` is a dollar sign. */
+    replacement: z.string().max(1_000),
+    znodes: z
+      .array(z.object({ path: znodePath, version: z.int(), czxid: expectedCzxid }))
+      .min(1)
+      .max(searchResultsMax),
   }),
   /** Syncs a comparison from the current left side to the right side: whole `lists`, and single relative `paths`. */
   z.object({

@@ -74,6 +74,10 @@ export const planSkipReason = z.enum([
   'substitution',
   /** Applying the rules to its value exceeds a limit of the parser. */
   'parserLimit',
+  /** Its value is not plain UTF-8 text, or would no longer be. */
+  'binary',
+  /** Its new value would exceed jute.maxbuffer. */
+  'tooLarge',
   /** Its kind or TTL differs, and cannot be changed. */
   'kind',
   /** The file has a mask in place of its value. */
@@ -257,6 +261,10 @@ export const jobView = z.object({
     .optional(),
   /** For a sync: znodes that get ignored fields from the left side, because the right side has no value yet. */
   ignoredCopied: z.object({ count: z.int(), listed: z.array(z.string()) }).optional(),
+  /** For a replacement: values that would no longer be valid in their format, such as JSON. */
+  brokenFormats: z
+    .object({ count: z.int(), listed: z.array(z.object({ path: z.string(), format: z.string() })) })
+    .optional(),
   /** Znodes whose ACLs appear to deny the operation to the console. */
   refusedCount: z.int(),
   refused: z.array(z.string()),

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { epochMs, partError, znodePath } from './common';
+import { searchSyntaxes } from '@/lib/base/search-pattern';
+import { epochMs, hexId, partError, znodePath } from './common';
 import { treeOrigin } from './tree-origin';
 
 /**
@@ -11,12 +12,50 @@ export const searchResultsMax = 1_000;
 export const searchFields = ['name', 'path', 'value'] as const;
 export type SearchField = (typeof searchFields)[number];
 
-export const searchRequest = z.object({
-  path: znodePath,
+export const searchPattern = z.object({
   text: z.string().min(1).max(1_000),
-  places: z.array(z.enum(searchFields)).min(1).max(3),
+  syntax: z
+    .enum(searchSyntaxes)
+    .default('text')
+    .describe(
+      'A glob matches a whole name or path, or a part of a line. A regex has the syntax of JavaScript',
+    ),
   matchCase: z.boolean().default(false),
 });
+
+export const searchRequest = searchPattern.extend({
+  path: znodePath,
+  places: z.array(z.enum(searchFields)).min(1).max(3),
+  previews: z.boolean().default(false).describe('Lists the matches in each value'),
+  readMax: z
+    .int()
+    .positive()
+    .optional()
+    .describe('Stops after about this many reads from members, or at once if the tree is known to be larger'),
+});
+export type SearchRequest = z.input<typeof searchRequest>;
+
+const valueMatch = z.object({
+  line: z.int(),
+  before: z.string(),
+  /** The match, then the groups of a regular expression. Long ones end in an ellipsis. */
+  groups: z.array(z.string()),
+  after: z.string(),
+  /** Locates the match even in an indented view: its start, and how often that text occurs before it. */
+  anchor: z.object({ text: z.string(), skips: z.int() }),
+});
+export type ValueMatch = z.infer<typeof valueMatch>;
+
+const valuePreview = z.object({
+  /** `matches` lists only the first ones. */
+  count: z.int(),
+  matches: z.array(valueMatch),
+  version: z.int(),
+  czxid: hexId,
+  /** Why a replacement leaves this value alone. `binary` is anything but plain UTF-8 text. */
+  kept: z.enum(['binary', 'ephemeral', 'system']).nullable(),
+});
+export type ValuePreview = z.infer<typeof valuePreview>;
 
 export const searchResult = z.object({
   path: z.string(),
@@ -25,6 +64,7 @@ export const searchResult = z.object({
   excerpt: z.string().nullable(),
   bytes: z.int(),
   modifiedAt: epochMs,
+  preview: valuePreview.optional(),
 });
 export type SearchResult = z.infer<typeof searchResult>;
 
@@ -35,6 +75,7 @@ export const searchView = z.object({
   /** `unreadable` counts the znodes whose value or children the console may not read. */
   read: z.int(),
   unreadable: z.int(),
+  masked: z.int().describe('The unreadable znodes whose values are masked'),
   expected: z
     .int()
     .nullable()
@@ -42,6 +83,8 @@ export const searchView = z.object({
   results: z.array(searchResult),
   /** The search ended at `searchResultsMax` matches. */
   full: z.boolean(),
+  limited: z.boolean().describe('The search ended at `readMax`'),
+  pattern: searchPattern,
   error: partError.nullable(),
   ...treeOrigin.shape,
 });

@@ -1,5 +1,6 @@
-import { searchFields, type SearchField } from '@/lib/api/searches';
+import { searchFields, type SearchField, type ValuePreview } from '@/lib/api/searches';
 import { readableName } from '@/lib/base/readable-names';
+import type { SearchPattern } from '@/lib/base/search-pattern';
 import { nodeName } from '@/lib/protocol/path';
 import { readValue } from '@/lib/data/values/read';
 import type { Schema } from '@/lib/data/values/decoded-value';
@@ -11,17 +12,21 @@ export interface SearchCriteria {
   readonly text: string;
   readonly places: readonly SearchField[];
   readonly matchCase: boolean;
+  /** `Matcher` ignores these two. They need `PatternMatcher`. */
+  readonly syntax?: SearchPattern['syntax'];
+  readonly previews?: boolean;
 }
 
 export interface Match {
   readonly places: SearchField[];
   readonly excerpt: string | null;
+  readonly preview?: Pick<ValuePreview, 'count' | 'matches'> & { readonly isPlain: boolean };
 }
 
 const before = 30;
 const after = 90;
 /** Only this much of a compressed value is searched, so that one znode does not delay the others. */
-const unpackedBytesMax = 4 * 1_048_576;
+export const unpackedBytesMax = 4 * 1_048_576;
 
 /** A path without these reads as it is stored. */
 const encodedName = /%|\d{13}/;
@@ -76,7 +81,7 @@ export class Matcher {
   }
 
   private isIn(path: string): boolean {
-    return this.indexIn(path) >= 0 || (encodedName.test(path) && this.indexIn(readablePath(path)) >= 0);
+    return this.indexIn(path) >= 0 || (encodedName.test(path) && this.indexIn(decodedPath(path)) >= 0);
   }
 
   private withExcerpt(path: string, excerpt: string | null): Match | null {
@@ -88,7 +93,7 @@ export class Matcher {
   }
 }
 
-function readablePath(path: string): string {
+export function decodedPath(path: string): string {
   return path
     .split('/')
     .map((name) => readableName(name))
@@ -96,7 +101,7 @@ function readablePath(path: string): string {
 }
 
 /** Returns one line, with control characters replaced. */
-function excerptOf(text: string, at: number, length: number): string {
+export function excerptOf(text: string, at: number, length: number): string {
   const from = Math.max(0, at - before);
   const to = Math.min(text.length, at + length + after);
   const cut = text.slice(from, to).replace(/[\p{Cc}\u202a-\u202e\u2066-\u2069\ufffd]+/gu, ' ');

@@ -7,6 +7,7 @@ import type { ParseOptions } from '@/lib/data/imports/parse';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
 import type { Schema } from '@/lib/data/values/decoded-value';
 import type { SearchCriteria } from './match';
+import type { Replacement } from './patterns';
 
 /**
  * All parsing of values and files. A task takes the data that many inputs share, and returns the function for one
@@ -70,6 +71,21 @@ export const tasks = {
     const matcher = new Matcher(wanted);
     const schemaOf = await schemasIn(set);
     return ({ path, data, message }: StoredValue) => matcher.decoding(path, data, schemaOf(message));
+  },
+
+  async searchPattern({ wanted, set }: { readonly wanted: SearchCriteria; readonly set: Uint8Array | null }) {
+    const { PatternMatcher } = await import('./patterns');
+    const matcher = new PatternMatcher(wanted);
+    const schemaOf = await schemasIn(set);
+    return (znodes: readonly (Omit<StoredValue, 'data'> & { readonly data: Uint8Array | null })[]) =>
+      matcher.matches(znodes.map(({ path, data, message }) => ({ path, data, schema: schemaOf(message) })));
+  },
+
+  async replace({ wanted, set }: { readonly wanted: Replacement; readonly set: Uint8Array | null }) {
+    const { replaceInValue } = await import('./patterns');
+    const schemaOf = await schemasIn(set);
+    return ({ path, data, message, bytesMax }: StoredValue & { readonly bytesMax: number }) =>
+      replaceInValue(wanted, { path, data, schema: schemaOf(message) }, bytesMax);
   },
 
   async checkValue(_: null) {

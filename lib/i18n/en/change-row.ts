@@ -28,6 +28,7 @@ export const changeRow = {
     restore: 'Undid job',
     undoChanges: 'Undid changes',
     bringOver: 'Synced',
+    replaceText: 'Replaced text',
     gap: 'Not recorded',
   },
 } as const;

@@ -184,6 +184,10 @@ export const errors = {
     title: 'The ensemble rejected this change of members',
     next: 'Nothing was changed.',
   },
+  SLOW_PATTERN: {
+    title: 'The pattern is too slow',
+    next: 'Make it more specific, and avoid nested repetitions such as (a+)+.',
+  },
   TOO_LARGE: {
     title: 'Too large for one request',
     next: 'Members limit the size of requests and answers by jute.maxbuffer. If a list of children is too long, start the recorder on the Changes page.',

@@ -14,6 +14,7 @@ export const jobs = {
     moveTree: 'Move {path}?',
     import: 'Import into {path}?',
     bringOver: 'Sync to {path}?',
+    replaceText: 'Replace text in values?',
     undo: 'Undo {what}?',
     restoreBackup: 'Restore {path} from the backup of {time}?',
     restoreTime: 'Restore {path} to {time}?',
@@ -32,6 +33,7 @@ export const jobs = {
     moveTree: 'Move subtree',
     import: 'Import',
     bringOver: 'Sync',
+    replaceText: 'Replace text',
     restore: 'Undo job',
     undoChange: 'Undo change',
     undoChanges: 'Undo changes',
@@ -48,7 +50,7 @@ export const jobs = {
     under: '{count, plural, =0 {changes} one {# change} other {# changes}} under {path}',
     transaction: 'transaction {zxid}',
     entry:
-      '{kind, select, deleteChildren {the deletion of children of} deleteTree {the deletion of} delete {the deletion of} create {the creation of} createPath {the creation of} set {the update of} acl {the ACL change of} setValues {the update of values in} aclTree {the ACL changes in} copyTree {the copy to} moveTree {the move of} import {the import or restore into} bringOver {the sync to} change {the change of} other {the job on}} {path}',
+      '{kind, select, deleteChildren {the deletion of children of} deleteTree {the deletion of} delete {the deletion of} create {the creation of} createPath {the creation of} set {the update of} acl {the ACL change of} setValues {the update of values in} aclTree {the ACL changes in} copyTree {the copy to} moveTree {the move of} import {the import or restore into} replaceText {the replacement in} bringOver {the sync to} change {the change of} other {the job on}} {path}',
   },
   review: 'Review changes',
   planning: 'Preparing the plan: {read} znodes read',
@@ -142,6 +144,8 @@ export const jobs = {
     onPurpose: 'its ignored fields cannot be kept exactly (in XML, a rule must begin with the root element)',
     unparsed: 'cannot be parsed to keep ignored fields',
     parserLimit: 'applying the rules to its value takes too much time or memory',
+    binary: 'its value is not plain text, or would no longer be',
+    tooLarge: 'its new value would be larger than jute.maxbuffer',
     substitution: 'a substitution cannot be applied exactly',
     kind: 'its type or TTL cannot be changed',
     masked: 'the file has a mask in place of its value',
@@ -171,6 +175,8 @@ export const jobs = {
   },
   substitutions:
     'Rules make {count, plural, one {# substitution} other {# substitutions}} in {znodes, plural, one {# znode} other {# znodes}}:',
+  brokenFormats:
+    '{count, plural, one {# value has} other {# values have}} invalid syntax after the replacement:',
   substitutionsNext: 'Open a change to see each substitution.',
   ignoredCopied:
     'Ignored fields are copied from the left side to {count, plural, one {# znode that has} other {# znodes that have}} no value yet:',
@@ -290,6 +296,7 @@ export const jobs = {
     moveTree: 'Move',
     import: 'Import',
     bringOver: 'Sync',
+    replaceText: 'Replace in {count, plural, one {# value} other {# values}}',
     restore: 'Undo {count, plural, one {# change} other {# changes}}',
     undoChange: 'Undo {count, plural, one {# change} other {# changes}}',
     undoChanges: 'Undo {count, plural, one {# change} other {# changes}}',
@@ -335,6 +342,7 @@ export const jobs = {
     moveTree: 'Moved in {count, plural, one {# step} other {# steps}}',
     import: 'Imported with {count, plural, one {# change} other {# changes}}',
     bringOver: 'Synced {count, plural, one {# change} other {# changes}}',
+    replaceText: 'Replaced text in {count, plural, one {# value} other {# values}}',
     restore: 'Undid {count, plural, one {# change} other {# changes}}',
     undoChange: 'Undid {count, plural, one {# change} other {# changes}}',
     undoChanges: 'Undid {count, plural, one {# change} other {# changes}}',

@@ -31,6 +31,7 @@ export const changeRow: Translation<typeof source> = {
     restore: '撤销任务',
     undoChanges: '撤销变更',
     bringOver: '同步',
+    replaceText: '替换文本',
     gap: '未记录',
   },
 };

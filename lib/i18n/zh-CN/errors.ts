@@ -165,6 +165,10 @@ export const errors: Translation<typeof source> = {
     title: '集群拒绝此次成员变更',
     next: '未做任何更改。',
   },
+  SLOW_PATTERN: {
+    title: '模式匹配过慢',
+    next: '请使用更具体的模式，并避免 (a+)+ 这类嵌套重复。',
+  },
   TOO_LARGE: {
     title: '超出单次请求的大小上限',
     next: '成员以 jute.maxbuffer 限制请求和应答的大小。如果子 znode 列表过长，请在“变更”页面启动记录器。',

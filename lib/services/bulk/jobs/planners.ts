@@ -5,6 +5,7 @@ import { changePlanner } from './plan-change';
 import { cleanupPlanner } from './plan-cleanup';
 import { copyPlanner } from './plan-copy';
 import { importPlanner } from './plan-import';
+import { replacePlanner } from './plan-replace';
 import { jobUndoPlanner } from './plan-restore';
 import { setValuesPlanner } from './plan-set-values';
 import { syncPlanner } from './plan-sync';
@@ -21,6 +22,7 @@ const planners: { readonly [Kind in JobKind]: Planner<JobRequestOf<Kind>> } = {
   import: importPlanner,
   restore: jobUndoPlanner,
   undoChanges: undoChangesPlanner,
+  replaceText: replacePlanner,
   bringOver: syncPlanner,
   change: changePlanner,
   setValues: setValuesPlanner,

@@ -1,44 +1,62 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import { searchResultsMax, type SearchResult, type SearchView } from '@/lib/api/searches';
+import { searchResultsMax, type SearchResult, type SearchView, type ValuePreview } from '@/lib/api/searches';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { TreeOrigin, TreeSource } from '@/lib/data/subtree/source';
-import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
+import { isEphemeral } from '@/lib/protocol/owners';
+import { formatZxid } from '@/lib/protocol/zxid';
 import { maskedPathHints, ValueGate } from '@/lib/services/core/redaction/gate';
 import { visibleSubtrees, type VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { openTree } from '@/lib/services/core/trees/source';
-import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import { schemasByPath } from '../protobuf/schemas';
 import { Run } from '@/lib/services/core/running/run';
 import { Runner } from '@/lib/services/core/running/runner';
-import { Matcher, type Match, type SearchCriteria } from '@/lib/data/parser-process/match';
+import type { Match, SearchCriteria } from '@/lib/data/parser-process/match';
+import { BatchMatcher, requireValidPattern } from './batch-matcher';
 
 /** The limit across all clusters. */
 const runningMax = 4;
-/** The bytes of values after which a search lets other requests run, if it is time. */
-const sliceBytes = 262_144;
+/** The previews of one search. Beyond this, each value lists only its first match. */
+const previewsMax = 4_000;
+
+type BoundedCriteria = SearchCriteria & { readonly readMax?: number | undefined };
 
 class Search extends Run {
   protected readonly failed = { event: 'searchFailed', message: 'a search failed' };
   private readonly results: SearchResult[] = [];
   private read = 0;
   private unreadable = 0;
+  private masked = 0;
+  private previews = 0;
+  private limited = false;
   private expected: number | null = null;
   private full = false;
   private origin: TreeOrigin = { source: 'members', zxid: null };
 
+  constructor(
+    cluster: ClusterSettings,
+    path: string,
+    private readonly pattern: SearchView['pattern'],
+  ) {
+    super(cluster, path);
+  }
+
   get view(): SearchView {
-    const { id, path, state, read, unreadable, expected, full, error, origin } = this;
+    const { id, path, state, read, unreadable, masked, expected, full, limited, pattern, error, origin } =
+      this;
     return {
       id,
       path,
       state,
       read,
       unreadable,
+      masked,
       expected,
       full,
+      limited,
+      pattern,
       error,
       results: [...this.results],
       ...origin,
@@ -59,18 +77,41 @@ class Search extends Run {
       this.expected = (await clusterSession(cluster).use().getAllChildrenNumber(path)).value + 1;
   }
 
-  private add({ path, stat }: WalkedZnode, match: Match | null | undefined): void {
-    if (!match || this.full) return;
-    this.results.push({ path, ...match, bytes: stat?.dataLength ?? 0, modifiedAt: Number(stat?.mtime ?? 0) });
+  private previewOf({ path, stat }: WalkedZnode, { preview }: Match): ValuePreview | null {
+    if (preview === undefined || stat === null) return null;
+    const matches = preview.matches.slice(0, Math.max(1, previewsMax - this.previews));
+    this.previews += matches.length;
+    const isSystem = clusterSession(this.cluster).use().isSystem(path);
+    const owner = isSystem ? 'system' : isEphemeral(stat.ephemeralOwner) ? 'ephemeral' : null;
+    const kept = preview.isPlain ? owner : 'binary';
+    return { count: preview.count, matches, version: stat.version, czxid: formatZxid(stat.czxid), kept };
+  }
+
+  private add(node: WalkedZnode, match: Match | null): void {
+    if (match === null || this.full) return;
+    const { path, stat } = node;
+    const preview = this.previewOf(node, match);
+    this.results.push({
+      path,
+      places: match.places,
+      excerpt: match.excerpt,
+      bytes: stat?.dataLength ?? 0,
+      modifiedAt: Number(stat?.mtime ?? 0),
+      ...(preview !== null && { preview }),
+    });
     this.full = this.results.length >= searchResultsMax;
   }
 
-  async search(tree: TreeSource, wanted: SearchCriteria, { roots, sight }: VisibleSubtrees): Promise<void> {
-    // The total would reveal the size of what the user cannot see. The search does not depend on it.
-    if (sight.isWhole) this.count(tree).catch(() => undefined);
+  async search(tree: TreeSource, wanted: BoundedCriteria, { roots, sight }: VisibleSubtrees): Promise<void> {
+    // The total would reveal the size of what the user cannot see.
+    const counted = sight.isWhole ? this.count(tree).catch(() => undefined) : null;
+    // Reading a copy costs the members nothing.
+    const readMax = tree.origin.source === 'members' ? (wanted.readMax ?? Infinity) : Infinity;
+    if (readMax < Infinity) await counted;
+    this.limited = (this.expected ?? 0) > readMax;
+    if (this.limited) return;
     const { set, messageAt, hints } = await schemasByPath(this.cluster);
-    const shared = { wanted, set };
-    const matcher = new Matcher(wanted);
+    const matcher = new BatchMatcher(wanted, set, messageAt);
     const { text, matchCase, places } = wanted;
     const data = places.includes('value');
     // Masked values must be counted the same whether or not they match, and messages are decoded by their path.
@@ -82,29 +123,22 @@ class Search extends Run {
       inPath: places.includes('path'),
       kept,
     };
-    const options = { sight, isMasked: new ValueGate(this.cluster).hides, data, filter };
-    const slice = new TimeSlice();
-    let bytes = 0;
+    const gate = new ValueGate(this.cluster);
+    // The recorder runs no patterns of users.
+    const options = { sight, isMasked: gate.hides, data, ...(this.pattern.syntax === 'text' && { filter }) };
     for await (const nodes of tree.walk(roots, options)) {
-      const encoded: WalkedZnode[] = [];
-      for (const node of nodes) {
-        const { path, data, alike = 0 } = node;
+      this.limited = this.read >= readMax;
+      if (this.limited) break;
+      for (const { path, readable, alike = 0 } of nodes) {
         this.read += 1 + alike;
-        if (!node.readable) this.unreadable += 1 + alike;
-        const match = data !== null && messageAt(path) !== null ? undefined : matcher.simple(path, data);
-        if (match === undefined) encoded.push(node);
-        else this.add(node, match);
-        bytes += data?.length ?? 0;
-        if (bytes < sliceBytes) continue;
-        bytes = 0;
-        await slice.yieldIfDue();
+        if (readable) continue;
+        this.unreadable += 1 + alike;
+        if (data && (await gate.isMasked(path))) this.masked += 1;
       }
-      const inputOf = ({ path, data }: WalkedZnode) => ({ path, data: data!, message: messageAt(path) });
-      for await (const [node, outcome] of parseEach('search', shared, encoded, inputOf)) {
-        const isParsed = outcome !== null && 'value' in outcome;
-        if (!isParsed && node.readable) this.unreadable += 1;
-        this.add(node, isParsed ? outcome.value : matcher.simple(node.path, null));
-        if (this.stopAsked) break;
+      for await (const { node, match, isUnparsed } of matcher.matchesOf(nodes)) {
+        if (isUnparsed === true && node.readable) this.unreadable += 1;
+        this.add(node, match);
+        if (this.stopAsked || this.full) break;
       }
       if (this.stopAsked || this.full) break;
     }
@@ -116,10 +150,12 @@ const searches = new Runner<Search>('searches', 20, 'This search has expired. St
 export async function startSearch(
   cluster: ClusterSettings,
   path: string,
-  wanted: SearchCriteria,
+  wanted: BoundedCriteria,
 ): Promise<SearchView> {
+  const pattern = { text: wanted.text, syntax: wanted.syntax ?? 'text', matchCase: wanted.matchCase };
+  requireValidPattern(pattern);
   const seen = await visibleSubtrees(cluster, [path]);
-  const search = new Search(cluster, path);
+  const search = new Search(cluster, path, pattern);
   const tree = await search.open();
   if (searches.running().length >= runningMax) {
     tree.close();

@@ -34,6 +34,13 @@ const requests: { readonly [Kind in JobKind]: () => Omit<JobRequestOf<Kind>, 'ki
   import: () => ({ path: '/app', file: '', keepTop: false, overwrite: false, prune: false }),
   restore: () => ({ job: finishedJob }),
   undoChanges: () => ({ path: '/app', from: 5 }),
+  replaceText: () => ({
+    text: 'a',
+    syntax: 'text',
+    matchCase: false,
+    replacement: 'b',
+    znodes: [{ path: '/app/a', version: 0 }],
+  }),
   bringOver: () => ({ path: '/app', comparison: 'id', lists: [], paths: [] }),
   change: () => ({ change: { op: 'set', path: '/app', data: null, version: 0 } }),
   setValues: () => ({ values: [{ path: '/app/a', data: null, version: 0 }] }),

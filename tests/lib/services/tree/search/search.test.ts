@@ -66,6 +66,28 @@ test('searches a read-only cluster, and rejects invalid search requests', async 
   expect(await callRoute(one.GET, 'GET', 'ro', { params: { id } })).toMatchObject({ status: 404 });
 });
 
+test('a glob matches a whole name or a part of a line, and a regular expression has groups', async () => {
+  const find = async (syntax: string, text: string, place: string) =>
+    (await search({ path: '/app', text, syntax, places: [place], previews: true })).results;
+  expect(await find('glob', 'p?ss*', 'name')).toMatchObject([{ path: '/app/db/password' }]);
+  expect(await find('glob', 'p?ss', 'name')).toEqual([]);
+  expect(await find('glob', '//[!a-o]*r', 'value')).toMatchObject([
+    { preview: { count: 1, matches: [{ before: 'jdbc:mysql:', groups: ['//Pr'], after: 'imary/orders' }] } },
+  ]);
+  expect(await find('regex', '(\\w+)\\:/', 'value')).toMatchObject([
+    { preview: { version: 0, kept: null, matches: [{ line: 1, groups: ['mysql:/', 'mysql'] }] } },
+  ]);
+  const invalid = await start({ path: '/', text: '(a', syntax: 'regex', places: ['name'] });
+  expect(invalid.body.error.message).toBe('"(a" is not a valid pattern: Unterminated group.');
+});
+
+test('a search with a bound reads nothing of a larger tree, and only a part of a subtree', async () => {
+  const bounded = (path: string, readMax: number) => search({ path, text: 'db', places: ['name'], readMax });
+  expect(await bounded('/', 4)).toMatchObject({ state: 'done', limited: true, read: 0, results: [] });
+  expect(await bounded('/app', 2)).toMatchObject({ limited: true, read: 2, results: [{ path: '/app/db' }] });
+  expect(await bounded('/app', 3)).toMatchObject({ limited: false, read: 3 });
+});
+
 test('an excerpt is one line around the match, without control characters', async () => {
   const wanted = { text: 'needle', places: ['value' as const], matchCase: false };
   const data = Buffer.from(`${'a'.repeat(100)}\n\u202eNEEDLE\u0007${'b'.repeat(200)}`);
