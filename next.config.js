@@ -16,6 +16,7 @@ const config = {
     { source: '/c/:cluster/ensemble', destination: '/c/:cluster/members', permanent: false },
     { source: '/c/:cluster/live', destination: '/c/:cluster/watches', permanent: false },
     { source: '/c/:cluster/history', destination: '/c/:cluster/changes', permanent: false },
+    { source: '/c/:cluster/tree/search', destination: '/c/:cluster/tree?search=true', permanent: false },
     { source: '/c/:cluster/search', destination: '/c/:cluster/tree/search', permanent: false },
   ],
   reactStrictMode: true,

@@ -5,6 +5,7 @@ import type { DestinationName } from './palette-destinations';
 
 export type PaletteEntry =
   | { readonly kind: 'path'; readonly path: string }
+  | { readonly kind: 'find' | 'search'; readonly text: string }
   | { readonly kind: 'bookmark'; readonly path: string; readonly name: string }
   | { readonly kind: 'recent'; readonly path: string }
   | ({ readonly kind: 'page' } & PalettePage)
@@ -45,7 +46,7 @@ const savedMax = 5;
  * - For a path (it starts with a slash): the path without a trailing slash, the path without trailing spaces, bookmarks
  *   and recent paths that contain it, then known paths that start with it.
  * - For other text: matching actions, bookmarks, recent paths, pages, members, clusters and clients (prefix matches first, keywords last), then
- *   the session with that hex or decimal ID, then the text as a path.
+ *   the session with that hex or decimal ID, then the offers to find the text in names and in values. A text with a slash is also a path.
  * - For an empty text: all actions, the first bookmarks and recent paths, the pages and the other clusters.
  */
 export function paletteEntries(
@@ -84,9 +85,11 @@ export function paletteEntries(
   const session = parseSessionId(typed);
   const last: PaletteEntry[] = [
     ...(session === null ? [] : [{ kind: 'session' as const, id: formatSessionId(session) }]),
-    path,
+    ...(typed.includes('/') && !typed.includes('://') ? [path] : []),
+    { kind: 'find', text: typed },
+    { kind: 'search', text: typed },
   ];
-  // The session and the path are always listed, however many names match.
+  // These are always listed, however many names match.
   return [...matching(named, typed).slice(0, entriesMax - last.length), ...last];
 }
 
@@ -149,6 +152,9 @@ export function paletteLabelOf(entry: PaletteEntry): string {
     case 'path':
     case 'recent':
       return entry.path;
+    case 'find':
+    case 'search':
+      return entry.text;
     case 'session':
       return entry.id;
     case 'member':

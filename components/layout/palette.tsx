@@ -1,7 +1,7 @@
 'use client';
 
 import { useQuery } from '@tanstack/react-query';
-import { ArrowRightLeft, FolderTree, History, Server, Star, Users } from 'lucide-react';
+import { ArrowRightLeft, FolderTree, History, Search, Server, Star, Users } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import {
   useDeferredValue,
@@ -255,6 +255,7 @@ function EntryRow({ id, entry, current, onHover, onChoose }: EntryRowProps) {
 
 function EntryIcon({ entry }: { readonly entry: PaletteEntry }) {
   if (entry.kind === 'bookmark') return <Star aria-hidden size={14} />;
+  if (entry.kind === 'find' || entry.kind === 'search') return <Search aria-hidden size={14} />;
   if (entry.kind === 'recent') return <History aria-hidden size={14} />;
   if (entry.kind === 'action') return <entry.action.icon aria-hidden size={14} />;
   if (entry.kind === 'path') return <FolderTree aria-hidden size={14} />;
@@ -276,6 +277,10 @@ function hrefOf(cluster: string, entry: Exclude<PaletteEntry, { readonly kind: '
     case 'bookmark':
     case 'recent':
       return pagePaths.tree(cluster, entry.path);
+    case 'find':
+      return pagePaths.find(cluster, entry.text);
+    case 'search':
+      return pagePaths.search(cluster, undefined, entry.text);
     case 'session':
       return pagePaths.sessions(cluster, { id: entry.id });
     case 'client':

@@ -1,83 +1,135 @@
 'use client';
 
-import { Search } from 'lucide-react';
-import { useState, type FormEvent } from 'react';
+import { ArrowLeft, Asterisk, CaseSensitive, FolderTree, Regex, Replace } from 'lucide-react';
+import { useId, useState, type KeyboardEvent, type RefObject } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
-import { Field, Input } from '@/components/ui/input';
-import { Switch } from '@/components/ui/switch';
+import { Button, IconButton } from '@/components/ui/button';
+import { isComposing } from '@/components/ui/composition';
+import { Input, SearchInput } from '@/components/ui/input';
+import { patternError } from '@/lib/base/search-pattern';
 import { pathError } from '@/lib/protocol/path';
-
-export interface SearchChoice {
-  readonly path: string;
-  readonly text: string;
-  readonly name: boolean;
-  readonly whole: boolean;
-  readonly value: boolean;
-  readonly case: boolean;
-}
+import { patternOf, subtreeOf, type SearchChoice } from './use-search-choice';
 
 export interface SearchFormProps {
   readonly choice: SearchChoice;
-  readonly busy: boolean;
-  readonly onSearch: (choice: SearchChoice) => void;
+  readonly field: RefObject<HTMLInputElement | null>;
+  readonly onChange: (change: Partial<SearchChoice>) => void;
+  readonly onEnter: () => void;
+  readonly onDown: () => void;
+  readonly onClose: () => void;
+  /** Null if the user cannot replace anything in this cluster. */
+  readonly replace: { readonly count: number; readonly run: () => void } | null;
 }
 
-export function SearchForm({ choice, busy, onSearch }: SearchFormProps) {
+const toggleClass =
+  'aria-pressed:border-accent-text aria-pressed:bg-accent-soft aria-pressed:!text-accent-text';
+const textMax = 1_000;
+
+export function SearchForm({ choice, field, onChange, onEnter, onDown, onClose, replace }: SearchFormProps) {
   const t = useTranslations('search');
-  const [form, setForm] = useState(choice);
-  const set = (change: Partial<SearchChoice>): void => setForm((prev) => ({ ...prev, ...change }));
-  const badPath = pathError(form.path) !== null;
-  const noScope = !form.name && !form.whole && !form.value;
-  const submit = (event: FormEvent): void => {
+  const errorId = useId();
+  // Only links of earlier releases search whole paths.
+  const [offersPaths] = useState(choice.whole);
+  const reason = patternError(patternOf(choice));
+  const isBadPath = pathError(subtreeOf(choice)) !== null;
+  const hasNoPlace = !choice.name && !choice.whole && !choice.value;
+  const otherError = isBadPath ? t('wrongPath') : hasNoPlace ? t('noPlace') : null;
+  const error = reason === null ? otherError : t('wrongPattern', { reason });
+  const keys = (enter: () => void) => (event: KeyboardEvent) => {
+    const action = { Enter: enter, ArrowDown: onDown, Escape: onClose }[event.key];
+    if (action === undefined || isComposing(event)) return;
     event.preventDefault();
-    if (!badPath && !noScope && form.text !== '') onSearch(form);
+    action();
   };
   return (
-    <form onSubmit={submit} className="flex flex-col gap-3">
-      <div className="grid gap-3 md:grid-cols-[3fr_2fr]">
-        <Field label={t('text')}>
+    <div role="search" className="flex flex-col gap-1.5 border-b border-line p-2">
+      <div className="flex items-center gap-1">
+        <IconButton icon={ArrowLeft} label={t('close')} onClick={onClose} />
+        <SearchInput
+          ref={field}
+          label={t('text')}
+          value={choice.text}
+          maxLength={textMax}
+          aria-invalid={reason !== null || undefined}
+          aria-describedby={error === null ? undefined : errorId}
+          onChange={(event) => onChange({ text: event.target.value })}
+          onKeyDown={keys(onEnter)}
+          className="grow"
+        />
+        <PatternToggles choice={choice} onChange={onChange} />
+      </div>
+      <div className="flex items-center gap-1 pl-8">
+        <Input
+          icon={FolderTree}
+          mono
+          aria-label={t('below')}
+          aria-invalid={isBadPath || undefined}
+          placeholder="/"
+          value={choice.in ?? ''}
+          onChange={(event) => onChange({ in: event.target.value })}
+          onKeyDown={keys(onEnter)}
+          className="grow"
+        />
+        {(offersPaths ? (['name', 'whole', 'value'] as const) : (['name', 'value'] as const)).map((place) => (
+          <Button
+            key={place}
+            tone="quiet"
+            aria-pressed={choice[place]}
+            onClick={() => onChange({ [place]: !choice[place] })}
+            className={`!px-1.5 !text-xs ${toggleClass}`}
+          >
+            {t(`places.${place}`)}
+          </Button>
+        ))}
+      </div>
+      {replace !== null && (
+        <div className="flex items-center gap-1 pl-8">
           <Input
-            placeholder={t('placeholder')}
-            value={form.text}
-            maxLength={1_000}
-            onChange={(event) => set({ text: event.target.value })}
+            icon={Replace}
+            aria-label={t('replacement')}
+            placeholder={t(choice.syntax === 'regex' ? 'replacementGroups' : 'replacement')}
+            value={choice.replace ?? ''}
+            maxLength={textMax}
+            onChange={(event) => onChange({ replace: event.target.value })}
+            onKeyDown={keys(replace.run)}
+            className="grow"
           />
-        </Field>
-        <Field label={t('below')} error={badPath ? t('wrongPath') : undefined}>
-          <Input mono value={form.path} onChange={(event) => set({ path: event.target.value })} />
-        </Field>
-      </div>
-      <div className="flex flex-wrap items-center gap-x-5 gap-y-1">
-        <span className="text-xs font-medium text-ink-2 max-sm:w-full">{t('searchIn')}</span>
-        <Switch checked={form.name} onChange={(name) => set({ name })}>
-          {t('places.name')}
-        </Switch>
-        <Switch checked={form.whole} onChange={(whole) => set({ whole })}>
-          {t('places.path')}
-        </Switch>
-        <Switch checked={form.value} onChange={(value) => set({ value })}>
-          {t('places.value')}
-        </Switch>
-        <Switch
-          className="sm:border-l sm:border-line sm:pl-5"
-          checked={form.case}
-          onChange={(matchCase) => set({ case: matchCase })}
-        >
-          {t('matchCase')}
-        </Switch>
-        <Button
-          type="submit"
-          tone="primary"
-          icon={Search}
-          busy={busy}
-          disabled={badPath || noScope || form.text === ''}
-          className="ml-auto"
-        >
-          {t('search')}
-        </Button>
-      </div>
-      {form.value && <p className="text-xs text-ink-3">{t('valueCost')}</p>}
-    </form>
+          <Button disabled={replace.count === 0} onClick={replace.run}>
+            {t('replace', { count: replace.count })}
+          </Button>
+        </div>
+      )}
+      {error !== null && (
+        <p id={errorId} role="alert" className="pl-8 text-xs text-danger-text">
+          {error}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function PatternToggles({ choice, onChange }: Pick<SearchFormProps, 'choice' | 'onChange'>) {
+  const t = useTranslations('search');
+  return (
+    <div className="flex gap-0.5">
+      <IconButton
+        icon={CaseSensitive}
+        label={t('matchCase')}
+        aria-pressed={choice.case}
+        onClick={() => onChange({ case: !choice.case })}
+        className={toggleClass}
+      />
+      {(['glob', 'regex'] as const).map((syntax) => (
+        <IconButton
+          key={syntax}
+          icon={syntax === 'glob' ? Asterisk : Regex}
+          label={t(syntax)}
+          hint={syntax === 'glob' ? t('globHint') : undefined}
+          aria-pressed={choice.syntax === syntax}
+          onClick={() => onChange({ syntax: choice.syntax === syntax ? 'text' : syntax })}
+          className={toggleClass}
+        />
+      ))}
+    </div>
   );
 }

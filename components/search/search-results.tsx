@@ -1,126 +1,182 @@
 'use client';
 
-import { Download } from 'lucide-react';
+import { memo, useMemo, type KeyboardEvent, type Ref } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
-import { useDisplay } from '@/components/ui/display';
-import { Link } from '@/components/ui/link';
-import { formatList } from '@/lib/base/format';
-import { EmptyState } from '@/components/ui/states';
-import { saveText } from '@/components/ui/save-text';
-import { Table, type Column } from '@/components/ui/table';
-import { Time } from '@/components/ui/time';
-import { Bytes } from '@/components/ui/values';
-import { VisibleText } from '@/components/ui/visible-text';
-import type { SearchResult, SearchView } from '@/lib/api/searches';
-import { csvLine, csvMark } from '@/lib/base/csv';
-import { protectCell } from '@/lib/base/csv-texts';
-import { pagePaths } from '@/lib/queries/paths';
+import { cx } from '@/components/ui/cx';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
+import type { SearchResult, SearchView, ValueMatch } from '@/lib/api/searches';
+import { expandReplacement, type SearchPattern } from '@/lib/base/search-pattern';
+
+/** A znode in the results, and one of the matches in its value. */
+export interface ChosenResult {
+  readonly path: string;
+  readonly match: ValueMatch | null;
+}
 
 export interface SearchResultsProps {
-  readonly cluster: string;
+  readonly ref: Ref<HTMLUListElement>;
   readonly view: SearchView;
-  /** The text that was searched for. */
-  readonly text: string;
-  readonly matchCase: boolean;
+  readonly chosen: ChosenResult | null;
+  /** Null unless the user is replacing. */
+  readonly replacement: string | null;
+  readonly excluded: ReadonlySet<string>;
+  /** Returns why a value that could be replaced is not. */
+  readonly refusalAt: (path: string) => string | null;
+  readonly onChoose: (chosen: ChosenResult) => void;
+  readonly onToggle: (path: string) => void;
+  /** Called for the Up key on the first result, and for Esc. */
+  readonly onLeave: () => void;
 }
 
-export function SearchResults({ cluster, view, text, matchCase }: SearchResultsProps) {
+const byPath = new Intl.Collator('en', { numeric: true }).compare;
+
+export function SearchResults({
+  ref,
+  view,
+  chosen,
+  excluded,
+  refusalAt,
+  onLeave,
+  ...rest
+}: SearchResultsProps) {
   const t = useTranslations('search');
-  const { locale } = useDisplay();
-  const columns: Column<SearchResult>[] = [
-    {
-      key: 'path',
-      head: t('path'),
-      cell: ({ path }) => (
-        <Link href={pagePaths.tree(cluster, path)} className="link font-mono text-xs break-all">
-          <VisibleText text={path} />
-        </Link>
-      ),
-      className: 'min-w-40',
-    },
-    {
-      key: 'where',
-      head: t('where'),
-      cell: ({ places }) =>
-        formatList(
-          places.map((place) => t(`places.${place}`)),
-          locale,
-        ),
-      className: 'whitespace-nowrap text-ink-2',
-      phone: 'hidden',
-    },
-    {
-      key: 'excerpt',
-      head: t('excerpt'),
-      cell: ({ excerpt }) =>
-        excerpt && (
-          <span className="font-mono text-xs text-ink-2 wrap-anywhere">
-            <Excerpt excerpt={excerpt} text={text} matchCase={matchCase} />
-          </span>
-        ),
-      className: 'min-w-40',
-    },
-    {
-      key: 'bytes',
-      head: t('bytes'),
-      numeric: true,
-      phone: 'aside',
-      cell: ({ bytes }) => <Bytes value={bytes} />,
-    },
-    {
-      key: 'modified',
-      head: t('modified'),
-      numeric: true,
-      cell: ({ modifiedAt }) => (modifiedAt === 0 ? null : <Time at={modifiedAt} />),
-    },
-  ];
-  if (view.results.length === 0) {
-    if (view.state === 'running') return null;
-    return <EmptyState title={t('nothing')}>{t('nothingNext')}</EmptyState>;
-  }
-  const hasExcerpts = view.results.some(({ excerpt }) => excerpt !== null);
+  const results = useMemo(
+    () => [...view.results].sort((one, other) => byPath(one.path, other.path)),
+    [view.results],
+  );
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
+    if (event.key === 'Escape') return onLeave();
+    if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;
+    event.preventDefault();
+    const stops = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-result]')];
+    const target = event.target as HTMLElement;
+    const at = stops.indexOf(target);
+    const next =
+      at < 0
+        ? target.closest('li')?.querySelector<HTMLElement>('[data-result]')
+        : stops[at + (event.key === 'ArrowUp' ? -1 : 1)];
+    if (at === 0 && event.key === 'ArrowUp') onLeave();
+    next?.focus();
+    next?.click();
+  };
   return (
-    <Table
-      label={t('results')}
-      columns={columns.filter(({ key }) => key !== 'excerpt' || hasExcerpts)}
-      rows={view.results}
-      rowKey={({ path }) => path}
-    />
+    <ul
+      ref={ref}
+      aria-label={t('results')}
+      onKeyDown={onKeyDown}
+      className="min-h-0 grow overflow-y-auto py-1"
+    >
+      {results.map((result) => (
+        <Result
+          key={result.path}
+          {...rest}
+          result={result}
+          syntax={view.pattern.syntax}
+          chosen={chosen?.path === result.path ? chosen : null}
+          isExcluded={excluded.has(result.path)}
+          refusal={refusalAt(result.path)}
+        />
+      ))}
+    </ul>
   );
 }
 
-/** Highlights the first match. */
-function Excerpt({
-  excerpt,
-  text,
-  matchCase,
-}: { readonly excerpt: string } & Pick<SearchResultsProps, 'text' | 'matchCase'>) {
-  const at = excerpt.search(new RegExp(text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'), matchCase ? '' : 'i'));
-  if (at < 0 || text === '') return excerpt;
-  return (
-    <>
-      {excerpt.slice(0, at)}
-      <mark className="bg-warn-soft font-semibold text-ink">{excerpt.slice(at, at + text.length)}</mark>
-      {excerpt.slice(at + text.length)}
-    </>
-  );
+interface ResultProps extends Pick<SearchResultsProps, 'chosen' | 'replacement' | 'onChoose' | 'onToggle'> {
+  readonly result: SearchResult;
+  readonly syntax: SearchPattern['syntax'];
+  readonly isExcluded: boolean;
+  readonly refusal: string | null;
 }
 
-export function CsvButton({ view }: { readonly view: SearchView }) {
+const rowClass = 'min-w-0 text-left font-mono text-xs -outline-offset-2';
+const rowTone = (isChosen: boolean): string => (isChosen ? 'bg-selected' : 'hover:bg-hover');
+
+const Result = memo(function Result(props: ResultProps) {
+  const { result, syntax, chosen, replacement, isExcluded, refusal, onChoose, onToggle } = props;
   const t = useTranslations('search');
+  const readable = useReadablePath();
+  const { path, preview } = result;
+  const matches = preview?.matches ?? [];
+  const kept =
+    preview === undefined ? t('kept.name') : preview.kept === null ? refusal : t(`kept.${preview.kept}`);
+  const isReplaced = replacement !== null && kept === null && !isExcluded;
   return (
-    <Button tone="quiet" icon={Download} className="ml-auto" onClick={() => save(view)}>
-      {t('csv')}
-    </Button>
+    <li className="[contain-intrinsic-size:auto_52px] [content-visibility:auto]">
+      <div className={cx('flex items-center pr-2', rowTone(chosen !== null && chosen.match === null))}>
+        {replacement !== null && kept === null && (
+          <label className="flex size-7 shrink-0 items-center justify-end pr-1">
+            <input
+              type="checkbox"
+              aria-label={t('include', { path: readable(path) })}
+              checked={!isExcluded}
+              onChange={() => onToggle(path)}
+            />
+          </label>
+        )}
+        <button
+          type="button"
+          data-result={matches.length === 0 ? '' : undefined}
+          tabIndex={matches.length === 0 ? undefined : -1}
+          aria-current={(chosen !== null && chosen.match === null) || undefined}
+          onClick={() => onChoose({ path, match: matches[0] ?? null })}
+          className={cx(rowClass, 'min-h-7 grow py-1 pl-1 font-medium wrap-anywhere first:pl-3')}
+        >
+          <ReadablePath path={path} />
+        </button>
+        {replacement !== null && kept !== null && (
+          <span className="max-w-1/2 pl-2 text-xs text-ink-2">{kept}</span>
+        )}
+      </div>
+      {matches.map((match, index) => (
+        <button
+          key={index}
+          type="button"
+          data-result
+          aria-current={chosen?.match === match || undefined}
+          onClick={() => onChoose({ path, match })}
+          className={cx(
+            rowClass,
+            'flex min-h-6 w-full gap-2 px-2 py-1 text-ink-2',
+            rowTone(chosen?.match === match),
+          )}
+        >
+          <span className="tnum min-w-6 shrink-0 text-right">{match.line}</span>
+          <MatchText
+            match={match}
+            to={isReplaced ? expandReplacement({ syntax }, replacement, match.groups) : null}
+          />
+        </button>
+      ))}
+      {preview === undefined && result.excerpt !== null && (
+        <p className="pb-1 pl-10 font-mono text-xs text-ink-2 wrap-anywhere">{result.excerpt}</p>
+      )}
+      {preview !== undefined && preview.count > matches.length && (
+        <p className="pb-1 pl-10 text-xs text-ink-3">
+          {t('more', { count: preview.count - matches.length })}
+        </p>
+      )}
+    </li>
   );
-}
+});
 
-/** Saves the results as CSV. The file is built in the browser, which already has the data. */
-function save(view: SearchView): void {
-  const lines = view.results.map(({ path, places, excerpt, bytes }) =>
-    csvLine([path, places.join(' '), protectCell(excerpt ?? ''), bytes]),
+/** Control characters and direction marks would break the line, or reverse it. */
+const printable = (text: string): string =>
+  text.replace(/\r\n|\r|\n/g, '↵').replace(/[\p{Cc}\u202a-\u202e\u2066-\u2069\ufffd]+/gu, ' ');
+
+function MatchText({ match, to }: { readonly match: ValueMatch; readonly to: string | null }) {
+  const found = printable(match.groups[0] ?? '');
+  return (
+    <span className="min-w-0 break-all whitespace-pre-wrap">
+      {printable(match.before)}
+      {to === null ? (
+        <mark className="bg-warn-soft font-semibold text-ink">{found}</mark>
+      ) : (
+        <>
+          <del className="bg-danger-soft text-danger-text">{found}</del>
+          <ins className="bg-good-soft font-semibold text-good-text no-underline">{printable(to)}</ins>
+        </>
+      )}
+      {printable(match.after)}
+    </span>
   );
-  const head = csvLine(['path', 'where', 'excerpt', 'bytes']);
-  saveText('zoodeck-search.csv', 'text/csv', csvMark + head + lines.join(''));
 }

@@ -1,10 +1,10 @@
-import { dependsOnSiblings, nameHas, utcClock, type Clock } from '@/lib/base/readable-names';
+import { dependsOnSiblings } from '@/lib/base/readable-names';
 import { ancestorPaths, isWithin, joinPath, nodeName } from '@/lib/protocol/path';
 import type { LingeringList } from '@/lib/queries/deleted-children';
 
 /**
- * Computes the tree's rows from the expanded paths and the loaded children. Pure, so that filtering, counting and
- * partly loaded lists are tested without a browser.
+ * Computes the tree's rows from the expanded paths and the loaded children. Pure, so that partly loaded lists
+ * are tested without a browser.
  *
  * If a folder's list is partial (`names.length < matching`), a note row after its rows shows how much is missing.
  */
@@ -19,10 +19,8 @@ export interface Folder {
   readonly names: readonly string[];
   /** The number of children. Null before the first page. */
   readonly total: number | null;
-  /** The number of children that match `serverFilter`. Equals `total` if the filter is empty. */
+  /** The number of names in the complete list. It is less than `total` if the server has filtered them. */
   readonly matching: number | null;
-  /** The filter the server already applied to `names`. */
-  readonly serverFilter: string;
   readonly loading: boolean;
   readonly fault: FolderError | null;
 }
@@ -41,7 +39,7 @@ export interface NodeRow {
   readonly isDeleted?: boolean;
 }
 
-export type NoteKind = 'loading' | 'loadingMore' | 'empty' | 'noMatch' | 'fault';
+export type NoteKind = 'loading' | 'loadingMore' | 'empty' | 'fault';
 
 /** A row that shows the status of its parent's list instead of a znode. */
 export interface NoteRow {
@@ -63,17 +61,6 @@ export interface TreeInput {
   readonly folders: ReadonlyMap<string, Folder>;
   /** Replaces the names of a folder whose children were just deleted. */
   readonly lingering?: ReadonlyMap<string, LingeringList>;
-  /** Case-insensitive substring of a name; empty shows everything. */
-  readonly filter: string;
-  /** Formats timestamps in names. */
-  readonly clock?: Clock;
-}
-
-export interface TreeCounts {
-  /** The number of znode rows, including the root. */
-  readonly shown: number;
-  /** The number of children of expanded znodes, plus the root. */
-  readonly known: number;
 }
 
 export function visibleRows(input: TreeInput): TreeRow[] {
@@ -81,18 +68,12 @@ export function visibleRows(input: TreeInput): TreeRow[] {
   const expanded = input.expanded.has(input.root);
   const name = input.root === '/' ? '/' : nodeName(input.root);
   rows.push({ kind: 'node', path: input.root, name, level: 1, posInSet: 1, setSize: 1, expanded });
-  if (expanded) appendChildren(rows, input, input.root, 2, input.filter.toLowerCase());
+  if (expanded) appendChildren(rows, input, input.root, 2);
   return rows;
 }
 
-/** Appends the rows below an expanded znode. Returns the number of its children that are shown. */
-function appendChildren(
-  rows: TreeRow[],
-  input: TreeInput,
-  parent: string,
-  level: number,
-  filter: string,
-): number {
+/** Appends the rows below an expanded znode. */
+export function appendChildren(rows: TreeRow[], input: TreeInput, parent: string, level: number): void {
   const folder = input.folders.get(parent);
   const note = (kind: NoteKind, shown: number): void => {
     rows.push({
@@ -105,77 +86,37 @@ function appendChildren(
       fault: folder?.fault ?? null,
     });
   };
-  if (folder === undefined || (folder.total === null && folder.fault === null)) {
-    note('loading', 0);
-    return 0;
-  }
-  if (folder.fault !== null && folder.names.length === 0) {
-    note('fault', 0);
-    return 0;
-  }
-  const shown = appendNames(rows, input, parent, folder, level, filter);
-  if (shown === 0) note(folder.total === 0 ? 'empty' : folder.loading ? 'loading' : 'noMatch', 0);
-  else if (folder.fault !== null) note('fault', shown);
-  else if (folder.names.length < (folder.matching ?? 0)) note('loadingMore', folder.names.length);
-  return shown;
-}
-
-function appendNames(
-  rows: TreeRow[],
-  input: TreeInput,
-  parent: string,
-  folder: Folder,
-  level: number,
-  filter: string,
-): number {
-  const kept = new Set<number>();
-  const first = rows.length;
+  if (folder === undefined || (folder.total === null && folder.fault === null)) return note('loading', 0);
+  if (folder.fault !== null && folder.names.length === 0) return note('fault', 0);
   const lingering = input.lingering?.get(parent);
-  for (const name of (lingering ?? folder).names) {
+  const { names } = lingering ?? folder;
+  const isPartial = folder.names.length < (folder.matching ?? 0);
+  const setSize = isPartial ? (folder.matching ?? 0) : names.length;
+  names.forEach((name, index) => {
     const path = joinPath(parent, name);
     const isDeleted = lingering?.deleted.has(name) === true;
     const expanded = !isDeleted && input.expanded.has(path);
-    const matches = filter === '' || nameHas(name, filter, input.clock ?? utcClock);
-    if (!matches && !expanded) continue;
-    const at = rows.length;
+    const posInSet = index + 1;
     rows.push({
       kind: 'node',
       path,
       name,
       level,
-      posInSet: 0,
-      setSize: 0,
+      posInSet,
+      setSize,
       expanded,
       ...(isDeleted && { isDeleted }),
     });
-    const below = expanded ? appendChildren(rows, input, path, level + 1, filter) : 0;
-    // A znode that does not match is kept only if a descendant matches.
-    if (matches || below > 0) kept.add(at);
-    else rows.length = at;
-  }
-  const partial = folder.names.length < (folder.matching ?? 0);
-  const setSize = partial && filter === folder.serverFilter ? (folder.matching ?? 0) : kept.size;
-  let position = 0;
-  for (let index = first; index < rows.length; index += 1) {
-    if (!kept.has(index)) continue;
-    position += 1;
-    const row = rows[index] as { posInSet: number; setSize: number };
-    row.posInSet = position;
-    row.setSize = setSize;
-  }
-  return kept.size;
+    if (expanded) appendChildren(rows, input, path, level + 1);
+  });
+  if (names.length === 0) note(folder.total !== 0 && folder.loading ? 'loading' : 'empty', 0);
+  else if (folder.fault !== null) note('fault', names.length);
+  else if (isPartial) note('loadingMore', folder.names.length);
 }
 
-/** Counts the shown and the known znodes, for the status line below the tree. */
-export function countRows(rows: readonly TreeRow[], input: TreeInput): TreeCounts {
-  const shown = rows.reduce(
-    (count, row) => (row.kind === 'node' && row.isDeleted !== true ? count + 1 : count),
-    0,
-  );
-  let known = 1;
-  for (const path of reachable(input)) known += input.folders.get(path)?.total ?? 0;
-  return { shown, known };
-}
+/** Counts the rows of znodes, for the status line below the tree. */
+export const countRows = (rows: readonly TreeRow[]): number =>
+  rows.reduce((count, row) => (row.kind === 'node' && row.isDeleted !== true ? count + 1 : count), 0);
 
 /** Returns the expanded paths whose ancestors are all expanded too. */
 export function reachable(input: Pick<TreeInput, 'root' | 'expanded'>): string[] {

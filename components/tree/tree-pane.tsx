@@ -1,66 +1,53 @@
 'use client';
 
-import { ChevronsDownUp, RotateCw } from 'lucide-react';
+import { ChevronsDownUp } from 'lucide-react';
 import dynamic from 'next/dynamic';
-import { useMemo, type ReactNode } from 'react';
+import { useMemo, useRef, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { DraftsMenuProps } from '@/components/editing/drafts-menu';
 import { useClusterDrafts } from '@/components/editing/use-draft';
 import { IconButton } from '@/components/ui/button';
-import { useDisplay } from '@/components/ui/display';
-import { formatNumber } from '@/lib/base/format';
 import { SearchInput } from '@/components/ui/input';
 import { useLensNames } from '@/lib/queries/lenses';
 import { draftMarksOf } from './draft-marks';
+import { countRows } from './tree-model';
 import { TreeView } from './tree-view';
-import type { Expansion } from './use-expanded';
-import { useTree } from './use-tree';
+import { useFind, type FindOptions } from './use-find';
 
 const DraftsMenu = dynamic(
   () => import('@/components/editing/drafts-menu').then((module) => module.DraftsMenu),
   { ssr: false },
 );
 
-export interface TreePaneProps {
-  readonly cluster: string;
-  readonly selected: string;
-  readonly expansion: Expansion;
-  readonly filter: string;
-  readonly onFilter: (filter: string) => void;
-  readonly onSelect: (path: string) => void;
+const FindStatus = dynamic(() => import('./find-status').then((module) => module.FindStatus), { ssr: false });
+
+export interface TreePaneProps extends FindOptions {
+  /** Opens the search with the field's text. */
+  readonly onSearch: () => void;
   readonly onDraft: DraftsMenuProps['onOpen'];
   /** Additional tools, shown after the filter. */
   readonly tools: ReactNode;
 }
 
 export function TreePane(props: TreePaneProps) {
-  const { cluster, expansion, filter } = props;
+  const { cluster, expansion } = props;
   const t = useTranslations('tree');
-  const { locale } = useDisplay();
   const labels = useLensNames(cluster);
-  const tree = useTree(cluster, '/', expansion.expanded, filter);
+  const pane = useRef<HTMLDivElement>(null);
+  const { text, tree, viewKey, field, view, onEscape, setFound } = useFind(props, pane);
   const drafts = useClusterDrafts(cluster);
   const draftMarks = useMemo(() => draftMarksOf(drafts), [drafts]);
-  const counts = {
-    shown: formatNumber(tree.counts.shown, locale),
-    known: formatNumber(tree.counts.known, locale),
-  };
+  const count = useMemo(() => countRows(tree.rows), [tree.rows]);
   return (
-    <div className="flex h-full min-h-0 flex-col bg-surface">
+    <div ref={pane} onKeyDown={onEscape} className="flex h-full min-h-0 flex-col bg-surface">
       <div className="flex items-center gap-1 border-b border-line p-2">
-        <SearchInput
-          label={t('filter')}
-          title={t('filterHint')}
-          value={filter}
-          onChange={(event) => props.onFilter(event.target.value)}
-          className="grow"
-        />
-        <IconButton icon={RotateCw} label={t('reload')} onClick={tree.reloadAll} />
+        <SearchInput label={t('find.label')} {...field} className="grow" />
         <IconButton icon={ChevronsDownUp} label={t('collapseAll')} onClick={expansion.collapseAll} />
         {props.tools}
       </div>
       <div className="min-h-0 grow">
         <TreeView
+          key={viewKey}
           cluster={cluster}
           labels={labels}
           drafts={draftMarks}
@@ -68,15 +55,24 @@ export function TreePane(props: TreePaneProps) {
           folders={tree.folders}
           selected={props.selected}
           onSelect={props.onSelect}
-          onExpand={expansion.expand}
-          onCollapse={expansion.collapse}
+          {...view}
           onReload={tree.reload}
         />
       </div>
-      <div className="flex h-8 shrink-0 items-center border-t border-line pr-1 pl-3">
-        <p role="status" className="tnum grow text-xs text-ink-3">
-          {filter.trim() === '' ? t('counts', counts) : t('countsFiltered', counts)}
-        </p>
+      <div className="flex min-h-8 shrink-0 items-center border-t border-line pr-1 pl-3">
+        {text === '' ? (
+          <p role="status" className="tnum grow text-xs text-ink-3">
+            {t('count', { count })}
+          </p>
+        ) : (
+          <FindStatus
+            cluster={cluster}
+            text={text}
+            matches={tree.matches}
+            onFound={setFound}
+            onSearchValues={props.onSearch}
+          />
+        )}
         {drafts.length > 0 && <DraftsMenu drafts={drafts} onOpen={props.onDraft} />}
       </div>
     </div>

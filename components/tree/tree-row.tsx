@@ -183,7 +183,7 @@ export interface NoteRowProps {
   readonly index: number;
 }
 
-/** A status row in place of children: loading, empty, no match, or an error. */
+/** A status row in place of children: loading, empty, or an error. */
 export const TreeNoteRow = memo(function TreeNoteRow({ id, row, active, top, index }: NoteRowProps) {
   const t = useTranslations('tree');
   const text = useNoteText(row);
@@ -233,8 +233,6 @@ function useNoteText(row: NoteRow): string {
       return t('loadingMore', { shown: formatNumber(row.shown, locale), total });
     case 'empty':
       return t('empty');
-    case 'noMatch':
-      return t('noMatch', { total });
     case 'fault':
       return errorText(t, row.fault?.code ?? 'INTERNAL');
   }

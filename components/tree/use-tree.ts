@@ -5,44 +5,53 @@ import { useCallback, useDeferredValue, useMemo } from 'react';
 import { useDisplay } from '@/components/ui/display';
 import { clockOf } from '@/lib/base/format';
 import { ApiError } from '@/lib/api/errors';
+import { ancestorPaths } from '@/lib/protocol/path';
 import { useChildLists, type ChildList } from '@/lib/queries/children';
-import { childrenKey, listsKey } from '@/lib/queries/tree-keys';
+import { childrenKey } from '@/lib/queries/tree-keys';
 import { useLingeringLists } from '@/lib/queries/deleted-children';
 import { usePointInTime } from '@/lib/queries/point-in-time';
-import { countRows, reachable, visibleRows, type Folder, type TreeCounts, type TreeRow } from './tree-model';
+import { filteredTree, matcherOf, type FilteredTree, type TreeFilter } from './tree-filter';
+import { reachable, visibleRows, type Folder } from './tree-model';
 
 /** Above this many children, the server also applies the filter, so that results do not wait for the whole list. */
 const bigFolder = 20_000;
 
-export interface Tree {
-  readonly rows: readonly TreeRow[];
-  readonly counts: TreeCounts;
+const root = '/';
+
+export interface Tree extends FilteredTree {
+  /** The text that the rows are filtered by. It lags behind fast typing. */
+  readonly text: string;
   readonly folders: ReadonlyMap<string, Folder>;
   /** Reloads one znode's children. An oversize list is reloaded only on the user's request. */
   readonly reload: (path: string) => void;
-  readonly reloadAll: () => void;
 }
 
 /** Returns the tree's rows, and loads each list of children when it is first needed. */
-export function useTree(cluster: string, root: string, expanded: ReadonlySet<string>, filter: string): Tree {
+export function useTree(
+  cluster: string,
+  expanded: ReadonlySet<string>,
+  filter: Omit<TreeFilter, 'clock'>,
+): Tree {
   const client = useQueryClient();
   const at = usePointInTime()?.at ?? null;
   const { zone } = useDisplay();
-  const deferredFilter = useDeferredValue(filter.trim());
-  const open = useMemo(() => reachable({ root, expanded }), [root, expanded]);
+  const clock = useMemo(() => clockOf(zone), [zone]);
+  const deferredText = useDeferredValue(filter.text);
+  const text = filter.text === '' ? '' : deferredText;
+  const open = useMemo(() => reachable({ root, expanded }), [expanded]);
   const whole = useChildLists(
     client,
     cluster,
     useMemo(() => open.map((path) => ({ path, filter: '' })), [open]),
   );
   const big = open.filter((_path, index) => (whole[index]?.data?.total ?? 0) > bigFolder).join('\0');
-  const searched = useMemo(
-    () =>
-      deferredFilter === '' || big === ''
-        ? []
-        : big.split('\0').map((path) => ({ path, filter: deferredFilter })),
-    [big, deferredFilter],
-  );
+  const searched = useMemo(() => {
+    if (text === '' || text.startsWith('/') || big === '') return [];
+    const isMatch = matcherOf({ text, clock });
+    // Inside a match, all children are shown.
+    const outside = big.split('\0').filter((path) => ![...ancestorPaths(path), path].some(isMatch));
+    return outside.map((path) => ({ path, filter: text }));
+  }, [big, text, clock]);
   const found = useChildLists(client, cluster, searched);
   const folders = useFolders(open, whole, searched, found);
   const complete = useMemo(
@@ -55,21 +64,17 @@ export function useTree(cluster: string, root: string, expanded: ReadonlySet<str
     [folders],
   );
   const lingering = useLingeringLists(at, complete);
-  const input = useMemo(
-    () => ({ root, expanded, folders, lingering, filter: deferredFilter, clock: clockOf(zone) }),
-    [root, expanded, folders, lingering, deferredFilter, zone],
-  );
-  const rows = useMemo(() => visibleRows(input), [input]);
-  const counts = useMemo(() => countRows(rows, input), [rows, input]);
+  const { found: foundZnodes, closed } = filter;
+  const shown = useMemo(() => {
+    const input = { root, expanded, folders, lingering };
+    if (text === '') return { rows: visibleRows(input), matches: [] };
+    return filteredTree(input, { text, clock, found: foundZnodes, closed });
+  }, [expanded, folders, lingering, text, clock, foundZnodes, closed]);
   const reload = useCallback(
     (path: string) => void client.invalidateQueries({ queryKey: childrenKey(cluster, path, undefined, at) }),
     [client, cluster, at],
   );
-  const reloadAll = useCallback(
-    () => void client.invalidateQueries({ queryKey: listsKey(cluster, at) }),
-    [client, cluster, at],
-  );
-  return { rows, counts, folders, reload, reloadAll };
+  return { ...shown, text, folders, reload };
 }
 
 type Result = {
@@ -88,13 +93,13 @@ function useFolders(
   const deps = [...whole, ...found].flatMap(({ data, error, isFetching }) => [data, error, isFetching]);
   const signature = deps.map(identity).join();
   return useMemo(() => {
-    const folders = new Map(open.map((path, index) => [path, folderOf(whole[index], '')]));
-    searched.forEach(({ path, filter }, index) => {
+    const folders = new Map(open.map((path, index) => [path, folderOf(whole[index])]));
+    searched.forEach(({ path }, index) => {
       const result = found[index];
       const own = folders.get(path);
       // Until the server's filtered list arrives, the loaded names are filtered locally.
       if (result?.data !== undefined && own !== undefined && own.names.length < (own.total ?? 0)) {
-        folders.set(path, folderOf(result, filter));
+        folders.set(path, folderOf(result));
       }
     });
     return folders;
@@ -113,13 +118,12 @@ function identity(value: unknown): string {
   return String(known);
 }
 
-function folderOf(result: Result | undefined, serverFilter: string): Folder {
+function folderOf(result: Result | undefined): Folder {
   const { data, error = null, isFetching = true } = result ?? {};
   return {
     names: data?.names ?? [],
     total: data?.total ?? null,
     matching: data?.matching ?? null,
-    serverFilter,
     loading: isFetching,
     fault: error === null ? null : rowErrorOf(error),
   };

@@ -93,6 +93,9 @@ export const pagePaths = {
   locks: (cluster: string, path?: string) => withQuery(page(cluster, 'locks'), { path }),
   commands: (cluster: string, options: { member?: string; word?: FourLetterWord } = {}) =>
     withQuery(page(cluster, 'commands'), options),
+  /** The tree, with the znodes whose names contain the text. */
+  find: (cluster: string, text: string) => withQuery(page(cluster, 'tree'), { q: text }),
+  /** Redirects to the Tree page's search. `path` is the subtree. */
   search: (cluster: string, path?: string, text?: string) =>
     withQuery(page(cluster, 'tree/search'), { path, text: text === '' ? undefined : text }),
   usage: (cluster: string, path?: string) => withQuery(page(cluster, 'usage'), { path }),

@@ -1,9 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { foundZnodesOf } from '@/components/tree/found-znodes';
+import { filteredTree } from '@/components/tree/tree-filter';
 import { commandFor, expandSiblingsMax, typeAhead } from '@/components/tree/tree-keys';
 import {
   countRows,
   nearestRow,
+  reachable,
   visibleRows,
   withoutSubtree,
   type Folder,
@@ -11,15 +14,16 @@ import {
   type TreeInput,
   type TreeRow,
 } from '@/components/tree/tree-model';
-import { ancestorPaths } from '@/lib/protocol/path';
+import { utcClock } from '@/lib/base/readable-names';
+import { ancestorPaths, isWithin, nodeName, parentPath } from '@/lib/protocol/path';
 
 type Shape = { readonly [name: string]: Shape };
 
 function loaded(names: readonly string[], total = names.length): Folder {
-  return { names, total, matching: total, serverFilter: '', loading: names.length < total, fault: null };
+  return { names, total, matching: total, loading: names.length < total, fault: null };
 }
 
-function input(tree: Shape, expanded: readonly string[], filter = ''): TreeInput {
+function input(tree: Shape, expanded: readonly string[]): TreeInput {
   const folders = new Map<string, Folder>();
   const visit = (path: string, children: Shape): void => {
     folders.set(path, loaded(Object.keys(children)));
@@ -27,8 +31,13 @@ function input(tree: Shape, expanded: readonly string[], filter = ''): TreeInput
       visit(path === '/' ? `/${name}` : `${path}/${name}`, below);
   };
   visit('/', tree);
-  return { root: '/', expanded: new Set(expanded), folders, filter };
+  return { root: '/', expanded: new Set(expanded), folders };
 }
+
+const rowsOf = (tree: TreeInput, text: string): readonly TreeRow[] =>
+  text === ''
+    ? visibleRows(tree)
+    : filteredTree(tree, { text, clock: utcClock, found: null, closed: new Set() }).rows;
 
 function nodes(rows: readonly TreeRow[]): NodeRow[] {
   return rows.filter((row) => row.kind === 'node');
@@ -64,7 +73,7 @@ describe('visible rows', () => {
   test('positions count from 1 to the set size among siblings, whatever the filter hides', () => {
     fc.assert(
       fc.property(shape, fc.constantFrom('', 'a', 'b', 'z', 'nothing'), (tree, filter) => {
-        const rows = nodes(visibleRows(input(tree, ['/', ...allPaths(tree)], filter)));
+        const rows = nodes(rowsOf(input(tree, ['/', ...allPaths(tree)]), filter));
         const bySet = new Map<string, NodeRow[]>();
         for (const row of rows.slice(1)) {
           const parent = row.path.slice(0, row.path.lastIndexOf('/')) || '/';
@@ -78,20 +87,38 @@ describe('visible rows', () => {
     );
   });
 
-  test('a filtered row matches, or is an ancestor of a match', () => {
+  test('a word shows the outermost matches with their ancestors, and all children of an expanded match', () => {
+    const word = fc.constantFrom('a', 'b', 'LOCK', 'z');
     fc.assert(
-      fc.property(shape, fc.constantFrom('a', 'b', 'LOCK', 'z'), (tree, filter) => {
-        const rows = nodes(visibleRows(input(tree, ['/', ...allPaths(tree)], filter)));
-        for (const row of rows.slice(1)) {
-          const reason = rows.some(
-            (other) =>
-              (other.path === row.path || other.path.startsWith(`${row.path}/`)) &&
-              other.name.toLowerCase().includes(filter.toLowerCase()),
-          );
-          expect(reason).toBe(true);
-        }
+      fc.property(shape, word, fc.func(fc.boolean()), (tree, text, isOpen) => {
+        const paths = allPaths(tree);
+        const whole = input(tree, ['/', ...paths.filter((path) => isOpen(path))]);
+        const open = reachable(whole);
+        const folders = new Map([...whole.folders].filter(([path]) => open.includes(path)));
+        const all = paths.filter((path) => nodeName(path).toLowerCase().includes(text.toLowerCase()));
+        const outermost = all.filter((path) => !ancestorPaths(path).some((above) => all.includes(above)));
+        const expected = paths.filter((path) =>
+          outermost.some(
+            (one) => isWithin(one, path) || (isWithin(path, one) && open.includes(parentPath(path))),
+          ),
+        );
+        const filter = { text, clock: utcClock, found: foundZnodesOf(all), closed: new Set<string>() };
+        const { rows, matches } = filteredTree({ ...whole, folders }, filter);
+        expect([...matches].sort()).toEqual(outermost.sort());
+        expect(
+          nodes(rows)
+            .map(({ path }) => path)
+            .sort(),
+        ).toEqual(['/', ...expected].sort());
       }),
     );
+  });
+
+  test('a collapsed ancestor hides its matches, and a deleted match leaves a loaded folder', () => {
+    const found = foundZnodesOf(['/a/x', '/b/x']);
+    const filter = { text: 'x', clock: utcClock, found, closed: new Set(['/a']) };
+    const { rows, matches } = filteredTree(input({ a: { x: {} }, b: {} }, []), filter);
+    expect([rows.map(({ path }) => path), matches]).toEqual([['/', '/a'], ['/a/x']]);
   });
 
   test('a partly loaded list reports shown and total counts, and uses the total as set size', () => {
@@ -99,12 +126,11 @@ describe('visible rows', () => {
       root: '/',
       expanded: new Set(['/']),
       folders: new Map([['/', loaded(['a', 'b'], 100_000)]]),
-      filter: '',
     };
     const rows = visibleRows(state);
     expect(rows[1]).toMatchObject({ kind: 'node', posInSet: 1, setSize: 100_000 });
     expect(rows.at(-1)).toMatchObject({ kind: 'note', note: 'loadingMore', shown: 2, total: 100_000 });
-    expect(countRows(rows, state)).toEqual({ shown: 3, known: 100_001 });
+    expect(countRows(rows)).toBe(3);
   });
 
   test('an unreadable child list shows an error row, not an empty node', () => {
@@ -113,7 +139,6 @@ describe('visible rows', () => {
       names: [],
       total: null,
       matching: null,
-      serverFilter: '',
       loading: false,
       fault,
     };
@@ -121,23 +146,19 @@ describe('visible rows', () => {
       root: '/',
       expanded: new Set(['/']),
       folders: new Map([['/', folder]]),
-      filter: '',
     });
     expect(rows).toHaveLength(2);
     expect(rows[1]).toMatchObject({ kind: 'note', note: 'fault', fault });
   });
 
-  test('distinguishes an empty node from a filter without matches', () => {
-    const empty = visibleRows(input({}, ['/']));
-    const filtered = visibleRows(input({ a: {} }, ['/'], 'x'));
-    expect(empty[1]).toMatchObject({ note: 'empty' });
-    expect(filtered[1]).toMatchObject({ note: 'noMatch', total: 1 });
+  test('an expanded znode without children says so', () => {
+    expect(visibleRows(input({}, ['/']))[1]).toMatchObject({ note: 'empty' });
   });
 
   test('100,000 children become rows', () => {
     const names = Array.from({ length: 100_000 }, (_, index) => `child-${index}`);
     const folders = new Map([['/', loaded(names)]]);
-    const rows = visibleRows({ root: '/', expanded: new Set(['/']), folders, filter: '' });
+    const rows = visibleRows({ root: '/', expanded: new Set(['/']), folders });
     expect(rows).toHaveLength(100_001);
   });
 });

@@ -3,7 +3,8 @@
 import { history } from '@codemirror/commands';
 import { Compartment, EditorState, Prec, Transaction, type TransactionSpec } from '@codemirror/state';
 import { EditorView, keymap, runScopeHandlers } from '@codemirror/view';
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, type RefObject } from 'react';
+import { spotOf, useFoundAnchor } from '@/components/ui/found-text';
 import { editorKey, shortcutTable } from '@/components/ui/shortcuts';
 import { changedText } from './changed-text';
 import { isCharacter, type EarlyInput } from './early-input';
@@ -103,7 +104,26 @@ export function CodeEditor(props: CodeEditorProps) {
     for (const input of latest.current.takeInput()) replay(editor, input);
     onFocused();
   }, [takeFocus, onFocused]);
+  useFoundSelection(view, revision);
   return <div ref={host} className="h-full min-h-0 overflow-hidden" />;
+}
+
+/** Selects the match of a search. An editor that opens with the focus keeps the cursor where the user put it. */
+function useFoundSelection(view: RefObject<EditorView | null>, revision: string): void {
+  const found = useFoundAnchor();
+  useEffect(() => {
+    const editor = view.current;
+    const spot =
+      editor === null || editor.hasFocus || found === null
+        ? null
+        : spotOf(editor.state.doc.toString(), found);
+    if (editor === null || spot === null) return;
+    const start = editor.state.doc.line(spot.line).from;
+    editor.dispatch({
+      selection: { anchor: start + spot.from, head: start + spot.to },
+      effects: EditorView.scrollIntoView(start + spot.from, { y: 'center' }),
+    });
+  }, [view, found, revision]);
 }
 
 function replay(view: EditorView, input: EarlyInput): void {

@@ -152,6 +152,8 @@ export const frame = {
     title: 'Command palette',
     what: 'Path, action, page, session, member or cluster',
     placeholder: 'Type a /path, a page or an action',
+    find: 'Find in the tree',
+    search: 'Search names and values',
     bookmark: 'Bookmark',
     recent: 'Recent path',
     session: 'Session',

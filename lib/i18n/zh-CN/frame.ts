@@ -156,6 +156,8 @@ export const frame: Translation<typeof source> = {
     title: '命令面板',
     what: '路径、操作、页面、会话、成员或集群',
     placeholder: '输入 /路径、页面或操作',
+    find: '在数据树中查找',
+    search: '搜索名称和值',
     bookmark: '书签',
     recent: '最近路径',
     session: '会话',

@@ -3,7 +3,14 @@
 import { TextSearch } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
-import { parseAsInteger, parseAsString, parseAsStringLiteral, useQueryState } from 'nuqs';
+import {
+  parseAsBoolean,
+  parseAsInteger,
+  parseAsString,
+  parseAsStringLiteral,
+  useQueryState,
+  useQueryStates,
+} from 'nuqs';
 import { useCallback, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { NodePane } from '@/components/node/node-pane';
@@ -12,7 +19,7 @@ import { useRefusal } from '@/components/node/use-refusal';
 import { SavedPathsButton } from '@/components/saved-paths/saved-paths-button';
 import { SidePane } from '@/components/tree/side-pane';
 import { TreePane } from '@/components/tree/tree-pane';
-import { useExpanded } from '@/components/tree/use-expanded';
+import { useExpanded, type Expansion } from '@/components/tree/use-expanded';
 import { IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Skeleton } from '@/components/ui/panel';
@@ -73,6 +80,10 @@ const CreateDialog = dynamic(
   () => import('@/components/node/dialogs/create-dialog').then((module) => module.CreateDialog),
   { ssr: false },
 );
+const SearchPane = dynamic(
+  () => import('@/components/search/search-pane').then((module) => module.SearchPane),
+  { ssr: false },
+);
 const StartPane = dynamic(
   () => import('@/components/saved-paths/start-pane').then((module) => module.StartPane),
   {
@@ -125,18 +136,12 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
           <div className="flex min-h-0 grow">
             <h1 className="sr-only">{t('title')}</h1>
             <SidePane className={url.path !== null && 'hidden'}>
-              <TreePane
-                cluster={cluster.id}
+              <TreeOrSearch
+                cluster={cluster}
                 selected={showsStartPane ? '' : path}
                 expansion={expansion}
-                filter={url.filter}
-                onFilter={(next) => void url.setFilter(next === '' ? null : next)}
-                onSelect={go}
-                onDraft={(draft) => {
-                  go(draft.path);
-                  void url.setTab(draft.part === 'acl' ? 'acl' : 'value');
-                }}
-                tools={<TreeTools cluster={cluster.id} path={path} filter={url.filter} onGo={go} />}
+                url={url}
+                onGo={go}
               />
             </SidePane>
             <div className={cx('flex min-h-0 min-w-0 grow flex-col', url.path === null && 'hidden md:flex')}>
@@ -215,27 +220,52 @@ function useFirstVisit(cluster: string, start: string): boolean {
   return isFirst;
 }
 
-interface TreeToolsProps {
-  readonly cluster: string;
-  readonly path: string;
-  readonly filter: string;
+interface TreeOrSearchProps {
+  readonly cluster: ClusterView;
+  readonly selected: string;
+  readonly expansion: Expansion;
+  readonly url: ReturnType<typeof useTreeUrlState>;
   readonly onGo: (path: string) => void;
 }
 
-function TreeTools({ cluster, path, filter, onGo }: TreeToolsProps) {
-  const [time, setTime] = useTreePointInTime();
+const searchParams = { search: parseAsBoolean, in: parseAsString, text: parseAsString, at: parseAsInteger };
+
+function TreeOrSearch({ cluster, selected, expansion, url, onGo }: TreeOrSearchProps) {
   const t = useTranslations('search');
-  const router = useRouter();
+  const [time, setTime] = useTreePointInTime();
+  const [{ search }, setSearch] = useQueryStates(searchParams, { history: 'push' });
+  if (search === true) {
+    const onSelect = (path: string, isInValue: boolean): void => {
+      onGo(path);
+      if (isInValue) void url.setTab('value');
+    };
+    return <SearchPane cluster={cluster} selected={selected} onSelect={onSelect} />;
+  }
+  const onSearch = (): void => {
+    void setSearch({ search: true, in: '/', text: url.filter.trim() || null, at: null });
+    void url.setFilter(null);
+  };
   return (
-    <>
-      <IconButton
-        icon={TextSearch}
-        label={t('open')}
-        onClick={() => router.push(pagePaths.search(cluster, path, filter))}
-      />
-      {time === null && <PointInTimeButton cluster={cluster} onTime={(at) => void setTime(at)} />}
-      <SavedPathsButton cluster={cluster} onGo={onGo} />
-    </>
+    <TreePane
+      cluster={cluster.id}
+      selected={selected}
+      expansion={expansion}
+      filter={url.filter}
+      onFilter={(next) => void url.setFilter(next === '' ? null : next)}
+      onSelect={onGo}
+      onSearch={onSearch}
+      onDraft={(draft) => {
+        onGo(draft.path);
+        void url.setTab(draft.part === 'acl' ? 'acl' : 'value');
+      }}
+      tools={
+        <>
+          <IconButton icon={TextSearch} label={t('open')} onClick={onSearch} />
+          {time === null && <PointInTimeButton cluster={cluster.id} onTime={(at) => void setTime(at)} />}
+          <SavedPathsButton cluster={cluster.id} onGo={onGo} />
+        </>
+      }
+    />
   );
 }
 

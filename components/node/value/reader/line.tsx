@@ -6,15 +6,18 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { formatAbsolute, formatBytes, formatRelative } from '@/lib/base/format';
+import type { TextSpot } from '@/components/ui/found-text';
 import { useNow } from '@/components/ui/now';
 import type { Meaning } from '@/lib/data/values/meanings';
-import { piecesOf, type Piece } from './marks';
+import { piecesOf, slicePieces, type Piece } from './marks';
 import { tokenColors, type Run } from './tokens';
 
 export interface LineProps {
   /** 0-based. */
   readonly index: number;
   readonly runs: readonly Run[];
+  /** The match of a search. */
+  readonly found: TextSpot | null;
   readonly wrapLines: boolean;
   /** The number of folded lines directly above this one. */
   readonly skipped: number;
@@ -22,8 +25,10 @@ export interface LineProps {
   readonly fold: { readonly isFolded: boolean; readonly toggle: () => void } | null;
 }
 
-export function Line({ index, runs, wrapLines, skipped, fold }: LineProps) {
+export function Line({ index, runs, found, wrapLines, skipped, fold }: LineProps) {
   const pieces = useMemo(() => piecesOf(runs), [runs]);
+  const show = (from: number, to: number) =>
+    slicePieces(pieces, from, to).map((piece, at) => <PieceText key={at} piece={piece} />);
   return (
     <div
       className={cx('reader-line', !wrapLines && 'w-max min-w-full')}
@@ -37,9 +42,13 @@ export function Line({ index, runs, wrapLines, skipped, fold }: LineProps) {
           wrapLines ? 'min-w-0 wrap-anywhere whitespace-break-spaces' : 'whitespace-pre',
         )}
       >
-        {pieces.map((piece, at) => (
-          <PieceText key={at} piece={piece} />
-        ))}
+        {show(0, found?.from ?? Infinity)}
+        {found !== null && (
+          <mark className="bg-warn-soft text-ink ring-1 ring-warn **:text-ink">
+            {show(found.from, found.to)}
+          </mark>
+        )}
+        {found !== null && show(found.to, Infinity)}
         {fold?.isFolded === true && <span className="text-ink-3 select-none"> …</span>}
         {runs.length === 0 && <br />}
       </div>

@@ -44,3 +44,14 @@ export function piecesOf(runs: readonly Run[]): Piece[] {
   }
   return pieces;
 }
+
+/** Returns the pieces between two columns. */
+export function slicePieces(pieces: readonly Piece[], from: number, to: number): Piece[] {
+  let end = 0;
+  return pieces.flatMap((piece) => {
+    const start = end;
+    end += piece.text.length;
+    const text = piece.text.slice(Math.max(0, from - start), Math.max(0, to - start));
+    return text === '' ? [] : [{ ...piece, text }];
+  });
+}

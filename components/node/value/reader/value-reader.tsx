@@ -1,6 +1,7 @@
 'use client';
 
 import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
+import { useFoundSpot } from '@/components/ui/found-text';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import type { Shape } from '../open-value';
 import { foldsOf } from './folds';
@@ -31,6 +32,11 @@ export function ValueReader(props: ValueReaderProps) {
   const host = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => void host.current?.scrollTo({ top: props.scrollTop }), [props.scrollTop]);
   const lines = useMemo(() => linesOf(text, shape), [text, shape]);
+  const found = useFoundSpot(text);
+  useLayoutEffect(
+    () => void host.current?.querySelector('mark')?.scrollIntoView({ block: 'center', inline: 'nearest' }),
+    [found],
+  );
   const folds = useMemo(() => foldsOf(text, shape), [text, shape]);
   const [foldedIn, setFoldedIn] = useState<{ text: string; lines: ReadonlySet<number> } | null>(null);
   const folded = foldedIn?.text === text ? foldedIn.lines : noLines;
@@ -71,6 +77,7 @@ export function ValueReader(props: ValueReaderProps) {
           key={index}
           index={index}
           runs={lines[index]!}
+          found={found?.line === index + 1 ? found : null}
           wrapLines={wrapLines}
           skipped={skipped}
           fold={

@@ -1,0 +1,89 @@
+'use client';
+
+import { Download } from 'lucide-react';
+import { useTranslations } from 'use-intl';
+import { Button, IconButton } from '@/components/ui/button';
+import { ProgressBar } from '@/components/ui/progress-bar';
+import { saveText } from '@/components/ui/save-text';
+import { ErrorNote } from '@/components/ui/states';
+import { TreeOriginNote } from '@/components/ui/tree-origin';
+import { ApiError, type ApiErrorCode } from '@/lib/api/errors';
+import type { SearchView } from '@/lib/api/searches';
+import { csvLine, csvMark } from '@/lib/base/csv';
+import { protectCell } from '@/lib/base/csv-texts';
+import type { LiveSearch } from '@/lib/queries/searches';
+
+export interface SearchStatusProps {
+  readonly search: LiveSearch;
+  readonly isReplacing: boolean;
+}
+
+/** Says what was found, and what a search or a replacement does not cover. */
+export function SearchStatus({ search, isReplacing }: SearchStatusProps) {
+  const t = useTranslations('search');
+  const { view, isRunning } = search;
+  const error =
+    search.error ?? (view?.error && new ApiError(view.error.code as ApiErrorCode, view.error.message));
+  const total = isRunning && view?.expected ? Math.max(view.expected, view.read) : null;
+  return (
+    <div className="relative border-b border-line py-1 pr-2 pl-3 text-xs">
+      <div className="flex min-h-7 flex-wrap items-center justify-end gap-x-2">
+        <p role="status" className="tnum grow font-medium">
+          {view === undefined ? isRunning && t('starting') : <Summary view={view} />}
+        </p>
+        {view?.state === 'running' && <Button onClick={search.stop}>{t('stop')}</Button>}
+        {view?.limited === true && <Button onClick={search.searchAll}>{t('all')}</Button>}
+        {!isRunning && view !== undefined && view.results.length > 0 && (
+          <IconButton icon={Download} label={t('csv')} onClick={() => save(view)} />
+        )}
+      </div>
+      {view !== undefined && <Notes view={view} isReplacing={isReplacing} />}
+      {view?.source === 'recorder' && <TreeOriginNote origin={view} />}
+      {error && <ErrorNote error={error} className="my-1" />}
+      {total !== null && (
+        <div className="absolute inset-x-0 -bottom-px flex h-0.75 items-center overflow-hidden">
+          <ProgressBar label={t('progress')} value={view!.read} max={total} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Summary({ view }: { readonly view: SearchView }) {
+  const t = useTranslations('search');
+  const counts = { found: view.results.length, read: view.read };
+  if (view.limited && view.read === 0) return t('large', { total: view.expected ?? 0 });
+  if (view.full) return t('full', counts);
+  return t(`states.${view.limited ? 'stopped' : view.state}`, counts);
+}
+
+function Notes({ view, isReplacing }: { readonly view: SearchView; readonly isReplacing: boolean }) {
+  const t = useTranslations('search');
+  const { results, masked, unreadable } = view;
+  const keptAs = (why: string): number => results.filter(({ preview }) => preview?.kept === why).length;
+  const isCutShort = view.full || view.limited || view.state === 'stopped' || view.state === 'failed';
+  const counts = {
+    masked,
+    unreadable: unreadable - masked,
+    binary: isReplacing ? keptAs('binary') : 0,
+    owned: isReplacing ? keptAs('ephemeral') + keptAs('system') : 0,
+    cutShort: isReplacing && isCutShort ? results.length : 0,
+  };
+  return (['cutShort', 'masked', 'binary', 'owned', 'unreadable'] as const).map(
+    (note) =>
+      counts[note] > 0 && (
+        <p key={note} className="pb-0.5 text-warn-text">
+          {t(`notes.${note}`, { count: counts[note] })}
+        </p>
+      ),
+  );
+}
+
+/** Saves the results as CSV. The file is built in the browser, which already has the data. */
+function save(view: SearchView): void {
+  const lines = view.results.map(({ path, places, excerpt, bytes }) =>
+    csvLine([path, places.join(' '), protectCell(excerpt ?? ''), bytes]),
+  );
+  const head = csvLine(['path', 'where', 'excerpt', 'bytes']);
+  saveText('zoodeck-search.csv', 'text/csv', csvMark + head + lines.join(''));
+}

@@ -1,0 +1,112 @@
+'use client';
+
+import {
+  useEffect,
+  useRef,
+  useState,
+  type ChangeEvent,
+  type ClipboardEvent,
+  type KeyboardEvent,
+  type RefObject,
+} from 'react';
+import { isComposing } from '@/components/ui/composition';
+import { ancestorPaths, isWithin } from '@/lib/protocol/path';
+import type { FoundZnodes } from './tree-filter';
+import { withExpanded } from './tree-model';
+import type { Expansion } from './use-expanded';
+import { useTree } from './use-tree';
+
+export interface FindOptions {
+  readonly cluster: string;
+  readonly selected: string;
+  readonly expansion: Expansion;
+  readonly filter: string;
+  readonly onFilter: (filter: string) => void;
+  readonly onSelect: (path: string) => void;
+}
+
+const noPaths: ReadonlySet<string> = new Set();
+
+/** The tree under the text in its field, and the keys that lead from one to the other. `pane` contains both. */
+export function useFind(options: FindOptions, pane: RefObject<HTMLElement | null>) {
+  const { cluster, selected, expansion, filter, onFilter, onSelect } = options;
+  // A name may end in a space.
+  const text = filter.trimStart().startsWith('/') ? filter.trimStart() : filter.trim();
+  const [found, setFound] = useState<FoundZnodes | null>(null);
+  const [collapsed, setCollapsed] = useState({ text, paths: noPaths });
+  const closed = collapsed.text === text ? collapsed.paths : noPaths;
+  const tree = useTree(cluster, expansion.expanded, { text, found, closed });
+  const [jumps, setJumps] = useState(0);
+  /** A new view of the tree scrolls to the selected znode. */
+  const viewKey = `${jumps} ${tree.text === ''}`;
+  const wanted = useRef<'tree' | 'match' | null>(null);
+  useEffect(() => {
+    if (wanted.current === 'tree') pane.current?.querySelector<HTMLElement>('[role=tree]')?.focus();
+  }, [viewKey, pane]);
+  const jumpTo = (path: string): void => {
+    wanted.current = 'tree';
+    setCollapsed({ text, paths: noPaths });
+    onSelect(path);
+    setJumps(jumps + 1);
+  };
+  const first = tree.text === text ? tree.matches[0] : undefined;
+  useEffect(() => {
+    if (wanted.current === 'match' && first !== undefined) jumpTo(first);
+  });
+  const clear = (shown: string): void => {
+    onFilter('');
+    if (shown !== '') expansion.expand(ancestorPaths(shown));
+  };
+  const open = (typed: string): void => {
+    const path = typed.replace(/\/+$/, '') || '/';
+    clear(path);
+    jumpTo(path);
+  };
+  const field = {
+    value: filter,
+    onChange({ target }: ChangeEvent<HTMLInputElement>): void {
+      wanted.current = null;
+      if (target.value === '') clear(selected);
+      else onFilter(target.value);
+    },
+    onFocus: (): void => void (wanted.current = null),
+    onBlur: (): void => void (wanted.current === 'match' && (wanted.current = null)),
+    onPaste(event: ClipboardEvent<HTMLInputElement>): void {
+      const pasted = event.clipboardData.getData('text').trim();
+      const { selectionStart, selectionEnd } = event.currentTarget;
+      if (!pasted.startsWith('/') || selectionStart !== 0 || selectionEnd !== filter.length) return;
+      event.preventDefault();
+      open(pasted);
+    },
+    onKeyDown(event: KeyboardEvent): void {
+      if (isComposing(event) || (event.key !== 'Enter' && event.key !== 'ArrowDown')) return;
+      event.preventDefault();
+      if (text === '') pane.current?.querySelector<HTMLElement>('[role=tree]')?.focus();
+      else if (event.key === 'Enter' && text.startsWith('/')) open(text);
+      else if (first === undefined) wanted.current = 'match';
+      else jumpTo(first);
+    },
+  };
+  const onEscape = (event: KeyboardEvent): void => {
+    const isInTree = (event.target as Element).matches('[role=tree]');
+    if (event.key !== 'Escape' || filter === '' || event.defaultPrevented || isComposing(event)) return;
+    if (!isInTree && !(event.target as Element).matches('[type=search]')) return;
+    event.preventDefault();
+    wanted.current = isInTree ? 'tree' : null;
+    clear(selected);
+  };
+  /** The ancestors of matches are open only while the text is there. */
+  const isAncestor = (path: string): boolean =>
+    tree.text !== '' && !tree.matches.some((match) => isWithin(path, match));
+  const view = {
+    onExpand(paths: readonly string[]): void {
+      setCollapsed({ text, paths: new Set([...closed].filter((path) => !paths.includes(path))) });
+      expansion.expand(paths.flatMap((path) => (isAncestor(path) ? [] : [...ancestorPaths(path), path])));
+    },
+    onCollapse(path: string): void {
+      if (isAncestor(path)) setCollapsed({ text, paths: withExpanded(closed, [path]) });
+      else expansion.collapse(path);
+    },
+  };
+  return { text, tree, viewKey, field, view, onEscape, setFound };
+}
