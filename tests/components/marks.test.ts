@@ -17,7 +17,6 @@ const folder = (names: readonly string[], more: Partial<Folder> = {}): Folder =>
   names,
   total: names.length,
   matching: names.length,
-  serverFilter: '',
   loading: false,
   fault: null,
   ...more,
@@ -26,7 +25,7 @@ const folders = new Map([
   ['/', folder(['a', 'b', 'c'])],
   ['/a', folder(['x', 'y'])],
 ]);
-const rows = visibleRows({ root: '/', expanded: new Set(['/', '/a']), folders, filter: '' });
+const rows = visibleRows({ root: '/', expanded: new Set(['/', '/a']), folders });
 
 describe('multi-selection', () => {
   test('a range includes all rows between its ends in either direction, but never the root', () => {

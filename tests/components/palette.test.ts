@@ -93,7 +93,8 @@ describe('the palette', () => {
       paletteEntries(text, all, known).map((entry) => [entry.kind, paletteLabelOf(entry)]);
     expect(kinds('orders')).toEqual([
       ['bookmark', 'Orders'],
-      ['path', '/orders'],
+      ['find', 'orders'],
+      ['search', 'orders'],
     ]);
     expect(kinds('/app', ['/app/cfg', '/apps'])).toEqual([
       ['path', '/app'],
@@ -111,11 +112,13 @@ describe('the palette', () => {
     const entries = paletteEntries('/app', places, ['/app', '/apps', '/application']);
     expect(entries).toEqual(['/app', '/apps', '/application'].map((path) => ({ kind: 'path', path })));
   });
-  test('a partial page name ranks the page before the path', () => {
+  test('a partial page name ranks the page before the offers to find it', () => {
     expect(paletteEntries('met', places, [])).toEqual([
       { kind: 'page', page: 'metrics', title: 'Metrics' },
-      { kind: 'path', path: '/met' },
+      { kind: 'find', text: 'met' },
+      { kind: 'search', text: 'met' },
     ]);
+    expect(paletteEntries('app/db', places, [])[0]).toEqual({ kind: 'path', path: '/app/db' });
   });
   test('a page is found by the name of a page that it replaced', () => {
     const changes = { page: 'changes', title: 'Changes', keywords: ['live', 'history'] } as const;
@@ -127,14 +130,18 @@ describe('the palette', () => {
       expect(paletteEntries(text, places, [])).toContainEqual({ kind: 'session', id: '0x1000a' });
     }
     expect(paletteEntries('-1', places, [])).toContainEqual({ kind: 'session', id: '0xffffffffffffffff' });
-    expect(paletteEntries('18446744073709551616', places, []).map(({ kind }) => kind)).toEqual(['path']);
+    expect(paletteEntries('18446744073709551616', places, []).map(({ kind }) => kind)).toEqual([
+      'find',
+      'search',
+    ]);
   });
   test('a member has entries for its commands and metrics, and a cluster is found by id or label', () => {
     expect(paletteEntries('ZK2', places, [])).toEqual([
       { kind: 'member', member: 'zk2:2181' },
       { kind: 'memberCommands', member: 'zk2:2181' },
       { kind: 'memberMetrics', member: 'zk2:2181' },
-      { kind: 'path', path: '/ZK2' },
+      { kind: 'find', text: 'ZK2' },
+      { kind: 'search', text: 'ZK2' },
     ]);
     for (const text of ['prod', 'eu']) {
       expect(paletteEntries(text, places, [])[0]).toEqual({
@@ -144,13 +151,14 @@ describe('the palette', () => {
       });
     }
   });
-  test('the session and path entries stay listed when many members match', () => {
+  test('the session and the offers to find a text stay listed when many members match', () => {
     const members = Array.from({ length: 60 }, (_, index) => `zk${index}:2181`);
     const entries = paletteEntries('2181', { ...places, members }, []);
     expect(entries).toHaveLength(40);
-    expect(entries.slice(-2)).toEqual([
+    expect(entries.slice(-3)).toEqual([
       { kind: 'session', id: '0x885' },
-      { kind: 'path', path: '/2181' },
+      { kind: 'find', text: '2181' },
+      { kind: 'search', text: '2181' },
     ]);
   });
   test('normalizes slashes and leaves names unchanged', () => {

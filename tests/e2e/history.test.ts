@@ -179,21 +179,18 @@ test('an export is downloaded as a file, and imported after its plan is reviewed
   await close();
 });
 
-test('a subtree is searched by value on request, and a result links to its znode', async () => {
+test('a subtree is searched by value, and Back from a result keeps the results', async () => {
   await writer.create('/find');
   await writer.create('/find/db', 'jdbc:mysql://primary/orders');
   const { page, faults, close } = await stage.open();
   await page.goto(pageUrl(stage.console.url, 'plain', 'tree', '/find'));
   await chooseAction(page, 'Tools', 'Search below');
-  await page.getByText('Search this cluster').waitFor();
   await page.getByLabel('Text to find').fill('PRIMARY');
-  await page.getByRole('switch', { name: 'Value' }).click();
-  await page.getByRole('button', { name: 'Search', exact: true }).click();
   await page.getByText('1 found in 2 znodes').waitFor();
   await page.getByText('jdbc:mysql://primary/orders').waitFor();
   expect(await axeFaults(page)).toEqual([]);
-  await page.getByRole('link', { name: '/find/db' }).click();
-  await page.waitForURL(/tree\?path=(%2F|\/)find(%2F|\/)db/);
+  await page.getByRole('button', { name: '/find/db' }).click();
+  await page.waitForURL(/path=(%2F|\/)find(%2F|\/)db/);
   await page.goBack();
   await page.getByText('1 found in 2 znodes').waitFor();
   expect(faults).toEqual([]);

@@ -67,7 +67,6 @@ describe.each(memberKinds)('against %s', (kind) => {
       [
         `${pagePaths.search(kind, '/names')}&text=value&value=true`,
         async (page) => {
-          await button(page, 'Search').click();
           await page.getByText(`${hostileNames.length} found in`).waitFor();
           await page.getByText(hostileImage).first().waitFor();
         },

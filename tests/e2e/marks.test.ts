@@ -66,7 +66,9 @@ describe('against Apache’s server', () => {
         await writer().create('/clicked/cf', 'x');
         await row(page, 'cf').waitFor();
         await row(page, 'cf').click({ modifiers: ['Control'] });
-        await page.getByRole('button', { name: 'Refresh open znodes' }).click();
+        await writer().create('/clicked/cg', 'x');
+        await row(page, 'cg').waitFor();
+        await writer().remove('/clicked/cg');
         await bar(page, 3).waitFor();
         await writer().remove('/clicked/cf');
         await bar(page, 2).waitFor();

@@ -136,7 +136,7 @@ describe('against Apache’s server', () => {
       await page.getByRole('region', { name: '/palette-goes-copy' }).waitFor();
       for (const [label, address] of [
         ['Show changes', /\/changes\?path=%2Fpalette-goes-copy/],
-        ['Search below', /\/tree\/search\?path=%2Fpalette-goes-copy/],
+        ['Search below', /\/tree\?.*in=(%2F|\/)palette-goes-copy/],
         ['Show watchers', /\/sessions\?view=watches&watched=%2Fpalette-goes-copy/],
         ['Show locks', /\/locks\?path=%2Fpalette-goes-copy/],
         ['Changes', /\/changes/],

@@ -164,7 +164,7 @@ test('name-dubbo-provider: shows, filters and finds decoded addresses', async ()
       expect(await inSight(row, host)).toBe(true);
       await row.getByTitle(`dubbo://${host}:20880/com.example.OrderService`).waitFor();
     }
-    await page.getByLabel('Filter names').fill('10.0.0.22:20880');
+    await page.getByLabel('Find a name or /path').fill('10.0.0.22:20880');
     await page.getByRole('treeitem').filter({ hasText: '10.0.0.21' }).waitFor({ state: 'detached' });
     await page.getByRole('treeitem').filter({ hasText: '10.0.0.22' }).waitFor();
   });

@@ -2,7 +2,6 @@
 
 import { TextSearch } from 'lucide-react';
 import dynamic from 'next/dynamic';
-import { useRouter } from 'next/navigation';
 import {
   parseAsBoolean,
   parseAsInteger,
@@ -31,7 +30,6 @@ import type { JobRequest } from '@/lib/api/jobs';
 import { isWithin, parentPath } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
 import { PointInTimeProvider, usePointInTime } from '@/lib/queries/point-in-time';
-import { pagePaths } from '@/lib/queries/paths';
 import { useSavedPaths } from '@/lib/queries/saved-paths';
 import { useHomePath } from '@/lib/queries/permissions';
 import { setZnodeClipboard } from '@/lib/queries/znode-clipboard';
