@@ -1,5 +1,4 @@
-import { HomeBar } from '@/components/layout/home-bar';
-import { PageNotFound } from '@/components/layout/page-not-found';
+import { HomeBar, PageNotFound } from '@/components/layout/lazy-not-found';
 
 export default function NotFound() {
   return (

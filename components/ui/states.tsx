@@ -1,6 +1,6 @@
 'use client';
 
-import { CircleAlert, CircleCheck, Inbox, RotateCw, type LucideIcon } from 'lucide-react';
+import { CircleAlert, CircleCheck, Inbox, RotateCw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Certainty } from '@/lib/api/certainty';
@@ -10,6 +10,7 @@ import { formatAbsolute } from '@/lib/base/format';
 import { pagePaths } from '@/lib/queries/paths';
 import { Button, buttonClass } from './button';
 import { useDisplay } from './display';
+import type { EmptyStateProps } from './empty-state';
 import { Link } from './link';
 import { PlanOffer } from './plan-offer';
 import { cx } from './cx';
@@ -17,30 +18,7 @@ import { ReadablePath, useReadablePath, useReadableText } from './readable-path'
 import { scrollInDialog } from './scroll-in-dialog';
 import { CopyLine } from './values';
 
-export interface EmptyStateProps {
-  readonly icon?: LucideIcon;
-  readonly title: ReactNode;
-  /** The suggested next step. */
-  readonly children?: ReactNode;
-  readonly actions?: ReactNode;
-  /** Use `h1` if the state fills the whole page. */
-  readonly heading?: 'p' | 'h1';
-  readonly className?: string;
-}
-
-export function EmptyState(props: EmptyStateProps) {
-  const { icon: Icon = Inbox, heading: Heading = 'p', title, children, actions, className } = props;
-  return (
-    <div className={cx('flex flex-col items-center gap-2 px-4 py-10 text-center', className)}>
-      <Icon aria-hidden size={20} className="text-ink-3" />
-      <Heading className="text-sm font-medium">{title}</Heading>
-      {children !== undefined && (
-        <div className="max-w-prose text-sm text-balance text-ink-2">{children}</div>
-      )}
-      {actions !== undefined && <div className="mt-1 flex flex-wrap justify-center gap-2">{actions}</div>}
-    </div>
-  );
-}
+export { EmptyState } from './empty-state';
 
 /** A compact empty state for a panel: one line with the reason, and one about what will appear there. */
 export function CompactEmptyState({ icon: Icon = Inbox, title, children }: EmptyStateProps) {
