@@ -12,3 +12,10 @@ export function useVisitor(): Visitor {
   if (visitor === null) throw new Error('useVisitor must be used inside Providers.');
   return visitor;
 }
+
+/** Returns the key in browser storage for this cluster and user, because several people may share a browser. */
+export function storageOwner(cluster: string, person: Visitor['person']): string {
+  return JSON.stringify(person === null ? [cluster] : [cluster, person.way, person.name]);
+}
+
+export const useStorageOwner = (cluster: string): string => storageOwner(cluster, useVisitor().person);

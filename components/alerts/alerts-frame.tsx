@@ -3,8 +3,8 @@
 import { BellOff } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
+import { LinkTab, LinkTabs } from '@/components/ui/link-tabs';
 import { Page, PageHeader } from '@/components/ui/panel';
 import type { AlertsResponse } from '@/lib/api/alerts';
 import { useAlerts } from '@/lib/queries/alerts';
@@ -33,7 +33,7 @@ export interface AlertsFrameProps {
   readonly children: ReactNode;
 }
 
-/** The header and the tabs of the Alerts page. The tabs are links, because Checks has an address of its own. */
+/** The header and the tabs of the Alerts page. */
 export function AlertsFrame({ cluster, tab, actions, children }: AlertsFrameProps) {
   const t = useTranslations('alerts');
   const { data } = useAlerts(cluster, useRefreshChoice());
@@ -41,35 +41,19 @@ export function AlertsFrame({ cluster, tab, actions, children }: AlertsFrameProp
   return (
     <Page>
       <PageHeader title={t('title')}>{actions}</PageHeader>
-      <nav
-        aria-label={t('tabs.label')}
-        className="mb-3 flex overflow-x-auto border-b border-line max-sm:justify-between sm:gap-1"
-      >
+      <LinkTabs label={t('tabs.label')}>
         {tabs.map((one) => (
-          <Link
+          <LinkTab
             key={one}
             href={hrefOf(cluster, one)}
-            aria-current={one === tab ? 'page' : undefined}
-            className={cx(
-              'flex h-9 shrink-0 items-center gap-1 border-b-2 px-1 text-sm font-medium focus-visible:-outline-offset-2 sm:gap-1.5 sm:px-2',
-              one === tab ? 'border-accent-text' : 'border-transparent text-ink-2 hover:text-ink',
-            )}
+            isCurrent={one === tab}
+            count={countOf(data, one)}
+            isCalm={one === 'silences'}
           >
             {t(`tabs.${one}`)}
-            {countOf(data, one) > 0 && (
-              <span
-                aria-hidden
-                className={cx(
-                  'tnum rounded-full px-1.5 text-xs',
-                  one === 'silences' ? 'bg-selected text-ink' : 'bg-warn-soft text-warn-text',
-                )}
-              >
-                {countOf(data, one)}
-              </span>
-            )}
-          </Link>
+          </LinkTab>
         ))}
-      </nav>
+      </LinkTabs>
       <div className="flex flex-col gap-3">
         {children}
         {lacksTarget && tab !== 'targets' && (

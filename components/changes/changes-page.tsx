@@ -1,13 +1,12 @@
 'use client';
 
-import { Download, Eye, X } from 'lucide-react';
+import { Download, X } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
-import { useState, type ComponentType } from 'react';
+import { useState, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button, buttonClass } from '@/components/ui/button';
+import { Button } from '@/components/ui/button';
 import { CertaintyNote } from '@/components/ui/certainty-note';
-import { Link } from '@/components/ui/link';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -46,11 +45,12 @@ const ChangeDialog = dynamic(() => import('./change-dialog').then((module) => mo
 
 export interface ChangesPageProps {
   readonly cluster: string;
+  readonly tabs: ReactNode;
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
 /** Lists the changes of all clients if the recorder is on, otherwise this console's changes and watch events. */
-export function ChangesPage({ cluster, valueChange }: ChangesPageProps) {
+export function ChangesPage({ cluster, tabs, valueChange }: ChangesPageProps) {
   const t = useTranslations('changes');
   const router = useRouter();
   const recorder = useRecorder(cluster);
@@ -79,8 +79,9 @@ export function ChangesPage({ cluster, valueChange }: ChangesPageProps) {
         ) : (
           isLoaded && <LiveBadge cluster={cluster} live={live} />
         )}
-        {logs === null && <HeaderControls cluster={cluster} list={list} />}
+        {logs === null && <HeaderControls list={list} />}
       </header>
+      {tabs}
       <div className="flex min-h-0 grow flex-col overflow-hidden rounded-base border border-line bg-surface">
         {view !== undefined && !isRecorded && <RecorderOffer cluster={cluster} view={view} />}
         {logs?.state === 'none' ? (
@@ -113,15 +114,10 @@ export function ChangesPage({ cluster, valueChange }: ChangesPageProps) {
   );
 }
 
-function HeaderControls({ cluster, list }: { readonly cluster: string; readonly list: ChangeItems }) {
-  const t = useTranslations('changes');
+function HeaderControls({ list }: { readonly list: ChangeItems }) {
   const { query, everyMs } = list;
   return (
-    <div className="ml-auto flex items-center gap-2 max-sm:w-full max-sm:justify-between">
-      <Link href={pagePaths.watches(cluster)} className={buttonClass('default', 'sm:order-last')}>
-        <Eye aria-hidden size={14} />
-        {t('watches')}
-      </Link>
+    <div className="sm:ml-auto max-sm:w-full">
       <RefreshControl
         at={query.dataUpdatedAt}
         busy={query.isFetching}

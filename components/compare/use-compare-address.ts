@@ -13,6 +13,8 @@ export function useCompareParams(cluster: string) {
     ignore: parseAsString.withDefault(''),
     substitute: parseAsString.withDefault(''),
     all: parseAsBoolean.withDefault(false),
+    /** Fills in the form, and does not start the comparison. */
+    form: parseAsBoolean.withDefault(false),
     run: parseAsString,
     list: parseAsStringLiteral(lists),
     node: parseAsString,
@@ -27,7 +29,12 @@ export function useCompareParams(cluster: string) {
     substitute,
     all,
   };
-  return { address, setAddress, choice, isAsked: address.left !== null && address.right !== null };
+  return {
+    address,
+    setAddress,
+    choice,
+    isAsked: !address.form && address.left !== null && address.right !== null,
+  };
 }
 
 /** Returns the default right side: the same path in another cluster, or in this one if there is no other. */
@@ -55,4 +62,5 @@ export const paramsOf = ({ left, right, ignore, substitute, all }: CompareChoice
   ignore: ignore.trim() === '' ? null : ignore,
   substitute: substitute.trim() === '' ? null : substitute,
   all: all || null,
+  form: null,
 });

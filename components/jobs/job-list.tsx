@@ -54,14 +54,9 @@ export function JobList({ cluster, onOpen }: JobListProps) {
       {groups.map((group) => {
         const jobs = data.jobs.filter(({ state }) => groupOf(state) === group);
         const title = t(`groups.${group}`);
-        const older = group === 'recent' && (
-          <Link href={pagePaths.changes(cluster)} className="link text-xs">
-            {t('older')}
-          </Link>
-        );
         return (
           jobs.length > 0 && (
-            <Panel key={group} flush title={title} note={jobs.length} actions={older}>
+            <Panel key={group} flush title={title} note={jobs.length}>
               <ChangeRows label={title} items={jobs} itemKey={({ id }) => id}>
                 {(view) => <JobRow view={view} onOpen={() => onOpen(view.id)} />}
               </ChangeRows>

@@ -1,20 +1,23 @@
 'use client';
 
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { Page, PageHeader } from '@/components/ui/panel';
+import { PageHeader } from '@/components/ui/panel';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { useJobs } from '@/lib/queries/jobs';
 import { JobList, type JobListProps } from './job-list';
 
-export function JobsPage(props: JobListProps) {
-  const t = useTranslations('jobs.list');
-  const { dataUpdatedAt, isFetching, refetch } = useJobs(props.cluster);
+/** The Jobs tab of Changes. It has the full width of the other tab, so that the heading does not move. */
+export function JobsPage({ tabs, ...list }: JobListProps & { readonly tabs: ReactNode }) {
+  const t = useTranslations('changes');
+  const { dataUpdatedAt, isFetching, refetch } = useJobs(list.cluster);
   return (
-    <Page>
-      <PageHeader title={t('jobs')}>
+    <div className="px-3 py-4 sm:px-5">
+      <PageHeader title={t('title')}>
         <RefreshControl at={dataUpdatedAt} busy={isFetching} onRefresh={() => void refetch()} />
       </PageHeader>
-      <JobList {...props} />
-    </Page>
+      {tabs}
+      <JobList {...list} />
+    </div>
   );
 }

@@ -11,15 +11,16 @@ import { clusterQuery } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { clusterCookie, railCookie, setCookie } from './cookies';
 import { startKeyBuffer } from './key-buffer';
+import { PageRecorder } from './page-memory';
 import { PermissionGate } from './permission-gate';
 import { Rail } from './rail';
 import { SettingsTabs } from './settings-tabs';
-import { ShortcutSheet } from './shortcut-sheet';
 import { TopBar } from './top-bar';
 import { useShortcuts } from './use-shortcuts';
 import { useTabStatus } from './use-tab-status';
 
 const palettes = onDemand(() => import('./palette'));
+const sheets = onDemand(() => import('./shortcut-sheet'));
 
 export interface FrameProps {
   readonly cluster: string;
@@ -42,6 +43,7 @@ export function Frame({ cluster: clusterId, railCollapsed, activity, children }:
   }, []);
   const openSheet = useCallback(() => setOpen('sheet'), []);
   const palette = useOnDemand(palettes, open === 'palette');
+  const sheet = useOnDemand(sheets, open === 'sheet');
   useShortcuts({ cluster: clusterId, openPalette, openSheet });
   const { data, isError } = useQuery(clusterQuery(clusterId));
   const cluster = data?.clusters[0];
@@ -86,7 +88,10 @@ export function Frame({ cluster: clusterId, railCollapsed, activity, children }:
           ) : (
             <>
               <SettingsTabs cluster={clusterId} />
-              <PermissionGate cluster={clusterId}>{children}</PermissionGate>
+              <PermissionGate cluster={clusterId}>
+                <PageRecorder cluster={clusterId} />
+                {children}
+              </PermissionGate>
             </>
           )}
         </main>
@@ -100,7 +105,9 @@ export function Frame({ cluster: clusterId, railCollapsed, activity, children }:
           returnTo={returnTo}
         />
       )}
-      <ShortcutSheet open={open === 'sheet'} onOpenChange={(on) => setOpen(on ? 'sheet' : null)} />
+      {sheet !== null && (
+        <sheet.ShortcutSheet open={open === 'sheet'} onOpenChange={(on) => setOpen(on ? 'sheet' : null)} />
+      )}
     </div>
   );
 }

@@ -50,6 +50,8 @@ export interface Destination<Name extends string> {
   readonly right?: Grant['can'][number];
   /** It exists only on a console with a login (true), or only on one without (false). */
   readonly login?: boolean;
+  /** The rail's entry that the page is a part of, if it has none of its own. */
+  readonly within?: PageName;
   readonly href: (cluster: string) => string;
 }
 
@@ -71,10 +73,9 @@ export const pageGroups: readonly {
     name: 'data',
     pages: [
       { name: 'tree', icon: FolderTree, key: 't', href: pagePaths.tree },
-      { name: 'search', icon: TextSearch, key: 'f', href: pagePaths.search },
-      { name: 'usage', icon: ChartPie, key: 'u', href: pagePaths.usage },
-      { name: 'changes', icon: History, key: 'h', href: pagePaths.changes },
       { name: 'watches', icon: Eye, key: 'l', href: pagePaths.watches },
+      { name: 'changes', icon: History, key: 'h', href: pagePaths.changes },
+      { name: 'usage', icon: ChartPie, key: 'u', href: pagePaths.usage },
       { name: 'compare', icon: GitCompareArrows, key: 'p', href: pagePaths.compare },
     ],
   },
@@ -91,21 +92,24 @@ export const pageGroups: readonly {
     pages: [
       { name: 'members', icon: Server, key: 'e', href: pagePaths.members },
       { name: 'sessions', right: 'clients', icon: Users, key: 's', href: pagePaths.sessions },
-      { name: 'locks', right: 'clients', icon: Lock, key: 'k', href: pagePaths.locks },
     ],
   },
   {
     name: 'operate',
     pages: [
-      { name: 'jobs', icon: ListTodo, key: 'j', href: pagePaths.jobs },
       { name: 'backups', right: 'backups', icon: DatabaseBackup, key: 'b', href: pagePaths.backups },
       { name: 'commands', icon: SquareTerminal, key: 'c', href: pagePaths.commands },
     ],
   },
 ];
 
-/** A tab of Alerts with an address of its own. */
-const checksPage: PageEntry = { name: 'checks', icon: ListChecks, key: 'x', href: pagePaths.checks };
+/** Parts of the rail's pages that have an address and a shortcut of their own. */
+const innerPages: readonly PageEntry[] = [
+  { name: 'search', within: 'tree', icon: TextSearch, key: 'f', href: pagePaths.search },
+  { name: 'jobs', within: 'changes', icon: ListTodo, key: 'j', href: pagePaths.jobs },
+  { name: 'checks', within: 'alerts', icon: ListChecks, key: 'x', href: pagePaths.checks },
+  { name: 'locks', within: 'sessions', right: 'clients', icon: Lock, key: 'k', href: pagePaths.locks },
+];
 
 const consolePages: readonly PageEntry[] = [
   { name: 'console', icon: Gauge, key: 'd', href: pagePaths.console },
@@ -115,7 +119,7 @@ const consolePages: readonly PageEntry[] = [
 /** The pages whose addresses name a cluster. */
 export const pages: readonly PageEntry[] = [
   ...pageGroups.flatMap((group) => group.pages),
-  checksPage,
+  ...innerPages,
   ...consolePages,
 ];
 

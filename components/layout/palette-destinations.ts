@@ -1,6 +1,7 @@
 import {
   Braces,
   CalendarClock,
+  Eye,
   KeyRound,
   LayoutList,
   LifeBuoy,
@@ -12,17 +13,34 @@ import {
   ShieldCheck,
   Stamp,
   UserRound,
+  Users,
   type LucideIcon,
 } from 'lucide-react';
 import { pagePaths } from '@/lib/queries/paths';
+import type { PageTarget } from './page-states';
 import { accountPages, pages, type Destination } from './pages';
 
 /** Features that people look for by name, but that are a part of a page. */
 const parts: readonly (Destination<
-  'fleet' | 'timeline' | 'restart' | 'recovery' | 'approvals' | 'addCluster' | 'password'
+  | 'clients'
+  | 'clientWatches'
+  | 'fleet'
+  | 'timeline'
+  | 'restart'
+  | 'recovery'
+  | 'approvals'
+  | 'addCluster'
+  | 'password'
 > & {
   readonly icon: LucideIcon;
 })[] = [
+  { name: 'clients', right: 'clients', icon: Users, href: pagePaths.sessions },
+  {
+    name: 'clientWatches',
+    right: 'clients',
+    icon: Eye,
+    href: (cluster) => pagePaths.sessions(cluster, { view: 'watches' }),
+  },
   {
     name: 'timeline',
     icon: CalendarClock,
@@ -55,3 +73,11 @@ export const destinations = [
 ];
 
 export type DestinationName = (typeof destinations)[number]['name'];
+
+/** Returns the page or tab that a destination opens as it was left, or null if it has a fixed address. */
+export function targetNamed(name: DestinationName): PageTarget | null {
+  if (name === 'clients') return { page: 'sessions', isEntry: true };
+  if (name === 'clientWatches') return { page: 'sessions', view: 'watches' };
+  const page = pages.find((one) => one.name === name);
+  return page === undefined ? null : { page: page.name };
+}

@@ -29,9 +29,10 @@ import { pagePaths } from '@/lib/queries/paths';
 import { useSavedPaths } from '@/lib/queries/saved-paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { needsLiveCluster } from './live-pages';
+import { useAddressFinder } from './page-memory';
 import { takeBufferedKeys } from './key-buffer';
 import { completionOf, paletteLabelOf, paletteEntries, type PaletteEntry } from './palette-entries';
-import { destinations } from './palette-destinations';
+import { destinations, targetNamed } from './palette-destinations';
 import type { SheetProps } from './shortcut-sheet';
 import { useGlobalActions } from './use-global-actions';
 
@@ -46,6 +47,7 @@ export interface PaletteProps extends SheetProps {
 export function Palette({ cluster, open, onOpenChange, onSheet, returnTo }: PaletteProps) {
   const t = useTranslations('frame.palette');
   const router = useRouter();
+  const findAddress = useAddressFinder();
   const input = useRef<HTMLInputElement>(null);
   const chosen = useRef<PaletteEntry | null>(null);
   useEffect(() => {
@@ -79,7 +81,9 @@ export function Palette({ cluster, open, onOpenChange, onSheet, returnTo }: Pale
           if (entry.kind === 'action' && entry.action.disabled === true) return;
           chosen.current = entry;
           onOpenChange(false);
-          if (entry.kind !== 'action') router.push(hrefOf(cluster, entry));
+          if (entry.kind === 'action') return;
+          const target = entry.kind === 'page' ? targetNamed(entry.page) : null;
+          router.push(target === null ? hrefOf(cluster, entry) : findAddress(cluster, target));
         }}
       />
     </Dialog>

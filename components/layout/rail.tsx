@@ -13,6 +13,7 @@ import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { needsLiveCluster } from './live-pages';
+import { useReturnAddress } from './page-memory';
 import { pageAt, pageGroups, settingsPages, type PageEntry } from './pages';
 
 export interface RailLinksProps {
@@ -56,13 +57,12 @@ export function RailLinks({ cluster, ...link }: RailLinksProps) {
           >
             {pages.map((page) => (
               <li key={page.name}>
-                <PageLink
+                <EntryLink
                   {...link}
-                  label={t(`pages.${page.name}`)}
-                  icon={page.icon}
-                  href={page.href(cluster)}
-                  isCurrent={page.name === (current?.name === 'checks' ? 'alerts' : current?.name)}
-                  count={page.name === 'jobs' ? view?.jobs.waiting : undefined}
+                  cluster={cluster}
+                  page={page}
+                  isCurrent={page.name === (current?.within ?? current?.name)}
+                  count={page.name === 'changes' ? view?.jobs.waiting : undefined}
                 />
               </li>
             ))}
@@ -89,6 +89,17 @@ interface PageLinkProps extends Omit<RailLinksProps, 'cluster'> {
   readonly isCurrent: boolean;
   /** The number of things that wait there. The top bar has them in words. */
   readonly count?: number;
+}
+
+interface EntryLinkProps extends RailLinksProps, Pick<PageLinkProps, 'isCurrent' | 'count'> {
+  readonly page: PageEntry;
+}
+
+function EntryLink({ cluster, page: { name, icon }, ...link }: EntryLinkProps) {
+  const t = useTranslations('frame');
+  const href = useReturnAddress(cluster, { page: name, isEntry: true });
+  const label = name === 'watches' ? t('watches') : t(`pages.${name === 'sessions' ? 'clients' : name}`);
+  return <PageLink {...link} label={label} icon={icon} href={href} />;
 }
 
 function PageLink({

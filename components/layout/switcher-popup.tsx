@@ -20,6 +20,7 @@ import type { ClusterView } from '@/lib/api/clusters';
 import { clustersPollMs, clustersQuery } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { clusterCookie, setCookie } from './cookies';
+import { useAddressFinder } from './page-memory';
 import { samePageIn } from './same-page';
 
 export interface SwitcherPopupProps {
@@ -41,6 +42,7 @@ function Choices({ cluster, close }: { readonly cluster: string; readonly close:
   const t = useTranslations('fleet');
   const router = useRouter();
   const path = usePathname();
+  const findAddress = useAddressFinder();
   const { mayChangeSettings } = useVisitor();
   const { data, error, isError } = useQuery({ ...clustersQuery, refetchInterval: clustersPollMs });
   const options = useMemo(
@@ -56,7 +58,7 @@ function Choices({ cluster, close }: { readonly cluster: string; readonly close:
     close();
     const target = data?.clusters.find((view) => view.id === id);
     if (target === undefined || id === cluster) return;
-    const href = samePageIn(target, cluster, path, location.search);
+    const href = samePageIn(target, cluster, { path, search: location.search }, findAddress);
     if (href !== null) return router.push(href);
     setCookie(clusterCookie, id);
     router.refresh();

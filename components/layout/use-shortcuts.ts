@@ -4,6 +4,7 @@ import { useRouter } from 'next/navigation';
 import { useEffect, useRef } from 'react';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { PageChord } from './page-chord';
+import { useAddressFinder } from './page-memory';
 import { pages } from './pages';
 
 export interface ShortcutActions {
@@ -15,6 +16,7 @@ export interface ShortcutActions {
 /** Installs the global shortcuts. Letters work only outside text fields and dialogs, and no shortcut changes data. */
 export function useShortcuts({ cluster, openPalette, openSheet }: ShortcutActions): void {
   const router = useRouter();
+  const findAddress = useAddressFinder();
   const chord = useRef(new PageChord());
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
@@ -32,13 +34,13 @@ export function useShortcuts({ cluster, openPalette, openSheet }: ShortcutAction
       if (page !== undefined) {
         event.preventDefault();
         event.stopPropagation();
-        router.push(page.href(cluster));
+        router.push(findAddress(cluster, { page: page.name }));
       }
     };
     // Capture: the second key of a chord must not reach a tree's type-ahead.
     document.addEventListener('keydown', onKey, true);
     return () => document.removeEventListener('keydown', onKey, true);
-  }, [cluster, openPalette, openSheet, router]);
+  }, [cluster, findAddress, openPalette, openSheet, router]);
 }
 
 function takesText(target: EventTarget | null): boolean {

@@ -5,6 +5,7 @@ import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { useNameSearch } from '@/components/clients/use-name-search';
+import { Term } from '@/components/terms/term';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
@@ -44,7 +45,11 @@ export function LockList({ cluster, list, onOpen, onRelease }: LockListProps) {
   const total = list.locks.filter(({ kind }) => kind !== 'member').length;
   const locks = matching.filter(({ kind }) => kind !== 'member');
   const groups = matching.filter(({ kind }) => kind === 'member');
-  const lockColumns = useLockColumns(cluster, onOpen, onRelease);
+  const isKnown: Readonly<Record<string, boolean>> = {
+    since: locks.some(({ holder }) => holder.createdAt !== null),
+    ends: locks.some(({ holder }) => holder.persists || (holder.timeoutMs ?? holder.expiresAt) !== null),
+  };
+  const lockColumns = useLockColumns(cluster, onOpen, onRelease).filter(({ key }) => isKnown[key] ?? true);
   const path = usePathColumn(onOpen);
   const groupColumns = useMemo(
     (): readonly Column<LockRow>[] => [
@@ -71,7 +76,9 @@ export function LockList({ cluster, list, onOpen, onRelease }: LockListProps) {
               className="w-full max-w-80"
             />
             <span role="status" className="tnum text-xs text-ink-3">
-              {t(locks.length === total ? 'countAll' : 'count', { shown: locks.length, total })}
+              <Term id="lock">
+                {t(locks.length === total ? 'countAll' : 'count', { shown: locks.length, total })}
+              </Term>
             </span>
           </div>
         )}

@@ -127,7 +127,8 @@ function QueuePanel(props: QueueProps) {
   const { queue } = props;
   const t = useTranslations('locks');
   const holders = queue.entries.filter(({ holds }) => holds);
-  const columns = useColumns(props);
+  const hasAges = queue.entries.some(({ hidden }) => !hidden);
+  const columns = useColumns(props).filter(({ key }) => key !== 'since' || hasAges);
   const counts = { holders: holders.length, waiting: queue.entries.length - holders.length };
   return (
     <Panel
@@ -160,7 +161,7 @@ function useColumns({ cluster, path, queue, onRelease }: QueueProps): readonly C
   return useMemo((): readonly Column<LockEntry>[] => {
     const positions = new Map(queue.entries.map(({ name }, index) => [name, index + 1]));
     const next = new Set(queue.entries.flatMap((entry) => entry.next));
-    const waitsAnywhere = queue.entries.some(({ waitsFor }) => waitsFor !== null);
+    const hasWatches = queue.entries.some((entry) => entry.waitsFor !== null && entry.watches !== null);
     const watches: Column<LockEntry> = {
       key: 'watches',
       head: t('columns.watches'),
@@ -238,7 +239,7 @@ function useColumns({ cluster, path, queue, onRelease }: QueueProps): readonly C
         numeric: true,
         cell: ({ createdAt, hidden }) => (hidden ? <Unknown /> : <LockAge at={createdAt} />),
       },
-      ...(waitsAnywhere ? [watches] : []),
+      ...(hasWatches ? [watches] : []),
       ...(onRelease !== null && queue.kind !== 'member' ? [release] : []),
     ];
   }, [cluster, path, queue, onRelease, t]);

@@ -2,10 +2,9 @@
 
 import { Lock } from 'lucide-react';
 import dynamic from 'next/dynamic';
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
-import { Term } from '@/components/terms/term';
 import { OnRequest } from '@/components/ui/on-request';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { ReadingNotes } from '@/components/ui/reading-notes';
@@ -36,8 +35,9 @@ const ScanPanel = dynamic(() => import('./scan-panel').then((module) => module.S
   loading,
 });
 
-export function LocksPage({ cluster }: { readonly cluster: string }) {
+export function LocksPage({ cluster, tabs }: { readonly cluster: string; readonly tabs: ReactNode }) {
   const t = useTranslations('locks');
+  const frame = useTranslations('frame');
   const url = useLocksUrlState();
   const [release, setRelease] = useState<LockRelease | null>(null);
   const view = useCluster(cluster);
@@ -50,9 +50,10 @@ export function LocksPage({ cluster }: { readonly cluster: string }) {
   const isList = url.path === null;
   return (
     <Page>
-      <PageHeader title={<Term id="lock">{t('title')}</Term>}>
+      <PageHeader title={frame('pages.clients')}>
         {isList && <RefreshControl at={reading?.at} {...refresh} />}
       </PageHeader>
+      {tabs}
       <div className="flex flex-col gap-3">
         {url.scan !== null && (
           <ScanPanel

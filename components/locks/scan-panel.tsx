@@ -48,6 +48,8 @@ export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProp
     );
   }
   const running = scan.state === 'running';
+  const isComplete = scan.state === 'done' && !scan.limited && scan.skipped === 0;
+  const hasWaits = scan.found.some(({ waitingSince }) => waitingSince !== null);
   const number = (value: number) => formatNumber(value, locale);
   return (
     <Panel
@@ -60,8 +62,9 @@ export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProp
       }
       note={
         <span role="status">
-          {t('found', { count: scan.found.length })}
-          {running && ` · ${t('progress', { read: number(scan.read), left: number(scan.left) })}`}
+          {t(isComplete ? 'found' : 'foundSoFar', { count: scan.found.length })}
+          {scan.state !== 'done' &&
+            ` · ${t('progress', { read: number(scan.read), left: number(scan.left) })}`}
         </span>
       }
       actions={
@@ -78,14 +81,14 @@ export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProp
       {scan.found.length > 0 && (
         <Table
           label={t('found', { count: scan.found.length })}
-          columns={columns}
+          columns={hasWaits ? columns : columns.filter(({ key }) => key !== 'oldest')}
           rows={scan.found}
           rowKey={({ path, family, kind }) => `${path} ${family} ${kind}`}
           rowClassName={({ path }) => (path === shown ? '!bg-selected' : undefined)}
           className="max-h-80"
         />
       )}
-      {scan.found.length === 0 && scan.state === 'done' && (
+      {scan.found.length === 0 && isComplete && (
         <p className="px-3 py-2 text-sm text-ink-2">{t('foundNone')}</p>
       )}
     </Panel>

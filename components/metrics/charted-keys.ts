@@ -33,3 +33,16 @@ export function matchingKeys<Key extends { readonly name: string }>(
     .filter(({ name }) => words.every((word) => name.toLowerCase().includes(word)))
     .sort((left, right) => isExact(right) - isExact(left) || isStatistic(left) - isStatistic(right));
 }
+
+/** Applies the edit from `before` to `after` to the user's own charts. Beyond the limit, the oldest ones go. */
+export function withEdit(
+  own: readonly ChartedKey[],
+  before: readonly ChartedKey[],
+  after: readonly ChartedKey[],
+): ChartedKey[] {
+  const keys = new Map(own.map((key) => [key.name, key]));
+  for (const { name } of before) if (!after.some((key) => key.name === name)) keys.delete(name);
+  for (const key of after)
+    if (!before.some(({ name, mode }) => name === key.name && mode === key.mode)) keys.set(key.name, key);
+  return [...keys.values()].slice(-chartedKeysMax);
+}

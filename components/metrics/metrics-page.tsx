@@ -45,7 +45,7 @@ interface MetricsPageProps {
 export function MetricsPage({ cluster, whatChanged: WhatChanged }: MetricsPageProps) {
   const t = useTranslations('metrics');
   const words = useTranslations('timeline');
-  const state = useMetricsState();
+  const state = useMetricsState(cluster);
   const refresh = useRefreshChoice();
   const { data, error, refetch } = useMetrics(cluster, { ...state, refresh });
   // The events are above the charts, which would move down if they were drawn first.

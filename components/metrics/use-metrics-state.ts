@@ -10,7 +10,8 @@ import {
 } from 'nuqs';
 import type { MetricRange } from '@/lib/api/metrics';
 import { consoleTime } from '@/lib/base/console-clock';
-import { chartedKeyText, parseChartedKeys, type ChartedKey } from './charted-keys';
+import type { ChartedKey } from './charted-keys';
+import { useChartedKeys } from './use-charted-keys';
 import { parseZoom, zoomBetween, zoomText } from './zoom';
 
 // A copy of the API's ranges, in order. Importing them would add the schema parser to the bundle.
@@ -57,8 +58,9 @@ const parseAsZoom = createParser({
 });
 const push = { history: 'push' } as const;
 
-export function useMetricsState(): MetricsState {
-  const [{ zoom, keys, ...query }, setQuery] = useQueryStates({
+export function useMetricsState(cluster: string): MetricsState {
+  const [keys, setKeys] = useChartedKeys(cluster);
+  const [{ zoom, ...query }, setQuery] = useQueryStates({
     view: parseAsStringLiteral(views).withDefault('charts'),
     kinds: parseAsArrayOf(parseAsString),
     range: parseAsStringLiteral(ranges).withDefault('15m'),
@@ -66,18 +68,17 @@ export function useMetricsState(): MetricsState {
     members: parseAsArrayOf(parseAsString),
     at: parseAsInteger,
     zoom: parseAsZoom,
-    keys: parseAsArrayOf(parseAsString),
     chart: parseAsString,
   });
   return {
     ...query,
     from: zoom?.from ?? null,
     to: zoom?.to ?? query.to,
-    keys: parseChartedKeys(keys ?? []),
+    keys,
     zoomBetween: (one, other) =>
       void setQuery({ zoom: zoomBetween(one, other, consoleTime(Date.now())) }, push),
     resetZoom: () => void setQuery({ zoom: null }, push),
-    setKeys: (next) => void setQuery({ keys: next.length === 0 ? null : next.map(chartedKeyText) }),
+    setKeys,
     enlarge: (chart) => void setQuery({ chart }, chart === null ? {} : push),
     setRange: (range) => void setQuery({ range, zoom: null }, push),
     follow: () => void setQuery({ to: null, at: null, zoom: null }, push),

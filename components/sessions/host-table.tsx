@@ -10,6 +10,7 @@ import { Num } from '@/components/ui/values';
 import { VirtualTable, type WideColumn } from '@/components/ui/virtual-table';
 import type { SessionRow } from '@/lib/api/sessions';
 import { pagePaths } from '@/lib/queries/paths';
+import { knownColumns } from './known-columns';
 import { byHost, type HostRow } from './session-rows';
 
 export interface HostTableProps {
@@ -35,7 +36,7 @@ export function HostTable({ cluster, rows, sort, onSort }: HostTableProps) {
   const { locale } = useDisplay();
   const router = useRouter();
   const hosts = useMemo(() => byHost(rows), [rows]);
-  const columns = useMemo(
+  const all = useMemo(
     (): readonly WideColumn<HostRow>[] => [
       {
         key: 'host',
@@ -57,6 +58,7 @@ export function HostTable({ cluster, rows, sort, onSort }: HostTableProps) {
     ],
     [t, cluster],
   );
+  const { columns, minWidthPx } = knownColumns(all, hosts);
   const shownSort = sort ?? { column: 'sessions', descending: true };
   const column = columns.find(({ key }) => key === shownSort.column) ?? columns[1];
   const ordered = sortRows(hosts, column!.sortKey!, shownSort.descending, locale);
@@ -73,8 +75,8 @@ export function HostTable({ cluster, rows, sort, onSort }: HostTableProps) {
           host === null ? pagePaths.sessions(cluster) : pagePaths.client(cluster, { address: host }),
         )
       }
-      minWidthPx={932}
-      className="max-h-[max(320px,calc(100dvh-232px))]"
+      minWidthPx={minWidthPx}
+      className="max-h-[max(320px,calc(100dvh-280px))]"
     />
   );
 }

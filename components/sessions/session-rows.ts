@@ -31,9 +31,9 @@ export interface HostRow {
   readonly sessions: number;
   /** The number of members that the host's sessions are connected to. */
   readonly members: number;
-  readonly queued: number;
-  readonly received: number;
-  readonly sent: number;
+  readonly queued: number | null;
+  readonly received: number | null;
+  readonly sent: number | null;
   readonly maxLatencyMs: number | null;
   readonly ephemerals: number | null;
   readonly watches: number | null;
@@ -53,9 +53,9 @@ export function byHost(rows: readonly SessionRow[]): HostRow[] {
         host: session.host,
         sessions: (before?.sessions ?? 0) + 1,
         members: members.size,
-        queued: (before?.queued ?? 0) + (session.queued ?? 0),
-        received: (before?.received ?? 0) + (session.received ?? 0),
-        sent: (before?.sent ?? 0) + (session.sent ?? 0),
+        queued: sum(before?.queued ?? null, session.queued),
+        received: sum(before?.received ?? null, session.received),
+        sent: sum(before?.sent ?? null, session.sent),
         maxLatencyMs: larger(before?.maxLatencyMs ?? null, session.maxLatencyMs),
         ephemerals: sum(before?.ephemerals ?? null, session.ephemerals),
         watches: sum(before?.watches ?? null, session.watches),

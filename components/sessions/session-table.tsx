@@ -10,6 +10,7 @@ import { Duration, Num, Unknown } from '@/components/ui/values';
 import { VirtualTable, type WideColumn } from '@/components/ui/virtual-table';
 import type { SessionRow } from '@/lib/api/sessions';
 import { usePageSnapshot } from '@/components/ui/use-page-snapshot';
+import { knownColumns } from './known-columns';
 
 export interface SessionTableProps {
   readonly cluster: string;
@@ -23,7 +24,8 @@ export interface SessionTableProps {
 export function SessionTable({ cluster, rows, sort, onSort, openId, onOpen }: SessionTableProps) {
   const t = useTranslations('sessions');
   const { locale } = useDisplay();
-  const columns = useColumns(cluster);
+  const all = useColumns(cluster);
+  const { columns, minWidthPx } = useMemo(() => knownColumns(all, rows), [all, rows]);
   const ordered = useMemo(() => {
     const column = columns.find(({ key }) => key === sort?.column);
     return sort === null || column?.sortKey === undefined
@@ -40,9 +42,8 @@ export function SessionTable({ cluster, rows, sort, onSort, openId, onOpen }: Se
       onSort={onSort}
       openKey={openId}
       onOpen={({ id }) => onOpen(id)}
-      // The sum of the columns, gaps and row padding. Any narrower, and the last column would touch the edge.
-      minWidthPx={1032}
-      className="max-h-[max(320px,calc(100dvh-232px))]"
+      minWidthPx={minWidthPx}
+      className="max-h-[max(320px,calc(100dvh-280px))]"
     />
   );
 }

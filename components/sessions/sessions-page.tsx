@@ -2,7 +2,7 @@
 
 import { SearchX, Users } from 'lucide-react';
 import dynamic from 'next/dynamic';
-import { useDeferredValue, useMemo } from 'react';
+import { useDeferredValue, useMemo, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
 import { useNameSearch } from '@/components/clients/use-name-search';
@@ -16,7 +16,6 @@ import { Link } from '@/components/ui/link';
 import { OnRequest } from '@/components/ui/on-request';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { RefreshControl } from '@/components/ui/refresh-control';
-import { Segmented } from '@/components/ui/segmented';
 import { EmptyState } from '@/components/ui/states';
 import type { SessionsReading } from '@/lib/api/sessions';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
@@ -25,12 +24,7 @@ import { usePermissions } from '@/lib/queries/permissions';
 import { useSessions } from '@/lib/queries/sessions';
 import { ReadingNotes } from '@/components/ui/reading-notes';
 import { matchingSessions } from './session-rows';
-import {
-  sessionViews,
-  useSessionsUrlState,
-  type SessionsUrlState,
-  type SessionView,
-} from './use-sessions-url-state';
+import { useSessionsUrlState, type SessionsUrlState } from './use-sessions-url-state';
 
 const loading = () => <Skeleton className="m-3 h-80" />;
 const SessionTable = dynamic(() => import('./session-table').then((module) => module.SessionTable), {
@@ -53,8 +47,8 @@ const LabelsView = dynamic(() => import('./labels/labels-view').then((module) =>
   loading,
 });
 
-export function SessionsPage({ cluster }: { readonly cluster: string }) {
-  const t = useTranslations('sessions');
+export function SessionsPage({ cluster, tabs }: { readonly cluster: string; readonly tabs: ReactNode }) {
+  const t = useTranslations('frame');
   const url = useSessionsUrlState();
   const query = useSessions(cluster);
   const reading = query.data?.reading ?? null;
@@ -63,24 +57,12 @@ export function SessionsPage({ cluster }: { readonly cluster: string }) {
     cluster,
     !query.isPending && url.view !== 'labels',
   );
-  const seesAll = usePermissions(cluster).hasAll('clients');
-  const views = sessionViews.filter((view) => view !== 'labels' || seesAll);
   return (
     <Page>
-      <PageHeader title={<Term id="session">{t('title')}</Term>}>
-        {/* On a phone the control has a line of its own, so that the age does not push the views down when it appears. */}
-        {isList && (
-          <span className="max-sm:order-last max-sm:w-full">
-            <RefreshControl at={reading?.at} {...refresh} />
-          </span>
-        )}
-        <Segmented<SessionView>
-          label={t('views.label')}
-          value={url.view}
-          onChange={url.setView}
-          options={views.map((value) => ({ value, label: t(`views.${value}`) }))}
-        />
+      <PageHeader title={t('pages.clients')}>
+        {isList && <RefreshControl at={reading?.at} {...refresh} />}
       </PageHeader>
+      {tabs}
       {url.view === 'watches' && <WatchesView cluster={cluster} address={url} />}
       {url.view === 'labels' && <LabelsView cluster={cluster} />}
       {isList && (
@@ -121,7 +103,7 @@ function SessionsBody(props: {
               className="w-full max-w-80"
             />
             <span role="status" className="tnum text-xs text-ink-3">
-              {t(rows.length === reading.total ? 'countAll' : 'count', counts)}
+              <Term id="session">{t(rows.length === reading.total ? 'countAll' : 'count', counts)}</Term>
             </span>
           </div>
           {rows.length === 0 && isPending ? (

@@ -3,8 +3,7 @@
 import { parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
 import { sortFromText, sortToText, type Sort } from '@/components/ui/sort';
 
-export const sessionViews = ['clients', 'hosts', 'watches', 'labels'] as const;
-export type SessionView = (typeof sessionViews)[number];
+const sessionViews = ['clients', 'hosts', 'watches', 'labels'] as const;
 export const watchSides = ['path', 'session'] as const;
 export type WatchSide = (typeof watchSides)[number];
 
@@ -26,8 +25,6 @@ export function useSessionsUrlState() {
     id: query.id,
     by: query.by,
     watched: query.watched,
-    setView: (view: SessionView) =>
-      void setQuery({ view, sort: null, q: null, id: null, watched: null }, { history: 'push' }),
     setQ: (q: string) => void setQuery({ q: q === '' ? null : q }, throttled),
     setSort: (sort: Sort | null) => void setQuery({ sort: sortToText(sort) }),
     setId: (id: string | null) => void setQuery({ id }, { history: 'push' }),

@@ -24,6 +24,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { useReadOnOpen } from '@/lib/queries/read-on-open';
 import { useReadWatches, useWatchers, useWatchReading } from '@/lib/queries/watches';
 import { ReadingNotes } from '@/components/ui/reading-notes';
+import { knownColumns } from './known-columns';
 import { SessionDetail } from './session-detail';
 import { watchSides, type SessionsUrlState, type WatchSide } from './use-sessions-url-state';
 
@@ -177,7 +178,7 @@ interface TableProps {
   readonly address: SessionsUrlState;
 }
 
-const tableHeight = 'max-h-[max(320px,calc(100dvh-330px))]';
+const tableHeight = 'max-h-[max(320px,calc(100dvh-378px))]';
 type PathRow = WatchesReading['byPath'][number];
 type WatcherRow = WatchesReading['bySession'][number];
 
@@ -265,14 +266,13 @@ function WatcherTable({ cluster, reading, address }: TableProps & { readonly clu
   return (
     <VirtualTable
       label={t('views.watches')}
-      columns={columns}
+      {...knownColumns(columns, rows)}
       rows={rows}
       rowKey={({ id }) => id}
       sort={address.sort}
       onSort={address.setSort}
       openKey={address.id}
       onOpen={({ id }) => address.setId(id)}
-      minWidthPx={584}
       className={tableHeight}
     />
   );

@@ -1,9 +1,13 @@
 'use client';
 
+import { useQueryClient } from '@tanstack/react-query';
+import { useParams } from 'next/navigation';
 import { parseAsArrayOf, parseAsString, useQueryState } from 'nuqs';
-import { useCallback, useEffect, useRef, useState } from 'react';
-import { truncateForUrl } from '@/lib/base/url-limit';
+import { useCallback, useEffect, useState } from 'react';
+import { isApiError } from '@/lib/api/errors';
 import { ancestorPaths } from '@/lib/protocol/path';
+import { childrenKey } from '@/lib/queries/tree-keys';
+import { foldersForUrl } from './open-folders';
 import { withExpanded, withoutSubtree } from './tree-model';
 
 export interface Expansion {
@@ -13,35 +17,60 @@ export interface Expansion {
   readonly collapseAll: () => void;
 }
 
-/** Keeps the expanded paths in the URL. Selecting a path expands its ancestors. `start` is expanded initially. */
+/**
+ * Keeps the expanded paths in the URL. Selecting a path expands its ancestors. `start` is expanded initially, and an
+ * empty list in the URL returns to that state.
+ */
 export function useExpanded(path: string, start: string): Expansion {
   const [inUrl, setInUrl] = useQueryState(
     'open',
-    parseAsArrayOf(parseAsString, ',').withDefault([]).withOptions({ history: 'replace', throttleMs: 300 }),
+    parseAsArrayOf(parseAsString, ',').withOptions({ history: 'replace', throttleMs: 300 }),
   );
-  const [expanded, setExpanded] = useState<ReadonlySet<string>>(
-    () => new Set(['/', ...ancestorPaths(start), start, ...inUrl, ...ancestorPaths(path)]),
-  );
-  const [shownPath, setShownPath] = useState(path);
-  if (path !== shownPath) {
-    setShownPath(path);
-    setExpanded(withExpanded(expanded, ['/', ...ancestorPaths(path)]));
+  const implied = impliedBy(path, start);
+  const [linked] = useState(() => new Set(foldersForUrl(inUrl ?? [], implied)));
+  const [expanded, setExpanded] = useState<ReadonlySet<string>>(() => new Set([...implied, ...linked]));
+  const isReset = inUrl?.length === 0;
+  const [shown, setShown] = useState({ path, isReset });
+  if (path !== shown.path || isReset !== shown.isReset) {
+    setShown({ path, isReset });
+    if (isReset) setExpanded(implied);
+    else if (path !== shown.path) setExpanded(withExpanded(expanded, ['/', ...ancestorPaths(path)]));
   }
-  const first = useRef(true);
+  const [first] = useState({ expanded, path });
   useEffect(() => {
-    if (first.current) {
-      first.current = false;
-      return;
-    }
-    const implied = new Set(['/', start, ...ancestorPaths(start), ...ancestorPaths(path)]);
-    const rest = [...expanded].filter((other) => !implied.has(other));
-    void setInUrl(rest.length === 0 ? null : [...truncateForUrl(rest)]);
-  }, [expanded, path, start, setInUrl]);
+    if (expanded === first.expanded && path === first.path) return;
+    const rest = foldersForUrl([...expanded], impliedBy(path, start));
+    void setInUrl(rest.length === 0 ? null : [...rest]);
+  }, [expanded, first, path, start, setInUrl]);
   const expand = useCallback(
     (paths: readonly string[]) => setExpanded((prev) => withExpanded(prev, paths)),
     [],
   );
   const collapse = useCallback((at: string) => setExpanded((prev) => withoutSubtree(prev, at)), []);
   const collapseAll = useCallback(() => setExpanded(new Set(['/'])), []);
+  useCollapseMissing(linked, collapse);
   return { expanded, expand, collapse, collapseAll };
+}
+
+function impliedBy(path: string, start: string): ReadonlySet<string> {
+  return new Set(['/', ...ancestorPaths(start), start, ...ancestorPaths(path)]);
+}
+
+/** Collapses the folders of the first URL that no longer exist. They have no row, so the user could never close them. */
+function useCollapseMissing(linked: ReadonlySet<string>, collapse: (path: string) => void): void {
+  const client = useQueryClient();
+  const cluster = decodeURIComponent(useParams<{ cluster: string }>().cluster);
+  useEffect(() => {
+    const unread = new Set(linked);
+    return client.getQueryCache().subscribe((event) => {
+      if (event.type !== 'updated' || (event.action.type !== 'error' && event.action.type !== 'success'))
+        return;
+      for (const path of unread) {
+        const state = client.getQueryState(childrenKey(cluster, path, ''));
+        if (state?.fetchStatus !== 'idle' || state.status === 'pending') continue;
+        unread.delete(path);
+        if (isApiError(state.error, 'NO_NODE')) collapse(path);
+      }
+    });
+  }, [client, cluster, linked, collapse]);
 }

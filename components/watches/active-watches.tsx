@@ -6,6 +6,7 @@ import { Eye, EyeOff } from 'lucide-react';
 import { usePathname } from 'next/navigation';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { useStorageOwner } from '@/components/account/visitor';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { CompactEmptyState } from '@/components/ui/states';
@@ -13,7 +14,7 @@ import { useLive } from '@/lib/queries/live';
 import { pagePaths } from '@/lib/queries/paths';
 import { useMarkSeen } from './use-mark-seen';
 import { useNotices } from './use-notices';
-import { useWatchList, useWatchOwner } from './use-watch-list';
+import { useWatchList } from './use-watch-list';
 import { useWatchLog, type ShownLog } from './use-watch-log';
 import { useWatchStatus } from './use-watch-status';
 import { WatchRows } from './watch-rows';
@@ -97,7 +98,7 @@ function Newest({ cluster, log }: { readonly cluster: string; readonly log: Show
 
 /** Returns a function that says whether this tab writes the log. */
 function useRunner(cluster: string): () => boolean {
-  const owner = useWatchOwner(cluster);
+  const owner = useStorageOwner(cluster);
   const { client } = useLive();
   const queries = useQueryClient();
   const runner = useRef<WatchRunner | null>(null);

@@ -2,9 +2,9 @@
 
 import { useState, useSyncExternalStore } from 'react';
 import { useTranslations } from 'use-intl';
+import { useStorageOwner } from '@/components/account/visitor';
 import { Switch } from '@/components/ui/switch';
 import { browserStore } from '@/lib/queries/browser-store';
-import { useWatchOwner } from './use-watch-list';
 
 const store = browserStore('watch-desktop', (text) => text === 'on');
 
@@ -38,7 +38,7 @@ export function notifyDesktop(owner: string, { title, body, onClick }: DesktopNo
 /** Asks for the browser's permission only when the user switches it on. */
 export function DesktopSwitch({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('watches.desktop');
-  const owner = useWatchOwner(cluster);
+  const owner = useStorageOwner(cluster);
   const checked = useSyncExternalStore(
     store.subscribe,
     () => isOn(owner),

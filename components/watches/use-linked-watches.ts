@@ -3,9 +3,10 @@
 import { parseAsArrayOf, parseAsString, useQueryStates } from 'nuqs';
 import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
+import { useStorageOwner } from '@/components/account/visitor';
 import { useToast } from '@/components/ui/toast';
 import { browserStore } from '@/lib/queries/browser-store';
-import { useWatchOwner, watchListStore } from './use-watch-list';
+import { watchListStore } from './use-watch-list';
 import { fullList, parseLinkedWatches, parseStoredList, withLinked } from './watch-address';
 import { watchesMax } from './watch-list';
 
@@ -16,7 +17,7 @@ const parsers = { watch: parseAsArrayOf(parseAsString, ','), path: parseAsString
 export function useLinkedWatches(cluster: string): void {
   const t = useTranslations('watches');
   const toast = useToast();
-  const owner = useWatchOwner(cluster);
+  const owner = useStorageOwner(cluster);
   const [{ watch, path }, setQuery] = useQueryStates(parsers);
   useEffect(() => {
     if (watch === null && path === null) return;

@@ -3,6 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { useStorageOwner } from '@/components/account/visitor';
 import { OldNew } from '@/components/ui/change-row';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { useToast } from '@/components/ui/toast';
@@ -11,7 +12,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { covers } from './coverage';
 import { notifyDesktop } from './desktop';
 import { NoticePace } from './notice-pace';
-import { useWatchList, useWatchOwner } from './use-watch-list';
+import { useWatchList } from './use-watch-list';
 import type { ShownLog } from './use-watch-log';
 import { unseenOf } from './watch-log';
 import { useEntryText } from './watch-rows';
@@ -30,7 +31,7 @@ export function useNotices(cluster: string, log: ShownLog, { isListed, isWriting
   const toast = useToast();
   const router = useRouter();
   const textOf = useEntryText();
-  const owner = useWatchOwner(cluster);
+  const owner = useStorageOwner(cluster);
   const name = useCluster(cluster)?.label ?? cluster;
   const { watches } = useWatchList(cluster);
   const [pace] = useState(() => new NoticePace());

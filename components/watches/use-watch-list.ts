@@ -2,18 +2,12 @@
 
 import { useMemo, useSyncExternalStore } from 'react';
 import { useTranslations } from 'use-intl';
-import { useVisitor } from '@/components/account/visitor';
+import { useStorageOwner } from '@/components/account/visitor';
 import { useToast } from '@/components/ui/toast';
 import { browserStore } from '@/lib/queries/browser-store';
 import { noWatches, parseWatches, watchesMax, withWatch, type Watch } from './watch-list';
 
 export const watchListStore = browserStore('watched', parseWatches);
-
-/** Returns the storage key for this cluster and user, because several people may share a browser. */
-export function useWatchOwner(cluster: string): string {
-  const { person } = useVisitor();
-  return JSON.stringify(person === null ? [cluster] : [cluster, person.way, person.name]);
-}
 
 export interface WatchList {
   readonly watches: readonly Watch[];
@@ -26,7 +20,7 @@ export interface WatchList {
 export function useWatchList(cluster: string): WatchList {
   const t = useTranslations('watches');
   const toast = useToast();
-  const owner = useWatchOwner(cluster);
+  const owner = useStorageOwner(cluster);
   const watches = useSyncExternalStore(
     watchListStore.subscribe,
     () => watchListStore.read(owner),

@@ -1,10 +1,11 @@
 'use client';
 
 import { useMemo, useSyncExternalStore } from 'react';
+import { useStorageOwner } from '@/components/account/visitor';
 import { useVisibility } from '@/lib/queries/permissions';
 import { covers } from './coverage';
 import { logStore, seenStore } from './log-store';
-import { useWatchList, useWatchOwner } from './use-watch-list';
+import { useWatchList } from './use-watch-list';
 import { emptyLog, unseenCount, type WatchEntry, type WatchLog } from './watch-log';
 
 export interface ShownLog extends Pick<WatchLog, 'entries' | 'marks' | 'seq'> {
@@ -17,7 +18,7 @@ export interface ShownLog extends Pick<WatchLog, 'entries' | 'marks' | 'seq'> {
 
 /** Returns the changes of the current watches, as far as the user's present roles show them. */
 export function useWatchLog(cluster: string): ShownLog {
-  const owner = useWatchOwner(cluster);
+  const owner = useStorageOwner(cluster);
   const { watches } = useWatchList(cluster);
   const visibility = useVisibility(cluster);
   const log = useSyncExternalStore(

@@ -32,6 +32,7 @@ export function WatchTable({ cluster, log }: { readonly cluster: string; readonl
   const readable = useReadablePath();
   const { watches, put } = useWatchList(cluster);
   const statusOf = useWatchStatus(cluster);
+  const hasChanges = log.entries.some(({ kind }) => kind !== 'gap');
   const columns: readonly Column<Watch>[] = [
     {
       key: 'path',
@@ -92,7 +93,7 @@ export function WatchTable({ cluster, log }: { readonly cluster: string; readonl
   return (
     <Table
       label={t('paths')}
-      columns={columns}
+      columns={hasChanges ? columns : columns.filter(({ key }) => key !== 'changed')}
       rows={watches}
       rowKey={({ path }) => path}
       className="sm:max-h-[45dvh]"

@@ -104,8 +104,8 @@ export function lockFindings(reader: LensReader, role: LocalizedText, holder: Ho
         `${spaced(role.zh)}由一个没有连接的会话注册：${name.zh}`,
       ),
       next: say(
-        'The process stopped or lost its network. No other one can take over until the session expires. The Sessions page shows when that is.',
-        '该进程已停止或失去网络。在会话过期前，其他进程无法接管。“会话”页显示过期时间。',
+        'The process stopped or lost its network. No other one can take over until the session expires. The Clients page shows when that is.',
+        '该进程已停止或失去网络。在会话过期前，其他进程无法接管。“客户端”页显示过期时间。',
       ),
       isBrief: true,
     },

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { filtered, labelCounts, worstFirst, type FleetFilter } from '@/components/fleet/fleet-rows';
+import { returnAddress } from '@/components/layout/page-states';
 import { samePageIn } from '@/components/layout/same-page';
 import type { ClusterHealth, ClusterView } from '@/lib/api/clusters';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
@@ -93,8 +94,16 @@ test.each([
   ['/c/a/tree/search', '?text=db', '/c/b/tree/search?text=db'],
   ['/c/a/metrics', '?members=zk1&range=1h', '/c/b/metrics?range=1h'],
   ['/c/a/members/zk1%3A2181', '?view=conf', '/c/b/members'],
+  ['/c/a/usage', '?path=%2Fapp', '/c/b/usage?path=%2Fleft'],
   ['/c/a/backups', '', '/c/b/overview'],
   ['/account/tokens', '', null],
 ])('the cluster switcher goes from %s%s to %s', (path, search, href) => {
-  expect(samePageIn({ id: 'b', grants: [{ can: ['read'], paths: null }] }, 'a', path, search)).toBe(href);
+  const states = [{ page: 'usage', query: 'path=%2Fleft' }] as const;
+  const address = samePageIn(
+    { id: 'b', grants: [{ can: ['read'], paths: null }] },
+    'a',
+    { path, search },
+    (cluster, target) => returnAddress(cluster, target, states, null),
+  );
+  expect(address).toBe(href);
 });

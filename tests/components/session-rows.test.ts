@@ -65,6 +65,13 @@ test('sums session values per host, and keeps unknown values unknown', () => {
 });
 
 function host(name: string | null, sessions: number, members: number) {
-  const nothing = { queued: 0, received: 0, sent: 0, maxLatencyMs: null, ephemerals: null, watches: null };
+  const nothing = {
+    queued: null,
+    received: null,
+    sent: null,
+    maxLatencyMs: null,
+    ephemerals: null,
+    watches: null,
+  };
   return { host: name, sessions, members, ...nothing };
 }

@@ -134,8 +134,8 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
       await page.waitForURL(new RegExp(`id=${id}`));
       await page.reload();
       await detail.getByTitle(/^\/locks\/orders\//).waitFor();
-      await page.getByRole('button', { name: 'Client hosts' }).click();
-      await page.getByRole('grid', { name: 'Client hosts' }).getByText('127.0.0.1').waitFor();
+      await page.getByRole('link', { name: 'Hosts' }).click();
+      await page.getByRole('grid', { name: 'Hosts' }).getByText('127.0.0.1').waitFor();
     });
   });
 
@@ -161,7 +161,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
     });
   });
 
-  test('the Locks page lists all locks, and releases one whose holder is stuck', async () => {
+  test('the Locks tab lists all locks, and releases one whose holder is stuck', async () => {
     await inPage(pagePaths.locks(kind), async (page) => {
       const table = page.getByRole('region', { name: 'Locks and elections' });
       const row = (path: string) =>

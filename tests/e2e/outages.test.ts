@@ -76,7 +76,8 @@ test('a lock shows that its holder is disconnected, and how many are waiting', a
     proxy.refuse(true);
     proxy.cut();
     const { page, end } = await open('overview');
-    await page.getByRole('navigation').first().getByRole('link', { name: 'Locks' }).click();
+    await page.getByRole('navigation').first().getByRole('link', { name: 'Clients' }).click();
+    await page.getByRole('navigation', { name: 'Clients' }).getByRole('link', { name: 'Locks' }).click();
     const row = page.getByRole('row').filter({ hasText: '/locks' });
     await row.getByText('not connected').waitFor();
     await row.getByText('1 waiting').waitFor();

@@ -204,7 +204,7 @@ test('finds pages and actions by their Chinese names, and paths too', async () =
       await page.getByRole('dialog').getByRole('textbox').and(page.locator(':focus')).waitFor();
       await page.keyboard.press('Escape');
       await choose('会话', '会话');
-      await page.getByRole('heading', { level: 1, name: '会话' }).waitFor();
+      await page.getByRole('heading', { level: 1, name: '客户端' }).waitFor();
       await choose('/palette-z', '/palette-z');
       await page.waitForURL(/path=%2Fpalette-z$/);
     },

@@ -91,7 +91,9 @@ test('opens a damaged data folder read-only, copies from it to a sandbox, and re
   await rail.getByRole('link', { name: 'Changes' }).click();
   await page.getByText('7 transactions from the logs').waitFor();
   await page.getByRole('main').getByText('second').first().waitFor();
-  await rail.getByRole('link', { name: 'Locks' }).click();
+  expect(await page.getByRole('link', { name: 'Jobs' }).count()).toBe(0);
+  await rail.getByRole('link', { name: 'Clients' }).click();
+  await page.getByRole('link', { name: 'Locks' }).click();
   await page.getByRole('row').filter({ hasText: '/locks' }).filter({ hasText: 'holder' }).waitFor();
 
   await page.goto(url + pagePaths.tree('snapshot', '/shop'));

@@ -22,7 +22,7 @@ beforeAll(async () => {
 afterAll(() => Promise.all([closePages(), running?.stop()]));
 
 const patiently = { timeout: 60_000 };
-const indicator = (page: Page, text: string) => page.getByRole('button', { name: `Watches: ${text}` });
+const indicator = (page: Page, text: string) => page.getByRole('button', { name: `My watches: ${text}` });
 const watchRows = (page: Page) => page.getByRole('region', { name: 'Watched paths' }).locator('tbody tr');
 const changes = (page: Page) =>
   page.getByRole('list', { name: 'Changes of watched paths' }).getByRole('listitem');

@@ -16,7 +16,6 @@ import { ApiError } from '@/lib/api/errors';
 import { visibleName } from '@/lib/base/visible-name';
 import { useClient } from '@/lib/queries/client-details';
 import { useCluster } from '@/lib/queries/clusters';
-import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { useLabelDialog } from '../labels/use-label-dialog';
 import type { ClientBodyProps, ClientKey } from './client-body';
@@ -30,8 +29,13 @@ const ClientBody = dynamic(() => import('./client-body').then((module) => module
 
 type ClientPageProps = Pick<ClientBodyProps, 'cluster' | 'changes'>;
 
+interface BackLink {
+  /** The address of the Clients page as it was left. */
+  readonly backHref: string;
+}
+
 /** The page of one session, or of all sessions from one address. It also works after they have ended. */
-export function ClientPage({ cluster, changes }: ClientPageProps) {
+export function ClientPage({ cluster, changes, backHref }: ClientPageProps & BackLink) {
   const t = useTranslations('clients.page');
   const query = useSearchParams();
   const isKnown = useCluster(cluster) !== undefined;
@@ -41,7 +45,7 @@ export function ClientPage({ cluster, changes }: ClientPageProps) {
   if (!isAllowed) return <ErrorState error={new ApiError('FORBIDDEN', '', { right: 'clients', cluster })} />;
   return (
     <Page>
-      <Link href={pagePaths.sessions(cluster)} className="link mb-1 flex w-fit items-center py-1 text-xs">
+      <Link href={backHref} className="link mb-1 flex w-fit items-center py-1 text-xs">
         <ChevronLeft aria-hidden size={13} />
         {t('back')}
       </Link>

@@ -43,6 +43,7 @@ export function ClientSessions({ cluster, client }: ClientTableProps) {
         ),
     },
   ];
+  const hasWhere = client.sessions.some(({ row, seenAt }) => (row === null ? seenAt : row.member) !== null);
   return (
     <Panel
       flush
@@ -54,7 +55,7 @@ export function ClientSessions({ cluster, client }: ClientTableProps) {
     >
       <Table
         label={words('title')}
-        columns={columns}
+        columns={hasWhere ? columns : columns.filter(({ key }) => key !== 'where')}
         rows={client.sessions}
         rowKey={({ id }) => id}
         className="max-h-96"

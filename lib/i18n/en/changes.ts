@@ -1,6 +1,5 @@
 export const changes = {
   title: 'Changes',
-  watches: 'Watches',
   undoIt: 'Undo…',
   author: {
     console: 'This console',

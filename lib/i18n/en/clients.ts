@@ -50,7 +50,7 @@ export const clients = {
     watches: '{count, plural, one {# watched znode} other {# watched znodes}}',
   },
   page: {
-    back: 'All sessions',
+    back: 'All clients',
     session: 'Session {id}',
     noClient: 'This link does not name a client',
     noAddress: 'Not recorded',

@@ -274,7 +274,7 @@ export const jobs = {
     approved: 'Approved by {name}',
     refused: 'Rejected by {name}',
     emergency: '{name} ran this as an emergency, without approval',
-    waits: 'Waiting for approval. The Jobs page lists this request.',
+    waits: 'Waiting for approval. Changes > Jobs lists this request.',
     note: 'Comment',
     noteHelp: 'Required to reject. Approving runs the change at once.',
     noteMissing: 'Add a comment to say why you reject the request.',
@@ -307,7 +307,7 @@ export const jobs = {
   resume: 'Resume',
   giveUp: 'Discard',
   hide: 'Run in background',
-  goesOn: 'You can close this dialog. The job continues, and the Jobs page shows its progress.',
+  goesOn: 'You can close this dialog. The job continues, and Changes > Jobs shows its progress.',
   undoJob: 'Undo job…',
   stop: 'Stop',
   running: '{done} of {items} done',
@@ -362,9 +362,7 @@ export const jobs = {
     ephemerals: '{count, plural, one {# ephemeral} other {# ephemerals}}',
   },
   list: {
-    jobs: 'Jobs',
     groups: { waiting: 'Waiting for approval', active: 'In progress', recent: 'Recent jobs' },
-    older: 'Show all changes',
     empty: 'No jobs yet',
     emptyNext:
       'Approval requests and bulk changes appear here: deleting, copying, importing, restoring or syncing a subtree.',

@@ -143,6 +143,7 @@ export const locks = {
     '{count, plural, one {# znode was} other {# znodes were}} skipped: not readable, or more than 20,000 children.',
   cancel: 'Stop search',
   found: '{count, plural, =0 {Nothing found} one {# found} other {# found}}',
+  foundSoFar: '{count, plural, =0 {None in the part that was read} other {# in the part that was read}}',
   foundNone: 'No locks, elections or queues were found.',
   holders: 'Holders',
   waiting: 'Waiting',

@@ -161,7 +161,7 @@ export const members = {
     sent: 'Packets sent',
     znodes: 'Znodes',
     ephemerals: 'Ephemeral znodes',
-    watches: 'Watches',
+    watches: 'Client watches',
     size: 'Size',
     ofMax: '{value} of {max}',
     milliseconds: '{value} ms',

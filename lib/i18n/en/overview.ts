@@ -70,7 +70,7 @@ export const overview = {
       member: 'Open member',
       sessions: 'Open sessions',
       hosts: 'Open client hosts',
-      watches: 'Open watches',
+      watches: 'Open client watches',
       locks: 'Open locks',
       tree: 'Open in tree',
       usage: 'Open usage',

@@ -172,7 +172,7 @@ export const problems = {
     slowReads: 'Check its CPU, and clients that read very large values or lists.',
     notJoined: `It has no vote until it joins. Its log usually names the cause.${beforeStart}`,
     notServing: `It has no vote until it joins again. Its log usually names the cause.${beforeStart}`,
-    refusesClients: 'The Sessions page shows which host has too many connections.',
+    refusesClients: 'The Clients page shows which host has too many connections.',
     breakingConnections:
       '{why, select, answer {A response larger than the client’s jute.maxbuffer is the likely cause: the client then closes the connection.} other {A request larger than the members’ jute.maxbuffer is a common cause: the member then closes the connection and logs its length.}} Otherwise, check the network, and look for long pauses in the client.',
     largeSession:
@@ -187,11 +187,11 @@ export const problems = {
       'A client connects without TLS, or with a certificate that the member does not accept. The member’s log has the reason. Health checks that only open a connection count as well.',
     filesNearLimit: 'Raise the limit of open files (ulimit -n), or close connections.',
     watchStorm:
-      'Many sessions watch a znode that changes often. The Sessions page lists the most watched znodes.',
+      'Many sessions watch a znode that changes often. The Clients page lists the most watched znodes.',
     deadlock:
       'The deadlock will not resolve by itself. Stop one of these clients, so that the others can continue. Then make all clients acquire these locks in the same order.',
     ownerlessLock:
-      'No session owns this znode, so ZooKeeper never removes it. If no client relies on this lock, release it on the Locks page.',
+      'No session owns this znode, so ZooKeeper never removes it. If no client relies on this lock, release it under Clients > Locks.',
     stuckLock:
       'Check what the holder is doing: read its log or take a thread dump. If it hangs, stop it. The next client gets the lock when the holder’s session ends. If the waiting clients are standbys for a leader, no action is needed.',
     stuckQueue:
@@ -212,15 +212,14 @@ export const problems = {
       'Make the value or the child list smaller, or raise jute.maxbuffer on all members and clients.',
     quotaZnodesNearLimit: 'Delete znodes that are no longer needed, or raise the quota on the Tree page.',
     quotaDataNearLimit: 'Delete data that is no longer needed, or raise the quota on the Tree page.',
-    moreConnections:
-      'A client may be leaking sessions. The Sessions page shows the connections of each host.',
-    moreWatches: 'A client may be leaking watches. The Sessions page shows the most watched znodes.',
+    moreConnections: 'A client may be leaking sessions. The Clients page shows the connections of each host.',
+    moreWatches: 'A client may be leaking watches. The Clients page shows the most watched znodes.',
     moreZnodes:
       'A client may be creating znodes without deleting them. Look for znodes with many children on the Tree page.',
     newZnodes:
       'This is normal during an import. Otherwise, a client may be creating znodes without deleting them.',
     moreData: 'Look for large values on the Tree page. ZooKeeper keeps all data in memory.',
-    moreEphemerals: 'A client may be registering itself repeatedly. The Sessions page shows who owns them.',
+    moreEphemerals: 'A client may be registering itself repeatedly. The Clients page shows who owns them.',
     consoleOverloaded:
       'Members may be healthy even if the console cannot read them. Until it recovers, missing readings neither raise nor resolve alerts. {cause, select, resources {Raise the console’s limit of open files} other {Give the console more CPU}}, or split the clusters between several consoles.',
     configurationInvalid:

@@ -1,10 +1,8 @@
 export const sessions = {
   title: 'Sessions',
   views: {
-    label: 'View',
-    clients: 'Sessions',
-    hosts: 'Client hosts',
-    watches: 'Watches',
+    hosts: 'Hosts',
+    watches: 'Client watches',
     labels: 'Labels',
   },
   search: 'Name, address, session id or member',
@@ -28,7 +26,7 @@ export const sessions = {
     avgLatency: 'Avg ms',
     maxLatency: 'Max ms',
     watches: 'Watches',
-    watchesHint: 'Data watches, if watches are loaded',
+    watchesHint: 'Data watches when the client watches were last loaded',
     ephemerals: 'Ephemerals',
     idle: 'Idle',
     idleHint: 'Minimum time since its last request. A healthy client sends one within half of its timeout.',

@@ -1,5 +1,5 @@
 export const watches = {
-  title: 'Watches',
+  title: 'My watches',
   note: 'Saved in this browser. They notify you on every page of this cluster.',
   watch: 'Watch',
   watching: 'Watching',
@@ -20,7 +20,7 @@ export const watches = {
   mute: 'Mute {path}',
   unmute: 'Unmute {path}',
   history: 'Show the history of {path}',
-  showAll: 'Show all watches',
+  showAll: 'Show my watches',
   add: 'Add watch',
   pathToWatch: 'Path to watch',
   pathExample: 'Path, such as /app/config',
@@ -49,7 +49,7 @@ export const watches = {
   missing: 'Does not exist',
   children: '{count, plural, =0 {No children} one {# child} other {# children}}',
   indicator:
-    '{count, plural, =0 {Watches: no new changes} one {Watches: # new change} other {Watches: # new changes}}',
+    '{count, plural, =0 {My watches: no new changes} one {My watches: # new change} other {My watches: # new changes}}',
   count: '{count, plural, one {# path} other {# paths}}',
   failed: '{count, number} inactive',
   older: '{count, plural, one {Show # older entry} other {Show # older entries}}',

@@ -3,7 +3,6 @@ import type { Translation } from '../shape';
 
 export const changes: Translation<typeof source> = {
   title: '变更',
-  watches: '监听',
   undoIt: '撤销…',
   author: {
     console: '本控制台',

@@ -52,7 +52,7 @@ export const clients: Translation<typeof source> = {
     watches: '{count, plural, other {监听 # 个 znode}}',
   },
   page: {
-    back: '全部会话',
+    back: '全部客户端',
     session: '会话 {id}',
     noClient: '此链接未指定客户端',
     noAddress: '未记录',

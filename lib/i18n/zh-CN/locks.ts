@@ -133,6 +133,7 @@ export const locks: Translation<typeof source> = {
   skipped: '{count, plural, other {已跳过 # 个 znode}}：不可读，或子 znode 超过 20,000 个。',
   cancel: '停止搜索',
   found: '{count, plural, =0 {未找到结果} other {找到 # 个}}',
+  foundSoFar: '{count, plural, =0 {已读取的部分中没有结果} other {已读取的部分中有 # 个}}',
   foundNone: '未找到锁、选举或队列。',
   holders: '持有者',
   waiting: '等待中',

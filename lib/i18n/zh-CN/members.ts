@@ -160,7 +160,7 @@ export const members: Translation<typeof source> = {
     sent: '发出的数据包',
     znodes: 'znode 数',
     ephemerals: '临时 znode 数',
-    watches: '监听数',
+    watches: '客户端监听数',
     size: '数据量',
     ofMax: '{value} / {max}',
     milliseconds: '{value} 毫秒',

@@ -71,7 +71,7 @@ export const overview: Translation<typeof source> = {
       member: '查看该成员',
       sessions: '查看会话',
       hosts: '查看客户端主机',
-      watches: '查看监听',
+      watches: '查看客户端监听',
       locks: '查看锁',
       tree: '查看 znode',
       usage: '查看用量',

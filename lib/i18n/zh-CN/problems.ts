@@ -164,7 +164,7 @@ export const problems: Translation<typeof source> = {
     slowReads: '请检查其 CPU，以及读取超大值或超长列表的客户端。',
     notJoined: `加入之前它没有投票权。其日志通常会给出原因。${beforeStart}`,
     notServing: `重新加入之前它没有投票权。其日志通常会给出原因。${beforeStart}`,
-    refusesClients: '“会话”页会显示哪台主机的连接过多。',
+    refusesClients: '“客户端”页会显示哪台主机的连接过多。',
     breakingConnections:
       '{why, select, answer {可能的原因是响应超过了客户端的 jute.maxbuffer：客户端随后会关闭连接。} other {常见原因是请求超过了成员的 jute.maxbuffer：成员随后会关闭连接，并在日志中记录其长度。}}如果不是，请检查网络以及该客户端的长时间停顿。',
     largeSession:
@@ -177,11 +177,11 @@ export const problems: Translation<typeof source> = {
     failedHandshakes:
       '有客户端未使用 TLS 连接，或其证书不被该成员接受。该成员的日志中有原因。只打开连接的健康检查也会计入。',
     filesNearLimit: '请提高打开文件数上限（ulimit -n），或关闭一些连接。',
-    watchStorm: '很多会话在监听同一个频繁变化的 znode。“会话”页会列出被监听最多的 znode。',
+    watchStorm: '很多会话在监听同一个频繁变化的 znode。“客户端”页会列出被监听最多的 znode。',
     deadlock:
       '它们都无法自行获得锁。请停止其中一个客户端，其余的就会继续。之后请让所有程序按相同的顺序获取这些锁。',
     ownerlessLock:
-      '该 znode 不属于任何会话，因此 ZooKeeper 不会删除它。如果没有程序在使用这把锁，请在“锁”页释放它。',
+      '该 znode 不属于任何会话，因此 ZooKeeper 不会删除它。如果没有程序在使用这把锁，请在“客户端 > 锁”中释放它。',
     stuckLock:
       '请检查持有者在做什么：查看其日志或线程转储。如果它已卡住，请停止它，其会话结束后，下一个客户端就会获得锁。如果这些客户端只是在等待成为 Leader，则无需处理。',
     stuckQueue:
@@ -199,12 +199,12 @@ export const problems: Translation<typeof source> = {
     answerNearLimit: '请减小该值或子 znode 列表，或在所有成员和客户端上调大 jute.maxbuffer。',
     quotaZnodesNearLimit: '请删除不再需要的 znode，或在“数据树”页提高配额。',
     quotaDataNearLimit: '请删除不再需要的数据，或在“数据树”页提高配额。',
-    moreConnections: '可能有客户端不断打开会话而不关闭。“会话”页会显示各主机的连接数。',
-    moreWatches: '可能有客户端反复设置监听。“会话”页会列出被监听最多的 znode。',
+    moreConnections: '可能有客户端不断打开会话而不关闭。“客户端”页会显示各主机的连接数。',
+    moreWatches: '可能有客户端反复设置监听。“客户端”页会列出被监听最多的 znode。',
     moreZnodes: '可能有客户端只创建 znode 而不删除。请在“数据树”页查找子 znode 过多的位置。',
     newZnodes: '批量导入时属于正常情况。如果没有导入，可能有客户端只创建 znode 而不删除。',
     moreData: '请在“数据树”页查找较大的值。ZooKeeper 把所有数据都保存在内存中。',
-    moreEphemerals: '可能有客户端反复注册。“会话”页会显示它们属于哪个会话。',
+    moreEphemerals: '可能有客户端反复注册。“客户端”页会显示它们属于哪个会话。',
     consoleOverloaded:
       '控制台读不到成员时，成员仍可能是正常的。恢复之前，缺失的读数既不会触发告警，也不会解除告警。{cause, select, resources {请提高控制台的打开文件数上限} other {请为控制台增加 CPU}}，或将集群分给多个控制台。',
     configurationInvalid:

@@ -4,10 +4,8 @@ import type { Translation } from '../shape';
 export const sessions: Translation<typeof source> = {
   title: '会话',
   views: {
-    label: '视图',
-    clients: '会话',
-    hosts: '客户端主机',
-    watches: '监听',
+    hosts: '主机',
+    watches: '客户端监听',
     labels: '标签',
   },
   search: '名称、地址、会话 ID 或成员',

@@ -2,7 +2,7 @@ import type { watches as source } from '../en/watches';
 import type { Translation } from '../shape';
 
 export const watches: Translation<typeof source> = {
-  title: '监听',
+  title: '我的监听',
   note: '保存在当前浏览器中，在本集群的任意页面都会收到通知。',
   watch: '监听',
   watching: '监听中',
@@ -23,7 +23,7 @@ export const watches: Translation<typeof source> = {
   mute: '关闭 {path} 的通知',
   unmute: '开启 {path} 的通知',
   history: '查看 {path} 的历史',
-  showAll: '查看全部监听',
+  showAll: '查看我的监听',
   add: '添加监听',
   pathToWatch: '要监听的路径',
   pathExample: '路径，例如 /app/config',
@@ -38,7 +38,7 @@ export const watches: Translation<typeof source> = {
   noValue: '没有值',
   missing: '不存在',
   children: '{count, plural, =0 {没有子 znode} other {# 个子 znode}}',
-  indicator: '{count, plural, =0 {监听：没有新变更} other {监听：# 项新变更}}',
+  indicator: '{count, plural, =0 {我的监听：没有新变更} other {我的监听：# 项新变更}}',
   count: '{count, plural, other {# 个路径}}',
   failed: '{count, number} 个未生效',
   older: '{count, plural, other {查看更早的 # 条}}',

@@ -183,8 +183,8 @@ function staleSessions(reader: LensReader, { brokers }: Cluster): Finding[] {
         `Broker ${id} 由一个没有连接的会话注册`,
       ),
       next: say(
-        'The broker stopped or lost its network. Until the session expires, a restarted broker cannot register. The Sessions page shows when it expires.',
-        '该 broker 已停止或失去网络。在会话过期前，重启的 broker 无法注册。“会话”页显示过期时间。',
+        'The broker stopped or lost its network. Until the session expires, a restarted broker cannot register. The Clients page shows when it expires.',
+        '该 broker 已停止或失去网络。在会话过期前，重启的 broker 无法注册。“客户端”页显示过期时间。',
       ),
       since: null,
       command: null,

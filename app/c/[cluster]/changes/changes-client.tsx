@@ -3,6 +3,7 @@
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { ChangesPage } from '@/components/changes/changes-page';
+import { ChangesTabs } from '@/components/layout/page-tabs';
 import { PlanContext } from '@/components/ui/plan-offer';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useCluster } from '@/lib/queries/clusters';
@@ -19,7 +20,11 @@ export function ChangesWithPlans({ cluster }: { readonly cluster: string }) {
   const close = (): void => setPlanned(null);
   return (
     <PlanContext value={setPlanned}>
-      <ChangesPage cluster={cluster} valueChange={ValueChange} />
+      <ChangesPage
+        cluster={cluster}
+        tabs={<ChangesTabs cluster={cluster} page="changes" />}
+        valueChange={ValueChange}
+      />
       {planned !== null && info !== undefined && (
         <JobDialog
           key={JSON.stringify(planned)}

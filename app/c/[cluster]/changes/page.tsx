@@ -15,7 +15,7 @@ interface PageProps {
   readonly searchParams: Promise<Query>;
 }
 
-/** Released addresses of this page also show jobs and watches, which have their own pages. */
+/** Released addresses of this page also show jobs and watches, which have addresses of their own. */
 function movedTo(cluster: string, { view, opened, watch, ...filters }: Query): string | null {
   if (typeof opened === 'string') return pagePaths.jobs(cluster, opened);
   if (view === 'jobs') return pagePaths.jobs(cluster);

@@ -4,6 +4,7 @@ import dynamic from 'next/dynamic';
 import { parseAsFloat, parseAsString, useQueryState, useQueryStates } from 'nuqs';
 import { useState } from 'react';
 import { JobsPage } from '@/components/jobs/jobs-page';
+import { ChangesTabs } from '@/components/layout/page-tabs';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useCluster } from '@/lib/queries/clusters';
 import { ValueChange } from '../value-change';
@@ -31,7 +32,11 @@ export function JobsWithDialogs({ cluster }: { readonly cluster: string }) {
   const closeRequest = (): void => setRequest(null);
   return (
     <>
-      <JobsPage cluster={cluster} onOpen={(id) => void setOpened(id)} />
+      <JobsPage
+        cluster={cluster}
+        tabs={<ChangesTabs cluster={cluster} page="jobs" />}
+        onOpen={(id) => void setOpened(id)}
+      />
       {opened !== null && view !== undefined && (
         <OpenedJob
           key={opened}

@@ -1,4 +1,5 @@
 import type { Metadata } from 'next';
+import { ClientsTabs } from '@/components/layout/page-tabs';
 import { LocksPage } from '@/components/locks/locks-page';
 import { pageTitle } from '../../page-title';
 
@@ -7,5 +8,6 @@ export function generateMetadata(): Promise<Metadata> {
 }
 
 export default async function Page({ params }: { readonly params: Promise<{ readonly cluster: string }> }) {
-  return <LocksPage cluster={decodeURIComponent((await params).cluster)} />;
+  const cluster = decodeURIComponent((await params).cluster);
+  return <LocksPage cluster={cluster} tabs={<ClientsTabs cluster={cluster} page="locks" />} />;
 }

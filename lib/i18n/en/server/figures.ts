@@ -2,7 +2,7 @@
 export const figures = {
   znode_count: 'Znodes',
   ephemerals_count: 'Ephemeral znodes',
-  watch_count: 'Watches',
+  watch_count: 'Client watches',
   approximate_data_size: 'Data size',
   num_alive_connections: 'Connections',
   global_sessions: 'Sessions',

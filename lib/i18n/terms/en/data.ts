@@ -102,7 +102,7 @@ export const data = {
     'ephemeralOwner',
     'The session that owns an ephemeral znode; 0x0 for all other kinds.',
     'When this session ends, ZooKeeper deletes the znode.',
-    'Example: a lock is stuck. Look up the owner of its first znode on the Sessions page to see which client holds it.',
+    'Example: a lock is stuck. Look up the owner of its first znode on the Clients page to see which client holds it.',
   ],
   dataLength: [
     'dataLength',

@@ -103,7 +103,7 @@ export const data: Translation<typeof source> = {
     'ephemeralOwner',
     '拥有该临时 znode 的会话；其他类型为 0x0。',
     '这个会话结束时，ZooKeeper 会删除该 znode。',
-    '例如：某个锁一直不释放。在“会话”页面查找第一个 znode 的所有者，就能看到是哪个客户端持有它。',
+    '例如：某个锁一直不释放。在“客户端”页面查找第一个 znode 的所有者，就能看到是哪个客户端持有它。',
   ],
   dataLength: [
     'dataLength',

@@ -4,7 +4,7 @@ import type { Translation } from '../../shape';
 export const figures: Translation<typeof source> = {
   znode_count: 'znode 数',
   ephemerals_count: '临时 znode 数',
-  watch_count: '监听数',
+  watch_count: '客户端监听数',
   approximate_data_size: '数据量',
   num_alive_connections: '连接数',
   global_sessions: '会话数',

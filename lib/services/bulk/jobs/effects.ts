@@ -15,7 +15,7 @@ import { touchedBy } from './touched';
 
 /**
  * Finds the clients that a plan affects: sessions whose watches would fire, and owners of the ephemerals it deletes.
- * Queries the members only on request, and shares its cache with the Sessions and Watches pages.
+ * Queries the members only on request, and shares its cache with the Clients page.
  */
 
 export async function readEffects(cluster: ClusterSettings, id: string): Promise<JobEffects> {

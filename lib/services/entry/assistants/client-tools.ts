@@ -17,7 +17,7 @@ async function sessionsOf(
 ): Promise<{ reading: SessionsReading | null; next?: string }> {
   if (sessionsBytes((await visibleOverview(cluster)).members) > ownReadBytesMax) {
     const next =
-      'Sessions are old or missing: reading so many makes members pause. Ask the person to load them on the Sessions page.';
+      'Sessions are old or missing: reading so many makes members pause. Ask the person to load them on the Clients page.';
     return { ...lastSessions(cluster), next };
   }
   const { reading } = await readSessions(cluster);

@@ -1,6 +1,7 @@
 'use client';
 
 import dynamic from 'next/dynamic';
+import { useReturnAddress } from '@/components/layout/page-memory';
 import { ClientPage } from '@/components/sessions/client/client-page';
 import { Skeleton } from '@/components/ui/panel';
 
@@ -10,9 +11,11 @@ const RecentChanges = dynamic(
 );
 
 export function ClientWithChanges({ cluster }: { readonly cluster: string }) {
+  const backHref = useReturnAddress(cluster, { page: 'sessions', isEntry: true });
   return (
     <ClientPage
       cluster={cluster}
+      backHref={backHref}
       changes={(client) => <RecentChanges cluster={cluster} limit={10} {...client} />}
     />
   );

@@ -1,0 +1,83 @@
+'use client';
+
+import { usePathname, useSearchParams } from 'next/navigation';
+import { useCallback, useLayoutEffect, useSyncExternalStore } from 'react';
+import { storageOwner, useStorageOwner, useVisitor } from '@/components/account/visitor';
+import { browserStore } from '@/lib/queries/browser-store';
+import {
+  parseStates,
+  returnAddress,
+  startAddress,
+  stateOf,
+  withState,
+  type PageState,
+  type PageTarget,
+} from './page-states';
+import { pages } from './pages';
+
+/** How each user left the pages of each cluster, newest first. */
+const stored = browserStore('pages', parseStates);
+/** The same for this browser tab. These come first, so that two tabs do not move each other's pages. */
+const ofThisTab = new Map<string, readonly PageState[]>();
+let shown: { readonly owner: string; readonly state: PageState } | null = null;
+
+function addressOf(owner: string, cluster: string, target: PageTarget): string {
+  const states = [...(ofThisTab.get(owner) ?? []), ...stored.read(owner)];
+  return returnAddress(cluster, target, states, shown?.owner === owner ? shown.state : null);
+}
+
+function record(owner: string, state: PageState | null): void {
+  let states = stored.read(owner);
+  if (state !== null) {
+    shown = { owner, state };
+    ofThisTab.set(owner, withState(ofThisTab.get(owner) ?? [], state));
+    states = withState(states, state);
+  }
+  // Also without a new state, because it notifies the links to the page that was left.
+  stored.write(owner, JSON.stringify(states));
+}
+
+const leavingEvents = ['click', 'keydown', 'pagehide'];
+
+/** Records the address of the page that is shown. It is a component, so that a new address renders nothing else. */
+export function PageRecorder({ cluster }: { readonly cluster: string }) {
+  const owner = useStorageOwner(cluster);
+  const path = usePathname();
+  const search = useSearchParams().toString();
+  // A layout effect, so that the links are right as soon as the page is visible.
+  useLayoutEffect(() => {
+    const page = pages.find(({ href }) => href(cluster) === path);
+    const stateAt = (query: string) => (page === undefined ? null : stateOf(page.name, query));
+    record(owner, stateAt(search));
+    // The router reports a new address late, and not at all if the user leaves before it has rendered.
+    const catchUp = (): void => {
+      const state = location.pathname.endsWith(path) ? stateAt(location.search) : null;
+      if (state !== null && state.query !== shown?.state.query) record(owner, state);
+    };
+    for (const type of leavingEvents) window.addEventListener(type, catchUp, true);
+    return () => {
+      shown = null;
+      for (const type of leavingEvents) window.removeEventListener(type, catchUp, true);
+    };
+  }, [cluster, owner, path, search]);
+  return null;
+}
+
+/** Returns the address for a link to a page as it was left. */
+export function useReturnAddress(cluster: string, target: PageTarget): string {
+  const owner = useStorageOwner(cluster);
+  return useSyncExternalStore(
+    stored.subscribe,
+    () => addressOf(owner, cluster, target),
+    () => startAddress(cluster, target),
+  );
+}
+
+/** The same as a function, for event handlers. */
+export function useAddressFinder(): (cluster: string, target: PageTarget) => string {
+  const { person } = useVisitor();
+  return useCallback(
+    (cluster, target) => addressOf(storageOwner(cluster, person), cluster, target),
+    [person],
+  );
+}

@@ -1,0 +1,53 @@
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { IntlProvider } from 'use-intl';
+import { expect, test } from 'vitest';
+import { ScanPanel } from '@/components/locks/scan-panel';
+import type { ScanView } from '@/lib/api/locks';
+import { messagesFor } from '@/lib/i18n/messages';
+import { apiQuery } from '@/lib/queries/api';
+
+const done: ScanView = {
+  id: 's',
+  path: '/',
+  state: 'done',
+  startedAt: 0,
+  read: 12,
+  left: 0,
+  limited: false,
+  skipped: 0,
+  found: [],
+  deadlocks: [],
+  fault: null,
+};
+
+function panelOf(scan: ScanView): string {
+  const client = new QueryClient();
+  client.setQueryData(
+    apiQuery('GET clusters/[cluster]/lock-scans/[id]', { cluster: 'a', id: 's' }).queryKey,
+    scan,
+  );
+  const ignore = (): void => undefined;
+  return renderToStaticMarkup(
+    <IntlProvider locale="en" messages={messagesFor('en')} timeZone="UTC">
+      <QueryClientProvider client={client}>
+        <ScanPanel cluster="a" id="s" shown={null} onOpen={ignore} onClose={ignore} />
+      </QueryClientProvider>
+    </IntlProvider>,
+  );
+}
+
+test('only a search for locks that read everything reports that there are none', () => {
+  expect(panelOf(done)).toContain('Nothing found');
+  const partial: readonly Partial<ScanView>[] = [
+    { state: 'cancelled' },
+    { state: 'failed' },
+    { state: 'running' },
+    { limited: true },
+    { skipped: 1 },
+  ];
+  for (const change of partial) expect(panelOf({ ...done, ...change })).not.toMatch(/Nothing found|No locks/);
+  expect(panelOf({ ...done, state: 'cancelled', left: 30 })).toContain(
+    'None in the part that was read · 12 znodes read, 30 left',
+  );
+});
