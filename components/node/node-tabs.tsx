@@ -10,6 +10,8 @@ import { Tabs } from '@/components/ui/tabs';
 import { Num } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
+import { urlOfName } from '@/lib/base/url-names';
+import { nodeName } from '@/lib/protocol/path';
 import type { DraftPart } from '@/lib/queries/draft-store';
 import { nodeTabs, type NodeTab } from './tab-names';
 import type { CaretPosition } from './value/reader/caret-position';
@@ -22,6 +24,7 @@ const StatTab = dynamic(() => import('./stat-tab').then((module) => module.StatT
 const ChildrenTab = dynamic(() => import('./children-tab').then((module) => module.ChildrenTab), {
   ssr: false,
 });
+const UrlTable = dynamic(() => import('./url-table').then((module) => module.UrlTable), { ssr: false });
 const saveFlow = onDemand(() => import('./save/save-flow'));
 
 /** The props that the page provides for the tabs of a znode. */
@@ -83,13 +86,15 @@ export function NodeTabs(props: NodeTabsProps) {
   };
   const contents: Record<NodeTab, ReactNode> = {
     value: (
-      <ValueTab
-        {...props}
-        value={value}
-        editing={caret ?? props.editing}
-        onEditing={onEditing}
-        onSave={review}
-      />
+      <BelowUrl node={node}>
+        <ValueTab
+          {...props}
+          value={value}
+          editing={caret ?? props.editing}
+          onEditing={onEditing}
+          onSave={review}
+        />
+      </BelowUrl>
     ),
     stat: <StatTab cluster={cluster.id} stat={node.stat} />,
     acl: props.acl(node, target),
@@ -138,6 +143,22 @@ export function NodeTabs(props: NodeTabsProps) {
         />
       )}
     </>
+  );
+}
+
+/** Up to this size, a value fits below the parameters. Dubbo stores only a host there. */
+const shortValueBytes = 128;
+
+/** Puts the parameters of a name that is a URL above the value, because they are such a znode's real content. */
+function BelowUrl({ node, children }: { readonly node: NodeResponse; readonly children: ReactNode }) {
+  const url = urlOfName(nodeName(node.path));
+  if (url === null) return children;
+  const isShort = node.stat.dataLength <= shortValueBytes;
+  return (
+    <div className="flex h-full flex-col">
+      <UrlTable key={node.path} url={url} />
+      <div className={`h-0 grow overflow-y-auto ${isShort ? 'min-h-35' : 'min-h-1/2'}`}>{children}</div>
+    </div>
   );
 }
 

@@ -1,13 +1,13 @@
 'use client';
 
-import { Pencil, Star } from 'lucide-react';
-import { useEffect, useLayoutEffect, useRef, useState, type FormEvent } from 'react';
+import { Star } from 'lucide-react';
+import { useEffect, useRef, useState, type FocusEvent, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Input } from '@/components/ui/input';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { CopyButton } from '@/components/ui/values';
-import { VisibleText } from '@/components/ui/visible-text';
 import { pathError, pathNames } from '@/lib/protocol/path';
 import type { BookmarkState } from './use-bookmark';
 
@@ -23,82 +23,100 @@ export interface PathBarProps extends CrumbsProps {
   readonly bookmark: BookmarkState;
 }
 
-/** Shows the path as breadcrumbs. The user can also edit it as text, or paste a path to jump there. */
+/** Shows the path as breadcrumbs. A click on the empty space edits it as text, as in a file manager. */
 export function PathBar({ path, onGo, bookmark }: PathBarProps) {
   const t = useTranslations('node.path');
   const tPlaces = useTranslations('places');
   const [editing, setEditing] = useState(false);
-  const pencil = useRef<HTMLButtonElement>(null);
+  const editButton = useRef<HTMLButtonElement>(null);
   const stop = (): void => {
     setEditing(false);
-    requestAnimationFrame(() => pencil.current?.focus());
+    requestAnimationFrame(() => editButton.current?.focus());
   };
-  if (editing) return <PathForm path={path} onGo={onGo} onDone={stop} />;
+  if (editing) return <PathForm path={path} onGo={onGo} onDone={stop} onLeave={() => setEditing(false)} />;
+  const edit = { ref: editButton, onClick: () => setEditing(true) };
   return (
     <nav aria-label={t('label')} className={cx(layoutClass, 'flex min-w-0 grow items-start gap-1')}>
-      <Crumbs path={path} onGo={onGo} />
-      <CopyButton text={path} what={t('what')} className="my-1" />
-      <IconButton
-        icon={Star}
-        label={bookmark.is ? tPlaces('remove') : tPlaces('add')}
-        aria-pressed={bookmark.is}
-        className={bookmark.is ? '[&_svg]:fill-current [&_svg]:text-warn-text' : undefined}
-        onClick={bookmark.toggle}
-      />
-      <IconButton ref={pencil} icon={Pencil} label={t('edit')} onClick={() => setEditing(true)} />
+      {pathError(path) === null ? (
+        <>
+          <Crumbs path={path} onGo={onGo} />
+          <CopyButton text={path} what={t('what')} className="my-1" />
+          <IconButton
+            icon={Star}
+            label={bookmark.is ? tPlaces('remove') : tPlaces('add')}
+            aria-pressed={bookmark.is}
+            className={bookmark.is ? '[&_svg]:fill-current [&_svg]:text-warn-text' : undefined}
+            onClick={bookmark.toggle}
+          />
+          <button
+            type="button"
+            aria-label={t('edit')}
+            title={t('edit')}
+            className="h-7 min-w-6 grow cursor-text rounded-base hover:bg-hover"
+            {...edit}
+          />
+        </>
+      ) : (
+        <>
+          <span className="min-w-0 py-1.5 pr-1 font-mono text-xs break-all">
+            <ReadablePath path={path} />
+          </span>
+          <Button {...edit}>{t('correct')}</Button>
+        </>
+      )}
     </nav>
   );
 }
 
+/** A deeper path shows its last names after an ellipsis. Phones show two. */
+const crumbsMax = 8;
+const crumb = 'min-h-6 min-w-6 rounded-base px-1 py-0.5 text-left hover:bg-hover';
+
 function Crumbs({ path, onGo }: CrumbsProps) {
   const t = useTranslations('node.path');
-  const list = useRef<HTMLOListElement>(null);
-  // If the path overflows, show its end, which names the current znode.
-  useLayoutEffect(() => {
-    list.current?.scrollTo({ top: list.current.scrollHeight });
-  }, [path]);
-  // An invalid path has no breadcrumbs and is shown as entered.
-  if (pathError(path) !== null)
-    return <span className="min-w-0 py-1 pr-1 font-mono text-xs break-all">{path}</span>;
   const names = pathNames(path);
-  const crumb = 'min-h-6 min-w-6 rounded-base px-1 py-0.5 font-mono text-xs hover:bg-hover';
+  const first = Math.max(0, names.length - crumbsMax);
   return (
-    <ol ref={list} className="-ml-2 flex max-h-19 min-w-0 flex-wrap items-center overflow-y-auto py-0.5 pl-2">
-      <li className="-ml-2">
+    <ol className="-ml-2 flex min-w-0 flex-wrap items-center py-0.5 font-mono text-xs">
+      <li>
         <button
           type="button"
           aria-label={t('root')}
           aria-current={names.length === 0 ? 'page' : undefined}
-          className={crumb}
+          className={cx(crumb, '!text-center')}
           onClick={() => onGo('/')}
         >
           /
         </button>
       </li>
-      {names.map((name, index) => {
-        const to = `/${names.slice(0, index + 1).join('/')}`;
-        const last = index === names.length - 1;
-        // Phones show only the last two names, after an ellipsis.
-        const far = index < names.length - 2;
+      {names.length > 2 && (
+        <li aria-hidden className={cx('text-ink-3', first === 0 && 'sm:hidden')}>
+          …
+        </li>
+      )}
+      {names.slice(first).map((name, offset) => {
+        const depth = first + offset + 1;
+        const isLast = depth === names.length;
         return (
-          <li key={to} className={far ? 'hidden min-w-0 items-center sm:flex' : 'flex min-w-0 items-center'}>
-            {index === names.length - 2 && index > 0 && (
-              <span aria-hidden className="font-mono text-xs text-ink-3 sm:hidden">
-                …
-              </span>
-            )}
-            {index > 0 && (
-              <span aria-hidden className="font-mono text-xs text-ink-3">
+          <li
+            key={depth}
+            className={cx('flex min-w-0 items-center', depth < names.length - 1 && 'max-sm:hidden')}
+          >
+            {depth > 1 && (
+              <span aria-hidden className="text-ink-3">
                 /
               </span>
             )}
             <button
               type="button"
-              aria-current={last ? 'page' : undefined}
-              className={`${crumb} text-left wrap-anywhere ${last ? 'font-semibold text-ink' : 'text-ink-2'}`}
-              onClick={() => onGo(to)}
+              aria-current={isLast ? 'page' : undefined}
+              title={name}
+              className={cx(crumb, isLast ? 'font-semibold text-ink' : 'max-w-80 text-ink-2')}
+              onClick={() => onGo(`/${names.slice(0, depth).join('/')}`)}
             >
-              <VisibleText text={name} />
+              <span className={isLast ? 'line-clamp-3 wrap-anywhere' : 'block truncate'}>
+                <ReadablePath path={name} />
+              </span>
             </button>
           </li>
         );
@@ -107,7 +125,13 @@ function Crumbs({ path, onGo }: CrumbsProps) {
   );
 }
 
-function PathForm({ path, onGo, onDone }: CrumbsProps & { readonly onDone: () => void }) {
+interface PathFormProps extends CrumbsProps {
+  readonly onDone: () => void;
+  /** The focus has moved elsewhere, and nothing was typed. */
+  readonly onLeave: () => void;
+}
+
+function PathForm({ path, onGo, onDone, onLeave }: PathFormProps) {
   const t = useTranslations('node.path');
   const errors = useTranslations('errors.BAD_PATH');
   const [text, setText] = useState(path);
@@ -121,6 +145,10 @@ function PathForm({ path, onGo, onDone }: CrumbsProps & { readonly onDone: () =>
     onGo(target);
     onDone();
   };
+  const leave = ({ currentTarget, relatedTarget }: FocusEvent<HTMLInputElement>): void => {
+    // The user may only be fetching a path from another window.
+    if (text === path && document.hasFocus() && !currentTarget.form?.contains(relatedTarget)) onLeave();
+  };
   return (
     <form onSubmit={submit} className={cx(layoutClass, 'flex min-w-0 grow items-start gap-1')}>
       <div className="min-w-0 grow">
@@ -131,6 +159,7 @@ function PathForm({ path, onGo, onDone }: CrumbsProps & { readonly onDone: () =>
           aria-invalid={fault !== null || undefined}
           value={text}
           onChange={(event) => setText(event.target.value)}
+          onBlur={leave}
           onKeyDown={(event) => event.key === 'Escape' && onDone()}
         />
         {fault !== null && (

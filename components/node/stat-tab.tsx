@@ -5,7 +5,7 @@ import { ClientName } from '@/components/clients/client-name';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
-import { TermSummary, Term } from '@/components/terms/term';
+import { Term } from '@/components/terms/term';
 import { Time } from '@/components/ui/time';
 import { Bytes, CopyButton, CopyId } from '@/components/ui/values';
 import type { StatView } from '@/lib/api/common';
@@ -27,26 +27,22 @@ const fields: readonly StatField[] = [
   'numChildren',
 ];
 
-/** Shows all Stat fields under their ZooKeeper names, with explanations. */
+/** Shows all Stat fields under their ZooKeeper names, which link to the glossary. */
 export function StatTab({ cluster, stat }: { readonly cluster: string; readonly stat: StatView }) {
   const t = useTranslations('node.stat');
   const text = fields.map((field) => `${field} = ${String(stat[field])}`).join('\n');
   return (
     <div className="h-full overflow-auto" tabIndex={0} role="region" aria-label={t('label')}>
-      <dl className="@container text-sm">
-        <Line name={t('kind')} help={stat.ephemeralOwner === '0x0' ? t('kindHelp') : ''} plain>
-          {stat.ephemeralOwner === '0x0' ? t('kinds.persistent') : t('kinds.ephemeral')}
+      <dl className="text-sm">
+        <Line name={t('kind')} plain>
+          {stat.ephemeralOwner === '0x0' ? (
+            <span title={t('kindHelp')}>{t('kinds.persistent')}</span>
+          ) : (
+            t('kinds.ephemeral')
+          )}
         </Line>
         {fields.map((field) => (
-          <Line
-            key={field}
-            name={
-              <Term id={field} isSummaryShown>
-                {field}
-              </Term>
-            }
-            help={<TermSummary id={field} />}
-          >
+          <Line key={field} name={<Term id={field}>{field}</Term>}>
             <FieldValue field={field} stat={stat} />
             {field === 'ephemeralOwner' && stat[field] !== '0x0' && (
               <ClientName cluster={cluster} session={stat[field]} />
@@ -64,19 +60,16 @@ export function StatTab({ cluster, stat }: { readonly cluster: string; readonly 
 
 interface LineProps {
   readonly name: ReactNode;
-  readonly help: ReactNode;
   /** Whether the name is a label of the console instead of a ZooKeeper field. */
   readonly plain?: boolean;
   readonly children: ReactNode;
 }
 
-/** The help text moves below the value if the line is too narrow. */
-function Line({ name, help, plain = false, children }: LineProps) {
+function Line({ name, plain = false, children }: LineProps) {
   return (
-    <div className="flex min-h-8 flex-wrap items-center gap-x-3 border-b border-line px-3 py-1 hover:bg-hover">
+    <div className="flex min-h-7 flex-wrap items-center gap-x-3 border-b border-line px-3 py-0.5 hover:bg-hover">
       <dt className={cx('w-32 shrink-0', plain ? 'text-sm' : 'font-mono text-xs')}>{name}</dt>
       <dd className="min-w-0 grow basis-48">{children}</dd>
-      <dd className="w-full text-xs text-ink-3 @[760px]:w-[44%]">{help}</dd>
     </div>
   );
 }

@@ -1,7 +1,7 @@
 'use client';
 
 import { Menu as Base } from '@base-ui/react/menu';
-import { Check, type LucideIcon } from 'lucide-react';
+import { Check, ChevronRight, type LucideIcon } from 'lucide-react';
 import { cx } from './cx';
 import type { ReactElement, ReactNode } from 'react';
 
@@ -29,14 +29,30 @@ export interface MenuItemProps {
 }
 
 export interface MenuChoiceProps<Value extends string> {
-  readonly label: ReactNode;
+  /** A submenu's own label makes this unnecessary. */
+  readonly label?: ReactNode;
   readonly value: Value;
   readonly onChange: (value: Value) => void;
   readonly options: readonly {
     readonly value: Value;
     readonly label: ReactNode;
     readonly icon?: LucideIcon;
+    readonly hint?: ReactNode;
+    readonly disabled?: boolean;
   }[];
+}
+
+export interface MenuToggleProps {
+  readonly checked: boolean;
+  readonly onChange: (checked: boolean) => void;
+  readonly disabled?: boolean;
+  readonly children: ReactNode;
+}
+
+export interface SubmenuProps {
+  readonly label: ReactNode;
+  readonly disabled?: boolean;
+  readonly children: ReactNode;
 }
 
 export const menuPopupClass =
@@ -80,12 +96,15 @@ export function MenuChoice<Value extends string>({
 }: MenuChoiceProps<Value>) {
   return (
     <Base.Group>
-      <Base.GroupLabel className="px-2 pt-1.5 pb-1 text-xs font-medium text-ink-3">{label}</Base.GroupLabel>
+      {label !== undefined && (
+        <Base.GroupLabel className="px-2 pt-1.5 pb-1 text-xs font-medium text-ink-3">{label}</Base.GroupLabel>
+      )}
       <Base.RadioGroup value={value} onValueChange={(next) => onChange(next as Value)}>
-        {options.map(({ value: item, label: text, icon: Icon }) => (
-          <Base.RadioItem key={item} value={item} closeOnClick className={menuRowClass}>
+        {options.map(({ value: item, label: text, icon: Icon, hint, disabled }) => (
+          <Base.RadioItem key={item} value={item} disabled={disabled} closeOnClick className={menuRowClass}>
             <span className="w-4">{Icon !== undefined && <Icon aria-hidden size={14} />}</span>
             <span className="grow">{text}</span>
+            {hint !== undefined && <span className="pl-4 text-xs text-ink-3">{hint}</span>}
             <Base.RadioItemIndicator>
               <Check aria-hidden size={14} className="text-accent-text" />
             </Base.RadioItemIndicator>
@@ -93,6 +112,37 @@ export function MenuChoice<Value extends string>({
         ))}
       </Base.RadioGroup>
     </Base.Group>
+  );
+}
+
+export function MenuToggle({ checked, onChange, disabled, children }: MenuToggleProps) {
+  return (
+    <Base.CheckboxItem
+      checked={checked}
+      onCheckedChange={(next) => onChange(next)}
+      disabled={disabled}
+      closeOnClick
+      className={menuRowClass}
+    >
+      <span className="w-4">{checked && <Check aria-hidden size={14} className="text-accent-text" />}</span>
+      {children}
+    </Base.CheckboxItem>
+  );
+}
+
+export function Submenu({ label, disabled, children }: SubmenuProps) {
+  return (
+    <Base.SubmenuRoot>
+      <Base.SubmenuTrigger disabled={disabled} className={cx(menuRowClass, 'pl-8 data-popup-open:bg-hover')}>
+        <span className="grow">{label}</span>
+        <ChevronRight aria-hidden size={14} className="text-ink-3" />
+      </Base.SubmenuTrigger>
+      <Base.Portal>
+        <Base.Positioner alignOffset={-4} className="z-50">
+          <Base.Popup className={menuPopupClass}>{children}</Base.Popup>
+        </Base.Positioner>
+      </Base.Portal>
+    </Base.SubmenuRoot>
   );
 }
 

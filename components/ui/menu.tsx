@@ -2,7 +2,7 @@
 
 import { cloneElement, useState } from 'react';
 import { onDemand, useOnDemand } from './on-demand';
-import type { MenuProps, MenuItemProps, MenuChoiceProps } from './menu-impl';
+import type { MenuProps, MenuItemProps, MenuChoiceProps, MenuToggleProps, SubmenuProps } from './menu-impl';
 
 const menus = onDemand(() => import('./menu-impl'));
 
@@ -26,6 +26,16 @@ export function MenuItem(props: MenuItemProps) {
 export function MenuChoice<Value extends string>(props: MenuChoiceProps<Value>) {
   const impl = useOnDemand(menus, true);
   return impl && <impl.MenuChoice {...props} />;
+}
+
+export function MenuToggle(props: MenuToggleProps) {
+  const impl = useOnDemand(menus, true);
+  return impl && <impl.MenuToggle {...props} />;
+}
+
+export function Submenu(props: SubmenuProps) {
+  const impl = useOnDemand(menus, true);
+  return impl && <impl.Submenu {...props} />;
 }
 
 export function MenuSeparator() {

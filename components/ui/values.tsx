@@ -80,20 +80,26 @@ export interface CopyProps {
   readonly className?: string;
 }
 
-export function CopyButton({ text, what, className }: CopyProps) {
-  const t = useTranslations('common');
+/** Returns whether a text has just been copied, and a function that copies one. */
+export function useCopy(): readonly [copied: boolean, copy: (text: string) => void] {
   const [copied, setCopied] = useState(false);
   useEffect(() => {
     if (!copied) return;
     const timer = setTimeout(() => setCopied(false), copiedMs);
     return () => clearTimeout(timer);
   }, [copied]);
+  return [copied, (text) => void copyText(text).then(setCopied)];
+}
+
+export function CopyButton({ text, what, className }: CopyProps) {
+  const t = useTranslations('common');
+  const [copied, copy] = useCopy();
   return (
     <Tooltip content={copied ? t('copied') : t('copyWhat', { what })}>
       <button
         type="button"
         aria-label={t('copyWhat', { what })}
-        onClick={() => void copyText(text).then(setCopied)}
+        onClick={() => copy(text)}
         className={cx(
           'inline-flex size-5 shrink-0 items-center justify-center rounded-base text-ink-3 hover:bg-hover hover:text-ink',
           className,

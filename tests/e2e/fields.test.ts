@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startMember } from '../support/member';
 import { Writer } from '../support/writer';
 import { axeFaultsLightAndDark } from './axe';
-import { overflowOf, pageUrl, screens } from './pages';
+import { chooseForValue, overflowOf, pageUrl, screens } from './pages';
 import { setStage, type Stage } from './scene';
 
 // The Fields view, the review of a change, and the editor's panels.
@@ -32,7 +32,7 @@ async function withValue(
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const input = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true });
-const showFields = (page: Page, name = 'Fields') => page.getByText(name, { exact: true }).click();
+const showFields = (page: Page, name = 'Fields') => chooseForValue(page, name);
 
 async function changedFields(page: Page): Promise<string[]> {
   await page.locator('.cm-changedLine').first().waitFor();

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { axeFaultsLightAndDark } from './axe';
-import { overflowOf, pageUrl, screens } from './pages';
+import { chooseForValue, overflowOf, pageUrl, screens } from './pages';
 import { setScene, type Scene } from './scene';
 
 // Binary values, edited as bytes.
@@ -85,7 +85,7 @@ test('a value too large to edit shows its first bytes, and is downloaded and rep
   await page.keyboard.type('00');
   await page.getByText('Offset 0x0 of 65536 bytes').waitFor();
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Download' }).click();
+  await chooseForValue(page, 'Download');
   const file = await readFile(await (await download).path());
   expect(file.equals(Buffer.from(large))).toBe(true);
   await page.getByLabel('File with the new value').setInputFiles({

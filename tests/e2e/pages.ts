@@ -52,6 +52,12 @@ export async function replaceValue(page: Page, path: string, text: string): Prom
   await page.keyboard.insertText(text);
 }
 
+/** Chooses an item of the value's menu. Several names lead through a submenu. */
+export async function chooseForValue(page: Page, ...names: readonly string[]): Promise<void> {
+  await page.getByRole('button', { name: /^(More value actions|值的更多操作)$/ }).click();
+  for (const name of names) await page.getByRole('menu').getByText(name, { exact: true }).click();
+}
+
 /** The problems that the overview shows: the worst one in its first line, the others in the list below. */
 export const problemsOn = (page: Page): Locator => page.locator('[data-problem]');
 

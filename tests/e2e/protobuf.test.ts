@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { orderBytes, shopFiles } from '../support/protobuf';
-import { replaceValue, valueText } from './pages';
+import { chooseForValue, replaceValue, valueText } from './pages';
 import { inTree, readOnlyCluster, setScene } from './scene';
 
 test('an added protobuf message type decodes the fields, which can then be edited and searched', async () => {
@@ -12,8 +12,7 @@ test('an added protobuf message type decodes the fields, which can then be edite
   await writer.set(path, Buffer.from(orderBytes));
   try {
     const addAndEdit = async (page: Page): Promise<void> => {
-      await page.getByRole('combobox', { name: 'Read as' }).click();
-      await page.getByRole('option', { name: 'Protobuf…' }).click();
+      await chooseForValue(page, 'Read as', 'Protobuf…');
       const dialog = page.getByRole('dialog');
       const add = dialog.locator('input[type=file]');
       const files = shopFiles.map(({ name, bytes }) => ({
@@ -51,8 +50,7 @@ test('an added protobuf message type decodes the fields, which can then be edite
 
     // Adding messages does not change the cluster, so a read-only cluster can have them too.
     await inTree(scene, readOnlyCluster, path, async (page) => {
-      await page.getByRole('combobox', { name: 'Read as' }).click();
-      await page.getByRole('option', { name: 'Protobuf…' }).click();
+      await chooseForValue(page, 'Read as', 'Protobuf…');
       await page.getByRole('dialog').getByText('No files yet').waitFor();
     });
   } finally {

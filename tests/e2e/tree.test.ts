@@ -123,7 +123,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
     });
   });
 
-  test('the row menu, format list and review open by keyboard, and focus moves to the next control', async () => {
+  test('the row menu, value menu and review open by keyboard, and focus moves to the next control', async () => {
     await writer().create('/keys', '{"a":1}');
     await inPage(async (page) => {
       await open(page, kind, '/keys');
@@ -136,13 +136,13 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
       await until('focus in the tree', async () =>
         (await tree.evaluate((element) => element === document.activeElement)) ? true : undefined,
       );
-      const formats = page.getByRole('combobox', { name: 'Show as' });
-      await formats.focus();
-      await page.keyboard.press('ArrowDown');
-      await page.getByRole('option', { name: 'Hex' }).waitFor();
+      const valueMenu = page.getByRole('button', { name: 'More value actions' });
+      await valueMenu.focus();
+      await page.keyboard.press('Enter');
+      await page.getByRole('menuitem', { name: 'Show as' }).waitFor();
       await page.keyboard.press('Escape');
-      await until('focus on the list', async () =>
-        (await formats.evaluate((element) => element === document.activeElement)) ? true : undefined,
+      await until('focus on the menu’s button', async () =>
+        (await valueMenu.evaluate((element) => element === document.activeElement)) ? true : undefined,
       );
       await beginEdit(page, '/keys');
       for (const key of ['Control+End', 'ArrowUp', 'End', '0']) await page.keyboard.press(key);

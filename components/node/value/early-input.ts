@@ -1,4 +1,6 @@
-/** A key, or pasted text. */
+import { isComposing } from '@/components/ui/composition';
+
+/** A key, or text that was pasted or composed. */
 export type EarlyInput = KeyboardEvent | string;
 
 /** Windows reports AltGr as Ctrl and Alt. */
@@ -19,7 +21,9 @@ export function collectInput(input: EarlyInput[]): () => void {
     input.push(value);
   };
   const onKey = (event: KeyboardEvent): void => {
-    const isInField = event.target instanceof Element && event.target.matches('input, textarea');
+    if (isComposing(event)) return;
+    const isInField =
+      event.target instanceof Element && event.target.matches('input, textarea:not([data-early-input])');
     if (isInField || event.key === 'Tab' || event.key === 'Escape') stop();
     else if (isForEditor(event)) take(event, event);
   };

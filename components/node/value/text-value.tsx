@@ -3,6 +3,7 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import { useOnDemand } from '@/components/ui/on-demand';
 import type { CodeEditorProps } from './code-editor';
+import { EarlyField } from './early-field';
 import { collectInput, type EarlyInput } from './early-input';
 import { EditorSkeleton, codeEditor } from './lazy-editors';
 import { isPlain } from './reader/plain';
@@ -41,7 +42,13 @@ export function TextValue({ begun, onBegin, onLeave, ...editor }: TextValueProps
     early.current.stop();
     return early.current.input.splice(0);
   };
-  if (inEditor && loaded !== null) {
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [composing, setComposing] = useState(false);
+  // Moving the focus would end a composition before its word is chosen, so the editor waits for it.
+  const isReady = inEditor && loaded !== null && !(composing && awaitsFocus);
+  const hasField = awaitsFocus && !isReady;
+  useLayoutEffect(() => field.current?.focus({ preventScroll: true }), [hasField]);
+  if (isReady) {
     const leave = (top: number): void => {
       spot.current = null;
       setScrollTop(top);
@@ -51,8 +58,7 @@ export function TextValue({ begun, onBegin, onLeave, ...editor }: TextValueProps
       <loaded.CodeEditor {...editor} startAt={() => spot.current} takeInput={takeInput} onLeave={leave} />
     );
   }
-  if (!plain) return <EditorSkeleton />;
-  return (
+  const reader = (
     <ValueReader
       text={text}
       shape={shape}
@@ -70,9 +76,23 @@ export function TextValue({ begun, onBegin, onLeave, ...editor }: TextValueProps
               // Retries if loading the editor failed.
               codeEditor.request();
               onBegin();
+              field.current?.focus({ preventScroll: true });
             }
       }
       onSave={editor.onSave}
     />
+  );
+  return (
+    <>
+      {plain ? reader : <EditorSkeleton />}
+      {hasField && (
+        <EarlyField
+          ref={field}
+          composing={composing}
+          onComposing={setComposing}
+          onText={(typed) => early.current.input.push(typed)}
+        />
+      )}
+    </>
   );
 }

@@ -33,6 +33,8 @@ export interface ValueDraft {
   readonly rebase: ValueSession['rebase'];
 }
 
+export type ShownValue = ValueDraft & { readonly draft: Draft };
+
 /** Holds the value of the current znode. The draft of a masked value appears once a user who can reveal it has done so. */
 export function useValueDraft(
   node: NodeResponse,

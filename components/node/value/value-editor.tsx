@@ -11,9 +11,10 @@ import { LazyFieldsView, LazyHexValue } from './lazy-editors';
 import { lineSeparatorOf } from './line-separator';
 import type { CaretPosition } from './reader/caret-position';
 import { TextValue } from './text-value';
-import type { ValueDraft } from './use-value-draft';
+import type { ShownValue, ValueDraft } from './use-value-draft';
 import { DraftErrorNote, ValueNotes } from './value-notes';
-import { hasFields, ValueToolbar } from './value-toolbar';
+import { ValueToolbar } from './value-toolbar';
+import { hasFields } from './view-items';
 
 export interface ValueTabProps {
   readonly cluster: ClusterView;
@@ -37,7 +38,7 @@ export function ValueEditor(props: ValueTabProps) {
 }
 
 interface DraftEditorProps extends ValueTabProps {
-  readonly value: ValueDraft & { readonly draft: Draft };
+  readonly value: ShownValue;
 }
 
 /** Texts with the same revision share an undo history. */
@@ -49,7 +50,6 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
   const readable = useReadablePath();
   const { draft } = value;
   const { shape } = draft;
-  const [wrapLines, setWrapLines] = useState(true);
   const [begun, setBegun] = useState(false);
   const [focusing, setFocusing] = useState(false);
   const editButton = useRef<HTMLButtonElement>(null);
@@ -79,13 +79,11 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
         value={value}
         mayEdit={readOnly === null}
         showsFields={showsFields}
-        wrapLines={wrapLines}
-        onWrapLines={setWrapLines}
         editButton={editButton}
         onBegin={begun || showsFields ? null : begin}
       />
       <ValueNotes draft={draft} mayEdit={readOnly === null} />
-      <div className="min-h-24 grow overflow-hidden">
+      <div className="relative min-h-24 grow overflow-hidden">
         {shape === 'hex' ? (
           <LazyHexValue
             key={String(draft.raw)}
@@ -116,7 +114,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
               editButton.current?.focus();
             }}
             shape={shape}
-            wrapLines={wrapLines}
+            wrapLines={value.choice.noWrap !== true}
             onChange={(text) => {
               setBegun(true);
               value.setText(text);

@@ -1,16 +1,22 @@
 'use client';
 
-import { CircleSlash2, Ellipsis, FoldVertical, UnfoldVertical } from 'lucide-react';
+import { CircleSlash2, Ellipsis, FoldVertical, UnfoldVertical, Upload } from 'lucide-react';
+import dynamic from 'next/dynamic';
+import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
-import { Menu, MenuItem } from '@/components/ui/menu';
+import { Menu, MenuItem, MenuSeparator } from '@/components/ui/menu';
 import { useToast } from '@/components/ui/toast';
 import { jsonTokens } from '@/lib/data/editing/stored-style';
-import { readOnlyCauseOf, storedTextOf, type Draft } from './draft';
+import { readOnlyCauseOf, storedTextOf } from './draft';
 import { canFormat, formatText } from './format-text';
 import { lineSeparatorOf } from './line-separator';
 import type { Shape } from './open-value';
-import type { ValueDraft } from './use-value-draft';
+import type { ShownValue } from './use-value-draft';
+import { DownloadItems, FileInput } from './value-file';
+import { ViewItems } from './view-items';
+
+const ProtobufDialog = dynamic(() => import('./protobuf/protobuf-dialog'), { ssr: false });
 
 /** Returns a function that indents a text, or reports why it cannot. */
 export function useFormat(): (shape: Shape, text: string, onDone: (text: string) => void) => void {
@@ -22,23 +28,47 @@ export function useFormat(): (shape: Shape, text: string, onDone: (text: string)
     );
 }
 
-/** The actions that change how a value is stored. */
-export function ValueMenu({ value, draft }: { readonly value: ValueDraft; readonly draft: Draft }) {
+/** The views of a value, its files, and the actions that change how it is stored. */
+export function ValueMenu({ value, mayEdit }: { readonly value: ShownValue; readonly mayEdit: boolean }) {
   const t = useTranslations('node.value');
+  const [choosesMessage, setChoosesMessage] = useState(false);
+  const file = useRef<HTMLInputElement>(null);
+  const { draft } = value;
   return (
-    <Menu align="end" trigger={<IconButton icon={Ellipsis} label={t('more')} />}>
-      {canFormat(draft.shape) && readOnlyCauseOf(draft) === null && (
-        <StyleItems value={value} draft={draft} />
+    <>
+      <Menu align="end" trigger={<IconButton icon={Ellipsis} label={t('more')} />}>
+        <ViewItems value={value} onProtobuf={() => setChoosesMessage(true)} />
+        <MenuSeparator />
+        <DownloadItems draft={draft} />
+        {mayEdit && (
+          <>
+            <MenuItem icon={Upload} onSelect={() => file.current?.click()}>
+              {t('file.upload')}
+            </MenuItem>
+            {canFormat(draft.shape) && readOnlyCauseOf(draft) === null && <StyleItems value={value} />}
+            <MenuItem icon={CircleSlash2} disabled={draft.stored === null} onSelect={value.setToNull}>
+              {t('setNull')}
+            </MenuItem>
+          </>
+        )}
+      </Menu>
+      {mayEdit && <FileInput ref={file} onFile={value.setBytes} />}
+      {choosesMessage && (
+        <ProtobufDialog
+          cluster={value.cluster}
+          path={draft.path}
+          bytes={draft.open.inner}
+          onClose={() => setChoosesMessage(false)}
+          onSaved={() => value.setForm(null)}
+        />
       )}
-      <MenuItem icon={CircleSlash2} disabled={draft.stored === null} onSelect={value.setToNull}>
-        {t('setNull')}
-      </MenuItem>
-    </Menu>
+    </>
   );
 }
 
 /** Is rendered only while the menu is open, because it reads the whole text. */
-function StyleItems({ value, draft }: { readonly value: ValueDraft; readonly draft: Draft }) {
+function StyleItems({ value }: { readonly value: ShownValue }) {
+  const { draft } = value;
   const t = useTranslations('editing.value');
   const format = useFormat();
   const text = storedTextOf(draft);

@@ -1,15 +1,15 @@
 'use client';
 
-import { Download, EyeOff, FilePen, FileQuestion } from 'lucide-react';
+import { Download, EyeOff, FilePen, FileQuestion, Upload } from 'lucide-react';
 import dynamic from 'next/dynamic';
-import { useEffect } from 'react';
+import { useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes } from '@/lib/base/format';
 import { EmptyState } from '@/components/ui/states';
-import { FileInput } from './file-buttons';
 import { ValueEditor, type ValueTabProps } from './value-editor';
+import { FileInput } from './value-file';
 import { ValueSkeleton } from './value-skeleton';
 
 const NoAccess = dynamic(() => import('@/components/editing/no-access').then((module) => module.NoAccess), {
@@ -21,6 +21,7 @@ export function ValueTab(props: ValueTabProps) {
   const { node, value, readOnly } = props;
   const t = useTranslations('node.value');
   const { draft } = value;
+  const file = useRef<HTMLInputElement>(null);
   useStart(props);
   if (draft === null && node.dataOmitted !== null) return <Omitted {...props} />;
   if (draft === null) return <ValueSkeleton />;
@@ -36,7 +37,10 @@ export function ValueTab(props: ValueTabProps) {
               <Button icon={FilePen} onClick={value.startFromNull}>
                 {t('setValue')}
               </Button>
-              <FileInput onFile={value.setBytes} />
+              <Button icon={Upload} onClick={() => file.current?.click()}>
+                {t('file.upload')}
+              </Button>
+              <FileInput ref={file} onFile={value.setBytes} />
             </>
           )
         }

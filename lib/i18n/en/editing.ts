@@ -67,12 +67,8 @@ export const editing = {
   },
   value: {
     unsaved: 'Unsaved changes',
-    view: 'View',
-    text: 'Text',
-    fields: 'Fields',
     storeIndented: 'Store indented',
     storeCompact: 'Store on one line',
-    layoutHint: 'Indented view: saving keeps the stored style',
     notEncodable: 'The text cannot be saved in this format. See the error below the editor.',
     reviewFailed: 'The review could not be loaded. Your draft is kept.',
     goToError: 'Go to error',

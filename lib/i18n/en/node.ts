@@ -11,10 +11,12 @@ export const node = {
     label: 'Path',
     back: 'Back to the tree',
     edit: 'Edit path as text',
+    correct: 'Correct path',
     go: 'Go',
     root: 'Root',
     what: 'path',
   },
+  url: { label: 'Parameters in the name', address: 'Address', user: 'User', resource: 'Service or path' },
   actions: {
     create: 'Create child',
     rename: 'Rename',
@@ -198,6 +200,7 @@ export const node = {
       'Read-only: packing it again ({packings}) would not produce the same bytes. Edit the raw bytes, or replace the value with a file.',
     fixedForm:
       'Read-only: {form} cannot be written back to the same bytes. Edit the raw bytes, or replace the value with a file.',
+    fields: 'Fields',
     layout: 'Indented view',
     fold: 'Fold',
     unfold: 'Unfold',
@@ -212,8 +215,7 @@ export const node = {
     },
     file: {
       download: 'Download',
-      stored: 'As stored',
-      unpacked: 'Unpacked',
+      unpacked: 'Download unpacked',
       upload: 'Replace with a file',
       field: 'File with the new value',
       tooLarge: 'The file is larger than {max}. Import it instead.',
@@ -226,8 +228,6 @@ export const node = {
     notUtf8: 'Not UTF-8. Edit it as bytes to avoid data loss.',
     endings: { lf: 'LF', crlf: 'CRLF', cr: 'CR', mixed: 'Mixed line endings' },
     raw: 'Raw bytes',
-    unraw: 'Decoded',
-    rawHint: 'Show the raw bytes, as ZooKeeper stores them',
     size: '{stored} stored',
     sizeInner: '{stored} stored, {inner} uncompressed',
     null: 'null',
@@ -246,7 +246,7 @@ export const node = {
     maskedNoRight: 'Viewing it requires the “reveal” permission.',
     reveal: 'Reveal value',
     format: 'Format',
-    formatHint: 'Format: changes only white space, and keeps every digit',
+    formatHint: 'Changes only white space, and keeps every digit',
     formatFailed: 'Formatting failed: {message}',
     faults: {
       hex: 'Not hex at character {at}. Enter two digits per byte, with optional white space.',
@@ -254,6 +254,8 @@ export const node = {
       form: 'The character at {at} cannot be written in this form',
     },
     edit: 'Edit',
+    copy: 'Copy',
+    earlyInput: 'Input while the editor loads',
     editor: 'Value of {path}',
     hex: {
       help: 'Type hex digits to replace bytes. F2 switches to the text column.',

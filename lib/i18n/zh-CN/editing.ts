@@ -69,12 +69,8 @@ export const editing: Translation<typeof source> = {
   },
   value: {
     unsaved: '有未保存的修改',
-    view: '视图',
-    text: '文本',
-    fields: '字段',
     storeIndented: '按缩进格式存储',
     storeCompact: '按单行格式存储',
-    layoutHint: '缩进视图：保存时保留原有的存储格式',
     notEncodable: '文本无法按此格式保存。请查看编辑器下方的错误。',
     reviewFailed: '无法加载检查页面。您的草稿已保留。',
     goToError: '转到错误',

@@ -1,0 +1,112 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { MenuChoice, MenuItem, MenuToggle, Submenu } from '@/components/ui/menu';
+import { encodings, type ValueForm } from '@/lib/data/values/decoded-value';
+import { storedTextOf, type Draft } from './draft';
+import { shapes, type OpenValue, type Shape } from './open-value';
+import { prettyPrintValue } from './pretty-print';
+import type { ShownValue } from './use-value-draft';
+
+export const hasFields = (shape: Shape): shape is 'json' | 'yaml' | 'properties' =>
+  shape === 'json' || shape === 'yaml' || shape === 'properties';
+
+/** Returns a function that names a form. A protobuf message is named without its package. */
+export function useFormName({ protobuf }: OpenValue): (form: ValueForm) => string {
+  const t = useTranslations('node.value.forms');
+  return (form) => (form === 'schema' ? protobuf?.hint.message.split('.').at(-1) : undefined) ?? t(form);
+}
+
+interface ViewItemsProps {
+  readonly value: ShownValue;
+  readonly onProtobuf: () => void;
+}
+
+/** The menu items that change how a value is shown. They are rendered only while the menu is open. */
+export function ViewItems({ value, onProtobuf }: ViewItemsProps) {
+  const t = useTranslations('node.value');
+  const { draft, choice, dirty } = value;
+  const { open, shape, stored, layout } = draft;
+  const showsFields = hasFields(shape) && choice.fields === true;
+  const showsText = shape !== 'hex' && !showsFields;
+  const canLayOut = layout !== null || (choice.asStored === true && canPrettyPrint(draft));
+  return (
+    <>
+      {hasFields(shape) && (
+        <MenuToggle checked={showsFields} onChange={(fields) => value.choose({ fields })}>
+          {t('fields')}
+        </MenuToggle>
+      )}
+      {showsText && canLayOut && (
+        <MenuToggle checked={layout !== null} onChange={value.setLayout}>
+          {t('layout')}
+        </MenuToggle>
+      )}
+      {showsText && (
+        <MenuToggle checked={choice.noWrap !== true} onChange={(wrap) => value.choose({ noWrap: !wrap })}>
+          {t('wrap')}
+        </MenuToggle>
+      )}
+      {(open.shape !== 'hex' || draft.raw || open.layers.length > 0) && (
+        <MenuToggle
+          checked={draft.raw || (shape === 'hex' && open.shape !== 'hex')}
+          disabled={dirty && (draft.raw || isDecoded(open))}
+          onChange={() => toggleRaw(value)}
+        >
+          {t('raw')}
+        </MenuToggle>
+      )}
+      <Submenu label={t('shape')}>
+        <MenuChoice<Shape>
+          value={shape}
+          onChange={value.setShape}
+          options={shapes.map((option) => ({
+            value: option,
+            label: t(`shapes.${option}`),
+            hint: option === open.shape ? t('detected') : undefined,
+            disabled: open.text === null && option !== 'hex' && option !== 'base64',
+          }))}
+        />
+      </Submenu>
+      {!draft.raw && stored !== null && stored.length > 0 && (
+        <FormItems value={value} onProtobuf={onProtobuf} />
+      )}
+    </>
+  );
+}
+
+const canPrettyPrint = (draft: Draft): boolean => prettyPrintValue(draft.shape, storedTextOf(draft)) !== null;
+
+/** Selects how to decode the bytes. Changing that would discard unsaved edits. */
+function FormItems({ value, onProtobuf }: ViewItemsProps) {
+  const t = useTranslations('node.value');
+  const protobuf = useTranslations('protobuf');
+  const { open, chosenForm: chosen } = value.draft;
+  const nameOf = useFormName(open);
+  const guess = chosen === null && open.form !== null ? nameOf(open.form) : null;
+  const forms = [...new Set([...open.otherForms, ...(chosen === null ? [] : [chosen]), ...encodings])];
+  return (
+    <Submenu label={t('form')} disabled={value.dirty}>
+      <MenuItem onSelect={onProtobuf}>{protobuf('open')}</MenuItem>
+      <MenuChoice<ValueForm | 'guess'>
+        value={chosen ?? 'guess'}
+        onChange={(form) => value.setForm(form === 'guess' ? null : form)}
+        options={[
+          { value: 'guess', label: guess ?? t('guess'), hint: guess === null ? undefined : t('detected') },
+          ...forms.map((form) => ({ value: form, label: nameOf(form) })),
+        ]}
+      />
+    </Submenu>
+  );
+}
+
+/** Switches between the stored bytes as hex and the decoded value. */
+function toggleRaw({ draft, setShape, setRaw }: ShownValue): void {
+  if (draft.raw || isDecoded(draft.open)) setRaw(!draft.raw);
+  else setShape(draft.shape === 'hex' ? draft.open.shape : 'hex');
+}
+
+/** Whether the shown text is anything other than the stored bytes as UTF-8. */
+function isDecoded({ layers, form }: OpenValue): boolean {
+  return layers.length > 0 || (form !== null && form !== 'utf-8');
+}
