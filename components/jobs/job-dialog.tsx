@@ -1,14 +1,18 @@
 'use client';
 
-import type { ComponentType } from 'react';
+import { useQueries } from '@tanstack/react-query';
+import { useEffect, useEffectEvent, useRef, useState, type ComponentType } from 'react';
 import { SystemWarnings } from '@/components/lenses/system-warnings';
 import type { ClusterView } from '@/lib/api/clusters';
+import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobRequest, JobRequestOf, JobView } from '@/lib/api/jobs';
-import { usePlannedJob } from '@/lib/queries/planned-job';
+import { lensWarningsQuery } from '@/lib/queries/lenses';
+import { useJobEnd, usePlannedJob } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
-import { JobWindow } from './job-window';
+import { JobWindow, type RequestForm } from './job-window';
 import { pathsToWarnAbout, subjectOfRequest } from './request-subject';
-import { useDoneToast } from './use-done-toast';
+import { useEarlyConfirm } from './use-early-confirm';
+import { useJobToasts } from './use-job-toasts';
 
 type CleanupRequest = JobRequestOf<'deleteChildren'>;
 
@@ -17,49 +21,117 @@ export interface JobDialogProps {
   readonly request: JobRequest;
   /** The time of the backup that the request restores, for the title until the plan arrives. */
   readonly backupAt?: number;
+  /** The user confirmed before the dialog had the focus. */
+  readonly isConfirmed?: boolean;
+  /** A confirmed job shows no dialog, unless it is slow, fails or needs a review. It checks for watchers instead. */
+  readonly isQuiet?: boolean;
+  readonly form?: RequestForm;
   readonly onClose: () => void;
   /** Returns to the form of a cleanup. */
   readonly onBack?: (request: CleanupRequest) => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
   readonly onDone: (view: JobView) => void;
+  /** Called after Undo in the toast, when the dialog is gone. */
+  readonly onUndone?: () => void;
 }
 
 /** Shows the plan first. Nothing changes until the user confirms. */
 export function JobDialog(props: JobDialogProps) {
-  const { cluster, request, backupAt, onClose, onBack, onDone, valueChange } = props;
-  const showDoneToast = useDoneToast();
-  const { view, step, error, plan, drop } = usePlannedJob(cluster.id, request, (done) => {
-    showDoneToast(done);
+  const { cluster, request, backupAt, form, isQuiet = false, onClose, onBack, onDone, onUndone } = props;
+  const toasts = useJobToasts();
+  const revision = form?.revision ?? '';
+  const job = usePlannedJob(cluster.id, form?.isValid === false ? null : request, revision);
+  const { view, step, error, drop } = job;
+  const scope = { warnedPaths: pathsToWarnAbout(request, cluster.id), checksWatchers: isQuiet };
+  const areWarningsRead = useQueries({
+    queries: scope.warnedPaths.map((path) => lensWarningsQuery(cluster.id, path)),
+  }).every(({ isPending, failureCount }) => !isPending || failureCount > 0);
+  const hasFailed = error !== null || ['failed', 'cancelled', 'interrupted'].includes(view?.state ?? '');
+  const early = useEarlyConfirm({
+    view,
+    step,
+    hasFailed: hasFailed || form?.isValid === false,
+    revision,
+    isConfirmed: props.isConfirmed === true,
+    scope,
+    // A mistyped destination must not create parents unnoticed.
+    isForeseen: (plan) =>
+      jobKindOf(plan.kind).isPredictable === true &&
+      (plan.newParents === undefined || form?.isTyped !== true),
+  });
+  useJobEnd(cluster.id, view, (done) => {
+    toasts.showDone(done, { areWatchersUnknown: early.review?.areWatchersUnknown, onUndone });
     // The dialog stays open, because it names the skipped children.
     if ((done.skipped?.children ?? 0) === 0) onDone(done);
   });
-  const close = () => {
+  const isUnderWay = view?.state === 'running' || (step.isPending && step.variables.step === 'run');
+  const isClosed = useRef(false);
+  useUnmount(() => {
+    const created = job.latest();
+    if (view?.state === 'running') toasts.adopt(Promise.resolve(view), null);
+    else if (isClosed.current || created === null || view?.state === 'done') return;
+    else if (isQuiet && (early.isWaiting || isUnderWay)) toasts.adopt(created, scope);
+  });
+  const leave = (then: () => void) => () => {
+    isClosed.current = true;
     drop();
-    onClose();
+    then();
   };
-  const back = (cleanup: CleanupRequest) => () => {
-    drop();
-    onBack?.(cleanup);
+  const plan = (next: JobRequest): void => {
+    early.forget();
+    job.plan(next);
   };
   // The user reviews the new plan, so it may cover a znode that was recreated.
   const planAgain = () => plan(request.kind === 'deleteTree' ? { ...request, czxid: undefined } : request);
+  const needsUser = hasFailed || step.isError || form?.isValid === false || Boolean(early.review?.reason);
+  if (!useIsShown(isQuiet, needsUser)) return null;
+  // A plan is not offered without its warnings, or while it is checked for an earlier confirmation.
+  const isHeld = view?.state === 'planned' && (!areWarningsRead || early.isWaiting);
   return (
     <JobWindow
       cluster={cluster}
-      subject={view ?? subjectOfRequest(request, backupAt)}
-      view={view}
+      subject={view ?? subjectOfRequest(request, cluster.id, backupAt)}
+      view={isHeld ? { ...view, state: 'planning' } : view}
       step={step}
       error={error}
+      early={early}
+      requestForm={form}
       onRetry={planAgain}
-      onClose={close}
-      onBack={onBack !== undefined && request.kind === 'deleteChildren' ? back(request) : undefined}
+      onClose={leave(onClose)}
+      onBack={onBack && request.kind === 'deleteChildren' ? leave(() => onBack(request)) : undefined}
       onPlan={planAgain}
       onStore={request.kind === 'import' ? () => plan({ ...request, asItIs: true }) : null}
       onUndo={null}
-      valueChange={valueChange}
-      warnings={pathsToWarnAbout(request, cluster.id).map((path) => (
+      valueChange={props.valueChange}
+      warnings={scope.warnedPaths.map((path) => (
         <SystemWarnings key={path} cluster={cluster.id} path={path} />
       ))}
     />
   );
+}
+
+const quietMs = 2_000;
+
+/** A quiet job shows its dialog once it needs the user or takes long, and from then on. */
+function useIsShown(isQuiet: boolean, needsUser: boolean): boolean {
+  const [isShown, setShown] = useState(!isQuiet);
+  if (needsUser && !isShown) setShown(true);
+  useEffect(() => {
+    const timer = setTimeout(() => setShown(true), quietMs);
+    return () => clearTimeout(timer);
+  }, []);
+  return isShown;
+}
+
+/** Ignores the trial unmount of React's development mode. */
+function useUnmount(callback: () => void): void {
+  const latest = useEffectEvent(callback);
+  const isMounted = useRef(false);
+  useEffect(() => {
+    isMounted.current = true;
+    return () => {
+      isMounted.current = false;
+      queueMicrotask(() => isMounted.current || latest());
+    };
+  }, []);
 }

@@ -11,19 +11,29 @@ import type { JobEffects as Effects } from '@/lib/api/jobs';
 import { useJobEffects } from '@/lib/queries/jobs';
 import { PathList } from './path-list';
 
+interface JobEffectsProps {
+  readonly cluster: string;
+  readonly id: string;
+  /** An earlier result, which is shown at once. */
+  readonly known: Effects | undefined;
+}
+
 /** Shows the watches and sessions that a plan affects. Members are queried only when the button is pressed. */
-export function JobEffects({ cluster, id }: { readonly cluster: string; readonly id: string }) {
+export function JobEffects({ cluster, id, known }: JobEffectsProps) {
   const t = useTranslations('jobs.effects');
   const read = useJobEffects(cluster, id);
+  const effects = read.data ?? known;
   return (
     <section className="flex flex-col gap-2 text-sm">
       <div className="flex flex-wrap items-center gap-2">
-        <Button icon={Eye} busy={read.isPending} title={t('cost')} onClick={() => read.mutate()}>
-          {t('read')}
-        </Button>
-        {read.data && (
+        {known === undefined && (
+          <Button icon={Eye} busy={read.isPending} title={t('cost')} onClick={() => read.mutate()}>
+            {t('read')}
+          </Button>
+        )}
+        {effects && (
           <RefreshControl
-            at={read.data.at}
+            at={effects.at}
             busy={read.isPending}
             cost={t('cost')}
             onRefresh={() => read.mutate()}
@@ -31,7 +41,7 @@ export function JobEffects({ cluster, id }: { readonly cluster: string; readonly
         )}
       </div>
       {read.error !== null && <ErrorNote error={read.error} />}
-      <div role="status">{read.data && <EffectsReport cluster={cluster} effects={read.data} />}</div>
+      <div role="status">{effects && <EffectsReport cluster={cluster} effects={effects} />}</div>
     </section>
   );
 }
@@ -42,7 +52,11 @@ function EffectsReport({ cluster, effects }: { readonly cluster: string; readonl
   return (
     <div className="flex flex-col gap-2">
       <ReadingNotes sources={effects.sources} />
-      <p className="font-medium">{t('watches', { watches, znodes: watchedPaths, sessions })}</p>
+      <p className="font-medium">
+        {watches === 0 && !effects.isComplete
+          ? t('unknown')
+          : t('watches', { watches, znodes: watchedPaths, sessions })}
+      </p>
       {paths.length > 0 && (
         <PathList
           label={t('watched')}

@@ -1,6 +1,6 @@
 'use client';
 
-import { Copy, EyeOff, Gauge, Lock, Repeat, Replace, Undo2, Zap } from 'lucide-react';
+import { Copy, EyeOff, FolderPlus, Gauge, Lock, Repeat, Replace, Undo2, Zap } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { CertaintyNote } from '@/components/ui/certainty-note';
 import { MissingParts } from '@/components/ui/missing-parts';
@@ -14,6 +14,7 @@ import { Warning } from './warning';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
 import { jobKindOf, ruleKindOf } from '@/lib/api/job-kinds';
+import { undoCoverage } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
 
 /** Shows the progress of planning: the znodes read so far, and the total if it is known. */
@@ -38,10 +39,20 @@ export function Planning({ read, expected }: Pick<JobView, 'read' | 'expected'>)
 export function JobFacts({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
+  const { newParents = [] } = view;
   const { ephemerals, createsText } = jobKindOf(view.kind);
   return (
     <div className="flex flex-col gap-3 text-sm">
       <Summary view={view} />
+      <Warning
+        isNote
+        icon={FolderPlus}
+        count={tenseOf(view) === 'ahead' ? newParents.length : 0}
+        words={t('copy.parents', { count: newParents.length })}
+        next={t('copy.parentsHow')}
+      >
+        {newParents.map((path) => ({ path, note: null }))}
+      </Warning>
       <SkippedChildren view={view} />
       <QuotaChanges view={view} />
       {tenseOf(view) === 'ahead' && <Origin view={view} />}
@@ -252,13 +263,4 @@ function Forecast({ view }: { readonly view: JobView }) {
       {t(`undo.${undoCoverage(view)}`)}
     </>
   );
-}
-
-function undoCoverage({ undo, ops, items, lostCount, ...view }: JobView) {
-  // Undoing a create or an ACL change needs no stored values.
-  const needsValues = ops.delete > 0 || ops.set > 0;
-  if (undo.kept !== 'all' && (undo.kept !== 'versions' || needsValues)) return undo.kept;
-  const ephemerals = jobKindOf(view.kind).ephemerals === 'delete' ? view.ephemeralCount : 0;
-  const lost = lostCount + ephemerals;
-  return lost === 0 ? 'all' : lost < items ? 'some' : 'none';
 }

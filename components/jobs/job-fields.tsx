@@ -4,6 +4,7 @@ import { useTranslations } from 'use-intl';
 import { Field, Input } from '@/components/ui/input';
 import { SubmitFields } from '@/components/ui/submit-fields';
 import { Switch } from '@/components/ui/switch';
+import { TypedField } from '@/components/ui/typed-field';
 import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobView } from '@/lib/api/jobs';
 import type { JobForm } from './use-job-form';
@@ -24,14 +25,12 @@ export function RunFields({ view, form }: RunFieldsProps) {
           {t('lockoutConfirm')}
         </Switch>
       )}
-      {expected !== null && (
-        <Field
-          label={<span className="wrap-anywhere">{t('confirmLabel', { name: expected })}</span>}
-          help={jobKindOf(view.kind).isDeletion ? undefined : t('confirmHelp', { count: view.ops.delete })}
-        >
-          <Input mono value={form.typed} onChange={(event) => enter({ typed: event.target.value })} />
-        </Field>
-      )}
+      <TypedField
+        expected={expected}
+        value={form.typed}
+        onChange={(typed) => enter({ typed })}
+        help={jobKindOf(view.kind).isDeletion ? undefined : t('confirmHelp', { count: view.ops.delete })}
+      />
       <SubmitFields submission={form.submission} />
     </>
   );

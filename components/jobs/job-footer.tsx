@@ -1,7 +1,7 @@
 'use client';
 
-import { Download } from 'lucide-react';
-import type { RefObject } from 'react';
+import { Download, LoaderCircle } from 'lucide-react';
+import type { KeyboardEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ConfirmButton } from '@/components/ui/confirm-button';
@@ -12,9 +12,12 @@ import type { JobView } from '@/lib/api/jobs';
 import type { Downloads } from '@/lib/queries/download';
 import { jobPlanUrl, jobReportUrl } from '@/lib/queries/jobs';
 import { isAhead, purposeOf, shownCountOf } from './job-subject';
+import type { EarlyConfirm } from './use-early-confirm';
 import type { JobForm } from './use-job-form';
 
 export interface JobActions {
+  /** Absent for a job that was planned elsewhere. */
+  readonly early?: EarlyConfirm;
   readonly onClose: () => void;
   /** Returns to the form that made the request. */
   readonly onBack?: (() => void) | undefined;
@@ -31,7 +34,7 @@ interface JobFooterProps extends JobActions {
   readonly view: JobView | undefined;
   readonly form: JobForm;
   readonly busy: boolean;
-  readonly cancelRef: RefObject<HTMLButtonElement | null>;
+  readonly isPlanning: boolean;
   readonly linkTo: Downloads['linkTo'];
 }
 
@@ -39,14 +42,18 @@ interface JobFooterProps extends JobActions {
 const cancelKey = 'cancel';
 
 export function JobFooter(props: JobFooterProps) {
-  const { view, form, busy, cancelRef, onClose, onPlan, onStore, onUndo } = props;
+  const { view, form, busy, early, onClose, onPlan, onStore, onUndo } = props;
   const t = useTranslations('jobs');
   const common = useTranslations('common');
-  if (view?.state === 'planning' || view?.state === 'running') {
+  if ((view?.state === 'planning' && early === undefined) || view?.state === 'running') {
     return (
       <>
-        {view.state === 'running' && <Button onClick={onClose}>{t('hide')}</Button>}
-        <Button key={cancelKey} ref={cancelRef} onClick={form.stop}>
+        {view.state === 'running' && (
+          <Button data-cancel onClick={onClose}>
+            {t('hide')}
+          </Button>
+        )}
+        <Button key={cancelKey} data-cancel onClick={form.stop}>
           {t('stop')}
         </Button>
       </>
@@ -68,8 +75,12 @@ export function JobFooter(props: JobFooterProps) {
       {view?.state === 'planned' && props.onBack !== undefined && (
         <Button onClick={props.onBack}>{t('cleanup.back')}</Button>
       )}
-      <Button key={cancelKey} ref={cancelRef} onClick={onClose}>
-        {common(view === undefined || (view.state === 'planned' && view.items > 0) ? 'cancel' : 'close')}
+      <Button key={cancelKey} data-cancel onClick={onClose}>
+        {common(
+          view === undefined || props.isPlanning || (view.state === 'planned' && view.items > 0)
+            ? 'cancel'
+            : 'close',
+        )}
       </Button>
       {ended && view.state !== 'done' && !form.canRun && onPlan !== null && (
         <Button tone={isStorable ? 'default' : 'primary'} onClick={onPlan}>
@@ -81,7 +92,7 @@ export function JobFooter(props: JobFooterProps) {
           {t('storeAsItIs')}
         </Button>
       )}
-      {view !== undefined && <MainButtons {...props} view={view} />}
+      <MainButtons {...props} />
     </>
   );
 }
@@ -105,9 +116,28 @@ function FileLink({ view, linkTo }: Pick<JobFooterProps, 'linkTo'> & { readonly 
   );
 }
 
-function MainButtons({ cluster, view, form, busy }: JobFooterProps & { readonly view: JobView }) {
+/** The Enter that opened the dialog may still be held down. */
+function ignoreRepeat(event: KeyboardEvent): void {
+  if (event.repeat && event.key === 'Enter') event.preventDefault();
+}
+
+function MainButtons({ cluster, view, form, busy, early, isPlanning }: JobFooterProps) {
   const t = useTranslations('jobs');
   const { submission, decision } = form;
+  // The same element as the button below, so that it keeps the focus when the plan arrives.
+  if (isPlanning && early !== undefined)
+    return (
+      <SubmitButton
+        submission={{ ...submission, mode: 'direct', isReady: true }}
+        cluster={cluster}
+        icon={early.isWaiting ? LoaderCircle : undefined}
+        onKeyDown={ignoreRepeat}
+        onClick={early.confirm}
+      >
+        {t('confirm')}
+      </SubmitButton>
+    );
+  if (view === undefined) return null;
   if (view.mayDecide) {
     const pending = decision.isPending ? decision.variables.decision : null;
     return (
@@ -133,6 +163,7 @@ function MainButtons({ cluster, view, form, busy }: JobFooterProps & { readonly 
       cluster={cluster}
       danger={view.ops.delete > 0 && submission.mode !== 'request'}
       busy={busy}
+      onKeyDown={ignoreRepeat}
       onClick={() => form.run()}
     >
       {view.resumable ? t('resume') : t(`run.${purposeOf(view)}`, { count: shownCountOf(view, view.items) })}

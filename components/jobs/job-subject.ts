@@ -1,9 +1,10 @@
+import { isRename } from '@/components/ui/change-kinds';
 import type { JobKind } from '@/lib/api/job-kinds';
 import type { JobView } from '@/lib/api/jobs';
 
 /** What a job is about. A request already has enough of it for a title. */
-export type JobSubject = Pick<JobView, 'kind' | 'path' | 'roots' | 'undoes' | 'restoredTo'> &
-  Partial<Pick<JobView, 'copy' | 'cleanup' | 'ops' | 'items' | 'state'>>;
+export type JobSubject = Pick<JobView, 'cluster' | 'kind' | 'path' | 'roots' | 'undoes' | 'restoredTo'> &
+  Partial<Pick<JobView, 'copy' | 'newParents' | 'cleanup' | 'ops' | 'items' | 'state'>>;
 
 /** A job as users think of it. The API has one kind for an import and a restore, and one for all single changes. */
 export type JobPurpose =
@@ -11,12 +12,14 @@ export type JobPurpose =
   | 'create'
   | 'set'
   | 'acl'
+  | 'rename'
   | 'undoChange'
   | 'restoreBackup'
   | 'restoreTime'
   | 'restoreDeleted';
 
-export function purposeOf({ kind, path, undoes, restoredTo, ops }: JobSubject): JobPurpose {
+export function purposeOf({ cluster, kind, path, copy, undoes, restoredTo, ops }: JobSubject): JobPurpose {
+  if (kind === 'moveTree' && copy && isRename(copy, cluster)) return 'rename';
   if (restoredTo !== undefined) return kind === 'import' ? 'restoreBackup' : 'restoreTime';
   if (kind === 'undoChanges') {
     const { kinds, session, client, zxid } = undoes ?? {};
@@ -37,7 +40,8 @@ export function shownCountOf(subject: JobSubject, total: number): number {
   const purpose = purposeOf(subject);
   if (['moveTree', 'import', 'restoreBackup', 'restoreTime'].includes(purpose)) return total;
   const { create = 0, counter = 0, finalAcl = 0 } = subject.ops ?? {};
-  if (['create', 'copyTree', 'restoreDeleted'].includes(purpose)) return create;
+  if (['create', 'copyTree', 'restoreDeleted'].includes(purpose))
+    return create - (subject.newParents?.length ?? 0);
   return total > counter + finalAcl ? total - counter - finalAcl : total;
 }
 

@@ -1,6 +1,6 @@
 'use client';
 
-import { useRef, type ComponentType, type ReactNode } from 'react';
+import { type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNote } from '@/components/ui/states';
@@ -20,6 +20,7 @@ import { JobProgress } from './job-progress';
 import { isAhead, type JobSubject } from './job-subject';
 import { JobTargets } from './job-targets';
 import { UndoScope } from './undo-scope';
+import { useJobFocus } from './use-job-focus';
 import { useJobForm, type JobForm } from './use-job-form';
 import { useJobTitle } from './use-job-words';
 
@@ -33,41 +34,74 @@ export interface JobWindowProps extends JobActions {
   readonly onRetry: () => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
   readonly warnings?: ReactNode;
+  readonly requestForm?: RequestForm | undefined;
 }
 
-/** Shows a job from its plan to its report. Deletions require typing the name. Cancel has the initial focus. */
+/** Fields above the plan, in which the user changes the request until the job begins. */
+export interface RequestForm {
+  readonly fields: ReactNode;
+  readonly isValid: boolean;
+  /** Changes with the request. */
+  readonly revision: string;
+  /** The user entered the destination. */
+  readonly isTyped: boolean;
+}
+
+/** Shows a job from its plan to its report. */
 export function JobWindow(props: JobWindowProps) {
-  const { cluster, subject, view, step, error, onRetry, onClose } = props;
+  const { cluster, subject, view, step, error, early, requestForm, onRetry, onClose } = props;
+  const t = useTranslations('jobs');
   const downloads = useDownloads();
-  const cancel = useRef<HTMLButtonElement>(null);
   const form = useJobForm(cluster, view, step);
   const title = useJobTitle(subject);
+  const reason = view?.state === 'planned' ? early?.review?.reason : null;
+  // Somebody who follows a link to another's plan must not run it by accident.
+  const offersRun = early !== undefined || (view?.kind === 'restore' && view.proposal === undefined);
+  const { body, initialFocus, submit } = useJobFocus(
+    `${view?.id} ${view?.state} ${reason}`,
+    offersRun,
+    Boolean(reason),
+  );
+  const hasBegun =
+    view !== undefined && (view.state === 'running' || view.done > 0 || view.approval !== null);
+  const fields = hasBegun ? undefined : requestForm?.fields;
+  const isPlanning =
+    view === undefined ? error === null && requestForm?.isValid !== false : view.state === 'planning';
   return (
     <Dialog
       open
-      size="large"
+      size={requestForm === undefined ? 'large' : 'medium'}
       cluster={cluster}
       onOpenChange={(open) => !open && onClose()}
       title={<span className="wrap-anywhere">{title}</span>}
-      initialFocus={cancel}
+      initialFocus={initialFocus}
+      onSubmit={early && submit}
+      losesInput={hasBegun ? false : undefined}
       footer={
         <JobFooter
           {...props}
           form={form}
           busy={step.isPending}
           linkTo={downloads.linkTo}
-          cancelRef={cancel}
+          isPlanning={isPlanning}
         />
       }
     >
-      <div className="flex flex-col gap-3">
-        {view?.copy && <JobTargets cluster={cluster} copy={view.copy} />}
+      <div ref={body} className="flex flex-col gap-3">
+        {reason && (
+          <p
+            role="alert"
+            className="rounded-base bg-accent-soft px-3 py-2 text-sm font-medium text-accent-text"
+          >
+            {t(`notRun.${reason}`)}
+          </p>
+        )}
+        {fields}
+        {fields === undefined && view?.copy && <JobTargets cluster={cluster} copy={view.copy} />}
         {subject !== undefined && <UndoScope cluster={cluster.id} subject={subject} />}
         {view?.state !== 'done' && props.warnings}
         {error !== null && <ErrorNote error={error} onRetry={onRetry} />}
-        {((view === undefined && error === null) || view?.state === 'planning') && (
-          <Planning read={view?.read ?? 0} expected={view?.expected ?? null} />
-        )}
+        {isPlanning && <Planning read={view?.read ?? 0} expected={view?.expected ?? null} />}
         {view !== undefined && view.state !== 'planning' && <JobBody {...props} view={view} form={form} />}
         {[step.error, form.decision.error, downloads.error].map(
           (failure, index) => failure !== null && <ErrorNote key={index} error={failure} />,
@@ -81,6 +115,7 @@ function JobBody({
   cluster,
   view,
   form,
+  early,
   valueChange,
 }: JobWindowProps & { readonly view: JobView; readonly form: JobForm }) {
   const t = useTranslations('jobs');
@@ -94,7 +129,7 @@ function JobBody({
       {(items > 0 || view.error === null) && <JobFacts view={view} />}
       {items > 0 && <JobItems cluster={cluster.id} view={view} valueChange={valueChange} />}
       {(form.canRun || view.mayDecide) && view.ops.delete > 0 && (
-        <JobEffects key={id} cluster={cluster.id} id={id} />
+        <JobEffects key={id} cluster={cluster.id} id={id} known={early?.review?.effects} />
       )}
       {form.canRun && <RunFields view={view} form={form} />}
       {view.mayDecide && <CommentField form={form} />}

@@ -8,7 +8,7 @@ import { useJob, useJobStep } from '@/lib/queries/jobs';
 import { useJobEnd } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { JobWindow } from './job-window';
-import { useDoneToast } from './use-done-toast';
+import { useJobToasts } from './use-job-toasts';
 
 export interface OpenedJobProps {
   readonly cluster: ClusterView;
@@ -24,7 +24,7 @@ export function OpenedJob({ cluster, id, onClose, onUndo, valueChange }: OpenedJ
   const job = useJob(cluster.id, id);
   const step = useJobStep(cluster.id);
   const view = job.data;
-  useJobEnd(cluster.id, view, useDoneToast());
+  useJobEnd(cluster.id, view, useJobToasts().showDone);
   return (
     <JobWindow
       cluster={cluster}

@@ -27,11 +27,17 @@ function originOf(request: JobRequest, backupAt?: number): Pick<JobSubject, 'res
 }
 
 /** Returns undefined for the undo of a job, whose path only the server knows. */
-export function subjectOfRequest(request: JobRequest, backupAt?: number): JobSubject | undefined {
+export function subjectOfRequest(
+  request: JobRequest,
+  cluster: string,
+  backupAt?: number,
+): JobSubject | undefined {
   const { kind } = request;
   const paths = requestPathsOf(kind).titlePaths(request);
   const [path] = paths;
-  return path === undefined ? undefined : { kind, path, roots: paths.length, ...originOf(request, backupAt) };
+  return path === undefined
+    ? undefined
+    : { cluster, kind, path, roots: paths.length, ...originOf(request, backupAt) };
 }
 
 /** Returns the first few paths that the job deletes from this cluster, to show warnings for them. */

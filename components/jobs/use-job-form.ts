@@ -4,18 +4,13 @@ import { useRef, useState } from 'react';
 import { reasonMissing } from '@/components/ui/reason-field';
 import type { SubmitState } from '@/components/ui/submit-fields';
 import type { ClusterView } from '@/lib/api/clusters';
-import { jobKindOf } from '@/lib/api/job-kinds';
+import { confirmOf, textToType } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
-import { confirms, nameToType } from '@/lib/base/typed-name';
-import { nodeName } from '@/lib/protocol/path';
+import { confirms } from '@/lib/base/typed-name';
 import { useDecision } from '@/lib/queries/approvals';
+import { useNamedCluster } from '@/lib/queries/clusters';
+import { sourceClusterOf } from '@/lib/queries/job-review';
 import type { useJobStep } from '@/lib/queries/jobs';
-
-/** Returns the text that confirms a deletion to the server: the znode's name, or the number of roots. */
-function confirmOf(view: JobView): string | null {
-  if (view.ops.delete === 0 || !jobKindOf(view.kind).confirmsDeletes) return null;
-  return view.roots === 1 ? nodeName(view.path) || '/' : String(view.roots);
-}
 
 export type JobForm = ReturnType<typeof useJobForm>;
 
@@ -36,15 +31,17 @@ export function useJobForm(
   const commentRef = useRef<HTMLInputElement>(null);
   const decision = useDecision(cluster.id);
   const { typed, reason, allowLockout, comment } = entered;
-  const confirm = view === undefined ? null : confirmOf(view);
-  // Typing "/" would not show that the user has noticed the deletions.
-  const expected = confirm && ((confirm === '/' ? null : nameToType(confirm)) ?? String(view?.ops.delete));
+  const source = useNamedCluster(
+    view && sourceClusterOf(view) !== cluster.id ? sourceClusterOf(view) : undefined,
+  );
+  const expected =
+    view === undefined ? null : textToType(view, cluster.production || source?.production === true);
   const isRunnable = view !== undefined && view.items > 0 && (view.state === 'planned' || view.resumable);
   const mustAsk = view?.needsApproval === true && view.approval === null;
   const id = view?.id ?? '';
   const enter = (change: Partial<typeof entered>) => setEntered((before) => ({ ...before, ...change }));
   const mode = !mustAsk ? 'direct' : entered.isEmergency ? 'emergency' : 'request';
-  const isReasonRequired = cluster.requireReason || mode === 'emergency';
+  const isReasonRequired = cluster.requireReason || source?.requireReason === true || mode === 'emergency';
   const submission: SubmitState = {
     mode,
     setEmergency: (isEmergency) => enter({ isEmergency }),
@@ -67,7 +64,8 @@ export function useJobForm(
     lacksComment: lacksComment && comment.trim() === '',
     commentRef,
     decision,
-    run: () => step.mutate({ id, step: 'run', confirm: confirm ?? undefined, allowLockout, without, reason }),
+    run: () =>
+      step.mutate({ id, step: 'run', confirm: view && confirmOf(view), allowLockout, without, reason }),
     stop: () => step.mutate({ id, step: 'stop' }),
     approve: () => decision.mutate({ id, decision: 'approve', note: comment }),
     reject: () => {

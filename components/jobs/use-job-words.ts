@@ -5,8 +5,12 @@ import { useTranslations } from 'use-intl';
 import { useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
 import { useDisplay } from '@/components/ui/display';
 import { useNow } from '@/components/ui/now';
+import { useReadablePath } from '@/components/ui/readable-path';
+import { jobKindOf } from '@/lib/api/job-kinds';
+import type { JobView } from '@/lib/api/jobs';
 import { formatTime } from '@/lib/base/format';
 import { visibleName } from '@/lib/base/visible-name';
+import { joinPath, nodeName } from '@/lib/protocol/path';
 import { isAhead, purposeOf, shownCountOf, type JobSubject } from './job-subject';
 
 /** Names a job. Only one that has completed is named in the past tense, like the change that it made. */
@@ -47,15 +51,41 @@ export function useJobTitle(subject: JobSubject | undefined): string {
   const undoneText = useUndoneText();
   const { zone } = useDisplay();
   const now = useNow();
+  const readable = useReadablePath();
   if (subject === undefined) return t('one');
-  if (!isAhead(subject)) return `${action(subject).label} · ${visibleName(subject.path)}`;
+  if (!isAhead(subject)) return `${action(subject).label} · ${readable(subject.path)}`;
   const { roots, restoredTo, copy } = subject;
   const purpose = purposeOf(subject);
   if (purpose === 'undoChanges' || purpose === 'undoChange' || purpose === 'restore')
     return t('titles.undo', { what: visibleName(undoneText(subject)) });
-  const path = roots > 1 ? t('subtrees', { count: roots }) : visibleName(copy?.from.path ?? subject.path);
+  const path =
+    roots > 1
+      ? t(jobKindOf(subject.kind).access === 'acl' ? 'subtrees' : 'znodes', { count: roots })
+      : readable(copy?.from.path ?? subject.path);
   return t(`titles.${purpose}`, {
     path,
     time: restoredTo === undefined ? '' : formatTime(restoredTo, now, zone),
   });
+}
+
+/** Returns the text of a finished job's toast. */
+export function useDoneText(): (view: JobView) => { title: string; detail?: string } {
+  const t = useTranslations('jobs.done');
+  const readable = useReadablePath();
+  return (view) => {
+    const purpose = purposeOf(view);
+    const { copy, path } = view;
+    const count = shownCountOf(view, view.done);
+    if (purpose === 'deleteTree' && view.items === 1)
+      return { title: t('deleteOne', { path: readable(view.sample[0]?.path ?? path) }) };
+    if (copy === null) return { title: t(purpose, { count, from: '', to: '' }), detail: readable(path) };
+    const shown = (one: string): string => readable(purpose === 'rename' ? nodeName(one) : one);
+    const to = copy.into ? joinPath(copy.to, '…') : copy.to;
+    const route = { count, from: shown(copy.from.path), to: shown(to) };
+    const isLocal = copy.from.cluster === view.cluster;
+    return {
+      title: t(purpose, route),
+      detail: isLocal ? undefined : `${copy.from.cluster} → ${view.cluster}`,
+    };
+  };
 }

@@ -1,15 +1,16 @@
 'use client';
 
+import { useQuery } from '@tanstack/react-query';
 import { TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
-import { useLensWarnings } from '@/lib/queries/lenses';
+import { lensWarningsQuery } from '@/lib/queries/lenses';
 import { CommandLine } from './command-line';
 
 /** Warns how deleting or changing a znode affects the system that owns it. Hidden if no system owns it. */
 export function SystemWarnings({ cluster, path }: { readonly cluster: string; readonly path: string }) {
   const t = useTranslations('lenses');
-  const { data } = useLensWarnings(cluster, path);
+  const { data } = useQuery(lensWarningsQuery(cluster, path));
   if (data === undefined || data.warnings.length === 0) return null;
   return (
     <ul aria-label={t('warnings')} className="flex flex-col gap-2">

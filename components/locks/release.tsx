@@ -11,13 +11,16 @@ import { formatDuration } from '@/lib/base/format';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
+import { TypedField } from '@/components/ui/typed-field';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
+import { confirmOf, textToType } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
 import type { LockEntry, LockOwner } from '@/lib/api/locks';
+import { confirms } from '@/lib/base/typed-name';
 import { joinPath } from '@/lib/protocol/path';
-import { usePlannedJob } from '@/lib/queries/planned-job';
+import { useJobEnd, usePlannedJob } from '@/lib/queries/planned-job';
 import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { deleteCommands } from '@/lib/shell/changes';
@@ -48,16 +51,18 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
   const toast = useToast();
   const cancel = useRef<HTMLButtonElement>(null);
   const [reason, setReason] = useState('');
+  const [typed, setTyped] = useState('');
   const { path, holder } = release;
   const znode = joinPath(path, holder.name);
-  const { view, step, error, drop } = usePlannedJob(
-    cluster.id,
-    { kind: 'deleteTree', paths: [znode], czxid: holder.czxid ?? undefined },
-    () => {
-      toast({ tone: 'good', title: t('done'), detail: readable(path) });
-      onDone();
-    },
-  );
+  const { view, step, error, drop } = usePlannedJob(cluster.id, {
+    kind: 'deleteTree',
+    paths: [znode],
+    czxid: holder.czxid ?? undefined,
+  });
+  useJobEnd(cluster.id, view, () => {
+    toast({ tone: 'good', title: t('done'), detail: path });
+    onDone();
+  });
   const state = view?.state;
   const close = (): void => {
     drop();
@@ -70,13 +75,16 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
   const isGone = (isApiError(error) && meansGone(error)) || (view !== undefined && foundNothing(view));
   const needsApproval = view?.needsApproval === true;
   const isReasonRequired = cluster.requireReason || needsApproval;
+  const expected = view === undefined || state === 'planning' ? null : textToType(view, cluster.production);
+  const isReady =
+    (expected === null || confirms(typed, expected)) && !reasonMissing(isReasonRequired, reason);
   const run = () =>
     view !== undefined &&
     step.mutate(
       {
         id: view.id,
         step: 'run',
-        confirm: holder.name,
+        confirm: confirmOf(view),
         allowLockout: false,
         reason,
         without: needsApproval ? 'ask' : undefined,
@@ -99,7 +107,7 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
             danger={!needsApproval}
             cluster={cluster}
             busy={step.isPending || state === 'running'}
-            disabled={state !== 'planned' || view?.items === 0 || reasonMissing(isReasonRequired, reason)}
+            disabled={state !== 'planned' || view?.items === 0 || !isReady}
             onClick={run}
           >
             {t(needsApproval ? 'ask' : 'run')}
@@ -112,6 +120,7 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
         <Consequence holder={holder} />
         {isGone ? <p role="alert">{t('gone')}</p> : <Problems errors={[error, step.error]} view={view} />}
         {needsApproval && <p>{t('needsApproval')}</p>}
+        <TypedField expected={expected} value={typed} onChange={setTyped} />
         <ReasonField required={isReasonRequired} value={reason} onChange={setReason} />
         <EquivalentCommands cluster={cluster} commands={() => deleteCommands(znode)} />
       </div>

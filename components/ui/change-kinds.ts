@@ -21,8 +21,9 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import { useTranslations } from 'use-intl';
-import type { ChangeKind } from '@/lib/api/changes';
+import type { ChangeKind, CopyEndpoints } from '@/lib/api/changes';
 import type { ZnodeEventKind } from '@/lib/api/live';
+import { parentPath } from '@/lib/protocol/path';
 import type { Tone } from './badge';
 
 /** What happened, as every list of changes names and marks it. */
@@ -32,7 +33,7 @@ export interface ChangeAction {
   readonly tone: Tone;
 }
 
-type ActionKind = ChangeKind | 'children' | 'restoreBackup' | 'restoreTime';
+type ActionKind = ChangeKind | 'children' | 'rename' | 'restoreBackup' | 'restoreTime';
 
 const marks: Readonly<Record<ActionKind, readonly [LucideIcon, Tone]>> = {
   create: [CirclePlus, 'good'],
@@ -53,6 +54,7 @@ const marks: Readonly<Record<ActionKind, readonly [LucideIcon, Tone]>> = {
   restart: [RotateCw, 'neutral'],
   copyTree: [Copy, 'good'],
   moveTree: [FolderInput, 'accent'],
+  rename: [PencilLine, 'accent'],
   import: [FileInput, 'accent'],
   restoreBackup: [ArchiveRestore, 'accent'],
   restoreTime: [ArchiveRestore, 'accent'],
@@ -70,6 +72,10 @@ const eventKinds: Readonly<Record<ZnodeEventKind, ActionKind>> = {
   childrenChanged: 'children',
   aclChanged: 'acl',
 };
+
+/** Whether a move to `cluster` changes only the name. */
+export const isRename = ({ from, to, into }: CopyEndpoints, cluster: string): boolean =>
+  !into && from.cluster === cluster && parentPath(from.path) === parentPath(to);
 
 /** Distinguishes a restore from the import or the undo that performs it. */
 export function actionKindOf(kind: ChangeKind, restoredTo: number | undefined): ActionKind {

@@ -12,7 +12,7 @@ interface JobKindDefinition {
    * its operation. A `singleChange` is only a job so that it can wait for approval, and needs what a direct change needs.
    */
   readonly access: Extract<RolePermission, 'jobs' | 'delete' | 'acl'> | 'singleChange';
-  /** Whether the user must type a name before a plan with deletes runs. */
+  /** Whether a plan with deletes needs `confirm`. job-risk.ts decides whether the user must type it. */
   readonly confirmsDeletes: boolean;
   /** Whether it writes values from the recorder, which ignores ACLs. With `marked`, such items have `isRecorded`. */
   readonly recordedValues: 'none' | 'marked' | 'all';
@@ -30,6 +30,8 @@ interface JobKindDefinition {
   readonly warnsWhenOpened: boolean;
   /** All items are sent in one transaction, so all are applied or none. */
   readonly isAtomic?: true;
+  /** The request alone says what the plan does, so the user may confirm before the plan arrives. */
+  readonly isPredictable?: true;
   /** The key in the `jobs` catalogue for a plan without items, if the general text does not fit. */
   readonly emptyText?: 'cleanup.nothing';
   /** The key in the `jobs` catalogue for a note about the znodes that a plan creates. */
@@ -45,6 +47,7 @@ const noPaths = (): readonly string[] => [];
 
 export const jobKindTable = {
   deleteTree: {
+    isPredictable: true,
     access: 'delete',
     confirmsDeletes: true,
     recordedValues: 'none',
@@ -67,6 +70,7 @@ export const jobKindTable = {
     warnsWhenOpened: false,
   },
   copyTree: {
+    isPredictable: true,
     access: 'jobs',
     confirmsDeletes: true,
     recordedValues: 'none',
@@ -78,6 +82,7 @@ export const jobKindTable = {
     warnsWhenOpened: false,
   },
   moveTree: {
+    isPredictable: true,
     access: 'jobs',
     confirmsDeletes: true,
     recordedValues: 'none',
@@ -101,6 +106,7 @@ export const jobKindTable = {
     createsText: 'beginAnew',
   },
   restore: {
+    isPredictable: true,
     access: 'jobs',
     // It deletes only what the undone job created.
     confirmsDeletes: false,

@@ -13,6 +13,8 @@ const copyFields = {
   from: z.object({ cluster: z.string().max(100), paths }),
   to: znodePath,
   into: z.boolean().default(false),
+  /** Creates the missing parents of the destination, with the ACL of the first copy. */
+  parents: z.boolean().optional(),
 };
 /** A change of one znode, conditional on the version that the user saw. */
 const plannedChange = z.discriminatedUnion('op', [

@@ -184,6 +184,8 @@ export const jobView = z.object({
   path: z.string(),
   roots: z.int(),
   copy: copyEndpoints.nullable().default(null),
+  /** The missing parents that a copy or move creates. */
+  newParents: z.array(z.string()).optional(),
   undoes: undoScope.optional(),
   /** For an import, the time of the backup that it restores. For `undoChanges`, the point in time. */
   restoredTo: epochMs.optional(),
@@ -308,6 +310,8 @@ export const jobView = z.object({
   proposal: userNote.optional(),
   /** The caller may approve or reject the job. */
   mayDecide: z.boolean().default(false),
+  /** The job is done, and the caller has the permissions to undo it. */
+  mayUndo: z.boolean().default(false),
   /** The caller made the plan, or requested its approval. */
   isOwn: z.boolean().default(false),
   done: z.int(),
@@ -362,7 +366,9 @@ export type JobItemResponse = z.infer<typeof jobItemResponse>;
 
 /** POST /jobs/:id/effects: queries the members for the clients that the plan affects. It changes nothing. */
 export const jobEffects = readingHead.extend({
-  /** Data watches on the znodes that are created, set or deleted. */
+  /** Every member listed all its watches. Otherwise the counts are lower bounds. */
+  isComplete: z.boolean(),
+  /** Other clients' data watches on the znodes that are created, set or deleted. */
   watches: z.int(),
   watchedPaths: z.int(),
   sessions: z.int(),
@@ -380,7 +386,10 @@ export const jobEffects = readingHead.extend({
 });
 export type JobEffects = z.infer<typeof jobEffects>;
 
-/** Destructive jobs need `confirm`: the user types the name of the root, or the number of roots. */
+/** With `ifCheap`, watches are only listed if the members count few of them. */
+export const jobEffectsQuery = z.object({ ifCheap: z.enum(['true', 'false']).optional() });
+
+/** Destructive jobs need `confirm`: the name of the root, or the number of roots. */
 export const jobRunRequest = z.strictObject({
   confirm: z.string().max(100_000).optional(),
   allowLockout: z.boolean().default(false),

@@ -10,9 +10,12 @@ const plain = (text: string): string =>
     .trim()
     .normalize();
 
-/** Returns the name without its invisible characters. Returns null if nothing is left, or if a letter misleads. */
+const typedLengthMax = 20;
+
+/** Returns the name without its invisible characters. Returns null if it is empty, long or encoded, or if a letter misleads. */
 export function nameToType(name: string): string | null {
   const text = plain(name);
+  if (text.length > typedLengthMax || /%[\da-f]{2}/i.test(text)) return null;
   return text === '' || hiddenParts(text).length > 0 ? null : text;
 }
 

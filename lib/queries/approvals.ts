@@ -1,14 +1,12 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { ApiError, errorStatus, type ApiErrorCode } from '@/lib/api/errors';
+import { confirmOf } from '@/lib/api/job-risk';
 import type { ApprovalRequest, JobRequest, JobView } from '@/lib/api/jobs';
-import { nodeName } from '@/lib/protocol/path';
 import { api, apiQuery } from './api';
-import { isInProgress, showJob, useInvalidateTree, waitingPollMs } from './jobs';
-import { pollBackoffMs } from './poll-backoff';
+import { followJob, isInProgress, showJob, useInvalidateTree, waitingPollMs } from './jobs';
 
 /** Requests approval for a change, follows the requests of a znode, and decides on them. */
 
-const planPollMaxMs = 400;
 const idlePollMs = 15_000;
 
 export interface ApprovalSubmission {
@@ -21,12 +19,7 @@ export interface ApprovalSubmission {
 
 /** Follows a job until it is neither being planned nor running. Throws its first error. */
 async function settled(first: JobView): Promise<JobView> {
-  let view = first;
-  for (let polls = 1; isInProgress(view); polls += 1) {
-    const waitMs = pollBackoffMs(planPollMaxMs, { dataUpdateCount: polls });
-    await new Promise((resolve) => setTimeout(resolve, waitMs));
-    view = await api('GET clusters/[cluster]/jobs/[id]', { cluster: view.cluster, id: view.id });
-  }
+  const view = await followJob(first);
   const failure = view.error ?? view.faults[0];
   if (failure === undefined) return view;
   if (['CHANGED', 'BADVERSION'].includes(failure.code))
@@ -44,13 +37,14 @@ async function submit(
   const job = { cluster, id: created.id };
   let submitted: JobView;
   try {
-    const { state, needsApproval, left, roots, path } = await settled(created);
+    const plan = await settled(created);
+    const { state, needsApproval, left } = plan;
     // Without this check, the next request would run a plan that needs no approval.
     if (state !== 'planned' || !needsApproval) {
       const why = left[0] === undefined ? '' : ` It skips ${left[0].path} (${left[0].why}).`;
       throw new ApiError('BAD_REQUEST', `The plan has no change that needs approval.${why}`);
     }
-    const confirm = roots === 1 ? nodeName(path) || '/' : String(roots);
+    const confirm = confirmOf(plan);
     const run = { without: emergency === true ? 'emergency' : 'ask', confirm, allowLockout } as const;
     submitted = await api('POST clusters/[cluster]/jobs/[id]', { ...job, body: run, reason });
   } catch (error) {

@@ -15,11 +15,18 @@ export function isInProgress(view: JobView | undefined): boolean {
   return view?.state === 'planning' || view?.state === 'running';
 }
 
-export function usePlanJob(cluster: string) {
-  return useMutation({
-    mutationFn: (body: JobRequest) =>
-      api('POST clusters/[cluster]/jobs', { cluster, body, timeoutMs: 60_000 }),
-  });
+export const planJob = (cluster: string, body: JobRequest): Promise<JobView> =>
+  api('POST clusters/[cluster]/jobs', { cluster, body, timeoutMs: 60_000 });
+
+/** Polls a job until it is neither being planned nor running. */
+export async function followJob(first: JobView): Promise<JobView> {
+  let view = first;
+  for (let polls = 1; isInProgress(view); polls += 1) {
+    const waitMs = pollBackoffMs(pollMaxMs, { dataUpdateCount: polls });
+    await new Promise((resolve) => setTimeout(resolve, waitMs));
+    view = await api('GET clusters/[cluster]/jobs/[id]', { cluster: view.cluster, id: view.id });
+  }
+  return view;
 }
 
 /** The jobs of a cluster, newest first. */
@@ -120,22 +127,24 @@ export function useJobStep(cluster: string) {
 
 export function useJobEffects(cluster: string, id: string) {
   return useMutation({
-    mutationFn: () => api('POST clusters/[cluster]/jobs/[id]/effects', { cluster, id }),
+    mutationFn: () => api('POST clusters/[cluster]/jobs/[id]/effects', { cluster, id, query: {} }),
   });
 }
 
 /** A job may have changed any part of the tree. */
+export function invalidateTree(client: QueryClient, cluster: string): void {
+  for (const queryKey of [nodesKey(cluster), listsKey(cluster, null)])
+    void client.invalidateQueries({ queryKey });
+  void invalidate(
+    client,
+    [...jobLists, 'GET clusters/[cluster]/jobs/[id]/items/[seq]', 'GET clusters/[cluster]/changes'],
+    { cluster },
+  );
+}
+
 export function useInvalidateTree(cluster: string): () => void {
   const client = useQueryClient();
-  return () => {
-    for (const queryKey of [nodesKey(cluster), listsKey(cluster, null)])
-      void client.invalidateQueries({ queryKey });
-    void invalidate(
-      client,
-      [...jobLists, 'GET clusters/[cluster]/jobs/[id]/items/[seq]', 'GET clusters/[cluster]/changes'],
-      { cluster },
-    );
-  };
+  return () => invalidateTree(client, cluster);
 }
 
 /** The plan as a file, to be run later. */

@@ -1,4 +1,4 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useMutation, queryOptions, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { LensNames } from '@/lib/api/lenses';
 import { api, apiQuery, invalidate } from './api';
 
@@ -48,10 +48,11 @@ export function useLensNames(cluster: string): LensNames['names'] {
 }
 const none = {};
 
-export function useLensWarnings(cluster: string, path: string) {
-  return useQuery({
+export function lensWarningsQuery(cluster: string, path: string) {
+  return queryOptions({
     ...apiQuery('GET clusters/[cluster]/lenses/warnings', { cluster, query: { path } }),
     // The effect of a deletion depends on which clients are alive right now.
     staleTime: 0,
+    gcTime: 0,
   });
 }

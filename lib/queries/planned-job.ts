@@ -1,6 +1,8 @@
-import { useEffect, useRef } from 'react';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
-import { useInvalidateTree, useJob, useJobStep, usePlanJob } from './jobs';
+import { api, apiQuery } from './api';
+import { planJob, showJob, useInvalidateTree, useJob, useJobStep } from './jobs';
 
 /** Refetches the tree when a tracked job ends. Calls `onDone` only if the job completed. */
 export function useJobEnd(cluster: string, view: JobView | undefined, onDone: (view: JobView) => void): void {
@@ -16,29 +18,64 @@ export function useJobEnd(cluster: string, view: JobView | undefined, onDone: (v
   }, [view, invalidate, onDone]);
 }
 
-/** Plans a job once and tracks it to its end. Nothing changes until `step` runs it. */
-export function usePlannedJob(cluster: string, request: JobRequest, onDone: (view: JobView) => void) {
-  const planning = usePlanJob(cluster);
+/** Planning reads the whole subtree, so it waits for a pause in typing. */
+const typingPauseMs = 400;
+
+/**
+ * Plans a job and tracks it to its end. Nothing changes until `step` runs it. When `revision` changes, the plan is
+ * discarded and the current request is planned. A null request has no plan.
+ */
+export function usePlannedJob(cluster: string, request: JobRequest | null, revision = '') {
+  const client = useQueryClient();
+  const planning = useMutation({
+    mutationFn: (asked: { cluster: string; request: JobRequest; revision: string }) =>
+      planJob(asked.cluster, asked.request),
+  });
   const step = useJobStep(cluster);
-  const { mutate } = planning;
-  const started = useRef(false);
+  const latest = useRef<Promise<JobView> | null>(null);
+  const discard = async (created: JobView): Promise<void> => {
+    const job = { cluster: created.cluster, id: created.id };
+    const { state } =
+      client.getQueryData(apiQuery('GET clusters/[cluster]/jobs/[id]', job).queryKey) ?? created;
+    if (state === 'planned' || state === 'planning')
+      await showJob(client, await api('DELETE clusters/[cluster]/jobs/[id]', job));
+  };
+  const drop = (): void => {
+    // A plan that is left behind changes nothing.
+    latest.current?.then(discard).catch(() => undefined);
+    latest.current = null;
+  };
+  const plan = (next: JobRequest | null): void => {
+    drop();
+    step.reset();
+    if (next === null) return planning.reset();
+    latest.current = planning.mutateAsync({ cluster, request: next, revision });
+    // The error is returned below.
+    latest.current.catch(() => undefined);
+  };
+  const planned = useRef<string>(null);
+  const planRevision = useEffectEvent(() => {
+    planned.current = revision;
+    plan(request);
+  });
   useEffect(() => {
-    if (started.current) return;
-    started.current = true;
-    mutate(request);
-  }, [mutate, request]);
-  const followed = useJob(cluster, planning.data?.id).data ?? planning.data;
-  const view = planning.isPending ? undefined : followed;
-  useJobEnd(cluster, view, onDone);
+    if (planned.current === revision) return;
+    if (planned.current === null) return planRevision();
+    const timer = setTimeout(planRevision, typingPauseMs);
+    return () => clearTimeout(timer);
+  }, [revision]);
+  const isCurrent = request !== null && planning.variables?.revision === revision;
+  const created = isCurrent ? planning.data : undefined;
+  const view = useJob(cluster, created?.id).data ?? created;
   return {
     view,
     step,
-    error: planning.error,
+    error: isCurrent ? planning.error : null,
     /** Plans again, possibly with another request. */
-    plan: mutate,
+    plan,
     /** Cancels a plan that was not run. */
-    drop: () => {
-      if (view?.state === 'planned' || view?.state === 'planning') step.mutate({ id: view.id, step: 'stop' });
-    },
+    drop,
+    /** Returns the job, which may not have been created yet, or null after `drop`. */
+    latest: () => latest.current,
   };
 }

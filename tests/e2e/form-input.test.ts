@@ -73,7 +73,6 @@ test('a stray click keeps a form open, Escape asks first, and keyboard shortcuts
   await button('Keep editing').click();
   await field('To path').and(page.locator(':focus')).waitFor();
   await page.keyboard.press('Control+s');
-  await page.getByLabel('Reason (optional)').press('Enter');
   await expect.poll(async () => (await client.exists('/target')).value).not.toBeNull();
 });
 

@@ -183,7 +183,6 @@ test('a quota is previewed, saved, shown with its usage, undone and deleted', as
   await page.goto(pageUrl(console.url, 'zoodeck', 'tree', '/stock'));
   await chooseAction(page, 'Duplicate…');
   await dialog.getByLabel('To path').fill('/shop/stock');
-  await dialog.getByRole('button', { name: 'Review changes', exact: true }).click();
   await dialog.getByText('The plan exceeds a hard quota:').waitFor();
   await dialog.getByText('7 B of 2 KiB used, 2 KiB more planned').waitFor();
 

@@ -115,11 +115,10 @@ test('a subtree is copied, deleted after typing its name, and the deletion is un
   await page.goto(pageUrl(stage.console.url, 'plain', 'tree', '/fleet'));
   await chooseAction(page, 'Duplicate…');
   await dialog.getByLabel('To path').fill('/fleet-b');
-  await dialog.getByRole('button', { name: 'Review changes' }).click();
   await dialog.getByText('3 znodes to create').waitFor();
   expect(await axeFaults(page)).toEqual([]);
   await dialog.getByRole('button', { name: 'Copy 3 znodes' }).click();
-  await page.getByText('Copied 3 znodes').waitFor();
+  await page.getByText('Copied /fleet → /fleet-b').waitFor();
   expect((await writer.data('/fleet-b/a')).text).toBe('a');
 
   await page.goto(pageUrl(stage.console.url, 'plain', 'tree', '/fleet'));
@@ -167,7 +166,6 @@ test('an export is downloaded as a file, and imported after its plan is reviewed
   expect(await axeFaults(page)).toEqual([]);
   await dialog.getByRole('button', { name: 'Review changes' }).click();
   await dialog.getByText('1 value to set · 1 znode to delete').waitFor();
-  await dialog.getByLabel('Type site to confirm').fill('site');
   await dialog.getByRole('button', { name: 'Import', exact: true }).click();
   await page.getByText('Imported with 2 changes').waitFor();
   expect((await writer.data('/site/a')).text).toBe('one');

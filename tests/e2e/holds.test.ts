@@ -183,7 +183,8 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
       await page.getByRole('button', { name: 'Release lock /jobs' }).click();
       await dialog.getByText('/jobs/lock-0000000000').waitFor();
       await dialog.getByText('Nobody is waiting').waitFor();
-      await dialog.getByRole('button', { name: 'Release lock' }).click();
+      await dialog.getByLabel('Type lock-0000000000 to confirm').fill('lock-0000000000');
+      await page.keyboard.press('Enter');
       await page.getByText('No locks or queues at /jobs').waitFor();
     });
     expect((await clients.get(kind)!.exists('/jobs/lock-0000000000')).value).toBe(null);

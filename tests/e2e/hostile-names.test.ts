@@ -38,7 +38,6 @@ describe.each(memberKinds)('against %s', (kind) => {
           expect((await hostile.client(kind).getData(path)).value.data?.toString(), path).toBe(name);
           await page.getByRole('button', { name: 'More actions' }).click();
           await page.getByRole('menuitem', { name: /^Delete/ }).click();
-          await page.getByLabel(/^Type .* to confirm$/s).fill(name);
           await page.getByRole('button', { name: 'Delete 1 znode' }).click();
           await until(`${path} is gone`, async () =>
             (await hostile.client(kind).exists(path)).value === null ? true : undefined,

@@ -1,4 +1,4 @@
-import type { Locator, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { until } from '../support/wait';
 import { axeFaultsLightAndDark } from './axe';
@@ -36,14 +36,6 @@ async function command(page: Page, text: string, entry: string | RegExp = text):
   await find(page, text, entry);
   await page.keyboard.press('Enter');
   await palette(page).waitFor({ state: 'detached' });
-}
-
-/** Presses Tab until the control has the focus. The dialog has only a few controls. */
-async function tabTo(page: Page, control: Locator): Promise<void> {
-  const focused = control.and(page.locator(':focus'));
-  for (let steps = 0; steps < 20 && (await focused.count()) === 0; steps += 1)
-    await page.keyboard.press('Tab');
-  await focused.waitFor();
 }
 
 test('letters typed right after the palette first opens are not lost', async () => {
@@ -94,9 +86,6 @@ describe('against Apache’s server', () => {
 
         await command(page, 'Delete');
         await page.getByText('1 znode with').waitFor();
-        await tabTo(page, page.getByLabel('Type made to confirm'));
-        await page.keyboard.type('made');
-        await tabTo(page, page.getByRole('button', { name: 'Delete 1 znode' }));
         await page.keyboard.press('Enter');
         await until('deleted', async () => ((await writer().exists('/palette/made')) ? undefined : true));
       },
@@ -124,10 +113,9 @@ describe('against Apache’s server', () => {
     await inPage(kind, '/palette-goes', async (page) => {
       await command(page, 'Copy path');
       expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('/palette-goes');
-      await command(page, 'Copy or move', /Copy or move/);
+      await command(page, 'Duplicate', /Duplicate/);
       await page.getByRole('dialog').getByLabel('To path').and(page.locator(':focus')).waitFor();
       await page.keyboard.press('Enter');
-      await page.getByRole('button', { name: 'Copy 1 znode' }).press('Enter');
       await until('copied', () =>
         writer()
           .exists('/palette-goes-copy')

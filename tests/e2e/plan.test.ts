@@ -33,12 +33,9 @@ test('a copy to production names the cluster everywhere, and lists each change o
   await chooseAction(page, 'Duplicate…');
   await dialog.getByRole('combobox', { name: 'To cluster' }).click();
   await page.getByRole('option', { name: /Live/ }).click();
-  await dialog.getByLabel('To path').fill('/shop');
-  await dialog.getByRole('button', { name: 'Review changes' }).click();
 
-  await dialog.getByText('121 znodes to create').waitFor();
-  const places = dialog.locator('dl').first();
-  expect(await places.innerText()).toMatch(/From\s+Trial\s+\/shop\s+To\s+Live\s+Production\s+\/shop/i);
+  await dialog.getByRole('button', { name: 'Copy 121 znodes on Live' }).waitFor();
+  expect(await dialog.innerText()).toMatch(/From\s+Trial\s+\/shop\s+To cluster\s+Live\s+Production/i);
   await dialog.getByText('1–100 of 121').waitFor();
   await dialog.getByRole('button', { name: 'Next' }).click();
   await dialog.getByText('101–121 of 121').waitFor();
@@ -48,7 +45,7 @@ test('a copy to production names the cluster everywhere, and lists each change o
   await dialog.getByText(`value ${number}`, { exact: true }).waitFor();
   expect(await axeFaults(page)).toEqual([]);
   await dialog.getByRole('button', { name: 'Copy 121 znodes on Live' }).click();
-  await page.getByText('Copied 121 znodes').waitFor();
+  await page.getByText('Copied /shop → /shop').waitFor();
 
   await page.goto(`${stage.console.url}${pagePaths.jobs('live')}`);
   const row = page
@@ -70,9 +67,8 @@ test('a plan with a single change shows it expanded', async () => {
   await page.getByRole('button', { name: 'More actions' }).click();
   await page.getByRole('menuitem', { name: /^Delete/ }).click();
   await dialog.getByText('the only value').waitFor();
-  await dialog.getByLabel('Type alone to confirm').fill('alone');
   await dialog.getByRole('button', { name: 'Delete 1 znode', exact: true }).click();
-  await page.getByText('Deleted 1 znode').waitFor();
+  await page.getByText('Deleted /alone').waitFor();
   expect(faults).toEqual([]);
   await close();
 });

@@ -144,7 +144,6 @@ test('all changes of one session are undone as one plan', async () => {
     await dialog.getByText('1 znode to create · 1 value to set · 1 znode to delete').waitFor();
     const session = new URL(page.url()).searchParams.get('session')!;
     await dialog.getByRole('heading', { name: `Undo 3 changes by session ${session}` }).waitFor();
-    await dialog.getByLabel('Type 1 to confirm').fill('1');
     await dialog.getByRole('button', { name: 'Undo 3 changes', exact: true }).click();
     await page.getByText('Undid 3 changes').waitFor();
   });
@@ -194,7 +193,6 @@ test('shows the tree as it was before a change, and restores a subtree from ther
     expect(await axeFaultsLightAndDark(page)).toEqual([]);
     await past.getByRole('button', { name: 'Restore…' }).click();
     await dialog.getByText('1 value to set · 1 znode to delete').waitFor();
-    await dialog.getByLabel('Type site to confirm').fill('site');
     await dialog.getByRole('button', { name: 'Restore', exact: true }).click();
     await past.waitFor({ state: 'detached' });
   });

@@ -100,7 +100,6 @@ test('opens a damaged data folder read-only, copies from it to a sandbox, and re
   await page.getByText('second', { exact: true }).first().waitFor();
   await chooseAction(page, 'Duplicate…');
   await page.getByLabel('To path').fill('/mine/shop');
-  await page.getByRole('button', { name: 'Review changes' }).click();
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /^Copy 1 znode/ })

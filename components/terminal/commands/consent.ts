@@ -1,6 +1,6 @@
+import { confirmOf, reviewReasonOf, textToType } from '@/lib/api/job-risk';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
-import { confirms, nameToType } from '@/lib/base/typed-name';
-import { nodeName } from '@/lib/protocol/path';
+import { confirms } from '@/lib/base/typed-name';
 import { pagePaths } from '@/lib/queries/paths';
 import { pollUntilDone, TerminalRefusal, type TerminalContext, type TerminalNote } from './context';
 import { throwIfFailed } from './output';
@@ -30,9 +30,16 @@ async function consentToPlan(context: TerminalContext, plan: JobView): Promise<s
   const { production, requireReason } = context.cluster;
   context.print({ job: plan });
   if (plan.lockout.length > 0) await confirm(context, 'askLockout');
-  const word =
-    production && plan.ops.delete > 0 ? (nameToType(nodeName(plan.path)) ?? String(plan.ops.delete)) : 'yes';
-  await confirm(context, plan.needsApproval ? 'askApproval' : production ? 'askProduction' : 'askPlan', word);
+  const word = production ? (textToType(plan, true) ?? 'yes') : 'yes';
+  // Deleting a leaf needs no more than the `delete` command does.
+  const isLeaf =
+    plan.kind === 'deleteTree' && reviewReasonOf(plan, { production, requireReason: false }) === null;
+  if (!isLeaf)
+    await confirm(
+      context,
+      plan.needsApproval ? 'askApproval' : production ? 'askProduction' : 'askPlan',
+      word,
+    );
   return requireReason || plan.needsApproval ? context.reason() : '';
 }
 
@@ -66,7 +73,7 @@ export async function runPlan(
     }
     const reason = await consentToPlan(context, plan);
     const body = {
-      confirm: nodeName(plan.path),
+      confirm: confirmOf(plan),
       allowLockout: plan.lockout.length > 0,
       without: 'ask',
     } as const;

@@ -22,6 +22,7 @@ export const changeRow = {
     restart: 'Restarted member',
     copyTree: 'Copied subtree',
     moveTree: 'Moved subtree',
+    rename: 'Renamed',
     import: 'Imported',
     restoreBackup: 'Restored backup',
     restoreTime: 'Restored',

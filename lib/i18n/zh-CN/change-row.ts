@@ -25,6 +25,7 @@ export const changeRow: Translation<typeof source> = {
     restart: '重启成员',
     copyTree: '复制子树',
     moveTree: '移动子树',
+    rename: '重命名',
     import: '导入',
     restoreBackup: '恢复备份',
     restoreTime: '恢复到时间点',

@@ -16,7 +16,7 @@ test.each([
   [{ kinds: ['delete'], client: '10.0.0.7' }, 'undoChanges'],
   [{ kinds: ['delete', 'set'] }, 'undoChanges'],
 ])('an undo with the filter %j is called %s', (filter, purpose) => {
-  expect(purposeOf(subjectOfRequest(undo(filter))!)).toBe(purpose);
+  expect(purposeOf(subjectOfRequest(undo(filter), 'dev')!)).toBe(purpose);
 });
 
 test('an import of one of the console’s backups is a restore', () => {
@@ -28,7 +28,7 @@ test('an import of one of the console’s backups is a restore', () => {
     overwrite: true,
     prune: false,
   };
-  expect([undefined, 5].map((at) => purposeOf(subjectOfRequest(request, at)!))).toEqual([
+  expect([undefined, 5].map((at) => purposeOf(subjectOfRequest(request, 'dev', at)!))).toEqual([
     'import',
     'restoreBackup',
   ]);

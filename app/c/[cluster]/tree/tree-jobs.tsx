@@ -2,18 +2,23 @@
 
 import { useQueryClient } from '@tanstack/react-query';
 import dynamic from 'next/dynamic';
+import { useRouter } from 'next/navigation';
+import { useEffect, useRef, useState } from 'react';
+import type { CopyRequest } from '@/components/jobs/copy-dialog';
 import { useRefusal } from '@/components/node/use-refusal';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import type { NodeResponse } from '@/lib/api/znodes';
-import { parentPath } from '@/lib/protocol/path';
+import { isWithin, parentPath } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
 import { useRowStats } from '@/lib/queries/live';
+import { pagePaths } from '@/lib/queries/paths';
 import { dropUploadOf } from '@/lib/queries/uploads';
 import { nodeKey } from '@/lib/queries/tree-keys';
 import { nodeQuery } from '@/lib/queries/znodes';
 import { ValueChange } from '../value-change';
 import type { SubtreeDialog } from './subtree-dialog';
+import { useEarlyEnter } from './use-early-enter';
 
 const CopyDialog = dynamic(
   () => import('@/components/jobs/copy-dialog').then((module) => module.CopyDialog),
@@ -64,27 +69,80 @@ function useShownZnode(cluster: string): (request: JobRequest) => JobRequest {
   };
 }
 
-export function TreeJobs({ cluster, path, dialog, onDialog, onDone }: TreeJobsProps) {
+/** Follows a copy or move to another cluster, and leaves a znode that an undo has removed. */
+function useCopyResults({ cluster, path, onDialog, onDone }: TreeJobsProps) {
+  const router = useRouter();
+  // The toast outlives the dialog, and perhaps the page.
+  const shown = useRef<string>(null);
+  useEffect(() => {
+    shown.current = `${cluster.id}${path}`;
+    return () => void (shown.current = null);
+  }, [cluster.id, path]);
+  return {
+    onDone(request: CopyRequest, view: JobView): void {
+      onDialog(null);
+      onDone(request, view);
+      if (view.cluster !== cluster.id) router.push(pagePaths.tree(view.cluster, request.to));
+    },
+    onUndone({ from, to, into }: CopyRequest, target: string): void {
+      if (!into && shown.current !== null && isWithin(shown.current, `${target}${to}`))
+        router.replace(pagePaths.tree(from.cluster, from.paths[0]));
+    },
+  };
+}
+
+/** Returns the copy, move or rename that a dialog is about. */
+function copyOf(dialog: SubtreeDialog | null) {
+  if (dialog?.kind === 'copy') return { from: dialog.from, isMove: dialog.isMove, at: dialog.at };
+  if (dialog?.kind !== 'job' || dialog.isConfirmed !== true || dialog.request.kind !== 'moveTree')
+    return null;
+  const { from, to } = dialog.request;
+  return { from, isMove: true, at: parentPath(to), renamedTo: to };
+}
+
+export function TreeJobs(props: TreeJobsProps) {
+  const { cluster, dialog, onDialog, onDone } = props;
   const named = useCluster(dialog !== null && 'cluster' in dialog ? dialog.cluster : undefined);
-  const refusal = useRefusal(cluster);
-  const acl = useQueryClient().getQueryData(nodeQuery(cluster.id, path).queryKey)?.acl ?? null;
   const withShownZnode = useShownZnode(cluster.id);
+  const copyResults = useCopyResults(props);
+  const copy = copyOf(dialog);
+  const asks = dialog?.kind === 'copy' || (dialog?.kind === 'job' && dialog.isConfirmed !== true);
+  const isConfirmed = useEarlyEnter(asks ? dialog : null, onDialog) || !asks;
+  // Each opening has its own plan, also if it replaces one that is not finished.
+  const [opening, setOpening] = useState({ dialog, key: 0 });
+  if (opening.dialog !== dialog) setOpening({ dialog, key: opening.key + 1 });
   if (dialog === null) return null;
   const close = (): void => {
     if (dialog.kind === 'job') dropUploadOf(dialog.cluster, dialog.request);
     onDialog(null);
   };
-  if (dialog.kind === 'copy') {
-    return (
-      <CopyDialog
-        key={dialog.from.paths.join()}
-        cluster={dialog.from.cluster}
-        paths={dialog.from.paths}
-        onClose={close}
-        onPlan={(target, request) => onDialog({ kind: 'job', cluster: target, request })}
-      />
-    );
-  }
+  const shared = { isConfirmed, valueChange: ValueChange, onClose: close };
+  if (copy !== null)
+    return <CopyDialog key={opening.key} cluster={cluster} {...copy} {...copyResults} {...shared} />;
+  if (dialog.kind !== 'job') return <FormDialog {...props} dialog={dialog} />;
+  const target = dialog.cluster === cluster.id ? cluster : named;
+  if (target === undefined) return null;
+  const { request } = dialog;
+  return (
+    <JobDialog
+      key={opening.key}
+      {...shared}
+      cluster={target}
+      request={withShownZnode(request)}
+      onBack={({ path: parent }) => onDialog({ kind: 'cleanup', path: parent })}
+      onDone={(view) => {
+        close();
+        onDone(request, view);
+      }}
+    />
+  );
+}
+
+/** The dialogs that ask for something before there is a plan. */
+function FormDialog({ cluster, path, dialog, onDialog }: TreeJobsProps & { readonly dialog: SubtreeDialog }) {
+  const refusal = useRefusal(cluster);
+  const acl = useQueryClient().getQueryData(nodeQuery(cluster.id, path).queryKey)?.acl ?? null;
+  const close = (): void => onDialog(null);
   if (dialog.kind === 'acl') {
     return (
       <AclDialog
@@ -122,21 +180,5 @@ export function TreeJobs({ cluster, path, dialog, onDialog, onDone }: TreeJobsPr
       <QuotaDialog key={dialog.path} cluster={cluster} path={dialog.path} refused={refused} onClose={close} />
     );
   }
-  const target = (dialog.cluster ?? cluster.id) === cluster.id ? cluster : named;
-  if (target === undefined) return null;
-  const { request } = dialog;
-  return (
-    <JobDialog
-      key={request.kind}
-      cluster={target}
-      request={withShownZnode(request)}
-      valueChange={ValueChange}
-      onClose={close}
-      onBack={({ path: parent }) => onDialog({ kind: 'cleanup', path: parent })}
-      onDone={(view) => {
-        close();
-        onDone(request, view);
-      }}
-    />
-  );
+  return null;
 }

@@ -337,10 +337,10 @@ function NodeDialogs(props: NodeDialogsProps) {
         path={path}
         dialog={dialog}
         onDialog={onDialog}
-        onDone={(request) => {
+        onDone={(request, view) => {
           if (request.kind === 'copyTree' || request.kind === 'moveTree') {
             props.onExpand([request.into ? request.to : parentPath(request.to)]);
-            if (dialog?.kind === 'job' && dialog.cluster === cluster.id) onGo(request.to);
+            if (view.cluster === cluster.id) onGo(request.to);
           }
           // What was cut is no longer there.
           if (request.kind === 'moveTree') setZnodeClipboard(null);

@@ -1,14 +1,16 @@
 import 'server-only';
 import { jobListedMax, type JobEffects } from '@/lib/api/jobs';
 import type { ReadingSource } from '@/lib/api/reading';
+import { hasAnswer, ownReadBytesMax, watchesBytes } from '@/lib/base/readings';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { findCluster } from '@/lib/services/core/clusters/find';
+import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { clusterSessions } from '@/lib/services/ensemble/sessions/session-reading';
-import { clusterWatches } from '@/lib/services/ensemble/sessions/watch-reading';
+import { clusterWatchCounts, clusterWatches } from '@/lib/services/ensemble/sessions/watch-reading';
 import { plannedOf } from './read-jobs';
 import { findJob } from './registry';
 import { touchedBy } from './touched';
@@ -18,7 +20,19 @@ import { touchedBy } from './touched';
  * Queries the members only on request, and shares its cache with the Clients page.
  */
 
-export async function readEffects(cluster: ClusterSettings, id: string): Promise<JobEffects> {
+const isWhole = ({ fault, truncated }: ReadingSource): boolean => fault === null && !truncated;
+
+/** Whether the members count so few watches that they can list them without a request from the user. */
+async function hasFewWatches(cluster: ClusterSettings): Promise<boolean> {
+  const counts = await clusterWatchCounts(cluster).fresh(clock.now());
+  return hasAnswer(counts) && watchesBytes(counts) <= ownReadBytesMax;
+}
+
+export async function readEffects(
+  cluster: ClusterSettings,
+  id: string,
+  ifCheap: boolean,
+): Promise<JobEffects> {
   for (const { cluster: clusterId, paths, isSource } of touchedBy(findJob(cluster, id)))
     if (isSource !== true) requirePermission(findCluster(clusterId), 'clients', { below: paths });
   const { clusters, changed, ephemerals } = plannedOf(cluster, id);
@@ -28,16 +42,24 @@ export async function readEffects(cluster: ClusterSettings, id: string): Promise
   const watchers = new Set<bigint>();
   const clients = new Map<string, { address: string | null; member: string | null }>();
   const watchersOf = new Map<string, (path: string) => readonly bigint[] | undefined>();
+  let isComplete = true;
   for (const clusterId of clusters) {
     const settings = findCluster(clusterId);
+    if (ifCheap && !(await hasFewWatches(settings))) {
+      isComplete = false;
+      continue;
+    }
     const [watches, sessions] = await Promise.all([
       clusterWatches(settings).fresh(now),
-      clusterSessions(settings).fresh(now),
+      ephemerals.length > 0 ? clusterSessions(settings).fresh(now) : null,
     ]);
-    sources.push(...watches.sources, ...sessions.sources);
-    watchersOf.set(clusterId, (path) => watches.byPath.get(fromChroot(settings, path)));
+    sources.push(...watches.sources, ...(sessions?.sources ?? []));
+    isComplete &&= watches.sources.every(isWhole);
+    watchersOf.set(clusterId, (path) =>
+      watches.byPath.get(fromChroot(settings, path))?.filter((session) => !isOwnSession(clusterId, session)),
+    );
     for (const { owner } of ephemerals) {
-      const facts = sessions.sessions.get(BigInt(owner));
+      const facts = sessions?.sessions.get(BigInt(owner));
       if (facts === undefined) continue;
       clients.set(owner, { address: facts.connection?.address ?? null, member: facts.member });
     }
@@ -47,7 +69,7 @@ export async function readEffects(cluster: ClusterSettings, id: string): Promise
   for (const { cluster: clusterId, path } of changed) {
     await slice.yieldIfDue();
     const ids = watchersOf.get(clusterId)?.(path);
-    if (ids === undefined) continue;
+    if (ids === undefined || ids.length === 0) continue;
     watched.push({ path, watchers: ids.length });
     for (const one of ids) watchers.add(one);
   }
@@ -55,6 +77,7 @@ export async function readEffects(cluster: ClusterSettings, id: string): Promise
   return {
     at: now,
     sources,
+    isComplete,
     watches: watched.reduce((sum, one) => sum + one.watchers, 0),
     watchedPaths: watched.length,
     sessions: watchers.size,

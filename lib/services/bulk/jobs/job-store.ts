@@ -51,6 +51,7 @@ export type JobFacts = Omit<
   | 'faults'
   | 'error'
   | 'mayDecide'
+  | 'mayUndo'
   | 'isOwn'
   | 'isUndone'
 > & {

@@ -1,12 +1,12 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { ApiError, isApiError } from '@/lib/api/errors';
-import { jobKindOf, ruleKindOf } from '@/lib/api/job-kinds';
+import { ruleKindOf } from '@/lib/api/job-kinds';
+import { confirmOf } from '@/lib/api/job-risk';
 import type { ApprovalRequest, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { nodeName } from '@/lib/protocol/path';
 import { asActor, currentActor, type Actor } from '@/lib/services/core/access/actor';
 import { currentAuditContext, type AuditContext } from '@/lib/services/core/audit/context';
 import { journalFirst, journalSafely } from '@/lib/services/core/journal/journal';
@@ -162,12 +162,9 @@ function saveJob(store: JobStore, job: JobRecord): void {
 }
 
 function requireConfirmed(job: JobRecord, run: JobRunRequest): void {
-  if (job.facts.ops.delete > 0 && jobKindOf(job.kind).confirmsDeletes) {
-    const wanted = job.facts.roots === 1 ? nodeName(job.path) || '/' : String(job.facts.roots);
-    if (run.confirm !== wanted) {
-      throw new ApiError('BAD_REQUEST', `This deletes znodes; confirm must be ${JSON.stringify(wanted)}.`);
-    }
-  }
+  const wanted = confirmOf({ ...job.facts, kind: job.kind, path: job.path });
+  if (wanted !== undefined && run.confirm !== wanted)
+    throw new ApiError('BAD_REQUEST', `This deletes znodes; confirm must be ${JSON.stringify(wanted)}.`);
   if (job.facts.lockout.length > 0 && run.allowLockout !== true) {
     const lost = job.facts.lockout;
     throw new ApiError(

@@ -7,6 +7,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { commonAncestorOf, topmost } from '@/lib/data/subtree/roots';
 import type { WalkPosition, WalkedZnode } from '@/lib/data/subtree/walk';
 import { aclView, hiddenDigest } from '@/lib/protocol/acl';
+import type { Acl } from '@/lib/protocol/data';
 import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
 import { isWithin, joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { requireAllowed } from '@/lib/services/core/access/decide';
@@ -14,6 +15,7 @@ import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { readMissingParents } from '@/lib/services/tree/edit/create-parents';
 import { expectedReads } from './expected-reads';
 import { NewKinds } from './new-kinds';
 import { zxidsOf, type PlanBuilder } from './plan';
@@ -66,7 +68,7 @@ async function checkCopy(cluster: ClusterSettings, request: CopyRequest): Promis
   }
   if (isMove(request)) requireAllowed(source, 'prepare');
   await requireExists(source, copies[0]!.from);
-  await requireExists(cluster, parentPath(copies[0]!.to));
+  if (request.parents !== true) await requireExists(cluster, parentPath(copies[0]!.to));
   for (const copy of copies) await requireAbsent(cluster, copy.to);
 }
 
@@ -86,6 +88,17 @@ async function planCopy(target: ClusterSettings, request: CopyRequest, plan: Pla
   const deletes = isMove(request) ? new TreeDeletes(source, sourceAcls, plan) : null;
   const gate = new ValueGate(source);
   const copied = new WeakMap<WalkPosition, Copy>();
+  const missing =
+    request.parents === true ? (await readMissingParents(target, targetsOf(request)[0]!)).missing : [];
+
+  /** Parents are added with the first copy, so that a plan that copies nothing creates nothing. */
+  const prepareRoot = async (at: string, acl: readonly Acl[]): Promise<void> => {
+    const top = missing[0] ?? at;
+    if (!(await acls.parentAllows(top, 'CREATE'))) plan.noteDenied(top);
+    if (missing.length > 0) plan.facts.newParents = [...missing];
+    for (const path of missing.splice(0))
+      plan.addFound({ cluster: target.id, op: 'create', path, args: { acl: aclView(acl) } });
+  };
 
   /** If a znode is skipped, records that in the plan and returns null. */
   const copyOf = async ({
@@ -106,7 +119,7 @@ async function planCopy(target: ClusterSettings, request: CopyRequest, plan: Pla
     else {
       const at = parent === null ? roots.get(path)! : parent.path + path.slice(path.lastIndexOf('/'));
       // A new parent gets its ACL after its children.
-      if (parent === null && !(await acls.parentAllows(at, 'CREATE'))) plan.noteDenied(at);
+      if (parent === null) await prepareRoot(at, acl);
       await gate.recognise(path);
       plan.facts.bytes += stat.dataLength;
       const args = {

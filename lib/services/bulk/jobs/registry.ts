@@ -13,7 +13,7 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 import { journal } from '@/lib/services/core/journal/journal';
 import { deleteCost } from './job-run';
 import { JobStore, type JobRecord } from './job-store';
-import { hasJobPermission, seesJob } from './touched';
+import { hasJobPermission, mayUndoJob, seesJob } from './touched';
 import type { PlanBuilder } from './plan';
 
 /** The job state of this process: the store, and the jobs that are planning or running. */
@@ -110,6 +110,7 @@ export function viewOf(job: JobRecord): JobView {
     ),
     by: job.actor ?? backgroundActor,
     mayDecide: job.state === 'waiting' && mayDecide(job),
+    mayUndo: job.state === 'done' && mayUndoJob(job),
     isOwn: isOwnJob(job),
     isUndone: job.head !== null && journal().undoneBy(job.cluster, job.head) !== null,
     resumable: isResumable(job) && (left > 0 || partialChild !== undefined),

@@ -24,6 +24,7 @@ export const storedFacts = jobView
     faults: true,
     error: true,
     mayDecide: true,
+    mayUndo: true,
     isOwn: true,
     isUndone: true,
   })

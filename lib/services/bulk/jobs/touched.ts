@@ -67,6 +67,21 @@ export const hasJobPermission = (job: Job, right: RolePermission): boolean =>
 /** Whether the caller may read everything that the job touches. It is hidden from other users. */
 export const seesJob = (job: Job): boolean => !needsLogin() || hasJobPermission(job, 'read');
 
+const undoneBy = { create: 'delete', set: 'set', acl: 'acl', delete: 'create' } as const;
+
+/** Whether the caller may undo a job in all that it changed. The plan of the undo checks each item again. */
+export function mayUndoJob(job: JobRecord): boolean {
+  const inverses = Object.entries(undoneBy).filter(([op]) => (job.facts.ops[op as ItemOp] ?? 0) > 0);
+  const changed = touchedBy(job).filter(({ isSource }) => isSource !== true);
+  const scope = { ...job, facts: { ...job.facts, touched: changed } };
+  // The undo of a transaction needs no more permissions than the transaction.
+  const needed = [
+    ...(job.kind === 'setValues' ? [] : ['jobs' as const]),
+    ...inverses.map(([, op]) => permissionFor[op]),
+  ];
+  return !needsLogin() || needed.every((right) => hasJobPermission(scope, right));
+}
+
 /** Throws unless the caller may run or stop the job in every subtree that it changes. */
 export function requireJobs(job: JobRecord): void {
   const { access } = jobKindOf(ruleKindOf(job.kind, job.facts));

@@ -1,9 +1,9 @@
 import { clusterRoute } from '@/lib/services/http';
-import { jobEffects } from '@/lib/api/jobs';
+import { jobEffects, jobEffectsQuery } from '@/lib/api/jobs';
 import { readEffects } from '@/lib/services/bulk/jobs/effects';
 
 /** Changes nothing. It queries the members for watches and sessions, so it runs only on request. */
 export const POST = clusterRoute(
-  { permission: 'clients', where: 'somewhere', act: 'read', reply: jobEffects },
-  (cluster, { params }) => readEffects(cluster, params.id ?? ''),
+  { permission: 'clients', where: 'somewhere', act: 'read', query: jobEffectsQuery, reply: jobEffects },
+  (cluster, { params, query }) => readEffects(cluster, params.id ?? '', query.ifCheap === 'true'),
 );

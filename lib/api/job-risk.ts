@@ -1,0 +1,87 @@
+import { nameToType } from '@/lib/base/typed-name';
+import { nodeName, parentPath } from '@/lib/protocol/path';
+import { jobKindOf } from './job-kinds';
+import type { JobView } from './jobs';
+
+/** Decides how much confirmation a plan needs, for every dialog, toast and the terminal. Pure. */
+
+/** A plan with more items is large. A rename has two for each znode. */
+const ordinaryItemsMax = 1_000;
+
+/** Returns the `confirm` that the API requires to run a plan, or undefined. Pages send it for the user. */
+export function confirmOf(plan: Pick<JobView, 'kind' | 'path' | 'roots' | 'ops'>): string | undefined {
+  if (plan.ops.delete === 0 || !jobKindOf(plan.kind).confirmsDeletes) return undefined;
+  return plan.roots === 1 ? nodeName(plan.path) || '/' : String(plan.roots);
+}
+
+/** Returns how much of a job can be undone, or how little the history keeps of it. */
+export function undoCoverage({ undo, ops, items, lostCount, kind, ephemeralCount }: JobView) {
+  // Undoing a create or an ACL change needs no stored values.
+  const needsValues = ops.delete > 0 || ops.set > 0;
+  if (undo.kept !== 'all' && (undo.kept !== 'versions' || needsValues)) return undo.kept;
+  const lost = lostCount + (jobKindOf(kind).ephemerals === 'delete' ? ephemeralCount : 0);
+  return lost === 0 ? 'all' : lost < items ? 'some' : 'none';
+}
+
+/** Whether a plan deletes more than leaves. One that is too long for its sample counts as such. */
+function deletesSubtree({ kind, ops, items, sample }: JobView): boolean {
+  // A move keeps all that it deletes.
+  if (ops.delete < 2 || jobKindOf(kind).source === 'deleted') return false;
+  if (kind === 'deleteChildren' || items > sample.length) return true;
+  const deleted = new Set(sample.filter(({ op }) => op === 'delete').map(({ path }) => path));
+  return [...deleted].some((path) => deleted.has(parentPath(path)));
+}
+
+/** Returns the short text that the user must type to run a plan, or null if a button is enough. */
+export function textToType(plan: JobView, isProduction: boolean): string | null {
+  const confirm = confirmOf(plan);
+  if (confirm === undefined) return null;
+  if (!isProduction && !deletesSubtree(plan) && undoCoverage(plan) === 'all') return null;
+  // Typing "/" would not show that the user has noticed the deletions.
+  return (confirm === '/' ? null : nameToType(confirm)) ?? String(plan.ops.delete);
+}
+
+function hasWarnings(plan: JobView): boolean {
+  const counts = [
+    plan.leftCount,
+    plan.refusedCount,
+    plan.madePersistent,
+    plan.counterCount,
+    plan.busyCount,
+    plan.quotas.length,
+    plan.lockout.length,
+    plan.certainty?.reasons.length ?? 0,
+  ];
+  return (
+    counts.some((count) => count > 0) ||
+    plan.temporaryAcls?.opensToAnyone === true ||
+    undoCoverage(plan) !== 'all'
+  );
+}
+
+/** Why a user who confirmed before the plan existed must still review it. */
+export type ReviewReason =
+  | 'production'
+  | 'approval'
+  | 'ephemerals'
+  | 'watchers'
+  | 'large'
+  | 'reason'
+  | 'plan';
+
+/** The rules of the clusters that a plan changes. */
+export interface ClusterRules {
+  readonly production: boolean;
+  readonly requireReason: boolean;
+}
+
+/** Returns null if the plan itself gives no reason. Watchers and applications' warnings are read separately. */
+export function reviewReasonOf(plan: JobView, rules: ClusterRules): ReviewReason | null {
+  if (plan.ephemeralCount > 0) return 'ephemerals';
+  if (rules.production) return 'production';
+  if (plan.needsApproval) return 'approval';
+  // The user has seen the job that an undo reverses.
+  if (plan.items > ordinaryItemsMax && plan.kind !== 'restore') return 'large';
+  if (plan.items === 0 || hasWarnings(plan) || textToType(plan, false) !== null) return 'plan';
+  return rules.requireReason ? 'reason' : null;
+}

@@ -1,0 +1,63 @@
+import type { QueryClient } from '@tanstack/react-query';
+import { jobKindOf } from '@/lib/api/job-kinds';
+import { reviewReasonOf, type ClusterRules, type ReviewReason } from '@/lib/api/job-risk';
+import type { JobEffects, JobView } from '@/lib/api/jobs';
+import { api } from './api';
+import { clusterQuery } from './clusters';
+import { lensWarningsQuery } from './lenses';
+
+/** Finds out whether a plan that the user confirmed in advance may run without being shown. */
+
+export interface ReviewScope {
+  /** The paths of the job's cluster that applications may warn about. */
+  readonly warnedPaths?: readonly string[];
+  readonly checksWatchers?: boolean;
+}
+
+export interface Review {
+  /** Null if the plan may run. */
+  readonly reason: ReviewReason | null;
+  readonly effects?: JobEffects | undefined;
+  /** Watchers were to be checked, but not every member listed them. */
+  readonly areWatchersUnknown?: boolean;
+}
+
+/** A move, and its undo, may also change another cluster. */
+export const sourceClusterOf = ({ kind, copy, cluster }: JobView): string =>
+  jobKindOf(kind).source === 'deleted' && copy !== null ? copy.from.cluster : cluster;
+
+async function rulesOf(client: QueryClient, ids: readonly string[]): Promise<ClusterRules> {
+  const lists = await Promise.all(ids.map((id) => client.ensureQueryData(clusterQuery(id))));
+  const has = (rule: keyof ClusterRules) => lists.some(({ clusters }) => clusters[0]?.[rule] !== false);
+  return { production: has('production'), requireReason: has('requireReason') };
+}
+
+/** Never rejects: the user reviews a plan that could not be checked. `origin` is the job that the plan undoes. */
+export async function reviewOf(
+  client: QueryClient,
+  plan: JobView,
+  { warnedPaths = [], checksWatchers = false }: ReviewScope,
+  origin = plan,
+): Promise<Review> {
+  const { cluster, id } = plan;
+  const readEffects = () =>
+    api('POST clusters/[cluster]/jobs/[id]/effects', { cluster, id, query: { ifCheap: 'true' } });
+  try {
+    const [rules, warnings, effects] = await Promise.all([
+      rulesOf(client, [cluster, sourceClusterOf(origin)]),
+      Promise.all(warnedPaths.map((path) => client.ensureQueryData(lensWarningsQuery(cluster, path)))),
+      // A role without the `clients` permission may rename too.
+      checksWatchers ? readEffects().catch(() => undefined) : undefined,
+    ]);
+    const isWatched = (effects?.watches ?? 0) > 0;
+    const isWarned = warnings.some((one) => one.warnings.length > 0);
+    const isListed = effects?.isComplete === true;
+    return {
+      reason: reviewReasonOf(plan, rules) ?? (isWatched ? 'watchers' : isWarned ? 'plan' : null),
+      effects: isWatched ? effects : undefined,
+      areWatchersUnknown: checksWatchers && !isListed,
+    };
+  } catch {
+    return { reason: 'plan' };
+  }
+}
