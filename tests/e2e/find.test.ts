@@ -57,7 +57,7 @@ test('one field finds a service in a closed folder, and opens a path', async () 
   await shows(page, '/kafka/config/topics/orders');
 
   await page.keyboard.press('ControlOrMeta+k');
-  await page.getByRole('combobox').fill('UserService');
+  await page.getByRole('dialog').getByRole('combobox').fill('UserService');
   await page.getByRole('option', { name: 'Find in the tree' }).waitFor();
   await page.keyboard.press('Enter');
   await status(page, '1 match, and 3 more inside');
@@ -88,7 +88,7 @@ test('a host name is replaced in 40 values by one plan, which is undone', async 
     .locator('mark', { hasText: databaseHost })
     .waitFor();
 
-  await page.getByLabel('Replace with').fill('db-2.shop.example');
+  await page.getByLabel('Replace with', { exact: true }).fill('db-2.shop.example');
   await page.getByText('1 binary or encoded value is not replaced.').waitFor();
   await page.getByRole('checkbox', { name: `Replace in ${left}` }).uncheck();
   await expect.poll(() => results(page).locator('del + ins').count()).toBe(40);
@@ -111,7 +111,7 @@ test('an old address searches with patterns, never in masked values, and a slow 
   await page.goto(`${stage.running.url}/c/dev/search?path=%2Fsecrets&text=hunter2&value=true`);
   await status(page, /^0 found in 2 znodes$/);
   await page.getByText('2 masked values are not searched or replaced.').waitFor();
-  expect(await page.getByLabel('Replace with').count()).toBe(0);
+  expect(await page.getByLabel('Replace with', { exact: true }).count()).toBe(0);
   await button(page, 'Regular expression').click();
   await searchField(page).fill('(hunter');
   await page.getByText('This is not a valid pattern: Unterminated group.').waitFor();
@@ -153,7 +153,7 @@ test('on a phone, a service is found, and a replacement by menu waits for approv
   await chooseAction(page, 'Tools', 'Search below');
   await button(page, 'Regular expression').tap();
   await searchField(page).fill('db-(\\d)');
-  await page.getByLabel('Replace with').fill('mysql-$1');
+  await page.getByLabel('Replace with', { exact: true }).fill('mysql-$1');
   await results(page).locator('ins', { hasText: 'mysql-1' }).first().tap();
   await page
     .getByRole('textbox', { name: /^Value of/ })
