@@ -4,7 +4,7 @@ import { startAddress, targetOf, type PageTarget } from './page-states';
 import { pageAt, pages } from './pages';
 
 /** The parameters that mean the same in every cluster. Others name its members, sessions, jobs or history. */
-const portableParams: ReadonlySet<string> = new Set(['path', 'view', 'range', 'text']);
+const portableParams: ReadonlySet<string> = new Set(['path', 'view', 'range', 'search', 'in', 'text']);
 
 /**
  * Returns the address of the current page in another cluster, or null if the address names no cluster. The page is as

@@ -1,7 +1,7 @@
 'use client';
 
 import { ArrowLeft, Asterisk, CaseSensitive, FolderTree, Regex, Replace } from 'lucide-react';
-import { useId, useState, type KeyboardEvent, type RefObject } from 'react';
+import { useId, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { isComposing } from '@/components/ui/composition';
@@ -82,28 +82,46 @@ export function SearchForm({ choice, field, onChange, onEnter, onDown, onClose, 
           </Button>
         ))}
       </div>
-      {replace !== null && (
-        <div className="flex items-center gap-1 pl-8">
-          <Input
-            icon={Replace}
-            aria-label={t('replacement')}
-            placeholder={t(choice.syntax === 'regex' ? 'replacementGroups' : 'replacement')}
-            value={choice.replace ?? ''}
-            maxLength={textMax}
-            onChange={(event) => onChange({ replace: event.target.value })}
-            onKeyDown={keys(replace.run)}
-            className="grow"
-          />
-          <Button disabled={replace.count === 0} onClick={replace.run}>
-            {t('replace', { count: replace.count })}
-          </Button>
-        </div>
-      )}
+      {replace !== null && <ReplaceRow choice={choice} onChange={onChange} replace={replace} keys={keys} />}
       {error !== null && (
         <p id={errorId} role="alert" className="pl-8 text-xs text-danger-text">
           {error}
         </p>
       )}
+    </div>
+  );
+}
+
+interface ReplaceRowProps extends Pick<SearchFormProps, 'choice' | 'onChange'> {
+  readonly replace: NonNullable<SearchFormProps['replace']>;
+  readonly keys: (enter: () => void) => (event: KeyboardEvent) => void;
+}
+
+function ReplaceRow({ choice, onChange, replace, keys }: ReplaceRowProps) {
+  const t = useTranslations('search');
+  const field = useRef<HTMLInputElement>(null);
+  // An empty replacement removes the matches, so the results show that before it can be planned.
+  const run = (): void => {
+    if (choice.replace !== null) return replace.run();
+    onChange({ replace: '' });
+    field.current?.focus();
+  };
+  return (
+    <div className="flex items-center gap-1 pl-8">
+      <Input
+        ref={field}
+        icon={Replace}
+        aria-label={t('replacement')}
+        placeholder={t(choice.syntax === 'regex' ? 'replacementGroups' : 'replacement')}
+        value={choice.replace ?? ''}
+        maxLength={textMax}
+        onChange={(event) => onChange({ replace: event.target.value })}
+        onKeyDown={(event) => keys(run)(event)}
+        className="grow"
+      />
+      <Button disabled={replace.count === 0} onClick={run}>
+        {t('replace', { count: choice.replace === null ? 0 : replace.count })}
+      </Button>
     </div>
   );
 }

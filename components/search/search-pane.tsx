@@ -59,7 +59,7 @@ export function SearchPane({ cluster, selected, onSelect }: SearchPaneProps) {
         onChange={(change) => void setChoice({ ...change, ...(!('replace' in change) && { run: null }) })}
         onEnter={search.searchAll}
         onDown={toFirst}
-        onClose={() => void setChoice({ ...closed, path: choice.path }, { history: 'push' })}
+        onClose={() => void setChoice(closed, { history: 'push' }).then(focusTree)}
         replace={replace}
       />
       {request !== null && <SearchStatus search={search} isReplacing={replacement !== null} />}
@@ -88,6 +88,9 @@ const closed = Object.fromEntries(
     null,
   ]),
 );
+
+const focusTree = (): void =>
+  document.querySelector<HTMLElement>('[role=tree]')?.focus({ preventScroll: true });
 
 /** Completes the address of a link, focuses the field, and keeps the run in the address. */
 function useAddress(run: string | null, field: RefObject<HTMLInputElement | null>): void {

@@ -52,9 +52,10 @@ export function SearchStatus({ search, isReplacing }: SearchStatusProps) {
 function Summary({ view }: { readonly view: SearchView }) {
   const t = useTranslations('search');
   const counts = { found: view.results.length, read: view.read };
-  if (view.limited && view.read === 0) return t('large', { total: view.expected ?? 0 });
+  if (view.limited && view.read === 0 && view.expected !== null) return t('large', { total: view.expected });
+  if (view.limited) return t('limited', counts);
   if (view.full) return t('full', counts);
-  return t(`states.${view.limited ? 'stopped' : view.state}`, counts);
+  return t(`states.${view.state}`, counts);
 }
 
 function Notes({ view, isReplacing }: { readonly view: SearchView; readonly isReplacing: boolean }) {

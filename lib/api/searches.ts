@@ -31,7 +31,7 @@ export const searchRequest = searchPattern.extend({
     .int()
     .positive()
     .optional()
-    .describe('Stops after about this many reads from members, or at once if the tree is known to be larger'),
+    .describe('Stops as soon as the members have more znodes to read than this, or after 32 MiB of values'),
 });
 export type SearchRequest = z.input<typeof searchRequest>;
 

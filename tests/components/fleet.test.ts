@@ -91,7 +91,7 @@ test('the label filter counts the clusters of each label', () => {
 
 test.each([
   ['/c/a/tree', '?path=%2Fapp&at=5', '/c/b/tree?path=%2Fapp'],
-  ['/c/a/tree/search', '?text=db', '/c/b/tree/search?text=db'],
+  ['/c/a/tree', '?search=true&in=%2F&text=db&run=1', '/c/b/tree?search=true&in=%2F&text=db'],
   ['/c/a/metrics', '?members=zk1&range=1h', '/c/b/metrics?range=1h'],
   ['/c/a/members/zk1%3A2181', '?view=conf', '/c/b/members'],
   ['/c/a/usage', '?path=%2Fapp', '/c/b/usage?path=%2Fleft'],

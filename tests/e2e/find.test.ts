@@ -130,6 +130,20 @@ test('an old address searches with patterns, never in masked values, and a slow 
   expect([(await download).suggestedFilename(), page.url()]).toEqual(['zoodeck-search.csv', run]);
 });
 
+test('a large tree is searched only on request', async () => {
+  await create({ '/staging/queue': '' }, stage.other);
+  const add = (index: number) =>
+    stage.other.create(`/staging/queue/job-${index}`, null, openAcl, 'persistent');
+  await Promise.all(Array.from({ length: 10_001 }, (_, index) => add(index)));
+  const page = await open('/', { cluster: 'staging' });
+  await treeRow(page, 'queue').waitFor();
+  await findField(page).fill('job-10000');
+  await status(page, 'No matches in open folders');
+  await button(page, 'Search all').click();
+  await status(page, /^1 match$/);
+  await treeRow(page, 'job-10000').waitFor();
+});
+
 test('a match deep in a long value is scrolled into view', async () => {
   const lines = Array.from({ length: 3_000 }, (_, line) => (line === 2_500 ? 'key=needle' : `key${line}=x`));
   await stage.dev.create('/long', Buffer.from(lines.join('\n')), openAcl, 'persistent');
@@ -138,6 +152,9 @@ test('a match deep in a long value is scrolled into view', async () => {
   await results(page).getByRole('button', { name: '2501 key=needle' }).waitFor();
   await page.keyboard.press('ArrowDown');
   await page.locator('.cm-line', { hasText: 'key=needle' }).waitFor();
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Escape');
+  await page.locator('[role=tree]:focus').waitFor();
 });
 
 test('on a phone, a service is found, and a replacement by menu waits for approval', async () => {

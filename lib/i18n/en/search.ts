@@ -25,6 +25,7 @@ export const search = {
     failed: 'Stopped early: {found, number} found in {read, plural, one {# znode} other {# znodes}}',
   },
   large: 'This search reads {total, number} znodes from the members.',
+  limited: '{found, number} found so far. The rest of the subtree is large.',
   progress: 'Znodes searched',
   full: 'The first {found, number} matches, in {read, plural, one {# znode} other {# znodes}}; there may be more',
   notes: {

@@ -28,6 +28,7 @@ export const search: Translation<typeof source> = {
     failed: '提前结束：在 {read, plural, other {#}} 个 znode 中找到 {found, number} 个',
   },
   large: '此搜索将从成员读取 {total, number} 个 znode。',
+  limited: '目前找到 {found, number} 个。子树的其余部分较大。',
   progress: '已搜索的 znode',
   full: '在 {read, plural, other {#}} 个 znode 中的前 {found, number} 个匹配；可能还有更多',
   notes: {

@@ -21,6 +21,20 @@ const runningMax = 4;
 /** The previews of one search. Beyond this, each value lists only its first match. */
 const previewsMax = 4_000;
 
+/** A search with `readMax` also stops after this many bytes of values. */
+const boundedBytesMax = 32 * 1_048_576;
+
+class BoundReached extends Error {}
+
+/** Returns a walk's `expect`. It throws before the members list more children than the search may read. */
+function childrenBound(readMax: number): (path: string, children: number) => void {
+  let listed = 0;
+  return (_, children) => {
+    listed += children;
+    if (listed > readMax) throw new BoundReached();
+  };
+}
+
 type BoundedCriteria = SearchCriteria & { readonly readMax?: number | undefined };
 
 class Search extends Run {
@@ -102,14 +116,28 @@ class Search extends Run {
     this.full = this.results.length >= searchResultsMax;
   }
 
-  async search(tree: TreeSource, wanted: BoundedCriteria, { roots, sight }: VisibleSubtrees): Promise<void> {
+  async search(tree: TreeSource, wanted: BoundedCriteria, seen: VisibleSubtrees): Promise<void> {
     // The total would reveal the size of what the user cannot see.
-    const counted = sight.isWhole ? this.count(tree).catch(() => undefined) : null;
+    const counted = seen.sight.isWhole ? this.count(tree).catch(() => undefined) : null;
     // Reading a copy costs the members nothing.
     const readMax = tree.origin.source === 'members' ? (wanted.readMax ?? Infinity) : Infinity;
     if (readMax < Infinity) await counted;
     this.limited = (this.expected ?? 0) > readMax;
     if (this.limited) return;
+    try {
+      await this.walk(tree, wanted, seen, readMax);
+    } catch (error) {
+      if (!(error instanceof BoundReached)) throw error;
+      this.limited = true;
+    }
+  }
+
+  private async walk(
+    tree: TreeSource,
+    wanted: SearchCriteria,
+    { roots, sight }: VisibleSubtrees,
+    readMax: number,
+  ): Promise<void> {
     const { set, messageAt, hints } = await schemasByPath(this.cluster);
     const matcher = new BatchMatcher(wanted, set, messageAt);
     const { text, matchCase, places } = wanted;
@@ -126,10 +154,15 @@ class Search extends Run {
     const gate = new ValueGate(this.cluster);
     // The recorder runs no patterns of users.
     const options = { sight, isMasked: gate.hides, data, ...(this.pattern.syntax === 'text' && { filter }) };
-    for await (const nodes of tree.walk(roots, options)) {
-      this.limited = this.read >= readMax;
-      if (this.limited) break;
-      for (const { path, readable, alike = 0 } of nodes) {
+    const isBounded = readMax < Infinity;
+    let bytes = 0;
+    for await (const nodes of tree.walk(
+      roots,
+      isBounded ? { ...options, expect: childrenBound(readMax) } : options,
+    )) {
+      if (isBounded && (this.read >= readMax || bytes >= boundedBytesMax)) throw new BoundReached();
+      for (const { path, readable, data: value, alike = 0 } of nodes) {
+        bytes += value?.length ?? 0;
         this.read += 1 + alike;
         if (readable) continue;
         this.unreadable += 1 + alike;

@@ -85,6 +85,7 @@ test('a search with a bound reads nothing of a larger tree, and only a part of a
   const bounded = (path: string, readMax: number) => search({ path, text: 'db', places: ['name'], readMax });
   expect(await bounded('/', 4)).toMatchObject({ state: 'done', limited: true, read: 0, results: [] });
   expect(await bounded('/app', 2)).toMatchObject({ limited: true, read: 2, results: [{ path: '/app/db' }] });
+  expect(await bounded('/app', 1)).toMatchObject({ state: 'done', limited: true, read: 1 });
   expect(await bounded('/app', 3)).toMatchObject({ limited: false, read: 3 });
 });
 
