@@ -36,11 +36,13 @@ function DriftNotice({ drift, onReview }: DriftNoticeProps) {
 
 export interface UnsavedBarProps extends DriftNoticeProps {
   readonly kept: { readonly key: DraftKey; readonly memoryOnly: MemoryOnlyCause | null };
+  /** Further drafts that are saved and discarded with it. */
+  readonly others?: readonly DraftKey[];
   readonly label: string;
 }
 
 /** The actions of a draft. They are below the editor, so that no text moves when they appear. */
-export function UnsavedBar({ kept, label, drift, onReview }: UnsavedBarProps) {
+export function UnsavedBar({ kept, others = [], label, drift, onReview }: UnsavedBarProps) {
   const t = useTranslations('editing');
   const discard = useDiscard();
   useEffect(() => {
@@ -64,7 +66,7 @@ export function UnsavedBar({ kept, label, drift, onReview }: UnsavedBarProps) {
           onClick={({ currentTarget }) => {
             // The button disappears with the draft.
             currentTarget.closest('section')?.querySelector<HTMLElement>('[role=tabpanel]')?.focus();
-            discard(kept.key);
+            discard(kept.key, ...others);
           }}
         >
           {t('discard')}

@@ -6,22 +6,32 @@ import { useToast } from '@/components/ui/toast';
 import type { DraftKey } from '@/lib/queries/draft-store';
 import { drafts } from '@/lib/queries/drafts';
 
-/** Returns a function that discards a draft, and offers to undo that. */
-export function useDiscard(): (key: DraftKey) => void {
+/** Returns a function that discards drafts, and offers to undo that. */
+export function useDiscard(): (...keys: DraftKey[]) => void {
   const t = useTranslations('editing');
   const readable = useReadablePath();
   const toast = useToast();
-  const replace = (key: DraftKey, write: () => void): void => {
-    const [value, isSecret] = [drafts.read(key), drafts.memoryOnlyCause(key) === 'secret'];
+  const replace = (keys: readonly DraftKey[], write: () => void): void => {
+    const replaced = keys.flatMap((key) => {
+      const [value, isSecret] = [drafts.read(key), drafts.memoryOnlyCause(key) === 'secret'];
+      return typeof value === 'object' && value !== null ? [{ key, value, isSecret }] : [];
+    });
     write();
-    if (typeof value !== 'object' || value === null) return;
+    if (replaced.length === 0) return;
+    const restore = (): void =>
+      replaced.forEach(({ key, value, isSecret }) => drafts.keep(key, value, isSecret));
     // The user may have begun another draft by then, which gets the same offer.
-    const onClick = (): void => replace(key, () => drafts.keep(key, value, isSecret));
+    const onClick = (): void =>
+      replace(
+        replaced.map(({ key }) => key),
+        restore,
+      );
     toast({
       title: t('discarded'),
-      detail: readable(key.path),
+      detail:
+        replaced.length > 1 ? t('drafts.list', { count: replaced.length }) : readable(replaced[0]!.key.path),
       action: { label: t('undo.action'), onClick },
     });
   };
-  return (key) => replace(key, () => drafts.drop(key));
+  return (...keys) => replace(keys, () => keys.forEach((key) => drafts.drop(key)));
 }

@@ -10,8 +10,8 @@ import { useUndo } from '@/lib/queries/changes';
 export interface SavedChange {
   readonly title: string;
   readonly path: string;
-  /** The id of the journal entry. Null if the change cannot be undone. */
-  readonly change: number | null;
+  /** The id of the journal entry, or a function that undoes a job. Null if the change cannot be undone. */
+  readonly change: number | (() => Promise<unknown>) | null;
   /** The undo refers to it, because a cluster may require a reason. */
   readonly reason: string;
 }
@@ -24,17 +24,21 @@ export function useSavedToast(cluster: string): (saved: SavedChange) => void {
   const blocks = useTranslations('journal.undo.blocks');
   const toast = useToast();
   const { mutateAsync } = useUndo(cluster);
-  const undo = async (id: number, { path, reason }: SavedChange): Promise<void> => {
+  const undo = async (
+    id: NonNullable<SavedChange['change']>,
+    { path, reason }: SavedChange,
+  ): Promise<void> => {
     try {
-      await mutateAsync({ id, path, reason });
+      await (typeof id === 'number' ? mutateAsync({ id, path, reason }) : id());
       toast({ tone: 'good', title: t('done'), detail: readable(path) });
     } catch (error) {
       const cause = error instanceof ApiError ? errors(`${error.code}.title`) : (error as Error).message;
       const block = error instanceof ApiError ? (error.details['block'] as UndoBlock | undefined) : undefined;
+      const culprit = error instanceof ApiError ? (error.details['path'] as string | undefined) : undefined;
       toast({
         tone: 'danger',
         title: cause,
-        detail: block === undefined ? t('failed', { path: readable(path) }) : blocks(block),
+        detail: block === undefined ? t('failed', { path: readable(culprit ?? path) }) : blocks(block),
       });
     }
   };

@@ -11,6 +11,7 @@ import { isApiError } from '@/lib/api/errors';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { usePointInTime } from '@/lib/queries/point-in-time';
+import { useRefreshNode } from '@/lib/queries/refresh-node';
 import { isAncestorOnlyError } from '@/lib/queries/znodes';
 import { NodeActions } from './node-actions';
 import type { TabsState } from './node-tabs';
@@ -61,7 +62,8 @@ export function NodePane(props: NodePaneProps) {
   useEffect(() => void import('./node-tabs').catch(() => undefined), []);
   const shown = useShownNode(cluster.id, path);
   const { query, node, gone, sync, setSync } = shown;
-  const refresh = (): void => void query.refetch();
+  const refreshNode = useRefreshNode(cluster.id);
+  const refresh = (): void => refreshNode(path);
   const refusal = useRefusal(cluster);
   const [editingAt, setEditingAt] = useState<string | null>(null);
   const present = gone ? undefined : node;
@@ -106,7 +108,7 @@ export function NodePane(props: NodePaneProps) {
         />
       )}
       {!gone && query.error !== null && node !== undefined && (
-        <ErrorNote error={query.error} subject={path} onRetry={refresh} className="m-2" />
+        <ErrorNote error={query.error} subject={path} onRetry={() => void query.refetch()} className="m-2" />
       )}
       {node !== undefined ? (
         <NodeTabs
@@ -122,7 +124,7 @@ export function NodePane(props: NodePaneProps) {
           loadingFull={query.isFetching}
         />
       ) : query.error !== null && !gone ? (
-        <ReadError {...props} error={query.error} onRetry={refresh} />
+        <ReadError {...props} error={query.error} onRetry={() => void query.refetch()} />
       ) : (
         !gone && <ValueSkeleton />
       )}

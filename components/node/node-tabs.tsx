@@ -11,8 +11,10 @@ import { Num } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { urlOfName } from '@/lib/base/url-names';
-import { nodeName } from '@/lib/protocol/path';
-import type { DraftPart } from '@/lib/queries/draft-store';
+import { nodeName, parentPath } from '@/lib/protocol/path';
+import type { DraftKey } from '@/lib/queries/draft-store';
+import { useRowStats } from '@/lib/queries/live';
+import { firstTab } from './first-tab';
 import { nodeTabs, type NodeTab } from './tab-names';
 import type { CaretPosition } from './value/reader/caret-position';
 import { useValueDraft } from './value/use-value-draft';
@@ -21,7 +23,7 @@ import { ValueTab } from './value/value-tab';
 
 // Everything that the value tab does not need is loaded on first use.
 const StatTab = dynamic(() => import('./stat-tab').then((module) => module.StatTab), { ssr: false });
-const ChildrenTab = dynamic(() => import('./children-tab').then((module) => module.ChildrenTab), {
+const ChildrenTab = dynamic(() => import('./children/children-tab').then((module) => module.ChildrenTab), {
   ssr: false,
 });
 const UrlTable = dynamic(() => import('./url-table').then((module) => module.UrlTable), { ssr: false });
@@ -32,7 +34,7 @@ export interface TabsState {
   readonly cluster: ClusterView;
   /** Null selects the tab that has a draft or content. */
   readonly tab: NodeTab | null;
-  readonly onTab: (tab: NodeTab) => void;
+  readonly onTab: (tab: NodeTab | null) => void;
   readonly filter: string;
   readonly onFilter: (filter: string) => void;
   readonly onGo: (path: string) => void;
@@ -54,21 +56,21 @@ interface NodeTabsProps extends TabsState {
   readonly loadingFull: boolean;
 }
 
-/** Opens the tab of a draft, or the children tab for a znode that has children but no data. */
-function firstTab({ stat }: NodeResponse, drafts: readonly DraftPart[]): NodeTab {
-  const drafted = (['value', 'acl'] as const).find((part) => drafts.includes(part));
-  return drafted ?? (stat.dataLength === 0 && stat.numChildren > 0 ? 'children' : 'value');
-}
-
 export function NodeTabs(props: NodeTabsProps) {
   const { cluster, node, target } = props;
   const { path } = node;
   const t = useTranslations('node.tabs');
-  const drafts = useClusterDrafts(cluster.id).flatMap((draft) => (draft.path === path ? [draft.part] : []));
+  const keys = useClusterDrafts(cluster.id);
+  const drafts = keys.flatMap((key) => (key.path === path ? [key.part] : []));
+  const below = keys.filter(
+    (key) => key.part === 'value' && key.path !== '/' && parentPath(key.path) === path,
+  );
   // The tab is chosen once per znode, so that a new first child does not replace the open editor.
   const [opened, setOpened] = useState({ path, tab: firstTab(node, drafts) });
   if (opened.path !== path) setOpened({ path, tab: firstTab(node, drafts) });
   const tab = props.tab ?? opened.tab;
+  const hasDraft = (name: NodeTab): boolean =>
+    name === 'children' ? below.length > 0 : drafts.some((part) => part === name);
   const kept = useDraft(cluster.id, path, 'value', isValueRecord);
   const value = useValueDraft(node, kept, props.onReveal !== null);
   const flow = useOnDemand(saveFlow, value.dirty);
@@ -98,17 +100,7 @@ export function NodeTabs(props: NodeTabsProps) {
     ),
     stat: <StatTab cluster={cluster.id} stat={node.stat} />,
     acl: props.acl(node, target),
-    children: (
-      <ChildrenTab
-        cluster={cluster.id}
-        path={path}
-        stat={node.stat}
-        filter={props.filter}
-        onFilter={props.onFilter}
-        onOpen={props.onGo}
-        onCreate={props.canCreate ? () => props.onCreate(path) : null}
-      />
-    ),
+    children: <Children {...props} drafts={below} />,
     history: props.history(path),
   };
   return (
@@ -121,7 +113,7 @@ export function NodeTabs(props: NodeTabsProps) {
         panelClassName="overflow-hidden"
         items={nodeTabs.map((name) => ({
           value: name,
-          label: <TabLabel tab={name} node={node} hasDraft={drafts.some((part) => part === name)} />,
+          label: <TabLabel tab={name} node={node} hasDraft={hasDraft(name)} />,
           content: contents[name],
         }))}
       />
@@ -131,7 +123,7 @@ export function NodeTabs(props: NodeTabsProps) {
           {...props}
           kept={kept}
           value={value}
-          hasBar={tab !== 'acl' || !drafts.includes('acl')}
+          hasBar={tab === 'value' || !hasDraft(tab)}
           isReviewing={reviewAt === path}
           onReview={review}
           onClose={() => setReviewAt(null)}
@@ -160,6 +152,19 @@ function BelowUrl({ node, children }: { readonly node: NodeResponse; readonly ch
       <div className={`h-0 grow overflow-y-auto ${isShort ? 'min-h-35' : 'min-h-1/2'}`}>{children}</div>
     </div>
   );
+}
+
+function Children(props: NodeTabsProps & { readonly drafts: readonly DraftKey[] }) {
+  const { path, stat } = props.node;
+  const { rows } = useRowStats();
+  const open = (child: string, isValue: boolean): void => {
+    props.onGo(child);
+    // A leaf opens on its value anyway. Choosing that tab would keep it for the next folder.
+    const isLeaf = rows.get(child)?.stat?.numChildren === 0;
+    if (isLeaf || isValue) props.onTab(isLeaf ? null : 'value');
+  };
+  const create = props.canCreate ? () => props.onCreate(path) : null;
+  return <ChildrenTab key={path} {...props} path={path} stat={stat} onOpen={open} onCreate={create} />;
 }
 
 function TabLabel({

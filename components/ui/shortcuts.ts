@@ -52,6 +52,13 @@ export const shortcutTable = {
     cut: ['mod+x'],
     paste: ['mod+v'],
   },
+  children: {
+    cellEdit: ['Enter', 'F2'],
+    cellNext: ['Tab'],
+    cellPrevious: ['Shift+Tab', 'Shift+Enter'],
+    cellRevert: ['Escape'],
+    childOpen: ['ArrowRight'],
+  },
   value: {
     edit: ['e', 'Enter'],
     valueAll: ['mod+a'],

@@ -9,6 +9,11 @@ import { followJob, isInProgress, showJob, useInvalidateTree, waitingPollMs } fr
 
 const idlePollMs = 15_000;
 
+const memberErrors: Readonly<Record<string, ApiErrorCode>> = {
+  NOAUTH: 'NO_AUTH',
+  QUOTAEXCEEDED: 'QUOTA_EXCEEDED',
+};
+
 export interface ApprovalSubmission {
   readonly request: JobRequest;
   readonly reason: string;
@@ -18,15 +23,16 @@ export interface ApprovalSubmission {
 }
 
 /** Follows a job until it is neither being planned nor running. Throws its first error. */
-async function settled(first: JobView): Promise<JobView> {
+export async function settled(first: JobView): Promise<JobView> {
   const view = await followJob(first);
-  const failure = view.error ?? view.faults[0];
+  const failure = view.error ?? view.faults.find(({ code }) => code !== 'DEPENDS') ?? view.faults[0];
   if (failure === undefined) return view;
   if (['CHANGED', 'BADVERSION'].includes(failure.code))
     throw new ApiError('VERSION_CONFLICT', failure.message);
   if (failure.code === 'NONODE') throw new ApiError('NO_NODE', failure.message);
-  const code = Object.hasOwn(errorStatus, failure.code) ? (failure.code as ApiErrorCode) : 'INTERNAL';
-  throw new ApiError(code, failure.message);
+  const known = Object.hasOwn(errorStatus, failure.code) ? (failure.code as ApiErrorCode) : 'INTERNAL';
+  const message = 'path' in failure ? `${failure.path}: ${failure.message}` : failure.message;
+  throw new ApiError(memberErrors[failure.code] ?? known, message);
 }
 
 async function submit(

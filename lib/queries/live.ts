@@ -125,7 +125,7 @@ export function useWatches(targets: readonly WatchTarget[]): void {
 }
 
 /** The poll interval for a znode on screen that has no active watch. */
-const fallbackPollMs = 5_000;
+export const fallbackPollMs = 5_000;
 
 /** Watches the znode. Falls back to polling if the console's watch limit is reached or the stream is down. */
 export function useLiveNode(path: string): void {

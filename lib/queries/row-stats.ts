@@ -27,6 +27,8 @@ export class RowStats {
   private readonly inFlight = new Set<string>();
   private readonly listeners = new Set<Listener>();
   private revision = 0;
+  /** Counts how often all rows were expired. Data that belongs to the rows is then read again too. */
+  refreshes = 0;
 
   constructor(
     private readonly cluster: string,
@@ -71,8 +73,9 @@ export class RowStats {
   }
 
   /** Marks rows as stale, by default all of them. */
-  expire(paths: Iterable<string> = this.rows.keys()): void {
-    for (const path of paths) this.stale.add(path);
+  expire(paths?: Iterable<string>): void {
+    if (paths === undefined) this.refreshes += 1;
+    for (const path of paths ?? this.rows.keys()) this.stale.add(path);
     this.notify();
   }
 

@@ -1,4 +1,3 @@
-import { useCallback } from 'react';
 import {
   keepPreviousData,
   queryOptions,
@@ -83,11 +82,6 @@ export function invalidateNode(client: QueryClient, cluster: string, path: strin
     client.invalidateQueries({ queryKey: nodeKey(cluster, path) }),
     client.invalidateQueries({ queryKey: childrenKey(cluster, path) }),
   ]);
-}
-
-export function useInvalidateNode(cluster: string): (path: string) => void {
-  const client = useQueryClient();
-  return useCallback((path) => void invalidateNode(client, cluster, path), [client, cluster]);
 }
 
 export function useSetData(cluster: string) {

@@ -9,6 +9,7 @@ import { until } from '../support/wait';
 import { Writer } from '../support/writer';
 import { benchAnswers } from './console-answers';
 import { benchRestore } from './console-backups';
+import { benchChildren, blankFrames } from './console-children';
 import { benchFeed } from './console-feed';
 import { benchFleet } from './console-fleet';
 import { benchHarm } from './console-harm';
@@ -68,24 +69,6 @@ async function openManyMs(page: Page): Promise<number> {
   return performance.now() - started;
 }
 
-/** Scrolls fast through the tree; counts the frames in which no row covered the middle of the view. */
-async function blankFrames(page: Page): Promise<{ frames: number; blank: number }> {
-  return page.evaluate(async () => {
-    const scroller = document.querySelector('[role="tree"]')!.parentElement!;
-    const box = scroller.getBoundingClientRect();
-    let frames = 0;
-    let blank = 0;
-    for (let step = 0; step < 180; step += 1) {
-      scroller.scrollTop += step % 60 === 59 ? 200_000 : 600;
-      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-      frames += 1;
-      const hit = document.elementFromPoint(box.left + 40, box.top + box.height / 2);
-      if (hit?.closest('[role="treeitem"]') === null) blank += 1;
-    }
-    return { frames, blank };
-  });
-}
-
 async function benchMany(browser: Browser, console: RunningConsole, rounds: number): Promise<Line[]> {
   const opened: number[] = [];
   let frames = 0;
@@ -94,7 +77,7 @@ async function benchMany(browser: Browser, console: RunningConsole, rounds: numb
     const { page, close } = await openPage(browser, { reducedMotion: 'no-preference' });
     await page.goto(`${console.url}${pagePaths.tree(cluster, '/')}`);
     opened.push(await openManyMs(page));
-    const found = await blankFrames(page);
+    const found = await blankFrames(page.getByRole('tree').locator('..'), 'treeitem');
     frames += found.frames;
     blank += found.blank;
     await close();
@@ -237,6 +220,7 @@ async function benchBrowsers(browser: Browser, console: RunningConsole, member: 
 export const consoleFigures = [
   'scripts',
   'many',
+  'children',
   'writes',
   'browsers',
   'answers',
@@ -282,6 +266,7 @@ async function benchOverOurs(options: ConsoleBenchOptions): Promise<Line[]> {
     const lines: Line[] = [];
     if (wants('scripts')) lines.push(...(await benchScripts(browser, running, cluster)));
     if (wants('many')) lines.push(...(await benchMany(browser, running, options.rounds)));
+    if (wants('children')) lines.push(...(await benchChildren(browser, running, cluster, member)));
     if (wants('writes')) lines.push(await benchWrites(browser, running, member));
     if (wants('browsers')) lines.push(...(await benchBrowsers(browser, running, member)));
     if (wants('answers')) lines.push(...(await benchAnswers(running, cluster, member)));

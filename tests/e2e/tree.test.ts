@@ -117,7 +117,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
       await page.getByText('5 znodes with 2 KiB. New in the last 24 hours: 5 with 2 KiB.').waitFor();
       await page.getByRole('button', { name: 'All below' }).click();
       await page.getByRole('button', { name: 'All below' }).click();
-      const table = page.getByRole('table', { name: 'Children' });
+      const table = page.getByRole('grid', { name: 'Children' });
       await table.getByRole('row').nth(1).getByRole('button', { name: 'many' }).waitFor();
       expect(await table.getByRole('row').nth(1).innerText()).toMatch(/3\s+2 KiB\s+3/);
     });

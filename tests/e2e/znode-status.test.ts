@@ -148,7 +148,7 @@ test('a deleted child is marked before its row disappears, and its page restores
     return undefined;
   });
   await open('/app', 'children');
-  const table = page.getByRole('table', { name: 'Children' });
+  const table = page.getByRole('grid', { name: 'Children' });
   await table.getByRole('button', { name: 'old' }).waitFor();
   // The mark disappears by itself, so an observer in the page records it.
   await table.evaluate((element) =>

@@ -31,12 +31,15 @@ export interface OpenValueOptions {
   readonly protobuf?: { readonly cluster: string; readonly hint: ProtobufHint } | null;
 }
 
+/** Whether a text needs no decoder: it is readable, and does not look like Base64. */
+export const isPlainText = (text: string | null): boolean =>
+  text !== null && isReadable(text) && !/^[\w+/]{14,}={0,2}$/.test(text);
+
 export async function openValue(stored: Uint8Array, options: OpenValueOptions = {}): Promise<OpenValue> {
   const { raw = false, form = null, path = '', protobuf = null } = options;
   const text = decodeText(stored);
-  const isPlainText = text !== null && isReadable(text) && !/^[\w+/]{14,}={0,2}$/.test(text);
   const isMessage = protobuf !== null && form === null && stored.length > 0;
-  if (raw || ((form === null || form === 'utf-8') && isPlainText && !isMessage))
+  if (raw || ((form === null || form === 'utf-8') && isPlainText(text) && !isMessage))
     return plainValue(stored, text);
   // Most values are plain text and do not need the decoders, so these are loaded on demand.
   const { decodeForEditing: decode } = await import('./decode-for-editing');

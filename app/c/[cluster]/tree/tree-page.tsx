@@ -286,7 +286,7 @@ function SelectedNode({ cluster, path, url, onGo, onCreate, onDialog }: Selected
       cluster={cluster}
       path={path}
       tab={url.tab}
-      onTab={(next: NodeTab) => void url.setTab(next)}
+      onTab={(next: NodeTab | null) => void url.setTab(next)}
       filter={url.childFilter}
       onFilter={(next) => void url.setChildFilter(next === '' ? null : next)}
       onGo={onGo}

@@ -1,0 +1,86 @@
+import { listedValueBytesMax } from '@/lib/api/limits';
+import type { ListedValue, NodeResponse } from '@/lib/api/znodes';
+import { isReadable } from '@/lib/base/readable';
+import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
+import type { RowStat } from '@/lib/queries/row-stats';
+import { isPlainText, shapeOf } from '../value/open-value';
+import type { ValueRecord } from '../value/value-record';
+
+/** What a value's cell shows, and the draft that typing in it makes. */
+
+export type CellValue =
+  | { readonly kind: 'loading' | 'unknown' | 'noAuth' | 'masked' | 'large' | 'binary' | 'null' | 'empty' }
+  | { readonly kind: 'text'; readonly text: string };
+
+const inPlaceCharactersMax = 500;
+
+/** A text field would drop line breaks, and could not show a byte order mark. */
+export const isShortLine = (text: string): boolean =>
+  text.length <= inPlaceCharactersMax && isReadable(text) && !/[\n\r\uFEFF]/.test(text);
+
+/** Returns null for binary data. */
+function textOf(base64: string | null): string | null {
+  const text = decodeText(fromBase64(base64 ?? ''));
+  return text !== null && isReadable(text) ? text : null;
+}
+
+function ofText(text: string | null): CellValue {
+  return text === null ? { kind: 'binary' } : text === '' ? { kind: 'empty' } : { kind: 'text', text };
+}
+
+const isBytes = ({ draft: { shape } }: ValueRecord): boolean => shape === 'hex' || shape === 'base64';
+
+export function cellValueOf(
+  row: RowStat | undefined,
+  listed: ListedValue | undefined,
+  record: ValueRecord | null,
+): CellValue {
+  if (row === undefined) return { kind: 'loading' };
+  if (row.fault?.code === 'NO_AUTH') return { kind: 'noAuth' };
+  if (row.stat === null || row.fault !== null) return { kind: 'unknown' };
+  if (row.stat.dataLength > listedValueBytesMax) return { kind: 'large' };
+  if (listed === undefined) return { kind: 'loading' };
+  const { node, fault } = listed;
+  if (node === null) return { kind: fault?.code === 'NO_AUTH' ? 'noAuth' : 'unknown' };
+  if (node.dataOmitted !== null)
+    return { kind: node.dataOmitted === 'tooLarge' ? 'large' : node.dataOmitted };
+  if (record === null) return node.data === null ? { kind: 'null' } : ofText(textOf(node.data));
+  if (node.masked || record.znode.masked) return { kind: 'masked' };
+  return record.draft.toNull ? { kind: 'null' } : ofText(isBytes(record) ? null : record.draft.text);
+}
+
+/** Returns the text to edit in the cell, or null if the value needs the editor. */
+export function inPlaceText(node: NodeResponse, record: ValueRecord | null): string | null {
+  if (node.dataOmitted !== null || node.masked || node.protobuf !== null) return null;
+  const stored = textOf(record === null ? node.data : record.base.content);
+  if (stored === null || !isShortLine(stored)) return null;
+  if (record === null) return stored;
+  const { text, form, toNull, style } = record.draft;
+  const isAsTyped =
+    form === 'utf-8' && style === false && !toNull && !isBytes(record) && !record.znode.masked;
+  return isAsTyped && isShortLine(text) ? text : null;
+}
+
+/** Returns the draft with this text, or null if it changes nothing. An earlier draft keeps its base. */
+export function recordWith(
+  node: NodeResponse,
+  earlier: ValueRecord | null,
+  text: string,
+): ValueRecord | null {
+  const { data, ...znode } = node;
+  const base = earlier?.base ?? { czxid: node.stat.czxid, version: node.stat.version, content: data };
+  const stored = textOf(base.content) ?? '';
+  if (text === stored) return null;
+  const draft = earlier?.draft ?? {
+    // The editor would try to decode a text that looks like Base64.
+    raw: !isPlainText(stored),
+    chosenForm: null,
+    shape: shapeOf(stored),
+    marked: false,
+    toNull: false,
+    started: base.content === null,
+    form: 'utf-8',
+    style: false,
+  };
+  return { base, draft: { ...draft, text }, znode };
+}

@@ -1,0 +1,200 @@
+'use client';
+
+import { Ellipsis, Zap } from 'lucide-react';
+import { memo, type ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { useDraft } from '@/components/editing/use-draft';
+import { CertaintyMark } from '@/components/ui/certainty-note';
+import { cx } from '@/components/ui/cx';
+import { useDisplay } from '@/components/ui/display';
+import { useNow } from '@/components/ui/now';
+import { phoneRowClass } from '@/components/ui/phone-row';
+import { useReadablePath } from '@/components/ui/readable-path';
+import { SiblingName } from '@/components/ui/sibling-name';
+import { Time } from '@/components/ui/time';
+import { Bytes, Num } from '@/components/ui/values';
+import type { StatView } from '@/lib/api/common';
+import type { SubtreeSize } from '@/lib/api/sizes';
+import type { ListedValue } from '@/lib/api/znodes';
+import { formatAbsolute, formatAge } from '@/lib/base/format';
+import { driftOf } from '@/lib/data/editing/edit';
+import { nodeName } from '@/lib/protocol/path';
+import type { RowStat } from '@/lib/queries/row-stats';
+import { isValueRecord } from '../value/value-record';
+import { cellValueOf } from './cell-value';
+import { nameClass, rowClass, type Columns, type Figure } from './columns';
+import { DraftMark, ValueInput, ValueText, type CellExit } from './value-cell';
+
+interface ChildRowProps {
+  readonly cluster: string;
+  readonly path: string;
+  readonly id: string;
+  readonly index: number;
+  readonly heightPx: number;
+  readonly around: string;
+  readonly columns: Columns;
+  readonly row: RowStat | undefined;
+  readonly listed: ListedValue | undefined;
+  /** Undefined if the subtree was not measured. */
+  readonly size: SubtreeSize | undefined;
+  readonly isDeleted: boolean;
+  readonly isActive: boolean;
+  readonly isSelected: boolean;
+  /** Set while the value is edited. */
+  readonly onExit: ((exit: CellExit) => void) | null;
+}
+
+/** The table handles the clicks and keys of all rows. It finds the parts by their `data-` attributes. */
+export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
+  const { index, heightPx, columns, row, size, isDeleted, isSelected } = props;
+  const t = useTranslations('node.children');
+  return (
+    <div
+      id={props.id}
+      role="row"
+      data-index={index}
+      aria-rowindex={index + 2}
+      aria-selected={isSelected}
+      style={{ height: heightPx, transform: `translateY(${index * heightPx}px)` }}
+      className={cx(
+        rowClass,
+        phoneRowClass,
+        'absolute top-0 left-0 w-full border-b border-line text-sm max-sm:content-center',
+        isDeleted ? 'bg-danger-soft' : isSelected ? 'bg-selected' : 'hover:bg-hover',
+        props.isActive && '-outline-offset-2 outline-accent-text group-focus-visible/grid:outline-2',
+      )}
+    >
+      <NameCell {...props} />
+      {columns.hasValues && <ValueCell {...props} />}
+      {columns.figures.map(([figure, look]) => {
+        const content = figureOf(figure, row?.stat ?? null, size);
+        return (
+          <span
+            key={figure}
+            role="gridcell"
+            className={cx('relative shrink-0 truncate text-right text-xs text-ink-2', look)}
+          >
+            {content !== null && figure !== 'modified' && (
+              <span aria-hidden className="mr-1 sm:hidden">
+                {t(figure)}
+              </span>
+            )}
+            {content}
+          </span>
+        );
+      })}
+    </div>
+  );
+});
+
+function NameCell({ path, around, columns, row, isDeleted }: ChildRowProps) {
+  const t = useTranslations('node.children');
+  const owner = row?.stat?.ephemeralOwner ?? '0x0';
+  return (
+    <span
+      role="gridcell"
+      className={cx('flex items-center gap-1 max-sm:-order-3 max-sm:flex-1', nameClass(columns))}
+    >
+      {row !== undefined && row.changes > 0 && (
+        <span key={row.changes} data-glow aria-hidden className="pointer-events-none absolute inset-0" />
+      )}
+      <button
+        type="button"
+        tabIndex={-1}
+        data-name
+        className={cx('relative min-w-0', isDeleted ? 'text-danger-text line-through' : 'link')}
+      >
+        <SiblingName name={nodeName(path)} around={around} />
+      </button>
+      {owner !== '0x0' && (
+        <span
+          role="img"
+          aria-label={t('ephemeral')}
+          title={`${t('ephemeral')} · ${owner}`}
+          className="relative shrink-0 text-accent-text"
+        >
+          <Zap aria-hidden size={12} />
+        </span>
+      )}
+      {isDeleted && <span className="shrink-0 text-xs font-medium text-danger-text">{t('deleted')}</span>}
+      <CertaintyMark certainty={row?.certainty} />
+      <button
+        type="button"
+        tabIndex={-1}
+        data-menu
+        aria-label={t('menu')}
+        className="relative -my-1 ml-auto flex h-7 w-8 shrink-0 items-center justify-center text-ink-2 sm:pointer-fine:hidden"
+      >
+        <Ellipsis aria-hidden size={15} />
+      </button>
+    </span>
+  );
+}
+
+function ValueCell({ cluster, path, row, listed, isDeleted, onExit }: ChildRowProps) {
+  const t = useTranslations('node.children');
+  const readable = useReadablePath();
+  const kept = useDraft(cluster, path, 'value', isValueRecord);
+  const record = kept.value;
+  const [node, stat] = [listed?.node ?? null, row?.stat ?? null];
+  return (
+    <span
+      role="gridcell"
+      data-value
+      title={row?.fault?.message}
+      className={cx(
+        'relative flex h-6 min-w-0 flex-1 cursor-text items-center gap-1 rounded-base px-1.5 max-sm:-ml-1.5',
+        record !== null && 'bg-accent-soft',
+      )}
+    >
+      {onExit !== null && node !== null ? (
+        <ValueInput
+          label={t('valueOf', { name: readable(nodeName(path)) })}
+          node={node}
+          kept={kept}
+          onExit={onExit}
+        />
+      ) : (
+        !isDeleted && (
+          <>
+            <ValueText value={cellValueOf(row, listed, record)} bytes={stat?.dataLength ?? 0} />
+            {record !== null && <DraftMark drift={driftOf(record.base, stat ?? record.base)} />}
+          </>
+        )
+      )}
+    </span>
+  );
+}
+
+function figureOf(figure: Figure, stat: StatView | null, size: SubtreeSize | undefined): ReactNode {
+  switch (figure) {
+    case 'znodes':
+      return size ? <Num value={size.znodes} /> : null;
+    case 'bytes':
+      return size ? <Bytes value={size.bytes} /> : null;
+    case 'added':
+      return size ? <Num value={size.newZnodes} /> : null;
+    case 'size':
+      return stat && <Bytes value={stat.dataLength} />;
+    case 'children':
+      return stat && <Num value={stat.numChildren} />;
+    case 'version':
+      return stat && <Num value={stat.version} />;
+    case 'modified':
+      return stat !== null && stat.mtime > 0 ? <Modified at={stat.mtime} /> : null;
+  }
+}
+
+/** A narrow pane has room only for the age. */
+function Modified({ at }: { readonly at: number }) {
+  const { locale, zone } = useDisplay();
+  const now = useNow();
+  return (
+    <>
+      <Time at={at} className="@max-4xl:hidden" />
+      <span title={formatAbsolute(at, locale, zone)} className="tnum @4xl:hidden">
+        {formatAge(at, now, locale)}
+      </span>
+    </>
+  );
+}

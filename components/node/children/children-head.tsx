@@ -1,0 +1,65 @@
+'use client';
+
+import { ArrowDown, ArrowUp } from 'lucide-react';
+import { useTranslations } from 'use-intl';
+import { cx } from '@/components/ui/cx';
+import { nextSort, type Sort } from '@/components/ui/sort';
+import { nameClass, rowClass, type Columns, type Figure } from './columns';
+import { sortedMax } from './use-child-order';
+
+export const headPx = 32;
+
+/** These are known for all children, so they can sort any number. */
+const loadedColumns: readonly string[] = ['name', 'znodes', 'bytes', 'added'];
+
+export function ChildrenHead(props: {
+  readonly sort: Sort | null;
+  readonly onSort: (sort: Sort | null) => void;
+  readonly count: number;
+  readonly columns: Columns;
+}) {
+  const { sort, onSort, count, columns } = props;
+  const t = useTranslations('node.children');
+  const sortable = (head: Figure | 'name', className: string) => {
+    const active = sort?.column === head ? sort : null;
+    const Arrow = active?.descending === true ? ArrowDown : ArrowUp;
+    const tooMany = !loadedColumns.includes(head) && count > sortedMax;
+    return (
+      <span
+        key={head}
+        role="columnheader"
+        aria-sort={active === null ? undefined : active.descending ? 'descending' : 'ascending'}
+        className={className}
+      >
+        <button
+          type="button"
+          disabled={tooMany}
+          title={tooMany ? t('tooManyToSort', { max: String(sortedMax) }) : undefined}
+          onClick={() => onSort(nextSort(sort, head))}
+          className="font-medium whitespace-nowrap not-disabled:hover:text-ink"
+        >
+          {active !== null && <Arrow aria-hidden size={12} className="mr-0.5 inline text-accent-text" />}
+          {t(head)}
+        </button>
+      </span>
+    );
+  };
+  return (
+    <div role="rowgroup" className="sticky top-0 z-10 max-sm:sr-only">
+      <div
+        role="row"
+        aria-rowindex={1}
+        style={{ height: headPx }}
+        className={cx(rowClass, 'border-b border-line bg-sunken text-xs font-medium text-ink-2')}
+      >
+        {sortable('name', nameClass(columns))}
+        {columns.hasValues && (
+          <span role="columnheader" className="min-w-0 flex-1 px-1.5">
+            {t('value')}
+          </span>
+        )}
+        {columns.figures.map(([figure, look]) => sortable(figure, cx('flex shrink-0 justify-end', look)))}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,67 @@
+import { shortPath } from '@/lib/base/readable-names';
+import type { RowStat } from '@/lib/queries/row-stats';
+
+/** The table's columns. A column appears when the first row has something for it, and then stays. */
+
+export type Figure = 'znodes' | 'bytes' | 'added' | 'size' | 'children' | 'version' | 'modified';
+
+export interface Columns {
+  readonly hasValues: boolean;
+  /** The figures, with their classes. */
+  readonly figures: readonly (readonly [Figure, string])[];
+}
+
+export interface Contents {
+  readonly hasValues: boolean;
+  readonly hasChildren: boolean;
+}
+
+export const noContents: Contents = { hasValues: false, hasChildren: false };
+
+/** Returns `known` itself unless the rows add something. */
+export function contentsWith(known: Contents, rows: readonly (RowStat | undefined)[]): Contents {
+  const hasValues =
+    known.hasValues || rows.some((row) => row?.fault?.code === 'NO_AUTH' || Boolean(row?.stat?.dataLength));
+  const hasChildren = known.hasChildren || rows.some((row) => Boolean(row?.stat?.numChildren));
+  return hasValues === known.hasValues && hasChildren === known.hasChildren
+    ? known
+    : { hasValues, hasChildren };
+}
+
+/** Once subtree sizes are measured, their columns replace value, version and time. */
+export function columnsOf(contents: Contents, isMeasured: boolean): Columns {
+  const hasValues = contents.hasValues && !isMeasured;
+  // The value needs the room on a phone and in a narrow pane.
+  const besideValue = (hidden: string): string => (hasValues ? hidden : '');
+  const figures: readonly (readonly [Figure, boolean, string])[] = [
+    ['znodes', isMeasured, 'sm:w-19'],
+    ['bytes', isMeasured, 'sm:w-19'],
+    ['added', isMeasured, 'w-21 max-sm:hidden'],
+    ['size', contents.hasValues, 'w-13 max-sm:hidden'],
+    ['children', contents.hasChildren, 'sm:w-16'],
+    ['version', !isMeasured, `w-14 max-sm:hidden ${besideValue('@max-3xl:hidden')}`],
+    ['modified', !isMeasured, `sm:w-18 @4xl:w-50 ${besideValue('max-sm:hidden')}`],
+  ];
+  return {
+    hasValues,
+    figures: figures.flatMap(([figure, isShown, look]) => (isShown ? [[figure, look] as const] : [])),
+  };
+}
+
+export const rowClass = 'flex items-center gap-x-2 px-3';
+export const nameClass = ({ hasValues }: Columns): string =>
+  hasValues ? 'min-w-0 sm:w-(--name-width) sm:max-w-1/2 sm:shrink-0' : 'min-w-0 flex-1';
+
+const sampledNames = 500;
+const characterPx = 7.3;
+/** Room for the mark of an ephemeral. */
+const marginPx = 16;
+const namePxMin = 96;
+
+/** Returns the width that the names need, so that the values can have the rest. */
+export function nameWidthPx(names: readonly string[]): number {
+  const widths = names
+    .slice(0, sampledNames)
+    .map((name) => shortPath(name).replace(/[\u2e80-\uffff]/g, '..').length * characterPx);
+  return Math.max(namePxMin, Math.ceil(Math.max(...widths)) + marginPx);
+}

@@ -1,0 +1,45 @@
+'use client';
+
+import { useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { UnsavedBar } from '@/components/editing/edit-bars';
+import { onDemand, useOnDemand } from '@/components/ui/on-demand';
+import type { ClusterView } from '@/lib/api/clusters';
+import type { DraftKey } from '@/lib/queries/draft-store';
+import { drafts } from '@/lib/queries/drafts';
+
+const dialogs = onDemand(() => import('./save-values-dialog'));
+
+export interface UnsavedValuesProps {
+  readonly cluster: ClusterView;
+  readonly path: string;
+  /** The drafts of the children's values. There is at least one. */
+  readonly keys: readonly DraftKey[];
+}
+
+/** The bar and the review of the children's changed values. */
+export function UnsavedValues(props: UnsavedValuesProps) {
+  const { keys } = props;
+  const t = useTranslations('node.children.save');
+  const dialog = useOnDemand(dialogs, true);
+  const [isReviewing, setReviewing] = useState(false);
+  const memoryOnly = keys.map((key) => drafts.memoryOnlyCause(key)).find((cause) => cause !== null) ?? null;
+  return (
+    <>
+      <UnsavedBar
+        kept={{ key: keys[0]!, memoryOnly }}
+        others={keys.slice(1)}
+        label={t('unsaved', { count: keys.length })}
+        drift="none"
+        onReview={() => {
+          // Retries if loading failed.
+          dialogs.request();
+          setReviewing(true);
+        }}
+      />
+      {isReviewing && dialog !== null && (
+        <dialog.SaveValuesDialog {...props} onClose={() => setReviewing(false)} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,70 @@
+'use client';
+
+import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import type { WatchTarget } from '@/lib/api/live';
+import { refreshEvery } from '@/lib/base/refresh';
+import { api } from '@/lib/queries/api';
+import { fallbackPollMs, useLiveState, useRowStats, useWatches } from '@/lib/queries/live';
+import { watchKey } from '@/lib/queries/live-client';
+import { usePointInTime } from '@/lib/queries/point-in-time';
+import { useRefreshChoice } from '@/lib/queries/refresh';
+import type { RowStats } from '@/lib/queries/row-stats';
+import { RowValues } from '@/lib/queries/row-values';
+
+/** Rows are read once scrolling has paused for this long. A watch costs more, so it waits longer. */
+const readAfterMs = 80;
+const watchAfterMs = 400;
+/** With the tree's watches, this stays within the limit of a stream. */
+const watchedRowsMax = 50;
+
+/** Returns the paths after they have stayed the same for some time. */
+function useSettled(paths: readonly string[], afterMs: number): readonly string[] {
+  const key = paths.join('\0');
+  const [settled, setSettled] = useState('');
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(key), afterMs);
+    return () => clearTimeout(timer);
+  }, [key, afterMs]);
+  return useMemo(() => (settled === '' ? [] : settled.split('\0')), [settled]);
+}
+
+/** Watches the rows, and polls those that have no watch. */
+function useLiveRows(paths: readonly string[], rows: RowStats): void {
+  const targets = useMemo(() => paths.map((path): WatchTarget => ({ path, mode: 'node' })), [paths]);
+  useWatches(useMemo(() => targets.slice(0, watchedRowsMax), [targets]));
+  const { watches } = useLiveState();
+  const everyMs = refreshEvery(useRefreshChoice(), fallbackPollMs);
+  const isPast = usePointInTime() !== null;
+  useEffect(() => {
+    const unwatched = targets.filter((target) => watches.get(watchKey(target))?.active !== true);
+    if (isPast || everyMs === false || unwatched.length === 0) return;
+    const timer = setInterval(
+      () => document.hidden || rows.expire(unwatched.map(({ path }) => path)),
+      everyMs,
+    );
+    return () => clearInterval(timer);
+  }, [targets, watches, everyMs, isPast, rows]);
+}
+
+/** Reads the Stats and short values of the visible rows, and keeps them up to date. Rows that scroll past cost nothing. */
+export function useVisibleRows(cluster: string, visible: readonly string[], hasValues: boolean): RowValues {
+  const { rows, revision } = useRowStats();
+  const at = usePointInTime()?.at;
+  const values = useMemo(
+    () =>
+      new RowValues(rows, async (paths) => {
+        const reply = await api('POST clusters/[cluster]/values', { cluster, body: { paths, at } });
+        return reply.values;
+      }),
+    [rows, cluster, at],
+  );
+  useSyncExternalStore(values.subscribe, values.getRevision, () => 0);
+  const paths = useSettled(visible, readAfterMs);
+  useEffect(() => {
+    void rows.load(paths);
+    values.show(hasValues ? paths : []);
+  }, [rows, revision, values, paths, hasValues]);
+  useEffect(() => () => values.show([]), [values]);
+  useLiveRows(useSettled(visible, watchAfterMs), rows);
+  return values;
+}
