@@ -66,7 +66,8 @@ export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
     >
       <NameCell {...props} />
       {columns.hasValues && <ValueCell {...props} />}
-      {columns.figures.map(([figure, look]) => {
+      {/* The field of a value takes the room of the figures. */}
+      {props.onExit === null && columns.figures.map(([figure, look]) => {
         const content = figureOf(figure, row?.stat ?? null, size);
         return (
           <span
@@ -191,8 +192,8 @@ function Modified({ at }: { readonly at: number }) {
   const now = useNow();
   return (
     <>
-      <Time at={at} className="@max-4xl:hidden" />
-      <span title={formatAbsolute(at, locale, zone)} className="tnum @4xl:hidden">
+      <Time at={at} className="@max-[980px]:hidden" />
+      <span title={formatAbsolute(at, locale, zone)} className="tnum @min-[980px]:hidden">
         {formatAge(at, now, locale)}
       </span>
     </>

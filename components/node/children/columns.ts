@@ -39,8 +39,8 @@ export function columnsOf(contents: Contents, isMeasured: boolean): Columns {
     ['added', isMeasured, 'w-21 max-sm:hidden'],
     ['size', contents.hasValues, 'w-13 max-sm:hidden'],
     ['children', contents.hasChildren, 'sm:w-16'],
-    ['version', !isMeasured, `w-14 max-sm:hidden ${besideValue('@max-3xl:hidden')}`],
-    ['modified', !isMeasured, `sm:w-18 @4xl:w-50 ${besideValue('max-sm:hidden')}`],
+    ['version', !isMeasured, `w-14 max-sm:hidden ${besideValue('@max-[820px]:hidden')}`],
+    ['modified', !isMeasured, `sm:w-18 @min-[980px]:w-52 ${besideValue('max-sm:hidden')}`],
   ];
   return {
     hasValues,
@@ -53,15 +53,15 @@ export const nameClass = ({ hasValues }: Columns): string =>
   hasValues ? 'min-w-0 sm:w-(--name-width) sm:max-w-1/2 sm:shrink-0' : 'min-w-0 flex-1';
 
 const sampledNames = 500;
-const characterPx = 7.3;
 /** Room for the mark of an ephemeral. */
-const marginPx = 16;
+const marginPx = 20;
 const namePxMin = 96;
 
-/** Returns the width that the names need, so that the values can have the rest. */
+/** Returns the width that the names need, so that the values can have the rest. Rows off screen cannot be laid out. */
 export function nameWidthPx(names: readonly string[]): number {
-  const widths = names
-    .slice(0, sampledNames)
-    .map((name) => shortPath(name).replace(/[\u2e80-\uffff]/g, '..').length * characterPx);
+  const style = getComputedStyle(document.body);
+  const canvas = document.createElement('canvas').getContext('2d')!;
+  canvas.font = `12px ${style.getPropertyValue('--font-code')}`;
+  const widths = names.slice(0, sampledNames).map((name) => canvas.measureText(shortPath(name)).width);
   return Math.max(namePxMin, Math.ceil(Math.max(...widths)) + marginPx);
 }
