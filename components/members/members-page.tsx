@@ -12,7 +12,7 @@ import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { blindGroups, ensembleBlindGroups } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { useCluster } from '@/lib/queries/clusters';
-import { overviewPollMs, useOverview } from '@/lib/queries/overview';
+import { overviewPollMs, useOverview, useOverviewRefresh } from '@/lib/queries/overview';
 import { pagePaths } from '@/lib/queries/paths';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { BlindSpots } from './blind-spots';
@@ -60,13 +60,14 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
   const view = useCluster(cluster);
   const mayManage = useMayManage(cluster);
   const choice = useRefreshChoice();
-  const { data: overview, error, isFetching, refetch } = useOverview(cluster, choice);
+  const { data: overview, error, isFetching } = useOverview(cluster, choice);
+  const refreshOverview = useOverviewRefresh(cluster);
   const members = useMembersReading(cluster, mayManage);
   const restart = useRestart(cluster, mayManage);
   const upCount = useUpCount(overview?.members ?? []);
   const isEnsemble = (view?.members.length ?? 0) > 1;
   const refresh = (): void => {
-    void refetch();
+    refreshOverview();
     members.refresh();
   };
   return (

@@ -9,7 +9,7 @@ import { Page, PageHeader, Panel } from '@/components/ui/panel';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import type { OverviewResponse } from '@/lib/api/overview';
-import { overviewPollMs, useOverview } from '@/lib/queries/overview';
+import { overviewPollMs, useOverview, useOverviewRefresh } from '@/lib/queries/overview';
 import { pagePaths } from '@/lib/queries/paths';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { liveRowClass, OverviewSkeleton } from './overview-skeleton';
@@ -48,6 +48,7 @@ export function OverviewPage({ cluster, parts }: OverviewPageProps) {
   const t = useTranslations('overview');
   const choice = useRefreshChoice();
   const { data, error, isFetching, refetch } = useOverview(cluster, choice);
+  const refresh = useOverviewRefresh(cluster);
   return (
     <Page>
       <PageHeader title={t('title')}>
@@ -56,7 +57,7 @@ export function OverviewPage({ cluster, parts }: OverviewPageProps) {
           at={data?.refreshedAt}
           busy={isFetching}
           everyMs={overviewPollMs}
-          onRefresh={() => void refetch()}
+          onRefresh={refresh}
           choice={choice}
           onChoice={setRefreshChoice}
         />

@@ -17,7 +17,7 @@ import { Time } from '@/components/ui/time';
 import { blindGroups } from '@/lib/api/blind-spots';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
-import { overviewPollMs, useOverview } from '@/lib/queries/overview';
+import { overviewPollMs, useOverview, useOverviewRefresh } from '@/lib/queries/overview';
 import { pagePaths } from '@/lib/queries/paths';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { BlindSpots } from '../blind-spots';
@@ -55,11 +55,12 @@ export function MemberPage({ cluster, member: name, charts }: MemberPageProps) {
   const t = useTranslations('members.page');
   const table = useTranslations('overview.members');
   const choice = useRefreshChoice();
-  const { data: overview, error, isFetching, refetch } = useOverview(cluster, choice);
+  const { data: overview, error, isFetching } = useOverview(cluster, choice);
+  const refreshOverview = useOverviewRefresh(cluster);
   const members = useMembersReading(cluster, useMayManage(cluster));
   const member = overview?.members.find((one) => one.name === name);
   const refresh = (): void => {
-    void refetch();
+    refreshOverview();
     members.refresh();
   };
   return (

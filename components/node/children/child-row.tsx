@@ -67,23 +67,24 @@ export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
       <NameCell {...props} />
       {columns.hasValues && <ValueCell {...props} />}
       {/* The field of a value takes the room of the figures. */}
-      {props.onExit === null && columns.figures.map(([figure, look]) => {
-        const content = figureOf(figure, row?.stat ?? null, size);
-        return (
-          <span
-            key={figure}
-            role="gridcell"
-            className={cx('relative shrink-0 truncate text-right text-xs text-ink-2', look)}
-          >
-            {content !== null && figure !== 'modified' && (
-              <span aria-hidden className="mr-1 sm:hidden">
-                {t(figure)}
-              </span>
-            )}
-            {content}
-          </span>
-        );
-      })}
+      {props.onExit === null &&
+        columns.figures.map(([figure, look]) => {
+          const content = figureOf(figure, row?.stat ?? null, size);
+          return (
+            <span
+              key={figure}
+              role="gridcell"
+              className={cx('relative shrink-0 truncate text-right text-xs text-ink-2', look)}
+            >
+              {content !== null && figure !== 'modified' && (
+                <span aria-hidden className="mr-1 sm:hidden">
+                  {t(figure)}
+                </span>
+              )}
+              {content}
+            </span>
+          );
+        })}
     </div>
   );
 });
