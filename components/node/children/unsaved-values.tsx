@@ -4,21 +4,13 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { UnsavedBar } from '@/components/editing/edit-bars';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
-import type { ClusterView } from '@/lib/api/clusters';
-import type { DraftKey } from '@/lib/queries/draft-store';
 import { drafts } from '@/lib/queries/drafts';
+import type { SaveValuesProps } from './use-save-values';
 
 const dialogs = onDemand(() => import('./save-values-dialog'));
 
-export interface UnsavedValuesProps {
-  readonly cluster: ClusterView;
-  readonly path: string;
-  /** The drafts of the children's values. There is at least one. */
-  readonly keys: readonly DraftKey[];
-}
-
 /** The bar and the review of the children's changed values. */
-export function UnsavedValues(props: UnsavedValuesProps) {
+export function UnsavedValues(props: Omit<SaveValuesProps, 'onClose'>) {
   const { keys } = props;
   const t = useTranslations('node.children.save');
   const dialog = useOnDemand(dialogs, true);

@@ -8,17 +8,18 @@ import { outcomeOf } from '@/components/editing/use-save';
 import { useSavedToast } from '@/components/editing/use-saved-toast';
 import { useSubmittedToast } from '@/components/ui/submit-fields';
 import { useToast } from '@/components/ui/toast';
+import type { ClusterView } from '@/lib/api/clusters';
 import type { JobRequest } from '@/lib/api/jobs';
 import { planSave, type Choice, type SavePlan } from '@/lib/data/editing/edit';
 import { toBase64 } from '@/lib/data/values/bytes';
 import { useRequestApproval } from '@/lib/queries/approvals';
+import type { DraftKey } from '@/lib/queries/draft-store';
 import { drafts } from '@/lib/queries/drafts';
 import { useSubmission } from '@/lib/queries/submission';
 import { useTransaction } from '@/lib/queries/transaction';
 import { nodeQuery } from '@/lib/queries/znodes';
 import type { Value } from '../save/value-merger';
 import { useRefusal } from '../use-refusal';
-import type { UnsavedValuesProps } from './unsaved-values';
 import { reviewValues, type ReviewedValue, type ValuesReview } from './values-review';
 
 export interface PlannedValue extends ReviewedValue {
@@ -26,7 +27,11 @@ export interface PlannedValue extends ReviewedValue {
   readonly choose: (id: string, choice: Choice) => void;
 }
 
-export interface SaveValuesProps extends UnsavedValuesProps {
+export interface SaveValuesProps {
+  readonly cluster: ClusterView;
+  readonly path: string;
+  /** The drafts of the children's values. There is at least one. */
+  readonly keys: readonly DraftKey[];
   readonly onClose: () => void;
 }
 
