@@ -4,6 +4,7 @@ import { Pencil, Trash2 } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { IconButton } from '@/components/ui/button';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { Time } from '@/components/ui/time';
 import { CopyButton } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
@@ -58,7 +59,7 @@ export function CheckRow({ cluster, view, onEdit, onRemove }: CheckRowProps) {
       </div>
       <p className="flex flex-wrap gap-x-3 text-xs wrap-anywhere text-ink-2">
         <span className="font-mono text-ink">
-          <VisibleText text={check.path} />
+          <ReadablePath path={check.path} />
         </span>
         <span>{t(form.exists ? 'exists' : 'absent')}</span>
         {expected

@@ -1,4 +1,5 @@
 import type { Action, ActionGroup } from '@/components/ui/actions';
+import { shortPath } from '@/lib/base/readable-names';
 import type { SavedPaths } from '@/lib/base/saved-paths';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import type { DestinationName } from './palette-destinations';
@@ -140,7 +141,9 @@ function namesOf(entry: PaletteEntry): string[] {
       : entry.kind === 'bookmark'
         ? [entry.name, entry.path]
         : [paletteLabelOf(entry)];
-  return names.map((name) => name.toLowerCase());
+  // The user may type what the row shows instead of the stored path.
+  const shown = 'path' in entry ? [shortPath(entry.path)] : [];
+  return [...names, ...shown].map((name) => name.toLowerCase());
 }
 
 export function paletteLabelOf(entry: PaletteEntry): string {

@@ -5,6 +5,7 @@ import dynamic from 'next/dynamic';
 import { useEffect, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { SequenceLimitNote } from '@/components/ui/sequence-limit-note';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { isApiError } from '@/lib/api/errors';
@@ -58,6 +59,7 @@ export interface NodePaneProps extends TabsState {
 }
 
 export function NodePane(props: NodePaneProps) {
+  const readable = useReadablePath();
   const { cluster, path } = props;
   useEffect(() => void import('./node-tabs').catch(() => undefined), []);
   const shown = useShownNode(cluster.id, path);
@@ -84,7 +86,7 @@ export function NodePane(props: NodePaneProps) {
   const hasStatus = usePointInTime() === null && (gone || node !== undefined);
   const status = { cluster, path, node: present };
   return (
-    <section aria-label={path} className="flex h-full min-h-0 flex-col bg-surface">
+    <section aria-label={readable(path)} className="flex h-full min-h-0 flex-col bg-surface">
       <PaneHeader
         {...props}
         mayHaveChildren={present !== undefined || isAncestorOnlyError(query.error)}

@@ -149,7 +149,7 @@ function BelowUrl({ node, children }: { readonly node: NodeResponse; readonly ch
   return (
     <div className="flex h-full flex-col">
       <UrlTable key={node.path} url={url} />
-      <div className={`h-0 grow overflow-y-auto ${isShort ? 'min-h-35' : 'min-h-1/2'}`}>{children}</div>
+      <div className={`h-0 grow overflow-y-auto ${isShort ? 'min-h-31' : 'min-h-1/2'}`}>{children}</div>
     </div>
   );
 }

@@ -77,8 +77,8 @@ function Crumbs({ path, onGo }: CrumbsProps) {
   const names = pathNames(path);
   const first = Math.max(0, names.length - crumbsMax);
   return (
-    <ol className="-ml-2 flex min-w-0 flex-wrap items-center py-0.5 font-mono text-xs">
-      <li>
+    <ol className="-ml-2 flex min-w-0 flex-wrap items-center py-0.5 pl-2 font-mono text-xs">
+      <li className="-ml-2">
         <button
           type="button"
           aria-label={t('root')}

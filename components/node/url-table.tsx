@@ -10,7 +10,11 @@ import { percentDecoded, type UrlName } from '@/lib/base/url-names';
 /** The parts of a name that is a URL. Masks hide only values, so everyone who sees the name sees all of them. */
 export function UrlTable({ url }: { readonly url: UrlName }) {
   const t = useTranslations('node.url');
-  const parts = (['address', 'user', 'resource'] as const).filter((part) => url[part] !== '');
+  // Dubbo usually repeats the path as the parameter `interface`.
+  const isRepeated = url.parameters.some(([name, value]) => name === 'interface' && value === url.resource);
+  const parts = (['address', 'user', 'resource'] as const).filter(
+    (part) => url[part] !== '' && !(part === 'resource' && isRepeated),
+  );
   return (
     <div role="region" aria-label={t('label')} tabIndex={0} className="overflow-auto border-b border-line">
       <table className="w-full table-fixed font-mono text-xs">

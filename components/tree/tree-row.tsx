@@ -20,6 +20,7 @@ import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { SiblingName } from '@/components/ui/sibling-name';
+import { urlOfName } from '@/lib/base/url-names';
 import type { RowStat } from '@/lib/queries/row-stats';
 import { DraftMark, type DraftMarkKind } from './draft-marks';
 import { RowMarks, sequenceOf } from './row-marks';
@@ -140,7 +141,10 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
         )}
       </span>
       <Name name={row.name} around={around} isDeleted={isDeleted} />
-      {label !== undefined && <span className="relative ml-2 truncate text-xs text-ink-2">{label}</span>}
+      {/* A URL's short name already has the address that its label would repeat. */}
+      {label !== undefined && urlOfName(row.name) === null && (
+        <span className="relative ml-2 truncate text-xs text-ink-2">{label}</span>
+      )}
       <span className="relative ml-auto flex shrink-0 items-center">
         {(props.draft === 'own' || (props.draft === 'below' && !row.expanded)) && (
           <DraftMark kind={props.draft} />

@@ -5,9 +5,12 @@ import { parseAsString, useQueryState } from 'nuqs';
 import { useState, useSyncExternalStore } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { useDisplay } from '@/components/ui/display';
 import { SearchInput } from '@/components/ui/input';
 import { Page, PageHeader, Panel } from '@/components/ui/panel';
 import { CompactEmptyState, EmptyState } from '@/components/ui/states';
+import { clockOf } from '@/lib/base/format';
+import { pathHas } from '@/lib/base/readable-names';
 import { AddWatch } from './add-watch';
 import { DesktopSwitch } from './desktop';
 import { useLinkedWatches } from './use-linked-watches';
@@ -62,8 +65,9 @@ function Changes({ cluster, log }: { readonly cluster: string; readonly log: Sho
   const [paused, setPaused] = useState<ShownLog | null>(null);
   const { entries } = paused ?? log;
   const seen = useMarkSeen(paused ?? log);
+  const clock = clockOf(useDisplay().zone);
   const needle = filter.trim().toLowerCase();
-  const shown = entries.filter(({ kind, path }) => kind === 'gap' || path.toLowerCase().includes(needle));
+  const shown = entries.filter(({ kind, path }) => kind === 'gap' || pathHas(path, needle, clock));
   const clear = (): void => {
     setPaused(null);
     log.clear();

@@ -101,6 +101,10 @@ export function nameHas(name: string, wanted: string, clock: Clock = utcClock): 
   return has(name) || has(readableName(name, clock)) || (percent.test(name) && has(shortName(name, clock)));
 }
 
+/** Whether the stored or the short path contains `wanted`, which must be in lower case. */
+export const pathHas = (path: string, wanted: string, clock: Clock = utcClock): boolean =>
+  path.toLowerCase().includes(wanted) || shortPath(path, clock).toLowerCase().includes(wanted);
+
 /** The first and the last offset at which a name diverges from neighbours with a common prefix. */
 export interface Difference {
   readonly first: number;

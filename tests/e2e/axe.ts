@@ -40,8 +40,8 @@ const watchControls = (page: Page) =>
 const controlChanges = (page: Page) =>
   page.evaluate(() => (window as unknown as { controlChanges: number }).controlChanges);
 
-/** Like a dialog, a tooltip may be outside the landmarks: it belongs to the control that it explains. */
-const regionMatcher = 'dialog, [role=dialog], [role=alertdialog], [role=tooltip], svg';
+/** Like a dialog, a tooltip or a menu may be outside the landmarks: it belongs to the control that opens it. */
+const regionMatcher = 'dialog, [role=dialog], [role=alertdialog], [role=tooltip], [role=menu], svg';
 
 interface AxeOptions {
   readonly resultTypes: ['violations'];

@@ -5,6 +5,7 @@ import {
   type WatchesReading,
   type WatchListResponse,
 } from '@/lib/api/watches';
+import { pathHas } from '@/lib/base/readable-names';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { formatSessionId } from '@/lib/protocol/session-id';
@@ -38,7 +39,7 @@ function readingView(
   for (const [serverPath, sessions] of reading.byPath) {
     const path = belowChroot(cluster, serverPath);
     if (path === null) outside += 1;
-    else if (path.toLowerCase().includes(wanted)) paths.push({ path, watchers: sessions.length });
+    else if (pathHas(path, wanted)) paths.push({ path, watchers: sessions.length });
   }
   const sessions: WatchesReading['bySession'] = [];
   for (const [key, watched] of reading.bySession) {
