@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { Field } from '@/components/ui/input';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { Select } from '@/components/ui/select';
 import { presetNames, presets, type PresetName } from '@/lib/api/acl-rules';
 import type { AclEntry } from '@/lib/api/common';
@@ -21,6 +22,7 @@ export interface AclDialogProps {
 /** Selects the ACL to apply to subtrees: a preset, or the ACL of the znode on screen. */
 export function AclDialog({ paths, source, onClose, onPlan }: AclDialogProps) {
   const t = useTranslations('jobs.acl');
+  const readable = useReadablePath();
   const create = useTranslations('node.create');
   const jobs = useTranslations('jobs');
   const common = useTranslations('common');
@@ -53,7 +55,7 @@ export function AclDialog({ paths, source, onClose, onPlan }: AclDialogProps) {
             options={[
               ...(source === null
                 ? []
-                : [{ value: 'model' as const, label: t('model', { path: source.path }) }]),
+                : [{ value: 'model' as const, label: t('model', { path: readable(source.path) }) }]),
               ...presetNames.map((value) => ({ value, label: create(`aclPresets.${value}`) })),
             ]}
           />

@@ -5,11 +5,11 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { Field, Input } from '@/components/ui/input';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import type { JobRequest } from '@/lib/api/jobs';
 import { cleanupDaysMax } from '@/lib/api/limits';
-import { visibleName } from '@/lib/base/visible-name';
 
 export interface CleanupDialogProps {
   readonly path: string;
@@ -21,6 +21,7 @@ export interface CleanupDialogProps {
 /** Selects the children of a znode to delete: the old ones, or all. */
 export function CleanupDialog({ path, days = 30, onClose, onPlan }: CleanupDialogProps) {
   const t = useTranslations('jobs.cleanup');
+  const readable = useReadablePath();
   const jobs = useTranslations('jobs');
   const common = useTranslations('common');
   const [scope, setScope] = useState<'old' | 'all'>('old');
@@ -38,7 +39,7 @@ export function CleanupDialog({ path, days = 30, onClose, onPlan }: CleanupDialo
     <Dialog
       open
       onOpenChange={(open) => !open && onClose()}
-      title={<span className="wrap-anywhere">{t('title', { path: visibleName(path) })}</span>}
+      title={<span className="wrap-anywhere">{t('title', { path: readable(path) })}</span>}
       initialFocus={input}
       footer={
         <>

@@ -8,9 +8,9 @@ import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { Skeleton } from '@/components/ui/panel';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { Segmented } from '@/components/ui/segmented';
 import { ErrorNote } from '@/components/ui/states';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { ItemOp, JobItemRow, JobView } from '@/lib/api/jobs';
 import { itemsPerPage, useJobItems } from '@/lib/queries/jobs';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -140,7 +140,7 @@ function Item({ item, withOp, isOpen, onOpen, children }: ItemProps) {
     <>
       {withOp && <span className="shrink-0 text-xs text-ink-3">{t(`ops.${item.op}`)}</span>}
       <span className="min-w-0 font-mono text-xs break-all">
-        <VisibleText text={item.path} />
+        <ReadablePath path={item.path} />
       </span>
       {item.state === 'skipped' && <span className="text-xs text-ink-3">{t('items.skipped')}</span>}
       {item.state === 'failed' && (

@@ -5,6 +5,7 @@ import { useDisplay } from '@/components/ui/display';
 import { formatDuration, formatNumber } from '@/lib/base/format';
 import type { JobView } from '@/lib/api/jobs';
 import { ProgressBar } from '@/components/ui/progress-bar';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { useFaultText } from './use-fault-text';
 
 /** Shorter durations are not worth showing. */
@@ -53,7 +54,9 @@ export function JobProgress({ view }: { readonly view: JobView }) {
         <ul aria-label={t('faults')} className="max-h-40 overflow-auto text-xs" tabIndex={0}>
           {view.faults.map((fault, index) => (
             <li key={`${index} ${fault.path}`} className="border-b border-line py-1">
-              <span className="font-mono break-all">{fault.path}</span>
+              <span className="font-mono break-all">
+                <ReadablePath path={fault.path} />
+              </span>
               <span className="block text-danger-text">{faultText(fault)}</span>
             </li>
           ))}

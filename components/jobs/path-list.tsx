@@ -1,6 +1,5 @@
-'use client';
-
-import { VisibleText } from '@/components/ui/visible-text';
+import { ReadablePath } from '@/components/ui/readable-path';
+('use client');
 
 export interface Line {
   readonly path: string;
@@ -20,7 +19,7 @@ export function PathList({ label, paths }: { readonly label: string; readonly pa
         <li key={`${index} ${path}`} className="flex gap-x-2 max-phone:flex-wrap">
           {note !== null && <span className="max-w-full shrink-0 text-ink-3">{note}</span>}
           <span className="min-w-0 break-all">
-            <VisibleText text={path} />
+            <ReadablePath path={path} />
           </span>
         </li>
       ))}

@@ -1,12 +1,13 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import { VisibleText } from '@/components/ui/visible-text';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import type { JobView } from '@/lib/api/jobs';
 
 /** Shows the children that a cleanup by age skipped, and the one that an interruption left partly deleted. */
 export function SkippedChildren({ view: { skipped, partialChild, state } }: { readonly view: JobView }) {
   const t = useTranslations('jobs.cleanup');
+  const readable = useReadablePath();
   const count = skipped?.children ?? 0;
   const listed = skipped?.listed ?? [];
   return (
@@ -16,7 +17,7 @@ export function SkippedChildren({ view: { skipped, partialChild, state } }: { re
           role="alert"
           className="rounded-base bg-danger-soft px-3 py-2 text-sm wrap-anywhere text-danger-text"
         >
-          <VisibleText text={t('partial', { path: partialChild })} />
+          {t('partial', { path: readable(partialChild) })}
         </p>
       )}
       {count > 0 && (
@@ -26,10 +27,10 @@ export function SkippedChildren({ view: { skipped, partialChild, state } }: { re
             {listed.map(({ path, why, znode, restored }) => (
               <li key={path} className="border-b border-line py-1 last:border-b-0">
                 <span className="font-mono break-all">
-                  <VisibleText text={path} />
+                  <ReadablePath path={path} />
                 </span>
                 <span className="block wrap-anywhere text-ink-2">
-                  <VisibleText text={t(`skipWhy.${why}`, { znode })} />
+                  {t(`skipWhy.${why}`, { znode: readable(znode) })}
                   {restored > 0 && ` ${t('restored', { count: restored })}`}
                 </span>
               </li>

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { useChangeAction } from '@/components/ui/change-kinds';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { Time } from '@/components/ui/time';
 import { Num } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
@@ -19,7 +20,7 @@ export function UndoScope({ cluster, subject }: { readonly cluster: string; read
   const code = (text: string | undefined) =>
     text && (
       <span className="font-mono text-xs break-all">
-        <VisibleText text={text} />
+        {text.startsWith('/') ? <ReadablePath path={text} /> : <VisibleText text={text} />}
       </span>
     );
   const time = (at: number | undefined) => at !== undefined && <Time at={at} />;

@@ -30,8 +30,10 @@ export function useJobAction(): (subject: JobSubject) => ChangeAction {
 /** Describes the changes that a job undoes, such as "3 changes by session 0x1 (10.0.0.7)". */
 export function useUndoneText(): (subject: JobSubject) => string {
   const t = useTranslations('jobs.undone');
+  const readable = useReadablePath();
   return (subject) => {
-    const { undoes = {}, path, state, items = 0 } = subject;
+    const { undoes = {}, state, items = 0 } = subject;
+    const path = readable(subject.path);
     const { session, client, zxid, address, entry } = undoes;
     const count = state === 'planning' ? 0 : shownCountOf(subject, items);
     if (entry !== undefined) return t('entry', { kind: entry.kind, path });

@@ -60,7 +60,7 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
     czxid: holder.czxid ?? undefined,
   });
   useJobEnd(cluster.id, view, () => {
-    toast({ tone: 'good', title: t('done'), detail: path });
+    toast({ tone: 'good', title: t('done'), detail: readable(path) });
     onDone();
   });
   const state = view?.state;

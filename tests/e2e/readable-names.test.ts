@@ -81,7 +81,6 @@ test('a provider has the same short name on every page', async () => {
   await go(pagePaths.usage('dev', providers));
   await expectReadable(page, main, restarted);
   await go(pagePaths.compare('dev', { left: `tree:dev:${providers}`, right: 'tree:staging:/' }));
-  await button(main, 'Compare').click();
   await expectReadable(page, main, restarted);
   // A page that is added later is checked too.
   for (const name of pageNames.filter((one) => one !== 'console')) {

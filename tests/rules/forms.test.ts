@@ -15,6 +15,13 @@ test('times have one format', () => {
   expect(filesWith(/<time\b/, /^components\/ui\/time\.tsx$/)).toEqual([]);
 });
 
+test('paths are shown by ReadablePath or useReadablePath, except in the terminal', () => {
+  const stored =
+    /(<VisibleText text=\{|visibleName\(|detail: )[\w.]*\bpath(\}|\)| \})|>\{[\w.]*\bpath\}<|<NodeName/;
+  // The API's page shows the paths of routes.
+  expect(filesWith(stored, /^components\/(ui\/readable-path|terminal\/|api-docs\/)/)).toEqual([]);
+});
+
 test('Chinese has one word for each concept', () => {
   // The palette's keywords in frame.ts are synonyms on purpose. The glossary defines a znode as a node.
   const texts = sources(/^lib\/i18n\/(terms\/)?zh-CN\/(?!frame\.ts).*\.ts$/);
