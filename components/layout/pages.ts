@@ -143,7 +143,7 @@ export const accountPages = [...administration, ...personal];
 export const settingsPages = [...accountPages, ...consolePages];
 export type SettingsTab = (typeof settingsPages)[number];
 
-/** Returns the page that a URL path belongs to. A member's page belongs to Members, but Search not to Tree. */
+/** Returns the page that a URL path belongs to. A member's page belongs to Members. */
 export function pageAt(cluster: string, path: string): SettingsTab | undefined {
   if (path === pagePaths.addCluster()) return administration[0];
   const all = [...pages, ...accountPages];
