@@ -137,6 +137,17 @@ test('the tree returns with its folders and selection by menu, palette, shortcut
   await isAsLeft();
 });
 
+test('the Children tab returns in its sort order', async () => {
+  const page = await open();
+  await visit(page, `${pagePaths.tree('dev', '/config/payment')}&tab=children`);
+  const name = page.getByRole('columnheader', { name: 'Name' });
+  await name.getByRole('button').click();
+  await page.waitForURL(/sort=name/);
+  await choose(page, 'Backups');
+  await choose(page, 'Tree');
+  await name.and(page.locator('[aria-sort=ascending]')).waitFor();
+});
+
 test('a reader who logs in next on this browser gets neither the last user’s pages nor Clients', async () => {
   const page = await open('/config/payment', { expected: [/status of 403/] });
   await row(page, 'payment').waitFor();

@@ -15,7 +15,6 @@ import { useTranslations } from 'use-intl';
 import { useDraft } from '@/components/editing/use-draft';
 import { cx } from '@/components/ui/cx';
 import { namesAround } from '@/components/ui/sibling-name';
-import type { Sort } from '@/components/ui/sort';
 import { ErrorNote } from '@/components/ui/states';
 import { usePhone } from '@/components/ui/use-phone';
 import type { ClusterView } from '@/lib/api/clusters';
@@ -30,7 +29,7 @@ import { cellValueOf, inPlaceText } from './cell-value';
 import { ChildRow } from './child-row';
 import { ChildrenHead, headPx } from './children-head';
 import { columnsOf, contentsWith, nameWidthPx, noContents } from './columns';
-import { useChildOrder } from './use-child-order';
+import { useChildOrder, useChildSort } from './use-child-order';
 import { useTableInput, type Cursor, type TableContext } from './use-table-input';
 import { useVisibleRows } from './use-visible-rows';
 
@@ -107,7 +106,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
   const t = useTranslations('node.children');
   const id = useId();
   const grid = useRef<HTMLDivElement>(null);
-  const [sort, setSort] = useState<Sort | null>(null);
+  const [sort, setSort] = useChildSort(props.names.length, sizes !== null);
   const names = useChildOrder(path, props.names, sort, sizes);
   const [cursor, setCursor] = useState<Cursor | null>(null);
   const cursorName = cursor?.name;

@@ -1,8 +1,9 @@
 'use client';
 
+import { parseAsString, useQueryState } from 'nuqs';
 import { useEffect, useMemo } from 'react';
 import { useDisplay } from '@/components/ui/display';
-import { sortRows, type Sort, type SortKey } from '@/components/ui/sort';
+import { sortFromText, sortRows, sortToText, type Sort, type SortKey } from '@/components/ui/sort';
 import type { StatView } from '@/lib/api/common';
 import type { SizesView, SubtreeSize } from '@/lib/api/sizes';
 import { joinPath } from '@/lib/protocol/path';
@@ -23,6 +24,24 @@ const sizeKeys: Readonly<Record<string, keyof SubtreeSize>> = {
   bytes: 'bytes',
   added: 'newZnodes',
 };
+
+/** Keeps the order in the URL. It is ignored while it cannot be applied to this znode's children. */
+export function useChildSort(
+  count: number,
+  hasSizes: boolean,
+): readonly [Sort | null, (sort: Sort | null) => void] {
+  const [text, setText] = useQueryState('sort', parseAsString);
+  const sort = useMemo(() => sortFromText(text), [text]);
+  const columns = [
+    'name',
+    ...(count > sortedMax ? [] : Object.keys(keys)),
+    ...(hasSizes ? Object.keys(sizeKeys) : []),
+  ];
+  return [
+    sort !== null && columns.includes(sort.column) ? sort : null,
+    (next) => void setText(sortToText(next)),
+  ];
+}
 
 /** Returns the children in the selected order. They stay sorted by name until all required Stats are loaded. */
 export function useChildOrder(
