@@ -32,6 +32,9 @@ test('a failed test alert becomes a problem, which can be silenced, and ends wit
   await page.goto(pageUrl(stage.console.url, 'orders', 'overview'));
   await page.getByRole('list', { name: 'Problems', exact: true }).getByText(title).waitFor();
   await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Alerts' }).click();
+  // The page returns on the tab that it was left on.
+  await sendTest.waitFor();
+  await tab('Problems').click();
   const problem = page
     .getByRole('list', { name: 'Current problems' })
     .locator(problemsOn(page))
