@@ -134,7 +134,8 @@ test('a large tree is searched only on request', async () => {
   await create({ '/staging/queue': '' }, stage.other);
   const add = (index: number) =>
     stage.other.create(`/staging/queue/job-${index}`, null, openAcl, 'persistent');
-  await Promise.all(Array.from({ length: 10_001 }, (_, index) => add(index)));
+  for (const first of [0, 3_400, 6_800])
+    await Promise.all(Array.from({ length: 3_400 }, (_, index) => add(first + index)));
   const page = await open('/', { cluster: 'staging' });
   await treeRow(page, 'queue').waitFor();
   await findField(page).fill('job-10000');
