@@ -167,7 +167,7 @@ function useReplace(cluster: ClusterView, { view, isRunning }: LiveSearch, repla
       : [],
   );
   const run = (): void => {
-    if (view !== undefined && znodes.length > 0)
+    if (view?.pattern !== undefined && znodes.length > 0)
       plan?.({ kind: 'replaceText', ...view.pattern, replacement, znodes });
   };
   const canReplace = cluster.refusesChanges === null && !isPast && may.has('jobs') && may.has('edit');

@@ -71,7 +71,7 @@ export function SearchResults({
           key={result.path}
           {...rest}
           result={result}
-          syntax={view.pattern.syntax}
+          syntax={view.pattern?.syntax ?? 'text'}
           chosen={chosen?.path === result.path ? chosen : null}
           isExcluded={excluded.has(result.path)}
           refusal={refusalAt(result.path)}

@@ -84,7 +84,7 @@ export const searchView = z.object({
   /** The search ended at `searchResultsMax` matches. */
   full: z.boolean(),
   limited: z.boolean().describe('The search ended at `readMax`'),
-  pattern: searchPattern,
+  pattern: searchPattern.optional().describe('The pattern that the previews belong to'),
   error: partError.nullable(),
   ...treeOrigin.shape,
 });

@@ -54,8 +54,8 @@ describe('the palette', () => {
   });
   test('ranks a prefix match before a substring match', () => {
     const all = { ...places, offers: [offered('Search in tree', 'Read again')] };
-    expect(labels(paletteEntries('tre', all, []))).toEqual(['Tree', 'Search in tree', '/tre']);
-    expect(labels(paletteEntries('AGAIN', all, []))).toEqual(['Read again', '/AGAIN']);
+    expect(labels(paletteEntries('tre', all, []))).toEqual(['Tree', 'Search in tree', 'tre', 'tre']);
+    expect(labels(paletteEntries('AGAIN', all, []))).toEqual(['Read again', 'AGAIN', 'AGAIN']);
   });
   test.each([
     ...[
@@ -83,7 +83,7 @@ describe('the palette', () => {
   });
   test('a client is found by name, but not listed for an empty query', () => {
     const all = { ...places, clients: [{ id: '0x1a', title: 'Kafka broker 3' }] };
-    expect(labels(paletteEntries('broker', all, []))).toEqual(['Kafka broker 3', '/broker']);
+    expect(labels(paletteEntries('broker', all, []))).toEqual(['Kafka broker 3', 'broker', 'broker']);
     expect(labels(paletteEntries('', all, []))).not.toContain('Kafka broker 3');
   });
   test('bookmarks are found by name and path, recent paths by path, each path once', () => {

@@ -153,7 +153,12 @@ class Search extends Run {
     };
     const gate = new ValueGate(this.cluster);
     // The recorder runs no patterns of users.
-    const options = { sight, isMasked: gate.hides, data, ...(this.pattern.syntax === 'text' && { filter }) };
+    const options = {
+      sight,
+      isMasked: gate.hides,
+      data,
+      ...((wanted.syntax ?? 'text') === 'text' && { filter }),
+    };
     const isBounded = readMax < Infinity;
     let bytes = 0;
     for await (const nodes of tree.walk(
@@ -188,7 +193,7 @@ export async function startSearch(
   const pattern = { text: wanted.text, syntax: wanted.syntax ?? 'text', matchCase: wanted.matchCase };
   requireValidPattern(pattern);
   const seen = await visibleSubtrees(cluster, [path]);
-  const search = new Search(cluster, path, pattern);
+  const search = new Search(cluster, path, wanted.previews === true ? pattern : undefined);
   const tree = await search.open();
   if (searches.running().length >= runningMax) {
     tree.close();
