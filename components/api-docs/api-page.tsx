@@ -6,7 +6,7 @@ import { useLocale, useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { SearchInput } from '@/components/ui/input';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
-import { clusterOptions } from '@/components/ui/cluster-options';
+import { clusterOptions, isSafeDefault } from '@/components/ui/cluster-options';
 import { Select } from '@/components/ui/select';
 import { EmptyState, ErrorState } from '@/components/ui/states';
 import { CopyLine } from '@/components/ui/values';
@@ -61,7 +61,8 @@ function Routes({ calls }: { readonly calls: readonly Call[] }) {
   const clusters = useClusters().data?.clusters ?? [];
   const [chosen, setChosen] = useState<string | null>(null);
   const [filter, setFilter] = useState('');
-  const cluster = chosen ?? clusters[0]?.id;
+  // The examples include writes, and people run them as they are.
+  const cluster = chosen ?? (clusters.find(isSafeDefault) ?? clusters[0])?.id;
   const target = { origin: `${window.location.origin}${basePath}`, cluster };
   const words = filter.toLowerCase().split(/\s+/);
   const found = calls.filter(({ method, path, operation }) => {

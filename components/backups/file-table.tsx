@@ -40,10 +40,11 @@ export function FileTable({ cluster, owner, onRestore }: FileTableProps) {
   const { id, name, files, folder } = owner;
   const columns = useColumns({
     linkOf: (file) => downloads.linkTo(backupFileUrl(cluster, id, file)),
+    // With the backup on the right, the result shows what changed since then, and has no target for a sync.
     comparisonOf: (file, root) =>
       pagePaths.compare(cluster, {
-        left: `backup:${cluster}:${id}:${encodeURIComponent(file)}:/`,
-        right: `tree:${cluster}:${root}`,
+        left: `tree:${cluster}:${root}`,
+        right: `backup:${cluster}:${id}:${encodeURIComponent(file)}:/`,
       }),
     onDelete: setDeleted,
     onRestore:

@@ -5,9 +5,9 @@ import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import type { ComparedSide } from '@/lib/api/comparisons';
-import { pathError } from '@/lib/protocol/path';
-import { ruleCountOf, RulesFields, type TypedRules } from './rules-fields';
+import { ruleCountOf, RulesFields, type RuleFault, type TypedRules } from './rules-fields';
 import { SideFields } from './side-fields';
+import { isComplete } from './use-compare-address';
 
 export interface CompareChoice extends TypedRules {
   readonly left: ComparedSide;
@@ -21,16 +21,18 @@ export interface CompareFormProps {
   readonly onShowsRules: (isShown: boolean) => void;
   /** Whether there is a result to apply changed rules to. */
   readonly canApply: boolean;
+  /** The server's refusal of a rule in `choice`. */
+  readonly fault: RuleFault | null;
   readonly onCompare: (choice: CompareChoice) => void;
   readonly onRules: (rules: TypedRules) => void;
 }
 
 export function CompareForm(props: CompareFormProps) {
-  const { cluster, choice, showsRules, canApply, onCompare, onRules } = props;
+  const { cluster, choice, showsRules, canApply, fault, onCompare, onRules } = props;
   const t = useTranslations('compare');
   const [form, setForm] = useState(choice);
   const set = (change: Partial<CompareChoice>): void => setForm((prev) => ({ ...prev, ...change }));
-  const invalid = [form.left, form.right].some(({ path }) => pathError(path) !== null);
+  const invalid = ![form.left, form.right].every(isComplete);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (!invalid) onCompare(form);
@@ -57,7 +59,11 @@ export function CompareForm(props: CompareFormProps) {
       </div>
       {showsRules && (
         <div className="flex flex-col gap-3 p-3">
-          <RulesFields rules={form} onRules={set} />
+          <RulesFields
+            rules={form}
+            fault={fault && form[fault.list] === choice[fault.list] ? fault : null}
+            onRules={set}
+          />
           {canApply && (
             <Button className="self-start" disabled={!isChanged} onClick={() => onRules(form)}>
               {t('rules.apply')}

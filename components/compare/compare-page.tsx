@@ -18,7 +18,7 @@ import type { CompareChoice } from './compare-form';
 import { CompareSetup } from './compare-setup';
 import type { NewRule } from './difference-view';
 import { Result } from './result';
-import type { TypedRules } from './rules-fields';
+import { ruleFaultOf, type TypedRules } from './rules-fields';
 import { SavedList } from './saved-list';
 import { paramsOf, requestOf, useCompareParams } from './use-compare-address';
 
@@ -39,12 +39,14 @@ function useComparing(cluster: string) {
   const view = start.isPending ? undefined : query.data;
   const isForgotten = isApiError(query.error, 'UNKNOWN_JOB');
   const { mutate } = start;
+  const { reset } = setRules;
   const compare = useCallback(
     (next: CompareChoice, keepOpen = false): void => {
       void setAddress({ ...paramsOf(next), run: null, ...(!keepOpen && { list: null, node: null }) });
+      reset();
       mutate(requestOf(next), { onSuccess: ({ id }) => void setAddress({ run: id }) });
     },
-    [mutate, setAddress],
+    [mutate, reset, setAddress],
   );
   useAutoCompare(isAsked && isKnown && (address.run === null || isForgotten), () => compare(choice, true));
   const apply = (rules: TypedRules): void => {
@@ -92,7 +94,7 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
   const isStarting = view === undefined && isAsked && start.error === null && error === null;
   return (
     <Page>
-      <PageHeader title={t('title')} note={isAsked ? undefined : t('note')}>
+      <PageHeader title={t('title')}>
         {isAsked && (
           <>
             <RefreshControl
@@ -118,6 +120,7 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
           choice={choice}
           isAsked={isAsked && start.error === null}
           canApply={view !== undefined && (view.counts !== null || view.partial !== null || view.isComparing)}
+          fault={ruleFaultOf(start.error) ?? ruleFaultOf(setRules.error)}
           onCompare={compare}
           onRules={apply}
         />
@@ -125,7 +128,9 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
         <Skeleton className={isAsked ? 'h-11' : 'h-72'} />
       )}
       {[start.error, stop.error, setRules.error, error].map(
-        (error, index) => error !== null && <ErrorNote key={index} error={error} className="mt-3" />,
+        (error, index) =>
+          error !== null &&
+          ruleFaultOf(error) === null && <ErrorNote key={index} error={error} className="mt-3" />,
       )}
       {isStarting && <Skeleton className="mt-3 h-40" />}
       {view !== undefined && (
@@ -140,6 +145,7 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
           onRule={add}
           onStop={() => stop.mutate(view.id)}
           onSync={(target, request) => onSync(target, request, () => compare(choice))}
+          onSwap={() => compare({ ...choice, left: choice.right, right: choice.left })}
           valueChange={valueChange}
         />
       )}

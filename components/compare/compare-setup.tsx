@@ -1,11 +1,12 @@
 'use client';
 
-import { ArrowRight, ChevronUp, ListFilter, Pencil } from 'lucide-react';
+import { ArrowLeftRight, ArrowRight, ChevronUp, ListFilter, Pencil } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Panel } from '@/components/ui/panel';
 import { CompareForm, type CompareFormProps } from './compare-form';
+import { isLive } from './direction';
 import { ruleCountOf } from './rules-fields';
 import { SideName } from './side-name';
 import { paramsOf } from './use-compare-address';
@@ -18,19 +19,25 @@ export interface CompareSetupProps extends Omit<CompareFormProps, 'showsRules' |
 /** The sides and rules of a comparison: a form at first, and one line once there is a result to look at. */
 export function CompareSetup({ isAsked, onCompare, ...props }: CompareSetupProps) {
   const t = useTranslations('compare');
-  const { choice } = props;
+  const { choice, fault } = props;
+  const Arrow = isLive(choice.right) ? ArrowRight : ArrowLeftRight;
   const [isEditing, setEditing] = useState(false);
   const [showsRules, setShowsRules] = useState(false);
+  const [seenFault, setSeenFault] = useState<string | undefined>(undefined);
   const edit = (isOpen: boolean, withRules = false): void => {
     setEditing(isOpen);
     setShowsRules(withRules);
   };
+  if (fault?.message !== seenFault) {
+    setSeenFault(fault?.message);
+    if (fault !== null) edit(true, true);
+  }
   return (
     <Panel flush>
       {isAsked && (
         <div className="flex min-h-10.5 flex-wrap items-center gap-x-3 gap-y-1 px-3 py-1.5 not-last:border-b">
           <SideName side={choice.left} />
-          <ArrowRight role="img" aria-label={t('versus')} size={14} className="shrink-0 text-ink-3" />
+          <Arrow role="img" aria-label={t('versus')} size={14} className="shrink-0 text-ink-3" />
           <SideName side={choice.right} />
           <span className="flex gap-1 max-sm:-ml-2.5 max-sm:w-full sm:ml-auto">
             {!isEditing && (

@@ -16,6 +16,7 @@ import type { ComparisonList, ComparisonView, DifferenceRow } from '@/lib/api/co
 import { formatNumber } from '@/lib/base/format';
 import { differencesPerPage, useDifferences } from '@/lib/queries/comparisons';
 import { DifferenceView, type NewRule } from './difference-view';
+import { directionOf, sidesOf } from './direction';
 import { ListMark } from './list-mark';
 
 export interface DifferenceListProps {
@@ -83,6 +84,7 @@ export function DifferenceList(props: DifferenceListProps) {
         {rows.map((row) => (
           <Line
             key={row.path}
+            view={view}
             row={row}
             isOpen={row.path === node}
             onOpen={(isOpen) => onNode(isOpen ? row.path : null)}
@@ -113,6 +115,7 @@ export function DifferenceList(props: DifferenceListProps) {
 }
 
 interface LineProps {
+  readonly view: ComparisonView;
   readonly row: DifferenceRow;
   readonly isOpen: boolean;
   readonly onOpen: (isOpen: boolean) => void;
@@ -121,7 +124,7 @@ interface LineProps {
   readonly children: ReactNode;
 }
 
-function Line({ row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
+function Line({ view, row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
   const t = useTranslations('compare.list');
   const readable = useReadablePath();
   const Icon = isOpen ? ChevronDown : ChevronRight;
@@ -144,11 +147,11 @@ function Line({ row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
           className="grid min-h-8 min-w-0 grow grid-cols-[13px_16px_minmax(0,1fr)] items-center gap-x-2 py-1 text-left md:grid-cols-[13px_16px_minmax(0,2fr)_minmax(0,3fr)]"
         >
           <Icon aria-hidden size={13} className="text-ink-3" />
-          <ListMark list={row.is} />
+          <ListMark view={view} list={row.is} />
           <span className="font-mono text-xs break-all">
             <ReadablePath path={row.path} />
           </span>
-          <Preview row={row} />
+          <Preview view={view} row={row} />
         </button>
       </div>
       {isOpen && <div className="border-t border-line bg-canvas px-3 py-3">{children}</div>}
@@ -156,8 +159,9 @@ function Line({ row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
   );
 }
 
-function Preview({ row: { is, in: parts, preview } }: { readonly row: DifferenceRow }) {
+function Preview({ view, row: { is, in: parts, preview } }: Pick<LineProps, 'view' | 'row'>) {
   const t = useTranslations('compare');
+  const { before, after } = directionOf(sidesOf(view));
   const notes = [
     is !== 'different' && t(`lists.${is}`),
     preview !== undefined && preview.more > 0 && t('list.more', { count: preview.more }),
@@ -171,7 +175,7 @@ function Preview({ row: { is, in: parts, preview } }: { readonly row: Difference
           <VisibleText text={preview.field} />
         </span>
       )}
-      {preview !== undefined && <OldNew before={shown(preview.left)} after={shown(preview.right)} />}
+      {preview !== undefined && <OldNew before={shown(preview[before])} after={shown(preview[after])} />}
       {notes.length > 0 && <span className="whitespace-nowrap text-ink-3">{notes.join(' · ')}</span>}
     </span>
   );

@@ -12,12 +12,14 @@ import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { NodeImage } from '@/lib/api/changes';
-import type { ComparedSide, ComparisonView, FieldDifferenceRow } from '@/lib/api/comparisons';
+import type { ComparisonView, FieldDifferenceRow } from '@/lib/api/comparisons';
 import { formatBytes } from '@/lib/base/format';
 import { absolutePath } from '@/lib/protocol/path';
 import { useDifference } from '@/lib/queries/comparisons';
 import { pagePaths } from '@/lib/queries/paths';
 import { fromBase64 } from '@/lib/data/values/bytes';
+import { directionOf, sidesOf, type Direction } from './direction';
+import { useSideLabels } from './use-side-labels';
 
 export interface NewRule {
   readonly ignore?: string;
@@ -46,15 +48,16 @@ export function DifferenceView({
   const t = useTranslations('compare.detail');
   const { data, error, refetch } = useDifference(cluster, view, path, isListed);
   const [showsValues, setShowsValues] = useState(false);
+  const labels = useSideLabels(view);
+  const direction = directionOf(sidesOf(view));
+  const images = { left: data?.synced ?? data?.left ?? null, right: data?.right ?? null };
+  const [before, after] = [images[direction.before], images[direction.after]];
   // Keeps the identity of the byte arrays stable, so that the diff is not recomputed on every render.
-  const bytes = useMemo(
-    () => ({ before: bytesOf(data?.left ?? null), after: bytesOf(data?.right ?? null) }),
-    [data],
-  );
+  const bytes = useMemo(() => ({ before: bytesOf(before), after: bytesOf(after) }), [before, after]);
   if (error !== null) return <ErrorNote error={error} onRetry={() => void refetch()} />;
   if (data === undefined) return <Skeleton className="h-16" />;
   const { left, right, places, difference } = data;
-  const omitted = [left, right].find((image) => image !== null && image.dataOmitted !== null);
+  const omitted = [before, after].find((image) => image !== null && image.dataOmitted !== null);
   const isNullAndEmpty =
     !omitted && difference.in.includes('value') && left?.dataLength === 0 && right?.dataLength === 0;
   // A text diff also marks formatting and ignored fields, so the list of fields comes first.
@@ -64,21 +67,21 @@ export function DifferenceView({
   return (
     <div className="flex flex-col gap-3">
       {difference.is === 'unread' && <p className="text-ink-2">{t('unread')}</p>}
-      {fields.length > 0 && <FieldDifferences places={fields} onRule={onRule} />}
+      {fields.length > 0 && <FieldDifferences places={fields} direction={direction} onRule={onRule} />}
       {omitted && <Omitted image={omitted} />}
       {!omitted && fields.length > 0 && showsValues && <p className="text-xs text-ink-2">{t('rawNote')}</p>}
       {!omitted && isValueShown && (
         <Value
           {...bytes}
-          beforeLabel={t(left === null ? 'noZnode' : 'left')}
-          afterLabel={t(right === null ? 'noZnode' : 'right')}
+          beforeLabel={before === null ? t('noZnode') : labels.before}
+          afterLabel={after === null ? t('noZnode') : labels.after}
         />
       )}
       {isNullAndEmpty && (
         <p className="text-ink-2">{t('nullData', { side: left.data === null ? 'left' : 'right' })}</p>
       )}
       {(difference.in.includes('acl') || left === null || right === null) && (
-        <AclChange before={left} after={right} />
+        <AclChange before={before} after={after} />
       )}
       <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
         {fields.length > 0 && !omitted && (
@@ -88,23 +91,21 @@ export function DifferenceView({
         )}
         {/* In a rule, `#` begins a field and `*` matches any name, so no rule can name such a path. */}
         {!/[#*]/.test(path) && <Button onClick={() => onRule({ ignore: path })}>{t('ignorePath')}</Button>}
-        {[view.left.side, view.right.side].map((side, index) => {
-          const at = znodeLocationOf(side, path);
-          const image = index === 0 ? left : right;
-          return at === null || image === null ? null : (
-            <Link key={index} href={pagePaths.tree(at.cluster, at.path)} className="link">
-              {t(index === 0 ? 'openLeft' : 'openRight')}
+        {[direction.before, direction.after].map((which) => {
+          const { side } = view[which];
+          return side.kind !== 'tree' || data[which] === null ? null : (
+            <Link
+              key={which}
+              href={pagePaths.tree(side.cluster, absolutePath(side.path, path), side.at)}
+              className="link wrap-anywhere"
+            >
+              {t('open', { name: labels[which] })}
             </Link>
           );
         })}
       </div>
     </div>
   );
-}
-
-function znodeLocationOf(side: ComparedSide, path: string): { cluster: string; path: string } | null {
-  if (side.kind !== 'tree') return null;
-  return { cluster: side.cluster, path: absolutePath(side.path, path) };
 }
 
 const bytesOf = (image: NodeImage | null): Uint8Array | null =>
@@ -120,21 +121,22 @@ function Omitted({ image }: { readonly image: NodeImage }) {
 
 interface FieldDifferencesProps {
   readonly places: readonly FieldDifferenceRow[];
+  readonly direction: Direction;
   readonly onRule: (rule: NewRule) => void;
 }
 
-function FieldDifferences({ places, onRule }: FieldDifferencesProps) {
+function FieldDifferences({ places, direction: { before, after }, onRule }: FieldDifferencesProps) {
   const t = useTranslations('compare.detail');
   return (
     <section aria-label={t('places')}>
       <ul className="flex flex-col divide-y divide-line rounded-base border border-line bg-surface">
-        {places.map(({ place, left, right, ignore, substitute, substituteAll, words }, index) => (
+        {places.map(({ place, ignore, substitute, substituteAll, words, ...values }, index) => (
           <li key={index} className="flex flex-wrap items-center gap-x-3 gap-y-1 px-2 py-1.5 text-xs">
             <span className="font-mono wrap-anywhere">
               <VisibleText text={place} />
             </span>
             <span className="max-w-full [&_:is(del,ins)]:whitespace-pre-wrap [&_:is(del,ins)]:wrap-anywhere max-sm:*:flex-wrap">
-              <OldNew before={left ?? t('missing')} after={right ?? t('missing')} />
+              <OldNew before={values[before] ?? t('missing')} after={values[after] ?? t('missing')} />
             </span>
             <span className="md:ml-auto flex min-w-0 flex-wrap gap-1.5">
               {ignore !== null && <Button onClick={() => onRule({ ignore })}>{t('ignorePlace')}</Button>}

@@ -1,16 +1,19 @@
 import { cx } from '@/components/ui/cx';
-import type { ComparisonList } from '@/lib/api/comparisons';
+import type { ComparisonList, ComparisonView } from '@/lib/api/comparisons';
+import { directionOf, sidesOf } from './direction';
 
-/** As in a diff from the left side to the right side. */
-const marks: Readonly<Record<ComparisonList, { readonly sign: string; readonly color: string }>> = {
+const marks = {
   different: { sign: '~', color: 'bg-warn-soft text-warn-text' },
-  left: { sign: '−', color: 'bg-danger-soft text-danger-text' },
-  right: { sign: '+', color: 'bg-good-soft text-good-text' },
+  removed: { sign: '−', color: 'bg-danger-soft text-danger-text' },
+  added: { sign: '+', color: 'bg-good-soft text-good-text' },
   unread: { sign: '?', color: 'bg-sunken text-ink-2' },
-};
+} as const;
 
-export function ListMark({ list }: { readonly list: ComparisonList }) {
-  const { sign, color } = marks[list];
+/** The sign of a list, as in a diff from the old side to the new side. */
+export function ListMark({ list, view }: { readonly list: ComparisonList; readonly view: ComparisonView }) {
+  const { before } = directionOf(sidesOf(view));
+  const { sign, color } =
+    marks[list === 'different' || list === 'unread' ? list : list === before ? 'removed' : 'added'];
   return (
     <span
       aria-hidden

@@ -4,11 +4,11 @@ import { useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { CertaintyNote } from '@/components/ui/certainty-note';
+import { OldNew } from '@/components/ui/change-row';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { Panel } from '@/components/ui/panel';
 import { ProgressBar } from '@/components/ui/progress-bar';
-import { useReadablePath } from '@/components/ui/readable-path';
 import { Segmented } from '@/components/ui/segmented';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -20,6 +20,8 @@ import { DifferenceList } from './difference-list';
 import type { NewRule } from './difference-view';
 import { ListMark } from './list-mark';
 import { lists } from './lists';
+import { SyncActions, useSyncTarget } from './sync-actions';
+import { useSideLabels } from './use-side-labels';
 
 export interface ResultProps {
   readonly cluster: string;
@@ -31,6 +33,7 @@ export interface ResultProps {
   readonly onRule: (rule: NewRule) => void;
   readonly onStop: () => void;
   readonly onSync: (cluster: string, request: JobRequest) => void;
+  readonly onSwap: () => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
@@ -105,17 +108,20 @@ function PartialResult({
   ...props
 }: Omit<ResultProps, 'onStop'> & { readonly counts: Counts }) {
   const t = useTranslations('compare');
-  const { list } = props;
+  const { list, view } = props;
   const total = lists.reduce((sum, one) => sum + counts[one], 0);
   if (total === 0) return null;
   return (
     <div className="mt-3">
       <Panel flush>
-        <p className="tnum px-3 py-2.5 text-md font-medium">{t('soFar', { count: total - counts.unread })}</p>
+        <div className={`${headlineClass} px-3 py-2.5`}>
+          <p className="tnum text-md font-medium">{t('soFar', { count: total - counts.unread })}</p>
+          <Legend view={view} />
+        </div>
         <DifferenceList
           {...props}
           total={list === null ? total : counts[list]}
-          filter={<ListFilter counts={counts} total={total} list={list} onList={onList} />}
+          filter={<ListFilter view={view} counts={counts} total={total} list={list} onList={onList} />}
           marked={noMarks}
           onMark={null}
         />
@@ -130,8 +136,7 @@ function Lists({ counts, ...props }: Omit<ResultProps, 'onStop'> & { readonly co
   const rules = JSON.stringify(view.rules);
   const [selection, setSelection] = useState({ rules, paths: noMarks });
   const marked = selection.rules === rules ? selection.paths : noMarks;
-  const { side } = view.right;
-  const isTarget = side.kind === 'tree' && side.at === undefined;
+  const target = useSyncTarget(view.right.side, cluster);
   const total = lists.reduce((sum, one) => sum + counts[one], 0);
   const mark = (paths: readonly string[], isMarked: boolean): void => {
     const next = new Set(marked);
@@ -149,33 +154,42 @@ function Lists({ counts, ...props }: Omit<ResultProps, 'onStop'> & { readonly co
           view={view}
           list={list}
           total={list === null ? total : counts[list]}
-          filter={<ListFilter counts={counts} total={total} list={list} onList={onList} />}
+          filter={<ListFilter view={view} counts={counts} total={total} list={list} onList={onList} />}
           node={props.node}
           onNode={onNode}
           marked={marked}
-          onMark={isTarget ? mark : null}
+          onMark={target?.refusal === null ? mark : null}
           onRule={props.onRule}
           valueChange={props.valueChange}
         />
       )}
-      <SyncActions view={view} counts={counts} marked={marked} onSync={onSync} />
+      {total > counts.unread && (
+        <SyncActions
+          view={view}
+          target={target}
+          hasMissing={counts.left > 0}
+          marked={marked}
+          onSync={onSync}
+          onSwap={props.onSwap}
+        />
+      )}
     </Panel>
   );
 }
 
-type ListFilterProps = Pick<ResultProps, 'list' | 'onList'> & {
+type ListFilterProps = Pick<ResultProps, 'view' | 'list' | 'onList'> & {
   readonly counts: Counts;
   readonly total: number;
 };
 
-function ListFilter({ counts, total, list, onList }: ListFilterProps) {
+function ListFilter({ view, counts, total, list, onList }: ListFilterProps) {
   const t = useTranslations('compare.lists');
   const { locale } = useDisplay();
   const optionOf = (value: ComparisonList | 'all') => {
     const count = formatNumber(value === 'all' ? total : counts[value], locale);
     const label = (
       <>
-        {value !== 'all' && <ListMark list={value} />}
+        {value !== 'all' && <ListMark view={view} list={value} />}
         <span className={cx('whitespace-nowrap', value !== 'all' && 'max-sm:hidden')}>{t(value)}</span>
         <span className="tnum text-ink-3">{count}</span>
       </>
@@ -193,6 +207,18 @@ function ListFilter({ counts, total, list, onList }: ListFilterProps) {
   );
 }
 
+const headlineClass = 'flex flex-wrap items-center justify-between gap-x-4 gap-y-1';
+
+/** Names the red and the green values of the list. */
+function Legend({ view }: { readonly view: ComparisonView }) {
+  const { before, after } = useSideLabels(view);
+  return (
+    <p className="max-w-full [&_:is(del,ins)]:font-sans *:flex-wrap">
+      <OldNew before={before} after={after} />
+    </p>
+  );
+}
+
 function certaintyOfBoth({ left, right }: ComparisonView): Certainty {
   const reasons = [...new Set([left, right].flatMap(({ certainty }) => certainty?.reasons ?? []))];
   return { level: reasons.length === 0 ? 'exact' : 'approximate', reasons };
@@ -206,11 +232,14 @@ function Summary({ view, counts }: { readonly view: ComparisonView; readonly cou
   const aclless = [left, right].filter(({ hasAcls }) => !hasAcls);
   return (
     <div className="flex flex-col gap-1 px-3 py-2.5">
-      <p role="status" className="text-md font-medium">
-        {count === 0 && counts.unread === 0
-          ? t('same', { equal: counts.equal })
-          : t('differ', { count, equal: counts.equal })}
-      </p>
+      <div className={headlineClass}>
+        <p role="status" className="text-md font-medium">
+          {count === 0 && counts.unread === 0
+            ? t('same', { equal: counts.equal })
+            : t('differ', { count, equal: counts.equal })}
+        </p>
+        {count > 0 && <Legend view={view} />}
+      </div>
       <CertaintyNote certainty={certaintyOfBoth(view)} className="rounded-base" />
       <ul className="text-xs text-ink-3">
         {counts.unread > 0 && (
@@ -227,7 +256,7 @@ function Summary({ view, counts }: { readonly view: ComparisonView; readonly cou
         {aclless.map(({ file }, index) => (
           <li key={index}>{t('notes.noAcls', { name: file?.name ?? '' })}</li>
         ))}
-        <li>{t('notes.kinds')}</li>
+        {count === 0 && <li>{t('notes.kinds')}</li>}
         <Origins view={view} />
       </ul>
     </div>
@@ -249,51 +278,4 @@ function Origins({ view }: { readonly view: ComparisonView }) {
       <TreeOriginNote origin={origin} />
     </li>
   ));
-}
-
-interface SyncActionsProps {
-  readonly view: ComparisonView;
-  readonly counts: Counts;
-  readonly marked: ReadonlySet<string>;
-  readonly onSync: ResultProps['onSync'];
-}
-
-function SyncActions({ view, counts, marked, onSync }: SyncActionsProps) {
-  const t = useTranslations('compare.bring');
-  const readable = useReadablePath();
-  const { side } = view.right;
-  if (counts.left + counts.right + counts.different === 0) return null;
-  if (side.kind !== 'tree' || side.at !== undefined)
-    return <p className="border-t border-line px-3 py-2 text-xs text-ink-2">{t('onlyNow')}</p>;
-  const isStale = view.counts === null;
-  const sync = (change: Partial<JobRequest & { kind: 'bringOver' }>): void =>
-    onSync(side.cluster, {
-      kind: 'bringOver',
-      path: side.path,
-      comparison: view.id,
-      lists: [],
-      paths: [],
-      ...change,
-    });
-  return (
-    <div className="sticky bottom-0 flex flex-wrap items-center gap-2 border-t border-line bg-surface px-3 py-2">
-      {marked.size > 0 ? (
-        <Button tone="primary" disabled={isStale} onClick={() => sync({ paths: [...marked] })}>
-          {t('selected', { count: marked.size })}
-        </Button>
-      ) : (
-        <Button
-          className="max-w-full"
-          disabled={isStale}
-          onClick={() => sync({ lists: ['left', 'different', 'right'] })}
-        >
-          <span className="truncate">{t('all', { path: readable(side.path) })}</span>
-        </Button>
-      )}
-      <Button disabled={isStale || counts.left === 0} onClick={() => sync({ lists: ['left'] })}>
-        {t('fresh')}
-      </Button>
-      <span className="text-xs text-ink-3 max-sm:hidden">{t('hint')}</span>
-    </div>
-  );
 }

@@ -3,6 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { Field, Textarea } from '@/components/ui/input';
 import { Switch } from '@/components/ui/switch';
+import { isApiError } from '@/lib/api/errors';
 import { nonBlankLines } from './side-text';
 
 /** Rules as the user types them, one per line. */
@@ -12,8 +13,23 @@ export interface TypedRules {
   readonly all: boolean;
 }
 
+/** An invalid rule: its list, its index among the list's rules, and the server's explanation in English. */
+export interface RuleFault {
+  readonly list: 'ignore' | 'substitute';
+  readonly index: number;
+  readonly message: string;
+}
+
+export function ruleFaultOf(error: unknown): RuleFault | null {
+  if (!isApiError(error, 'BAD_REQUEST')) return null;
+  const { list, index } = error.details;
+  const isOfRule = (list === 'ignore' || list === 'substitute') && typeof index === 'number';
+  return isOfRule ? { list, index, message: error.message } : null;
+}
+
 export interface RulesFieldsProps {
   readonly rules: TypedRules;
+  readonly fault: RuleFault | null;
   readonly onRules: (change: Partial<TypedRules>) => void;
 }
 
@@ -22,12 +38,21 @@ export const ruleCountOf = ({ ignore, substitute }: TypedRules): number =>
 
 const rowsFor = (text: string): number => Math.min(8, Math.max(2, text.split('\n').length));
 
-export function RulesFields({ rules, onRules }: RulesFieldsProps) {
+export function RulesFields({ rules, fault, onRules }: RulesFieldsProps) {
   const t = useTranslations('compare.rules');
+  const errorOf = (list: RuleFault['list']) => {
+    if (fault?.list !== list) return undefined;
+    const lines = rules[list].split('\n').flatMap((text, index) => (text.trim() === '' ? [] : [index + 1]));
+    return (
+      <span role="alert" className="wrap-anywhere">
+        {t('invalid', { line: lines[fault.index] ?? 1 })} {fault.message}
+      </span>
+    );
+  };
   return (
     <div className="flex flex-col gap-3">
       <div className="grid gap-3 md:grid-cols-2">
-        <Field label={t('ignore')} help={t('ignoreHelp')}>
+        <Field label={t('ignore')} help={t('ignoreHelp')} error={errorOf('ignore')}>
           <Textarea
             mono
             rows={rowsFor(rules.ignore)}
@@ -35,7 +60,7 @@ export function RulesFields({ rules, onRules }: RulesFieldsProps) {
             onChange={(event) => onRules({ ignore: event.target.value })}
           />
         </Field>
-        <Field label={t('substitute')} help={t('substituteHelp')}>
+        <Field label={t('substitute')} help={t('substituteHelp')} error={errorOf('substitute')}>
           <Textarea
             mono
             rows={rowsFor(rules.substitute)}

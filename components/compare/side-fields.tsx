@@ -31,9 +31,11 @@ const kinds = ['tree', 'backup', 'upload'] as const;
 export function SideFields({ cluster, label, side, onSide }: SideFieldsProps) {
   const t = useTranslations('compare');
   const [kind, setKind] = useState<ComparedSide['kind']>(side.kind);
+  const [initial] = useState(side);
   const choose = (next: ComparedSide['kind']): void => {
     setKind(next);
-    if (next === 'tree') onSide({ kind: 'tree', cluster, path: side.kind === 'tree' ? side.path : '/' });
+    if (next === 'tree' && side.kind !== 'tree')
+      onSide(initial.kind === 'tree' ? initial : { kind: 'tree', cluster, path: '/' });
   };
   const shown = side.kind === kind ? side : null;
   return (
@@ -69,7 +71,12 @@ function ClusterField({ value, onChange }: ClusterFieldProps) {
   if (clusters.length < 2) return null;
   return (
     <Field label={t('cluster')}>
-      <Select value={value} onChange={onChange} options={clusterOptions(clusters)} />
+      <Select
+        value={value === '' ? null : value}
+        placeholder={t('chooseCluster')}
+        onChange={onChange}
+        options={clusterOptions(clusters)}
+      />
     </Field>
   );
 }

@@ -20,18 +20,18 @@ export function formatComparedSide(side: ComparedSide): string {
 }
 
 /** Returns null if the text is not a valid side. */
-export function parseComparedSide(text: string | null): ComparedSide | null {
-  const tree = /^tree:([^:@]+)(?:@(\d{1,15}))?:(\/.*)$/s.exec(text ?? '');
+export function parseComparedSide(text: string): ComparedSide | null {
+  const tree = /^tree:([^:@]+)(?:@(\d{1,15}))?:(\/.*)$/s.exec(text);
   if (tree !== null) {
     const [, cluster = '', at, path = '/'] = tree;
     return { kind: 'tree', cluster, path, ...(at !== undefined && { at: Number(at) }) };
   }
-  const upload = /^upload:([^:]+):([^:]*):(\/.*)$/s.exec(text ?? '');
+  const upload = /^upload:([^:]+):([^:]*):(\/.*)$/s.exec(text);
   if (upload !== null) {
     const [, id = '', name = '', path = '/'] = upload;
     return { kind: 'upload', upload: id, path, ...(name !== '' && { name: decode(name) }) };
   }
-  const backup = /^backup:([^:]+):([^:]+):([^:]*):(\/.*)$/s.exec(text ?? '');
+  const backup = /^backup:([^:]+):([^:]+):([^:]*):(\/.*)$/s.exec(text);
   if (backup === null) return null;
   const [, cluster = '', schedule = '', file = '', path = '/'] = backup;
   return { kind: 'backup', cluster, schedule, path, ...(file !== '' && { file: decode(file) }) };

@@ -1,7 +1,9 @@
 import { parseAsBoolean, parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
 import type { ComparedSide, ComparisonRequest } from '@/lib/api/comparisons';
+import { pathError } from '@/lib/protocol/path';
 import { useClusters } from '@/lib/queries/clusters';
 import type { CompareChoice } from './compare-form';
+import { defaultTarget } from './default-target';
 import { lists } from './lists';
 import { nonBlankLines, parseComparedSide, formatComparedSide } from './side-text';
 
@@ -21,32 +23,28 @@ export function useCompareParams(cluster: string) {
   });
   const clusters = useClusters().data?.clusters ?? [];
   const { ignore, substitute, all } = address;
-  const left = parseComparedSide(address.left) ?? { kind: 'tree', cluster, path: '/' };
+  // Any other text is a path in this cluster. The form shows it, and says if it is not valid.
+  const sideOf = (text: string): ComparedSide =>
+    parseComparedSide(text) ?? { kind: 'tree', cluster, path: text };
+  const left = sideOf(address.left ?? '/');
   const choice: CompareChoice = {
     left,
-    right: parseComparedSide(address.right) ?? counterpartOf(left, cluster, clusters),
+    right: address.right === null ? defaultTarget(left, cluster, clusters) : sideOf(address.right),
     ignore,
     substitute,
     all,
   };
-  return {
-    address,
-    setAddress,
-    choice,
-    isAsked: !address.form && address.left !== null && address.right !== null,
-  };
+  const isAsked =
+    !address.form &&
+    address.left !== null &&
+    address.right !== null &&
+    [left, choice.right].every(isComplete);
+  return { address, setAddress, choice, isAsked };
 }
 
-/** Returns the default right side: the same path in another cluster, or in this one if there is no other. */
-function counterpartOf(
-  left: ComparedSide,
-  cluster: string,
-  clusters: readonly { readonly id: string }[],
-): ComparedSide {
-  const own = left.kind === 'tree' ? left.cluster : null;
-  const other = clusters.find(({ id }) => id !== own)?.id ?? cluster;
-  return { kind: 'tree', cluster: other, path: left.kind === 'tree' ? left.path : '/' };
-}
+/** A side without a cluster waits for the user's choice. */
+export const isComplete = (side: ComparedSide): boolean =>
+  pathError(side.path) === null && (side.kind === 'upload' || side.cluster !== '');
 
 export const requestOf = ({ left, right, ignore, substitute, all }: CompareChoice): ComparisonRequest => ({
   left,

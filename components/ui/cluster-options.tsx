@@ -9,6 +9,10 @@ export const labelTexts = ({ labels }: Pick<ClusterView, 'labels'>): string[] =>
 export const clusterKeywords = (cluster: ClusterView): string =>
   [cluster.label, cluster.id, ...labelTexts(cluster), ...cluster.members].join(' ');
 
+/** Whether a form may preset the cluster as the target of a change. */
+export const isSafeDefault = (cluster: Pick<ClusterView, 'production' | 'refusesChanges'>): boolean =>
+  !cluster.production && cluster.refusesChanges === null;
+
 /** The options of a `Select`, which gets a filter if they are many. `plain` shows only the names. */
 export const clusterOptions = (clusters: readonly ClusterView[], style: 'marked' | 'plain' = 'marked') =>
   clusters.map((cluster) => ({

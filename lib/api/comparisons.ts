@@ -110,6 +110,7 @@ export const differencePart = z.enum(['value', 'acl', 'kind']);
 /** The first field that differs, or an excerpt of the whole values. A side that lacks the field or the znode is null. */
 const differencePreview = z.object({
   field: z.string().nullable(),
+  /** After substitutions. */
   left: z.string().nullable(),
   right: z.string().nullable(),
   /** The number of further fields that differ. */
@@ -169,6 +170,8 @@ export const differenceResponse = z.object({
   /** Null if the side has no such znode. */
   left: nodeImage.nullable(),
   right: nodeImage.nullable(),
+  /** The left znode with the value that a sync would write under the rules. Null without rules, or if it would write none. */
+  synced: nodeImage.nullable().default(null),
   /** Null if a value is not JSON, YAML, XML or .properties. */
   places: z.array(fieldDifferenceRow).nullable(),
 });

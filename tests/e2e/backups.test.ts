@@ -103,7 +103,11 @@ test('a backup is restored from its row through a plan', async () => {
     .getByRole('link', { name: /^Compare/ })
     .first()
     .click();
-  await page.getByRole('main').getByText('/settings').first().waitFor();
+  const changed = page.getByRole('list', { name: 'Differences' });
+  expect(await changed.getByRole('insertion').innerText()).toContain('broken');
+  await page.getByRole('button', { name: 'Swap sides' }).click();
+  await page.getByText('after a sync from the backup').waitFor();
+  await changed.getByRole('deletion').getByText('broken').waitFor();
   await page.goto(pageUrl(stage.console.url, 'prod', 'backups'));
   await files
     .getByRole('button', { name: /^Restore/ })

@@ -46,7 +46,7 @@ test('finds the differences, ignores five of them by rules, and syncs the rest',
   // Create ignore rules from the listed differences.
   const open = async (path: string) =>
     page.getByRole('button', { name: new RegExp(`^${path}( |$)`) }).click();
-  await page.getByRole('button', { name: /^\/orders\/db .*dev-db.*prod-db/ }).waitFor();
+  await page.getByRole('button', { name: /^\/orders\/db .*prod-db.*dev-db/ }).waitFor();
   await right.waitFor({ state: 'detached' });
   await open('/orders/db');
   await page.getByRole('button', { name: 'Treat dev-db as prod-db in all values' }).click();
@@ -63,7 +63,7 @@ test('finds the differences, ignores five of them by rules, and syncs the rest',
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   const shared = page.url();
 
-  await page.getByRole('button', { name: 'Sync all to /config' }).click();
+  await page.getByRole('button', { name: 'Sync all to production /config' }).click();
   const dialog = page.getByRole('dialog');
   await dialog
     .getByText('4 znodes to create · 6 values to set · 2 ACLs to set · 3 znodes to delete')

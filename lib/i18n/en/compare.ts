@@ -1,6 +1,5 @@
 export const compare = {
   title: 'Compare',
-  note: 'Subtrees, backups, files and points in time',
   menu: 'Compare with',
   sides: { left: 'Left side', right: 'Right side' },
   swap: 'Swap sides',
@@ -15,6 +14,7 @@ export const compare = {
   cluster: 'Cluster',
   path: 'Path',
   pathInFile: 'Path in the file',
+  chooseCluster: 'Choose a cluster',
   pathWrong: 'Enter a valid path.',
   when: 'Time',
   moments: { now: 'Now', earlier: 'Point in time' },
@@ -33,6 +33,7 @@ export const compare = {
     substituteHelp:
       'One per line: dev-db=prod-db for all values, or /db#$.pool: 5=20 for one field. A sync writes these substitutions.',
     all: 'Include ephemerals, sequential names and /zookeeper',
+    invalid: 'Line {line, number} is not a valid rule.',
     apply: 'Apply rules',
   },
   readOnly: 'Comparing changes nothing, and reads at a limited rate.',
@@ -54,6 +55,13 @@ export const compare = {
     sequential:
       '{count, plural, one {# znode was} other {# znodes were}} not compared because of sequential names. You can include them in the rules.',
     kinds: 'Container and TTL types are not compared, because members report them as persistent.',
+  },
+  values: {
+    now: '{name} now',
+    synced: 'after a sync from {name}',
+    at: '{name} at {time}',
+    backup: 'the backup',
+    file: 'the file',
   },
   lists: {
     label: 'Type of difference',
@@ -78,8 +86,6 @@ export const compare = {
     parts: { value: 'Value differs', acl: 'ACL differs', kind: 'Type differs' },
   },
   detail: {
-    left: 'Left',
-    right: 'Right',
     noZnode: 'No znode',
     omitted: {
       tooLarge: 'The value ({size}) is too large to show here.',
@@ -98,17 +104,18 @@ export const compare = {
       'The value is masked, an ACL denies the console access, or you do not have permission to read the znode.',
     showValues: 'Show full values',
     hideValues: 'Hide full values',
-    rawNote: 'This view also marks formatting, order and ignored fields. The comparison does not count them.',
-    openLeft: 'Open left znode',
-    openRight: 'Open right znode',
+    rawNote:
+      'This view can also mark formatting, order and ignored fields, which the comparison does not count.',
+    open: 'Open in {name}',
   },
   bring: {
     selected: 'Sync {count, plural, one {# selected} other {# selected}}',
     fresh: 'Copy missing znodes',
-    all: 'Sync all to {path}',
-    onlyNow:
-      'A sync writes to the right side, which must be a live subtree. Swap the sides to write to the left one.',
-    hint: 'A sync makes the right side match the left. You review the changes first.',
+    all: 'Sync all to {cluster} {path}',
+    onlyNow: 'A sync writes to the right side. Swap the sides to change the live subtree.',
+    readOnly: 'A sync cannot run, because {cluster} is read-only.',
+    noRight: 'You don’t have permission to run a sync at this path of {cluster}.',
+    hint: 'You review the changes first.',
   },
   saved: {
     title: 'Saved comparisons',

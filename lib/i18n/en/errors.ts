@@ -1,8 +1,8 @@
 /** Per ApiErrorCode: what happened, and what to do next. The server's own sentence is shown beside these. */
 export const errors = {
   BAD_REQUEST: {
-    title: 'The console sent a request the server did not accept',
-    next: 'Reload the page; the console may have been updated while it was open.',
+    title: 'The request is not valid',
+    next: 'Check your input. If it is correct, reload the page, because the console may have been updated.',
   },
   BAD_PATH: {
     title: 'This is not a valid znode path',

@@ -3,7 +3,6 @@ import type { Translation } from '../shape';
 
 export const compare: Translation<typeof source> = {
   title: '比较',
-  note: '子树、备份、文件和时间点',
   menu: '比较',
   sides: { left: '左侧', right: '右侧' },
   swap: '交换两侧',
@@ -18,6 +17,7 @@ export const compare: Translation<typeof source> = {
   cluster: '集群',
   path: '路径',
   pathInFile: '文件中的路径',
+  chooseCluster: '选择集群',
   pathWrong: '请输入有效的路径。',
   when: '时间',
   moments: { now: '现在', earlier: '时间点' },
@@ -36,6 +36,7 @@ export const compare: Translation<typeof source> = {
     substituteHelp:
       '每行一条：dev-db=prod-db 用于所有值，/db#$.pool: 5=20 用于单个字段。同步时会写入这些替换。',
     all: '包括临时 znode、顺序 znode 和 /zookeeper',
+    invalid: '第 {line, number} 行不是有效的规则。',
     apply: '应用规则',
   },
   readOnly: '比较不会修改任何数据，并且限速读取。',
@@ -55,6 +56,13 @@ export const compare: Translation<typeof source> = {
     unread: '{count, plural, other {#}} 个 znode 无法比较。',
     sequential: '{count, plural, other {#}} 个 znode 因名称带顺序编号而未比较。可在规则中将其包括在内。',
     kinds: '不比较容器和 TTL 类型，因为成员将它们报告为持久 znode。',
+  },
+  values: {
+    now: '{name} 当前',
+    synced: '同步后（来自 {name}）',
+    at: '{name}（{time}）',
+    backup: '备份',
+    file: '文件',
   },
   lists: {
     label: '差异类型',
@@ -79,8 +87,6 @@ export const compare: Translation<typeof source> = {
     parts: { value: '值不同', acl: 'ACL 不同', kind: '类型不同' },
   },
   detail: {
-    left: '左侧',
-    right: '右侧',
     noZnode: '没有 znode',
     omitted: {
       tooLarge: '值（{size}）过大，无法在此显示。',
@@ -97,16 +103,17 @@ export const compare: Translation<typeof source> = {
     unread: '值已脱敏、ACL 拒绝控制台读取，或您没有读取该 znode 的权限。',
     showValues: '查看完整的值',
     hideValues: '收起完整的值',
-    rawNote: '此视图也会标出格式、顺序和已忽略的字段，这些不计入差异。',
-    openLeft: '打开左侧 znode',
-    openRight: '打开右侧 znode',
+    rawNote: '此视图也可能标出格式、顺序和已忽略的字段，这些不计入差异。',
+    open: '在 {name} 中打开',
   },
   bring: {
     selected: '同步所选的 {count, plural, other {#}} 项',
     fresh: '复制缺少的 znode',
-    all: '全部同步到 {path}',
-    onlyNow: '同步会写入右侧，因此右侧必须是当前的子树。如需写入左侧，请交换两侧。',
-    hint: '同步会使右侧与左侧一致，执行前可先预览变更。',
+    all: '全部同步到 {cluster} {path}',
+    onlyNow: '同步会写入右侧。如需修改当前的子树，请交换两侧。',
+    readOnly: '{cluster} 为只读，无法同步。',
+    noRight: '您没有在 {cluster} 的此路径执行同步的权限。',
+    hint: '执行前可先预览变更。',
   },
   saved: {
     title: '已保存的比较',

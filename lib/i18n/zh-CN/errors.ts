@@ -3,8 +3,8 @@ import type { Translation } from '../shape';
 
 export const errors: Translation<typeof source> = {
   BAD_REQUEST: {
-    title: '控制台发出的请求未被服务端接受',
-    next: '请刷新页面；控制台可能在页面打开期间升级过。',
+    title: '请求无效',
+    next: '请检查输入。如果输入无误，请刷新页面，控制台可能已升级。',
   },
   BAD_PATH: {
     title: '这不是合法的 znode 路径',

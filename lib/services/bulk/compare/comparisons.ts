@@ -57,13 +57,16 @@ function keepAlive(run: Comparison): Comparison {
   return run;
 }
 
-export function checkRules({ ignore, substitute }: ComparisonRules): void {
-  try {
-    compareRules(ignore, substitute);
-  } catch (error) {
-    if (error instanceof RuleError) throw new ApiError('BAD_REQUEST', error.message);
-    throw error;
-  }
+/** The error names the list and the index of the first invalid rule, so that a form can mark it. */
+export function checkRules(rules: ComparisonRules): void {
+  for (const list of ['ignore', 'substitute'] as const)
+    for (const [index, rule] of rules[list].entries())
+      try {
+        compareRules(list === 'ignore' ? [rule] : [], list === 'ignore' ? [] : [rule]);
+      } catch (error) {
+        if (error instanceof RuleError) throw new ApiError('BAD_REQUEST', error.message, { list, index });
+        throw error;
+      }
 }
 
 export async function startComparison(

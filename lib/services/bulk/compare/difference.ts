@@ -2,6 +2,7 @@ import 'server-only';
 import type { NodeImage } from '@/lib/api/changes';
 import type {
   ComparisonRules,
+  DifferencePreview,
   DifferenceResponse,
   DifferenceRow,
   DifferencesQuery,
@@ -11,6 +12,7 @@ import { ApiError } from '@/lib/api/errors';
 import { valueBytesEager } from '@/lib/api/znodes';
 import { hasValues } from '@/lib/data/compare/contents';
 import { previewOfFields, previewOfValues } from '@/lib/data/compare/preview';
+import type { ZnodeSyncPlan } from '@/lib/data/compare/plan';
 import type { StoredNode } from '@/lib/data/compare/store/records';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { imageOf } from '@/lib/services/core/journal/image';
@@ -22,6 +24,20 @@ import type { FoundList } from './found-list';
 
 /** A page would otherwise load and parse many large values. */
 const previewedBytesMax = 16_384;
+
+/** Returns the input from which the sync of a row is planned. */
+export function sidesAt(found: FoundList, row: DifferenceRow) {
+  const { left, right } = found.pair(row);
+  const versions = right?.versions;
+  const current = right === null || !versions ? null : { ...right.content(), versions };
+  return { left: row.is === 'right' ? null : (left?.content() ?? null), right: current, parts: row.in };
+}
+
+/** Returns the value that a plan writes, or undefined if it writes none or could not be made. */
+function writtenBy(outcome: { readonly value: ZnodeSyncPlan } | object | null) {
+  const line = outcome !== null && 'value' in outcome ? outcome.value.lines[0] : undefined;
+  return line?.op === 'create' || line?.op === 'set' ? line.data : undefined;
+}
 
 /** Returns the values that a row's preview shows, or null if it has none. */
 function previewedValues(found: FoundList, row: DifferenceRow) {
@@ -45,13 +61,23 @@ async function withPreviews(
   const parsed = parseEach('fieldDifferences', rules, loaded, ({ row: { path }, values }) =>
     values?.left && values.right ? { path, left: values.left, right: values.right } : null,
   );
-  const result: DifferenceRow[] = [];
-  for await (const [{ row, values }, outcome] of parsed) {
-    const fields = outcome !== null && 'value' in outcome ? outcome.value : null;
-    const preview = previewOfFields(fields ?? []) ?? (values && previewOfValues(values.left, values.right));
-    result.push(preview === null ? row : { ...row, preview });
+  const previews = new Map<DifferenceRow, DifferencePreview | null>();
+  for await (const [{ row }, outcome] of parsed)
+    previews.set(row, previewOfFields((outcome !== null && 'value' in outcome && outcome.value) || []));
+  // The fields have the substitutions already. The other values get them here, as they would in a sync.
+  const plain = loaded.filter(({ row }) => previews.get(row) === null);
+  const planned = parseEach('sync', rules, plain, ({ row, values }) =>
+    values?.left && rules.substitute.length > 0 ? sidesAt(found, row) : null,
+  );
+  for await (const [{ row, values }, outcome] of planned) {
+    const left = writtenBy(outcome) ?? values?.left;
+    if (values !== null && (left?.byteLength ?? 0) <= previewedBytesMax)
+      previews.set(row, previewOfValues(left, values.right));
   }
-  return result;
+  return rows.map((row) => {
+    const preview = previews.get(row);
+    return preview ? { ...row, preview } : row;
+  });
 }
 
 export async function listDifferences(
@@ -69,10 +95,10 @@ export async function listDifferences(
   };
 }
 
-function imageFor(node: StoredNode | null): NodeImage | null {
+function imageFor(node: StoredNode | null, value?: Buffer): NodeImage | null {
   if (node === null) return null;
   const { data, acl } = node.content();
-  const image = imageOf({ stat: null, data: node.isUnknown ? 'noAuth' : data, acl });
+  const image = imageOf({ stat: null, data: node.isUnknown ? 'noAuth' : (value ?? data), acl });
   if (image.data === null || image.dataLength <= valueBytesEager) return image;
   return { ...image, data: null, dataOmitted: 'tooLarge' };
 }
@@ -93,6 +119,20 @@ export async function readDifference(
     one === undefined || other === undefined || !hasValues(one, other) || !difference.in.includes('value')
       ? null
       : await parseOne('fieldDifferences', run.view.rules, { path, left: one.data, right: other.data });
-  // Without fields, the page shows both values as they are.
-  return { difference, ...images, places: fields !== null && 'value' in fields ? fields.value : null };
+  const { rules, right: target } = run.view;
+  const isLive = target.side.kind === 'tree' && target.side.at === undefined;
+  const isRewritten =
+    isLive &&
+    left !== null &&
+    difference.is !== 'unread' &&
+    rules.ignore.length + rules.substitute.length > 0;
+  const written =
+    isRewritten && writtenBy(await parseOne('sync', rules, sidesAt(run.pairs.found, difference)));
+  return {
+    difference,
+    ...images,
+    synced: written ? imageFor(left, written) : null,
+    // Without fields, the page shows both values as they are.
+    places: fields !== null && 'value' in fields ? fields.value : null,
+  };
 }

@@ -9,6 +9,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { absolutePath, parentPath } from '@/lib/protocol/path';
 import type { Comparison } from '../compare/comparison';
 import { comparisonAnywhere } from '../compare/comparisons';
+import { sidesAt } from '../compare/difference';
 import type { FoundList } from '../compare/found-list';
 import { SyncCounters } from './sync-counters';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -78,13 +79,6 @@ function requireTarget(cluster: ClusterSettings, { comparison, path }: SyncReque
     'BAD_REQUEST',
     `The right side of the comparison is not ${path} of ${cluster.id} as it is now, so it cannot be changed there.`,
   );
-}
-
-function sidesAt(found: FoundList, row: DifferenceRow) {
-  const { left, right } = found.pair(row);
-  const versions = right?.versions;
-  const current = right === null || !versions ? null : { ...right.content(), versions };
-  return { left: row.is === 'right' ? null : (left?.content() ?? null), right: current, parts: row.in };
 }
 
 const noRules = compareRules([], []);

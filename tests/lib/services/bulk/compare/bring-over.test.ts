@@ -3,7 +3,7 @@ import * as itemRoute from '@/app/api/clusters/[cluster]/jobs/[id]/items/[seq]/r
 import * as planRoute from '@/app/api/clusters/[cluster]/jobs/[id]/plan/route';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
-import { compare, linesOf, listed, tree, withRules } from '../../../../support/comparisons';
+import { compare, linesOf, listed, shown, tree, withRules } from '../../../../support/comparisons';
 import { connectTo } from '../../../../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { plan, run, upload } from '../../../../support/import-jobs';
@@ -35,6 +35,33 @@ const make = async (nodes: Readonly<Record<string, string>>): Promise<void> => {
 };
 const textAt = async (path: string): Promise<string | undefined> =>
   (await client.getData(path)).value.data?.toString();
+
+test('the preview and the details of a difference show the value that the sync then writes', async () => {
+  const paths = ['/json', '/new', '/text'];
+  await make({
+    '/from': '',
+    '/from/json': '{"host":"a","url":"dev-db"}',
+    '/from/new': 'at dev-db',
+    '/from/text': 'dev-db 1',
+  });
+  await make({ '/to': '', '/to/json': '{"host":"b","url":"old"}', '/to/text': 'prod-db 2' });
+  const found = await compare({
+    ...{ left: tree('a', '/from'), right: tree('a', '/to') },
+    ...{ ignore: ['/json#$.host'], substitute: ['dev-db=prod-db'] },
+  });
+  const previews = (await listed(found, { preview: 1 })).map(({ preview }) => preview?.left);
+  const details = await Promise.all(
+    paths.map(async (path) => atob((await shown(found, path)).synced!.data!)),
+  );
+  await run(
+    await plan({ kind: 'bringOver', path: '/to', comparison: found.id, lists: [], paths }, 'a'),
+    'to',
+  );
+  const written = await Promise.all(paths.map((path) => textAt(`/to${path}`)));
+  expect(written).toEqual(['{"host":"b","url":"prod-db"}', 'at prod-db', 'prod-db 1']);
+  expect(details).toEqual(written);
+  expect(previews).toEqual(['prod-db', ...written.slice(1)]);
+});
 
 test('syncing selected rows includes needed parents and children, and keeps ignored fields', async () => {
   await make({
