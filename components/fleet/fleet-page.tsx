@@ -23,7 +23,7 @@ import { clustersPollMs, clustersQuery } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { FleetFilters } from './fleet-filters';
-import { filtered, hasProblem, stateFilters, worstFirst, type FleetRow } from './fleet-rows';
+import { filtered, stateFilters, worstFirst, type FleetRow } from './fleet-rows';
 import { FleetTable } from './fleet-table';
 
 /** All clusters, worst first. As the start page, it opens the cluster if there is only one. */
@@ -140,14 +140,19 @@ function Summary({ rows }: { readonly rows: readonly FleetRow[] }) {
     .filter(({ count }) => count > 0);
   const { state, count } = counts[0]!;
   const total = rows.length;
+  const others = rows.reduce((sum, { health }) => sum + (health?.otherProblemCount ?? 0), 0);
   return (
     <section className="mb-3 flex flex-wrap items-center gap-x-6 gap-y-1 rounded-base border border-line bg-surface px-3 py-2.25">
       <h2 className="flex items-center gap-2 text-md">
         <StateIcon state={state} className="size-4.5" />
         {state === 'danger' || state === 'warn'
-          ? t('summary.problems', { count: rows.filter(hasProblem).length, total })
+          ? t('summary.problems', {
+              count: rows.filter((row) => row.state === 'danger' || row.state === 'warn').length,
+              total,
+            })
           : t(`summary.${state}`, { count, total })}
       </h2>
+      {others > 0 && <p className="text-warn-text">{t('otherProblems', { count: others })}</p>}
       {counts.length > 1 && (
         <ul className="flex flex-wrap gap-x-4 gap-y-1 text-ink-2 sm:ml-auto">
           {counts.map((one) => (

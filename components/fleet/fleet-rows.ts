@@ -31,7 +31,8 @@ export interface FleetFilter {
   readonly state: (typeof stateFilters)[number];
 }
 
-export const hasProblem = ({ state }: FleetRow): boolean => state === 'danger' || state === 'warn';
+const hasProblem = ({ state, health }: FleetRow): boolean =>
+  state === 'danger' || state === 'warn' || (health?.problemCount ?? 0) > 0;
 
 const isUnverified = ({ state }: FleetRow): boolean => state === 'unknown' || state === 'partly';
 

@@ -1,7 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import { stateTextClass } from '@/components/ui/cluster-state';
+import { hasOwnProblem, stateTextClass } from '@/components/ui/cluster-state';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { useProblemText } from '@/components/ui/problem-text';
@@ -25,7 +25,7 @@ export function FleetStatus({ row }: { readonly row: FleetRow }) {
       </span>
     );
   if (health === null) return <span className="text-ink-2">{t('unread')}</span>;
-  if (state === 'healthy')
+  if (state === 'healthy' && health.problemCount === 0 && health.down.length === 0)
     return <span className="sr-only text-ink-3 sm:not-sr-only">{t('states.healthy')}</span>;
   const isSilent = health.problem?.kind === 'noneAnswers';
   // If no member answers, a line for each member would only repeat that.
@@ -36,6 +36,7 @@ export function FleetStatus({ row }: { readonly row: FleetRow }) {
   // The width gives the list a line of its own on a phone.
   return (
     <ul className="flex flex-col gap-1 py-0.5 wrap-anywhere max-sm:mb-0.5 max-sm:w-screen max-sm:max-w-full max-sm:text-sm">
+      <Verdict row={row} health={health} />
       {shown.map((problem, index) => (
         <ProblemLine key={index} cluster={row.id} problem={problem} />
       ))}
@@ -76,17 +77,26 @@ function ProblemLine({ cluster, problem }: { readonly cluster: string; readonly 
   );
 }
 
+/** The Overview's verdict, unless a problem of ZooKeeper or a note already says more. */
+function Verdict({ row: { state }, health }: { readonly row: FleetRow; readonly health: ClusterHealth }) {
+  const t = useTranslations();
+  const { title, votersDown, growth } = health.verdict;
+  if (state === 'healthy') return <li className="text-ink-3">{t('fleet.states.healthy')}</li>;
+  if (hasOwnProblem(health) || state === 'unknown' || state === 'restarting') return null;
+  return (
+    <li className={stateTextClass[state]}>
+      {t(`overview.verdict.${title}`, { down: votersDown, what: growth ?? '' })}
+    </li>
+  );
+}
+
 function Notes({ row, health }: { readonly row: FleetRow; readonly health: ClusterHealth }) {
   const t = useTranslations('fleet');
-  const { down, problems, isStale, serving, looking, redundancy } = health;
+  const { down, problems, isStale, serving, looking } = health;
   const isUnknown = row.state === 'unknown';
   const isOld = isStale || (isUnknown && serving > 0);
-  const isExplained = problems.length > 0 || row.restart !== null || isUnknown;
   return (
     <>
-      {!isExplained && redundancy !== null && redundancy !== 'safe' && (
-        <li className={stateTextClass.warn}>{t(`redundancy.${redundancy}`)}</li>
-      )}
       {row.restart !== null && <li className={stateTextClass.restarting}>{t('restarting')}</li>}
       {down.length > 0 && !problems.some(({ kind }) => problemKinds[kind].namesAbsent) && (
         <li className={stateTextClass.warn}>{t('down', { members: down.join(', ') })}</li>

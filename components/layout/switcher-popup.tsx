@@ -93,6 +93,7 @@ function Choices({ cluster, close }: { readonly cluster: string; readonly close:
 function Choice({ cluster, isOutdated }: { readonly cluster: ClusterView; readonly isOutdated: boolean }) {
   const t = useTranslations();
   const state = clusterStateOf(cluster, isOutdated);
+  const count = cluster.health?.otherProblemCount ?? 0;
   return (
     <>
       <ColorBar color={cluster.color} />
@@ -100,6 +101,9 @@ function Choice({ cluster, isOutdated }: { readonly cluster: ClusterView; readon
         {cluster.label}
       </span>{' '}
       {cluster.production && <Badge>{t('frame.cluster.production')}</Badge>}{' '}
+      {state === 'healthy' && count > 0 && (
+        <span className="ml-auto shrink-0 text-xs text-warn-text">{t('fleet.problems', { count })}</span>
+      )}
       {state !== 'healthy' && (
         <span className={cx('ml-auto flex items-center gap-1 text-xs font-medium', stateTextClass[state])}>
           <StateIcon state={state} />

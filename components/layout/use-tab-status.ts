@@ -3,11 +3,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
+import { clusterStateOf } from '@/components/ui/cluster-state';
 import { logoUrl } from '@/components/ui/logo';
 import { minuteMs } from '@/lib/base/duration';
 import { clusterQuery } from '@/lib/queries/clusters';
 
-const backgrounds = { danger: '#c3262c', warn: '#a86400', offline: '#6b7484' } as const;
+const backgrounds = { danger: '#c3262c', warn: '#a86400', other: '#a86400', offline: '#6b7484' } as const;
 
 /** Shows in the favicon and the tab title that the cluster has a problem, or that the console does not answer. */
 export function useTabStatus(clusterId: string): void {
@@ -19,12 +20,14 @@ export function useTabStatus(clusterId: string): void {
     refetchIntervalInBackground: true,
   });
   const cluster = data?.clusters[0];
-  const tone = cluster?.health?.problem?.tone;
-  const status = isError ? 'offline' : tone === 'danger' || tone === 'warn' ? tone : null;
+  const state = cluster && clusterStateOf(cluster);
+  const count = cluster?.health?.otherProblemCount ?? 0;
+  const found = state === 'danger' || state === 'warn' ? state : count > 0 ? 'other' : null;
+  const status = isError ? 'offline' : found;
   const prefix =
     status === null
       ? null
-      : `⚠ ${t(`tab.${status}`, { cluster: cluster?.label ?? clusterId })} · `.replace(/\s+/g, ' ');
+      : `⚠ ${t(`tab.${status}`, { cluster: cluster?.label ?? clusterId, count })} · `.replace(/\s+/g, ' ');
   useEffect(() => {
     if (status === null || prefix === null) return;
     return markTab(prefix, logoUrl(backgrounds[status]));

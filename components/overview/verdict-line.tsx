@@ -9,7 +9,7 @@ import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { RecoveryLink } from '@/components/ui/recovery-link';
 import type { OverviewResponse } from '@/lib/api/overview';
-import { ensembleStatusOf, growthOf, verdictOf } from './verdict';
+import { ensembleStatusOf, growthOf, verdictOf } from '@/lib/api/verdict';
 
 const EvidenceList = dynamic(() => import('@/components/ui/evidence').then((module) => module.EvidenceList), {
   ssr: false,

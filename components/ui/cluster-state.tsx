@@ -1,25 +1,33 @@
 import { CircleCheck, CircleDashed, CircleHelp, CircleX, RotateCw, TriangleAlert } from 'lucide-react';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterHealth, ClusterView } from '@/lib/api/clusters';
 import { cx } from './cx';
 
 /** Worst first. */
 export const clusterStates = ['danger', 'warn', 'unknown', 'partly', 'restarting', 'healthy'] as const;
 export type ClusterState = (typeof clusterStates)[number];
 
-/** A cluster is healthy only if recent readings show it. `isOutdated` means that the console no longer answers. */
+export const hasOwnProblem = ({ problemCount, otherProblemCount }: ClusterHealth): boolean =>
+  problemCount > otherProblemCount;
+
+/**
+ * Shortens the Overview's verdict to one state. A cluster is healthy only if recent readings show it. `isOutdated` means
+ * that the console no longer answers.
+ */
 export function clusterStateOf(
   { health, restart, snapshot }: Pick<ClusterView, 'health' | 'restart' | 'snapshot'>,
   isOutdated = false,
 ): ClusterState {
   if (snapshot?.mode === 'readOnly' && snapshot.isDamaged) return 'warn';
   if (health === null) return 'unknown';
-  if (health.problem !== null) return health.problem.tone === 'danger' ? 'danger' : 'warn';
+  const { title, tone } = health.verdict;
+  if (tone === 'danger') return 'danger';
+  // These verdicts describe what the console cannot see. Without a problem of the members, they are no alarm.
+  const isBlind = (title === 'partly' || title === 'unknown') && !hasOwnProblem(health);
+  if (tone === 'warn' && !isBlind) return 'warn';
   if (isOutdated || health.isStale) return 'unknown';
   if (restart !== null) return 'restarting';
-  if (health.down.length > 0 || health.looking) return 'warn';
-  if (health.redundancy === 'noSpare' || health.redundancy === 'degraded') return 'warn';
-  if (health.redundancy === 'partly') return 'partly';
-  return health.serving > 0 ? 'healthy' : 'unknown';
+  if (tone === 'good') return 'healthy';
+  return title === 'partly' ? 'partly' : 'unknown';
 }
 
 export const stateTextClass: Readonly<Record<ClusterState, string>> = {

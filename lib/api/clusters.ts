@@ -5,6 +5,7 @@ import { problem } from './problems';
 import { redundancies } from './redundancy';
 import { restartProgress } from './restarts';
 import { snapshotView } from './snapshots';
+import { verdictTitles, verdictTones } from './verdict';
 
 /** GET /api/clusters: the configured clusters. The response never contains credentials. */
 export const sessionState = z.enum([
@@ -48,6 +49,15 @@ export const clusterHealth = z.object({
   /** The five most severe problems, of `problemCount`. */
   problems: z.array(problem),
   problemCount: z.int(),
+  /** How many of them do not change the verdict, because they are about an application, a client or the console. */
+  otherProblemCount: z.int(),
+  /** ZooKeeper's own verdict, as on the Overview. */
+  verdict: z.object({
+    title: z.enum(verdictTitles),
+    tone: z.enum(verdictTones),
+    votersDown: z.int(),
+    growth: z.enum(['znodes', 'watches']).nullable(),
+  }),
   /** Several probes in a row are overdue, so the other fields may be outdated. */
   isStale: z.boolean(),
   /** How many members report that they are leader, follower, observer or standalone. */

@@ -4,34 +4,42 @@ import { returnAddress } from '@/components/layout/page-states';
 import { samePageIn } from '@/components/layout/same-page';
 import type { ClusterHealth, ClusterView } from '@/lib/api/clusters';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
-import { redundancies } from '@/lib/api/redundancy';
+import type { MemberRole } from '@/lib/api/overview';
+import type { Problem } from '@/lib/api/problems';
+import { affectsVerdict, verdictOf } from '@/lib/api/verdict';
+import { ensemble, member, unknown, type Quorum } from './member-views';
 
-const healthy = {
-  down: [] as string[],
-  looking: false,
-  problem: null,
-  isStale: false,
-  serving: 3,
-  versions: ['3.9.2'],
-};
+const allUp: MemberRole[] = ['leader', 'follower', 'follower'];
+const oneDown: MemberRole[] = ['leader', 'follower', 'down'];
+
+function healthOf(roles: MemberRole[], quorum: Quorum, problems: Problem[] = []): Partial<ClusterHealth> {
+  const members = roles.map((role, index) => member(`zk${index}`, role));
+  const { title, tone } = verdictOf({ members, quorum, problems, restart: null });
+  return {
+    problem: problems[0] ?? null,
+    problemCount: problems.length,
+    otherProblemCount: problems.filter((problem) => !affectsVerdict(problem)).length,
+    verdict: { title, tone, votersDown: 0, growth: null },
+  };
+}
+const healthy = { ...healthOf(allUp, ensemble(3, 3)), isStale: false, versions: ['3.9.2'] };
 const view = (id: string, health: Partial<ClusterHealth> | null, labels = {}) =>
   ({
     ...{ id, label: id, labels, members: [`${id}.example.org:2181`], restart: null },
     health: health && { ...healthy, ...health },
   }) as ClusterView;
-const having = (kind: ProblemKind, tone: 'warn' | 'danger') => ({
-  problem: { kind, tone, member: null, since: 0, value: 900, against: 4, isCertain: true },
-});
+const having = (kind: ProblemKind, tone: 'warn' | 'danger', roles = allUp, quorum = ensemble(3, 3)) =>
+  healthOf(roles, quorum, [{ kind, tone, member: null, since: 0, value: 900, against: 4, isCertain: true }]);
 
 test('the start page lists the worst cluster first', () => {
   const clusters = [
     view('silent', having('noneAnswers', 'danger')),
-    view('leaderless', having('noLeader', 'danger')),
-    view('oneDown', having('memberDown', 'danger')),
-    view('grave', having('slowDisk', 'danger')),
+    view('leaderless', having('noLeader', 'danger', ['looking', 'down', 'down'], ensemble(3, 1))),
+    view('oneDown', having('memberDown', 'danger', oneDown, ensemble(3, 2))),
     view('slow', having('slowDisk', 'warn')),
-    view('justDown', { down: ['zk1'] }),
+    view('justDown', healthOf(oneDown, ensemble(3, 2))),
     view('unread', null),
+    view('application', having('dubbo', 'danger')),
     view('well', {}),
   ];
   expect(worstFirst([...clusters].reverse(), false).map(({ id }) => id)).toEqual(
@@ -40,20 +48,34 @@ test('the start page lists the worst cluster first', () => {
 });
 
 test('a cluster without recent evidence is never shown as healthy', () => {
-  const unproven = [view('unread', null), view('stale', { isStale: true }), view('mute', { serving: 0 })];
+  const unproven = [
+    view('unread', null),
+    view('stale', { isStale: true }),
+    view('mute', healthOf(['unknown'], unknown)),
+  ];
   expect(worstFirst(unproven, false).map(({ state }) => state)).toEqual(['unknown', 'unknown', 'unknown']);
   const whileOffline = worstFirst([view('well', {}), view('slow', having('slowDisk', 'warn'))], true);
   expect(whileOffline.map(({ state }) => state)).toEqual(['warn', 'unknown']);
 });
 
-test('a cluster’s state follows the redundancy that its Overview reports', () => {
-  const views = redundancies.map((redundancy) => view(redundancy, { redundancy }));
-  expect(worstFirst(views, false).map(({ id, state }) => `${id} ${state}`)).toEqual([
-    'noSpare warn',
-    'degraded warn',
-    'partly partly',
-    'safe healthy',
+test('a cluster’s state is the verdict of its Overview, and other problems stay visible', () => {
+  const partly = ensemble(5, 2, { writes: 'yes', canLose: null });
+  const rows = worstFirst(
+    [
+      view('noSpare', having('memberDown', 'danger', oneDown, ensemble(3, 2))),
+      view('partlyAndSlow', having('slowDisk', 'warn', ['leader', 'follower'], partly)),
+      view('degraded', healthOf([...allUp, 'follower', 'down'], ensemble(5, 4))),
+      view('partly', healthOf(['leader', 'follower'], partly)),
+      view('dubbo', having('dubbo', 'danger')),
+      view('safe', {}),
+    ],
+    false,
+  );
+  expect(rows.map(({ id, state }) => `${id} ${state}`)).toEqual([
+    ...['noSpare warn', 'partlyAndSlow warn', 'degraded warn'],
+    ...['partly partly', 'dubbo healthy', 'safe healthy'],
   ]);
+  expect(filtered(rows, { text: '', labels: [], state: 'problems' }).at(-1)?.id).toBe('dubbo');
 });
 
 const fleet = worstFirst(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ensembleStatusOf, verdictOf } from '@/components/overview/verdict';
+import { ensembleStatusOf, verdictOf } from '@/lib/api/verdict';
 import type { MemberRole } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
 import type { RestartProgress } from '@/lib/api/restarts';

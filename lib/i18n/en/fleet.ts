@@ -48,11 +48,8 @@ export const fleet = {
   millis: '{value} ms',
   up: '{up, number} of {members, number} up',
   unlisted: '{count, number} not listed',
-  redundancy: {
-    partly: 'Working, partly monitored',
-    noSpare: 'Working, but no spare voter',
-    degraded: 'Working, with voters missing',
-  },
+  problems: '{count, plural, one {# problem} other {# problems}}',
+  otherProblems: '{count, plural, one {# other problem} other {# other problems}}',
   down: 'No answer: {members}',
   looking: 'A member is looking for a leader',
   restarting: 'A rolling restart is running',

@@ -50,6 +50,7 @@ export const frame = {
   tab: {
     danger: '{cluster} is unhealthy',
     warn: '{cluster} needs attention',
+    other: '{cluster} has {count, plural, one {# problem} other {# problems}}',
     offline: 'Console unreachable',
   },
   /** The command palette also finds a page by these lower-case words. */

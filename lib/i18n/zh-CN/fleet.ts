@@ -46,11 +46,8 @@ export const fleet = {
   millis: '{value} 毫秒',
   up: '{up, number}/{members, number} 在线',
   unlisted: '{count, number} 个未列出',
-  redundancy: {
-    partly: '正在服务，部分成员未受监控',
-    noSpare: '仍在服务，但已无冗余',
-    degraded: '仍在服务，但有投票成员缺席',
-  },
+  problems: '{count, number} 个问题',
+  otherProblems: '另有 {count, number} 个其他问题',
   down: '无应答：{members}',
   looking: '有成员正在寻找 Leader',
   restarting: '正在滚动重启',

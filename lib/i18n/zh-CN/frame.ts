@@ -50,7 +50,12 @@ export const frame: Translation<typeof source> = {
   watches: '监听',
   history: '历史',
   settings: '设置',
-  tab: { danger: '{cluster} 异常', warn: '{cluster} 需要关注', offline: '控制台无响应' },
+  tab: {
+    danger: '{cluster} 异常',
+    warn: '{cluster} 需要关注',
+    other: '{cluster} 有 {count, number} 个问题',
+    offline: '控制台无响应',
+  },
   keywords: {
     fleet: '集群列表, 所有集群, fleet',
     overview:

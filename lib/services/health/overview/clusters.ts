@@ -9,6 +9,7 @@ import type {
 } from '@/lib/api/clusters';
 import { withoutReasoning } from '@/lib/api/causes';
 import { redundancyOf } from '@/lib/api/redundancy';
+import { affectsVerdict, ensembleStatusOf, growthOf, verdictOf } from '@/lib/api/verdict';
 import { memberName } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
@@ -16,7 +17,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { changeRefusal, currentPermissions } from '@/lib/services/core/access/decide';
 import { currentGrants } from '@/lib/services/core/access/grants';
 import { currentViewer } from '@/lib/services/core/access/viewer';
-import { problemsOf } from '../diagnosis/diagnosis';
+import { findingsOf } from '../diagnosis/diagnosis';
 import { jobsUnderWay } from '@/lib/services/bulk/jobs/read-jobs';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
@@ -33,7 +34,17 @@ const problemsMax = 5;
 /** Readings are stale after this many sampling intervals, and never within `leastMs`. */
 const staleAfter = { intervals: 3, leastMs: 60_000 };
 
-function clusterHealth(settings: ClusterSettings, viewer: Viewer): ClusterHealth | null {
+function verdictView(health: Parameters<typeof verdictOf>[0]): ClusterHealth['verdict'] {
+  const { title, tone } = verdictOf(health);
+  const { voters, votersUp } = ensembleStatusOf(health);
+  return { title, tone, votersDown: voters - votersUp, growth: growthOf(health) };
+}
+
+function clusterHealth(
+  settings: ClusterSettings,
+  viewer: Viewer,
+  restart: ClusterView['restart'],
+): ClusterHealth | null {
   const rows = clusterProber(settings).list();
   const readings = rows.flatMap(({ reading }) => reading ?? []);
   if (readings.length < rows.length) return null;
@@ -44,7 +55,8 @@ function clusterHealth(settings: ClusterSettings, viewer: Viewer): ClusterHealth
   const at = Math.min(...readings.map((reading) => reading.at));
   const staleMs = Math.max(staleAfter.leastMs, staleAfter.intervals * consoleHost().settings.sampleEveryMs);
   const versions = rows.flatMap(({ reading, lastUp }) => reading?.version ?? lastUp?.reading.version ?? []);
-  const problems = problemsOf(settings, viewer).map(withoutReasoning);
+  const findings = findingsOf(settings, viewer);
+  const problems = findings.filter(({ tone }) => tone !== 'note').map(withoutReasoning);
   const { members, quorum } = availabilityNow(settings);
   return {
     at,
@@ -58,6 +70,18 @@ function clusterHealth(settings: ClusterSettings, viewer: Viewer): ClusterHealth
     problem: problems[0] ?? null,
     problems: problems.slice(0, problemsMax),
     problemCount: problems.length,
+    otherProblemCount: problems.filter((problem) => !affectsVerdict(problem)).length,
+    verdict: verdictView({
+      members: rows.map(({ name }, index) => ({
+        name,
+        role: readings[index]!.role,
+        up: readings[index]!.up,
+      })),
+      notes: findings.filter(({ tone }) => tone === 'note'),
+      quorum,
+      problems,
+      restart,
+    }),
     isStale: clock.now() - at > staleMs,
     serving: members.filter(({ presence }) => presence === 'serving').length,
     redundancy: quorum.mode === 'ensemble' && quorum.writes === 'yes' ? redundancyOf(quorum) : null,
@@ -88,6 +112,7 @@ function sessionFor(settings: ClusterSettings): SessionView {
 
 /** Returns the view of a cluster for browsers: its names and its session state, without secrets. */
 export function clusterView(settings: ClusterSettings, viewer = currentViewer(settings.id)): ClusterView {
+  const restart = runningRestart(settings);
   return {
     id: settings.id,
     label: settings.label,
@@ -112,8 +137,8 @@ export function clusterView(settings: ClusterSettings, viewer = currentViewer(se
     saslUser: settings.sasl?.username ?? settings.kerberos?.principal ?? null,
     usesKerberos: settings.kerberos !== null,
     session: sessionFor(settings),
-    health: clusterHealth(settings, viewer),
-    restart: runningRestart(settings),
+    health: clusterHealth(settings, viewer, restart),
+    restart,
     applications: applicationCount(settings),
     jobs: jobsUnderWay(settings),
     ...(settings.snapshot && { snapshot: snapshotView(settings) }),

@@ -57,6 +57,7 @@ test('filters the list by id, name and limit, and never returns a hidden cluster
   const [view] = await listed(ops, { id: 'c3' });
   expect(view?.health).toMatchObject({
     ...{ serving: 1, isStale: false, leader: view?.members[0], versions: [expect.stringMatching(/^3\./)] },
+    verdict: { title: 'standaloneUp', tone: 'good' },
     ...{ znodes: expect.any(Number), dataBytes: expect.any(Number), latencyMs: expect.any(Number) },
   });
   expect(await idsOf(ops, { limit: 2 })).toEqual(['c0', 'c1']);

@@ -1,5 +1,5 @@
 import { recoveryOf } from '@/components/overview/recovery';
-import { verdictOf } from '@/components/overview/verdict';
+import { verdictOf } from '@/lib/api/verdict';
 import { remainingCauses } from '@/lib/api/causes';
 import type { Problem } from '@/lib/api/problems';
 import { failureOf, flaps, keepsLoading } from './answers';

@@ -1,9 +1,9 @@
-import type { OverviewResponse } from '@/lib/api/overview';
-import { problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
-import type { Problem } from '@/lib/api/problems';
-import { redundancyOf } from '@/lib/api/redundancy';
+import type { MemberView, OverviewResponse } from './overview';
+import { problemKinds, type ProblemKind } from './problem-kinds';
+import type { Problem } from './problems';
+import { redundancies, redundancyOf } from './redundancy';
 
-/** Chooses the words for the server's conclusions. It concludes nothing itself, so all pages and alerts agree. */
+/** Chooses the verdict from the server's conclusions, for the Overview, the list of clusters and the browser tab alike. */
 
 type EnsembleStatusKind =
   /** Some members have not been probed yet. */
@@ -27,8 +27,10 @@ interface EnsembleStatus {
   readonly canLose: number | null;
 }
 
-type Health = Pick<OverviewResponse, 'members' | 'quorum' | 'problems'> &
-  Partial<Pick<OverviewResponse, 'notes'>>;
+interface Health extends Pick<OverviewResponse, 'quorum' | 'problems'> {
+  readonly members: readonly Pick<MemberView, 'name' | 'role' | 'up'>[];
+  readonly notes?: OverviewResponse['notes'];
+}
 
 const servingRoles: ReadonlySet<string> = new Set(['leader', 'follower', 'observer']);
 
@@ -50,21 +52,29 @@ export function ensembleStatusOf(health: Health): EnsembleStatus {
   return { kind: kindOf(health, votersUp, voters), voters, votersUp, canLose: quorum.canLose };
 }
 
-type Tone = 'good' | 'planned' | 'neutral' | 'warn' | 'danger';
+export const verdictTones = ['good', 'planned', 'neutral', 'warn', 'danger'] as const;
 
-export interface Verdict {
-  /** A key below `overview.verdict`. */
-  readonly title:
-    | EnsembleStatusKind
-    | 'restarting'
-    | 'electing'
-    | 'troubled'
-    | 'growing'
-    | 'silent'
-    | 'standaloneSilent'
-    | 'unreached'
-    | 'strangers'
-    | 'dataLost';
+/** The keys below `overview.verdict`. */
+export const verdictTitles = [
+  ...redundancies,
+  'reading',
+  'standaloneUp',
+  'unknown',
+  'leaderless',
+  'stopped',
+  'restarting',
+  'electing',
+  'troubled',
+  'growing',
+  'silent',
+  'standaloneSilent',
+  'unreached',
+  'strangers',
+  'dataLost',
+] as const;
+
+interface Verdict {
+  readonly title: (typeof verdictTitles)[number];
   /** A key below `overview.verdict.detail`. */
   readonly detail:
     | EnsembleStatusKind
@@ -76,7 +86,7 @@ export interface Verdict {
     | 'zxidBack'
     | 'assumed'
     | 'weighted';
-  readonly tone: Tone;
+  readonly tone: (typeof verdictTones)[number];
 }
 
 /** Whether a problem is about the members, and not about the console, a client or the data of an application. */
@@ -84,6 +94,10 @@ function isOfMembers({ kind, member }: Problem): boolean {
   const { verdict } = problemKinds[kind];
   return verdict === 'members' || (verdict === 'namedMember' && member !== null);
 }
+
+/** Whether a problem is ZooKeeper's own. The others are listed, but make no cluster unhealthy. */
+export const affectsVerdict = (problem: Problem): boolean =>
+  isOfMembers(problem) || !['none', 'namedMember'].includes(problemKinds[problem.kind].verdict);
 
 /** Returns what grows. A note counts too: it needs no alert, but the cluster is not simply healthy. */
 export function growthOf({ problems, notes = [] }: Health): 'znodes' | 'watches' | null {
