@@ -103,24 +103,23 @@ function OverviewBody({
         <Picture cluster={cluster} overview={overview} />
         <Charts cluster={cluster} states={overview.members} />
       </div>
-      <SampleOffer cluster={cluster} overview={overview}>
-        <Members cluster={cluster} overview={overview} />
-        <div className="flex flex-col gap-3 xl:flex-row xl:items-start xl:*:flex-2">
-          <Panel
-            flush
-            title={t('title')}
-            className="xl:!flex-3"
-            actions={
-              <Link href={pagePaths.changes(cluster)} className="link text-xs">
-                {t('all')}
-              </Link>
-            }
-          >
-            <Changes cluster={cluster} limit={changesShown} />
-          </Panel>
-          <SystemsCard cluster={cluster} />
-        </div>
-      </SampleOffer>
+      <SampleOffer cluster={cluster} overview={overview} />
+      <Members cluster={cluster} overview={overview} />
+      <div className="flex flex-col gap-3 xl:flex-row xl:items-start xl:*:flex-2">
+        <Panel
+          flush
+          title={t('title')}
+          className="xl:!flex-3"
+          actions={
+            <Link href={pagePaths.changes(cluster)} className="link text-xs">
+              {t('all')}
+            </Link>
+          }
+        >
+          <Changes cluster={cluster} limit={changesShown} />
+        </Panel>
+        <SystemsCard cluster={cluster} />
+      </div>
     </>
   );
 }

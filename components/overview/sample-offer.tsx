@@ -1,7 +1,7 @@
 'use client';
 
 import { FlaskConical } from 'lucide-react';
-import { useState, type ReactNode } from 'react';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useRegisterActions } from '@/components/ui/actions';
 import { Button } from '@/components/ui/button';
@@ -12,21 +12,20 @@ import { useStartSampleClients } from '@/lib/queries/sample-clients';
 import { sampleTreePath } from '@/lib/queries/paths';
 import { Banner } from './banner';
 import { GuideButton } from './guide-button';
+import { SampleSkeleton } from './overview-skeleton';
 
 const panels = onDemand(() => import('./sample/sample-panel'));
 
 export interface SampleOfferProps {
   readonly cluster: string;
   readonly overview: OverviewResponse;
-  /** The content between the offer and the loaded sample, which arrives later and must not move it. */
-  readonly children: ReactNode;
 }
 
 /**
  * Offers the sample on an empty bundled ensemble. If the ensemble has data, only the command palette offers it. While
- * the sample is loaded, this shows its activity and a button to remove it.
+ * the sample is loaded, the same place shows its activity and a button to remove it.
  */
-export function SampleOffer({ cluster, overview, children }: SampleOfferProps) {
+export function SampleOffer({ cluster, overview }: SampleOfferProps) {
   const view = useCluster(cluster);
   // The overview lags by a few seconds, so the user's last action overrides it until both agree.
   const [done, setDone] = useState<boolean | null>(null);
@@ -36,15 +35,10 @@ export function SampleOffer({ cluster, overview, children }: SampleOfferProps) {
   const panel = useOnDemand(panels, isLoaded);
   const isAbsent = isOffered && !isLoaded && view.bundled && overview.sampleLoaded !== null;
   const isEmpty = overview.emptyTree === true || done === false;
-  return (
-    <>
-      {isAbsent && <SampleAbsent cluster={cluster} isEmpty={isEmpty} onLoaded={() => setDone(true)} />}
-      {children}
-      {isLoaded && panel && (
-        <panel.SamplePanel cluster={cluster} bundled={view.bundled} onRemoved={() => setDone(false)} />
-      )}
-    </>
-  );
+  if (isAbsent) return <SampleAbsent cluster={cluster} isEmpty={isEmpty} onLoaded={() => setDone(true)} />;
+  if (!isLoaded) return null;
+  if (panel === null) return <SampleSkeleton hasClients={view.bundled} />;
+  return <panel.SamplePanel cluster={cluster} bundled={view.bundled} onRemoved={() => setDone(false)} />;
 }
 
 interface SampleAbsentProps {

@@ -18,6 +18,7 @@ import { useCluster } from '@/lib/queries/clusters';
 import { commandListOf } from '@/lib/shell/changes';
 import { Banner } from '../banner';
 import { GuideButton } from '../guide-button';
+import { SampleSkeleton } from '../overview-skeleton';
 import { ClientList } from './client-list';
 import { fill, loadTexts, type SampleTexts } from './texts';
 
@@ -36,7 +37,7 @@ export function SamplePanel(props: SamplePanelProps) {
     queryFn: () => loadTexts(locale),
     staleTime: Infinity,
   });
-  if (texts === undefined) return null;
+  if (texts === undefined) return <SampleSkeleton hasClients={props.bundled} />;
   const remove = <RemoveButton {...props} texts={texts} />;
   if (props.bundled)
     return (
@@ -60,9 +61,9 @@ interface ClientsProps {
 }
 
 function Clients({ cluster, texts, children }: ClientsProps) {
-  const { data: status } = useSampleClients(cluster, useRefreshChoice());
+  const { data: status, isError } = useSampleClients(cluster, useRefreshChoice());
   const start = useStartSampleClients(cluster);
-  if (status === undefined) return null;
+  if (status === undefined) return isError ? null : <SampleSkeleton hasClients />;
   if (status.running)
     return (
       <ClientList cluster={cluster} texts={texts} actors={status.actors}>

@@ -12,6 +12,7 @@ import { deniedReads, type DeniedRead } from '@/lib/services/core/clusters/denie
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { SharedReading } from '@/lib/services/core/probes/shared-reading';
+import { closedSamplePath } from '@/lib/services/tree/edit/sample-tree';
 
 /** Subtrees that the console may not read, and who may. Only paths that a user opened are checked again. */
 
@@ -24,6 +25,11 @@ export interface ClosedSubtree {
 
 const everyMs = 10_000;
 const checkedMax = 5;
+
+const unexpectedDenials = (cluster: ClusterSettings, now: number): DeniedRead[] =>
+  deniedReads(cluster.id)
+    .list(now)
+    .filter(({ path }) => path !== closedSamplePath);
 
 /** Omits the hash of a digest. */
 const nameOf = ({ scheme, id }: Acl): string =>
@@ -49,7 +55,7 @@ async function checkAcl(
 
 async function readClosed(cluster: ClusterSettings): Promise<readonly ClosedSubtree[]> {
   const known = deniedReads(cluster.id);
-  const checked = known.list(clock.now()).slice(0, checkedMax);
+  const checked = unexpectedDenials(cluster, clock.now()).slice(0, checkedMax);
   const found = await pMap(
     checked,
     async (refusal) => {
@@ -70,7 +76,7 @@ const readings = perCluster(
 
 /** Reads nothing if the console has no session, because that would open one. */
 export function closedFacts(cluster: ClusterSettings, now: number): readonly ClosedSubtree[] {
-  if (deniedReads(cluster.id).list(now).length === 0) return [];
+  if (unexpectedDenials(cluster, now).length === 0) return [];
   const reading = readings(cluster);
   if (clusterSession(cluster).view().state === 'connected')
     reading.fresh(now).catch((error: unknown) => {

@@ -150,13 +150,17 @@ function ids(): SampleNode[] {
   return [node('ids', 'Sequential nodes: ids in the order they were given.\n'), ...numbered];
 }
 
+const closedName = 'acl/digest-only';
+/** The console cannot read this znode on purpose, to show what an ACL does. */
+export const closedSamplePath = `${samplePath}/${closedName}`;
+
 function permissionsShown(): SampleNode[] {
   return [
     node('acl', 'The digest nodes belong to the user "sample" with the password "sample".\n'),
     node('acl/open', 'Anyone may do anything.\n'),
     node('acl/read-only', 'Anyone may read, nobody may write.\n', readOnlyAcl),
     node('acl/digest-writes', 'Anyone may read; digest sample:sample may do anything.\n', ownerAndReaders),
-    node('acl/digest-only', 'Only digest sample:sample may read this.\n', ownerOnly),
+    node(closedName, 'Only digest sample:sample may read this.\n', ownerOnly),
   ];
 }
 

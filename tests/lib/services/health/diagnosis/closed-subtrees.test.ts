@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { openAcl, permissions } from '@/lib/protocol/data';
+import { ancestorPaths } from '@/lib/protocol/path';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { DeniedReads } from '@/lib/services/core/clusters/denied-reads';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { closedFacts, type ClosedSubtree } from '@/lib/services/health/diagnosis/closed-facts';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
+import { closedSamplePath } from '@/lib/services/tree/edit/sample-tree';
 import { cluster as settings } from '../../../../support/console-host';
 import { factsWith } from '../../../../support/facts';
 import { serviceScene } from '../../../../support/service-scene';
@@ -38,13 +40,18 @@ test('lists only the topmost denied znode, and forgets it when it is no longer r
   expect(refusals.list(9_000_000)).toEqual([]);
 });
 
-test('reports a subtree after a denied read until its ACL allows the console access', async () => {
+test('reports a subtree after a denied read until its ACL allows the console access, but not the sample’s znode', async () => {
   const acl = [{ perms: permissions.ALL, scheme: 'digest', id: digestId('vault', 'secret') }];
   await scene.client.create('/vault', null, acl, 'persistent');
   let now = Date.now();
   const closed = () => closedFacts(one, (now += 20_000));
   expect(closed()).toEqual([]);
   const console = clusterSession(one).use();
+  // The sample's znode is closed on purpose.
+  for (const path of ancestorPaths(closedSamplePath).filter((path) => path !== '/'))
+    await scene.client.create(path, null, openAcl, 'persistent');
+  await scene.client.create(closedSamplePath, null, acl, 'persistent');
+  await expect(console.getChildren(closedSamplePath)).rejects.toThrow();
   await expect(console.getChildren('/vault')).rejects.toThrow();
   expect(await until('it is reported', () => (closed().length > 0 ? closed() : undefined))).toMatchObject([
     { path: '/vault', readers: null },
