@@ -92,7 +92,7 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
 /** Returns how many members are up, or undefined while that is unknown for some. */
 export function useUpCount(members: readonly MemberView[]): string | undefined {
   const t = useTranslations('overview.members');
-  if (!members.every(({ up, role }) => up || role === 'down')) return undefined;
+  if (members.length < 2 || !members.every(({ up, role }) => up || role === 'down')) return undefined;
   return t('count', {
     up: String(
       members.filter(({ up, presence }) => (up && presence !== 'down') || presence === 'serving').length,

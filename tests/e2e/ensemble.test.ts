@@ -44,6 +44,8 @@ test('the Members page compares the members, lists CVEs and shows the restart or
   await page.getByText('No member is slow').waitFor();
   const note = page.getByRole('region', { name: 'Support and CVEs' });
   await note.getByText('ZooKeeper 3.8.0 is supported.').waitFor();
+  expect(await note.getByRole('listitem').count()).toBe(0);
+  await note.getByRole('button', { name: 'Show details' }).click();
   const cve = (id: string) =>
     note.getByRole('listitem').filter({ has: page.getByRole('link', { name: id }) });
   expect(await cve('CVE-2024-23944').innerText()).toMatch(/Applies[^]*Fixed in 3\.8\.4, 3\.9\.2/);
@@ -88,6 +90,7 @@ test('a log pasted on a member’s page is explained, and its HTML is shown as t
   );
   const panel = page.getByRole('region', { name: 'Log', exact: true });
   await page.getByText('server.1', { exact: true }).first().waitFor();
+  await page.getByRole('button', { name: 'Analyze a log' }).click();
   await panel.getByText('Set “logs” for this cluster').waitFor();
   const line = '2026-01-05 03:00:00,000 [myid:7] - ERROR [<img src=x>:Z@1] - Severe unrecoverable error';
   await panel.getByRole('textbox').fill(`${line}\njava.io.IOException: No space left on device\n`);

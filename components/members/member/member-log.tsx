@@ -1,13 +1,13 @@
 'use client';
 
-import { FileUp } from 'lucide-react';
-import { useRef, type DragEvent, type ReactNode } from 'react';
+import { FileUp, ScrollText } from 'lucide-react';
+import { useRef, useState, type DragEvent, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Textarea } from '@/components/ui/input';
-import { Panel, Skeleton } from '@/components/ui/panel';
+import { Panel } from '@/components/ui/panel';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
@@ -16,17 +16,39 @@ import { inLanguage } from '@/lib/base/localized-text';
 import { useMemberLog, usePasteLog } from '@/lib/queries/member-logs';
 import { fileTail, tailOf } from './log-tail';
 
-/** The well-known messages in a member's log, and a place to paste or drop a log. */
+/** The well-known messages in a member's log, and a place to paste or drop a log. With nothing to report, it is one button. */
 export function MemberLog({ cluster, member }: { readonly cluster: string; readonly member: string }) {
   const t = useTranslations('members.log');
   const { data, error, isFetching, refetch } = useMemberLog(cluster, member);
   const paste = usePasteLog(cluster, member);
+  const [isOpen, setOpen] = useState(false);
   const picker = useRef<HTMLInputElement>(null);
   const take = (file: File | undefined): void => file && paste.mutate(fileTail(file));
   const onDrop = (event: DragEvent): void => {
     event.preventDefault();
     if (event.dataTransfer.files.length > 0) take(event.dataTransfer.files[0]);
     else paste.mutate(tailOf(event.dataTransfer.getData('text')));
+  };
+  const isQuiet =
+    !data?.pasted &&
+    (!data?.read ||
+      (data.read.fault === null && data.read.messages.length === 0 && data.read.otherServer === null));
+  if (isQuiet && !isOpen && (error ?? paste.error) === null)
+    return (
+      <div
+        className="flex flex-wrap items-center gap-x-3 gap-y-1"
+        onDragOver={(event) => event.preventDefault()}
+        onDrop={onDrop}
+      >
+        <Button icon={ScrollText} onClick={() => setOpen(true)}>
+          {t('open')}
+        </Button>
+        {data?.read && <span className="text-ink-2">{t('nothing', { lines: data.read.lines })}</span>}
+      </div>
+    );
+  const discard = (): void => {
+    setOpen(true);
+    paste.mutate('');
   };
   return (
     <div role="region" aria-label={t('title')} onDragOver={(event) => event.preventDefault()} onDrop={onDrop}>
@@ -40,7 +62,6 @@ export function MemberLog({ cluster, member }: { readonly cluster: string; reado
         }
       >
         {(error ?? paste.error) !== null && <ErrorNote error={error ?? paste.error} />}
-        {data === undefined && error === null && <Skeleton className="m-3 h-5" />}
         {data?.read === null && <p className="px-3 py-2 text-ink-2">{t('notConfigured')}</p>}
         {data?.read && <Report report={data.read} />}
         <div role="status">
@@ -54,6 +75,7 @@ export function MemberLog({ cluster, member }: { readonly cluster: string; reado
           <div className="min-w-48 flex-1">
             <Textarea
               rows={1}
+              autoFocus={isOpen}
               value=""
               aria-label={t('paste')}
               placeholder={t('paste')}
@@ -73,7 +95,7 @@ export function MemberLog({ cluster, member }: { readonly cluster: string; reado
           <Button icon={FileUp} onClick={() => picker.current?.click()}>
             {t('choose')}
           </Button>
-          {data?.pasted && <Button onClick={() => paste.mutate('')}>{t('discard')}</Button>}
+          {data?.pasted && <Button onClick={discard}>{t('discard')}</Button>}
         </div>
       </Panel>
     </div>

@@ -50,7 +50,7 @@ export interface MemberPageProps {
   }>;
 }
 
-/** One member: its problems, figures, charts, clients, events and settings. */
+/** One member: its problems, charts, figures, log, clients, events and settings. */
 export function MemberPage({ cluster, member: name, charts }: MemberPageProps) {
   const t = useTranslations('members.page');
   const table = useTranslations('overview.members');
@@ -153,6 +153,9 @@ function MemberBody({ cluster, member, overview, members: { reading }, charts: C
         (problem) =>
           problem.member === name && <MemberProblem key={problem.kind} cluster={cluster} problem={problem} />,
       )}
+      <div>
+        <Charts cluster={cluster} member={name} states={overview.members} />
+      </div>
       {up && <MemberFacts member={member} newest={referenceZxid(overview)} reading={reading} />}
       {blind.length > 0 && !isRestarting && (
         <Panel title={t('title')}>
@@ -160,9 +163,6 @@ function MemberBody({ cluster, member, overview, members: { reading }, charts: C
         </Panel>
       )}
       {seesLog && <MemberLog cluster={cluster} member={name} />}
-      <div>
-        <Charts cluster={cluster} member={name} states={overview.members} />
-      </div>
       {up && <MemberClients cluster={cluster} member={name} />}
       <EventList cluster={cluster} events={overview.events.filter((event) => event.member === name)} />
       {up && reading !== null && <MemberSettings member={name} reading={reading} />}

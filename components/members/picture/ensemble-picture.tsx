@@ -1,11 +1,10 @@
 'use client';
 
-import { Network, Users } from 'lucide-react';
+import { Users } from 'lucide-react';
 import { useId } from 'react';
 import { useTranslations } from 'use-intl';
 import { Term } from '@/components/terms/term';
 import { cx } from '@/components/ui/cx';
-import { EmptyState } from '@/components/ui/states';
 import { CopyId, Unknown } from '@/components/ui/values';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { epochOf, referenceZxid } from '../lag';
@@ -20,11 +19,12 @@ export interface EnsemblePictureProps {
   readonly overview: OverviewResponse;
 }
 
-/** The ensemble, live: the leader in the middle, and the other members around it. */
+/** The ensemble, live: the leader in the middle, and the other members around it. Hidden for one member, and for too many. */
 export function EnsemblePicture({ cluster, overview }: EnsemblePictureProps) {
   const t = useTranslations('overview.picture');
   const common = useTranslations('common');
   const { members } = overview;
+  if (members.length < 2 || members.length > picturedMax) return null;
   const newest = referenceZxid(overview);
   const epoch = epochOf(members.find(({ role }) => role === 'leader')?.zxid ?? null);
   return (
@@ -32,11 +32,7 @@ export function EnsemblePicture({ cluster, overview }: EnsemblePictureProps) {
       aria-label={t('label')}
       className="flex min-h-97 min-w-0 flex-col overflow-clip rounded-base border border-line bg-surface"
     >
-      {members.length > picturedMax ? (
-        <EmptyState icon={Network} title={t('tooMany', { count: members.length })} className="my-auto" />
-      ) : (
-        <Drawing cluster={cluster} overview={overview} newest={newest} />
-      )}
+      <Drawing cluster={cluster} overview={overview} newest={newest} />
       <footer className="flex h-8 shrink-0 items-center gap-x-4 border-t border-line px-3 text-xs whitespace-nowrap text-ink-2">
         {epoch !== null && (
           <p>
@@ -61,7 +57,7 @@ function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonl
   const { members, restart } = overview;
   const leaders = members.filter(({ role }) => role === 'leader');
   // With two leaders, the console cannot say who follows which.
-  const head = members.length === 1 ? members[0] : leaders.length === 1 ? leaders[0] : undefined;
+  const head = leaders.length === 1 ? leaders[0] : undefined;
   const around = members.filter((member) => member !== head);
   const { hub, around: points } = layoutOf(around.length);
   const isCrowded = around.length > 5;

@@ -2,6 +2,7 @@
 
 import { CircleCheck, Info } from 'lucide-react';
 import dynamic from 'next/dynamic';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Skeleton } from '@/components/ui/panel';
@@ -29,6 +30,7 @@ export interface VersionNoteProps {
 /** Support and CVEs of the members' versions. It is a note: no problem, alert or status depends on it. */
 export function VersionNote({ cluster, overview, reading, isLoading }: VersionNoteProps) {
   const t = useTranslations('members.versions');
+  const [isOpen, setOpen] = useState(false);
   const mayReadRoot = usePermissions(cluster.id).at('read', '/') && ['', '/'].includes(cluster.chroot);
   const assess = (rootAcl: ClusterFacts['rootAcl']): Assessment =>
     assessVersions(overview.members, (name) => reading?.members.find((one) => one.name === name)?.security, {
@@ -45,6 +47,8 @@ export function VersionNote({ cluster, overview, reading, isLoading }: VersionNo
   const open = cves.filter(({ verdict }) => verdict !== 'ruledOut');
   const applying = open.filter(({ verdict }) => verdict === 'applies').length;
   const usesTable = versions.some(({ kind }) => kind !== 'other');
+  // Other products have no support dates or CVEs to report.
+  if (!usesTable && unchecked.length === 0) return null;
   const isOld = usesTable && isTableOld(overview.refreshedAt);
   const isClear =
     open.length === 0 && unchecked.length === 0 && versions.every(({ kind }) => kind === 'supported');
@@ -76,10 +80,18 @@ export function VersionNote({ cluster, overview, reading, isLoading }: VersionNo
             <span className="text-xs text-ink-2">{t(isOld ? 'old' : 'dated', { date: tableDate })}</span>
           )}
         </p>
+        {(cves.length > 0 || assessment.traps.length > 0) && (
+          <button
+            type="button"
+            aria-expanded={isOpen}
+            onClick={() => setOpen(!isOpen)}
+            className="link -my-0.5 ml-auto min-h-6 shrink-0 self-start text-xs"
+          >
+            {t(isOpen ? 'hide' : 'show')}
+          </button>
+        )}
       </div>
-      {(cves.length > 0 || assessment.traps.length > 0) && (
-        <AdvisoryList assessment={assessment} memberCount={overview.members.length} />
-      )}
+      {isOpen && <AdvisoryList assessment={assessment} memberCount={overview.members.length} />}
     </section>
   );
 }

@@ -82,6 +82,7 @@ export const members = {
     otherServer:
       'This log is from server.{id}. It belongs to another member, or this member has a wrong myid.',
     pasted: 'Pasted log',
+    open: 'Analyze a log',
     paste: 'Paste or drop a log here',
     choose: 'Choose file',
     discard: 'Discard pasted log',
@@ -98,6 +99,8 @@ export const members = {
       '{applying, plural, =0 {No CVE is known to apply} one {One CVE applies} other {# CVEs apply}}{unknown, plural, =0 {} other {, and # may apply}}.',
     upgrade: 'Upgrade to {release}.',
     unchecked: 'The version of {members} is unknown, and was not checked.',
+    show: 'Show details',
+    hide: 'Hide details',
     dated: 'As of {date}',
     old: 'As of {date}. This is old: update the console, or check Apache’s security page.',
   },

@@ -90,7 +90,6 @@ export const overview = {
     newest: 'Newest zxid',
     electing: 'Electing a leader',
     leaderUnknown: 'Leader unknown',
-    tooMany: '{count, number} members are too many to draw. The table lists them all.',
   },
   lag: {
     inSync: 'In sync',

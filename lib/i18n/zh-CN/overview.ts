@@ -91,7 +91,6 @@ export const overview: Translation<typeof source> = {
     newest: '最新 zxid',
     electing: '正在选举 Leader',
     leaderUnknown: 'Leader 未知',
-    tooMany: '成员过多（{count, number} 个），请在下方表格中查看。',
   },
   lag: {
     inSync: '已同步',
