@@ -7,7 +7,7 @@ import { Button } from '@/components/ui/button';
 import type { ComparedSide } from '@/lib/api/comparisons';
 import { ruleCountOf, RulesFields, type RuleFault, type TypedRules } from './rules-fields';
 import { SideFields } from './side-fields';
-import { isComplete } from './use-compare-address';
+import { isComplete } from './side-text';
 
 export interface CompareChoice extends TypedRules {
   readonly left: ComparedSide;

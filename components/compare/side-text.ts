@@ -1,4 +1,5 @@
 import type { ComparedSide } from '@/lib/api/comparisons';
+import { pathError } from '@/lib/protocol/path';
 
 /** Encodes a comparison side for the URL: `tree:prod:/app`, `tree:prod@1767225600000:/app`. */
 
@@ -36,6 +37,10 @@ export function parseComparedSide(text: string): ComparedSide | null {
   const [, cluster = '', schedule = '', file = '', path = '/'] = backup;
   return { kind: 'backup', cluster, schedule, path, ...(file !== '' && { file: decode(file) }) };
 }
+
+/** A side without a cluster waits for the user's choice. */
+export const isComplete = (side: ComparedSide): boolean =>
+  pathError(side.path) === null && (side.kind === 'upload' || side.cluster !== '');
 
 export const nonBlankLines = (text: string): string[] =>
   text

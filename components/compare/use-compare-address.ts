@@ -1,11 +1,10 @@
 import { parseAsBoolean, parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
 import type { ComparedSide, ComparisonRequest } from '@/lib/api/comparisons';
-import { pathError } from '@/lib/protocol/path';
 import { useClusters } from '@/lib/queries/clusters';
 import type { CompareChoice } from './compare-form';
 import { defaultTarget } from './default-target';
 import { lists } from './lists';
-import { nonBlankLines, parseComparedSide, formatComparedSide } from './side-text';
+import { isComplete, nonBlankLines, parseComparedSide, formatComparedSide } from './side-text';
 
 /** The page's URL state: both sides, the rules, the id of the run, and the open list and difference. */
 export function useCompareParams(cluster: string) {
@@ -41,10 +40,6 @@ export function useCompareParams(cluster: string) {
     [left, choice.right].every(isComplete);
   return { address, setAddress, choice, isAsked };
 }
-
-/** A side without a cluster waits for the user's choice. */
-export const isComplete = (side: ComparedSide): boolean =>
-  pathError(side.path) === null && (side.kind === 'upload' || side.cluster !== '');
 
 export const requestOf = ({ left, right, ignore, substitute, all }: CompareChoice): ComparisonRequest => ({
   left,
