@@ -1,5 +1,6 @@
+'use client';
+
 import { ReadablePath } from '@/components/ui/readable-path';
-('use client');
 
 export interface Line {
   readonly path: string;
