@@ -80,7 +80,7 @@ export async function moveFile(from: string, to: string, platform: string = proc
 
 /** Replaces a file atomically through `unfinished`, so a crash leaves the old or the new text. Throws disk errors. */
 export function replaceFile(file: string, text: string, unfinished = `${file}.tmp`, mode = 0o644): void {
-  const fd = fs.openSync(unfinished, 'w', mode);
+  const fd = fs.openSync(/*turbopackIgnore: true*/ unfinished, 'w', mode);
   try {
     fs.writeFileSync(fd, text);
     fs.fsyncSync(fd);

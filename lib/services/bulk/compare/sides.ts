@@ -72,7 +72,7 @@ async function openBackup({
   const state = newSideState({ ...side, cluster: id, schedule: scheduleId, file, path });
   state.file = { name: found.name, root: null };
   let local = '';
-  const gate = backupGate(cluster, () => Promise.resolve(createReadStream(local)));
+  const gate = backupGate(cluster, () => Promise.resolve(createReadStream(/*turbopackIgnore: true*/ local)));
   return {
     state,
     cluster: null,
