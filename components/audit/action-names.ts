@@ -16,7 +16,7 @@ import {
 } from 'lucide-react';
 import { useMessages, useTranslations } from 'use-intl';
 import type { Tone } from '@/components/ui/badge';
-import { useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
+import { actionKindOf, useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
 import type { AuditLineView } from '@/lib/api/audit';
 import type { Messages } from '@/lib/i18n/messages';
 import { numberOf, textOf } from './line-details';
@@ -40,7 +40,7 @@ const marks: Readonly<Partial<Record<Act, readonly [LucideIcon, Tone]>>> = {
 };
 
 /** Kinds of change rows that the audit log never has as an action. */
-const otherKinds: readonly string[] = ['children', 'restoreBackup', 'gap'];
+const otherKinds: readonly string[] = ['children', 'rename', 'restoreBackup', 'gap'];
 
 const has = <Table extends object>(table: Table, key: string | null): key is string & keyof Table =>
   key !== null && Object.hasOwn(table, key);
@@ -70,6 +70,10 @@ export function useAuditAction(): (line: AuditLineView) => ChangeAction {
     if (has(audit.requests, request))
       return { label: t(`requests.${request}`), icon: Settings2, tone: 'neutral' };
     if (act === 'import' && numberOf(line, 'restoredTo') !== null) return changeAction('restoreBackup');
+    if (act === 'moveTree' || act === 'deleteTree')
+      return changeAction(
+        actionKindOf(act, { copy: line.copy, items: numberOf(line, 'items') }, line.cluster ?? ''),
+      );
     if (has(changeRow.kinds, act)) return changeAction(act);
     if (!has(audit.acts, act)) return { label: act, icon: Settings2, tone: 'neutral' };
     const [icon, tone] = marks[act] ?? [Settings2, 'neutral'];

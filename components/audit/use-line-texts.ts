@@ -1,8 +1,9 @@
 'use client';
 
 import { useMessages, useTranslations } from 'use-intl';
+import { routeOf } from '@/components/ui/change-kinds';
+import { useCodeText } from '@/components/ui/use-code-text';
 import type { AuditLineView } from '@/lib/api/audit';
-import type { ApiErrorCode } from '@/lib/api/errors';
 import { useClusters } from '@/lib/queries/clusters';
 import { numberOf, textOf } from './line-details';
 
@@ -18,12 +19,15 @@ export interface LineTexts {
 /** Puts an entry of the audit log into words. */
 export function useLineTexts(): (line: AuditLineView) => LineTexts {
   const t = useTranslations();
-  const { errors, account } = useMessages();
+  const { account } = useMessages();
+  const codeText = useCodeText();
   const clusters = useClusters().data?.clusters;
   const whoOf = (line: AuditLineView): string => {
     if (line.who !== null)
       return line.who === 'console' ? t('audit.console') : line.who.replace(/^user:/, '');
-    if (line.act !== 'settings' || textOf(line, 'command') === null) return t('audit.unknownPerson');
+    // Without a login, a change has the author that the other lists of changes show.
+    if (line.act !== 'settings' || textOf(line, 'command') === null)
+      return t(line.result === 'refused' || line.act === 'login' ? 'audit.unknownPerson' : 'audit.console');
     const user = textOf(line, 'systemUser');
     return user === null ? t('audit.commandLine') : t('audit.commandLineOf', { user });
   };
@@ -37,7 +41,7 @@ export function useLineTexts(): (line: AuditLineView) => LineTexts {
       text('requester'),
     ] as const;
     const names = [
-      line.path,
+      line.copy === undefined ? line.path : routeOf(line.copy, line.cluster ?? ''),
       text('name'),
       text('file'),
       text('range'),
@@ -47,16 +51,18 @@ export function useLineTexts(): (line: AuditLineView) => LineTexts {
     const [subject = null, ...others] = names.filter((name) => name !== null);
     const facts = [
       ...others,
-      items !== null && t('audit.items', { items }),
+      items !== null && !['copyTree', 'moveTree'].includes(line.act) && t('audit.items', { items }),
       requester !== null && t('audit.requestedBy', { name: requester }),
       token !== null && t('audit.byToken', { token }),
       way !== null &&
         (Object.hasOwn(account.rights.ways, way) ? t(`account.rights.ways.${way as 'password'}`) : way),
-      code !== null && (Object.hasOwn(errors, code) ? t(`errors.${code as ApiErrorCode}.title`) : code),
+      codeText(code),
       text('owner'),
       text('why'),
       // Entries of earlier releases name only the resource.
-      text('route') === null && text('request'),
+      text('route') === null &&
+        ['settings', 'request', 'edit', 'jobs', 'members', 'backups'].includes(line.act) &&
+        text('request'),
     ].filter((fact) => typeof fact === 'string');
     const cluster = clusters?.find(({ id }) => id === line.cluster)?.label ?? line.cluster;
     return { who: whoOf(line), cluster, subject, facts };

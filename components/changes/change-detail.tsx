@@ -3,14 +3,16 @@
 import { useTranslations } from 'use-intl';
 import { OldNew } from '@/components/ui/change-row';
 import { useDisplay } from '@/components/ui/display';
-import { useReadablePath } from '@/components/ui/readable-path';
+import { useCodeText } from '@/components/ui/use-code-text';
 import { VisibleText } from '@/components/ui/visible-text';
-import type { ChangeRow, CopyEndpoints } from '@/lib/api/changes';
+import type { ChangeRow } from '@/lib/api/changes';
 import { itemUnitOf } from '@/lib/api/job-kinds';
 import { formatBytes } from '@/lib/base/format';
+import { limitNames } from '@/lib/protocol/quota';
 import { useChangePreview } from '@/lib/queries/change-previews';
-import { useCluster } from '@/lib/queries/clusters';
+import { useNamedCluster } from '@/lib/queries/clusters';
 import type { EventRow } from '@/lib/queries/live-feed';
+import { QuotaLimit } from './quota-limits';
 import { useClock } from './use-clock';
 
 interface ChangeDetailProps {
@@ -25,15 +27,16 @@ export function ChangeDetail({ cluster, change }: ChangeDetailProps) {
   const t = useTranslations('changes.detail');
   const journal = useTranslations('journal');
   const clock = useClock();
+  const codeText = useCodeText();
   const { id, at, kind, items, copy, outcome, code, message, recorded, restoredTo } = change;
   if (code === 'RECREATED_DURING_WRITE' && (items ?? 1) === 1) return journal('recreated');
-  if (copy !== null) return <CopySource cluster={cluster} from={copy.from} count={items ?? 0} />;
+  if (copy !== null) return copy.from.cluster === cluster ? null : <SourceCluster id={copy.from.cluster} />;
   if (items !== null && restoredTo !== undefined)
     return t(kind === 'import' ? 'fromBackup' : 'toTime', { count: items, time: clock(restoredTo) });
   if (change.itemKind !== undefined && outcome === 'done') return <Preview cluster={cluster} id={id} />;
   if (items !== null) return t(itemUnitOf(kind), { count: items });
   if (outcome !== 'done' && recorded?.uncertain !== true)
-    return <span title={message ?? undefined}>{code}</span>;
+    return <span title={message ?? undefined}>{codeText(code)}</span>;
   if (recorded?.sessionEnded === true) return t('sessionEnded');
   const { since = null, thinned = 0 } = recorded ?? {};
   const note =
@@ -44,7 +47,7 @@ export function ChangeDetail({ cluster, change }: ChangeDetailProps) {
         : null;
   return (
     <span className="flex items-center gap-2">
-      {withValues.has(kind) && <Preview cluster={cluster} id={id} />}
+      {withValues.has(kind) && <Preview cluster={cluster} id={id} isQuota={kind === 'quota'} />}
       {note !== null && (
         <span title={note} className="min-w-6 shrink-100 truncate text-ink-3">
           {note}
@@ -54,33 +57,28 @@ export function ChangeDetail({ cluster, change }: ChangeDetailProps) {
   );
 }
 
-function Preview({ cluster, id }: { readonly cluster: string; readonly id: number }) {
+function Preview({
+  cluster,
+  id,
+  isQuota,
+}: {
+  readonly cluster: string;
+  readonly id: number;
+  readonly isQuota?: boolean;
+}) {
   const t = useTranslations('changes.detail.omitted');
   const preview = useChangePreview(cluster, id);
   if (preview === null) return null;
   const { field, before, after, more, omitted } = preview;
   if (omitted !== undefined) return <span className="truncate text-ink-3">{t(omitted)}</span>;
+  const limit = isQuota === true ? limitNames.find((name) => name === field) : undefined;
+  if (limit !== undefined) return <QuotaLimit {...preview} field={limit} />;
   return <OldNew field={field} before={before} after={after} more={more} />;
 }
 
-interface CopySourceProps {
-  readonly cluster: string;
-  readonly from: CopyEndpoints['from'];
-  readonly count: number;
-}
-
-/** The row's subject is the destination, so that a long source cannot push it out of sight. */
-function CopySource({ cluster, from, count }: CopySourceProps) {
-  const t = useTranslations('changes.detail');
-  const readable = useReadablePath();
-  const label = useCluster(from.cluster)?.label ?? from.cluster;
-  const source = from.cluster === cluster ? readable(from.path) : `${label} ${readable(from.path)}`;
-  const text = t('copied', { count, source });
-  return (
-    <span title={text}>
-      <VisibleText text={text} />
-    </span>
-  );
+function SourceCluster({ id }: { readonly id: string }) {
+  const t = useTranslations('jobs.list');
+  return <VisibleText text={t('from', { cluster: useNamedCluster(id)?.label ?? id })} />;
 }
 
 /** A watch reports no values, so this shows what the Stat says. */

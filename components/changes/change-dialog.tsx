@@ -57,7 +57,7 @@ export function ChangeDialog({ cluster, id, onClose, onGo, onOpen, onHide, value
       cluster={view}
       initialFocus={close}
       onOpenChange={(open) => !open && !undo.isPending && onClose()}
-      title={data === undefined ? t('one') : <Title change={data.change} offer={offer} />}
+      title={data === undefined ? t('one') : <Title cluster={cluster} change={data.change} offer={offer} />}
       description={data === undefined ? '\u00a0' : <Subject cluster={cluster} change={data.change} />}
       footer={
         <>
@@ -132,12 +132,18 @@ function useDirectUndo(cluster: string, onDone: () => void) {
   return { run, isPending, error, reason, setReason };
 }
 
-function Title({ change, offer }: { readonly change: ChangeRow; readonly offer: UndoOffer | null }) {
+function Title({
+  cluster,
+  change,
+  offer,
+}: {
+  readonly cluster: string;
+  readonly change: ChangeRow;
+  readonly offer: UndoOffer | null;
+}) {
   const actionOf = useChangeAction();
   return actionOf(
-    offer?.kind === 'subtree'
-      ? 'deleteTree'
-      : actionKindOf(change.itemKind ?? change.kind, change.restoredTo),
+    offer?.kind === 'subtree' ? 'deleteTree' : actionKindOf(change.itemKind ?? change.kind, change, cluster),
   ).label;
 }
 

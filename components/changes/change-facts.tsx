@@ -18,6 +18,7 @@ import { valuePreview, type ValuePreview } from '@/lib/data/values/change-previe
 import { isByConsole, RecordedClient, type ChangeAuthorProps } from './change-author';
 import { OutcomeBadge, UndoneLink } from './change-status';
 import { ImagePair } from './image-pair';
+import { limitsBetween, QuotaLimit } from './quota-limits';
 
 export interface ChangeFactsProps {
   readonly cluster: string;
@@ -30,6 +31,7 @@ export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
   const status = useTranslations('changes.status');
   const { change, before, after } = data;
   const field = useMemo(() => changedField(before, after), [before, after]);
+  const limits = change.kind === 'quota' && change.outcome === 'done' ? limitsBetween(before, after) : [];
   return (
     <>
       <dl className="grid grid-cols-[max-content_minmax(0,1fr)] gap-x-4">
@@ -58,14 +60,18 @@ export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
             )}
           </Fact>
         )}
-        {field?.field !== undefined && (
+        {limits.length === 0 && field?.field !== undefined && (
           <Fact name={t('field')}>
             <OldNew {...field} />
           </Fact>
         )}
       </dl>
       <CertaintyNote certainty={data.certainty} className="rounded-base" />
-      <Difference data={data} valueChange={valueChange} />
+      {limits.length > 0 ? (
+        limits.map((limit) => <QuotaLimit key={limit.field} {...limit} />)
+      ) : (
+        <Difference data={data} valueChange={valueChange} />
+      )}
     </>
   );
 }
@@ -119,7 +125,7 @@ function Person({ cluster, change }: ChangeAuthorProps) {
       )}
       {job !== null && (
         <Fact name={t('job')}>
-          {jobKind !== undefined && actionOf(actionKindOf(jobKind, change.restoredTo)).label}
+          {jobKind !== undefined && actionOf(actionKindOf(jobKind, change, cluster)).label}
           <Link href={`${pagePaths.changes(cluster)}?job=${encodeURIComponent(job)}`} className="link">
             {items === null ? t('showJob') : t('showItems', { count: items })}
           </Link>

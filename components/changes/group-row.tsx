@@ -3,7 +3,7 @@
 import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { actionKindOf, useChangeAction } from '@/components/ui/change-kinds';
+import { actionKindOf, routeOf, useChangeAction } from '@/components/ui/change-kinds';
 import { ChangeRow, CountChip, type ChangeRowProps } from '@/components/ui/change-row';
 import type { ChangeRow as Change } from '@/lib/api/changes';
 import type { EventRow } from '@/lib/queries/live-feed';
@@ -49,7 +49,7 @@ export function GroupRow({ cluster, group, loaded, without, actions, ...row }: G
       {...(!isSubtree && count)}
       at={item.at}
       action={actionOf(isSubtree ? 'deleteTree' : parts.kind)}
-      subject={without === 'subject' ? null : (parts.destination ?? group.subject)}
+      subject={parts.route ?? (without === 'subject' ? null : group.subject)}
       detail={isSubtree ? subtree : parts.detail}
       who={without === 'who' ? null : parts.who}
       status={parts.isUndone ? null : (parts.status ?? actions)}
@@ -60,7 +60,7 @@ export function GroupRow({ cluster, group, loaded, without, actions, ...row }: G
 
 interface Parts {
   readonly kind: Parameters<ReturnType<typeof useChangeAction>>[0];
-  readonly destination?: string | undefined;
+  readonly route?: string | undefined;
   readonly detail: ReactNode;
   readonly who: ReactNode;
   readonly status?: ReactNode;
@@ -70,8 +70,8 @@ interface Parts {
 function changeParts(cluster: string, change: Change): Parts {
   const isUndone = change.undoneBy !== null;
   return {
-    kind: actionKindOf(change.itemKind ?? change.kind, change.restoredTo),
-    destination: change.copy?.to,
+    kind: actionKindOf(change.itemKind ?? change.kind, change, cluster),
+    route: change.copy === null ? undefined : routeOf(change.copy, cluster),
     // The new value of an undone change is no longer in effect.
     detail: isUndone ? (
       <UndoneLink cluster={cluster} change={change} />

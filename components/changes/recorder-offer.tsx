@@ -55,7 +55,7 @@ export function RecorderOffer({ cluster, view }: RecorderOfferProps) {
     >
       <div className="min-w-0 grow basis-96">
         <h2 className="text-sm font-medium">{t('offer.title')}</h2>
-        {fault !== null && <p>{t(`faults.${fault}`)}</p>}
+        {fault !== null && fault !== 'standalone' && <p>{t(`faults.${fault}`)}</p>}
         <TechnicalReason reason={reason} />
         {!isFailing && (
           <>

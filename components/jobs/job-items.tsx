@@ -16,6 +16,7 @@ import { itemsPerPage, useJobItems } from '@/lib/queries/jobs';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { ItemChange } from './item-change';
 import { jobOpNames } from './op-names';
+import { useFaultText } from './use-fault-text';
 
 export interface JobItemsProps {
   readonly cluster: string;
@@ -135,6 +136,7 @@ interface ItemProps {
 
 function Item({ item, withOp, isOpen, onOpen, children }: ItemProps) {
   const t = useTranslations('jobs');
+  const faultText = useFaultText();
   const Icon = isOpen ? ChevronDown : ChevronRight;
   const label = (
     <>
@@ -144,7 +146,9 @@ function Item({ item, withOp, isOpen, onOpen, children }: ItemProps) {
       </span>
       {item.state === 'skipped' && <span className="text-xs text-ink-3">{t('items.skipped')}</span>}
       {item.state === 'failed' && (
-        <span className="text-xs text-danger-text">{`${item.code ?? ''}: ${item.message ?? ''}`}</span>
+        <span className="text-xs text-danger-text">
+          {faultText({ code: item.code ?? '', message: item.message ?? '' })}
+        </span>
       )}
     </>
   );

@@ -3,6 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { formatDuration, formatNumber } from '@/lib/base/format';
+import { useCodeText } from '@/components/ui/use-code-text';
 import type { JobView } from '@/lib/api/jobs';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { ReadablePath } from '@/components/ui/readable-path';
@@ -13,6 +14,7 @@ const shownSecondsMin = 20;
 
 export function JobProgress({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
+  const codeText = useCodeText();
   const faultText = useFaultText();
   const { locale } = useDisplay();
   const left =
@@ -33,14 +35,10 @@ export function JobProgress({ view }: { readonly view: JobView }) {
     <div className="flex flex-col gap-2">
       {view.error !== null && (
         <p role="alert" className="rounded-base bg-danger-soft px-3 py-2 break-words text-danger-text">
-          {view.error.storable === true ? (
-            <>
-              <span className="block font-medium">{t('storable')}</span>
-              {view.error.message}
-            </>
-          ) : (
-            `${view.error.code}: ${view.error.message}`
-          )}
+          <span className="block font-medium">
+            {view.error.storable === true ? t('storable') : codeText(view.error.code)}
+          </span>
+          {view.error.message}
         </p>
       )}
       {view.items > 0 && (

@@ -3,14 +3,13 @@
 import { LoaderCircle } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge, type Tone } from '@/components/ui/badge';
-import { useChangeAction } from '@/components/ui/change-kinds';
+import { routeOf, useChangeAction } from '@/components/ui/change-kinds';
 import { ChangeRow } from '@/components/ui/change-row';
 import { useDisplay } from '@/components/ui/display';
 import { useNow } from '@/components/ui/now';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { JobState, JobView } from '@/lib/api/jobs';
 import { formatTime } from '@/lib/base/format';
-import { joinPath } from '@/lib/protocol/path';
 import { useNamedCluster } from '@/lib/queries/clusters';
 import { useJobAction, useUndoneText } from './use-job-words';
 
@@ -27,13 +26,12 @@ const tones: Readonly<Record<Exclude<JobState, 'done'>, Tone>> = {
 
 export function JobRow({ view, onOpen }: { readonly view: JobView; readonly onOpen: () => void }) {
   const action = useJobAction();
-  const subject = useSubject(view);
   const detail = useDetail(view);
   return (
     <ChangeRow
       at={view.approval?.asked.at ?? view.plannedAt}
       action={action(view)}
-      subject={subject}
+      subject={view.copy === null ? view.path : routeOf(view.copy, view.cluster)}
       detail={
         <span title={detail}>
           <VisibleText text={detail} />
@@ -47,16 +45,6 @@ export function JobRow({ view, onOpen }: { readonly view: JobView; readonly onOp
   );
 }
 
-/** A copy or move names its source too, with the cluster if that is another one. */
-function useSubject({ cluster, path, copy }: JobView): string {
-  const origin = useNamedCluster(copy?.from.cluster);
-  if (copy === null) return path;
-  const { from, to, into } = copy;
-  const label = origin?.label ?? from.cluster;
-  const source = from.cluster === cluster ? from.path : `${from.path} (${label})`;
-  return `${source} → ${into ? joinPath(to, '…') : to}`;
-}
-
 function useDetail(view: JobView): string {
   const t = useTranslations('jobs.list');
   const changeAction = useChangeAction();
@@ -64,9 +52,12 @@ function useDetail(view: JobView): string {
   const { zone } = useDisplay();
   const now = useNow();
   const { kind, undoes, restoredTo, items, done, faultCount, approval, proposal, by } = view;
+  const source = view.copy?.from.cluster === view.cluster ? undefined : view.copy?.from.cluster;
+  const sourceLabel = useNamedCluster(source)?.label;
   const entry = undoes?.entry;
   const isPartial = done > 0 && done < items;
   return [
+    source !== undefined && t('from', { cluster: sourceLabel ?? source }),
     restoredTo !== undefined &&
       t(kind === 'import' ? 'backupOf' : 'pointInTime', { time: formatTime(restoredTo, now, zone) }),
     entry !== undefined &&
@@ -74,7 +65,7 @@ function useDetail(view: JobView): string {
     entry === undefined && undoes !== undefined && undoneText(view),
     isPartial
       ? t('progress', { done, count: items })
-      : undoes === undefined && items > 1 && t('count', { count: items }),
+      : undoes === undefined && view.copy === null && items > 1 && t('count', { count: items }),
     (view.skipped?.children ?? 0) > 0 && t('skipped', { count: view.skipped!.children }),
     faultCount > 0 && t('faults', { count: faultCount }),
     approval?.asked.note ?? by.reason ?? proposal?.note,
@@ -85,10 +76,11 @@ function useDetail(view: JobView): string {
 
 function Who({ view: { by, approval } }: { readonly view: JobView }) {
   const t = useTranslations('jobs.list.decided');
+  const author = useTranslations('changes.author');
   const decided = approval?.decided ?? null;
   return (
     <span title={by.address ?? undefined}>
-      {by.name ?? by.address}
+      {by.name ?? author('console')}
       {decided !== null && (
         <span className="text-ink-3"> · {t(decided.how, { name: decided.name ?? '?' })}</span>
       )}

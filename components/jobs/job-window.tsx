@@ -1,6 +1,6 @@
 'use client';
 
-import { type ComponentType, type ReactNode } from 'react';
+import type { ComponentType, FormEvent, ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNote } from '@/components/ui/states';
@@ -65,6 +65,10 @@ export function JobWindow(props: JobWindowProps) {
   const hasBegun =
     view !== undefined && (view.state === 'running' || view.done > 0 || view.approval !== null);
   const fields = hasBegun ? undefined : requestForm?.fields;
+  const onSubmit = (event: FormEvent): void => {
+    event.preventDefault();
+    submit();
+  };
   const isPlanning =
     view === undefined ? error === null && requestForm?.isValid !== false : view.state === 'planning';
   return (
@@ -96,7 +100,11 @@ export function JobWindow(props: JobWindowProps) {
             {t(`notRun.${reason}`)}
           </p>
         )}
-        {fields}
+        {fields !== undefined && (
+          <form className="flex flex-col gap-3" onSubmit={onSubmit}>
+            {fields}
+          </form>
+        )}
         {fields === undefined && view?.copy && <JobTargets cluster={cluster} copy={view.copy} />}
         {subject !== undefined && <UndoScope cluster={cluster.id} subject={subject} />}
         {view?.state !== 'done' && props.warnings}

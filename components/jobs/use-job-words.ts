@@ -2,7 +2,7 @@
 
 import { History } from 'lucide-react';
 import { useTranslations } from 'use-intl';
-import { useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
+import { routeOf, useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
 import { useDisplay } from '@/components/ui/display';
 import { useNow } from '@/components/ui/now';
 import { useReadablePath } from '@/components/ui/readable-path';
@@ -22,7 +22,13 @@ export function useJobAction(): (subject: JobSubject) => ChangeAction {
     const done: ChangeAction =
       purpose === 'restoreTime' || purpose === 'restoreDeleted'
         ? { label: t('restored'), icon: History, tone: 'accent' }
-        : changeAction(purpose === 'undoChange' ? 'undoChanges' : purpose);
+        : changeAction(
+            purpose === 'undoChange'
+              ? 'undoChanges'
+              : purpose === 'deleteTree' && subject.items === 1
+                ? 'delete'
+                : purpose,
+          );
     return subject.state === 'done' ? done : { ...done, label: t(`actions.${purpose}`) };
   };
 }
@@ -55,7 +61,8 @@ export function useJobTitle(subject: JobSubject | undefined): string {
   const now = useNow();
   const readable = useReadablePath();
   if (subject === undefined) return t('one');
-  if (!isAhead(subject)) return `${action(subject).label} · ${readable(subject.path)}`;
+  if (!isAhead(subject))
+    return `${action(subject).label} · ${readable(subject.copy ? routeOf(subject.copy, subject.cluster) : subject.path)}`;
   const { roots, restoredTo, copy } = subject;
   const purpose = purposeOf(subject);
   if (purpose === 'undoChanges' || purpose === 'undoChange' || purpose === 'restore')

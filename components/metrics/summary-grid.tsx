@@ -140,6 +140,12 @@ function CardHeader(props: CardProps & { readonly title: string }) {
   const reporting = (at === null ? live : metrics.members).filter(
     ({ series }) => current(series[chart.series]) !== null,
   ).length;
+  const figures = chart.lines
+    .map((line) => ({
+      ...line,
+      value: current(source?.lines.find(({ label }) => label === line.label)?.values),
+    }))
+    .filter(({ value }) => value !== null);
   const isSilent = at === null && live.length === 0;
   const isPartial = reporting > 0 && reporting < count;
   const whole = count > 1 ? t(`scopes.${chart.id}`) : '';
@@ -161,10 +167,11 @@ function CardHeader(props: CardProps & { readonly title: string }) {
         )}
       </div>
       <p className="tnum flex h-7 flex-wrap items-baseline gap-x-2.5 overflow-hidden text-xs whitespace-nowrap">
-        {chart.lines.map(({ label, unit, color }, index) => (
+        {figures.length === 0 && <span className="text-xl font-semibold">–</span>}
+        {figures.map(({ label, unit, color, value }, index) => (
           <span key={index}>
             <span className={label === 'mean' ? 'text-sm leading-7 font-medium' : 'text-xl font-semibold'}>
-              {formatValue(current(source?.lines.find((line) => line.label === label)?.values), unit, 'bare')}
+              {formatValue(value, unit, 'bare')}
             </span>{' '}
             {unit === 'ms' && <span className="text-ink-2">ms </span>}
             {label !== undefined && (

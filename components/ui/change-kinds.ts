@@ -23,7 +23,8 @@ import {
 import { useTranslations } from 'use-intl';
 import type { ChangeKind, CopyEndpoints } from '@/lib/api/changes';
 import type { ZnodeEventKind } from '@/lib/api/live';
-import { parentPath } from '@/lib/protocol/path';
+import { shortPath } from '@/lib/base/readable-names';
+import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import type { Tone } from './badge';
 
 /** What happened, as every list of changes names and marks it. */
@@ -77,10 +78,28 @@ const eventKinds: Readonly<Record<ZnodeEventKind, ActionKind>> = {
 export const isRename = ({ from, to, into }: CopyEndpoints, cluster: string): boolean =>
   !into && from.cluster === cluster && parentPath(from.path) === parentPath(to);
 
-/** Distinguishes a restore from the import or the undo that performs it. */
-export function actionKindOf(kind: ChangeKind, restoredTo: number | undefined): ActionKind {
+interface ChangeTraits {
+  readonly restoredTo?: number | undefined;
+  readonly copy?: CopyEndpoints | null | undefined;
+  readonly items?: number | null | undefined;
+}
+
+/** Names a change in `cluster` as users think of it, where the API has one kind for several actions. */
+export function actionKindOf(
+  kind: ChangeKind,
+  { restoredTo, copy, items }: ChangeTraits,
+  cluster: string,
+): ActionKind {
+  if (kind === 'moveTree' && copy && isRename(copy, cluster)) return 'rename';
+  if (kind === 'deleteTree' && items === 1) return 'delete';
   if (restoredTo === undefined) return kind;
   return kind === 'import' ? 'restoreBackup' : kind === 'undoChanges' ? 'restoreTime' : kind;
+}
+
+/** Returns "source → destination". A rename has only the new name after the arrow. */
+export function routeOf(copy: CopyEndpoints, cluster: string): string {
+  const to = isRename(copy, cluster) ? nodeName(copy.to) : copy.into ? joinPath(copy.to, '…') : copy.to;
+  return `${shortPath(copy.from.path)} → ${shortPath(to)}`;
 }
 
 /** Returns the action of a change, a job or a watch event. */

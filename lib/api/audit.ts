@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { copyEndpoints } from './changes';
 
 /** The audit log is JSON Lines, oldest first. */
 
@@ -53,8 +54,11 @@ export const auditLine = z.object({
   details: z.record(z.string(), z.unknown()).nullable(),
   id: z.string(),
 });
-export type AuditLineView = z.infer<typeof auditLine>;
+
+/** `copy` has the endpoints of a copy or move, if the history still has them and the caller may see both. */
+const pageLine = auditLine.extend({ copy: copyEndpoints.optional() });
+export type AuditLineView = z.infer<typeof pageLine>;
 
 /** The response for `format=json`. */
-export const auditPage = z.object({ lines: z.array(auditLine) });
+export const auditPage = z.object({ lines: z.array(pageLine) });
 export type AuditPage = z.infer<typeof auditPage>;

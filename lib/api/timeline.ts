@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { changeRow } from './changes';
+import { copyEndpoints, changeRow } from './changes';
 import { epochMs, hexId } from './common';
 import { noteLengthMax } from './limits';
 import { metricsQuery } from './metrics';
@@ -64,19 +64,23 @@ export const timelineEntry = z.discriminatedUnion('kind', [
   z.object({
     ...when,
     kind: z.literal('change'),
-    change: changeRow.pick({
-      id: true,
-      kind: true,
-      path: true,
-      outcome: true,
-      name: true,
-      address: true,
-      reason: true,
-      items: true,
-      undoes: true,
-      undoneBy: true,
-      restoredTo: true,
-    }),
+    change: changeRow
+      .pick({
+        id: true,
+        kind: true,
+        path: true,
+        outcome: true,
+        name: true,
+        address: true,
+        reason: true,
+        items: true,
+        undoes: true,
+        undoneBy: true,
+        restoredTo: true,
+      })
+      .extend({
+        copy: copyEndpoints.extend({ cluster: z.string().describe('The destination.') }).optional(),
+      }),
   }),
   z.object({
     ...when,

@@ -5,6 +5,7 @@ import { text, type RecordCodec, type RecordOf } from '@/lib/jute/codec';
 import { readRequestedAcl, type RequestedAcl, type Stat } from './data';
 import { errorName, type ErrorName } from './errors';
 import { ops } from './ops';
+import type { NodeKind } from './owners';
 import * as proto from './proto';
 
 /**
@@ -161,4 +162,15 @@ export function failureOf(results: readonly MultiResult[]): { index: number; nam
   const index = results.findIndex((result) => result.op === 'error' && result.code !== 0);
   const failed = results[index];
   return failed?.op === 'error' ? { index, name: errorName(failed.code) ?? 'SYSTEMERROR' } : null;
+}
+
+/** Returns the create of a container or TTL znode. Any other kind becomes persistent. */
+export function createOperation(
+  fields: Omit<Extract<MultiOp, { op: 'createTTL' }>, 'op' | 'flags' | 'ttl'>,
+  kind: NodeKind | undefined,
+): MultiOp {
+  const { container, persistent, persistentWithTtl } = proto.createFlags;
+  if (kind?.kind === 'container') return { op: 'createContainer', ...fields, flags: container };
+  if (kind?.kind !== 'ttl') return { op: 'create', ...fields, flags: persistent };
+  return { op: 'createTTL', ...fields, flags: persistentWithTtl, ttl: BigInt(kind.ttlMs) };
 }

@@ -39,6 +39,25 @@ export function parseLimits(text: string): Limits {
 export const isLimitsText = (text: string): boolean =>
   /^count=-?\d{1,19},bytes=-?\d{1,19}(=?(;[A-Za-z]{1,40}=-?\d{1,19}){1,8})?$/.test(text);
 
+export const limitNames = ['count', 'countHard', 'bytes', 'bytesHard'] as const;
+
+/** An absent side has no limit. */
+export interface ChangedLimit {
+  readonly field: keyof Limits;
+  readonly before?: string | undefined;
+  readonly after?: string | undefined;
+}
+
+/** Compares two texts of limits, of which null is no quota. Returns nothing if one has another format. */
+export function changedLimits(before: string | null, after: string | null): ChangedLimit[] {
+  if ([before, after].some((text) => text !== null && !isLimitsText(text))) return [];
+  const [old, now] = [parseLimits(before ?? ''), parseLimits(after ?? '')];
+  const shown = (limit: number) => (limit < 0 ? undefined : String(limit));
+  return limitNames
+    .filter((field) => old[field] !== now[field])
+    .map((field) => ({ field, before: shown(old[field]), after: shown(now[field]) }));
+}
+
 /** Formats the limits as Apache's zkCli does. */
 export function limitsText({ count, bytes, countHard, bytesHard }: Limits): string {
   return `count=${count},bytes=${bytes}=;byteHardLimit=${bytesHard};countHardLimit=${countHard}`;

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
+import { pagePaths } from '@/lib/queries/paths';
 import { axeFaults } from './axe';
 import { providerPath, springConfig } from './everyday-data';
 import { everydayStage, phone } from './everyday-stage';
@@ -132,4 +133,34 @@ test('Enter runs the destination that was just typed, unless it needs new parent
   await toastOf(page, 'Copied /typed/a → /typed/b').waitFor();
   await page.getByRole('region', { name: '/typed/b' }).waitFor();
   expect([await exists('/typo'), await exists('/typed/a-copy')]).toEqual([false, false]);
+});
+
+async function rename(page: Page, name: string): Promise<void> {
+  await page.getByRole('treeitem', { selected: true }).waitFor();
+  await page.getByRole('tree').press('F2');
+  await page.keyboard.type(name);
+  await page.keyboard.press('Enter');
+}
+
+test('a rename stops for ephemerals and for other clients’ watches, and reads the same on every page', async () => {
+  await create({ '/named/held': '', '/named/watched': '' });
+  await stage.dev.create('/named/held/lock', null, openAcl, 'ephemeral');
+  await stage.dev.getData('/named/watched', true);
+  const held = await open('/named/held');
+  await rename(held, 'free');
+  await held.getByText('Nothing has changed yet, because this affects ephemerals.').waitFor();
+  const page = await open('/named/watched');
+  await rename(page, 'seen');
+  await page.getByText('Nothing has changed yet, because other clients watch these znodes.').waitFor();
+  await page.getByText('1 watch would fire on 1 znode, in 1 session.').waitFor();
+  expect([await exists('/named/free'), await exists('/named/seen')]).toEqual([false, false]);
+  await page.keyboard.press('Enter');
+  await toastOf(page, 'Renamed watched → seen').waitFor();
+  for (const list of [pagePaths.changes('dev'), pagePaths.jobs('dev'), pagePaths.audit('dev')]) {
+    await page.goto(stage.running.url + list);
+    const rows = page.locator('[data-change]', { hasText: 'Renamed' });
+    const row = await rows.filter({ hasText: '/named/watched → seen' }).innerText();
+    expect(row).toContain('ann');
+    expect(row).not.toMatch(/2 (changes|znodes)/);
+  }
 });

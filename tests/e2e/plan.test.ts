@@ -48,10 +48,7 @@ test('a copy to production names the cluster everywhere, and lists each change o
   await page.getByText('Copied /shop → /shop').waitFor();
 
   await page.goto(`${stage.console.url}${pagePaths.jobs('live')}`);
-  const row = page
-    .locator('[data-change]')
-    .filter({ hasText: 'Copied subtree' })
-    .filter({ hasText: 'Trial' });
+  const row = page.locator('[data-change]').filter({ hasText: 'Copied' }).filter({ hasText: 'Trial' });
   await row.waitFor();
   await page.goto(pageUrl(stage.console.url, 'live', 'changes'));
   await row.waitFor();

@@ -1,6 +1,7 @@
 import { parsed, rawRoute } from '@/lib/services/http';
 import { auditPage, auditQuery, type AuditLineView, type AuditPage } from '@/lib/api/audit';
 import { csvMark } from '@/lib/base/csv';
+import { withCopy } from '@/lib/services/core/journal/audit-copies';
 import { csvHead, csvOf, jsonLine, viewOf } from '@/lib/services/core/audit/line-text';
 import { auditLines, auditVisibility } from '@/lib/services/core/audit/read';
 import { downloadOf } from '@/lib/services/core/http/download';
@@ -37,7 +38,7 @@ export const GET = rawRoute(
       );
     if (query.format === 'json') {
       const page: AuditLineView[] = [];
-      for await (const line of lines) page.push(viewOf(line));
+      for await (const line of lines) page.push(withCopy(viewOf(line)));
       return Response.json({ lines: page } satisfies AuditPage, { headers: { 'cache-control': 'no-store' } });
     }
     let text = head;

@@ -1,7 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import { actionKindOf, useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
+import { actionKindOf, routeOf, useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
 import { useDisplay } from '@/components/ui/display';
 import { useProblemText } from '@/components/ui/problem-text';
 import { itemUnitOf } from '@/lib/api/job-kinds';
@@ -37,6 +37,7 @@ export function useTimelineEntryText(): (entry: TimelineEntry) => TimelineEntryT
 function useEntryParts(): (entry: TimelineEntry) => Parts {
   const t = useTranslations('timeline');
   const { is } = useProblemText();
+  const author = useTranslations('changes.author');
   const changeAction = useChangeAction();
   const memberParts = useMemberParts();
   const departureText = useDepartureText();
@@ -65,12 +66,12 @@ function useEntryParts(): (entry: TimelineEntry) => Parts {
         return { action: action(t(`labels.${tone}`), tone), ...sentence(is(entry.problem)) };
       }
       case 'change': {
-        const { kind, path, name, address, restoredTo } = entry.change;
+        const { kind, path, name, copy } = entry.change;
         return {
-          action: changeAction(actionKindOf(kind, restoredTo)),
-          subject: path,
+          action: changeAction(actionKindOf(kind, entry.change, copy?.cluster ?? '')),
+          subject: copy === undefined ? path : routeOf(copy, copy.cluster),
           detail: changeDetail(entry.change),
-          who: name ?? address,
+          who: name ?? author('console'),
         };
       }
       case 'restart': {
@@ -140,9 +141,9 @@ function useMemberParts(): (entry: MemberEntry) => Parts {
 
 function useChangeDetail(): (change: Change) => string | null {
   const t = useTranslations('timeline');
-  return ({ kind, outcome, items, undoes, reason }) => {
+  return ({ kind, outcome, items, undoes, reason, copy }) => {
     const notes = [
-      items !== null && t(itemUnitOf(kind), { count: items }),
+      items !== null && copy === undefined && t(itemUnitOf(kind), { count: items }),
       outcome !== 'done' && t(`change.${outcome}`),
       undoes !== null && t('change.undo'),
       reason,

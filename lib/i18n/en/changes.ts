@@ -19,7 +19,6 @@ export const changes = {
     changes: '{count, plural, one {# change} other {# changes}}',
     fromBackup: '{count, plural, one {# change} other {# changes}} from the backup of {time}',
     toTime: '{count, plural, one {# change} other {# changes}} to the state at {time}',
-    copied: '{count, plural, one {# change} other {# changes}}, from {source}',
     sessionEnded: 'Its session ended',
     notBefore: 'at {from} or later',
     between: 'between {from} and {to}',

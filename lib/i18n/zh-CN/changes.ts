@@ -22,7 +22,6 @@ export const changes: Translation<typeof source> = {
     changes: '{count, plural, other {#}} 项变更',
     fromBackup: '{count, plural, other {#}} 项变更，来自 {time} 的备份',
     toTime: '{count, plural, other {#}} 项变更，恢复到 {time}',
-    copied: '{count, plural, other {#}} 项变更，来自 {source}',
     sessionEnded: '所属会话已结束',
     notBefore: '发生于 {from} 或之后',
     between: '发生于 {from} 至 {to} 之间',

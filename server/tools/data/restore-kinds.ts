@@ -5,9 +5,8 @@ import { probeCreateMode } from '@/lib/data/subtree/create-probe';
 import { aclOf } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
-import type { MultiOp } from '@/lib/protocol/multi';
+import { createOperation, type MultiOp } from '@/lib/protocol/multi';
 import { isWithin, parentPath } from '@/lib/protocol/path';
-import { createFlags } from '@/lib/protocol/proto';
 import { missingLines } from './backup-text';
 import type { ClusterClientHandle } from './cluster-client';
 import type { LineOutput } from './output';
@@ -65,10 +64,8 @@ export class RestoredKinds {
 
 function creationOf(path: string, node: BackupNode): MultiOp {
   const fields = { path, data: dataOf(node), acl: node.acl === null ? [...openAcl] : aclOf(node.acl) };
-  if (node.ttlMs !== undefined)
-    return { op: 'createTTL', ...fields, flags: createFlags.persistentWithTtl, ttl: BigInt(node.ttlMs) };
-  if (node.container === true) return { op: 'createContainer', ...fields, flags: createFlags.container };
-  return { op: 'create', ...fields, flags: createFlags.persistent };
+  if (node.ttlMs !== undefined) return createOperation(fields, { kind: 'ttl', ttlMs: node.ttlMs });
+  return createOperation(fields, { kind: node.container === true ? 'container' : 'persistent' });
 }
 
 /** Members may delete a restored container or TTL znode before its first child arrives. It is then created again. */

@@ -3,6 +3,7 @@ import { IntlProvider } from 'use-intl';
 import { expect, test } from 'vitest';
 import { JobFacts } from '@/components/jobs/job-facts';
 import { shownCountOf } from '@/components/jobs/job-subject';
+import { reviewReasonOf, textToType } from '@/lib/api/job-risk';
 import { jobView, type JobView } from '@/lib/api/jobs';
 import { messagesFor } from '@/lib/i18n/messages';
 
@@ -86,4 +87,41 @@ test('counter and final ACL steps count neither as copied znodes nor as undone c
   expect(countOf({ kind: 'undoChanges', undoes: { kinds: ['delete'] } })).toBe(39);
   expect(countOf({ kind: 'restore' })).toBe(39);
   expect(countOf({ kind: 'import' })).toBe(44);
+});
+
+const deletion = (paths: readonly string[], fields: Partial<JobView> = {}): JobView =>
+  viewOf({
+    kind: 'deleteTree',
+    path: paths[0]!,
+    ops: { ...ops, delete: paths.length },
+    items: paths.length,
+    sample: paths.map((path) => ({ op: 'delete', path })),
+    ...fields,
+  });
+
+test.each([
+  ['a leaf', deletion(['/a']), null, 'a'],
+  ['several leaves', deletion(['/a', '/b'], { roots: 2, path: '/' }), null, '2'],
+  ['a subtree', deletion(['/a', '/a/b']), 'a', 'a'],
+  ['a moved subtree', deletion(['/a', '/a/b'], { kind: 'moveTree' }), null, 'a'],
+  ['an ephemeral', deletion(['/a'], { ephemeralCount: 1 }), 'a', 'a'],
+  ['a value that the history cannot keep', deletion(['/a'], { lostCount: 1 }), 'a', 'a'],
+  ['an encoded name', deletion(['/a%2Fb']), null, '1'],
+  ['a long name', deletion([`/${'a'.repeat(21)}`]), null, '1'],
+  ['more than the sample lists', deletion(['/a', '/b'], { kind: 'import', path: '/', items: 200 }), '2', '2'],
+])('the text to type for deleting %s, outside and on production', (_, plan, outside, onProduction) => {
+  expect([textToType(plan, false), textToType(plan, true)]).toEqual([outside, onProduction]);
+});
+
+test.each([
+  [{}, null],
+  [{ needsApproval: true }, 'approval'],
+  [{ items: 1_001 }, 'large'],
+  [{ leftCount: 1 }, 'plan'],
+  [{ refusedCount: 1 }, 'plan'],
+  [{ madePersistent: 1 }, 'plan'],
+  [{ items: 0 }, 'plan'],
+])('a move with %j that was confirmed in advance needs the review %s', (fields, reason) => {
+  const plan = deletion(['/a'], { kind: 'moveTree', ...fields });
+  expect(reviewReasonOf(plan, { production: false, requireReason: false })).toBe(reason);
 });

@@ -4,10 +4,9 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import { type Acl, createdStat, type Stat } from '@/lib/protocol/data';
 import { isKeeperError, type ErrorName } from '@/lib/protocol/errors';
-import { failureOf, type MultiOp, type MultiResult } from '@/lib/protocol/multi';
+import { createOperation, failureOf, type MultiOp, type MultiResult } from '@/lib/protocol/multi';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { isDescendant } from '@/lib/protocol/path';
-import { createFlags } from '@/lib/protocol/proto';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
 import { isTemporaryAcl, temporaryAcl, type Restorer } from '@/lib/services/core/acls/temporary-acl';
@@ -127,11 +126,7 @@ export function operationOf({ item, data, temporaryAcl: acl }: PreparedItem): Mu
   const { path, args } = item;
   if (item.op === 'delete') return { op: 'delete', path, version: args.version ?? 0 };
   if (item.op === 'set') return { op: 'setData', path, data, version: args.version ?? 0 };
-  const fields = { path, data, acl: acl ?? aclOf(args.acl ?? []) };
-  if (args.kind?.kind === 'container')
-    return { op: 'createContainer', ...fields, flags: createFlags.container };
-  if (args.kind?.kind !== 'ttl') return { op: 'create', ...fields, flags: createFlags.persistent };
-  return { op: 'createTTL', ...fields, flags: createFlags.persistentWithTtl, ttl: BigInt(args.kind.ttlMs) };
+  return createOperation({ path, data, acl: acl ?? aclOf(args.acl ?? []) }, args.kind);
 }
 
 function afterOf({ item, now, data }: PreparedItem, stat: ImageParts['stat']): NodeImage | null {

@@ -71,10 +71,10 @@ function changesIn(db: Db, cluster: string, { from, to }: Range, reach: ClusterP
     seen.push(...rows.map(changeOf).flatMap((row) => (isWhole ? row : (visibleChange(cluster, row) ?? []))));
     if (rows.length <= perKindMax) break;
   }
-  return seen.map(({ at, job: _job, message: _message, copy: _copy, ...change }) => ({
+  return seen.map(({ at, job: _job, message: _message, copy, ...change }) => ({
     ...instant(at),
     kind: 'change',
-    change,
+    change: { ...change, ...(copy !== null && { copy: { ...copy, cluster } }) },
   }));
 }
 

@@ -6,6 +6,7 @@ import { makerOf } from '@/lib/data/history/change-ids';
 import type { ReadChange } from '@/lib/data/history/reader';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { valuePreview } from '@/lib/data/values/change-preview';
+import { changedLimits } from '@/lib/protocol/quota';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { hasLargeImage, journalRow, soleChangeOf } from '@/lib/services/core/journal/change-facts';
@@ -76,6 +77,9 @@ function previewOf({ kind }: ChangeRow, before: NodeImage | null, after: NodeIma
   if (kind === 'acl') return before && after && aclPreview(before, after);
   const omitted = before?.dataOmitted ?? after?.dataOmitted ?? null;
   if (omitted !== null) return { omitted };
+  const textOf = (image: NodeImage | null) => image && String(bytesOf(image));
+  const [limit, ...others] = kind === 'quota' ? changedLimits(textOf(before), textOf(after)) : [];
+  if (limit !== undefined) return { ...limit, ...(others.length > 0 && { more: others.length }) };
   if (before === null || after === null)
     return ((before ?? after)?.dataLength ?? 0) === 0 ? null : valuePreview(bytesOf(before), bytesOf(after));
   return before.data === after.data ? { omitted: 'same' } : valuePreview(bytesOf(before), bytesOf(after));

@@ -6,6 +6,8 @@ import * as quota from '@/app/api/clusters/[cluster]/quota/route';
 import type { JobView } from '@/lib/api/jobs';
 import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
@@ -51,6 +53,17 @@ test('a copy plan predicts creates denied by the target’s ACL, and sets a copi
   expect(await refusedBy(below)).toEqual([]);
 });
 
+test('a copy creates missing parents only on request, with the ACL of the copy', async () => {
+  await make('/seed', readOnly);
+  const body = { kind: 'copyTree', from: { cluster: 'c', paths: ['/seed'] }, to: '/new/deep/seed' };
+  expect((await callRoute(jobs.POST, 'POST', 'c', { body })).body.error.code).toBe('NO_NODE');
+  const view = await plan({ ...body, parents: true });
+  expect(view).toMatchObject({ newParents: ['/new', '/new/deep'], ops: { create: 3 } });
+  expect(await refusedBy(view)).toEqual([]);
+  for (const path of ['/new', '/new/deep', '/new/deep/seed'])
+    expect((await scene.client.getACL(path)).value.acl).toEqual(readOnly);
+});
+
 test('a delete plan predicts that the parent’s ACL will deny deleting the root', async () => {
   for (const path of ['/house', '/house/room', '/house/room/box']) await make(path);
   await lock('/house');
@@ -76,10 +89,12 @@ test('reports on request the watches and ephemeral owners that a deletion affect
   await scene.client.getData('/watched/a', true);
   await scene.client.exists('/watched/b', true);
   await scene.client.getData('/', true);
+  // The console's own watch does not count.
+  await clusterSession(findCluster('c')).use().getData('/watched', true);
   const view = await plan({ kind: 'deleteTree', paths: ['/watched'] });
   const { status, body } = await callRoute(effects.POST, 'POST', 'c', { params: { id: view.id } });
   expect(status).toBe(200);
-  expect(body).toMatchObject({ watches: 2, watchedPaths: 2, sessions: 1 });
+  expect(body).toMatchObject({ isComplete: true, watches: 2, watchedPaths: 2, sessions: 1 });
   expect(body.paths).toEqual(
     expect.arrayContaining([
       { path: '/watched/a', watchers: 1 },
