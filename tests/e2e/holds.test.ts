@@ -60,11 +60,8 @@ async function goByPalette(page: Page, path: string): Promise<void> {
   const palette = page.getByRole('dialog', { name: 'Command palette' });
   await palette.getByRole('combobox').and(page.locator(':focus')).waitFor();
   await page.keyboard.insertText(path);
-  // The palette shows a timestamp in a name as a time.
-  await palette
-    .getByRole('option', { selected: true })
-    .filter({ hasText: path.replace(/\d{13}$/, '') })
-    .waitFor();
+  // The palette shows the readable name, and the stored one as its title.
+  await palette.getByRole('option', { selected: true }).getByTitle(path).waitFor();
   await page.keyboard.press('Enter');
   await page.getByRole('region', { name: path, exact: true }).waitFor();
 }
