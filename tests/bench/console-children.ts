@@ -8,8 +8,8 @@ import type { Line } from './console-line';
 
 /** Measures the Children table of `/many`, which has 100,000 children with the value `x`. */
 
-/** Three screens of rows, with their Stats, values and watches. */
-const requestsMax = 500;
+/** The Stats and values of a few screens. */
+const rowReadsMax = 200;
 
 /** Scrolls fast, and counts the frames in which no row covered the middle of the view. */
 export function blankFrames(scroller: Locator, rowRole: string): Promise<{ frames: number; blank: number }> {
@@ -43,6 +43,12 @@ export async function benchChildren(
   await page.getByText(/^100,000 of 100,000 shown$/).waitFor();
   await value.waitFor();
   const received = async (): Promise<number> => Number((await mntr(member.port)).get('packets_received'));
+  let rowReads = 0;
+  page.on('request', (request) => {
+    if (!/\/(stats|values)$/.test(request.url())) return;
+    const { names, paths } = request.postDataJSON() as { names?: string[]; paths?: string[] };
+    rowReads += (names ?? paths ?? []).length;
+  });
   const [before, began] = [await received(), performance.now()];
   const { frames, blank } = await blankFrames(grid, 'row');
   const stopped = performance.now();
@@ -61,10 +67,10 @@ export async function benchChildren(
       good: blank === 0,
     },
     {
-      what: 'requests upstream for scrolling past 23,000 rows, and for the last screen',
-      value: `${requests} in ${seconds.toFixed(1)} s`,
-      limit: String(requestsMax),
-      good: requests <= requestsMax,
+      what: 'rows read while scrolling past 23,000 rows, with the last screen',
+      value: `${rowReads} (all requests upstream: ${requests} in ${seconds.toFixed(1)} s)`,
+      limit: String(rowReadsMax),
+      good: rowReads <= rowReadsMax,
     },
     {
       what: 'from the end of scrolling to the values',

@@ -14,6 +14,8 @@ import { RowValues } from '@/lib/queries/row-values';
 /** Rows are read once scrolling has paused for this long. A watch costs more, so it waits longer. */
 const readAfterMs = 80;
 const watchAfterMs = 400;
+/** On a slow machine, a single frame of scrolling takes longer than these pauses. */
+const settledFrames = 5;
 /** With the tree's watches, this stays within the limit of a stream. */
 const watchedRowsMax = 50;
 
@@ -22,8 +24,15 @@ function useSettled(paths: readonly string[], afterMs: number): readonly string[
   const key = paths.join('\0');
   const [settled, setSettled] = useState('');
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(key), afterMs);
-    return () => clearTimeout(timer);
+    const began = performance.now();
+    let frames = 0;
+    const wait = (): void => {
+      frames += 1;
+      if (frames >= settledFrames && performance.now() - began >= afterMs) setSettled(key);
+      else frame = requestAnimationFrame(wait);
+    };
+    let frame = requestAnimationFrame(wait);
+    return () => cancelAnimationFrame(frame);
   }, [key, afterMs]);
   return useMemo(() => (settled === '' ? [] : settled.split('\0')), [settled]);
 }
