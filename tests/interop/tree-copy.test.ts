@@ -325,11 +325,12 @@ describeMatrix(['zoodeck', 'apache'] as const, { long: ['zoodeck'] })('with a me
       ...family('/search/open', openAcl),
       ...family('/search/closed', [other(ALL)]),
     ]);
-    for (const [text, found] of [
-      ['needle', ['/search/open/3', '/search/open/20']],
-      ['absent', []],
+    for (const [text, syntax, found] of [
+      ['needle', 'text', ['/search/open/3', '/search/open/20']],
+      ['ne+dle', 'regex', ['/search/open/3', '/search/open/20']],
+      ['absent', 'text', []],
     ] as const) {
-      const body = { path: '/search', text, places: ['value'] };
+      const body = { path: '/search', text, syntax, places: ['value'] };
       const view = await until('a search of the copy ends', async () => {
         const { id } = (await callRoute(searches.POST, 'POST', of, { body })).body;
         const ended = await until('the search ends', async () => {
