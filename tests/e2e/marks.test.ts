@@ -149,9 +149,9 @@ describe('against Apache’s server', () => {
 });
 
 test('a read-only cluster allows export, but disables changes', async () => {
-  await family('apache', '/only-read', ['ra']);
+  await family('apache', '/only-read', ['ra', 'rb']);
   await inTree(readOnlyCluster, '/only-read/ra', async (page) => {
-    await row(page, 'ra').click({ modifiers: ['Control'] });
+    await row(page, 'rb').click({ modifiers: ['Control'] });
     await page.getByRole('button', { name: 'Actions on the selection' }).click();
     for (const [name, disabled] of [
       [/^Delete…/, 'true'],
