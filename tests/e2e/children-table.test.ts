@@ -191,6 +191,9 @@ test('sorts, selects several rows, and deletes them with the znode menu', async 
   await page.getByRole('menuitem', { name: /^Delete/ }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Delete 2 znodes' }).click();
+  // The open dialog hides all rows from locators.
+  await page.getByText('2 of 2 shown').waitFor();
+  await row(page, 'b').waitFor();
   await row(page, 'a').waitFor({ state: 'detached' });
   expect(await Promise.all(['a', 'b', 'c', 'd'].map((name) => exists(`/sorted/${name}`)))).toEqual([
     false,
