@@ -48,9 +48,8 @@ export function ActionMenu({ label, hasHeading, anchor, groups, onClose }: Actio
   const item = (action: Action) => <Item key={action.id} action={action} onChoose={close} />;
   return (
     <Menu.Root open onOpenChange={onOpenChange}>
-      <Menu.Portal container={document.getElementById('content')}>
+      <Menu.Portal>
         <Menu.Positioner
-          positionMethod="fixed"
           anchor={position}
           align={button === null ? 'start' : 'end'}
           sideOffset={button === null ? 0 : 4}
@@ -135,7 +134,7 @@ function Nested({ submenu, children }: { readonly submenu: Submenu; readonly chi
         <ChevronRight aria-hidden size={14} className="text-ink-3" />
       </Menu.SubmenuTrigger>
       <Menu.Portal>
-        <Menu.Positioner positionMethod="fixed" alignOffset={-4} sideOffset={2} className="z-50">
+        <Menu.Positioner alignOffset={-4} sideOffset={2} className="z-50">
           <Menu.Popup finalFocus={(how) => how === 'keyboard'} className={cx(menuPopupClass, 'outline-none')}>
             {children}
           </Menu.Popup>

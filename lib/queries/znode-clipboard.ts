@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react';
+import { isWithin } from '@/lib/protocol/path';
 import { browserStore } from './browser-store';
 
 /** The znodes that were last copied or cut. All tabs and clusters share it. It has paths, and never values. */
@@ -28,6 +29,13 @@ const store = browserStore('clipboard', parse);
 
 export function setZnodeClipboard(content: ZnodeClipboard | null): void {
   store.write(allClusters, content === null ? '' : JSON.stringify({ ...content, at: Date.now() }));
+}
+
+/** Empties the clipboard if one of its znodes has moved away. */
+export function forgetMoved({ cluster, paths }: Omit<ZnodeClipboard, 'isCut'>): void {
+  const content = store.read(allClusters);
+  const hasMoved = (path: string): boolean => paths.some((moved) => isWithin(path, moved));
+  if (content?.cluster === cluster && content.paths.some(hasMoved)) setZnodeClipboard(null);
 }
 
 export function useZnodeClipboard(): ZnodeClipboard | null {

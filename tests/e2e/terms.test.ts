@@ -13,7 +13,7 @@ import { pageUrl } from './pages';
 let running: RunningConsole;
 let browser: Browser;
 beforeAll(async () => {
-  [running, browser] = await Promise.all([startConsole(), sharedBrowser()]);
+  [running, browser] = await Promise.all([startConsole({ ensemble: true }), sharedBrowser()]);
 });
 afterAll(() => Promise.all([closePages(), running?.stop()]));
 

@@ -32,7 +32,7 @@ import { useCluster } from '@/lib/queries/clusters';
 import { PointInTimeProvider, usePointInTime } from '@/lib/queries/point-in-time';
 import { useSavedPaths } from '@/lib/queries/saved-paths';
 import { useHomePath } from '@/lib/queries/permissions';
-import { setZnodeClipboard } from '@/lib/queries/znode-clipboard';
+import { forgetMoved } from '@/lib/queries/znode-clipboard';
 import type { SubtreeDialog } from './subtree-dialog';
 import { TreeJobs } from './tree-jobs';
 import { useCommands } from './use-znode-commands';
@@ -342,8 +342,7 @@ function NodeDialogs(props: NodeDialogsProps) {
             props.onExpand([request.into ? request.to : parentPath(request.to)]);
             if (view.cluster === cluster.id) onGo(request.to);
           }
-          // What was cut is no longer there.
-          if (request.kind === 'moveTree') setZnodeClipboard(null);
+          if (request.kind === 'moveTree') forgetMoved(request.from);
           // Return to the present, where the restored znodes now exist.
           if (request.kind === 'undoChanges') void setTime(null);
           if (request.kind !== 'deleteTree') return;
