@@ -2,7 +2,14 @@
 
 import { useCallback, type ClipboardEvent } from 'react';
 import { clockOf } from '@/lib/base/format';
-import { checksumAtEnd, distinctName, readablePath, shortenUrls, shortPath } from '@/lib/base/readable-names';
+import {
+  checksumAtEnd,
+  distinctName,
+  readableName,
+  readablePath,
+  shortenUrls,
+  shortPath,
+} from '@/lib/base/readable-names';
 import { useDisplay } from './display';
 import { NodeName } from './node-name';
 import { VisibleText } from './visible-text';
@@ -30,13 +37,18 @@ export interface ReadablePathProps {
   readonly quiet?: number;
 }
 
-/** A znode's path or name, decoded and short. Hovering shows the stored text, and copying all of it copies that. */
+/** A znode's path or name, decoded and short. Hovering shows all of it, decoded and as stored. Copying copies the stored text. */
 export function ReadablePath({ path, truncate = false, among = [], quiet = 0 }: ReadablePathProps) {
   const clock = clockOf(useDisplay().zone);
   const shown = distinctName(path, among, clock);
   const isDecoded = shown !== path;
   const checksum = isDecoded ? (checksumAtEnd.exec(shown)?.[0].length ?? 0) : 0;
-  const stored = isDecoded ? { title: `${shown}\n${path}`, onCopy: copier(path) } : {};
+  const whole = (): string =>
+    path
+      .split('/')
+      .map((name) => readableName(name, clock))
+      .join('/');
+  const stored = isDecoded ? { title: `${whole()}\n${path}`, onCopy: copier(path) } : {};
   if (truncate) {
     // A name that stays encoded must be compared with the stored names.
     const others = shown === shortPath(path, clock) ? among.map((other) => shortPath(other, clock)) : among;
