@@ -6,12 +6,14 @@ import { useTranslations } from 'use-intl';
 import { clusterOptions } from '@/components/ui/cluster-options';
 import { ClusterPathLabel } from '@/components/ui/copy-route';
 import { Field, Input } from '@/components/ui/input';
+import { Link } from '@/components/ui/link';
 import { Select } from '@/components/ui/select';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobRequestOf, JobView } from '@/lib/api/jobs';
 import { joinPath } from '@/lib/protocol/path';
 import { api } from '@/lib/queries/api';
 import { useCluster, useClusters } from '@/lib/queries/clusters';
+import { pagePaths } from '@/lib/queries/paths';
 import { defaultDestination, destinationFault, duplicatePath, isDuplicate } from './copy-destination';
 import { JobDialog, type JobDialogProps } from './job-dialog';
 
@@ -115,11 +117,23 @@ export function CopyDialog(props: CopyDialogProps) {
     </>
   );
   const isValid = fault === null && target !== undefined;
+  const sides = { left: `tree:${from.cluster}:${first}`, right: `tree:${target?.id}:${to}` };
+  const ifTaken = !into && (
+    <Link className="link self-start" href={pagePaths.compare(cluster.id, sides)}>
+      {t('compare')}
+    </Link>
+  );
   return (
     <JobDialog
       cluster={target ?? cluster}
       request={request}
-      form={{ fields, isValid, revision: `${target?.id} ${to}`, isTyped: (typed ?? renamedTo) !== undefined }}
+      form={{
+        fields,
+        isValid,
+        ifTaken,
+        revision: `${target?.id} ${to}`,
+        isTyped: (typed ?? renamedTo) !== undefined,
+      }}
       isConfirmed={props.isConfirmed}
       isQuiet={renamedTo !== undefined}
       valueChange={props.valueChange}

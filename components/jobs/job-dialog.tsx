@@ -12,7 +12,7 @@ import type { ValueChangeProps } from '@/components/ui/value-change';
 import { JobWindow, type RequestForm } from './job-window';
 import { pathsToWarnAbout, subjectOfRequest } from './request-subject';
 import { useEarlyConfirm } from './use-early-confirm';
-import { useJobToasts } from './use-job-toasts';
+import { offersUndo, useJobToasts } from './use-job-toasts';
 
 type CleanupRequest = JobRequestOf<'deleteChildren'>;
 
@@ -101,7 +101,14 @@ export function JobDialog(props: JobDialogProps) {
       onBack={onBack && request.kind === 'deleteChildren' ? leave(() => onBack(request)) : undefined}
       onPlan={planAgain}
       onStore={request.kind === 'import' ? () => plan({ ...request, asItIs: true }) : null}
-      onUndo={null}
+      onUndo={
+        view !== undefined && offersUndo(view)
+          ? leave(() => {
+              onClose();
+              toasts.startUndo(view, onUndone);
+            })
+          : null
+      }
       valueChange={props.valueChange}
       warnings={scope.warnedPaths.map((path) => (
         <SystemWarnings key={path} cluster={cluster.id} path={path} />

@@ -259,7 +259,9 @@ function Forecast({ view }: { readonly view: JobView }) {
       {leastSeconds >= shownSecondsMin && (
         <>{t('takes', { time: formatDuration(leastSeconds * 1_000, locale) })} </>
       )}
-      {t(`meantime.${isAtomic ? 'atomic' : view.cleanup === undefined ? 'znode' : 'child'}`)}{' '}
+      {t(
+        `meantime.${isAtomic ? 'atomic' : view.kind === 'moveTree' ? 'move' : view.cleanup === undefined ? 'znode' : 'child'}`,
+      )}{' '}
       {t(`undo.${undoCoverage(view)}`)}
     </>
   );

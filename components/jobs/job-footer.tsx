@@ -11,7 +11,7 @@ import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobView } from '@/lib/api/jobs';
 import type { Downloads } from '@/lib/queries/download';
 import { jobPlanUrl, jobReportUrl } from '@/lib/queries/jobs';
-import { isAhead, purposeOf, shownCountOf } from './job-subject';
+import { isAhead, isPartialCopy, purposeOf, shownCountOf } from './job-subject';
 import type { EarlyConfirm } from './use-early-confirm';
 import type { JobForm } from './use-job-form';
 
@@ -65,7 +65,7 @@ export function JobFooter(props: JobFooterProps) {
     <>
       {view !== undefined && <FileLink view={view} linkTo={props.linkTo} />}
       {ended && view.done > 0 && !view.isUndone && onUndo !== null && (
-        <Button onClick={onUndo}>{t('undoJob')}</Button>
+        <Button onClick={onUndo}>{t(early === undefined ? 'undoJob' : 'undoNow')}</Button>
       )}
       {(view?.state === 'interrupted' || (view?.state === 'waiting' && view.isOwn)) && (
         <Button disabled={busy} onClick={form.stop}>
@@ -82,7 +82,7 @@ export function JobFooter(props: JobFooterProps) {
             : 'close',
         )}
       </Button>
-      {ended && view.state !== 'done' && !form.canRun && onPlan !== null && (
+      {ended && view.state !== 'done' && !form.canRun && !isPartialCopy(view) && onPlan !== null && (
         <Button tone={isStorable ? 'default' : 'primary'} onClick={onPlan}>
           {t('planAgain')}
         </Button>

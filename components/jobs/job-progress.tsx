@@ -7,6 +7,7 @@ import { useCodeText } from '@/components/ui/use-code-text';
 import type { JobView } from '@/lib/api/jobs';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { ReadablePath } from '@/components/ui/readable-path';
+import { isPartialCopy } from './job-subject';
 import { useFaultText } from './use-fault-text';
 
 /** Shorter durations are not worth showing. */
@@ -40,6 +41,9 @@ export function JobProgress({ view }: { readonly view: JobView }) {
           </span>
           {view.error.message}
         </p>
+      )}
+      {isPartialCopy(view) && !view.isUndone && (
+        <p className="rounded-base bg-warn-soft px-3 py-2 text-warn-text">{t('partialCopy')}</p>
       )}
       {view.items > 0 && (
         <ProgressBar label={t('progress')} value={view.done + (view.skipped?.znodes ?? 0)} max={view.items} />

@@ -49,3 +49,8 @@ export function shownCountOf(subject: JobSubject, total: number): number {
 export function isAhead({ state }: Pick<JobSubject, 'state'>): boolean {
   return state === undefined || state === 'planning' || state === 'planned' || state === 'waiting';
 }
+
+/** Whether a copy or move ended early. Its znodes at the destination are in the way of a new plan. */
+export function isPartialCopy({ copy, state, done }: JobView): boolean {
+  return copy !== null && done > 0 && (state === 'failed' || state === 'cancelled');
+}

@@ -6,6 +6,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import type { ClusterView } from '@/lib/api/clusters';
+import { isApiError } from '@/lib/api/errors';
 import type { JobView } from '@/lib/api/jobs';
 import { useDownloads } from '@/lib/queries/download';
 import type { useJobStep } from '@/lib/queries/jobs';
@@ -45,6 +46,8 @@ export interface RequestForm {
   readonly revision: string;
   /** The user entered the destination. */
   readonly isTyped: boolean;
+  /** Shown if the destination exists. */
+  readonly ifTaken?: ReactNode;
 }
 
 /** Shows a job from its plan to its report. */
@@ -97,7 +100,7 @@ export function JobWindow(props: JobWindowProps) {
             role="alert"
             className="rounded-base bg-accent-soft px-3 py-2 text-sm font-medium text-accent-text"
           >
-            {t(`notRun.${reason}`)}
+            {t(`notRun.${reason === 'ephemerals' && view?.kind === 'moveTree' ? 'split' : reason}`)}
           </p>
         )}
         {fields !== undefined && (
@@ -109,6 +112,7 @@ export function JobWindow(props: JobWindowProps) {
         {subject !== undefined && <UndoScope cluster={cluster.id} subject={subject} />}
         {view?.state !== 'done' && props.warnings}
         {error !== null && <ErrorNote error={error} onRetry={onRetry} />}
+        {(isApiError(error, 'NODE_EXISTS') || view?.error?.code === 'NODE_EXISTS') && requestForm?.ifTaken}
         {isPlanning && <Planning read={view?.read ?? 0} expected={view?.expected ?? null} />}
         {view !== undefined && view.state !== 'planning' && <JobBody {...props} view={view} form={form} />}
         {[step.error, form.decision.error, downloads.error].map(
@@ -133,6 +137,8 @@ function JobBody({
     <>
       <JobProposal view={view} />
       <JobApproval view={view} />
+      {/* A failure comes first, because the plan can be long. */}
+      {state === 'failed' && <JobProgress view={view} />}
       {/* A job that failed before it had any items shows only its error. */}
       {(items > 0 || view.error === null) && <JobFacts view={view} />}
       {items > 0 && <JobItems cluster={cluster.id} view={view} valueChange={valueChange} />}
@@ -142,7 +148,7 @@ function JobBody({
       {form.canRun && <RunFields view={view} form={form} />}
       {view.mayDecide && <CommentField form={form} />}
       {state === 'planned' && items > 0 && <JobCommands cluster={cluster} id={id} />}
-      {!isAhead(view) && !wasDeclined && <JobProgress view={view} />}
+      {!isAhead(view) && !wasDeclined && state !== 'failed' && <JobProgress view={view} />}
       {state === 'running' && <p className="text-xs text-ink-3">{t('goesOn')}</p>}
     </>
   );

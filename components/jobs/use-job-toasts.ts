@@ -11,14 +11,14 @@ import { api } from '@/lib/queries/api';
 import { reviewOf, sourceClusterOf, type ReviewScope } from '@/lib/queries/job-review';
 import { followJob, invalidateTree, planJob } from '@/lib/queries/jobs';
 import { pagePaths } from '@/lib/queries/paths';
-import { useDoneText } from './use-job-words';
+import { isPartialMove, useDoneText } from './use-job-words';
 
 interface DoneOptions {
   readonly areWatchersUnknown?: boolean | undefined;
   readonly onUndone?: (() => void) | undefined;
 }
 
-const offersUndo = (view: JobView): boolean =>
+export const offersUndo = (view: JobView): boolean =>
   view.mayUndo && view.kind !== 'restore' && ['all', 'some'].includes(undoCoverage(view));
 
 /** Reports the end of a job in a toast. The functions keep working after their component is gone. */
@@ -60,7 +60,8 @@ export function useJobToasts() {
 
   async function undo(view: JobView, onUndone: DoneOptions['onUndone']): Promise<void> {
     const id = `undo ${view.id}`;
-    const { title } = doneText(view);
+    // A job that failed did not do what its toast would say.
+    const title = view.state === 'done' ? doneText(view).title : undefined;
     const slow = setTimeout(() => toast({ id, title: t('undoing'), detail: title }), 1_000);
     try {
       const plan = await planJob(view.cluster, { kind: 'restore', job: view.id });
@@ -74,21 +75,27 @@ export function useJobToasts() {
     }
   }
 
+  function startUndo(view: JobView, onUndone: DoneOptions['onUndone']): void {
+    undo(view, onUndone).catch(fail(`undo ${view.id}`, t('undoFailed')));
+  }
+
   function showDone(view: JobView, { areWatchersUnknown, onUndone }: DoneOptions = {}): void {
     const { title, detail } = doneText(view);
     const skipped = view.skipped?.children ?? 0;
-    const onClick = () => void undo(view, onUndone).catch(fail(`undo ${view.id}`, t('undoFailed')));
+    const isPartial = isPartialMove(view);
+    const onClick = () => startUndo(view, onUndone);
     toast({
       id: view.id,
-      tone: skipped > 0 ? 'info' : 'good',
+      tone: skipped > 0 || isPartial ? 'info' : 'good',
       title: skipped > 0 ? `${title} · ${t('list.skipped', { count: skipped })}` : title,
-      detail: areWatchersUnknown === true ? t('effects.unknown') : detail,
-      action: offersUndo(view) ? { label: t('undoNow'), onClick } : undefined,
+      detail: areWatchersUnknown === true && !isPartial ? t('effects.unknown') : detail,
+      action: offersUndo(view) ? { label: t('undoNow'), onClick, isUndo: true } : undefined,
     });
   }
 
   return {
     showDone,
+    startUndo,
     /** Takes over a job whose dialog is gone. With a scope, the user has confirmed it, but it has not begun. */
     adopt(job: Promise<JobView>, scope: ReviewScope | null): void {
       job

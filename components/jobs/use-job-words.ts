@@ -25,9 +25,13 @@ export function useJobAction(): (subject: JobSubject) => ChangeAction {
         : changeAction(
             purpose === 'undoChange'
               ? 'undoChanges'
-              : purpose === 'deleteTree' && subject.items === 1
-                ? 'delete'
-                : purpose,
+              : purpose !== 'deleteTree'
+                ? purpose
+                : subject.roots > 1
+                  ? 'deleteChildren'
+                  : subject.items === 1
+                    ? 'delete'
+                    : purpose,
           );
     return subject.state === 'done' ? done : { ...done, label: t(`actions.${purpose}`) };
   };
@@ -77,6 +81,10 @@ export function useJobTitle(subject: JobSubject | undefined): string {
   });
 }
 
+/** Whether a move leaves znodes at their old path, such as ephemerals and their parents. */
+export const isPartialMove = ({ kind, ephemeralCount, leftCount }: JobView): boolean =>
+  kind === 'moveTree' && ephemeralCount + leftCount > 0;
+
 /** Returns the text of a finished job's toast. */
 export function useDoneText(): (view: JobView) => { title: string; detail?: string } {
   const t = useTranslations('jobs.done');
@@ -92,6 +100,7 @@ export function useDoneText(): (view: JobView) => { title: string; detail?: stri
     const to = copy.into ? joinPath(copy.to, '…') : copy.to;
     const route = { count, from: shown(copy.from.path), to: shown(to) };
     const isLocal = copy.from.cluster === view.cluster;
+    if (isPartialMove(view)) return { title: t('partlyMoved', route), detail: t('stayed') };
     return {
       title: t(purpose, route),
       detail: isLocal ? undefined : `${copy.from.cluster} → ${view.cluster}`,

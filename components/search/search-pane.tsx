@@ -12,6 +12,7 @@ import {
 import { useTranslations } from 'use-intl';
 import { showFoundText } from '@/components/ui/found-text';
 import { PlanContext } from '@/components/ui/plan-offer';
+import { takeBufferedKeys } from '@/components/ui/key-buffer';
 import { EmptyState } from '@/components/ui/states';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { SearchView } from '@/lib/api/searches';
@@ -103,8 +104,11 @@ function useAddress(run: string | null, field: RefObject<HTMLInputElement | null
     void setChoice({ in: path ?? '/', ...(isHidden && { path: null }) });
   }, [isLink, path, field, setChoice]);
   useEffect(() => {
-    if (!isLink) field.current?.focus();
-  }, [isLink, field]);
+    if (isLink) return;
+    field.current?.focus();
+    const typed = takeBufferedKeys();
+    if (typed !== '') void setChoice(({ text }) => ({ text: text + typed }));
+  }, [isLink, field, setChoice]);
   useEffect(() => {
     if (run !== null) void setChoice({ run });
   }, [run, setChoice]);

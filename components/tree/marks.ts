@@ -37,6 +37,17 @@ export function withoutDescendants(marks: Marks, folder: string): Marks {
   return new Set([...marks].filter((path) => !isDescendant(path, folder)));
 }
 
+/** Returns the sibling after the last of these rows, else the one before it, else their parent. */
+export function successorOf(rows: readonly TreeRow[], paths: readonly string[]): string {
+  const live = rows.filter((row) => row.kind === 'node' && row.isDeleted !== true);
+  const roots = paths.filter((path) => !paths.some((other) => isDescendant(path, other)));
+  const last = live.findLast((row) => roots.includes(row.path))?.path ?? roots[0]!;
+  const all = siblings(live, last);
+  const at = all.indexOf(last);
+  const stays = (path: string): boolean => !paths.includes(path);
+  return all.slice(at + 1).find(stays) ?? all.slice(0, at).findLast(stays) ?? parentPath(last);
+}
+
 /** Nothing can be put into itself, and a move to the present parent would change nothing. */
 export function canDrop(paths: readonly string[], at: string, isMove: boolean): boolean {
   return paths.every((path) => !isWithin(at, path) && !(isMove && parentPath(path) === at));

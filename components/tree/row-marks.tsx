@@ -9,6 +9,8 @@ import { formatBytes, formatNumber } from '@/lib/base/format';
 import { isSystem } from '@/lib/protocol/path';
 import type { RowStat } from '@/lib/queries/row-stats';
 
+const longNameMin = 64;
+
 /** The ten digits ZooKeeper appends to sequential names; null for other names. */
 export function sequenceOf(name: string): string | null {
   return /(?:^|\D)(\d{10})$/.exec(name)?.[1] ?? null;
@@ -28,6 +30,8 @@ export function RowMarks({
   const stat = row?.stat ?? null;
   const ephemeral = stat !== null && stat.ephemeralOwner !== '0x0';
   const sequence = sequenceOf(name);
+  // A long name, such as a Dubbo provider's, needs the room.
+  const isLong = name.length > longNameMin;
   return (
     <span className="ml-auto flex shrink-0 items-center gap-1.5 pl-2 text-xs text-ink-3">
       <CertaintyMark certainty={row?.certainty} />
@@ -43,12 +47,13 @@ export function RowMarks({
           word={t('ephemeral')}
           hint={t('ephemeralHint', { owner: stat.ephemeralOwner })}
           className="text-accent-text"
+          quiet={isLong}
         />
       )}
       {sequence !== null && (
         <Mark icon={Hash} word={t('sequential')} hint={t('sequentialHint', { sequence })} quiet />
       )}
-      {stat !== null && stat.dataLength > 0 && (
+      {stat !== null && stat.dataLength > 0 && !isLong && (
         <span className="tnum hidden text-right whitespace-nowrap @[250px]:inline" title={t('bytes')}>
           {formatBytes(stat.dataLength, locale)}
         </span>

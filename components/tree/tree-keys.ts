@@ -67,7 +67,8 @@ export function commandFor(press: KeyPress, context: KeyContext): TreeCommand | 
       return ofNode('markSiblings');
     case 'treeUnmark':
       return context.marked ? { kind: 'unmark' } : null;
-    // The menu opens on the browser's `contextmenu` event. Type-ahead gets the keys that have no command.
+    // The pane handles the key of its field. The menu opens on the browser's `contextmenu` event. Type-ahead gets the keys that have no command.
+    case 'treeFind':
     case 'treeMenu':
     case 'treeType':
     case null:

@@ -34,12 +34,12 @@ export function TreePane(props: TreePaneProps) {
   const t = useTranslations('tree');
   const labels = useLensNames(cluster);
   const pane = useRef<HTMLDivElement>(null);
-  const { text, tree, viewKey, field, view, onEscape, setFound } = useFind(props, pane);
+  const { text, tree, viewKey, field, view, onKeyDown, setFound } = useFind(props, pane);
   const drafts = useClusterDrafts(cluster);
   const draftMarks = useMemo(() => draftMarksOf(drafts), [drafts]);
   const count = useMemo(() => countRows(tree.rows), [tree.rows]);
   return (
-    <div ref={pane} onKeyDown={onEscape} className="flex h-full min-h-0 flex-col bg-surface">
+    <div ref={pane} onKeyDown={onKeyDown} className="flex h-full min-h-0 flex-col bg-surface">
       <div className="flex items-center gap-1 border-b border-line p-2">
         <SearchInput label={t('find.label')} {...field} className="grow" />
         <IconButton icon={ChevronsDownUp} label={t('collapseAll')} onClick={expansion.collapseAll} />

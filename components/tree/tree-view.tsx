@@ -20,7 +20,7 @@ import { useRowStats } from '@/lib/queries/live';
 import type { RowStats } from '@/lib/queries/row-stats';
 import { useZnodeClipboard } from '@/lib/queries/znode-clipboard';
 import type { DraftMarks } from './draft-marks';
-import type { Marks } from './marks';
+import { successorOf, type Marks } from './marks';
 import { RenameField } from './rename-field';
 import { namesAround, type Folder, type NodeRow, type TreeRow } from './tree-model';
 import { TreeNodeRow, TreeNoteRow, indent, rowHeightPx } from './tree-row';
@@ -56,7 +56,7 @@ export function TreeView(props: TreeViewProps) {
   const marking = useMarks(rows, folders, selected);
   const clipboard = useZnodeClipboard();
   const cut = clipboard?.isCut === true && clipboard.cluster === props.cluster ? clipboard.paths : [];
-  const { menu } = useZnodeCommands();
+  const { menu, treeFocus } = useZnodeCommands();
   const t = useTranslations('tree');
   const base = useId();
   const tree = useRef<HTMLDivElement>(null);
@@ -81,6 +81,10 @@ export function TreeView(props: TreeViewProps) {
       row.isDeleted === true || (!row.expanded && stats.get(row.path)?.stat?.numChildren === 0),
     [stats],
   );
+  useImperativeHandle(treeFocus, () => ({
+    successorOf: (paths) => (document.activeElement === tree.current ? successorOf(rows, paths) : null),
+    moveTo: setActive,
+  }));
   const { scrollToIndex } = virtualizer;
   const focus = { active, activeIndex, setActive, scroller, scrollToIndex };
   const input = useTreeInput({ ...props, ...focus, stats, marking, isLeaf, hasCut: cut.length > 0 });

@@ -10,6 +10,7 @@ import {
   type RefObject,
 } from 'react';
 import { isComposing } from '@/components/ui/composition';
+import { shortcutOf } from '@/components/ui/shortcuts';
 import { ancestorPaths, isWithin } from '@/lib/protocol/path';
 import type { FoundZnodes } from './tree-filter';
 import { withExpanded } from './tree-model';
@@ -87,8 +88,14 @@ export function useFind(options: FindOptions, pane: RefObject<HTMLElement | null
       else jumpTo(first);
     },
   };
-  const onEscape = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const isInTree = (event.target as Element).matches('[role=tree]');
+    if (isInTree && shortcutOf(event, 'tree') === 'treeFind') {
+      event.preventDefault();
+      const input = pane.current?.querySelector<HTMLInputElement>('[type=search]');
+      input?.focus();
+      return input?.select();
+    }
     if (event.key !== 'Escape' || filter === '' || event.defaultPrevented || isComposing(event)) return;
     if (!isInTree && !(event.target as Element).matches('[type=search]')) return;
     event.preventDefault();
@@ -108,5 +115,5 @@ export function useFind(options: FindOptions, pane: RefObject<HTMLElement | null
       else expansion.collapse(path);
     },
   };
-  return { text, tree, viewKey, field, view, onEscape, setFound };
+  return { text, tree, viewKey, field, view, onKeyDown, setFound };
 }

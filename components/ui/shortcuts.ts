@@ -25,6 +25,7 @@ export const shortcutTable = {
   },
   znode: {
     bookmark: ['mod+b'],
+    undoJob: ['mod+z'],
   },
   tree: {
     treeNext: ['ArrowDown'],
@@ -42,6 +43,7 @@ export const shortcutTable = {
     treeMarkPrevious: ['Shift+ArrowUp'],
     treeMarkAll: ['mod+a'],
     treeUnmark: ['Escape'],
+    treeFind: ['mod+f'],
     treeMenu: ['Shift+F10'],
     treeType: ['a–z'],
   },

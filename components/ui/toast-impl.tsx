@@ -7,6 +7,7 @@ import { useTranslations } from 'use-intl';
 import { avoidControls } from './avoid-controls';
 import { buttonClass } from './button';
 import { cx } from './cx';
+import { shortcutOf } from './shortcuts';
 import { usePhone } from './use-phone';
 
 export type ToastTone = 'info' | 'good' | 'danger';
@@ -17,7 +18,8 @@ export interface ToastOptions {
   readonly tone?: ToastTone;
   readonly title: string;
   readonly detail?: ReactNode;
-  readonly action?: { readonly label: string; readonly onClick: () => void };
+  /** With `isUndo`, the undo key runs the action while its toast is the newest one. */
+  readonly action?: { readonly label: string; readonly onClick: () => void; readonly isUndo?: boolean };
 }
 
 const icons = { info: Info, good: CircleCheck, danger: CircleAlert } as const;
@@ -45,7 +47,13 @@ export function show({ id, tone = 'info', title, detail, action }: ToastOptions)
     type: tone,
     timeout: tone === 'danger' ? 0 : action === undefined ? shownMs : shownWithActionMs,
     priority: tone === 'danger' ? 'high' : 'low',
-    actionProps: action && { children: action.label, onClick: act },
+    // A click leaves the focus where it is, because the button is about to go.
+    actionProps: action && {
+      children: action.label,
+      onClick: act,
+      onMouseDown: (event) => event.preventDefault(),
+    },
+    data: action?.isUndo === true ? { undo: act } : {},
   });
 }
 
@@ -76,8 +84,25 @@ export function Toaster({ queued }: { readonly queued: readonly ToastOptions[] }
   );
 }
 
+/** Text fields and editors have an undo of their own. */
+function useUndoKey(undo: (() => void) | undefined): void {
+  useEffect(() => {
+    if (undo === undefined) return;
+    const onKey = (event: KeyboardEvent): void => {
+      const isOnZnodes = (event.target as Element).matches('body, main, [role=tree], [role=grid]');
+      if (!isOnZnodes || event.repeat || shortcutOf(event, 'znode') !== 'undoJob') return;
+      event.preventDefault();
+      undo();
+    };
+    document.addEventListener('keydown', onKey);
+    return () => document.removeEventListener('keydown', onKey);
+  }, [undo]);
+}
+
 function ToastList() {
-  const { toasts } = Base.useToastManager();
+  const { toasts } = Base.useToastManager<{ readonly undo?: () => void }>();
+  const [newest] = toasts;
+  useUndoKey(newest?.transitionStatus === 'ending' ? undefined : newest?.data?.undo);
   const t = useTranslations('common');
   return toasts.map((toast) => {
     const tone = (toast.type ?? 'info') as ToastTone;

@@ -12,6 +12,12 @@ export interface MenuRequest {
   readonly anchor: HTMLElement | { readonly x: number; readonly y: number };
 }
 
+interface TreeFocus {
+  /** Returns the row that takes the place of these, or null if the tree does not have the focus. */
+  readonly successorOf: (paths: readonly string[]) => string | null;
+  readonly moveTo: (path: string) => void;
+}
+
 /** What the Tree page does with znodes. The tree, the znode's header and the Children table all ask it. */
 export interface ZnodeCommands {
   /** Returns why the command is not available, or null if it is. */
@@ -34,6 +40,7 @@ export interface ZnodeCommands {
   readonly setMarks: (marks: ReadonlySet<string>) => void;
   /** The tree sets this function, which returns false if the znode has no row on screen. */
   readonly renameInTree: RefObject<((path: string) => boolean) | null>;
+  readonly treeFocus: RefObject<TreeFocus | null>;
 }
 
 /** Returns what a menu or a drag that starts at this znode acts on: the selection if it is part of it. */

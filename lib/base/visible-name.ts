@@ -12,7 +12,8 @@ const hiddenCharacters = [
   `(?<=[a-zA-Z])${lookAlike}|${lookAlike}(?=[a-zA-Z])`,
 ].join('|');
 const hiddenInName = new RegExp(hiddenCharacters, 'gu');
-const hiddenInPath = new RegExp(`(?<=/) +| +(?=/)|${hiddenCharacters}`, 'gu');
+// The space in “/from → /to” belongs to neither path.
+const hiddenInPath = new RegExp(`(?<=/) +|(?<! →) +(?=/)|${hiddenCharacters}`, 'gu');
 
 /** `code` stands for the characters from `index` to `end`. It is only inserted if there are none. */
 export interface HiddenPart {

@@ -6,6 +6,7 @@ import {
   marksOf,
   siblings,
   startingMarks,
+  successorOf,
   withoutDescendants,
   withoutDeletedMarks,
   toggled,
@@ -44,6 +45,14 @@ describe('multi-selection', () => {
     expect([...startingMarks(rows, '/b/hidden', '/a')]).toEqual([]);
     expect([...startingMarks(rows, '/a', '/a/x')]).toEqual([]);
     expect([...startingMarks(rows, '/a', '/a')]).toEqual([]);
+  });
+
+  test('the next sibling takes the place of deleted rows, else the previous one, else the parent', () => {
+    expect(successorOf(rows, ['/a'])).toBe('/b');
+    expect(successorOf(rows, ['/a', '/a/x'])).toBe('/b');
+    expect(successorOf(rows, ['/c', '/b'])).toBe('/a');
+    expect(successorOf(rows, ['/a/y'])).toBe('/a/x');
+    expect(successorOf(rows, ['/a/x', '/a/y'])).toBe('/a');
   });
 
   test('closing a folder deselects only what it hides', () => {

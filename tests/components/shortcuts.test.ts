@@ -32,7 +32,7 @@ describe('the table of shortcuts', () => {
       expanded,
     });
     const rows = [row('/a', true), row('/b', false)];
-    const left = new Set<string>(['treeMenu', 'treeType']);
+    const left = new Set<string>(['treeFind', 'treeMenu', 'treeType']);
     for (const [id, [chord]] of Object.entries(shortcutTable.tree)) {
       const index = id === 'treeClose' ? 0 : 1;
       const command = commandFor(pressOf(chord), {

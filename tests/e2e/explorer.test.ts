@@ -74,6 +74,57 @@ describe('by keyboard and mouse', () => {
     expect(await valueOf(path)).toBe('10.20.3.14');
   });
 
+  test('after a deletion the next row is selected, and Ctrl+Z undoes the last one', async () => {
+    await create({ '/queue/qa': '', '/queue/qb': '', '/queue/qc': '', '/queue/qd': '' });
+    const names = async () => (await stage.dev.getChildren('/queue')).value.children.sort();
+    const page = await select('/queue/qb');
+    for (const next of ['/queue/qc', '/queue/qd']) {
+      await page.keyboard.press('Delete');
+      await confirmByEnter(page);
+      await pane(page, next).waitFor();
+      await page.locator('[role=tree]:focus').waitFor();
+    }
+    expect(await names()).toEqual(['qa', 'qd']);
+    await page.keyboard.press('Control+z');
+    await expect.poll(names).toEqual(['qa', 'qc', 'qd']);
+  });
+
+  test('a move that meets another client’s write says that it is incomplete, and can be undone', async () => {
+    await create({ '/raced/from/kept': '1', '/raced/from/written': '1', '/raced/to': '' });
+    const page = await select('/raced/from');
+    await page.keyboard.press('Control+x');
+    await treeRow(page, 'to').click();
+    await page.keyboard.press('Control+v');
+    await page.getByText('3 znodes to create').waitFor();
+    await stage.dev.setData('/raced/from/written', Buffer.from('2'), -1);
+    await page.keyboard.press('Enter');
+    await page.getByText('its copies are still at the destination').waitFor();
+    expect(await page.getByRole('button', { name: 'Plan again' }).count()).toBe(0);
+    await page.getByRole('button', { name: 'Undo', exact: true }).click();
+    await expect.poll(() => exists('/raced/to/from')).toBe(false);
+    expect([await valueOf('/raced/from/kept'), await valueOf('/raced/from/written')]).toEqual(['1', '2']);
+  });
+
+  test('a rename does not claim to have moved ephemerals', async () => {
+    await create({ '/split/brokers/ids': '', '/split/brokers/topics': '' });
+    await stage.dev.create('/split/brokers/ids/17', null, openAcl, 'ephemeral');
+    const page = await select('/split/brokers/ids/17');
+    await treeRow(page, '17').getByText('ephemeral').waitFor();
+    await page.keyboard.press('F2');
+    await page.getByText('An ephemeral cannot be renamed').waitFor();
+    await treeRow(page, 'brokers').click();
+    await page.keyboard.press('F2');
+    await page.keyboard.type('servers');
+    await page.keyboard.press('Enter');
+    await dialog(page).getByText('they and their parents would stay at the old path').waitFor();
+    await page.keyboard.press('Enter');
+    await page.getByText('Partly moved brokers → servers').waitFor();
+    expect([await exists('/split/brokers/ids/17'), await exists('/split/servers/topics')]).toEqual([
+      true,
+      true,
+    ]);
+  });
+
   test('Ctrl+C, Ctrl+V and Enter duplicate a Kafka topic’s configuration', async () => {
     const page = await select('/kafka/config/topics/orders');
     await page.keyboard.press('Control+c');
@@ -169,6 +220,7 @@ describe('by keyboard and mouse', () => {
     expect(await copy('copied', 'This value is masked')).toBe('/wAB');
     await create({ '/text': '{"a": 1}\n' });
     expect(await copy('text', 'Value copied')).toBe('{"a": 1}\n');
+    await page.locator('[role=tree]:focus').waitFor();
   });
 
   test('a click opens a folder, and a second click closes it', async () => {
@@ -244,5 +296,8 @@ describe('by menu on a phone', () => {
     await expect
       .poll(async () => [await exists('/a-tapped'), await exists('/b-tapped')])
       .toEqual([false, false]);
+    // Their parent still exists, so the history must not say that it was deleted.
+    await page.goto(`${stage.running.url}/c/dev/changes`);
+    await page.getByRole('button', { name: 'Deleted children: /', exact: true }).waitFor();
   });
 });

@@ -206,6 +206,8 @@ export const frame = {
     paletteComplete: 'Complete the path',
     paletteChoose: 'Open or run the entry',
     bookmark: 'Add or remove a bookmark',
+    undoJob: 'Undo the job in the newest notification',
+    treeFind: 'Find a name or path',
     treeNext: 'Next row',
     treePrevious: 'Previous row',
     treeOpen: 'Open, or go to the first child',

@@ -60,7 +60,7 @@ export const jobs = {
   planningOf: 'Preparing the plan: {read} of {expected} znodes read',
   places: { from: 'From', to: 'To', below: 'Into' },
   summaryDelete:
-    '{count, plural, one {# znode} other {# znodes}} with {bytes} of data {state, select, ahead {will be deleted.} now {are being deleted.} over {were deleted.} other {were to be deleted.}}',
+    '{count, plural, one {# znode} other {# znodes}} with {bytes} of data {state, select, ahead {will be deleted.} now {{count, plural, one {is} other {are}} being deleted.} over {{count, plural, one {was} other {were}} deleted.} other {{count, plural, one {was} other {were}} to be deleted.}}',
   summary: '{counts}.',
   counts: {
     counter:
@@ -85,6 +85,7 @@ export const jobs = {
   unchanged: '{count, plural, one {# znode} other {# znodes}} unchanged.',
   meantime: {
     atomic: 'All values are set in one transaction. If one has changed in the meantime, none is set.',
+    move: 'If a znode changes in the meantime, the move ends incomplete. Nothing is lost.',
     znode: 'Znodes that change in the meantime are skipped.',
     child: 'If anything in a child’s subtree changes in the meantime, the whole child is skipped.',
   },
@@ -162,7 +163,7 @@ export const jobs = {
     link: 'a symbolic link',
     exists: 'another znode exists there now',
     gone: 'no longer exists',
-    changed: 'has changed since',
+    changed: 'has changed in the meantime',
     between: 'another client changed it in between, and that change is kept',
     hasChildren: 'has children that are not deleted',
     uncertain: 'its earlier state is not known exactly',
@@ -292,6 +293,8 @@ export const jobs = {
     production: 'Nothing has changed yet, because this is a production cluster.',
     approval: 'Nothing has changed yet, because this needs approval.',
     ephemerals: 'Nothing has changed yet, because this affects ephemerals.',
+    split:
+      'Nothing has changed yet. Ephemerals cannot move, so they and their parents would stay at the old path.',
     watchers: 'Nothing has changed yet, because other clients watch these znodes.',
     large: 'Nothing has changed yet, because this is a large change.',
     reason: 'Nothing has changed yet, because this cluster requires a reason.',
@@ -342,6 +345,8 @@ export const jobs = {
     NONODE: 'This znode or its parent no longer exists.',
   },
   progress: 'Progress',
+  partialCopy:
+    'The job is incomplete, and its copies are still at the destination. Undo it before you try again.',
   planAgain: 'Plan again',
   storable: 'This file cannot be converted to znodes without loss',
   storeAsItIs: 'Store file as one znode',
@@ -360,6 +365,8 @@ export const jobs = {
     copyTree: 'Copied {from} → {to}',
     moveTree: 'Moved {from} → {to}',
     rename: 'Renamed {from} → {to}',
+    partlyMoved: 'Partly moved {from} → {to}',
+    stayed: 'Some znodes, such as ephemerals and their parents, are still at the old path.',
     import: 'Imported with {count, plural, one {# change} other {# changes}}',
     bringOver: 'Synced {count, plural, one {# change} other {# changes}}',
     replaceText: 'Replaced text in {count, plural, one {# value} other {# values}}',
@@ -424,6 +431,7 @@ export const jobs = {
     copyNote: 'Quotas are not copied. Without the recorder, containers and TTL znodes become persistent.',
     moveNote: 'Quotas are not moved. Without the recorder, containers and TTL znodes become persistent.',
     parents: '{count, plural, one {The missing parent is} other {# missing parents are}} created too:',
+    compare: 'Compare the two, and sync the differences',
     parentsHow: 'New parents have no value, and get the ACL of the copy.',
   },
   acl: {

@@ -51,6 +51,8 @@ export const node = {
     past: 'You are viewing the past. Go back to now to make changes',
     root: 'Not possible for the root',
     system: 'Not possible for ZooKeeper’s internal znodes',
+    ephemeral: 'An ephemeral cannot be renamed or moved',
+    draft: 'Save or discard the draft before you rename or move its znode',
     onlyOne: 'Select only one znode',
     noClipboard: 'Copy or cut a znode first',
   },

@@ -214,6 +214,8 @@ export const frame: Translation<typeof source> = {
     paletteComplete: '补全路径',
     paletteChoose: '前往或执行',
     bookmark: '添加或移除书签',
+    undoJob: '撤销最新通知中的任务',
+    treeFind: '查找名称或路径',
     treeNext: '下一行',
     treePrevious: '上一行',
     treeOpen: '展开，或到第一个子 znode',

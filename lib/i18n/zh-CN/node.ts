@@ -54,6 +54,8 @@ export const node: Translation<typeof source> = {
     past: '正在查看历史状态，回到现在后才能更改',
     root: '不适用于根 znode',
     system: '不适用于 ZooKeeper 的内部 znode',
+    ephemeral: '临时 znode 不能重命名或移动',
+    draft: '请先保存或放弃草稿，再重命名或移动其 znode',
     onlyOne: '请只选择一个 znode',
     noClipboard: '请先复制或剪切 znode',
   },

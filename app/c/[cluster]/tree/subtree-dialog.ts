@@ -8,6 +8,8 @@ export type SubtreeDialog =
       readonly request: JobRequest;
       /** The user has already confirmed, so the plan is shown only if it has something to warn about. */
       readonly isConfirmed?: boolean;
+      /** The row of the tree that takes the place of the deleted ones. */
+      readonly successor?: string | null;
     }
   | {
       readonly kind: 'copy';
@@ -21,6 +23,10 @@ export type SubtreeDialog =
   | { readonly kind: 'quota'; readonly path: string }
   | { readonly kind: 'import'; readonly path: string };
 
-export function deletionOf(cluster: string, paths: readonly string[]): SubtreeDialog {
-  return { kind: 'job', cluster, request: { kind: 'deleteTree', paths: [...paths] } };
+export function deletionOf(
+  cluster: string,
+  paths: readonly string[],
+  successor: string | null,
+): SubtreeDialog {
+  return { kind: 'job', cluster, request: { kind: 'deleteTree', paths: [...paths] }, successor };
 }

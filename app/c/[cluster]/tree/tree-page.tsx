@@ -21,9 +21,10 @@ import { TreePane } from '@/components/tree/tree-pane';
 import { useExpanded, type Expansion } from '@/components/tree/use-expanded';
 import { IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { startKeyBuffer } from '@/components/ui/key-buffer';
 import { Skeleton } from '@/components/ui/panel';
 import { PlanContext } from '@/components/ui/plan-offer';
-import { ZnodeCommandsContext } from '@/components/ui/znode-commands';
+import { useZnodeCommands, ZnodeCommandsContext } from '@/components/ui/znode-commands';
 import { WatchButton } from '@/components/watches/watch-button';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobRequest } from '@/lib/api/jobs';
@@ -240,6 +241,7 @@ function TreeOrSearch({ cluster, selected, expansion, url, onGo }: TreeOrSearchP
     return <SearchPane cluster={cluster} selected={selected} onSelect={onSelect} />;
   }
   const onSearch = (): void => {
+    startKeyBuffer();
     void setSearch({ search: true, in: '/', text: url.filter.trim() || null, at: null });
     void url.setFilter(null);
   };
@@ -314,9 +316,10 @@ interface NodeDialogsProps {
   readonly onExpand: (paths: readonly string[]) => void;
 }
 
-/** The create and job dialogs. Afterwards the page moves to the new znode, or to the parent of the deleted one. */
+/** The create and job dialogs. Afterwards the page moves to the new znode, or to the neighbour or parent of the deleted one. */
 function NodeDialogs(props: NodeDialogsProps) {
   const { cluster, path, creating, dialog, onCreating, onDialog, onGo } = props;
+  const { treeFocus } = useZnodeCommands();
   const [, setTime] = useTreePointInTime();
   return (
     <>
@@ -347,7 +350,9 @@ function NodeDialogs(props: NodeDialogsProps) {
           if (request.kind === 'undoChanges') void setTime(null);
           if (request.kind !== 'deleteTree') return;
           const gone = request.paths.find((one) => isWithin(path, one));
-          if (gone !== undefined) onGo(parentPath(gone));
+          const successor = dialog?.kind === 'job' ? dialog.successor : null;
+          if (successor) treeFocus.current?.moveTo(successor);
+          if (gone !== undefined) onGo(successor ?? parentPath(gone));
         }}
       />
     </>

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { useClusterDrafts } from '@/components/editing/use-draft';
 import { useRefusal } from '@/components/node/use-refusal';
 import { noMarks, selectionOf } from '@/components/tree/marks';
 import type { MenuRequest, ZnodeCommand, ZnodeCommands } from '@/components/ui/znode-commands';
@@ -9,7 +10,8 @@ import { shortcutOf } from '@/components/ui/shortcuts';
 import { useToast } from '@/components/ui/toast';
 import { copyText } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
-import { isSystem, joinPath, parentPath } from '@/lib/protocol/path';
+import { isSystem, isWithin, joinPath, parentPath } from '@/lib/protocol/path';
+import { useLive } from '@/lib/queries/live';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { setZnodeClipboard, useZnodeClipboard } from '@/lib/queries/znode-clipboard';
 import { deletionOf, type SubtreeDialog } from './subtree-dialog';
@@ -33,6 +35,7 @@ export function useCommands({ cluster, path, onDialog, onRename }: CommandsInput
   // Opening a znode selects it alone.
   if (marked.path !== path) setMarked({ path, marks: noMarks });
   const renameInTree = useRef<((path: string) => boolean) | null>(null);
+  const treeFocus: ZnodeCommands['treeFocus'] = useRef(null);
   const allows = (command: ZnodeCommand, paths: readonly string[]): boolean => {
     const reason = refusal(command, paths);
     if (reason !== null) toast({ id: 'znode-command', title: reason });
@@ -42,7 +45,8 @@ export function useCommands({ cluster, path, onDialog, onRename }: CommandsInput
   const run: ZnodeCommands['run'] = (command, paths) => {
     const [first] = paths;
     if (first === undefined || !allows(command, paths)) return;
-    if (command === 'delete') return onDialog(deletionOf(cluster.id, paths));
+    if (command === 'delete')
+      return onDialog(deletionOf(cluster.id, paths, treeFocus.current?.successorOf(paths) ?? null));
     if (command === 'rename') return renameInTree.current?.(first) === true ? undefined : onRename(first);
     if (command === 'paste' && clipboard !== null) {
       const source = { cluster: clipboard.cluster, paths: clipboard.paths };
@@ -74,6 +78,7 @@ export function useCommands({ cluster, path, onDialog, onRename }: CommandsInput
     marks: marked.marks,
     setMarks: (marks) => setMarked({ path, marks }),
     renameInTree,
+    treeFocus,
   };
   usePageKeys(commands, selectionOf(marked.marks, path));
   return commands;
@@ -85,7 +90,18 @@ function useCommandRefusal(cluster: ClusterView, hasClipboard: boolean): ZnodeCo
   const isPast = usePointInTime() !== null;
   const removal = (path: string): string | null =>
     refusal('delete', 'below', path) ?? (path === '/' ? t('root') : isSystem(path) ? t('system') : null);
-  const move = (path: string): string | null => removal(path) ?? refusal('jobs', 'below', path);
+  const { rows } = useLive();
+  const drafts = useClusterDrafts(cluster.id);
+  const move = (path: string): string | null => {
+    const isEphemeral = (rows.get(path)?.stat?.ephemeralOwner ?? '0x0') !== '0x0';
+    // A draft belongs to its path, and would stay behind.
+    const hasDraft = drafts.some((draft) => isWithin(draft.path, path));
+    return (
+      removal(path) ??
+      refusal('jobs', 'below', path) ??
+      (isEphemeral ? t('ephemeral') : hasDraft ? t('draft') : null)
+    );
+  };
   const refusals: Record<ZnodeCommand, (path: string) => string | null> = {
     delete: removal,
     rename: move,

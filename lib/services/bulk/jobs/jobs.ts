@@ -262,7 +262,8 @@ function openHead(job: JobRecord, actor: Actor): number {
     cluster: job.cluster,
     at: clock.now(),
     path: job.path,
-    kind: job.kind,
+    // The path of several roots is their common ancestor, which is not deleted.
+    kind: job.kind === 'deleteTree' && job.facts.roots > 1 ? 'deleteChildren' : job.kind,
     actor,
     job: job.id,
     items,

@@ -1,9 +1,9 @@
-/** Buffers the keys typed before the palette's input has the focus, for example while its code is loading. */
+/** Buffers the keys typed before the field of the palette or the search has the focus, for example while its code is loading. */
 const timeoutMs = 30_000;
 
 let end: (() => string) | null = null;
 
-/** Starts buffering keys. It stops when the palette takes them, on Escape or a click, or after a timeout. */
+/** Starts buffering keys. It stops when the field takes them, on Escape or a click, or after a timeout. */
 export function startKeyBuffer(): void {
   if (end !== null || isOpen()) return;
   let text = '';
