@@ -93,6 +93,11 @@ export function JobFacts({ view }: { readonly view: JobView }) {
       >
         {view.refused.map((path) => ({ path, note: null }))}
       </Warning>
+      {view.unmaskedCount !== undefined && (
+        <p className="rounded-base bg-danger-soft px-3 py-2 text-danger-text">
+          {t('unmasked', { count: view.unmaskedCount })}
+        </p>
+      )}
       {view.madePersistent > 0 && (
         <p className="rounded-base bg-warn-soft px-3 py-2 text-warn-text">
           {t('madePersistent', { count: view.madePersistent })}
@@ -251,6 +256,9 @@ const shownSecondsMin = 20;
 /** Shows how long a job will take, and whether it can be undone. */
 function Forecast({ view }: { readonly view: JobView }) {
   const { leastSeconds } = view;
+  const coverage = undoCoverage(view);
+  // A single change can also be undone from its history.
+  const needsOthers = !view.mayUndo && view.kind !== 'change' && ['all', 'some'].includes(coverage);
   const { isAtomic } = jobKindOf(ruleKindOf(view.kind, view));
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
@@ -262,7 +270,7 @@ function Forecast({ view }: { readonly view: JobView }) {
       {t(
         `meantime.${isAtomic ? 'atomic' : view.kind === 'moveTree' ? 'move' : view.cleanup === undefined ? 'znode' : 'child'}`,
       )}{' '}
-      {t(`undo.${undoCoverage(view)}`)}
+      {t(`undo.${needsOthers ? 'byOthers' : coverage}`)}
     </>
   );
 }

@@ -64,7 +64,7 @@ export function JobFooter(props: JobFooterProps) {
   return (
     <>
       {view !== undefined && <FileLink view={view} linkTo={props.linkTo} />}
-      {ended && view.done > 0 && !view.isUndone && onUndo !== null && (
+      {ended && view.done > 0 && view.mayUndo && !view.isUndone && onUndo !== null && (
         <Button onClick={onUndo}>{t(early === undefined ? 'undoJob' : 'undoNow')}</Button>
       )}
       {(view?.state === 'interrupted' || (view?.state === 'waiting' && view.isOwn)) && (

@@ -45,6 +45,7 @@ function hasWarnings(plan: JobView): boolean {
   const counts = [
     plan.leftCount,
     plan.refusedCount,
+    plan.unmaskedCount ?? 0,
     plan.madePersistent,
     plan.counterCount,
     plan.busyCount,

@@ -186,6 +186,8 @@ export const jobView = z.object({
   copy: copyEndpoints.nullable().default(null),
   /** The missing parents that a copy or move creates. */
   newParents: z.array(z.string()).optional(),
+  /** The masked values that a copy or move puts where no mask is known to cover them. */
+  unmaskedCount: z.int().optional(),
   undoes: undoScope.optional(),
   /** For an import, the time of the backup that it restores. For `undoChanges`, the point in time. */
   restoredTo: epochMs.optional(),
@@ -310,7 +312,7 @@ export const jobView = z.object({
   proposal: userNote.optional(),
   /** The caller may approve or reject the job. */
   mayDecide: z.boolean().default(false),
-  /** The job is done, and the caller has the permissions to undo it. */
+  /** The caller has the permissions to undo the job. It is false until the plan is complete. */
   mayUndo: z.boolean().default(false),
   /** The caller made the plan, or requested its approval. */
   isOwn: z.boolean().default(false),

@@ -67,7 +67,12 @@ describe('by keyboard and mouse', () => {
     await create({ [path]: '10.20.3.14' });
     const page = await select(path);
     await page.keyboard.press('Delete');
-    await confirmByEnter(page);
+    // Once Dubbo is recognized, the plan has a warning, and an Enter from before it was shown does not count.
+    await dialog(page)
+      .getByRole('button', { name: /^Delete/ })
+      .and(page.locator(':focus'))
+      .waitFor();
+    await page.keyboard.press('Enter');
     await expect.poll(() => exists(path)).toBe(false);
     await page.getByRole('button', { name: 'Undo', exact: true }).click();
     await expect.poll(() => exists(path)).toBe(true);
@@ -123,6 +128,21 @@ describe('by keyboard and mouse', () => {
       true,
       true,
     ]);
+  });
+
+  test('a move out of a mask stops at a warning, and the audit log of its source has it', async () => {
+    await create({ '/secrets/token': 'hunter2' });
+    const page = await select('/secrets/token');
+    await page.keyboard.press('Control+x');
+    await create({ '/staging/plain': '' }, stage.other);
+    await page.goto(page.url().replace(/\/c\/dev\/.*/, '/c/staging/tree?path=/plain'));
+    await page.getByRole('treeitem', { selected: true }).waitFor();
+    await page.keyboard.press('Control+v');
+    await dialog(page).getByText('1 masked value may not be masked at the new path').waitFor();
+    await page.keyboard.press('Enter');
+    await pane(page, '/plain/token').waitFor();
+    const audit = await page.request.get(`${stage.running.url}/api/audit?cluster=dev&path=/secrets/token`);
+    expect(await audit.text()).toContain('"act":"moveTree"');
   });
 
   test('Ctrl+C, Ctrl+V and Enter duplicate a Kafka topic’s configuration', async () => {

@@ -185,7 +185,7 @@ test('a subtree is searched by value, and Back from a result keeps the results',
   await chooseAction(page, 'Tools', 'Search below');
   await page.getByLabel('Text to find').fill('PRIMARY');
   await page.getByText('1 found in 2 znodes').waitFor();
-  await page.getByText('jdbc:mysql://primary/orders').waitFor();
+  await page.getByRole('button', { name: 'jdbc:mysql://primary/orders' }).waitFor();
   expect(await axeFaults(page)).toEqual([]);
   await page.getByRole('button', { name: '/find/db' }).click();
   await page.waitForURL(/path=(%2F|\/)find(%2F|\/)db/);
@@ -232,7 +232,7 @@ test('a deletion of 20,000 znodes interrupted by kill -9 resumes and reports eve
   const dialog = page.getByRole('dialog');
   await page.goto(pageUrl(stage.console.url, 'plain', 'overview'));
   await page.getByRole('link', { name: '1 job interrupted' }).click();
-  await page.getByRole('button', { name: 'Delete subtree: /doomed' }).click();
+  await page.getByRole('button', { name: 'Delete: /doomed' }).click();
   await dialog.getByText(/^Interrupted after /).waitFor();
   const half = await read();
   expect(half.done).toBeGreaterThan(1000);

@@ -63,7 +63,8 @@ async function goByPalette(page: Page, path: string): Promise<void> {
   // The palette shows the readable name, and the stored one as its title.
   await palette.getByRole('option', { selected: true }).getByTitle(path).waitFor();
   await page.keyboard.press('Enter');
-  await page.getByRole('region', { name: path, exact: true }).waitFor();
+  await page.waitForURL(({ searchParams }) => searchParams.get('path') === path);
+  await page.getByRole('tab', { name: 'Stat' }).waitFor();
 }
 
 describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {

@@ -195,7 +195,7 @@ test('the keyboard selects and copies the text, and starts editing', async () =>
       await page.getByText('Unsaved changes').waitFor();
       expect(await valueText(page, '/by-keys').locator('.cm-line').first().textContent()).toBe('xfirst');
       await page.keyboard.press('Control+f');
-      await page.getByPlaceholder('Find').waitFor();
+      await page.getByPlaceholder('Find', { exact: true }).waitFor();
     },
     { permissions: ['clipboard-read', 'clipboard-write'] },
   );

@@ -97,6 +97,7 @@ export const jobs = {
     all: 'You can undo this job later.',
     some: 'You can undo this job later, except for the znodes listed below.',
     none: 'You cannot undo this job.',
+    byOthers: 'Your roles do not let you undo this job. Someone with the “jobs” permission can.',
     versions:
       'You cannot undo this job, because its values are too large for the history. Export the znodes first if you may need them again.',
     names:
@@ -106,6 +107,8 @@ export const jobs = {
   },
   takes: 'The job takes at least {time}.',
   leftAtLeast: 'at least {time} left',
+  unmasked:
+    '{count, plural, one {# masked value} other {# masked values}} may not be masked at the new path, so that everyone who can read it sees the secret.',
   madePersistent:
     '{count, plural, one {# container or TTL znode becomes} other {# containers and TTL znodes become}} persistent, because the members cannot create such znodes.',
   nothing:

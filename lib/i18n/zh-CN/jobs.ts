@@ -89,6 +89,7 @@ export const jobs: Translation<typeof source> = {
     all: '此任务之后可以撤销。',
     some: '此任务之后可以撤销，但下方列出的 znode 除外。',
     none: '此任务无法撤销。',
+    byOthers: '您的角色无法撤销此任务，拥有“jobs”权限的用户可以撤销。',
     versions: '此任务无法撤销：其值超出变更历史为单个任务保留的上限。如以后可能需要这些 znode，请先导出。',
     names: '此任务无法撤销：znode 数量过多，变更历史只保留其路径。如以后可能需要这些 znode，请先导出。',
     nothing:
@@ -96,6 +97,8 @@ export const jobs: Translation<typeof source> = {
   },
   takes: '至少需要 {time}。',
   leftAtLeast: '至少还需 {time}',
+  unmasked:
+    '{count, plural, other {#}} 个已脱敏的值在新路径下可能不再脱敏，所有可读取该路径的人都能看到明文。',
   madePersistent:
     '{count, plural, other {#}} 个容器 znode 或 TTL znode 将变为持久 znode，因为成员不支持创建这类 znode。',
   nothing: '{count, plural, =0 {无需变更。} other {无需变更：# 个 znode 不变。}}',

@@ -149,6 +149,7 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
                   <StartPane cluster={cluster.id} onGo={go} />
                 ) : (
                   <SelectedNode
+                    key={time}
                     cluster={cluster}
                     path={path}
                     url={url}

@@ -107,7 +107,10 @@ function useCommandRefusal(cluster: ClusterView, hasClipboard: boolean): ZnodeCo
     rename: move,
     cut: move,
     copy: (path) => (isPast ? t('past') : path === '/' ? t('root') : refusal('read', 'below', path)),
-    paste: (path) => refusal('edit', 'child', path) ?? (hasClipboard ? null : t('noClipboard')),
+    paste: (path) =>
+      refusal('edit', 'child', path) ??
+      refusal('jobs', 'child', path) ??
+      (hasClipboard ? null : t('noClipboard')),
   };
   return (command, paths) => {
     if (paths.length > 1 && (command === 'rename' || command === 'paste')) return t('onlyOne');

@@ -11,6 +11,7 @@ import { setAuditPaths } from '@/lib/services/core/audit/context';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import type { JobRecord } from './job-store';
 import { findJob, jobs, mayDecide, viewOf } from './registry';
+import { otherSourceOf } from './touched';
 
 /**
  * Plans that a second person approves. A plan is immutable, and each znode is checked again when it runs, so it runs as
@@ -60,7 +61,8 @@ export function noteApproval(
   const { items } = jobs().store.counts(job.id);
   const details = { job: job.id, items, ...(decided !== null && { requester: asked.name }) };
   const reason = act === 'withdrawApproval' ? null : (decided ?? asked).note;
-  recordAuditEvent({ act, cluster: job.cluster, paths: [job.path], details }, { ...currentActor(), reason });
+  for (const cluster of new Set([job.cluster, otherSourceOf(job) ?? job.cluster]))
+    recordAuditEvent({ act, cluster, paths: [job.path], details }, { ...currentActor(), reason });
 }
 
 function submitForApproval(job: JobRecord, actor: Actor): JobRecord {

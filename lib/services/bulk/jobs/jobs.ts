@@ -9,6 +9,7 @@ import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { asActor, currentActor, type Actor } from '@/lib/services/core/access/actor';
 import { currentAuditContext, type AuditContext } from '@/lib/services/core/audit/context';
+import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { journalFirst, journalSafely } from '@/lib/services/core/journal/journal';
 import type { Settlement } from '@/lib/services/core/journal/journal-store';
 import { lostRace } from '@/lib/services/core/journal/recreated';
@@ -42,7 +43,7 @@ import {
   trackJobWork,
   type ActiveJob,
 } from './registry';
-import { isSingle, permitsItem, requireItems, requireJobs, requireNeeded } from './touched';
+import { otherSourceOf, isSingle, permitsItem, requireItems, requireJobs, requireNeeded } from './touched';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { snapshotClusterId } from '@/lib/api/snapshots';
 import { openedSnapshot } from '@/lib/snapshot/opened-snapshot';
@@ -271,7 +272,18 @@ function openHead(job: JobRecord, actor: Actor): number {
     restoredTo: job.facts.restoredTo ?? null,
     undoes: undoneEntryOf(job),
   };
-  return journalFirst((journal) => journal.add({ ...entry, isJobHead: true, before: null, after: null }));
+  const head = journalFirst((journal) =>
+    journal.add({ ...entry, isJobHead: true, before: null, after: null }),
+  );
+  const source = otherSourceOf(job);
+  if (source !== null) {
+    const details = { job: job.id, items };
+    recordAuditEvent(
+      { act: job.kind, cluster: source, paths: [job.path], result: 'started', details },
+      actor,
+    );
+  }
+  return head;
 }
 
 async function work(

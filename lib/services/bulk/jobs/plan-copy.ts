@@ -14,7 +14,7 @@ import { requireAllowed } from '@/lib/services/core/access/decide';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { requirePath } from '@/lib/services/core/clusters/views';
-import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { isKnownMasked, ValueGate } from '@/lib/services/core/redaction/gate';
 import { readMissingParents } from '@/lib/services/tree/edit/create-parents';
 import { expectedReads } from './expected-reads';
 import { NewKinds } from './new-kinds';
@@ -121,6 +121,8 @@ async function planCopy(target: ClusterSettings, request: CopyRequest, plan: Pla
       // A new parent gets its ACL after its children.
       if (parent === null) await prepareRoot(at, acl);
       await gate.recognise(path);
+      if (stat.dataLength > 0 && isKnownMasked(source, path) && !isKnownMasked(target, at))
+        plan.facts.unmaskedCount = (plan.facts.unmaskedCount ?? 0) + 1;
       plan.facts.bytes += stat.dataLength;
       const args = {
         acl: aclView(acl),

@@ -110,7 +110,7 @@ export function viewOf(job: JobRecord): JobView {
     ),
     by: job.actor ?? backgroundActor,
     mayDecide: job.state === 'waiting' && mayDecide(job),
-    mayUndo: ['done', 'failed', 'cancelled'].includes(job.state) && mayUndoJob(job),
+    mayUndo: job.state !== 'planning' && mayUndoJob(job),
     isOwn: isOwnJob(job),
     isUndone: job.head !== null && journal().undoneBy(job.cluster, job.head) !== null,
     resumable: isResumable(job) && (left > 0 || partialChild !== undefined),

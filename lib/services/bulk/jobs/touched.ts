@@ -57,6 +57,12 @@ export function touchedBy({ cluster, path, kind, facts }: Job): readonly Touched
   ];
 }
 
+/** Returns the other cluster that a move takes znodes from, or null. The job itself belongs to its destination. */
+export function otherSourceOf({ cluster, kind, facts: { copy } }: Job): string | null {
+  const isMove = findJobKind(kind)?.source === 'deleted';
+  return isMove && copy !== null && copy.from.cluster !== cluster ? copy.from.cluster : null;
+}
+
 export const hasJobPermission = (job: Job, right: RolePermission): boolean =>
   touchedBy(job).every(({ cluster, paths }) => {
     const access = currentPermissions(cluster);
