@@ -35,7 +35,12 @@ export function usePaneActions(input: PaneActionsInput): void {
       },
       { id: 'bookmark', icon: Star, label: places(bookmark.is ? 'remove' : 'add'), run: bookmark.toggle },
       { id: 'refresh', icon: RotateCw, label: t('actions.refresh'), run: input.onRefresh },
-      { id: 'sync', icon: RefreshCcwDot, label: t(sync ? 'actions.syncOff' : 'syncFirst'), run: () => input.onSync(!sync) },
+      {
+        id: 'sync',
+        icon: RefreshCcwDot,
+        label: t(sync ? 'actions.syncOff' : 'syncFirst'),
+        run: () => input.onSync(!sync),
+      },
     ],
   });
 }

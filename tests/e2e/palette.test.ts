@@ -223,7 +223,8 @@ test('opens a path that ends in a space exactly as typed', async () => {
 
 test('the list scrolls with the arrow keys, and wraps around at both ends', async () => {
   await inPage('zoodeck', '/', async (page) => {
-    await find(page, '', 'Create child');
+    await find(page, '', 'Edit value');
+    await palette(page).getByRole('option', { name: 'Create child' }).waitFor();
     const list = palette(page).getByRole('listbox');
     const box = await list.boundingBox();
     const count = await palette(page).getByRole('option').count();
@@ -261,7 +262,8 @@ test.each([1280, 390])('the palette is accessible and fits at %i pixels', async 
   const { page, faults, close } = await scene.open({ viewport: { width, height: 800 } });
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/'));
   await page.getByRole('region', { name: '/' }).waitFor();
-  await find(page, '', 'Create child');
+  await find(page, '', 'Edit value');
+  await palette(page).getByRole('option', { name: 'Create child' }).waitFor();
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   const overflow = await palette(page).evaluate((element) => element.scrollWidth - element.clientWidth);
   expect(overflow).toBeLessThanOrEqual(0);

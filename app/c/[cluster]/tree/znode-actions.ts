@@ -61,7 +61,8 @@ export function useZnodeActions(handlers: ActionHandlers, paths: readonly string
   const { data: node, error } = useNode(cluster.id, path, { full: false, sync: false, reveal: false });
   const isOne = paths.length === 1;
   const isMissing = isOne && (isApiError(error, 'NO_NODE') || isApiError(error, 'BAD_PATH'));
-  const ifExists = <Entry extends Action>(action: Entry): Entry => (isMissing ? { ...action, disabled: true } : action);
+  const ifExists = <Entry extends Action>(action: Entry): Entry =>
+    isMissing ? { ...action, disabled: true } : action;
   const commands = useCommandActions(cluster, paths, onDialog);
   const links = useLinkActions(cluster, path, node);
   const tools = useToolActions(cluster, paths, node, onDialog);
@@ -75,12 +76,19 @@ export function useZnodeActions(handlers: ActionHandlers, paths: readonly string
     ...refusedBy(refused),
   });
   const copyPath = action('copyPath', ClipboardCopy, () => void copyText(paths.join('\n')));
-  const copyValueAction = ifExists(action('copyValue', ClipboardCopy, () => copyValue(path), refusal('read', 'at', path)));
-  if (isPast) return { menu: [isOne ? [copyPath, copyValueAction] : [copyPath], isOne ? links.slice(0, 1) : []], others: [] };
+  const copyValueAction = ifExists(
+    action('copyValue', ClipboardCopy, () => copyValue(path), refusal('read', 'at', path)),
+  );
+  if (isPast)
+    return {
+      menu: [isOne ? [copyPath, copyValueAction] : [copyPath], isOne ? links.slice(0, 1) : []],
+      others: [],
+    };
   const exportAll = ifExists(action('export', Download, () => handlers.onExport(paths)));
   const clipboard = commands.clipboard.map(ifExists);
   const remove = [...commands.selecting, ifExists(commands.remove)];
-  if (!isOne) return { menu: [commands.placing, [...clipboard, copyPath], [...tools, exportAll], remove], others: [] };
+  if (!isOne)
+    return { menu: [commands.placing, [...clipboard, copyPath], [...tools, exportAll], remove], others: [] };
   const create = action('create', FilePlus2, () => handlers.onCreate(path), refusal('edit', 'child', path));
   const importRefusal = refusal('jobs', 'below', path) ?? refusal('edit', 'below', path);
   // A user who sees only this znode's name may still need to create the granted paths below it.
@@ -104,7 +112,11 @@ export function useZnodeActions(handlers: ActionHandlers, paths: readonly string
 
 type Label = 'create' | 'copyPath' | 'copyName' | 'copyValue' | 'import' | 'export';
 
-function useCommandActions(cluster: ClusterView, paths: readonly string[], onDialog: ActionHandlers['onDialog']) {
+function useCommandActions(
+  cluster: ClusterView,
+  paths: readonly string[],
+  onDialog: ActionHandlers['onDialog'],
+) {
   const t = useTranslations('node.actions');
   const { refusal, run, marks, setMarks } = useZnodeCommands();
   const canPaste = useZnodeClipboard() !== null && paths.length === 1;
@@ -121,16 +133,26 @@ function useCommandActions(cluster: ClusterView, paths: readonly string[], onDia
     icon,
     label: t(id),
     ...refusedBy(refusal(id === 'moveTo' ? 'cut' : 'copy', paths)),
-    run: () => onDialog({ kind: 'copy', from: { cluster: cluster.id, paths }, isMove: id === 'moveTo', at: null }),
+    run: () =>
+      onDialog({ kind: 'copy', from: { cluster: cluster.id, paths }, isMove: id === 'moveTo', at: null }),
   });
   const [path = '/'] = paths;
-  const select: Action = { id: 'select', icon: CheckSquare, label: t('select'), run: () => setMarks(toggled(marks, path)) };
+  const select: Action = {
+    id: 'select',
+    icon: CheckSquare,
+    label: t('select'),
+    run: () => setMarks(toggled(marks, path)),
+  };
   // A finger has no Ctrl key. Once a row is selected, taps select more.
   const offersSelect = marks.size === 0 && path !== '/' && matchMedia('(pointer: coarse)').matches;
   return {
     rename: command('rename', TextCursorInput),
     placing: [place('copyTo', CopyPlus), place('moveTo', FolderInput)],
-    clipboard: [command('cut', Scissors), command('copy', Copy), ...(canPaste ? [command('paste', ClipboardPaste)] : [])],
+    clipboard: [
+      command('cut', Scissors),
+      command('copy', Copy),
+      ...(canPaste ? [command('paste', ClipboardPaste)] : []),
+    ],
     selecting: offersSelect ? [select] : [],
     remove: { ...command('delete', Trash2), danger: true },
   };
