@@ -94,10 +94,13 @@ function Item({ action, onChoose }: { readonly action: Action; readonly onChoose
       disabled={disabled}
       title={hint}
       closeOnClick={false}
-      onClick={() => {
-        onChoose();
-        action.run();
-      }}
+      // Deferred, because Base UI focuses the clicked item after this handler.
+      onClick={() =>
+        queueMicrotask(() => {
+          onChoose();
+          action.run();
+        })
+      }
       className={cx(menuRowClass, danger && !disabled && 'text-danger-text')}
     >
       <Icon aria-hidden size={14} className="shrink-0" />

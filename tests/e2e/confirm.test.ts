@@ -148,7 +148,7 @@ test('a rename stops for ephemerals and for other clients’ watches, and reads 
   await stage.dev.getData('/named/watched', true);
   const held = await open('/named/held');
   await rename(held, 'free');
-  await held.getByText('Nothing has changed yet, because this affects ephemerals.').waitFor();
+  await held.getByText('Nothing has changed yet. Ephemerals cannot move').waitFor();
   const page = await open('/named/watched');
   await rename(page, 'seen');
   await page.getByText('Nothing has changed yet, because other clients watch these znodes.').waitFor();

@@ -81,7 +81,8 @@ test('opens a damaged data folder read-only, copies from it to a sandbox, and re
     zxid,
   });
 
-  const { page, faults } = await openPage(await sharedBrowser());
+  // The copy's first destination is its own path, which the sandbox has too.
+  const { page, faults } = await openPage(await sharedBrowser(), {}, [/status of 409/]);
   const rail = page.getByRole('navigation', { name: 'Pages' });
   await page.goto(url + pagePaths.overview('snapshot'));
   await page.getByRole('heading', { name: 'A read-only copy of zk1' }).waitFor();
