@@ -82,8 +82,8 @@ test('a provider has the same short name on every page', async () => {
   await expectReadable(page, main, restarted);
   await go(pagePaths.compare('dev', { left: `tree:dev:${providers}`, right: 'tree:staging:/' }));
   await expectReadable(page, main, restarted);
-  // A page that is added later is checked too. The terminal shows stored names, and the search's address leads to the tree.
-  for (const name of pageNames.filter((one) => one !== 'console' && one !== 'search')) {
+  // A page that is added later is checked too. The terminal shows stored names.
+  for (const name of pageNames.filter((one) => one !== 'console')) {
     await go(pageUrl('', 'dev', name, path));
     await page.locator('.skeleton').first().waitFor({ state: 'hidden' });
     expect(await encodedLines(page), name).toEqual([]);

@@ -59,8 +59,7 @@ test('Chromium opens every page of the installed console', async () => {
   const browser = await launchBrowser();
   try {
     const { page, faults } = await openPage(browser);
-    // The address of the search leads to the tree.
-    for (const name of pageNames.filter((one) => one !== 'search')) {
+    for (const name of pageNames) {
       const url = pageUrl(consoleUrl, 'local', name, '/zookeeper');
       const html = await fetch(url);
       expect([html.status, await html.text()]).toEqual([200, expect.stringContaining('<main')]);
