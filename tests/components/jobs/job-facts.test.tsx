@@ -19,6 +19,7 @@ const viewOf = (fields: Partial<JobView>): JobView =>
     plannedAt: 1,
     by: { name: null, address: null, reason: null },
     resumable: false,
+    mayUndo: true,
     read: 0,
     leastSeconds: 0,
     unchanged: 0,
@@ -55,6 +56,10 @@ const cleanup = viewOf({
 test('only the review of a cleanup by age says that whole children are skipped', () => {
   expect(textOf('en', cleanup)).toContain('the whole child is skipped. You can undo');
   expect(textOf('en', { ...cleanup, cleanup: undefined })).toContain('Znodes that change in the meantime');
+});
+
+test('a plan promises no undo to a user whose roles do not allow it', () => {
+  expect(textOf('en', { ...cleanup, mayUndo: false })).toContain('Your roles do not let you undo this job');
 });
 
 test('the skipped children directly follow the headline of a cleanup', () => {

@@ -160,16 +160,17 @@ test('a deletion requires a typed yes and ignores a pasted one', async () => {
 });
 
 test('reports what happened to a plan while its confirmation was pending', async () => {
-  await ann('create /busy');
+  await ann('create /busy\ncreate /busy/child');
   const changed = () => ann('set /busy newer').then(() => 'yes');
-  expect(await ann('delete /busy', changed)).toContain('(unfinished)');
+  expect(await ann('deleteall /busy', changed)).toContain('(unfinished)');
   expect(await ann('get /busy')).toBe('newer');
+  await ann('create /busy/child');
   const runElsewhere = async () => {
     const [job] = (await send<JobsResponse>('jobs')).jobs;
     await send(`jobs/${job!.id}`, { method: 'POST', body: { confirm: 'busy' } });
     return 'no';
   };
-  expect(await ann('delete /busy', runElsewhere)).toContain('(begun)');
+  expect(await ann('deleteall /busy', runElsewhere)).toContain('(begun)');
   const [begun] = (await send<JobsResponse>('jobs')).jobs;
   await reaches(begun!.id, 'done');
 });

@@ -295,7 +295,7 @@ test('a job counts as undone only if its undo skipped nothing', async () => {
     const { id } = await finish({ kind: 'deleteTree', paths }, '2');
     if (isOvertaken) await client.create(paths[0]!, Buffer.from('another'), openAcl, 'persistent');
     const undo = await finish({ kind: 'restore', job: id });
-    expect(undo).toMatchObject({ state: 'done', undoes: { entry: { kind: 'deleteTree' } } });
+    expect(undo).toMatchObject({ state: 'done', undoes: { entry: { kind: 'deleteChildren' } } });
     expect((await settled('ann', id, [])).isUndone).toBe(!isOvertaken);
   }
 });

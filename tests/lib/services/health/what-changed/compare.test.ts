@@ -55,7 +55,7 @@ test('reports no change for noise, single outliers, steady growth and restarts',
 
 test('reports the changed metric with its member, start time and previous value', () => {
   const faults = [
-    ['watch_count', 'Watches', 900, (value: number) => value * 6],
+    ['watch_count', 'Client watches', 900, (value: number) => value * 6],
     ['znode_count', 'Znodes', 204_500, (value: number) => value + 50_000],
     ['num_alive_connections', 'Connections', 60, () => 3],
     ['sum_updatelatency', 'Write latency', 20, (value: number) => value * 20],
