@@ -243,6 +243,15 @@ describe('by keyboard and mouse', () => {
     await page.locator('[role=tree]:focus').waitFor();
   });
 
+  test('Ctrl+F goes to the tree’s field, and the search keeps the keys typed while it loads', async () => {
+    const page = await select('/config/payment/server.port');
+    await page.keyboard.press('Control+f');
+    await page.getByLabel('Find a name or /path').and(page.locator(':focus')).waitFor();
+    await page.getByRole('button', { name: /^Search and replace/ }).click();
+    await page.keyboard.type('db-1.shop');
+    await expect.poll(() => page.getByLabel('Text to find').inputValue()).toBe('db-1.shop');
+  });
+
   test('a click opens a folder, and a second click closes it', async () => {
     const page = await open('/');
     await treeRow(page, 'kafka').click();
