@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { rolePermissions } from '@/lib/access/permissions';
 import { epochMs, hexId } from './common';
+import { currentLatency, probeMode } from './latency';
 import { problem } from './problems';
 import { redundancies } from './redundancy';
 import { restartProgress } from './restarts';
@@ -68,10 +69,12 @@ export const clusterHealth = z.object({
   unlistedVoters: z.int().default(0),
   /** The distinct versions of the members, each as last reported. */
   versions: z.array(z.string()),
-  /** The highest values that a member reports. Null if none does. `latencyMs` is a member's average. */
+  /** The highest values that a member reports. Null if none does. `latencyMs` is the average since its start. */
   znodes: z.number().nullable(),
   dataBytes: z.number().nullable(),
   latencyMs: z.number().nullable(),
+  /** For each kind of request, the slowest member's. */
+  latency: currentLatency.optional(),
 });
 export type ClusterHealth = z.infer<typeof clusterHealth>;
 
@@ -120,6 +123,7 @@ export const clusterView = z.object({
   /** The caller's permissions. Null if the console has no login, so that everything is allowed. */
   grants: z.array(grant).nullable(),
   requireReason: z.boolean(),
+  probes: probeMode.optional(),
   /** Patterns of the paths whose changes need approval, limited to those that the caller may read. */
   approvalPaths: z.array(z.string()).default([]),
   /** True for the server that `npm start` launched. */

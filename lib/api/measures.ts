@@ -194,11 +194,24 @@ export const findings = {
   fsyncWorst: { unit: 'ms', merge: 'most', place: 36 },
   quorumWorst: { unit: 'ms', merge: 'most', place: 37 },
   commitWorst: { unit: 'ms', merge: 'most', place: 38 },
+  /** The latency probe's requests, without the network's round trip and the console's own delay. */
+  readProbeMs: { unit: 'ms', merge: 'most', place: 39 },
+  syncProbeMs: { unit: 'ms', merge: 'most', place: 40 },
+  writeProbeMs: { unit: 'ms', merge: 'most', place: 41 },
+  /** The round trip between the console and the member. */
+  networkMs: { unit: 'ms', merge: 'average', place: 42 },
+  /** The console's connections, which `connections` leaves out. */
+  ownConnections: { unit: 'count', merge: 'average', place: 43 },
 } as const satisfies Record<string, Pick<Gauge, 'unit' | 'merge' | 'place'>>;
 export type FindingName = keyof typeof findings;
 export const findingNames = Object.keys(findings) as FindingName[];
 
-const rateNames = ['receivedPerSecond', 'sentPerSecond'] as const;
+/** What the console counts itself since it started, by the index in database rows. */
+export const ownCounters = { ownRequests: { place: 44 } } as const;
+export type OwnCounterName = keyof typeof ownCounters;
+
+/** `receivedPerSecond` leaves out the console's requests, which are `ownPerSecond`. */
+const rateNames = ['receivedPerSecond', 'sentPerSecond', 'ownPerSecond'] as const;
 export type RateName = (typeof rateNames)[number];
 
 /** For the intervals within one point: the mean over all requests, and the median interval. */

@@ -3,6 +3,7 @@ import { backupProblem } from './backups';
 import { difference, problem, silence } from './problems';
 import { epochMs, hexId } from './common';
 import { reasoning } from './evidence';
+import { memberLatency } from './latency';
 import { restartProgress } from './restarts';
 
 /** GET /api/clusters/:cluster/overview: each member as last probed (bounded, shared by all browsers). */
@@ -79,8 +80,12 @@ export const memberView = z.object({
   zxid: hexId.nullable(),
   /** The lag behind the most current member, according to the probes. Null if in sync or unknown. */
   lag: z.object({ ms: z.number(), atLeast: z.boolean() }).nullable(),
+  latency: memberLatency.optional(),
+  /** Since the member started, or its statistics were reset. */
   latencyMs: z.object({ min: z.number(), avg: z.number(), max: z.number() }).nullable(),
+  /** Without the console's connections, which are `ownConnections`. */
   connections: z.number().nullable(),
+  ownConnections: z.number().nullable().optional(),
   outstanding: z.number().nullable(),
   znodes: z.number().nullable(),
   watches: z.number().nullable(),

@@ -163,6 +163,8 @@ export const clusterEntry = z.strictObject({
     .optional(),
   adminServer: z.union([z.literal(false), memberUrl('http://{host}:8080/commands')]).optional(),
   metricsProvider: z.union([z.literal(false), memberUrl('http://{host}:7000/metrics')]).optional(),
+  latencyProbe: z.boolean().default(true),
+  writeProbe: z.boolean().default(false),
   prometheus: prometheus.optional(),
   backups: backupEntries,
   protobuf: protobufEntry,

@@ -263,6 +263,8 @@ const clusterDefaults = {
   checks: [],
   sessionTimeoutMs: defaultSessionTimeoutMs,
   juteMaxBuffer: null,
+  latencyProbe: true,
+  writeProbe: false,
   backups: [],
   history: defaultHistorySettings,
 } as const;
@@ -275,6 +277,7 @@ function bundledCluster(plan: BundledPlan, protobuf: ProtobufSettings): ClusterS
     color: 'teal',
     source: 'bundled',
     bundled: true,
+    writeProbe: true,
     restart: { ...defaultRestartSettings, way: 'bundled' },
     protobuf,
     members: bundledAddresses(plan),
@@ -345,6 +348,8 @@ function clusterOf(
     metricsProvider:
       entry.metricsProvider === false ? null : (entry.metricsProvider ?? defaultMetricsProvider),
     prometheus: prometheusOf(entry, index, inputs, collect),
+    latencyProbe: entry.latencyProbe,
+    writeProbe: entry.writeProbe,
     backups: backupSettingsOf(entry.backups, (folder) => inputs.absolutePath(folder, 'file')),
     protobuf: protobufOf(entry.protobuf, inputs),
     history: historyOf(entry.history, `clusters[${index}].history`, inputs, collect),

@@ -97,6 +97,9 @@ export interface ClusterSettings {
   /** The URL of each member's Prometheus endpoint, in the same format. */
   readonly metricsProvider: string | null;
   readonly prometheus: PrometheusSettings | null;
+  /** Read these two through `probeModeOf`. */
+  readonly latencyProbe: boolean;
+  readonly writeProbe: boolean;
   /** The schedules from the configuration file, with absolute folders. */
   readonly backups: readonly BackupSettings[];
   /** Protobuf schemas, in addition to those added on the page. */

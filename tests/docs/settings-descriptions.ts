@@ -53,6 +53,9 @@ const cluster: Descriptions = {
   juteMaxBuffer: "The members' `jute.maxbuffer` in bytes, for members whose AdminServer does not report it.",
   adminServer: "URL of each member's AdminServer, or `false` to not use it.",
   metricsProvider: "URL of each member's Prometheus endpoint, or `false` to not use it.",
+  latencyProbe: 'Times a read and a `sync` on each member for each sample, over one connection per member.',
+  writeProbe:
+    'Also times a transaction that changes no znode. A read-only cluster is never probed with writes.',
 
   tls: 'Connects over TLS; `true` uses the default certificate authorities and no client certificate.',
   ...below('tls', {

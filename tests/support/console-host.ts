@@ -24,6 +24,8 @@ import { dropAllSingletons } from './singletons';
 export interface HostOptions {
   readonly readOnly?: boolean;
   readonly requireReason?: boolean;
+  readonly latencyProbe?: boolean;
+  readonly writeProbe?: boolean;
   readonly chroot?: string;
   /** `user:password` */
   readonly digest?: string;
@@ -67,6 +69,8 @@ export function cluster(id: string, ports: readonly number[], options: HostOptio
     juteMaxBuffer: options.juteMaxBuffer ?? null,
     adminServer: options.adminServer ?? null,
     metricsProvider: null,
+    latencyProbe: options.latencyProbe ?? false,
+    writeProbe: options.writeProbe ?? false,
     prometheus: null,
     backups: [],
     protobuf: options.protobuf ?? { files: [], messages: [] },

@@ -183,6 +183,12 @@ export const metrics = {
   },
   series: {
     probeMs: 'Response to the console’s probes',
+    readProbeMs: 'Read probe',
+    syncProbeMs: 'Sync probe',
+    writeProbeMs: 'Write probe',
+    networkMs: 'Round trip from the console',
+    ownConnections: 'Connections of the console',
+    ownPerSecond: 'Requests of the console',
     readMean: 'Read latency',
     readWorst: 'Read latency, worst interval',
     updateMean: 'Write latency',

@@ -180,6 +180,12 @@ export const metrics: Translation<typeof source> = {
   },
   series: {
     probeMs: '对控制台探测的响应时间',
+    readProbeMs: '读探测',
+    syncProbeMs: 'sync 探测',
+    writeProbeMs: '写探测',
+    networkMs: '与控制台之间的往返时间',
+    ownConnections: '控制台的连接',
+    ownPerSecond: '控制台的请求',
     readMean: '读延迟',
     readWorst: '读延迟，最差间隔',
     updateMean: '写延迟',

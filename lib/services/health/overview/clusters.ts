@@ -13,6 +13,7 @@ import { affectsVerdict, ensembleStatusOf, growthOf, verdictOf } from '@/lib/api
 import { memberName } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
+import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { changeRefusal, currentPermissions } from '@/lib/services/core/access/decide';
 import { currentGrants } from '@/lib/services/core/access/grants';
@@ -124,6 +125,7 @@ export function clusterView(settings: ClusterSettings, viewer = currentViewer(se
     refusesChanges: changeRefusal(settings) ?? (mayChange(settings.id) ? null : 'noRight'),
     grants: currentGrants(settings.id),
     requireReason: settings.requireReason,
+    probes: probeModeOf(settings),
     approvalPaths: currentApprovalPaths(settings.id),
     bundled: settings.bundled,
     members: settings.members.map(memberName),

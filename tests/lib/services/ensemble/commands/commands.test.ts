@@ -55,6 +55,8 @@ beforeEach(async () => {
       juteMaxBuffer: null,
       adminServer: null,
       metricsProvider: null,
+      latencyProbe: false,
+      writeProbe: false,
       prometheus: null,
       backups: [],
       protobuf: { files: [], messages: [] },
