@@ -1,5 +1,3 @@
-import path from 'node:path';
-import { pathToFileURL } from 'node:url';
 import type { Browser, Locator } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -9,15 +7,15 @@ import { pagePaths } from '@/lib/queries/paths';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { MixedEnsemble } from '../support/ensemble-members';
-import { root } from '../support/member';
 import { createChildren } from '../support/other-client';
 import { rememberHour } from '../support/past';
+import { createSlowDisk, type SlowDisk } from '../support/slow-disk';
 import { bundledCluster, pageUrl, problemsOn } from './pages';
 
 // Stages incidents on real members (ours and Apache's) while a client writes. The overview must name the cause.
 const slowId = 1;
-const slowDisk = pathToFileURL(path.join(root, 'tests/support/slow-disk.mjs')).href;
 
+let slowDisk: SlowDisk;
 let ensemble: MixedEnsemble;
 let console: RunningConsole;
 let cluster: string;
@@ -31,10 +29,13 @@ async function writeOn(): Promise<void> {
 }
 
 beforeAll(async () => {
+  slowDisk = await createSlowDisk();
+  await slowDisk.setDelay(700);
+  const onSlowDisk = ['env', ...Object.entries(slowDisk.env).map(([name, value]) => `${name}=${value}`)];
   ensemble = await MixedEnsemble.start({
     kinds: ['zoodeck', 'apache', 'apache'],
     isSteady: true,
-    wrap: (id) => (id === slowId ? ['env', `NODE_OPTIONS=--import=${slowDisk}`, 'SLOW_DISK_MS=700'] : []),
+    wrap: (id) => (id === slowId ? onSlowDisk : []),
   });
   client = ensemble.client([2, 3]);
   await client.create('/busy', null, openAcl, 'persistent');
@@ -51,6 +52,7 @@ afterAll(async () => {
   await closePages();
   await console?.stop();
   await ensemble?.stop();
+  await slowDisk?.remove();
 });
 
 const expand = (problem: Locator) =>

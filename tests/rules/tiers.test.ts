@@ -94,5 +94,5 @@ test('a file has exactly the prerequisites of the test modules that it imports',
   const namesOf = (file: string) => needsOf(`tests/${file}.test.ts`).map(({ name }) => name);
   expect(namesOf('e2e/tree')).toEqual(['ps and nc', 'Apache ZooKeeper', 'Chromium']);
   expect(namesOf('interop/ldap')).toEqual(['ps and nc', 'an LDAP server']);
-  expect(namesOf('interop/read-only')).toContain('newer releases');
+  expect(namesOf('interop/read-only')).toContain('other releases');
 });

@@ -33,7 +33,7 @@ export const needs = [
     },
   },
   {
-    name: 'newer releases',
+    name: 'other releases',
     sign: /'apache 3\.\d+'|curatorClassPath|releaseFolder/,
     debian: { maven: '/usr/bin/mvn', 'python3-pip': python('pip') },
     releases: true,
@@ -232,6 +232,6 @@ export function reportMissing(wanted, print) {
   if (commands.length > 0) print('\nOn Debian 12, --install runs these commands if you are root:');
   for (const command of commands) print(`  ${command.join(' ')}`);
   if (unmet.some((need) => need.releases) && !hasReleases())
-    print('\nFor any user, --install downloads the newer releases into ~/.cache/zoodeck-tests.');
+    print('\nFor any user, --install downloads the other releases into ~/.cache/zoodeck-tests.');
   return unmet;
 }

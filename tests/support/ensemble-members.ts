@@ -4,7 +4,7 @@ import path from 'node:path';
 import { ZooKeeperClient } from '@/lib/client/client';
 import { startChild, type Child } from './child';
 import { fourLetter } from './four-letter';
-import { apacheCommand, root, zooCfg, type ServerKind } from './member';
+import { apacheCommand, root, unrestricted, zooCfg, type ServerKind } from './member';
 import { freePorts } from './ports';
 import { removeDir, tempDir } from './temp';
 import { until } from './wait';
@@ -36,8 +36,10 @@ export interface EnsembleOptions {
    * connected.
    */
   readonly isSteady?: boolean;
-  /** Same as the option of a single member (member.ts). */
+  /** These three are the same as the options of a single member (member.ts). */
   readonly heapMb?: number;
+  readonly isStock?: boolean;
+  readonly env?: Readonly<Record<string, string>>;
   /** -D flags for both kinds. */
   readonly properties?: readonly string[];
   /** Creates the data folders here instead of in a new temporary folder, and keeps them. */
@@ -134,7 +136,9 @@ export class EnsembleMember {
             release: this.kind,
           })),
     ];
-    return startChild(program!, args, { env: { SERVER_JVMFLAGS: properties.join(' ') } });
+    return startChild(program!, args, {
+      env: { ...this.options.env, SERVER_JVMFLAGS: properties.join(' ') },
+    });
   }
 
   /** kill -9. */
@@ -265,8 +269,7 @@ export class MixedEnsemble {
         syncLimit: options.isSteady === true ? 60 : 6,
         dataDir,
         ...(options.clientPortInLine ? {} : { clientPort: port, clientPortAddress: hostOf(id) }),
-        maxClientCnxns: 0,
-        '4lw.commands.whitelist': '*',
+        ...(options.isStock ? {} : unrestricted),
         'admin.enableServer': false,
         ...(options.observers?.includes(id) ? { peerType: 'observer' } : {}),
         ...options.config,

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { freePorts } from './ports';
-import { startMember, type Member, type MemberOptions } from './member';
+import { startMember, type Member, type MemberOptions, type ServerKind } from './member';
 import { removeDir, tempDir } from './temp';
 
 /** An Apache 3.8.0 ensemble on loopback, like those that the console manages in production. */
@@ -12,7 +12,9 @@ export interface Ensemble {
   stop(): Promise<void>;
 }
 
-interface ApacheEnsembleOptions extends Pick<MemberOptions, 'flags' | 'heapMb'> {
+interface ApacheEnsembleOptions extends Pick<MemberOptions, 'flags' | 'heapMb' | 'isStock' | 'env'> {
+  /** Another release than the usual one. */
+  readonly release?: Exclude<ServerKind, 'zoodeck'>;
   /** The `server.N` lines end with the client address, so that clients can discover the members. */
   readonly listsClientPorts?: boolean;
 }
@@ -20,7 +22,7 @@ interface ApacheEnsembleOptions extends Pick<MemberOptions, 'flags' | 'heapMb'> 
 /** Starts `size` members together, since none serves before a majority is up. */
 export async function startApacheEnsemble(
   size: number,
-  { listsClientPorts = false, ...options }: ApacheEnsembleOptions = {},
+  { release = 'apache', listsClientPorts = false, ...options }: ApacheEnsembleOptions = {},
 ): Promise<Ensemble> {
   const home = await tempDir('ensemble');
   const ports = await freePorts(size * 3);
@@ -37,7 +39,7 @@ export async function startApacheEnsemble(
     await writeFile(path.join(dataDir, 'myid'), `${index + 1}\n`);
     const config = { initLimit: 10, syncLimit: 5, ...servers };
     const port = ports[index * 3]!;
-    return startMember('apache', { config, dataDir, port, ...options });
+    return startMember(release, { config, dataDir, port, ...options });
   });
   const settled = await Promise.allSettled(starting);
   const members = settled.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));

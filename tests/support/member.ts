@@ -20,7 +20,9 @@ export const memberKinds: readonly MemberKind[] = ['apache', 'zoodeck'];
  * Debian's 3.8.0.
  */
 export const apacheReleases = ['apache 3.9', 'apache 3.8', 'apache 3.8.0'] as const;
-type Release = (typeof apacheReleases)[number];
+/** Releases that Apache no longer maintains. They lack many features, so a test names them one by one. */
+type OldRelease = 'apache 3.5' | 'apache 3.4';
+type Release = (typeof apacheReleases)[number] | OldRelease;
 export type ServerKind = MemberKind | Release;
 
 export interface MemberOptions {
@@ -35,6 +37,13 @@ export interface MemberOptions {
   readonly admin?: boolean;
   /** The heap of Apache's JVM in MiB (default 512). If set, the JVM also chooses its own garbage collector and compilers. */
   readonly heapMb?: number;
+  /**
+   * Keeps the release's own list of four-letter words and its limit of connections. Since 3.5, that allows only `srvr`.
+   * The AdminServer stays off without `admin`, because its stock port is fixed.
+   */
+  readonly isStock?: boolean;
+  /** Added to the environment of its process, for example that of a slow disk (slow-disk.ts). */
+  readonly env?: Readonly<Record<string, string>>;
   /** How long it may take until it serves. */
   readonly readyMs?: number;
 }
@@ -72,6 +81,8 @@ const named = debian(
 const archivesOf: Readonly<Record<Release, () => readonly string[]>> = {
   'apache 3.9': () => [`${releaseFolder('zookeeper-3.9')}/*`, `${releaseFolder('netty')}/*`, ...named],
   'apache 3.8': () => [`${releaseFolder('zookeeper-3.8')}/*`, `${releaseFolder('netty')}/*`, ...named],
+  'apache 3.5': () => [`${releaseFolder('zookeeper-3.5')}/*`, `${releaseFolder('netty')}/*`, ...named],
+  'apache 3.4': () => [`${releaseFolder('zookeeper-3.4')}/*`],
   'apache 3.8.0': () => debian('zookeeper netty-codec netty-resolver'),
 };
 
@@ -141,13 +152,14 @@ function launch(kind: ServerKind, configFile: string, options: MemberOptions): C
     const flags = options.flags ?? [];
     const isProperty = (flag: string): boolean => flag.startsWith('-D');
     const env = {
+      ...options.env,
       NODE_OPTIONS: flags.filter((flag) => !isProperty(flag)).join(' '),
       SERVER_JVMFLAGS: flags.filter(isProperty).join(' '),
     };
     return startChild(path.join(root, 'server/bin/zkServer'), ['start-foreground', configFile], { env });
   }
   const [program, ...args] = apacheCommand(configFile, { ...options, release: kind });
-  return startChild(program, args);
+  return startChild(program, args, { env: options.env });
 }
 
 /** Waits until the member answers `srvr` with a mode. If the member exits instead, fails with its output. */
@@ -169,6 +181,9 @@ async function untilServing(child: Child, port: number, timeoutMs: number): Prom
     });
 }
 
+/** The zoo.cfg lines that members have unless they are stock. */
+export const unrestricted = { maxClientCnxns: 0, '4lw.commands.whitelist': '*' };
+
 /** zoo.cfg text: defaults first, then the options' own lines in their order. */
 export function zooCfg(lines: Readonly<Record<string, string | number | boolean>>): string {
   return Object.entries(lines)
@@ -189,8 +204,7 @@ export async function startMember(kind: ServerKind, options: MemberOptions = {})
     dataDir,
     clientPort: port,
     clientPortAddress: '127.0.0.1',
-    maxClientCnxns: 0,
-    '4lw.commands.whitelist': '*',
+    ...(options.isStock ? {} : unrestricted),
     'admin.enableServer': options.admin ?? false,
     ...(options.admin ? { 'admin.serverAddress': '127.0.0.1', 'admin.serverPort': adminPort! } : {}),
     ...options.config,

@@ -13,11 +13,13 @@ import { pathToFileURL } from 'node:url';
 export const releases = {
   'ZooKeeper 3.9': '3.9.7',
   'ZooKeeper 3.8': '3.8.7',
+  'ZooKeeper 3.5': '3.5.10',
+  'ZooKeeper 3.4': '3.4.10',
   Curator: '5.9.0',
   kazoo: '2.11.0',
 };
 
-/** Both servers run with the netty of the newer one; the other libraries are Debian's. */
+/** The servers run with the netty of the newest one; the other libraries are Debian's. */
 const netty = '4.1.138.Final';
 const nettyParts = [
   ...['buffer', 'codec', 'common', 'handler', 'resolver', 'transport'],
@@ -31,6 +33,9 @@ const server = (version) =>
 const archives = {
   'zookeeper-3.9': server(releases['ZooKeeper 3.9']),
   'zookeeper-3.8': server(releases['ZooKeeper 3.8']),
+  'zookeeper-3.5': server(releases['ZooKeeper 3.5']),
+  // Jute has had its own archive since 3.5.
+  'zookeeper-3.4': [`org.apache.zookeeper:zookeeper:${releases['ZooKeeper 3.4']}`],
   curator: ['client', 'framework', 'recipes'].map(
     (part) => `org.apache.curator:curator-${part}:${releases.Curator}`,
   ),
