@@ -60,4 +60,9 @@ export const metricsMigrations: readonly string[] = [
    ) WITHOUT ROWID;`,
   // The last known zxids, ids and folders of the members, for a recovery.
   'CREATE TABLE recoveryStates (cluster TEXT PRIMARY KEY, state TEXT NOT NULL);',
+  // The busiest clients or top-level znodes of each period.
+  `CREATE TABLE loadPeriods (
+     cluster TEXT NOT NULL, kind TEXT NOT NULL, ended INTEGER NOT NULL, began INTEGER NOT NULL, summary TEXT NOT NULL,
+     PRIMARY KEY (cluster, kind, ended)
+   );`,
 ];
