@@ -101,8 +101,14 @@ export const metricsResponse = z.object({
     .object({
       name: z.string(),
       kind: keyKind,
-      /** The time of its oldest value, or null if there is none. The history is in memory, and at most 6 hours long. */
+      /** The time of its oldest value, or null if there is none. */
       since: epochMs.nullable(),
+      isStored: z
+        .boolean()
+        .optional()
+        .describe(
+          'A requested key is stored for 7 days if there is room. Otherwise memory has up to 6 hours.',
+        ),
       /** Not evenly spaced. */
       times: z.array(epochMs),
       /** `rates` has the increase per second since the previous time. */

@@ -65,4 +65,12 @@ export const metricsMigrations: readonly string[] = [
      cluster TEXT NOT NULL, kind TEXT NOT NULL, ended INTEGER NOT NULL, began INTEGER NOT NULL, summary TEXT NOT NULL,
      PRIMARY KEY (cluster, kind, ended)
    );`,
+  // The mntr keys that users chart, and their values. `chart` is an id of `chartedKeys`.
+  `CREATE TABLE chartedKeys (
+     id INTEGER PRIMARY KEY AUTOINCREMENT, cluster TEXT NOT NULL, name TEXT NOT NULL, viewed INTEGER NOT NULL,
+     UNIQUE (cluster, name)
+   );
+   CREATE TABLE keyPoints (
+     chart INTEGER NOT NULL, at INTEGER NOT NULL, readings TEXT NOT NULL, PRIMARY KEY (chart, at)
+   ) WITHOUT ROWID;`,
 ];

@@ -1,12 +1,12 @@
 import { minuteMs } from '@/lib/base/duration';
 import { numberOf } from '@/lib/services/core/command-output/state';
 import type { Monitor } from '@/lib/services/core/probes/monitors';
-import { kindOfKey, namesZnode } from './key-kinds';
-import { isRestart } from './restarts';
+import { namesZnode } from './key-kinds';
+import type { KeyPoint } from './key-series';
 
 /**
  * Keeps every numeric mntr key of one cluster in memory: one round per minute, and every round while someone charts a
- * key. Several hundred keys per member would multiply the size of the database, and some of them name znodes.
+ * key. Several hundred keys per member would multiply the size of the database, so it has only those that are charted.
  */
 
 /** Together they stay within `pointsMax`, so a chart shows every round. */
@@ -45,23 +45,8 @@ export interface KeyReading {
   readonly values: ArrayLike<number | undefined>;
 }
 
-export interface KeySeries {
-  readonly times: number[];
-  readonly members: { name: string; values: (number | null)[]; rates: (number | null)[] }[];
-}
-
-function valueOf(row: Row | undefined, key: string): number | null {
-  return row?.values[row.layout.indexes.get(key) ?? -1] ?? null;
-}
-
-/** Null across a restart, a reset or a gap. */
-function rateOf(before: Row | undefined, after: Row | undefined, key: string): number | null {
-  const [start, end] = [valueOf(before, key), valueOf(after, key)];
-  if (before === undefined || after === undefined || start === null || end === null) return null;
-  const elapsedMs = after.countedAt - before.countedAt;
-  if (elapsedMs <= 0 || end < start) return null;
-  if (isRestart(valueOf(before, 'uptime') ?? 0, valueOf(after, 'uptime') ?? Infinity, elapsedMs)) return null;
-  return ((end - start) * 1_000) / elapsedMs;
+function valueOf(row: Row, key: string): number | null {
+  return row.values[row.layout.indexes.get(key) ?? -1] ?? null;
 }
 
 function layoutOf(keys: readonly string[], last: Layout | undefined): Layout {
@@ -156,26 +141,15 @@ export class KeyHistory {
     return this.rounds().find(hasKey)?.at ?? null;
   }
 
-  /** Rounds that are more than `gapMs` apart get an empty point between them. A gauge has no rates. */
-  series(key: string, members: readonly string[], from: number, to: number, gapMs: number): KeySeries {
-    const rounds = this.rounds().flatMap((round, index, all): Round[] => {
-      const before = all[index - 1]?.at ?? round.at;
-      return round.at - before > gapMs ? [{ at: before + minuteMs, rows: new Map() }, round] : [round];
-    });
-    const inRange = <Value>(all: Value[]) =>
-      all.filter((_, index) => rounds[index]!.at >= from && rounds[index]!.at <= to);
-    const hasRates = kindOfKey(key) !== 'gauge';
-    return {
-      times: inRange(rounds.map(({ at }) => at)),
-      members: members.map((name) => {
-        const rows = rounds.map((round) => round.rows.get(name));
-        return {
-          name,
-          values: inRange(rows.map((row) => valueOf(row, key))),
-          rates: inRange(rows.map((row, index) => (hasRates ? rateOf(rows[index - 1], row, key) : null))),
-        };
+  /** Returns one key's values in time order. */
+  points(key: string): KeyPoint[] {
+    return this.rounds().map(({ at, rows }) => ({
+      at,
+      readings: [...rows].flatMap(([member, row]): KeyPoint['readings'] => {
+        const value = valueOf(row, key);
+        return value === null ? [] : [[member, value, row.countedAt - at, valueOf(row, 'uptime')]];
       }),
-    };
+    }));
   }
 
   /** Returns all keys of one member, in time order. */

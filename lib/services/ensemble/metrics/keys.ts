@@ -5,14 +5,19 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { latestMonitors } from '@/lib/services/core/probes/monitors';
+import { numberOf } from '@/lib/services/core/command-output/state';
+import { metricsDatabase } from '@/lib/services/core/databases/database';
+import { writeLater } from '@/lib/services/core/databases/write-batch';
+import { latestMonitors, type Monitor } from '@/lib/services/core/probes/monitors';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { KeyHistory } from './key-history';
 import { kindOfKey, namesZnode } from './key-kinds';
+import { keySeries, type KeyPoint } from './key-series';
+import { KeyStore } from './key-store';
 import { gapIntervals } from './series';
 
-/** Serves any mntr key from the history in memory. */
+/** Serves any mntr key from the history in memory, and a charted key's older values from the database. */
 
 /** For all clusters together. Each gets the share of its members. */
 const historyBytesMax = 24 * 1_048_576;
@@ -44,6 +49,29 @@ function shareOf(cluster: ClusterSettings): number {
   return (historyBytesMax * cluster.members.length) / Math.max(all, cluster.members.length);
 }
 
+type Monitors = readonly (readonly [member: string, monitor: Monitor])[];
+
+const storedMinutes = perCluster('stored key minutes', (_cluster: ClusterSettings) => ({ last: -1 }));
+
+/** Stores the charted keys once a minute. The replies of a cluster without any are not parsed. */
+function storeKeys(cluster: ClusterSettings, at: number, monitors: () => Monitors): void {
+  const minute = Math.floor(at / minuteMs);
+  if (storedMinutes(cluster).last === minute) return;
+  storedMinutes(cluster).last = minute;
+  const db = metricsDatabase();
+  const store = new KeyStore(db);
+  const keys = store.keys(cluster.id);
+  if (keys.length === 0) return;
+  const replies = monitors().map(([member, monitor]) => [member, monitor.at - at, monitor.read()] as const);
+  for (const { id, name } of keys) {
+    const readings = replies.flatMap(([member, offsetMs, reply]): KeyPoint['readings'] => {
+      const value = numberOf(reply.get(name));
+      return value === null ? [] : [[member, value, offsetMs, numberOf(reply.get('uptime'))]];
+    });
+    writeLater(db, `key ${id} ${minute}`, () => store.add(id, { at, readings }));
+  }
+}
+
 /** Takes the members' newest complete replies. One is older than its reading if the member has stopped answering. */
 export function keepKeys(
   cluster: ClusterSettings,
@@ -51,16 +79,16 @@ export function keepKeys(
   readings: ReadonlyMap<string, ProbeReading>,
 ): void {
   const latest = latestMonitors(cluster);
+  const monitors = () =>
+    [...latest].filter(([member, monitor]) => monitor.at >= (readings.get(member)?.at ?? Infinity));
+  storeKeys(cluster, at, monitors);
   if (!isKeptForAll() && !isViewed(cluster)) {
     kept.forget(cluster.id);
     // `clear` would leave the replies in a discarded table, from which V8 promotes them to its old generation.
     for (const member of latest.keys()) latest.delete(member);
     return;
   }
-  const monitors = [...latest].filter(
-    ([member, monitor]) => monitor.at >= (readings.get(member)?.at ?? Infinity),
-  );
-  kept(cluster).history.add(at, new Map(monitors));
+  kept(cluster).history.add(at, new Map(monitors()));
 }
 
 /** Returns the history for a chart. If it was not being kept, it begins with a new reading. */
@@ -77,9 +105,32 @@ export async function viewKeyHistory(cluster: ClusterSettings): Promise<KeyHisto
   return own.history;
 }
 
+interface KeySources {
+  readonly cluster: string;
+  readonly history: KeyHistory;
+  readonly store: KeyStore;
+  readonly now: number;
+}
+
+/** Returns a key's points, and starts storing it. Memory has the finer ones, so the database adds only older ones. */
+function pointsOf({ cluster, history, store, now }: KeySources, name: string, from: number, to: number) {
+  const recent = history.points(name);
+  const inMemory = { points: recent, since: history.since(name), isStored: false };
+  try {
+    const id = store.view(cluster, name, now, recent);
+    if (id === null) return inMemory;
+    const older = store.points(id, from, Math.min(to, (recent[0]?.at ?? Infinity) - 1));
+    const since = Math.min(store.since(id) ?? Infinity, inMemory.since ?? Infinity);
+    return { points: [...older, ...recent], since: since === Infinity ? null : since, isStored: true };
+  } catch {
+    // The regular writes report a full disk. The chart says that it is not stored.
+    return inMemory;
+  }
+}
+
 /** A key that names a znode needs `readsAll`. Without it, the reply equals that for a key that does not exist. */
 export function readKeys(
-  history: KeyHistory,
+  sources: KeySources,
   { key, keys }: Pick<ChartsQuery, 'key' | 'keys'>,
   { from, to, members, sampleEveryMs }: Pick<MetricsResponse, 'from' | 'to' | 'members' | 'sampleEveryMs'>,
   readsAll: boolean,
@@ -87,15 +138,17 @@ export function readKeys(
   const isVisible = (name: string) => readsAll || !namesZnode(name);
   const reply: Pick<MetricsResponse, 'key' | 'keys'> = {};
   if (keys === 'true')
-    reply.keys = history
+    reply.keys = sources.history
       .keys()
       .filter(isVisible)
       .map((name) => ({ name: prefix + name, kind: kindOfKey(name) }));
   if (key === undefined) return reply;
   const name = key.startsWith(prefix) ? key.slice(prefix.length) : key;
-  const since = isVisible(name) ? history.since(name) : null;
-  const names = members.map((member) => member.name);
   const gapMs = Math.max(minuteMs, sampleEveryMs) * gapIntervals;
-  const series = history.series(name, names, Math.max(from, since ?? Infinity), to, gapMs);
-  return { ...reply, key: { name: prefix + name, kind: kindOfKey(name), since, ...series } };
+  const { points, since, isStored } = isVisible(name)
+    ? pointsOf(sources, name, from - gapMs, to)
+    : { points: [], since: null, isStored: false };
+  const names = members.map((member) => member.name);
+  const series = keySeries(name, points, names, { from: Math.max(from, since ?? Infinity), to, gapMs });
+  return { ...reply, key: { name: prefix + name, kind: kindOfKey(name), since, isStored, ...series } };
 }

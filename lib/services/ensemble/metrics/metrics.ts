@@ -14,6 +14,7 @@ import { minuteMs } from '@/lib/base/duration';
 import { folderSeriesOf } from './folder-series';
 import { FolderStore, readingGapMs } from '../folders/folder-store';
 import { folderStates } from '../folders/folder-watch';
+import { KeyStore } from './key-store';
 import { readKeys, viewKeyHistory } from './keys';
 import { PrometheusHistoryError, prometheusHistory } from './prometheus-history';
 import { coarseKeptMs, coarseMs, minutesKeptMs, SampleStore, samplesKeptMs } from './sample-store';
@@ -193,5 +194,6 @@ export async function metrics(cluster: ClusterSettings, query: ChartsQuery): Pro
   const history = await viewKeyHistory(cluster);
   const now = clock.now();
   const readsAll = currentPermissions(cluster.id).hasAll('read');
-  return { ...shared, ...readKeys(history, query, { ...shared, ...windowOf(query, now) }, readsAll) };
+  const sources = { cluster: cluster.id, history, store: new KeyStore(metricsDatabase()), now };
+  return { ...shared, ...readKeys(sources, query, { ...shared, ...windowOf(query, now) }, readsAll) };
 }

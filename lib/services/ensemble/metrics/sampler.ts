@@ -18,6 +18,7 @@ import { flushWrites } from '@/lib/services/core/databases/write-batch';
 import { minuteMs } from '@/lib/base/duration';
 import { FolderStore } from '../folders/folder-store';
 import { sampleOf } from './fields';
+import { KeyStore } from './key-store';
 import { keepKeys } from './keys';
 import { SampleStore } from './sample-store';
 
@@ -169,6 +170,7 @@ const runningSampler = singleton('sampler', () => {
     new EventStore(db),
     new TermStore(db),
     new FolderStore(db),
+    new KeyStore(db),
   ]);
   const members = settings.clusters.flatMap((cluster) => cluster.members);
   log.info(

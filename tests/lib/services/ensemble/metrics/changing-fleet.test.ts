@@ -5,6 +5,7 @@ import { setConfiguredSettings } from '@/lib/config/live-settings';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { viewKeyHistory } from '@/lib/services/ensemble/metrics/keys';
+import { metrics } from '@/lib/services/ensemble/metrics/metrics';
 import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
 import { sampledAt, startSampler } from '@/lib/services/ensemble/metrics/sampler';
 import { cluster, startServices } from '../../../../support/console-host';
@@ -65,4 +66,30 @@ test('a large fleet stores all mntr keys of a cluster once its charts are first 
   const viewedAt = clock.now();
   const history = await viewKeyHistory(consoleHost().settings.clusters[0]!);
   expect(history.since('znode_count')).toBeGreaterThanOrEqual(viewedAt);
+});
+
+test('a large fleet stores a charted key while nobody views it, and its values follow the ensemble', async () => {
+  const many = cluster(
+    'many',
+    Array.from({ length: 200 }, () => 1),
+  );
+  const configure = (id: string, port: number) =>
+    change({ sampleEveryMs: 1_800_000, clusters: [cluster(id, [port]), many] });
+  const chart = async () => {
+    const query = { range: '6h', series: '', key: 'zk_znode_count' } as const;
+    const { key } = await metrics(consoleHost().settings.clusters[0]!, query);
+    return key!.members[0]!.values.filter((value) => value !== null);
+  };
+  startSampler();
+  await configure('c', one.member.port);
+  await clock.advance(1);
+  await chart();
+  // Memory drops the history an hour after the view.
+  await clock.advance(4 * 1_800_000);
+  await configure('c', other.member.port);
+  expect(new Set(await chart())).toEqual(new Set([222]));
+  await configure('renamed', one.member.port);
+  const values = await chart();
+  expect(new Set(values)).toEqual(new Set([111]));
+  expect(values.length).toBeGreaterThanOrEqual(5);
 });

@@ -8,8 +8,11 @@ import {
   withDefaultNames,
   withoutAliases,
 } from '@/lib/services/core/command-output/monitor-keys';
+import { openDatabase } from '@/lib/services/core/databases/database';
 import { KeyHistory } from '@/lib/services/ensemble/metrics/key-history';
 import { kindOfKey } from '@/lib/services/ensemble/metrics/key-kinds';
+import { keySeries } from '@/lib/services/ensemble/metrics/key-series';
+import { KeyStore } from '@/lib/services/ensemble/metrics/key-store';
 import { readKeys } from '@/lib/services/ensemble/metrics/keys';
 import { counterNames } from '@/server/metrics/registry';
 
@@ -27,7 +30,7 @@ function add(history: KeyHistory, at: number, values?: Readonly<Record<string, n
 }
 
 function seriesOf(history: KeyHistory, key: string) {
-  const { times, members } = history.series(key, ['zk1'], 0, Infinity, gapMs);
+  const { times, members } = keySeries(key, history.points(key), ['zk1'], { from: 0, to: Infinity, gapMs });
   return { times, ...members[0]! };
 }
 
@@ -116,7 +119,7 @@ describe('the history', () => {
       history.noteView(at);
       add(history, at, { learners: 2 });
     }
-    expect(seriesOf(history, 'learners').times.length).toBeLessThanOrEqual(pointsMax);
+    expect(history.points('learners').length).toBeLessThanOrEqual(pointsMax);
   });
 
   test('an endless stream of per-znode keys shortens the history but displaces no other key', () => {
@@ -150,12 +153,18 @@ test('a caller with partial permissions gets the same response for per-znode and
     members: [{ name: 'zk1', series: {} }],
     sampleEveryMs: 10_000,
   };
-  const read = (values: readonly [string, string][], readsAll: boolean) => {
+  const store = new KeyStore(openDatabase(':memory:'));
+  const read = (values: readonly [string, string][], readsAll: boolean, cluster = 'main') => {
     const history = new KeyHistory(() => plenty);
     add(history, start, Object.fromEntries(values));
-    return readKeys(history, { key, keys: 'true' }, view, readsAll);
+    return readKeys({ cluster, history, store, now: start }, { key, keys: 'true' }, view, readsAll);
   };
-  expect(read([...apache], true).key).toMatchObject({ since: start, members: [{ values: [4237] }] });
+  expect(read([...apache], true).key).toMatchObject({
+    since: start,
+    isStored: true,
+    members: [{ values: [4237] }],
+  });
   const withoutZnodes = [...apache].filter(([name]) => !name.endsWith('_per_namespace'));
-  expect(read([...apache], false)).toEqual(read(withoutZnodes, true));
+  expect(read([...apache], false)).toEqual(read(withoutZnodes, true, 'other'));
+  expect(store.keys('other')).toEqual([]);
 });
