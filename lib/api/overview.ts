@@ -193,6 +193,8 @@ export type LeaderTerm = z.infer<typeof leaderTerm>;
 /** The load that the console currently puts on this cluster. */
 export const ownCost = z.object({
   sessions: z.int(),
+  /** The sessions of the latency probe, which `sessions` leaves out. */
+  probeSessions: z.int().optional(),
   watches: z.int(),
   browsers: z.int(),
   probesPerMinute: z.number(),

@@ -54,6 +54,7 @@ export function problemFigures(problem: Problem, locale: string, as: 'page' | 'p
     readOnly: 'no',
     earlier: 'no',
     leads: 'no',
+    timed: 'write',
     start: 'start',
     ...words,
     finding: words?.[isChinese ? 'zh' : 'en'] ?? '',

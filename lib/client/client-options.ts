@@ -30,6 +30,8 @@ export interface ClientOptions extends Dialling {
   readonly versionOf?: VersionOf;
   /** Called for each request, in the caller's async context. */
   readonly onRequest?: () => void;
+  /** Called with the member (`host:port`) and the number of requests that were sent to it, including pings. */
+  readonly onSent?: (member: string, count: number) => void;
   /** Called with each Stat that is read. `listBytes` is the size of the child list in the same reply, or null. */
   readonly onStat?: (path: string, stat: Stat, listBytes: number | null) => void;
   /** Called for each znode that this client has no permission to read. */

@@ -60,7 +60,10 @@ export class Connection extends PackageConnection {
   /** The client closed the connection. */
   private isDropped = false;
   private readonly pulse = new Pulse(
-    (frame) => this.socket?.write(frame),
+    (frame) => {
+      this.noteSent(1);
+      this.socket?.write(frame);
+    },
     (silentMs) => this.drop(`${this.member} was silent for ${silentMs} ms`),
   );
   /** Functions that cancel the pending timers. */
@@ -103,6 +106,10 @@ export class Connection extends PackageConnection {
 
   protected ping(): void {
     this.pulse.ping();
+  }
+
+  protected noteSent(count: number): void {
+    this.settings.onSent(this.member ?? '', count);
   }
 
   private setStatus(change: Partial<Omit<SessionStatus, 'since'>>): void {
@@ -271,7 +278,7 @@ export class Connection extends PackageConnection {
   /** Called when a request times out. If nothing has arrived since it was sent, the member is considered hung. */
   suspect(sentAt: number): void {
     if (this.attached && this.pulse.receivedAt < sentAt) {
-      this.drop(`${this.member} has not answered for ${Date.now() - this.pulse.receivedAt} ms`);
+      this.drop(`${this.member} has not answered for ${this.pulse.silentMs} ms`);
     }
   }
 
@@ -280,7 +287,7 @@ export class Connection extends PackageConnection {
   override onSocketData(chunk: Buffer): void {
     // A process that was paused must learn that its lease ran out before it handles the buffered messages.
     if (this.attached && this.lease.leftMs === 0) this.emit('overdue');
-    this.pulse.receivedAt = Date.now();
+    this.pulse.noteReceived();
     if (this.isSilent) this.rounds.resetSilent();
     this.isSilent = false;
     this.incoming.push(chunk);

@@ -40,6 +40,7 @@ export abstract class PackageConnection extends ConnectionManager {
 
   abstract get attached(): boolean;
   protected abstract ping(): void;
+  protected abstract noteSent(count: number): void;
 
   get isKeeper(): boolean {
     return this.capabilities.isKeeper(this.member ?? '');
@@ -55,7 +56,9 @@ export abstract class PackageConnection extends ConnectionManager {
     const { queue } = this.packetQueue;
     if (!this.attached) return super.onPacketQueueReadable();
     const held = queue.splice(this.trials.sendable(queue, this.pendingQueue.length));
+    const sendable = queue.length;
     super.onPacketQueueReadable();
+    if (queue.length < sendable) this.noteSent(sendable - queue.length);
     for (const packet of held) queue.push(packet);
   }
 

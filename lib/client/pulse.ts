@@ -43,6 +43,19 @@ export class Pulse {
     this.send(frameOf(xids.ping, ops.ping.code, null));
   }
 
+  noteReceived(): void {
+    this.receivedAt = Date.now();
+  }
+
+  get silentMs(): number {
+    return Date.now() - this.receivedAt;
+  }
+
+  /** Postpones the next ping, because another request has been sent. */
+  noteSent(): void {
+    this.sentAt = Date.now();
+  }
+
   get allAnswered(): boolean {
     return this.pingsSentAt.length === 0;
   }

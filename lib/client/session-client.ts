@@ -103,6 +103,7 @@ export class SessionClient extends PackageClientClass {
         readOnly: options.readOnly ?? false,
         report: this.report,
         capabilities: this.capabilities,
+        onSent: options.onSent ?? (() => undefined),
         watchFrames: (member, zxid) => this.watchFrames(member, zxid),
       },
       this.onConnectionManagerState.bind(this),

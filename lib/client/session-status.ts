@@ -20,6 +20,7 @@ export interface ConnectionOptions {
   /** Receives the errors of callbacks and watchers. */
   readonly report: FaultReport;
   readonly capabilities: Capabilities;
+  readonly onSent: (member: string, count: number) => void;
   /** Returns the frames that restore the watches on a new connection, given the last zxid seen. */
   readonly watchFrames: (member: string, lastZxid: bigint) => Buffer[];
 }

@@ -111,6 +111,7 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
       ['ZOODECK_HOST', env.ZOODECK_HOST],
       ['', file?.content.host],
     ]) ?? defaults.host;
+  const probes = probesOf(inputs, collect);
   const publicUrl = file?.content.publicUrl === undefined ? null : new URL(file.content.publicUrl);
   const settings: ConsoleSettings = {
     host: host.replace(/^\[|\]$/g, ''),
@@ -160,10 +161,10 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
       return target === null ? [] : [target];
     }),
     clusters: [
-      ...(withServer ? [bundledCluster(plan, protobufOf(undefined, inputs))] : []),
+      ...(withServer ? [{ ...bundledCluster(plan, protobufOf(undefined, inputs)), ...probes }] : []),
       ...(chosenConnect === undefined
         ? []
-        : [connectedCluster(chosenConnect, protobufOf(undefined, inputs))]),
+        : [{ ...connectedCluster(chosenConnect, protobufOf(undefined, inputs)), ...probes }]),
       ...(file?.content.clusters ?? []).map((entry, index) => clusterOf(entry, index, inputs, collect)),
     ],
   };
@@ -201,6 +202,16 @@ function trustedProxiesOf({ env, file }: ConfigInputs, collect: ConfigIssueColle
     ['ZOODECK_TRUSTED_PROXIES', listOf(env.ZOODECK_TRUSTED_PROXIES)],
   ]);
   return [...(file?.content.trustedProxies ?? []), ...(named ?? [])];
+}
+
+/** The bundled ensemble and `--connect` have no entry in the file that could hold these settings. */
+function probesOf({ env }: ConfigInputs, collect: ConfigIssueCollector): Partial<ClusterSettings> {
+  const latencyProbe = collect.pick(textSwitch, [['ZOODECK_LATENCY_PROBE', env.ZOODECK_LATENCY_PROBE]]);
+  const writeProbe = collect.pick(textSwitch, [['ZOODECK_WRITE_PROBE', env.ZOODECK_WRITE_PROBE]]);
+  return {
+    ...(latencyProbe !== undefined && { latencyProbe }),
+    ...(writeProbe !== undefined && { writeProbe }),
+  };
 }
 
 function planOf({ options, env }: ConfigInputs, collect: ConfigIssueCollector): BundledPlan {

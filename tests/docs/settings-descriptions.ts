@@ -354,6 +354,8 @@ export const startOptions: readonly (readonly [string | null, string | null, str
   [null, 'ZOODECK_ALLOWED_HOSTS', 'Adds to `allowedHosts`; separate the names with commas.'],
   [null, 'ZOODECK_TRUSTED_PROXIES', 'Adds to `trustedProxies`; separate the addresses with commas.'],
   [null, 'ZOODECK_REVERSE_DNS', 'Overrides `reverseDns`: `1` or `0`.'],
+  [null, 'ZOODECK_LATENCY_PROBE', '`latencyProbe` for the bundled ensemble and `--connect`: `1` or `0`.'],
+  [null, 'ZOODECK_WRITE_PROBE', '`writeProbe` for the bundled ensemble and `--connect`: `1` or `0`.'],
   [null, 'ZOODECK_SAMPLE_SECONDS', 'Overrides `sampleEverySeconds`.'],
   [null, 'ZOODECK_LOG_LEVEL', '`debug`, `info` (the default), `warn` or `error`.'],
   [

@@ -41,6 +41,7 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
     answerLimit: 1_048_576,
     settings: { members: [], rows: [], since: known.now },
     folders: [],
+    probes: [],
     host: { load: 0.4, cores: 2, loopMs: 1 },
     clients: {
       snapshots: [],

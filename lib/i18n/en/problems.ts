@@ -65,7 +65,8 @@ export const problems = {
       'The network to {member} is slow: each response takes {value}{compared, select, yes { (other members: {against})} other {}}',
     hangs:
       'Requests may be delayed: {member} takes {value} to respond{leads, select, yes {, and it is the leader} other {}}',
-    slowWrites: 'Writes are slow: they take {value} on {member}',
+    slowWrites:
+      'Writes are slow: {timed, select, sync {a sync waits {value} for them} other {they take {value}}} on {member}',
     slowReads: 'Reads are slow: they take {value} on {member}',
     notJoined:
       '{member} {after, select, start {restarted {value} ago and has not joined the other members} other {is running but has not joined the other members}}',

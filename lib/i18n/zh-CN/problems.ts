@@ -62,7 +62,8 @@ export const problems: Translation<typeof source> = {
     slowNetwork:
       '到 {member} 的网络很慢：每次应答需要 {value}{compared, select, yes {（其他成员为 {against}）} other {}}',
     hangs: '请求可能延迟：{member} 的响应耗时 {value}{leads, select, yes {，且它是 Leader} other {}}',
-    slowWrites: '写入缓慢：{member} 每次写入需要 {value}',
+    slowWrites:
+      '写入缓慢：{member} {timed, select, sync {上的 sync 需等待写入 {value}} other {每次写入需要 {value}}}',
     slowReads: '读取缓慢：{member} 每次读取需要 {value}',
     notJoined:
       '{member} {after, select, start {在 {value}前重启，此后一直没有加入其他成员} other {正在运行，但没有加入其他成员}}',

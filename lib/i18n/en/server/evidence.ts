@@ -38,6 +38,8 @@ export const evidence = {
     connectionLimit: '{member} allows {limit, number} connections from each host (maxClientCnxns)',
     probeTimes:
       'The last {count, plural, one {probe} other {# probes}} of {member} took from {fastest, number} to {slowest, number} ms',
+    probeLatency:
+      'The console’s last {count, number} {what, select, sync {syncs} other {write probes}} on {member} took a median of {ms, number} ms, without the network’s round trip',
     meanTime:
       '{member} needed {ms, number} ms on average for {count, number} {what, select, fsync {log writes} update {writes} other {reads}}',
     rate: '{member} {what, select, bytes {sends {count, number} bytes} other {opens {count, number} short sessions}} a second',

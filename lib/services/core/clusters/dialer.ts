@@ -1,4 +1,5 @@
 import 'server-only';
+import { memberName } from '@/lib/base/connection-string';
 import { systemAuthorities } from '@/lib/client/authorities';
 import { type Dialer, dialerOver, type Way } from '@/lib/client/dialer';
 import type { ConnectionTls } from '@/lib/client/tls';
@@ -8,6 +9,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { Tunnels } from '@/lib/connect/tunnel/tunnels';
 import { allowedDirectly, allowedThrough } from './allowed-hosts';
 import { noteCertificate } from './certificates';
+import { ownTraffic } from './own-traffic';
 import { snapshotTransport } from './snapshot-transport';
 
 /**
@@ -44,11 +46,11 @@ export function tlsOf({ tls }: ClusterSettings): ConnectionTls | null {
 
 /** Each connection uses the current settings, so a rotated certificate applies without closing the session. */
 export const clusterDialer = (cluster: ClusterSettings): Dialer => ({
-  connect: (target, how) =>
-    dialerOver(transportOf(cluster), {
-      tls: tlsOf(cluster),
-      onOpen: noteCertificate,
-    }).connect(target, how),
+  connect(target, how) {
+    const connect = () =>
+      dialerOver(transportOf(cluster), { tls: tlsOf(cluster), onOpen: noteCertificate }).connect(target, how);
+    return ownTraffic(cluster).get(memberName(target))?.dial(connect) ?? connect();
+  },
 });
 
 /**

@@ -18,6 +18,7 @@ import { largeZnodes } from './large-znodes';
 import { lineageOf, type Lineage } from './lineage';
 import { LongLists } from './long-lists';
 import { memberVersion } from './member-versions';
+import { ownTraffic } from './own-traffic';
 import { OwnWrites } from './own-writes';
 import { deniedReads } from './denied-reads';
 import { requestLimit } from './request-limit';
@@ -37,6 +38,8 @@ export const sessionAttachHooks = singleton(
   'whenAttached',
   () => new Map<string, (cluster: string, client: ZooKeeperClient) => Promise<void>>(),
 );
+
+export type SessionRoute = Required<Pick<ClientOptions, 'dialer' | 'sasl' | 'credentials' | 'onSent'>>;
 
 const kerberosClientOf = ({ kerberos }: ClusterSettings): KerberosClient | null =>
   kerberos && new KerberosClient(kerberos.login, kerberos.naming);
@@ -95,9 +98,21 @@ export class ClusterSession {
     return {
       connection: { members: settings.members, chroot: settings.chroot },
       sessionTimeoutMs: settings.sessionTimeoutMs,
-      dialer: clusterDialer(settings),
       onRequest: () => countRequest(settings.id),
       versionOf: (member) => memberVersion(settings.id, member),
+      ...this.route(),
+    };
+  }
+
+  /** How any session of the console reaches the members, logs in, and is counted as the console's. */
+  route(): SessionRoute {
+    const { settings } = this;
+    return {
+      dialer: clusterDialer(settings),
+      onSent(member, count) {
+        const traffic = ownTraffic(settings).get(member);
+        if (traffic !== undefined) traffic.requests += count;
+      },
       sasl:
         this.kerberos ??
         (settings.sasl && {

@@ -23,6 +23,8 @@ export interface WordAnswer {
   readonly text: string;
   readonly bytes: number;
   readonly truncated: boolean;
+  /** The time from sending the word to the first byte of the reply. */
+  readonly firstByteMs?: number;
 }
 
 /** `silent`: accepted, then closed or reset without any data. `foreign`: the peer is not a ZooKeeper server. */
@@ -169,6 +171,8 @@ function exchange(
     let waiting: { resolve: typeof resolve; reject: typeof reject } | null = { resolve, reject };
     let chunks: Buffer[] = [];
     let bytes = 0;
+    const sentAt = performance.now();
+    let firstByteMs = 0;
     const settle = (outcome: WordAnswer | WordError) => {
       const caller = waiting;
       waiting = null;
@@ -183,7 +187,7 @@ function exchange(
       const kept = (chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks)).subarray(0, options.bytesMax);
       const foreign = foreignAnswer(kept);
       if (foreign !== null) settle(new WordError('foreign', `${memberName(member)} ${foreign}.`));
-      else settle({ text: kept.toString('utf8'), bytes: kept.length, truncated });
+      else settle({ text: kept.toString('utf8'), bytes: kept.length, truncated, firstByteMs });
     };
     const onEnd = () => {
       if (waiting === null) return;
@@ -191,6 +195,7 @@ function exchange(
       else settle(silent(member));
     };
     stream.on('data', (chunk: Buffer) => {
+      if (bytes === 0) firstByteMs = performance.now() - sentAt;
       chunks.push(chunk);
       bytes += chunk.length;
       if (bytes > options.bytesMax) answer(true);

@@ -49,6 +49,7 @@ interface ObservationValues {
   connectionLimit: { limit: number };
   /** The console's probes of the last minute, in milliseconds. */
   probeTimes: { count: number; fastest: number; slowest: number };
+  probeLatency: { what: 'write' | 'sync'; count: number; ms: number };
   meanTime: { what: 'fsync' | 'update' | 'read'; count: number; ms: number };
   /** Per second. */
   rate: { what: 'bytes' | 'sessions'; count: number };

@@ -6,6 +6,9 @@ import { lineageOf } from '../clusters/lineage';
 import { clusterSession } from '../clusters/sessions';
 import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
+import { probeSessionOf } from '../latency/cluster-probe';
+import { currentLatencyOf } from '../latency/current';
+import { memberProbes } from '../latency/own-probes';
 import { memberView } from './member-row';
 import { ensembleHistoryOf, clusterProber } from './prober';
 import { availabilityNow } from './quorum-now';
@@ -45,17 +48,21 @@ export async function overview(
     limit: eventsShown,
   });
   const { sessions, watches } = clusterSession(settings).cost();
+  const probeSessions = [...memberProbes(settings).values()].filter(
+    (probe) => probeSessionOf(probe).isOpen,
+  ).length;
   const { setBack } = lineageOf(settings.id);
   return {
     members: members.map(({ row, id, presence }) => ({
       ...memberView(row, now, { serverId: id, lag: row.reading === null ? null : history.lag(row.reading) }),
       presence,
+      latency: currentLatencyOf(settings, row.name),
     })),
     quorum,
     terms: history.terms(termsShown),
     events,
     setBack: setBack !== null && now - setBack.at < rollbackShownMs ? setBack : null,
-    cost: { sessions, watches, browsers, probesPerMinute: prober.probesPerMinute() },
+    cost: { sessions, probeSessions, watches, browsers, probesPerMinute: prober.probesPerMinute() },
     emptyTree: tree.emptyTree,
     sampleLoaded: tree.sampleLoaded,
     refreshedAt: Math.max(...members.map(({ row }) => row.reading?.at ?? 0)),

@@ -4,6 +4,7 @@ import { memberName } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { WordError, sendFourLetterWord, type WordAnswer } from '../four-letter/send';
+import type { OwnConnections, OwnTraffic } from '../clusters/own-traffic';
 import { notZooKeeperError } from '../four-letter/verified';
 import { reportedKeys, withoutAliases } from '../command-output/monitor-keys';
 import { mntrReader, parseSrvr } from '../command-output/state';
@@ -15,7 +16,7 @@ import {
   fromMonitor,
   fromSrvr,
   monitorKeys,
-  nothingMeasured,
+  type nothingMeasured,
   productNameOf,
   type ProbeReading,
   readingOf,
@@ -31,6 +32,8 @@ import { silenceOf } from './silence';
  */
 
 export const probeTimeoutMs = 2_000;
+/** mntr waits this long for the end of srvr, so that the member counts only one of their connections. */
+const staggerMs = 250;
 const answerBytesMax = 262_144;
 const probedValues = mntrReader(monitorKeys);
 
@@ -41,9 +44,17 @@ export interface ProbeTarget extends AdminTarget {
   readonly holdsSession: boolean;
   /** Receives all metrics, if the member reports them. */
   readonly onMonitor?: (monitor: Monitor) => void;
+  readonly own?: {
+    readonly traffic: OwnTraffic;
+    /** Returns the fields that change when the console's share is left out. */
+    readonly correct: (reading: ProbeReading, connections: OwnConnections) => Partial<ProbeReading>;
+  };
 }
 
-type WordResult = { readonly kind: 'answer' | 'refused' | 'notServing'; readonly text: string } | WordError;
+type WordReply = Pick<WordAnswer, 'text' | 'firstByteMs'> & {
+  readonly kind: 'answer' | 'refused' | 'notServing';
+};
+type WordResult = WordReply | WordError;
 
 /** Patterns that every genuine reply matches, from ZooKeeper 3.4 to 3.9 and ClickHouse Keeper. */
 const replyPatterns = { mntr: /^zk_\w+\t/m, srvr: /^(Zookeeper|ClickHouse Keeper) version: /m } as const;
@@ -51,10 +62,10 @@ const replyPatterns = { mntr: /^zk_\w+\t/m, srvr: /^(Zookeeper|ClickHouse Keeper
 async function askOnce(target: ProbeTarget, word: 'mntr' | 'srvr'): Promise<WordResult> {
   const options = { dialer: target.dialer, timeoutMs: probeTimeoutMs, bytesMax: answerBytesMax };
   try {
-    const { text }: WordAnswer = await sendFourLetterWord(target.member, word, options);
+    const { text, firstByteMs } = await sendFourLetterWord(target.member, word, options);
     const kind = replyKind(text);
     if (kind === 'answer' && !replyPatterns[word].test(text)) return notZooKeeperError(target.member, word);
-    return { kind, text };
+    return { kind, text, firstByteMs };
   } catch (error) {
     if (error instanceof WordError) return error;
     const message = `${memberName(target.member)} cannot be dialled (${(error as Error).message}).`;
@@ -68,33 +79,78 @@ async function ask(target: ProbeTarget, word: 'mntr' | 'srvr'): Promise<WordResu
   return first instanceof WordError && first.isTransient ? askOnce(target, word) : first;
 }
 
-function isAnswer(result: WordResult): result is { kind: 'answer'; text: string } {
+function isAnswer(result: WordResult): result is WordReply & { kind: 'answer' } {
   return !(result instanceof WordError) && result.kind === 'answer';
 }
 
-/** Takes at most twice `probeTimeoutMs`, and as long again for AdminServer. Never throws: failures are in the reading. */
-export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
+/** A question to the member, with the console's traffic at that time. */
+interface Asked<Result> {
+  readonly result: Result;
+  readonly ms: number;
+  readonly own: { readonly connections: OwnConnections; readonly requests: number } | undefined;
+}
+
+async function asked<Result>(
+  { own }: ProbeTarget,
+  connections: 0 | 1,
+  question: () => Promise<Result>,
+): Promise<Asked<Result>> {
   const startedAt = clock.now();
-  const finish = (parts: ReadingParts, measured = nothingMeasured): ProbeReading =>
-    readingOf({ at: startedAt, probeMs: clock.now() - startedAt }, parts, measured);
-  const [mntr, srvr] = await Promise.all([ask(target, 'mntr'), ask(target, 'srvr')]);
+  const counted = own?.traffic.watch(connections);
+  const result = await question();
+  return {
+    result,
+    ms: clock.now() - startedAt,
+    own: own && { connections: counted!(), requests: own.traffic.requests },
+  };
+}
+
+async function askBoth(target: ProbeTarget): Promise<[mntr: Asked<WordResult>, srvr: Asked<WordResult>]> {
+  const srvr = asked(target, 1, () => ask(target, 'srvr'));
+  let timer: NodeJS.Timeout | undefined;
+  await Promise.race([srvr, new Promise((resolve) => (timer = setTimeout(resolve, staggerMs)))]);
+  clearTimeout(timer);
+  return Promise.all([asked(target, 1, () => ask(target, 'mntr')), srvr]);
+}
+
+/** Takes about twice `probeTimeoutMs` at most, and as long again for AdminServer. Never throws: failures are in the reading. */
+export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
+  const at = clock.now();
+  const [mntr, srvr] = await askBoth(target);
+  const rest = await asked(target, 0, () => interpret(target, mntr.result, srvr.result, at));
+  const [parts, measured] = rest.result;
+  const reading = readingOf({ at, probeMs: Math.max(mntr.ms, srvr.ms) + rest.ms }, parts, measured);
+  const wordMs = srvr.result instanceof WordError ? null : (srvr.result.firstByteMs ?? null);
+  const { own } = reading.source === 'mntr' ? mntr : reading.source === 'srvr' ? srvr : rest;
+  // Assign in place, so that all readings keep the same V8 object shape.
+  Object.assign(reading, {
+    wordMs,
+    ownRequests: reading.packetsReceived === null ? null : (own?.requests ?? null),
+  });
+  return own === undefined ? reading : Object.assign(reading, target.own!.correct(reading, own.connections));
+}
+
+async function interpret(
+  target: ProbeTarget,
+  mntr: WordResult,
+  srvr: WordResult,
+  at: number,
+): Promise<[parts: ReadingParts, measured?: typeof nothingMeasured]> {
   const srvrLines = isAnswer(srvr) ? parseSrvr(srvr.text) : null;
   if (isAnswer(mntr)) {
-    target.onMonitor?.({ at: startedAt, read: () => reportedKeys(mntr.text) });
+    target.onMonitor?.({ at, read: () => reportedKeys(mntr.text) });
     const values = probedValues(mntr.text);
     const role = roleOf(values.get('server_state') ?? srvrLines?.mode);
     const zxid = srvrLines?.zxid ?? null;
-    const parts = { zxid, up: true, role, source: 'mntr', fault: null, blindSpots: [] } as const;
-    return finish(parts, fromMonitor(values));
+    return [{ zxid, up: true, role, source: 'mntr', fault: null, blindSpots: [] }, fromMonitor(values)];
   }
   const doubt = [mntr, srvr].find((one): one is WordError => one instanceof WordError && one.isInconclusive);
-  if (doubt !== undefined) return finish(inconclusive(target, doubt));
-  if (isNotServing(mntr) || isNotServing(srvr)) return finish(notServing(target));
+  if (doubt !== undefined) return [inconclusive(target, doubt)];
+  if (isNotServing(mntr) || isNotServing(srvr)) return [notServing(target)];
   const fault = srvr instanceof WordError ? srvr : null;
-  if (fault !== null && fault.kind !== 'silent') {
-    return finish(target.holdsSession ? sessionOnly(fault) : down(fault));
-  }
-  return finish(await withoutMntr(target, srvrLines, fault, mntr, startedAt));
+  if (fault !== null && fault.kind !== 'silent')
+    return [target.holdsSession ? sessionOnly(fault) : down(fault)];
+  return [await withoutMntr(target, srvrLines, fault, mntr, at)];
 }
 
 function inconclusive({ member }: ProbeTarget, error: WordError): ReadingParts {

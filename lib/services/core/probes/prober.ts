@@ -7,7 +7,9 @@ import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { loadWatchOf } from '../clusters/load-watch';
 import { noteMemberVersion } from '../clusters/member-versions';
+import { ownTraffic } from '../clusters/own-traffic';
 import { clusterSession, type ClusterSession } from '../clusters/sessions';
+import { memberProbes } from '../latency/own-probes';
 import { Stopwatch } from '../meter/lateness';
 import { asPurpose, meter } from '../meter/meter';
 import { noteExhaustion } from '../meter/overload';
@@ -19,6 +21,7 @@ import { EnsembleHistory } from './ensemble-history';
 import { LastMinute } from './last-minute';
 import { advanceMemberRow, firstRow, type MemberRow } from './member-row';
 import { latestMonitors, type Monitor } from './monitors';
+import { OwnShare } from './own-share';
 import { probeMember, type ProbeTarget } from './probe-member';
 import type { ProbeReading } from './reading';
 import { readingListeners } from './reading-listeners';
@@ -208,6 +211,20 @@ function logEvent(cluster: string, event: ClusterEvent): void {
   else log.info(fields, 'a member changed');
 }
 
+/** Returns what a probe of this member needs to leave out the console's share. */
+function ownShareOf(settings: ClusterSettings, member: string): NonNullable<ProbeTarget['own']> {
+  const share = new OwnShare();
+  const probes = memberProbes(settings);
+  return {
+    traffic: ownTraffic(settings).get(member)!,
+    correct: (reading, connections) =>
+      share.without(reading, connections, {
+        slowSyncs: probes.get(member)!.slowSyncs,
+        lapsedSessions: [...probes.values()].reduce((sum, { lapsed }) => sum + lapsed, 0),
+      }),
+  };
+}
+
 function makeProber(settings: ClusterSettings): Prober {
   const session = clusterSession(settings);
   const events = new EventStore(metricsDatabase());
@@ -218,6 +235,9 @@ function makeProber(settings: ClusterSettings): Prober {
     }
   };
   const monitors = latestMonitors(settings);
+  const shares = new Map(
+    settings.members.map((member) => [member, ownShareOf(settings, memberName(member))]),
+  );
   const target = (member: Member): ProbeTarget => {
     const view = session.view();
     const isConnected = view.state === 'connected' || view.state === 'readOnly';
@@ -225,7 +245,13 @@ function makeProber(settings: ClusterSettings): Prober {
     const { metricsProvider } = settings;
     const onMonitor = (monitor: Monitor) => void monitors.set(memberName(member), monitor);
     // V8 would create new object shapes for each probe if fields were added after the spread.
-    return { metricsProvider, holdsSession, onMonitor, ...adminTarget(settings, member) };
+    return {
+      metricsProvider,
+      holdsSession,
+      onMonitor,
+      own: shares.get(member)!,
+      ...adminTarget(settings, member),
+    };
   };
   const probe = async (member: Member) => {
     const startedAt = performance.now();

@@ -53,7 +53,17 @@ export interface ClientCounts {
   readonly failedLogins: number | null;
 }
 
-export interface ProbeReading extends Measured, EnsemblePart, ClientCounts {
+/** What the console knows about its own traffic. */
+interface OwnPart {
+  /** The time from sending `srvr` to its reply, which includes the network's round trip. */
+  readonly wordMs: number | null;
+  /** The console's connections, which `connections` leaves out. */
+  readonly ownConnections: number | null;
+  /** The part of `packetsReceived` that the console has sent. Only its increase has a meaning. */
+  readonly ownRequests: number | null;
+}
+
+export interface ProbeReading extends Measured, EnsemblePart, ClientCounts, OwnPart {
   readonly at: number;
   readonly up: boolean;
   readonly role: MemberRole;
@@ -107,12 +117,15 @@ type Numbers = { [Name in (typeof numbers)[number][0]]: number | null };
 
 export const monitorKeys = ['version', 'server_state', ...numbers.map(([, key]) => key)];
 
-export const nothingMeasured: Measured & EnsemblePart & ClientCounts = {
+export const nothingMeasured: Measured & EnsemblePart & ClientCounts & OwnPart = {
   ...(Object.fromEntries(numbers.map(([name]) => [name, null])) as Numbers),
   version: null,
   product: null,
   productName: null,
   zxid: null,
+  wordMs: null,
+  ownConnections: null,
+  ownRequests: null,
 };
 
 export const unread: ProbeReading = {

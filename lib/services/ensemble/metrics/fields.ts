@@ -8,8 +8,10 @@ import {
   type CounterName,
   type FindingName,
   type GaugeName,
+  type OwnCounterName,
 } from '@/lib/api/measures';
 import { findingsOf } from './findings';
+import type { ProbeFindings } from './probe-findings';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { minuteMs } from '@/lib/base/duration';
 
@@ -17,13 +19,13 @@ import { minuteMs } from '@/lib/base/duration';
  * Values by field. Unreported fields are absent. Counters are raw values, never rates. `countedAt` is when they were
  * read, in epoch milliseconds. Rates must use it, because a row's own time is rounded.
  */
-export type Sample = Partial<Record<LevelName | CounterName | 'countedAt', number>>;
+export type Sample = Partial<Record<LevelName | CounterName | OwnCounterName | 'countedAt', number>>;
 
 /** A metric with an instantaneous value, as opposed to a counter. */
 export type LevelName = GaugeName | FindingName;
 const levels = { ...gauges, ...findings };
 export const levelNames: readonly LevelName[] = [...gaugeNames, ...findingNames];
-const readNames = [...gaugeNames, ...counterNames];
+const readNames = [...gaugeNames, ...counterNames, 'ownConnections', 'ownRequests'] as const;
 
 export interface SampleRow {
   /** The scheduled time of the sampling round in epoch milliseconds, so that rows are evenly spaced. */
@@ -40,16 +42,18 @@ export function sampleOf(
   reading: ProbeReading,
   trail: readonly ProbeReading[],
   since: number,
+  timed: ProbeFindings = {},
 ): Sample | null {
   const found = findingsOf(trail, since);
   if (!reading.up) return found.probeMs === undefined ? null : { probeMs: found.probeMs };
-  if (readNames.every((field) => reading[field] === null)) return null;
+  if (readNames.every((field) => reading[field] === null))
+    return Object.keys(timed).length > 0 ? timed : null;
   const sample: Sample = {};
   for (const field of readNames) {
     const value = reading[field];
     if (value !== null) sample[field] = value;
   }
-  return Object.assign(sample, found, { countedAt: reading.at });
+  return Object.assign(sample, found, timed, { countedAt: reading.at });
 }
 
 /** Merges several values of a metric. Returns null for an empty list. */
@@ -77,7 +81,7 @@ export function mergeRows(rows: readonly SampleRow[]): Sample {
     const value = merge(field, values);
     if (value !== null) merged[field] = value;
   }
-  for (const field of [...counterNames, 'countedAt'] as const) {
+  for (const field of [...counterNames, 'ownRequests', 'countedAt'] as const) {
     const last = rows.findLast((row) => row.sample[field] !== undefined)?.sample[field];
     if (last !== undefined) merged[field] = last;
   }

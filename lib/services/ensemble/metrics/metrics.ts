@@ -21,7 +21,7 @@ import { coarseKeptMs, coarseMs, minutesKeptMs, SampleStore, samplesKeptMs } fro
 import { sampledAt } from './sampler';
 import { gapIntervals, gridOf, seriesOf, timesOf } from './series';
 import { SharedAnswers } from './shared-answers';
-import { seriesNames } from '@/lib/api/measures';
+import { seriesNames, type SeriesName } from '@/lib/api/measures';
 import type { Db } from '@/lib/store/sqlite/driver';
 
 /**
@@ -125,13 +125,17 @@ function beginsBefore(response: MetricsResponse): boolean {
   return response.oldest === null || response.from < response.oldest;
 }
 
+/** Prometheus cannot tell the console from the clients. */
+const ownFirst: readonly SeriesName[] = ['connections', 'receivedPerSecond'];
+
 /** Fills the gaps in Prometheus' history from the console's own samples. */
 function filled(history: MemberSeries, own: MemberSeries): MemberSeries {
   const merged: MemberSeries = { ...own, ...history };
   for (const name of seriesNames) {
     const [scraped, sampled] = [history[name], own[name]];
     if (scraped === undefined || sampled === undefined) continue;
-    merged[name] = scraped.map((value, index) => value ?? sampled[index] ?? null);
+    const [first, second] = ownFirst.includes(name) ? [sampled, scraped] : [scraped, sampled];
+    merged[name] = first.map((value, index) => value ?? second[index] ?? null);
   }
   return merged;
 }

@@ -3,8 +3,11 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { onSettingsChange } from '@/lib/config/live-settings';
 import { perCluster } from '@/lib/config/per-cluster';
+import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
+import { clusterProbe, type Turn } from '@/lib/services/core/latency/cluster-probe';
+import { memberProbes } from '@/lib/services/core/latency/own-probes';
 import { isLargeFleet, limitHeapGrowth } from '@/lib/services/core/meter/large-fleet';
 import { overload } from '@/lib/services/core/meter/overload';
 import { processFigures } from '@/lib/services/core/meter/process-figures';
@@ -20,6 +23,7 @@ import { FolderStore } from '../folders/folder-store';
 import { sampleOf } from './fields';
 import { KeyStore } from './key-store';
 import { keepKeys } from './keys';
+import { ProbeCursor, type ProbeFindings } from './probe-findings';
 import { SampleStore } from './sample-store';
 
 /** Samples every cluster at regular intervals, whether or not a page is open. */
@@ -29,6 +33,11 @@ export interface Sampled {
   readonly prober: Pick<Prober, 'refresh'>;
   /** Returns a member's readings of the last minutes, including those not made for sampling. */
   readonly trailOf: (member: string) => readonly ProbeReading[];
+  /** Runs the latency probe, and returns its results by member. */
+  readonly timeRequests?: (
+    readings: ReadonlyMap<string, ProbeReading>,
+    turn: Turn,
+  ) => Promise<ReadonlyMap<string, ProbeFindings>>;
   readonly onRound?: (at: number, readings: ReadonlyMap<string, ProbeReading>) => void;
 }
 
@@ -116,13 +125,15 @@ export class Sampler {
 
   /** `sampledTo` has the time of the reading in each member's last sample. */
   private async sample(cluster: Sampled, entry: Entry, sampledTo: Map<string, number>): Promise<void> {
-    const { id, prober, trailOf, onRound } = cluster;
+    const { id, prober, trailOf, timeRequests, onRound } = cluster;
     const at = entry.due;
     const readings = await prober.refresh(this.everyMs / 2);
     if (this.entries.get(id) !== entry) return;
+    const timed = await timeRequests?.(readings, { at, everyMs: this.everyMs });
+    if (this.entries.get(id) !== entry) return;
     const rows = [...readings].flatMap(([member, reading]) => {
       if (reading.inconclusive !== undefined) return [];
-      const sample = sampleOf(reading, trailOf(member), sampledTo.get(member) ?? 0);
+      const sample = sampleOf(reading, trailOf(member), sampledTo.get(member) ?? 0, timed?.get(member));
       sampledTo.set(member, reading.at);
       return sample === null ? [] : [{ at, member, sample }];
     });
@@ -149,11 +160,20 @@ const rounds = perCluster(
 /** Returns when a cluster's last round ended, even if no member answered, or null before the first. */
 export const sampledAt = (cluster: string): number | null => rounds.made(cluster)?.at ?? null;
 
+const cursors = perCluster('probeCursors', (cluster: ClusterSettings) =>
+  [...memberProbes(cluster)].map(([member, probe]) => [member, new ProbeCursor(probe)] as const),
+);
+
 const sampled = (cluster: ClusterSettings): Sampled => ({
   id: cluster.id,
   // The prober reads stored rows, so it is created only when those of a reused id have been moved.
   prober: { refresh: (ageMaxMs) => clusterProber(cluster).refresh(ageMaxMs) },
   trailOf: (member) => ensembleHistoryOf(cluster).trailOf(member).list(),
+  async timeRequests(readings, turn) {
+    await clusterProbe(cluster).run(readings, turn);
+    const probed = probeModeOf(cluster) === 'off' ? [] : cursors(cluster);
+    return new Map(probed.map(([member, cursor]) => [member, cursor.next(turn.at - 2 * turn.everyMs)]));
+  },
   onRound(at, readings) {
     rounds(cluster).at = clock.now();
     keepKeys(cluster, at, readings);

@@ -1,7 +1,7 @@
 import { median } from '@/lib/base/median';
-import { spanNames, spans, type CounterName, type SeriesName } from '@/lib/api/measures';
+import { spanNames, spans, type CounterName, type OwnCounterName, type SeriesName } from '@/lib/api/measures';
 import { pointsMax } from '@/lib/api/metrics';
-import { levelNames, merge, type SampleRow } from './fields';
+import { levelNames, merge, type LevelName, type Sample, type SampleRow } from './fields';
 import { isRestart } from './restarts';
 
 /** Converts rows to chart series of at most `pointsMax` values, with null for missing data. */
@@ -44,7 +44,7 @@ interface Delta {
 }
 
 /** Returns a counter's increases, dated at the later row of each pair. Skips gaps, restarts and resets. */
-function deltasOf(all: readonly SampleRow[], field: CounterName, gapMs: number): Delta[] {
+function deltasOf(all: readonly SampleRow[], field: CounterName | OwnCounterName, gapMs: number): Delta[] {
   const deltas: Delta[] = [];
   // A hung member leaves a row without counters. The next row includes its interval.
   const rows = all.filter(({ sample }) => sample[field] !== undefined);
@@ -61,11 +61,39 @@ function deltasOf(all: readonly SampleRow[], field: CounterName, gapMs: number):
   return deltas;
 }
 
-function ratesOf(rows: readonly SampleRow[], field: CounterName, gapMs: number): Delta[] {
+function ratesOf(rows: readonly SampleRow[], field: CounterName | OwnCounterName, gapMs: number): Delta[] {
   return deltasOf(rows, field, gapMs).map((delta) => ({
     ...delta,
     value: (delta.value * 1_000) / delta.elapsedMs,
   }));
+}
+
+/**
+ * Returns the rate of the clients' requests. It is unknown across a restart of the console. Samples of older releases
+ * do not have the console's share, so their rate includes it.
+ */
+function clientRatesOf(rows: readonly SampleRow[], gapMs: number): Delta[] {
+  const own = new Map(ratesOf(rows, 'ownRequests', gapMs).map(({ at, value }) => [at, value]));
+  const counted = new Set(rows.filter(({ sample }) => sample.ownRequests !== undefined).map(({ at }) => at));
+  return ratesOf(rows, 'packetsReceived', gapMs).flatMap((rate) => {
+    const share = counted.has(rate.at) ? own.get(rate.at) : 0;
+    return share === undefined ? [] : [{ ...rate, value: Math.max(0, rate.value - share) }];
+  });
+}
+
+/** A percentile needs this many requests. With fewer, it is only the slowest of them. */
+const percentiles: Partial<Record<LevelName, readonly [count: CounterName, least: number]>> = {
+  readP50: ['readCount', 10],
+  readP95: ['readCount', 20],
+  readP99: ['readCount', 100],
+  updateP50: ['updateCount', 10],
+  updateP95: ['updateCount', 20],
+  updateP99: ['updateCount', 100],
+};
+
+function levelOf(sample: Sample, field: LevelName): number | undefined {
+  const needed = percentiles[field];
+  return needed !== undefined && (sample[needed[0]] ?? Infinity) < needed[1] ? undefined : sample[field];
 }
 
 /** Each grid point merges the values in `[time, time + step)`. */
@@ -115,7 +143,7 @@ export function seriesOf(rows: readonly SampleRow[], grid: Grid, gapMs: number):
   const series = spansOf(rows, grid, gapMs);
   for (const field of levelNames) {
     const values = rows.flatMap(({ at, sample }) => {
-      const value = sample[field];
+      const value = levelOf(sample, field);
       return value === undefined ? [] : [{ at, value }];
     });
     if (values.length > 0) series[field] = onGrid(grid, values, (bucket) => merge(field, bucket));
@@ -123,10 +151,12 @@ export function seriesOf(rows: readonly SampleRow[], grid: Grid, gapMs: number):
   const counters = [
     ['receivedPerSecond', 'packetsReceived'],
     ['sentPerSecond', 'packetsSent'],
+    ['ownPerSecond', 'ownRequests'],
   ] as const;
   for (const [name, field] of counters) {
     if (!rows.some((row) => row.sample[field] !== undefined)) continue;
-    series[name] = onGrid(grid, ratesOf(rows, field, gapMs), average);
+    const rates = field === 'packetsReceived' ? clientRatesOf(rows, gapMs) : ratesOf(rows, field, gapMs);
+    series[name] = onGrid(grid, rates, average);
   }
   return series;
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { counters, findings, gauges } from '@/lib/api/measures';
+import { counters, findings, gauges, ownCounters } from '@/lib/api/measures';
 import { parseStored } from '@/lib/base/stored-json';
 import type { Sample } from './fields';
 
@@ -8,7 +8,7 @@ import type { Sample } from './fields';
  * consoles wrote an object keyed by name.
  */
 const indexes: readonly (readonly [field: string, place: number])[] = [
-  ...Object.entries({ ...gauges, ...counters, ...findings }).map(
+  ...Object.entries({ ...gauges, ...counters, ...findings, ...ownCounters }).map(
     ([field, { place }]) => [field, place] as const,
   ),
   ['countedAt', 20],

@@ -11,11 +11,12 @@ import {
 } from '@/lib/services/core/command-output/connections';
 import { dumpFromJson, type DumpFacts, parseDump } from '@/lib/services/core/command-output/dump';
 import { joinSessions, type SessionFacts } from '@/lib/services/core/command-output/join';
+import { isProbeSession } from '@/lib/services/core/latency/own-probes';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
 import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
 
-/** Reads the sessions of all members, with their connections and ephemerals, only on request. */
+/** Reads the sessions of all members, with their connections and ephemerals, only on request. It leaves out the latency probe. */
 
 const connectionsQuery: MemberQuery<ConnectionFacts[]> = {
   words: [{ word: 'cons', read: parseCons }],
@@ -86,10 +87,11 @@ async function readSessions(cluster: ClusterSettings): Promise<SessionReading> {
     member: source.member,
     connections: answer ?? [],
   }));
+  const clients = joinSessions(members, dump).filter(({ id }) => !isProbeSession(cluster, id));
   return {
     at,
     sources: [...connections.map(({ source }) => source), ...sources],
-    sessions: new Map(joinSessions(members, dump).map((session) => [session.id, session])),
+    sessions: new Map(clients.map((session) => [session.id, session])),
     ephemerals: dump?.ephemerals ?? null,
   };
 }
@@ -111,7 +113,9 @@ async function readConnections(cluster: ClusterSettings): Promise<ConnectionRead
   const results = await Promise.all(
     cluster.members.map((member) => queryMember(cluster, member, connectionsQuery)),
   );
-  const all = results.flatMap(({ answer }) => answer ?? []);
+  const all = results
+    .flatMap(({ answer }) => answer ?? [])
+    .filter(({ sessionId }) => !isProbeSession(cluster, sessionId));
   return {
     at,
     isWhole: results.every(({ answer, source }) => answer !== null && !source.truncated),

@@ -30,6 +30,7 @@ import { clientFacts } from './client-facts';
 import { closedFacts } from './closed-facts';
 import { limitFacts } from './limit-facts';
 import { latestLoss, lossAfterRebuild } from './loss-facts';
+import { waitingProbes } from './probe-facts';
 import { growingQueues } from './queue-watch';
 import { recentRestarts } from './restart-facts';
 
@@ -163,6 +164,7 @@ const sources = {
     read: ({ id }) => clusterChecks.made(id)?.checks ?? [],
     within: (checks, viewer) => checks.filter(({ check }) => seesCheck(viewer, check)),
   }),
+  probes: fact({ read: waitingProbes, within: everybody }),
   settings: fact({ read: settingsSeen, within: everybody }),
   folders: fact({ read: growingFolders, within: everybody }),
 };

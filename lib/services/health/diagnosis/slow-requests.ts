@@ -9,8 +9,12 @@ import { withReasoning } from './candidates';
 import { evidenceOf } from './evidence';
 import type { Facts, ProblemDetector } from './facts';
 import { isHostBusy, lateAnswers, type LateAnswerKind } from './late-answers';
+import { slowProbesOf } from './slow-probes';
 
-/** Finds slow disks, writes and reads from the members' own counters. A few slow requests prove nothing. Pure. */
+/**
+ * Finds slow disks, writes and reads from the members' own counters, and slow writes also from the latency probe. A few
+ * slow requests prove nothing. Pure.
+ */
 
 type Kind = 'slowDisk' | 'slowWrites' | 'slowReads';
 
@@ -27,6 +31,9 @@ const countedMs = 2 * minuteMs;
 const requestsMin = { slow: 15, verySlow: 5 };
 /** The members may share the console's busy host, where the pings of idle sessions are slow as well. */
 const busyPerSecondMin = 0.5;
+
+/** On a busy host, each process that a probe passes through may have to wait for a CPU. */
+const busyProbeMs = { write: 250, sync: 150 };
 
 type Span = 'fsync' | 'update' | 'read';
 
@@ -88,6 +95,30 @@ function slowestMember(kind: Kind, what: Span, facts: Facts): ProblemOf<Kind>[] 
   return top === undefined ? [] : [problemOf(kind, top, null)];
 }
 
+/** Whether the member's own count shows that its latest writes were quick. */
+function hasQuickWrites({ readings }: MemberTrail): boolean {
+  const last = averagesOf(readings.slice(-2), 'updateSumMs', 'updateCount').at(-1);
+  return last !== undefined && last.value < slowMs;
+}
+
+function slowestProbe(facts: Facts): ProblemOf<Kind>[] {
+  const [top] = facts.probes
+    .flatMap((series) => {
+      const { member, kind, measurements } = series;
+      const trail = facts.trails.find(({ name }) => name === member)!;
+      // Observers are far away by design.
+      if (trail.readings.at(-1)?.role === 'observer' || hasQuickWrites(trail)) return [];
+      const found = slowProbesOf(series, isHostBusy(facts) ? busyProbeMs[kind] : slowMs);
+      if (found === null) return [];
+      const { since, value, count } = found;
+      const values = { what: kind, count, ms: Math.round(value) };
+      const seen = observed('probeLatency', member, 'console', measurements.at(-1)!.to, values);
+      return [{ ...problemOf('slowWrites', { member, since, value, seen }, null), words: { timed: kind } }];
+    })
+    .sort((left, right) => right.value - left.value);
+  return top === undefined ? [] : [top];
+}
+
 /** If most disks are slow, none stands out, and yet every write waits for one of them. */
 function withSlowStorage(problem: ProblemOf<Kind>, facts: Facts, isPrompt: boolean): ProblemOf<Kind> {
   const disks = facts.trails.flatMap((trail) => slownessOf(trail, 'fsync', facts) ?? []);
@@ -109,12 +140,17 @@ export const slowness: ProblemDetector<Kind | LateAnswerKind> = (facts) => {
     ...disk,
     isCertain: !late.some(({ kind, member }) => kind === 'hangs' && member === disk.member),
   }));
-  if (disks.length > 0 || late.some(({ member }) => member !== null)) return [...late, ...disks];
+  // The distance to a single member may be the console's, and then it explains nothing.
+  const isOneMember = late.some(
+    ({ kind, against }) => kind === 'hangs' || (kind === 'slowNetwork' && against !== null),
+  );
+  if (disks.length > 0 || isOneMember) return [...late, ...disks];
+  const counted = slowestMember('slowWrites', 'update', facts);
+  // If a busy host delays even the four-letter words, the probe's times say little about the members.
+  const writes = counted.length > 0 || (late.length > 0 && isHostBusy(facts)) ? counted : slowestProbe(facts);
   return [
     ...late,
-    ...slowestMember('slowWrites', 'update', facts).map((one) =>
-      withSlowStorage(one, facts, late.length === 0),
-    ),
+    ...writes.map((one) => withSlowStorage(one, facts, late.length === 0)),
     ...slowestMember('slowReads', 'read', facts),
   ];
 };

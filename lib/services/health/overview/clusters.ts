@@ -20,6 +20,7 @@ import { currentGrants } from '@/lib/services/core/access/grants';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { findingsOf } from '../diagnosis/diagnosis';
 import { jobsUnderWay } from '@/lib/services/bulk/jobs/read-jobs';
+import { clusterLatencyOf } from '@/lib/services/core/latency/current';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';
@@ -95,6 +96,7 @@ function clusterHealth(
     znodes: highest('znodes'),
     dataBytes: highest('dataBytes'),
     latencyMs: highest('latencyAvg'),
+    latency: clusterLatencyOf(settings),
   };
 }
 

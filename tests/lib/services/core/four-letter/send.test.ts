@@ -30,6 +30,7 @@ test('reads a response to the end across several packets', async () => {
   expect(await sendFourLetterWord(fake.member, 'ruok', options)).toEqual({
     text: 'imok',
     bytes: 4,
+    firstByteMs: expect.any(Number),
     truncated: false,
   });
   expect(fake.words).toEqual(['ruok']);

@@ -81,6 +81,8 @@ test('a fleet writes less than 1,000 bytes per sample, also when old samples exp
   const sample: Sample = Object.fromEntries(
     storedFields.map((field, index) => [field, index % 3 === 0 ? 1_234_567_890 : 12]),
   );
+  Object.assign(sample, { readProbeMs: 0.2, syncProbeMs: 0.4, writeProbeMs: 2.5, networkMs: 0.3 });
+  Object.assign(sample, { ownConnections: 2, ownRequests: 1_234_567 });
   const [fleet, rounds] = [100, 18];
   const run = (from: number): void => {
     for (let at = from; at < from + rounds * 10_000; at += 10_000) {

@@ -1,0 +1,65 @@
+import 'server-only';
+import type { Duplex } from 'node:stream';
+import { memberName } from '@/lib/base/connection-string';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
+
+/** Counts the console's connections and requests to a member, which the member's own figures include. */
+
+/** How many of the console's connections a member may have counted. */
+export interface OwnConnections {
+  readonly least: number;
+  readonly most: number;
+}
+
+export class OwnTraffic {
+  /** Since the console started. Members count a four-letter word, a connect request and a ping as one request each. */
+  requests = 0;
+  private streams: Duplex[] = [];
+  private dials = 0;
+  private dialling = 0;
+
+  async dial(connect: () => Promise<Duplex>): Promise<Duplex> {
+    this.dials += 1;
+    this.dialling += 1;
+    try {
+      const stream = await connect();
+      this.streams = [...this.open(), stream];
+      this.requests += 1;
+      return stream;
+    } finally {
+      this.dialling -= 1;
+    }
+  }
+
+  private open(): Duplex[] {
+    return (this.streams = this.streams.filter(({ destroyed }) => !destroyed));
+  }
+
+  /**
+   * Call this before asking the member, and the result after its reply. `asking` is the number of connections that the
+   * question itself needs.
+   */
+  watch(asking: 0 | 1): () => OwnConnections {
+    const before = this.open();
+    const { dials, dialling } = this;
+    return () => {
+      const least = this.open().filter((stream) => before.includes(stream)).length + asking;
+      return { least, most: Math.max(least, before.length + dialling + this.dials - dials) };
+    };
+  }
+}
+
+const byRoute = singleton('memberTraffic', () => new Map<string, OwnTraffic>());
+
+/** By `host:port`. Clusters that list the same member share its object, as the chroots of one ensemble do. */
+export const ownTraffic = perCluster('ownTraffic', ({ members, ssh, socks5 }: ClusterSettings) => {
+  const entries = members.map(memberName).map((name) => {
+    // The same address is another member behind another jump host or proxy.
+    const route = JSON.stringify([name, ssh?.jump, socks5?.proxy]);
+    if (!byRoute().has(route)) byRoute().set(route, new OwnTraffic());
+    return [name, byRoute().get(route)!] as const;
+  });
+  return new Map(entries) as ReadonlyMap<string, OwnTraffic>;
+});

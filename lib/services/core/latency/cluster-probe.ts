@@ -1,0 +1,151 @@
+import 'server-only';
+import type { MemberRole } from '@/lib/api/overview';
+import { memberName, type Member } from '@/lib/base/connection-string';
+import { perCluster } from '@/lib/config/per-cluster';
+import { probeModeOf } from '@/lib/config/probe-mode';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
+import { clusterSession } from '../clusters/sessions';
+import { meter } from '../meter/meter';
+import type { ProbeReading } from '../probes/reading';
+import type { ProbeKind } from './measurements';
+import type { MemberProbe } from './member-probe';
+import { memberProbes } from './own-probes';
+import type { ProbeConnection } from './probe-connection';
+import { ProbeSession } from './probe-session';
+
+/** Runs the latency probe on a cluster's members, once per sample. */
+
+/** A member whose role is unknown refuses the four-letter words, and may still serve clients. */
+const probedRoles: ReadonlySet<MemberRole> = new Set([
+  'leader',
+  'follower',
+  'observer',
+  'standalone',
+  'unknown',
+]);
+/** A member that needs longer for one step no longer holds up the others. */
+const stepWaitMs = 1_000;
+
+/** A member's session, and the cluster whose credentials it has. */
+interface Holding {
+  readonly owner: ClusterProbe;
+  readonly session: ProbeSession;
+  /** Which cluster last timed each kind of request, and for which sample. */
+  readonly turns: Partial<Record<ProbeKind, { readonly by: ClusterProbe; readonly at: number }>>;
+  isOpening: boolean;
+}
+
+const holdings = singleton('probeHoldings', () => new WeakMap<MemberProbe, Holding>());
+
+interface Target {
+  readonly probe: MemberProbe;
+  readonly holding: Holding;
+  connection: ProbeConnection | null;
+}
+
+export interface Turn {
+  /** The scheduled time of the sample, and the interval of samples. */
+  readonly at: number;
+  readonly everyMs: number;
+}
+
+async function within(ms: number, work: Promise<unknown>): Promise<void> {
+  let timer: NodeJS.Timeout | undefined;
+  await Promise.race([work, new Promise((resolve) => (timer = setTimeout(resolve, ms).unref()))]);
+  clearTimeout(timer);
+}
+
+class ClusterProbe {
+  private isEnded = false;
+
+  constructor(private readonly cluster: ClusterSettings) {}
+
+  /** Resolves when the results are in, or after a bounded wait. Slow requests go on, and count for the next sample. */
+  async run(readings: ReadonlyMap<string, ProbeReading>, turn: Turn): Promise<void> {
+    if (this.isEnded || probeModeOf(this.cluster) === 'off') return;
+    const targets = this.cluster.members.flatMap((member) => this.targetOf(member, readings) ?? []);
+    // A session on a member that does not serve can be closed through one that does.
+    const idle =
+      targets.length === 0 ? [] : this.own().filter((one) => targets.every(({ holding }) => holding !== one));
+    for (const { session } of idle) void session.rescue();
+    await within(Math.min(turn.everyMs / 2, 3 * stepWaitMs), this.timeAll(targets, turn));
+  }
+
+  private targetOf(member: Member, readings: ReadonlyMap<string, ProbeReading>): Target | null {
+    const reading = readings.get(memberName(member));
+    if (reading === undefined || !reading.up || !probedRoles.has(reading.role)) return null;
+    const probe = memberProbes(this.cluster).get(memberName(member))!;
+    let holding = holdings().get(probe);
+    if (holding === undefined) {
+      const others = this.cluster.members.filter((other) => other !== member);
+      const session = new ProbeSession(member, others, () => clusterSession(this.cluster).route(), probe);
+      holdings().set(probe, (holding = { owner: this, session, turns: {}, isOpening: false }));
+    }
+    probe.roundTrip.beginSample();
+    if (reading.wordMs !== null) probe.roundTrip.add(reading.wordMs);
+    return holding.isOpening ? null : { probe, holding, connection: null };
+  }
+
+  /** Opening a session is a write, and so is the write probe. Nothing is timed beside them, or it would wait for them. */
+  private async timeAll(targets: readonly Target[], turn: Turn): Promise<void> {
+    const opened = targets.map(async (target) => {
+      target.holding.isOpening = true;
+      target.connection = await target.holding.session.connected();
+      target.holding.isOpening = false;
+    });
+    await within(stepWaitMs, Promise.all(opened));
+    const timed = targets.map(async (target, index) => {
+      await opened[index];
+      // A request that follows a slow one arrives just after a write to disk, so the sync goes first.
+      await this.time('sync', target, turn);
+      await this.time('read', target, turn);
+    });
+    if (probeModeOf(this.cluster) !== 'writes') return void (await Promise.all(timed));
+    await within(stepWaitMs, Promise.all(timed));
+    for (const [index, target] of targets.entries())
+      await within(
+        stepWaitMs,
+        timed[index]!.then(() => this.time('write', target, turn)),
+      );
+  }
+
+  private async time(kind: ProbeKind, { probe, holding, connection }: Target, turn: Turn): Promise<void> {
+    const last = holding.turns[kind];
+    const isDone = last !== undefined && last.by !== this && Math.abs(turn.at - last.at) < turn.everyMs;
+    const isAllowed = !this.isEnded && (kind !== 'write' || probeModeOf(this.cluster) === 'writes');
+    if (connection === null || isDone || !isAllowed || probe.isWaiting) return;
+    holding.turns[kind] = { by: this, at: turn.at };
+    meter().request(this.cluster.id, 'probe');
+    await probe.time(kind, connection);
+  }
+
+  private own(): Holding[] {
+    const all = [...memberProbes(this.cluster).values()].flatMap((probe) => holdings().get(probe) ?? []);
+    return all.filter(({ owner }) => owner === this);
+  }
+
+  /** Closes this cluster's sessions. The next sample opens new ones, with the settings of that time. */
+  async release(): Promise<void> {
+    const own = this.own();
+    for (const probe of memberProbes(this.cluster).values())
+      if (holdings().get(probe)?.owner === this) holdings().delete(probe);
+    await Promise.all(own.map(({ session }) => session.close()));
+  }
+
+  end(): Promise<void> {
+    this.isEnded = true;
+    return this.release();
+  }
+}
+
+export const clusterProbe = perCluster(
+  'latencyProbes',
+  (cluster: ClusterSettings) => new ClusterProbe(cluster),
+  (probe) => probe.end(),
+);
+
+/** Returns the state of the probe's session on a member. */
+export function probeSessionOf(probe: MemberProbe): Pick<ProbeSession, 'fault' | 'isOpen'> {
+  return holdings().get(probe)?.session ?? { fault: null, isOpen: false };
+}

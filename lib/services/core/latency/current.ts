@@ -1,0 +1,30 @@
+import 'server-only';
+import type { CurrentLatency, MemberLatency } from '@/lib/api/latency';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import { probeModeOf } from '@/lib/config/probe-mode';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { ensembleHistoryOf } from '../probes/prober';
+import { probeSessionOf } from './cluster-probe';
+import { latencyOf, slowestOf } from './figures';
+import { memberProbes } from './own-probes';
+
+/** Returns a member's current latency from what has been read. `member` is its `host:port`. */
+export function currentLatencyOf(cluster: ClusterSettings, member: string): MemberLatency {
+  const probe = probeModeOf(cluster) === 'off' ? undefined : memberProbes(cluster).get(member);
+  const readings = ensembleHistoryOf(cluster).trailOf(member).list();
+  const timing = { now: clock.now(), everyMs: consoleHost().settings.sampleEveryMs };
+  const { read, write, sync } = latencyOf(readings, (kind) => probe?.measurements(kind).at(-1), timing);
+  return {
+    read,
+    write,
+    sync,
+    networkMs: sync === null ? null : probe!.roundTrip.ms,
+    probeFault: probe === undefined ? null : probeSessionOf(probe).fault,
+  };
+}
+
+/** Returns the figures of the slowest member, for each kind of request. */
+export function clusterLatencyOf(cluster: ClusterSettings): CurrentLatency {
+  return slowestOf([...memberProbes(cluster).keys()].map((member) => currentLatencyOf(cluster, member)));
+}

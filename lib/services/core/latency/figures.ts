@@ -1,0 +1,75 @@
+import type { CurrentLatency, LatencyFigure } from '@/lib/api/latency';
+import { spans } from '@/lib/api/measures';
+import type { ProbeReading } from '../probes/reading';
+import type { Measurement, ProbeKind } from './measurements';
+
+/** Chooses the figures of current latency: a member's own sums and counts if they have news, or else the probe. Pure. */
+
+interface Timing {
+  readonly now: number;
+  readonly everyMs: number;
+}
+
+/** Readings are a little earlier or later than planned. */
+const intervalShare = 0.8;
+
+/** A figure is current for one missed sample, and the wait for a member that hangs. */
+const currentForMs = ({ everyMs }: Timing): number => 2 * everyMs + 5_000;
+
+/** The mean over the last sampling interval, or over up to two more if that had no request. */
+function meanOf(
+  readings: readonly ProbeReading[],
+  span: 'read' | 'update',
+  timing: Timing,
+): LatencyFigure | null {
+  const { sum, count } = spans[span];
+  const last = readings.at(-1);
+  if (last === undefined || last[sum] === null || last[count] === null) return null;
+  if (timing.now - last.at > currentForMs(timing)) return null;
+  let figure: LatencyFigure | null = null;
+  let after = last;
+  for (let index = readings.length - 2; index >= 0; index -= 1) {
+    const before = readings[index]!;
+    if (before[sum] === null || before[count] === null) continue;
+    const isReset = before[sum] > after[sum]! || before[count] > after[count]!;
+    if (isReset || last.at - before.at > currentForMs(timing) + timing.everyMs) break;
+    const requests = last[count] - before[count];
+    const ms = (last[sum] - before[sum]) / requests;
+    if (requests > 0)
+      figure = { ms, source: 'member', from: before.at, to: last.at, count: requests, atLeast: false };
+    if (figure !== null && last.at - before.at >= intervalShare * timing.everyMs) break;
+    after = before;
+  }
+  return figure;
+}
+
+export function latencyOf(
+  readings: readonly ProbeReading[],
+  lastOf: (kind: ProbeKind) => Measurement | undefined,
+  timing: Timing,
+): CurrentLatency {
+  const role = readings.at(-1)?.role;
+  const probed = (kind: ProbeKind): LatencyFigure | null => {
+    const last = lastOf(kind);
+    if (last === undefined || timing.now - last.to > currentForMs(timing)) return null;
+    // The last reply of a member that has stopped serving says nothing about now.
+    if (!last.atLeast && (role === 'down' || role === 'looking' || role === 'readOnly')) return null;
+    return { ms: last.ms, source: 'probe', from: last.from, to: last.to, count: 1, atLeast: last.atLeast };
+  };
+  // A member counts a request when it ends, so its mean does not show those that hang.
+  const best = (kind: ProbeKind, span: 'read' | 'update'): LatencyFigure | null => {
+    const [mean, probe] = [meanOf(readings, span, timing), probed(kind)];
+    return mean === null || (probe?.atLeast === true && probe.ms > mean.ms) ? probe : mean;
+  };
+  return { read: best('read', 'read'), write: best('write', 'update'), sync: probed('sync') };
+}
+
+export function slowestOf(members: readonly CurrentLatency[]): CurrentLatency {
+  const slowest = (kind: ProbeKind): LatencyFigure | null =>
+    members.reduce<LatencyFigure | null>(
+      (most, { [kind]: figure }) =>
+        figure !== null && (most === null || figure.ms > most.ms) ? figure : most,
+      null,
+    );
+  return { read: slowest('read'), write: slowest('write'), sync: slowest('sync') };
+}

@@ -1,0 +1,106 @@
+import { clock } from '@/lib/config/clock';
+import { JuteWriter } from '@/lib/jute/writer';
+import { failureOf, readMultiReply, writeMultiRequest } from '@/lib/protocol/multi';
+import { ops } from '@/lib/protocol/ops';
+import { existsRequest, syncRequest } from '@/lib/protocol/proto';
+import { withMeasurement, type Measurement, type ProbeKind } from './measurements';
+import type { ProbeConnection, ProbeReply } from './probe-connection';
+import type { SessionLedger } from './probe-session';
+import { memberMs, RequestTimer, RoundTrip } from './timing';
+
+/** Times single requests on one member, and keeps the results. No request changes a znode or sets a watch. */
+
+function checkOf(path: string): Uint8Array {
+  const writer = new JuteWriter(64);
+  writeMultiRequest(writer, [{ op: 'check', path, version: -1 }]);
+  return writer.copy();
+}
+
+/** A check that fails is written to disk too, but members log it. The root may be closed, and Keeper has no /zookeeper. */
+const checks = [checkOf('/zookeeper'), checkOf('/')] as const;
+/** A read that the root's ACL denies takes the same way through the member. */
+const read = existsRequest.encode({ path: '/', watch: false });
+const sync = syncRequest.encode({ path: '/' });
+const codes = { read: ops.exists.code, sync: ops.sync.code, write: ops.multi.code } as const;
+
+/** A request without a reply is reported from this time on. */
+const overdueMs = 1_000;
+/** A quicker sync hardly changes the mean of the reads. */
+const notableSyncMs = 5;
+/** About an hour of probes. */
+const zxidsKept = 400;
+
+export class MemberProbe implements SessionLedger {
+  ids: readonly bigint[] = [];
+  lapsed = 0;
+  /** Members count a sync as a read, although it waits for writes. */
+  readonly slowSyncs = { count: 0, sumMs: 0 };
+  /** The transactions of recent write probes. */
+  readonly zxids = new Set<bigint>();
+  readonly roundTrip = new RoundTrip();
+  private readonly results: Record<ProbeKind, readonly Measurement[]> = { read: [], sync: [], write: [] };
+  private pending: { readonly kind: ProbeKind; readonly from: number; readonly timer: RequestTimer } | null =
+    null;
+  private check: 0 | 1 = 0;
+
+  get isWaiting(): boolean {
+    return this.pending !== null;
+  }
+
+  /** Oldest first. The last one may be a request that is still waiting. */
+  measurements(kind: ProbeKind): readonly Measurement[] {
+    const overdue = this.pending?.kind === kind ? this.overdue() : null;
+    return overdue === null ? this.results[kind] : [...this.results[kind], overdue];
+  }
+
+  private overdue(): Measurement | null {
+    const { from, timer } = this.pending!;
+    const ms = memberMs(timer.read(), this.roundTrip.ms ?? 0) ?? 0;
+    // Whole seconds, so that the figure does not change with each look.
+    const seconds = Math.floor(ms / 1_000) * 1_000;
+    return ms < overdueMs ? null : { from, to: from + seconds, ms: seconds, atLeast: true };
+  }
+
+  /** Does nothing while an earlier request is waiting, because the member answers them in order. */
+  async time(kind: ProbeKind, connection: ProbeConnection): Promise<void> {
+    if (this.pending !== null) return;
+    const body = kind === 'write' ? checks[this.check] : kind === 'read' ? read : sync;
+    const { from, timer } = (this.pending = { kind, from: clock.now(), timer: new RequestTimer() });
+    const reply = await connection.request(codes[kind], body);
+    const result = reply === null ? this.overdue() : this.answered(kind, reply, from, timer);
+    timer.stop();
+    this.pending = null;
+    if (result !== null) this.results[kind] = withMeasurement(this.results[kind], result);
+  }
+
+  private answered(
+    kind: ProbeKind,
+    reply: ProbeReply,
+    from: number,
+    timer: RequestTimer,
+  ): Measurement | null {
+    const elapsed = timer.read();
+    this.roundTrip.add(elapsed.totalMs);
+    const ms = memberMs(elapsed, this.roundTrip.ms!);
+    // A member that throttles or is read-only refuses a request without processing it.
+    const isProcessed = kind === 'write' ? this.wasWritten(reply) : kind === 'read' || reply.header.err === 0;
+    if (ms === null || !isProcessed) return null;
+    if (kind === 'sync' && ms >= notableSyncMs) {
+      this.slowSyncs.count += 1;
+      this.slowSyncs.sumMs += ms;
+    }
+    return { from, to: clock.now(), ms, atLeast: false };
+  }
+
+  private wasWritten({ header, body }: ProbeReply): boolean {
+    if (body.remaining === 0) return false;
+    try {
+      if (failureOf(readMultiReply(body)) !== null) this.check = this.check === 0 ? 1 : 0;
+    } catch {
+      return false;
+    }
+    this.zxids.add(header.zxid);
+    if (this.zxids.size > zxidsKept) this.zxids.delete(this.zxids.values().next().value!);
+    return true;
+  }
+}

@@ -1,0 +1,152 @@
+import { memberName, type Member } from '@/lib/base/connection-string';
+import { minuteMs } from '@/lib/base/duration';
+import { clock } from '@/lib/config/clock';
+import { ops } from '@/lib/protocol/ops';
+import type { SessionRoute } from '../clusters/sessions';
+import { ProbeConnection, type ConnectionEnd, type SessionKey } from './probe-connection';
+
+/**
+ * Keeps a session on one member. If the connection is lost, the session is resumed there or closed through another
+ * member, because operators watch the number of expired sessions.
+ */
+
+/** Members reduce it to their maximum, which is 40 s by default. With that, samples every 10 s need no pings. */
+const newSession: SessionKey = { sessionId: 0n, password: Buffer.alloc(16), timeoutMs: minuteMs };
+/** Opening a session is a write. If the console gave up early, a slow member would still create it. */
+const openWithinMs = 30_000;
+const resumeWithinMs = 2_000;
+const closeWaitMs = 1_000;
+/** Each refused login is in the member's log and counters, and may leave a session behind. */
+const pauseMs = { step: 10_000, most: 10 * minuteMs };
+
+/** What is remembered about the sessions on one member. */
+export interface SessionLedger {
+  /** Unsigned. The previous one is kept, because a list of sessions may have been read just before it ended. */
+  ids: readonly bigint[];
+  /** How many sessions were out of reach for their whole timeout. */
+  lapsed: number;
+}
+
+export class ProbeSession {
+  /** Why there is no session, as a sentence. */
+  fault: string | null = null;
+  private connection: ProbeConnection | null = null;
+  /** A session without a connection. */
+  private stranded: SessionKey | null = null;
+  private busy: Promise<void> | null = null;
+  private timers: NodeJS.Timeout[] = [];
+  private failures = 0;
+  private failedAt = 0;
+  private isClosed = false;
+
+  constructor(
+    private readonly member: Member,
+    private readonly others: readonly Member[],
+    private readonly route: () => SessionRoute,
+    private readonly ledger: SessionLedger,
+  ) {}
+
+  get isOpen(): boolean {
+    return this.connection !== null;
+  }
+
+  /** Returns the connection, after opening or resuming the session if necessary. Call this only if the member serves. */
+  async connected(): Promise<ProbeConnection | null> {
+    await this.busy;
+    if (this.stranded !== null) await this.rescue();
+    const waitMs = Math.min(pauseMs.most, (2 ** (this.failures - 1) - 1) * pauseMs.step);
+    const isPaused = this.failures > 0 && Math.abs(clock.now() - this.failedAt) < waitMs;
+    if (this.connection === null && this.stranded === null && !isPaused) await this.alone(() => this.open());
+    return this.connection;
+  }
+
+  /** Resumes or closes a session that has lost its connection. */
+  rescue(): Promise<void> {
+    return this.stranded === null ? Promise.resolve() : this.alone(() => this.tryMembers());
+  }
+
+  private alone(work: () => Promise<void>): Promise<void> {
+    if (this.isClosed) return Promise.resolve();
+    return (this.busy ??= work().finally(() => (this.busy = null)));
+  }
+
+  private async open(): Promise<void> {
+    const connection = new ProbeConnection(this.member, this.route(), newSession, openWithinMs);
+    const end = await connection.opened;
+    if (end === null) this.keep(connection);
+    else this.noteFailure(end);
+  }
+
+  private noteFailure({ kind, fault }: ConnectionEnd): void {
+    this.fault = `${memberName(this.member)} ${fault}.`;
+    this.failures = kind === 'refused' ? Infinity : this.failures + 1;
+    this.failedAt = clock.now();
+  }
+
+  private keep(connection: ProbeConnection): void {
+    const session = connection.session!;
+    const id = BigInt.asUintN(64, session.sessionId);
+    if (this.ledger.ids.at(-1) !== id) this.ledger.ids = [...this.ledger.ids.slice(-1), id];
+    this.settle();
+    this.connection = connection;
+    this.fault = null;
+    this.failures = 0;
+    const openedAt = performance.now();
+    void connection.ended.then((end) => {
+      this.connection = null;
+      if (this.isClosed) return;
+      if (end.kind === 'refused') return this.noteFailure(end);
+      this.fault = `${memberName(this.member)} ${end.fault}.`;
+      // A member that drops each connection at once must not be dialled in a loop.
+      this.strand(session, connection.silentMs, performance.now() - openedAt > resumeWithinMs);
+    });
+  }
+
+  /** Tries several times within the session's timeout, because an election may have to end first. */
+  private strand(session: SessionKey, silentMs: number, triesAtOnce: boolean): void {
+    this.stranded = session;
+    const leftMs = Math.max(0, session.timeoutMs - silentMs);
+    const shares = [...(triesAtOnce ? [0] : []), 0.1, 0.3, 0.6];
+    this.timers = [
+      ...shares.map((share) => setTimeout(() => void this.rescue(), share * leftMs).unref()),
+      setTimeout(() => (this.ledger.lapsed += 1), leftMs).unref(),
+    ];
+  }
+
+  private settle(): void {
+    this.stranded = null;
+    for (const timer of this.timers.splice(0)) clearTimeout(timer);
+  }
+
+  private async tryMembers(): Promise<void> {
+    const session = this.stranded!;
+    const withinMs = Math.min(resumeWithinMs, session.timeoutMs / 8);
+    for (const member of [this.member, ...this.others]) {
+      if (this.isClosed) return;
+      const connection = new ProbeConnection(member, this.route(), session, withinMs);
+      const end = await connection.opened;
+      if (end === null && member === this.member) return this.keep(connection);
+      if (end === null) await closeSession(connection);
+      if (end?.kind !== 'lost') return this.settle();
+    }
+  }
+
+  async close(): Promise<void> {
+    this.isClosed = true;
+    const pending = this.busy?.then(() => this.closeOpen());
+    await Promise.race([pending ?? this.closeOpen(), after(closeWaitMs)]);
+  }
+
+  private async closeOpen(): Promise<void> {
+    this.settle();
+    if (this.connection !== null) await closeSession(this.connection);
+  }
+}
+
+const after = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms).unref());
+
+/** The member ends the session once it has the request, even if it cannot reply soon. */
+async function closeSession(connection: ProbeConnection): Promise<void> {
+  await Promise.race([connection.request(ops.closeSession.code, null), after(closeWaitMs)]);
+  connection.end('lost', 'closed the session');
+}

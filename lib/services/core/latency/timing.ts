@@ -1,0 +1,67 @@
+import { performance } from 'node:perf_hooks';
+import { Stopwatch } from '../meter/lateness';
+
+/** Splits the time of a request into the console's own delay, the network's round trip and the member's time. */
+
+/** The stopwatch does not notice shorter stalls of the event loop. */
+const unnoticedMs = 30;
+/** A longer stall hides when the reply arrived, unless the request took much longer still. */
+const spoilingMs = 50;
+
+export interface Elapsed {
+  readonly totalMs: number;
+  /** How long the event loop was blocked, or the process was paused. */
+  readonly stalledMs: number;
+  /** How long the event loop was working. */
+  readonly activeMs: number;
+}
+
+/** Times one request. It must be stopped. */
+export class RequestTimer {
+  private readonly stopwatch = new Stopwatch();
+  private readonly loop = performance.eventLoopUtilization();
+  private readonly startedAt = performance.now();
+
+  read(): Elapsed {
+    return {
+      totalMs: performance.now() - this.startedAt,
+      stalledMs: this.stopwatch.lateMs,
+      activeMs: performance.eventLoopUtilization(this.loop).active,
+    };
+  }
+
+  stop(): void {
+    this.stopwatch.stop();
+  }
+}
+
+/** Returns the member's time, or null if the console's stall hides it. In doubt, a delay counts as the console's. */
+export function memberMs({ totalMs, stalledMs, activeMs }: Elapsed, networkMs: number): number | null {
+  if (stalledMs >= spoilingMs && stalledMs > totalMs / 2) return null;
+  const ownMs = Math.max(stalledMs, Math.min(activeMs, stalledMs + unnoticedMs));
+  return Math.max(0, totalMs - ownMs - networkMs);
+}
+
+/** A slower network is taken for the member's delay in fewer samples than a problem needs. */
+const samplesCompared = 3;
+
+/**
+ * Estimates the round trip as the quickest exchange of the last samples. These include `srvr`, which does not wait in
+ * the member's request queue, so a member that is slow for every request is not taken for a distant one.
+ */
+export class RoundTrip {
+  private quickest: number[] = [];
+
+  beginSample(): void {
+    this.quickest = [...this.quickest.slice(1 - samplesCompared), Infinity];
+  }
+
+  add(ms: number): void {
+    this.quickest.push(Math.min(ms, this.quickest.pop() ?? Infinity));
+  }
+
+  get ms(): number | null {
+    const least = Math.min(...this.quickest);
+    return least === Infinity ? null : least;
+  }
+}

@@ -1,0 +1,63 @@
+import type { OwnConnections } from '../clusters/own-traffic';
+import type { ProbeReading } from './reading';
+
+/** Takes the console's own share out of one member's readings. */
+
+/** Totals since the console started. */
+export interface OwnTotals {
+  readonly slowSyncs: { readonly count: number; readonly sumMs: number };
+  /** Sessions of the probe that have probably expired, on any member of the ensemble. */
+  readonly lapsedSessions: number;
+}
+
+/** A member's counter without the console's part. It decreases only when the member's does. */
+export class DiscountedCounter {
+  private last: { readonly reported: number; readonly own: number } | null = null;
+  private discount = 0;
+
+  of(reported: number | null, own: number): number | null {
+    if (reported === null) return null;
+    const { last } = this;
+    if (last === null || reported < last.reported) this.discount = 0;
+    else this.discount += Math.min(Math.round(own) - last.own, reported - last.reported);
+    this.last = { reported, own: Math.round(own) };
+    return reported - this.discount;
+  }
+}
+
+type Corrected = Pick<
+  ProbeReading,
+  'connections' | 'ownConnections' | 'readSumMs' | 'readCount' | 'expiredSessions'
+>;
+
+export class OwnShare {
+  private readonly readSumMs = new DiscountedCounter();
+  private readonly readCount = new DiscountedCounter();
+  private readonly expiredSessions = new DiscountedCounter();
+  /** The number of clients in the previous reading, if it was exact. */
+  private exactClients: number | null = null;
+
+  without(
+    reading: ProbeReading,
+    connections: OwnConnections,
+    { slowSyncs, lapsedSessions }: OwnTotals,
+  ): Corrected {
+    const reported = reading.connections;
+    const clients = reported === null ? null : this.clientsOf(reported, connections);
+    return {
+      connections: clients,
+      ownConnections: clients === null ? null : reported! - clients,
+      readSumMs: this.readSumMs.of(reading.readSumMs, slowSyncs.sumMs),
+      readCount: this.readCount.of(reading.readCount, slowSyncs.count),
+      expiredSessions: this.expiredSessions.of(reading.expiredSessions, lapsedSessions),
+    };
+  }
+
+  /** If another connection of the console opened or closed during the reading, the previous number decides. */
+  private clientsOf(reported: number, { least, most }: OwnConnections): number {
+    const likely = Math.min(reported - least, Math.max(reported - most, this.exactClients ?? Infinity));
+    const clients = Math.max(0, likely);
+    if (least === most || clients !== this.exactClients) this.exactClients = least === most ? clients : null;
+    return clients;
+  }
+}
