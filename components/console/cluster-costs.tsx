@@ -22,7 +22,11 @@ export function ClusterCosts({ report }: ClusterCostsProps) {
   const session = useTranslations('frame.session');
   const { limits, clusters } = report;
   const columns = useMemo((): readonly Column<Cost>[] => {
-    const count = (key: string, value: (cost: Cost) => number, max?: number): Column<Cost> => ({
+    const count = (
+      key: string,
+      value: (cost: Cost) => number,
+      max?: (cost: Cost) => number,
+    ): Column<Cost> => ({
       key,
       numeric: true,
       head: t(`columns.${key}` as 'columns.watches'),
@@ -32,7 +36,7 @@ export function ClusterCosts({ report }: ClusterCostsProps) {
           {max !== undefined && (
             <span className="text-ink-3">
               {' / '}
-              <Num value={max} />
+              <Num value={max(cost)} />
             </span>
           )}
         </>
@@ -41,10 +45,22 @@ export function ClusterCosts({ report }: ClusterCostsProps) {
     return [
       { key: 'cluster', head: t('columns.cluster'), cell: ({ label }) => label },
       { key: 'session', head: t('columns.session'), cell: (cost) => session(cost.session) },
-      count('sessions', (cost) => cost.sessions, 1),
-      count('watches', (cost) => cost.watches, limits.watches),
+      count(
+        'sessions',
+        (cost) => cost.sessions,
+        (cost) => 1 + cost.members,
+      ),
+      count(
+        'watches',
+        (cost) => cost.watches,
+        () => limits.watches,
+      ),
       count('browsers', (cost) => cost.browsers),
-      count('streams', (cost) => cost.streams, limits.streams),
+      count(
+        'streams',
+        (cost) => cost.streams,
+        () => limits.streams,
+      ),
       {
         key: 'perSecond',
         head: t('columns.perSecond'),
@@ -68,6 +84,7 @@ export function ClusterCosts({ report }: ClusterCostsProps) {
   return (
     <Panel flush title={t('clusters')} note={t('clustersNote')}>
       <Table label={t('clusters')} columns={columns} rows={clusters} rowKey={({ id }) => id} />
+      <p className="border-t border-line px-3 py-2 text-xs text-ink-2">{t('sessionsNote')}</p>
       {clusters.map(
         ({ id, label, tunnel }) =>
           tunnel !== null && (

@@ -7,17 +7,27 @@ export interface SwitchProps {
   readonly checked: boolean;
   readonly onChange: (checked: boolean) => void;
   readonly disabled?: boolean;
+  /** The id of a text that explains it. */
+  readonly describedBy?: string;
   readonly className?: string;
   readonly children: ReactNode;
 }
 
-export function Switch({ checked, onChange, disabled = false, className, children }: SwitchProps) {
+export function Switch({
+  checked,
+  onChange,
+  disabled = false,
+  describedBy,
+  className,
+  children,
+}: SwitchProps) {
   return (
     <label className={cx('inline-flex min-h-7 cursor-pointer items-center gap-2 text-sm', className)}>
       <button
         type="button"
         role="switch"
         aria-checked={checked}
+        aria-describedby={describedBy}
         disabled={disabled}
         onClick={() => onChange(!checked)}
         className={cx(

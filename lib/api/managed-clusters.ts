@@ -142,6 +142,13 @@ export const clusterRequest = formObject({
     .optional(),
   adminServer: text.pipe(memberUrl('/commands', 8080)).optional(),
   metricsProvider: text.pipe(memberUrl('/metrics', 7000)).optional(),
+  latencyProbe: z.boolean().default(true).describe('Times a read and a sync on each member'),
+  writeProbe: z
+    .boolean()
+    .default(false)
+    .describe(
+      'Also times a transaction that changes no znode. Ignored with `readOnly`, or without `latencyProbe`',
+    ),
 });
 export type ClusterRequest = z.input<typeof clusterRequest>;
 export type FormEntry = z.output<typeof clusterRequest> & { readonly id: string };
@@ -167,6 +174,8 @@ export const managedCluster = z.object({
   juteMaxBuffer: z.int().optional(),
   adminServer: text.optional(),
   metricsProvider: text.optional(),
+  latencyProbe: z.boolean(),
+  writeProbe: z.boolean(),
   /** Only clusters from the `form` can be edited and removed. */
   source: clusterSource,
   /** The secrets that are stored, such as `auth.0.secret`, `sasl.secret`, `tls.key`, `ssh.key` and `ssh.secret`. */

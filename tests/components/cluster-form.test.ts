@@ -24,6 +24,8 @@ const entry = {
   juteMaxBuffer: 2_000_000,
   adminServer: false,
   metricsProvider: 'http://{host}:7001/metrics',
+  latencyProbe: false,
+  writeProbe: true,
 } satisfies Partial<ManagedCluster>;
 const storedSecrets = ['auth.0.secret', 'auth.1.secret', 'sasl.secret', 'tls.key', 'ssh.key'];
 const draft = draftOf({ ...entry, source: 'form', storedSecrets, inactive: null, yaml: '' });

@@ -48,6 +48,7 @@ export function DetailFields({ form }: FieldsProps) {
           ))}
         </div>
       </Section>
+      <ProbeFields form={form} />
       <Section
         title={t('advanced.title')}
         startsOpen={tuning.some((name) => draft[name] !== '')}
@@ -75,6 +76,42 @@ export function DetailFields({ form }: FieldsProps) {
         </div>
       </Section>
     </>
+  );
+}
+
+function ProbeFields({ form: { draft, isNew, change } }: FieldsProps) {
+  const t = useTranslations('settings.form.probes');
+  const [readsHelp, writesHelp] = [useId(), useId()];
+  const refusal = draft.readOnly ? 'readOnly' : draft.latencyProbe ? null : 'needsLatencyProbe';
+  const helpClass = 'pl-9 text-xs text-ink-3';
+  return (
+    <Section title={t('title')} startsOpen={!isNew} hasError={false}>
+      <div>
+        <Switch
+          checked={draft.latencyProbe}
+          describedBy={readsHelp}
+          onChange={(latencyProbe) => change({ latencyProbe })}
+        >
+          {t('latencyProbe')}
+        </Switch>
+        <p id={readsHelp} className={helpClass}>
+          {t('latencyProbeHelp')}
+        </p>
+      </div>
+      <div>
+        <Switch
+          checked={draft.writeProbe && refusal === null}
+          disabled={refusal !== null}
+          describedBy={writesHelp}
+          onChange={(writeProbe) => change({ writeProbe })}
+        >
+          {t('writeProbe')}
+        </Switch>
+        <p id={writesHelp} className={helpClass}>
+          {t(refusal ?? 'writeProbeHelp')}
+        </p>
+      </div>
+    </Section>
   );
 }
 

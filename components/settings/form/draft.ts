@@ -39,6 +39,8 @@ export interface Draft extends Readonly<Record<TextKey, string>> {
   readonly production: boolean;
   readonly readOnly: boolean;
   readonly requireReason: boolean;
+  readonly latencyProbe: boolean;
+  readonly writeProbe: boolean;
   readonly auth: readonly CredentialDraft[];
   readonly sasl: boolean;
   readonly tls: boolean;
@@ -54,6 +56,8 @@ export const emptyDraft: Draft = {
   production: false,
   readOnly: false,
   requireReason: false,
+  latencyProbe: true,
+  writeProbe: false,
   auth: [],
   sasl: false,
   tls: false,
@@ -72,6 +76,8 @@ export function draftOf(cluster: ManagedCluster): Draft {
     production,
     readOnly,
     requireReason,
+    latencyProbe: cluster.latencyProbe,
+    writeProbe: cluster.writeProbe,
     labels: Object.entries(cluster.labels),
     auth: cluster.auth.map(({ scheme }) => ({ ...emptyCredential, scheme })),
     sasl: sasl !== undefined,
@@ -151,6 +157,8 @@ export function requestOf(draft: Draft): ClusterRequest {
     production: draft.production,
     readOnly: draft.readOnly,
     requireReason: draft.requireReason,
+    latencyProbe: draft.latencyProbe,
+    writeProbe: draft.writeProbe,
     sessionTimeoutMs: numberIn(draft.sessionTimeoutMs),
     juteMaxBuffer: numberIn(draft.juteMaxBuffer),
     adminServer: urlIn(draft.adminServer),

@@ -7,6 +7,8 @@ export const console = {
   tunnelFails: 'The console cannot reach {cluster} through {hops}. The Overview shows why.',
   someClusters: 'Only {count, number} clusters are shown. Switch to another cluster to see its load.',
   clustersNote: 'Does not depend on the number of open browsers',
+  sessionsNote:
+    'All users share one session. The latency probe keeps one more session and connection on each member, unless it is turned off for the cluster.',
   requests: 'Requests to members, by purpose',
   requestsNote: 'Per second, over the last minute',
   requestsNoteMany: 'Per second over the last minute / total since the console started',
@@ -45,7 +47,7 @@ export const console = {
     browse: 'znodes opened by users',
     edit: 'single changes and their checks',
     live: 'watches, and one read of each changed znode',
-    probe: 'state of the members',
+    probe: 'state and latency of the members',
     job: 'plans, changes of many znodes, exports',
     search: 'searches of znodes and locks, sizes of subtrees',
     holds: 'sessions, watches and lock queues, on request or to explain a problem',

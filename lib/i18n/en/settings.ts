@@ -142,6 +142,16 @@ export const settings = {
       requireReason: 'Require a reason',
       requireReasonHelp: 'Users must explain each change.',
     },
+    probes: {
+      title: 'Latency measurement',
+      latencyProbe: 'Latency probe',
+      latencyProbeHelp: 'Times a read and a sync for each sample. It keeps one connection to each member.',
+      writeProbe: 'Write probe',
+      writeProbeHelp:
+        'Also times a write. Each write probe adds a small transaction to the log, and changes no znode.',
+      readOnly: 'Not available: the console never sends writes to a read-only cluster.',
+      needsLatencyProbe: 'Not available: turn on the latency probe first.',
+    },
     advanced: {
       title: 'Advanced',
       id: 'ID',

@@ -138,6 +138,15 @@ export const settings: Translation<typeof source> = {
       requireReason: '必须填写原因',
       requireReasonHelp: '用户必须说明每次变更的原因。',
     },
+    probes: {
+      title: '延迟测量',
+      latencyProbe: '延迟探测',
+      latencyProbeHelp: '每次采样时测量一次读和一次 sync 的耗时，并与每个成员保持一个连接。',
+      writeProbe: '写探测',
+      writeProbeHelp: '同时测量一次写的耗时。每次写探测会向事务日志追加一条小事务，不会更改任何 znode。',
+      readOnly: '不可用：控制台从不向只读集群发送写请求。',
+      needsLatencyProbe: '不可用：请先开启延迟探测。',
+    },
     advanced: {
       title: '高级',
       id: 'ID',

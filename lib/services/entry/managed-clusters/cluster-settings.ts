@@ -56,5 +56,7 @@ export function formClusterSettings({ entry, secrets }: SplitEntry): ClusterSett
     juteMaxBuffer: entry.juteMaxBuffer ?? null,
     adminServer: urlOf(entry.adminServer, defaults.adminServer),
     metricsProvider: urlOf(entry.metricsProvider, defaults.metricsProvider),
+    latencyProbe: entry.latencyProbe,
+    writeProbe: entry.writeProbe,
   };
 }

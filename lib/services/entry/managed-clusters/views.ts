@@ -23,6 +23,8 @@ function configuredView(cluster: ClusterSettings): ManagedCluster {
     tls: cluster.tls === null ? undefined : true,
     auth: cluster.credentials.map(({ scheme }) => ({ scheme })),
     sasl: sasl === null ? undefined : { username: sasl.username },
+    latencyProbe: cluster.latencyProbe,
+    writeProbe: cluster.writeProbe,
     storedSecrets: [],
     inactive: null,
     yaml: null,

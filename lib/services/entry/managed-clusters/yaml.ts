@@ -56,6 +56,8 @@ export function yamlOf({ entry, secretNames }: StoredCluster): string {
     juteMaxBuffer: entry.juteMaxBuffer,
     adminServer: entry.adminServer,
     metricsProvider: entry.metricsProvider,
+    latencyProbe: entry.latencyProbe ? undefined : false,
+    writeProbe: entry.writeProbe || undefined,
   };
   return notes.map((note) => `# ${note}\n`).join('') + stringify({ clusters: [cluster] }, { lineWidth: 0 });
 }

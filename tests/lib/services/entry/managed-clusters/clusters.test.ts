@@ -6,9 +6,10 @@ import { POST as runJob, GET as getJob } from '@/app/api/clusters/[cluster]/jobs
 import { POST as planJob } from '@/app/api/clusters/[cluster]/jobs/route';
 import { clustersMax } from '@/lib/api/clusters';
 import { parseConfigFile } from '@/lib/config/file';
+import { probeModeOf } from '@/lib/config/probe-mode';
 import { resolveConfig } from '@/lib/config/resolve';
 import { isSameSetting } from '@/lib/config/same-setting';
-import { storedClusterIds } from '@/lib/config/stored-clusters';
+import { storedClusterIds, storedClustersFile } from '@/lib/config/stored-clusters';
 import { captureData } from '@/lib/launch/archive/capture';
 import { openAcl } from '@/lib/protocol/data';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -41,6 +42,8 @@ const whole = () => ({
   auth: [{ scheme: 'digest', secret: `app:${password}` }],
   sasl: { username: 'bob', secret: `${password}-sasl` },
   adminServer: 'https://{host}:8443/commands',
+  latencyProbe: false,
+  writeProbe: true,
 });
 const withoutSecrets = () => ({
   ...whole(),
@@ -88,6 +91,31 @@ test('adds, edits and removes a cluster, keeps its session on edit, and audits e
     cluster: 'cafe-orders',
     details: { changed: ['label', 'labels'] },
   });
+});
+
+test('an entry from before the probes gets their defaults, and an edit switches them at once', async () => {
+  const { dataDir } = await startConsole();
+  await form.add({ id: 'old', connect });
+  const entry = {
+    id: 'old',
+    connect,
+    labels: {},
+    production: false,
+    readOnly: false,
+    requireReason: false,
+    auth: [],
+  };
+  const clusters = [{ entry, secretNames: [], secrets: null }];
+  writeFileSync(storedClustersFile(dataDir), JSON.stringify({ version: 1, clusters, removedIds: [] }));
+  await readAgain();
+  // Running work holds on to this object.
+  const settings = inUse('old')!;
+  const modes = [probeModeOf(settings)];
+  for (const change of [{}, { readOnly: true }, { latencyProbe: false }]) {
+    await form.edit('old', { connect, writeProbe: true, ...change });
+    modes.push(probeModeOf(settings));
+  }
+  expect(modes).toEqual(['reads', 'writes', 'reads', 'off']);
 });
 
 test('secrets are stored encrypted, survive a restart and a backup, and appear in no response or file', async () => {
