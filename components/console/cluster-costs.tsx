@@ -22,11 +22,7 @@ export function ClusterCosts({ report }: ClusterCostsProps) {
   const session = useTranslations('frame.session');
   const { limits, clusters } = report;
   const columns = useMemo((): readonly Column<Cost>[] => {
-    const count = (
-      key: string,
-      value: (cost: Cost) => number,
-      max?: (cost: Cost) => number,
-    ): Column<Cost> => ({
+    const count = (key: string, value: (cost: Cost) => number, max?: number): Column<Cost> => ({
       key,
       numeric: true,
       head: t(`columns.${key}` as 'columns.watches'),
@@ -36,7 +32,7 @@ export function ClusterCosts({ report }: ClusterCostsProps) {
           {max !== undefined && (
             <span className="text-ink-3">
               {' / '}
-              <Num value={max(cost)} />
+              <Num value={max} />
             </span>
           )}
         </>
@@ -45,22 +41,10 @@ export function ClusterCosts({ report }: ClusterCostsProps) {
     return [
       { key: 'cluster', head: t('columns.cluster'), cell: ({ label }) => label },
       { key: 'session', head: t('columns.session'), cell: (cost) => session(cost.session) },
-      count(
-        'sessions',
-        (cost) => cost.sessions,
-        (cost) => 1 + cost.members,
-      ),
-      count(
-        'watches',
-        (cost) => cost.watches,
-        () => limits.watches,
-      ),
+      count('sessions', (cost) => cost.sessions, 1),
+      count('watches', (cost) => cost.watches, limits.watches),
       count('browsers', (cost) => cost.browsers),
-      count(
-        'streams',
-        (cost) => cost.streams,
-        () => limits.streams,
-      ),
+      count('streams', (cost) => cost.streams, limits.streams),
       {
         key: 'perSecond',
         head: t('columns.perSecond'),

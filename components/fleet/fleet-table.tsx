@@ -7,12 +7,13 @@ import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { labelTexts } from '@/components/ui/cluster-options';
 import { StateIcon } from '@/components/ui/cluster-state';
+import { latencySlots, shownLatency } from '@/components/ui/current-latency';
 import { useDisplay } from '@/components/ui/display';
+import { LatencyValue, type UnmeasuredReason } from '@/components/ui/latency-value';
 import { Link } from '@/components/ui/link';
 import { sortRows, type Sort } from '@/components/ui/sort';
 import { Table, type Column } from '@/components/ui/table';
 import { Bytes, Num, Unknown } from '@/components/ui/values';
-import { formatMeasure } from '@/lib/base/format';
 import { pagePaths } from '@/lib/queries/paths';
 import type { FleetRow } from './fleet-rows';
 import { FleetStatus } from './fleet-status';
@@ -30,11 +31,17 @@ const pageRows = 500;
 
 export const FleetTable = memo(function FleetTable({ rows, hasLabels, sort, onSort }: FleetTableProps) {
   const t = useTranslations('fleet');
+  const latencyText = useTranslations('currentLatency');
   const { locale } = useDisplay();
   const [limit, setLimit] = useState(pageRows);
   const columns = useMemo(
-    () => [...nameColumns(t), ...figureColumns(t, locale), ...(hasLabels ? [labelColumn(t)] : [])],
-    [t, locale, hasLabels],
+    () => [
+      ...nameColumns(t),
+      ...latencyColumns(t, latencyText),
+      ...figureColumns(t),
+      ...(hasLabels ? [labelColumn(t)] : []),
+    ],
+    [t, latencyText, hasLabels],
   );
   const sortKey = columns.find(({ key }) => key === sort?.column)?.sortKey;
   const ordered =
@@ -108,7 +115,24 @@ const nameColumns = (t: Texts): Column<FleetRow>[] => [
   },
 ];
 
-const figureColumns = (t: Texts, locale: string): Column<FleetRow>[] => [
+function unmeasuredReasonOf({ health, probes }: FleetRow): UnmeasuredReason {
+  if (health?.serving === 0) return 'notServing';
+  return probes === 'off' ? 'probeOff' : 'notRecently';
+}
+
+const latencyColumns = (t: Texts, latencyText: ReturnType<typeof useTranslations<'currentLatency'>>) =>
+  latencySlots.map((slot): Column<FleetRow> => ({
+    // Existing links sort by `latency`.
+    key: slot === 'write' ? 'latency' : slot,
+    head: <span title={t('latencyHint')}>{latencyText(`columns.${slot}`)}</span>,
+    numeric: true,
+    sortKey: ({ health }) => shownLatency(health?.latency, slot).figure?.ms ?? null,
+    cell: (row) => (
+      <LatencyValue {...shownLatency(row.health?.latency, slot)} reason={unmeasuredReasonOf(row)} />
+    ),
+  }));
+
+const figureColumns = (t: Texts): Column<FleetRow>[] => [
   {
     key: 'members',
     head: t('columns.members'),
@@ -158,18 +182,6 @@ const figureColumns = (t: Texts, locale: string): Column<FleetRow>[] => [
     sortKey: ({ health }) => health?.dataBytes ?? null,
     cell: ({ health }) =>
       health === null || health.dataBytes === null ? <Unknown /> : <Bytes value={health.dataBytes} />,
-  },
-  {
-    key: 'latency',
-    head: <span title={t('latencyHint')}>{t('columns.latency')}</span>,
-    numeric: true,
-    sortKey: ({ health }) => health?.latencyMs ?? null,
-    cell: ({ health }) =>
-      health === null || health.latencyMs === null ? (
-        <Unknown />
-      ) : (
-        t('millis', { value: formatMeasure(health.latencyMs, locale) })
-      ),
   },
 ];
 

@@ -1,41 +1,13 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { latencyPoints, latencySeries, type LatencyKind } from '@/components/ui/current-latency';
 import { Sparkline } from '@/components/ui/sparkline';
-import { Num, Unknown } from '@/components/ui/values';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import type { MemberView } from '@/lib/api/overview';
 import { useMetrics } from '@/lib/queries/metrics';
 import { useRefreshChoice } from '@/lib/queries/refresh';
 
 const trendPointsMax = 60;
-const latencySeries = ['readMean', 'updateMean', 'latencyAvg'] as const;
-
-/** Returns each member's latency over the last 15 minutes, downsampled for a sparkline. */
-export function useLatencyTrend(cluster: string): ReadonlyMap<string, readonly (number | null)[]> {
-  const { data } = useMetrics(
-    cluster,
-    { range: '15m', to: null, refresh: useRefreshChoice() },
-    latencySeries,
-  );
-  return new Map(
-    data?.members.map(({ name, series }) => [name, downsample(latencyOf(series), trendPointsMax)]),
-  );
-}
-
-/** The higher of read and write latency per interval. Without `mntr`, only the average since the last reset is known. */
-function latencyOf({
-  readMean,
-  updateMean,
-  latencyAvg = [],
-}: MetricsResponse['members'][number]['series']): readonly (number | null)[] {
-  const known = updateMean ?? readMean;
-  if (known === undefined) return latencyAvg;
-  return known.map((_, index) => {
-    const [read, update] = [readMean?.[index] ?? null, updateMean?.[index] ?? null];
-    return read === null || update === null ? (read ?? update) : Math.max(read, update);
-  });
-}
 
 /** Keeps the maximum of each bucket, so that spikes stay visible. A bucket with only gaps stays a gap. */
 export function downsample(values: readonly (number | null)[], pointsMax: number): (number | null)[] {
@@ -48,25 +20,26 @@ export function downsample(values: readonly (number | null)[], pointsMax: number
   });
 }
 
-export interface LatencyProps {
-  readonly latency: MemberView['latencyMs'];
-  readonly trend: readonly (number | null)[] | undefined;
+export const useLatencyHistory = (cluster: string) =>
+  useMetrics(cluster, { range: '15m', to: null, refresh: useRefreshChoice() }, latencySeries).data;
+
+interface LatencyTrendProps {
+  readonly history: MetricsResponse | undefined;
+  readonly member: string;
+  readonly kind: LatencyKind;
 }
 
-export function Latency({ latency, trend }: LatencyProps) {
-  const t = useTranslations('overview.members');
-  if (latency === null) return <Unknown />;
+/** A sparkline of the last 15 minutes. */
+export function LatencyTrend({ history, member, kind }: LatencyTrendProps) {
+  const t = useTranslations('currentLatency');
+  const series = history?.members.find(({ name }) => name === member)?.series ?? {};
+  const values = latencyPoints(series, kind).map((point) => point?.ms ?? null);
+  if (values.filter((ms) => ms !== null).length < 2) return null;
   return (
-    <span
-      className="inline-flex items-center justify-end gap-2 align-middle"
-      title={t('latencyHint', { min: String(latency.min), max: String(latency.max) })}
-    >
-      {trend !== undefined && trend.length > 1 && (
-        <Sparkline values={trend} width={36} label={t('latencyTrend')} />
-      )}
-      <span className="min-w-6">
-        <Num value={latency.avg} measure />
-      </span>
-    </span>
+    <Sparkline
+      values={downsample(values, trendPointsMax)}
+      width={36}
+      label={t('trend', { kind: t(`kinds.${kind}`) })}
+    />
   );
 }

@@ -2,12 +2,16 @@
 
 import { useTranslations } from 'use-intl';
 import { TermIcon } from '@/components/terms/term';
+import { shownLatency, type LatencySlot } from '@/components/ui/current-latency';
 import { cx } from '@/components/ui/cx';
+import { LatencyValue, unmeasuredReason } from '@/components/ui/latency-value';
 import { Link } from '@/components/ui/link';
 import type { Column } from '@/components/ui/table';
-import { Num, Since, Unknown } from '@/components/ui/values';
+import { Since, Unknown } from '@/components/ui/values';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
+import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
+import { Connections } from './connections';
 import { referenceZxid } from './lag';
 import { MemberLag } from './member-lag';
 import { memberStateOf } from './member-state';
@@ -20,6 +24,18 @@ export type MemberColumn = Column<MemberView>;
 export function useMemberColumns(cluster: string, overview: OverviewResponse) {
   const t = useTranslations('overview.members');
   const newest = referenceZxid(overview);
+  const latencyText = useTranslations('currentLatency');
+  const probes = useCluster(cluster)?.probes;
+  const latency = (slot: LatencySlot): MemberColumn => ({
+    // Existing links sort by `latency`.
+    key: slot === 'write' ? 'latency' : slot,
+    head: latencyText(`columns.${slot}`),
+    numeric: true,
+    sortKey: (member) => shownLatency(member.latency, slot).figure?.ms ?? null,
+    cell: (member) => (
+      <LatencyValue {...shownLatency(member.latency, slot)} reason={unmeasuredReason(probes, [member])} />
+    ),
+  });
   return {
     member: {
       key: 'member',
@@ -52,20 +68,15 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
           <MemberLag member={member} newest={newest} />
         ),
     },
-    latency: {
-      key: 'latency',
-      head: t('latency'),
-      numeric: true,
-      sortKey: ({ latencyMs }) => latencyMs?.avg ?? null,
-      cell: ({ latencyMs }) => <Num value={latencyMs?.avg ?? null} measure />,
-    },
+    read: latency('read'),
+    write: latency('write'),
     connections: {
       key: 'connections',
       head: t('connections'),
       numeric: true,
       phone: 'hidden',
       sortKey: ({ connections }) => connections,
-      cell: ({ connections }) => <Num value={connections} />,
+      cell: (member) => <Connections member={member} />,
     },
     uptime: {
       key: 'uptime',

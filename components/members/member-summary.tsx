@@ -18,13 +18,17 @@ export interface MemberSummaryProps {
 /** The Overview's slim table of the members. The sort order is stored in the URL. */
 export function MemberSummary({ cluster, overview }: MemberSummaryProps) {
   const t = useTranslations('overview.members');
-  const { member, role, lag, latency, connections, uptime, version } = useMemberColumns(cluster, overview);
+  const { member, role, lag, read, write, connections, uptime, version } = useMemberColumns(
+    cluster,
+    overview,
+  );
   const [sort, setSort] = useQueryState('sort', parseAsString);
   const columns: MemberColumn[] = [
     member,
     role,
     ...(overview.members.length > 1 ? [lag] : []),
-    latency,
+    read,
+    write,
     connections,
     uptime,
     { ...version, phone: 'hidden' },

@@ -2,13 +2,14 @@
 
 import { parseAsString, useQueryState } from 'nuqs';
 import { useTranslations } from 'use-intl';
+import { latencySlots, shownLatency } from '@/components/ui/current-latency';
 import { Panel } from '@/components/ui/panel';
 import { sortFromText, sortToText } from '@/components/ui/sort';
 import { Table } from '@/components/ui/table';
 import { Num, Unknown } from '@/components/ui/values';
 import type { PaceView } from '@/lib/api/members';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
-import { Latency, useLatencyTrend } from './latency';
+import { LatencyTrend, useLatencyHistory } from './latency';
 import { MemberActions } from './member-actions';
 import { useMemberColumns, type MemberColumn } from './member-columns';
 
@@ -24,7 +25,7 @@ export function MemberTable({ cluster, overview, pace }: MemberTableProps) {
   const t = useTranslations('overview.members');
   const paceText = useTranslations('members.pace');
   const shared = useMemberColumns(cluster, overview);
-  const trend = useLatencyTrend(cluster);
+  const history = useLatencyHistory(cluster);
   const [sort, setSort] = useQueryState('sort', parseAsString);
   const { members } = overview;
   const fsyncOf = ({ name, up }: MemberView) =>
@@ -40,11 +41,21 @@ export function MemberTable({ cluster, overview, pace }: MemberTableProps) {
   const columns: MemberColumn[] = [
     shared.member,
     ...(members.length > 1 ? [id, shared.role, shared.lag] : [shared.role]),
-    {
-      ...shared.latency,
-      phone: 'hidden',
-      cell: ({ name, latencyMs }) => <Latency latency={latencyMs} trend={trend.get(name)} />,
-    },
+    ...latencySlots.map((slot): MemberColumn => ({
+      ...shared[slot],
+      cell: (member) => (
+        <span className="inline-flex items-center gap-1 align-middle">
+          {shared[slot].cell(member)}
+          <span className="flex w-9 max-xl:hidden">
+            <LatencyTrend
+              history={history}
+              member={member.name}
+              kind={shownLatency(member.latency, slot).kind}
+            />
+          </span>
+        </span>
+      ),
+    })),
     {
       key: 'fsync',
       head: <span title={paceText('fsyncHint')}>{paceText('fsyncColumn')}</span>,

@@ -1,5 +1,6 @@
 'use client';
 
+import { latencySeries } from '@/components/ui/current-latency';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { Skeleton } from '@/components/ui/panel';
 import type { SeriesName } from '@/lib/api/measures';
@@ -17,21 +18,16 @@ export interface SummaryChartsProps {
 const grid = onDemand(() => import('./summary-grid'));
 
 const series: readonly SeriesName[] = [
+  ...latencySeries,
   'receivedPerSecond',
-  'updateP50',
-  'updateP99',
-  'updateMean',
-  'readP50',
-  'readP99',
-  'readMean',
-  'latencyAvg',
-  'latencyMax',
+  'ownPerSecond',
   'connections',
+  'ownConnections',
   'znodes',
   'dataBytes',
 ];
 
-/** Requests, latency, connections and size in the last hour. The grid fills a taller parent. */
+/** Latency, requests, connections and size in the last hour. The grid fills a taller parent. */
 export function SummaryCharts({ cluster, member, states }: SummaryChartsProps) {
   const { data, error, refetch } = useMetrics(
     cluster,

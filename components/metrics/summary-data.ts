@@ -1,3 +1,4 @@
+import { latencyPoints, type LatencyKind, type LatencyPoint } from '@/components/ui/current-latency';
 import type { SeriesName } from '@/lib/api/measures';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import type { MemberView } from '@/lib/api/overview';
@@ -10,15 +11,17 @@ type Members = MetricsResponse['members'];
 
 export interface SummaryLine extends PlotLine {
   /** Omitted if the chart's title says it all. */
-  readonly label?: 'p50' | 'p99' | 'mean' | 'average' | 'most' | 'znodes' | 'dataSize';
+  readonly label?: 'znodes' | 'dataSize';
 }
 
 export interface SummaryChart {
-  readonly id: 'requests' | 'updates' | 'reads' | 'latency' | 'connections' | 'znodes';
+  readonly id: 'latency' | 'requests' | 'connections' | 'znodes';
   /** Only lines that have a value. */
   readonly lines: readonly SummaryLine[];
   /** The series of the first line, which shows how many members contribute. */
   readonly series: SeriesName;
+  /** The console's share, which the lines leave out wherever it is known. */
+  readonly own?: Values;
 }
 
 /** A member without a value is left out of that point. A point without any value stays a gap. */
@@ -36,29 +39,37 @@ function lineOf(values: Values, unit: Unit, color: number, label?: SummaryLine['
   return [{ values, unit, color: `var(--series-${color})`, label, isFilled: color === 1 && unit !== 'ms' }];
 }
 
-/** Shows writes, or reads if there were none. Without percentiles, members report only an average and a maximum. */
+export const latencyColors: Readonly<Record<LatencyKind, number>> = { read: 1, write: 4, sync: 3 };
+
+/** The slowest member's latency at each point. */
+export function slowestPoints(members: Members, kind: LatencyKind): (LatencyPoint | null)[] {
+  const all = members.map(({ series }) => latencyPoints(series, kind));
+  return Array.from(
+    { length: Math.max(0, ...all.map(({ length }) => length)) },
+    (_, index) =>
+      all.flatMap((points) => points[index] ?? []).sort((left, right) => right.ms - left.ms)[0] ?? null,
+  );
+}
+
+/** The sync is drawn only where no write was measured, as in the figures above the chart. */
 function latencyChart(members: Members): SummaryChart {
-  const line = (name: SeriesName, color: number, label: SummaryLine['label']) =>
-    lineOf(combined(members, name, 'most'), 'ms', color, label);
-  const isUsed = (kind: 'update' | 'read') =>
-    line(`${kind}Mean`, 1, 'mean').length > 0 || combined(members, `${kind}P99`, 'most').some(Boolean);
-  const kind = isUsed('update') || !isUsed('read') ? 'update' : 'read';
-  const percentiles = [...line(`${kind}P50`, 1, 'p50'), ...line(`${kind}P99`, 4, 'p99')];
-  if (percentiles.length > 0)
-    return {
-      id: `${kind}s`,
-      series: `${kind}P50`,
-      lines: [...percentiles, ...line(`${kind}Mean`, 3, 'mean')],
-    };
-  const lines = [...line('latencyAvg', 1, 'average'), ...line('latencyMax', 4, 'most')];
-  return { id: 'latency', series: 'latencyAvg', lines };
+  const valuesOf = (kind: LatencyKind) => slowestPoints(members, kind).map((point) => point?.ms ?? null);
+  const writes = valuesOf('write');
+  const syncs = valuesOf('sync').map((ms, index) => ((writes[index] ?? null) === null ? ms : null));
+  const lines = [
+    ...lineOf(valuesOf('read'), 'ms', latencyColors.read),
+    ...lineOf(writes, 'ms', latencyColors.write),
+    ...lineOf(syncs, 'ms', latencyColors.sync),
+  ];
+  return { id: 'latency', series: 'readMean', lines };
 }
 
 export function summaryCharts(members: Members): SummaryChart[] {
-  const total = (id: SummaryChart['id'], series: SeriesName, unit: Unit) => ({
+  const total = (id: SummaryChart['id'], series: SeriesName, own: SeriesName, unit: Unit) => ({
     id,
     series,
     lines: lineOf(combined(members, series, 'sum'), unit, 1),
+    own: combined(members, own, 'sum'),
   });
   const size = [
     ...lineOf(combined(members, 'znodes', 'most'), 'count', 1, 'znodes'),
@@ -69,15 +80,15 @@ export function summaryCharts(members: Members): SummaryChart[] {
     })),
   ];
   return [
-    total('requests', 'receivedPerSecond', 'perSecond'),
     latencyChart(members),
-    total('connections', 'connections', 'count'),
+    total('requests', 'receivedPerSecond', 'ownPerSecond', 'perSecond'),
+    total('connections', 'connections', 'ownConnections', 'count'),
     { id: 'znodes', series: 'znodes', lines: size },
   ];
 }
 
 /** A member's state as the Overview knows it, which is sooner than its samples do. */
-export type MemberState = Pick<MemberView, 'name' | 'role' | 'source'>;
+export type MemberState = Pick<MemberView, 'name' | 'role' | 'source' | 'latency'>;
 
 /** Leaves out the members that report no figures now. Their last samples are not current values. */
 export function reportingMembers(members: Members, states: readonly MemberState[]): Members {

@@ -11,7 +11,15 @@ import type { TimelineEntry } from '@/lib/api/timeline';
 import { pagePaths } from '@/lib/queries/paths';
 import { useRefreshChoice } from '@/lib/queries/refresh';
 import { useTimeline } from '@/lib/queries/timeline';
-import { drawnRange, latestValue, markTimes, valueAt, type TimeRange, type PlotMargin } from './chart-data';
+import {
+  drawnRange,
+  latestValue,
+  markTimes,
+  valueAt,
+  type TimeRange,
+  type PlotMargin,
+  type Values,
+} from './chart-data';
 import { CursorStore, useCursor } from './cursor';
 import { CursorTime } from './cursor-time';
 import { Plot } from './plot';
@@ -22,6 +30,7 @@ import {
   type MemberState,
   type SummaryChart,
 } from './summary-data';
+import { LatencyFigures } from './summary-latency';
 import { SummaryMarks } from './summary-marks';
 import { useMetricFormatter } from './use-metric-formatter';
 import { zoomBetween, zoomText } from './zoom';
@@ -46,6 +55,8 @@ export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }
   const live = reportingMembers(members, states);
   const liveCharts = summaryCharts(live);
   const shared = {
+    cluster,
+    states: states.filter(({ name }) => member === undefined || name === member),
     live,
     metrics: { ...metrics, members },
     range: drawnRange(metrics),
@@ -65,6 +76,8 @@ export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }
 }
 
 interface CardProps {
+  readonly cluster: string;
+  readonly states: readonly MemberState[];
   readonly chart: SummaryChart;
   /** The members that report figures now, and their chart. The current values come from these. */
   readonly live: MetricsResponse['members'];
@@ -129,24 +142,21 @@ function SummaryCard(props: CardProps) {
 
 /** The title, the values under the crosshair or else the current ones, and what they cover. */
 function CardHeader(props: CardProps & { readonly title: string }) {
-  const { chart, live, liveChart, metrics, cursor, href, title } = props;
+  const { cluster, states, chart, live, metrics, cursor, href, title } = props;
   const t = useTranslations('metrics.summary');
-  const formatValue = useMetricFormatter();
   const at = useCursor(cursor);
-  const current = (values: SummaryChart['lines'][number]['values'] | undefined) =>
-    at === null ? latestValue(values) : valueAt(metrics.times, values, at);
   const count = metrics.members.length;
-  const source = at === null ? liveChart : chart;
-  const reporting = (at === null ? live : metrics.members).filter(
-    ({ series }) => current(series[chart.series]) !== null,
-  ).length;
-  const figures = chart.lines
-    .map((line) => ({
-      ...line,
-      value: current(source?.lines.find(({ label }) => label === line.label)?.values),
-    }))
-    .filter(({ value }) => value !== null);
-  const isSilent = at === null && live.length === 0;
+  const { id } = chart;
+  const isLatency = id === 'latency';
+  const isMeasured = ({ latency }: MemberState) => latency?.read ?? latency?.write ?? latency?.sync;
+  const reporting = isLatency
+    ? at === null
+      ? states.filter(isMeasured).length
+      : count
+    : (at === null ? live : metrics.members).filter(
+        ({ series }) => shownValue(metrics, series[chart.series], at) !== null,
+      ).length;
+  const isSilent = at === null && live.length === 0 && reporting === 0;
   const isPartial = reporting > 0 && reporting < count;
   const whole = count > 1 ? t(`scopes.${chart.id}`) : '';
   const scope = isSilent ? t('silent') : isPartial ? t('partial', { reporting, count }) : whole;
@@ -166,14 +176,45 @@ function CardHeader(props: CardProps & { readonly title: string }) {
           </span>
         )}
       </div>
+      {isLatency ? (
+        <LatencyFigures cluster={cluster} states={states} metrics={metrics} at={at} href={href} />
+      ) : (
+        <Figures {...props} id={id} at={at} />
+      )}
+    </header>
+  );
+}
+
+const shownValue = ({ times }: MetricsResponse, values: Values | undefined, at: number | null) =>
+  at === null ? latestValue(values) : valueAt(times, values, at);
+
+interface FiguresProps extends CardProps {
+  readonly id: Exclude<SummaryChart['id'], 'latency'>;
+  readonly at: number | null;
+}
+
+function Figures({ id, chart, liveChart, metrics, at }: FiguresProps) {
+  const t = useTranslations('metrics.summary');
+  const formatValue = useMetricFormatter();
+  const source = at === null ? liveChart : chart;
+  const figures = chart.lines
+    .map((line) => ({
+      ...line,
+      value: shownValue(metrics, source?.lines.find(({ label }) => label === line.label)?.values, at),
+    }))
+    .filter(({ value }) => value !== null);
+  const own = shownValue(metrics, source?.own, at);
+  const note =
+    id === 'znodes' || own === null
+      ? t(`notes.${id}`)
+      : t(`withoutOwn.${id}`, { own: formatValue(own, 'count') });
+  return (
+    <>
       <p className="tnum flex h-7 flex-wrap items-baseline gap-x-2.5 overflow-hidden text-xs whitespace-nowrap">
         {figures.length === 0 && <span className="text-xl font-semibold">–</span>}
         {figures.map(({ label, unit, color, value }, index) => (
           <span key={index}>
-            <span className={label === 'mean' ? 'text-sm leading-7 font-medium' : 'text-xl font-semibold'}>
-              {formatValue(value, unit, 'bare')}
-            </span>{' '}
-            {unit === 'ms' && <span className="text-ink-2">ms </span>}
+            <span className="text-xl font-semibold">{formatValue(value, unit, 'bare')}</span>{' '}
             {label !== undefined && (
               <span className="font-medium" style={{ color }}>
                 {t(`labels.${label}`)}
@@ -182,9 +223,9 @@ function CardHeader(props: CardProps & { readonly title: string }) {
           </span>
         ))}
       </p>
-      <p className="truncate text-xs text-ink-3" title={t(`notes.${chart.id}`)}>
-        {t(`notes.${chart.id}`)}
+      <p className="truncate text-xs text-ink-3" title={note}>
+        {note}
       </p>
-    </header>
+    </>
   );
 }

@@ -66,8 +66,8 @@ function useColumns(cluster: string): readonly SessionColumn[] {
     return [
       ...identityColumns(cluster, t),
       count('queued', t('columns.queued'), '54px', t('columns.queuedHint')),
-      count('avgLatencyMs', t('columns.avgLatency'), '54px'),
-      count('maxLatencyMs', t('columns.maxLatency'), '54px'),
+      count('avgLatencyMs', t('columns.avgLatency'), '54px', t('columns.latencyHint')),
+      count('maxLatencyMs', t('columns.maxLatency'), '54px', t('columns.latencyHint')),
       count('watches', t('columns.watches'), '62px', t('columns.watchesHint')),
       count('ephemerals', t('columns.ephemerals'), '80px'),
       {

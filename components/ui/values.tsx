@@ -60,13 +60,13 @@ export function Num({
   return <span className="tnum">{measure ? formatMeasure(value, locale) : formatNumber(value, locale)}</span>;
 }
 
-/** A value that the console could not read: a dash on screen, and a word for screen readers. */
-export function Unknown() {
+/** A value that the console could not read: a dash on screen, and a word or the reason for screen readers. */
+export function Unknown({ reason }: { readonly reason?: string }) {
   const t = useTranslations('common');
   return (
-    <span className="text-ink-3" title={t('unknown')}>
+    <span className="text-ink-3" title={reason ?? t('unknown')}>
       <span aria-hidden>–</span>
-      <span className="sr-only">{t('unknown')}</span>
+      <span className="sr-only">{reason ?? t('unknown')}</span>
     </span>
   );
 }

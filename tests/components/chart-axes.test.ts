@@ -153,20 +153,25 @@ describe('summary charts', () => {
     expect(znodes!.lines.map(({ values }) => values)).toEqual([[7, 9, null]]);
   });
 
-  test('the latency chart’s labels match the series that the members report', () => {
-    const latency = (series: Parameters<typeof chartsOf>[0]) => {
-      const { id, lines } = chartsOf(series)[1]!;
-      return [id, ...lines.map(({ label }) => label)];
-    };
-    const reads = { readP50: [1], readP99: [2] };
-    expect(latency({ ...reads, updateP50: [3], updateP99: [9], updateMean: [4] })).toEqual([
-      'updates',
-      'p50',
-      'p99',
-      'mean',
+  test('the latency chart has the slowest member, a sync only in place of a write, and no lifetime figure', () => {
+    const valuesOf = (...all: Parameters<typeof chartsOf>) =>
+      chartsOf(...all)[0]!.lines.map(({ values }) => values);
+    expect(
+      valuesOf(
+        {
+          readMean: [0, null, null],
+          readProbeMs: [9, 2, null],
+          updateMean: [5, null, null],
+          syncProbeMs: [1, 1, 1],
+        },
+        { readProbeMs: [null, 3, null], writeProbeMs: [4, 310, null], syncProbeMs: [1, 250, 2] },
+      ),
+    ).toEqual([
+      [0, 3, null],
+      [5, 310, null],
+      [null, null, 2],
     ]);
-    expect(latency({ ...reads, updateP50: [0], updateP99: [0] })).toEqual(['reads', 'p50', 'p99']);
-    expect(latency({ latencyAvg: [1], latencyMax: [9] })).toEqual(['latency', 'average', 'most']);
+    expect(valuesOf({ latencyAvg: [1], latencyMax: [9], updateP50: [3], updateP99: [9] })).toEqual([]);
   });
 
   test('marks that would overlap share a link', () => {

@@ -104,18 +104,16 @@ function ReplicationFacts({ member, newest, reading }: MemberFactsProps) {
 
 function LoadFacts({ member, reading }: MemberFactsProps) {
   const t = useTranslations('members.facts');
-  const table = useTranslations('overview.members');
-  const { latencyMs } = member;
   const balance = reading?.balance.members.find((row) => row.member === member.name);
   const share = (reading?.members.length ?? 0) > 1 ? (balance?.share ?? null) : null;
   return (
     <Group title={t('load')}>
-      <Row name={t('latency')} hint={t('latencyHint')}>
-        <Milliseconds values={[latencyMs?.avg, latencyMs?.max]} />
-      </Row>
-      <Row name={table('connections')}>
+      <Row name={t('connections')}>
         <Num value={member.connections} />
         {share !== null && <span className="text-ink-3">({Math.round(share * 100)}%)</span>}
+      </Row>
+      <Row name={t('ownConnections')}>
+        <Num value={member.ownConnections ?? null} />
       </Row>
       <Row name={t('perHost')} hint="maxClientCnxns">
         {balance?.perHostMax === 0 ? t('noLimit') : <Num value={balance?.perHostMax ?? null} />}
@@ -123,10 +121,10 @@ function LoadFacts({ member, reading }: MemberFactsProps) {
       <Row name={t('outstanding')}>
         <Num value={member.outstanding} />
       </Row>
-      <Row name={t('received')}>
+      <Row name={t('received')} hint={t('packetsHint')}>
         <Num value={member.packetsReceived} />
       </Row>
-      <Row name={t('sent')}>
+      <Row name={t('sent')} hint={t('packetsHint')}>
         <Num value={member.packetsSent} />
       </Row>
     </Group>

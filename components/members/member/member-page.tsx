@@ -29,6 +29,7 @@ import { RestartRow } from '../restart/restart-row';
 import { useMayManage } from '../use-may-manage';
 import { useMembersReading } from '../use-members-reading';
 import { MemberFacts } from './member-facts';
+import { MemberLatency } from './member-latency';
 
 const MemberClients = dynamic(
   () => import('@/components/clients/member-clients').then((module) => module.MemberClients),
@@ -156,6 +157,7 @@ function MemberBody({ cluster, member, overview, members: { reading }, charts: C
       <div>
         <Charts cluster={cluster} member={name} states={overview.members} />
       </div>
+      {up && <MemberLatency cluster={cluster} member={member} />}
       {up && <MemberFacts member={member} newest={referenceZxid(overview)} reading={reading} />}
       {blind.length > 0 && !isRestarting && (
         <Panel title={t('title')}>

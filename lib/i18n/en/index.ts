@@ -17,6 +17,7 @@ import { members } from './members';
 import { editing } from './editing';
 import { editor } from './editor';
 import { errors } from './errors';
+import { currentLatency } from './current-latency';
 import { fleet } from './fleet';
 import { frame } from './frame';
 import { journal } from './journal';
@@ -56,6 +57,7 @@ export const en = {
   roles,
   members,
   errors,
+  currentLatency,
   fleet,
   frame,
   overview,

@@ -115,9 +115,7 @@ export const overview = {
     id: 'Id',
     idHint: 'The N of server.N in zoo.cfg',
     lag: 'Lag',
-    latency: 'Latency, ms',
-    latencyHint: 'Average since the statistics were reset (min {min}, max {max})',
-    latencyTrend: 'Average latency over the last 15 minutes',
+    connectionsHint: '{clients, number} from clients, and {own, number} more from the console',
     connections: 'Connections',
     uptime: 'Uptime',
     uptimeHint: 'As the member reports it. An election resets it.',
@@ -167,7 +165,7 @@ export const overview = {
   blind: {
     title: 'What the console cannot read',
     mntr: 'mntr is not allowed. Percentiles, watches, data size and open files are missing, and election times are approximate.',
-    srvr: 'srvr is not allowed. Role, latency and connections are missing.',
+    srvr: 'srvr is not allowed. Role, requests and connections are missing.',
     mntrUnanswered:
       'It answers srvr but not mntr. Percentiles, watches, data size and open files are missing.',
     closes: 'It accepts connections and closes them without an answer.',

@@ -25,6 +25,7 @@ export const sessions = {
     queuedHint: 'Requests received but not yet answered',
     avgLatency: 'Avg ms',
     maxLatency: 'Max ms',
+    latencyHint: 'Latency since the connection was opened or its statistics were reset',
     watches: 'Watches',
     watchesHint: 'Data watches when the client watches were last loaded',
     ephemerals: 'Ephemerals',
@@ -56,7 +57,7 @@ export const sessions = {
     idle: 'Idle for at least',
     queued: 'Queued requests',
     packets: 'Received / sent',
-    latency: 'Latency avg / max',
+    latency: 'Latency since connecting, avg / max',
     expires: 'Expires if idle',
     expiresIn: '{time} after the refresh',
     notConnected:

@@ -19,6 +19,7 @@ import { members } from './members';
 import { editing } from './editing';
 import { editor } from './editor';
 import { errors } from './errors';
+import { currentLatency } from './current-latency';
 import { fleet } from './fleet';
 import { frame } from './frame';
 import { journal } from './journal';
@@ -57,6 +58,7 @@ export const zhCN: Translation<typeof en> = {
   roles,
   members,
   errors,
+  currentLatency,
   fleet,
   frame,
   overview,

@@ -4,11 +4,12 @@ import type { BalanceView } from '@/lib/api/members';
 
 export interface Connected {
   readonly member: string;
+  /** Without the console's. */
   readonly connections: number | null;
   readonly perHostMax: number | null;
 }
 
-/** One connection from the last session reading. */
+/** A client's connection from the last session reading. */
 export interface ClientAt {
   readonly host: string;
   readonly member: string;

@@ -10,6 +10,7 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { ensembleConfig } from '@/lib/services/core/probes/read-config';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
+import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { balanceView } from './balance';
 import { compareDigests } from './digests';
 import { driftRows } from './drift';
@@ -72,17 +73,20 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
       recent ? windowMs : null,
     ),
     balance: balanceView(
-      members.map(({ name, monitor, facts, now }) => ({
+      members.map(({ name, facts, now }) => ({
         member: name,
-        connections: numberOf(monitor?.get('num_alive_connections')) ?? now?.connections ?? null,
+        // The raw monitor also counts the console's connections.
+        connections: now?.connections ?? null,
         perHostMax: numberOf(facts?.settings.get('maxClientCnxns')),
       })),
       sessions === null
         ? null
         : {
             at: sessions.at,
-            clients: [...sessions.sessions.values()].flatMap(({ connection, member }) =>
-              connection === null || member === null ? [] : [{ host: hostOf(connection.address), member }],
+            clients: [...sessions.sessions.values()].flatMap(({ id, connection, member }) =>
+              connection === null || member === null || isOwnSession(cluster.id, id)
+                ? []
+                : [{ host: hostOf(connection.address), member }],
             ),
           },
     ),

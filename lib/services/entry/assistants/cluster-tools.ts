@@ -23,18 +23,22 @@ function explained(problem: Problem): object {
   };
 }
 
+/** An assistant would otherwise take the figure with the plainest name for the current one. */
+const aboutLatency =
+  '"latency" is current: each figure has its source and period, "atLeast" marks a lower bound, null is unmeasured, and a sync is not a write. "latencyMs" covers the time since a member started, and hides a recent slowdown.';
+
 const clusters: Tool = {
-  description:
-    'Lists the ZooKeeper clusters with their worst problem and your permissions there. Start here.',
+  description: `Lists the ZooKeeper clusters with their worst problem, the slowest member's latency and your permissions there. Start here. ${aboutLatency}`,
   input: z.strictObject({}),
   async run() {
     const all = listClusters().clusters.map(
-      ({ id, label, production, readOnly, members, health, grants }) => ({
+      ({ id, label, production, readOnly, members, probes, health, grants }) => ({
         id,
         label,
         production,
         readOnly,
         members,
+        probes,
         health: health && {
           ...health,
           problem: health.problem && sentenceOf(health.problem),
@@ -53,7 +57,7 @@ const clusters: Tool = {
 const health = clusterTool(
   {
     description:
-      'Reports what is wrong with a cluster: since when, its cause and what to do. Also the quorum and recent events.',
+      'Reports what is wrong with a cluster: since when, its cause and what to do. Also the quorum, the current latency and recent events.',
     input: {},
     permission: 'read',
     purpose: 'browse',
@@ -66,13 +70,14 @@ const health = clusterTool(
       data: {
         problems: problems.map(explained),
         notes: notes.map(explained),
-        members: members.map(({ name, role, up, presence, since, fault }) => ({
+        members: members.map(({ name, role, up, presence, since, fault, latency }) => ({
           name,
           role,
           up,
           presence,
           since,
           fault,
+          latency,
         })),
         quorum,
         backupProblems: backups,
@@ -85,8 +90,7 @@ const health = clusterTool(
 
 const members = clusterTool(
   {
-    description:
-      'Lists the servers of a cluster with role, version, lag, latency, connections, znodes and watches.',
+    description: `Lists the servers of a cluster with role, version, lag, latency, client connections, znodes and watches. ${aboutLatency}`,
     input: {},
     permission: 'read',
     purpose: 'browse',

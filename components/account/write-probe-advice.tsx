@@ -1,0 +1,34 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { Link } from '@/components/ui/link';
+import type { ClusterView } from '@/lib/api/clusters';
+import { pagePaths } from '@/lib/queries/paths';
+import { useVisitor } from './visitor';
+
+/** Whether a setting keeps the console from timing writes. A snapshot has no such setting. */
+export const lacksWriteProbe = (cluster: ClusterView | undefined): cluster is ClusterView =>
+  cluster !== undefined && cluster.probes !== 'writes' && cluster.source !== 'snapshot';
+
+/** Says how to get writes measured, which depends on where the cluster is defined and on who may change that. */
+export function WriteProbeAdvice({ cluster }: { readonly cluster: ClusterView }) {
+  const t = useTranslations('currentLatency.advice');
+  const { mayChangeSettings } = useVisitor();
+  const { id, source, readOnly, probes = 'reads' } = cluster;
+  if (readOnly) return t('readOnly');
+  const place = source === 'form' || source === 'file' ? source : 'environment';
+  return (
+    <>
+      {t.rich(mayChangeSettings ? place : 'ask', {
+        probes,
+        code: (text) => <code className="font-mono text-xs">{text}</code>,
+        link: (text) => (
+          <Link href={pagePaths.editCluster(id)} className="link underline">
+            {text}
+          </Link>
+        ),
+      })}{' '}
+      {t('cost')}
+    </>
+  );
+}

@@ -1,0 +1,62 @@
+import type { ReactNode } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { IntlProvider } from 'use-intl';
+import { expect, test } from 'vitest';
+import { shownLatency, slowestLatency } from '@/components/ui/current-latency';
+import { DisplayProvider } from '@/components/ui/display';
+import { LatencyValue, unmeasuredReason } from '@/components/ui/latency-value';
+import type { CurrentLatency, LatencyFigure } from '@/lib/api/latency';
+import { messagesFor } from '@/lib/i18n/messages';
+import { member } from './member-views';
+
+const none: CurrentLatency = { read: null, write: null, sync: null };
+const probe = (ms: number, more: Partial<LatencyFigure> = {}): LatencyFigure => ({
+  ...{ ms, source: 'probe', from: 20_000, to: 29_800, count: 1, atLeast: false },
+  ...more,
+});
+
+function rendered(content: ReactNode): [text: string, title: string | undefined] {
+  const html = renderToStaticMarkup(
+    <IntlProvider locale="en" messages={messagesFor('en')} timeZone="UTC">
+      <DisplayProvider value={{ zone: 'UTC' }}>{content}</DisplayProvider>
+    </IntlProvider>,
+  );
+  return [html.replace(/<[^>]*>/g, ''), /title="([^"]*)"/.exec(html)?.[1]];
+}
+
+const writeCell = (latency: Partial<CurrentLatency>) =>
+  rendered(<LatencyValue {...shownLatency({ ...none, ...latency }, 'write')} reason="probeOff" />);
+
+test('a figure names its source and period, and a lower bound is marked', () => {
+  expect(writeCell({ write: probe(0, { source: 'member', count: 1_200 }), sync: probe(5) })).toEqual([
+    '10 s avg 0 ms',
+    'The average of 1,200 writes that the member counted in the 10 s until 00:00:29.',
+  ]);
+  expect(writeCell({ write: probe(9_800, { atLeast: true }) })).toEqual([
+    'probe ≥ 9,800 ms',
+    'A lower bound: the console’s write probe had no reply yet at 00:00:29.',
+  ]);
+});
+
+test('a sync in the place of a write is called a sync, and an unmeasured figure is a dash with the reason', () => {
+  expect(writeCell({ sync: probe(211) })).toEqual([
+    'sync probe 211 ms',
+    expect.stringContaining('No write was measured'),
+  ]);
+  expect(writeCell({ read: probe(1) })[0]).toMatch(/^–Not measured: the latency probe is off/);
+  const failing = member('a', 'leader', { latency: { ...none, networkMs: null, probeFault: 'refused' } });
+  expect([
+    unmeasuredReason('off', [member('a', 'down'), member('b', 'looking')]),
+    unmeasuredReason('reads', [failing]),
+    unmeasuredReason('reads', [member('a', 'leader')]),
+  ]).toEqual(['notServing', 'probeFails', 'notRecently']);
+});
+
+test('each kind of request has its own slowest member', () => {
+  const members = [
+    { ...none, read: probe(9), write: probe(1) },
+    undefined,
+    { ...none, read: probe(2), write: probe(30) },
+  ];
+  expect(slowestLatency(members)).toEqual({ read: probe(9), write: probe(30), sync: null });
+});
