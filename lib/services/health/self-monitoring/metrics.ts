@@ -1,15 +1,38 @@
 import 'server-only';
+import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { backupFigures } from '@/lib/services/bulk/backups/views';
 import { currentViewer } from '@/lib/services/core/access/viewer';
+import { currentLatencyOf } from '@/lib/services/core/latency/current';
 import { meter } from '@/lib/services/core/meter/meter';
+import { clusterProber, ensembleHistoryOf } from '@/lib/services/core/probes/prober';
 import { noCluster } from '../alerts/rounds';
 import { activeTargets, seesTarget } from '../alerts/targets';
 import { backgroundProblemsOf } from '../diagnosis/background';
 import { problemsOf } from '../diagnosis/diagnosis';
 import { visibleConsoleProblems } from '../alerts/console-problems';
+import { isStaleReading } from '../overview/stale-reading';
+import { memberMetricsText, requestRates, type MemberFigures } from './member-metrics';
 import { prometheusText } from './prometheus';
 import { consoleReport } from './report';
+
+/** Asks no member. Leaves out those without a current reading, and those behind a jump host that fails. */
+function memberFigures(cluster: ClusterSettings): MemberFigures[] {
+  const { sampleEveryMs } = consoleHost().settings;
+  const rows = clusterProber.made(cluster.id)?.list() ?? [];
+  return rows.flatMap(({ name, reading, sharedAt }) => {
+    if (reading === null || reading.silence === 'hop' || isStaleReading(reading.at)) return [];
+    // The counters of several members at one address have no common rate.
+    const readings = sharedAt === null ? ensembleHistoryOf(cluster).trailOf(name).list() : [];
+    return {
+      cluster: cluster.id,
+      member: name,
+      reading,
+      latency: currentLatencyOf(cluster, name),
+      rates: requestRates(readings, sampleEveryMs),
+    };
+  });
+}
 
 /** Returns the metrics of the console and of these clusters, which the caller may fully read. */
 export function metricsText(clusters: readonly ClusterSettings[]): string {
@@ -34,5 +57,12 @@ export function metricsText(clusters: readonly ClusterSettings[]): string {
       isFailing: results.view().failing !== null,
       ...results.totals,
     }));
-  return prometheusText(consoleReport(clusters), meter(), clusters.flatMap(backupFigures), problems, targets);
+  const own = prometheusText(
+    consoleReport(clusters),
+    meter(),
+    clusters.flatMap(backupFigures),
+    problems,
+    targets,
+  );
+  return own + memberMetricsText(clusters.flatMap(memberFigures));
 }

@@ -2,12 +2,9 @@ import type { ConsoleResponse } from '@/lib/api/console';
 import type { Problem } from '@/lib/api/problems';
 import type { BackupFigures } from '@/lib/services/bulk/backups/views';
 import { type Meter, probeBuckets } from '@/lib/services/core/meter/meter';
+import { family, labelText, type Sample } from './text-format';
 
-/** The console's metrics in the Prometheus text format (version 0.0.4). Pure. */
-
-type Labels = Readonly<Record<string, string>>;
-/** The labels may be formatted already. */
-type Sample = readonly [Labels | string, number | null, suffix?: string];
+/** The console's metrics in the Prometheus text format. Pure. */
 
 /** The `cluster` is empty for a problem of the console. */
 export type ClusterProblem = Pick<Problem, 'kind' | 'member' | 'tone' | 'check' | 'target'> & {
@@ -20,30 +17,6 @@ export interface TargetFigures {
   readonly isFailing: boolean;
   readonly delivered: number;
   readonly failed: number;
-}
-
-const escaped = (value: string): string =>
-  /[\\"\n]/.test(value)
-    ? value.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n')
-    : value;
-
-function labelText(labels: Labels | string): string {
-  if (typeof labels === 'string') return labels;
-  let text = '';
-  for (const name in labels) text += `${text === '' ? '{' : ','}${name}="${escaped(labels[name]!)}"`;
-  return text === '' ? '' : `${text}}`;
-}
-
-function family(
-  name: string,
-  type: 'counter' | 'gauge' | 'histogram',
-  help: string,
-  samples: readonly Sample[],
-): string[] {
-  const lines = samples.flatMap(([labels, value, suffix = '']) =>
-    value === null ? [] : [`${name}${suffix}${labelText(labels)} ${value}`],
-  );
-  return lines.length === 0 ? [] : [`# HELP ${name} ${help}`, `# TYPE ${name} ${type}`, ...lines];
 }
 
 /** Returns all metrics, ending with a line feed. */

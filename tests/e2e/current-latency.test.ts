@@ -1,0 +1,129 @@
+import type { Browser, Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { MembersView } from '@/lib/api/members';
+import { createClient } from '@/lib/client';
+import { pagePaths } from '@/lib/queries/paths';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
+import { startConsole, type RunningConsole } from '../support/console';
+import { startMember, type Member } from '../support/member';
+import { createSlowDisk, type SlowDisk } from '../support/slow-disk';
+import { until } from '../support/wait';
+import { axeFaults } from './axe';
+
+/** The pages lead with current latency, even for a member that allows only `srvr`. */
+
+const diskDelayMs = 300;
+
+let disk: SlowDisk;
+let stock: Member;
+let full: Member;
+let console: RunningConsole;
+let browser: Browser;
+
+beforeAll(async () => {
+  disk = await createSlowDisk();
+  [stock, full] = await Promise.all([
+    startMember('apache', { isStock: true, env: disk.env }),
+    startMember('apache'),
+  ]);
+  const config = `clusters:\n  - { id: full, connect: "${full.address}", adminServer: false, metricsProvider: false }\n`;
+  console = await startConsole({ config, env: { ZOODECK_SAMPLE_SECONDS: '1' } });
+  browser = await sharedBrowser();
+});
+
+afterAll(async () => {
+  await closePages();
+  await console?.stop();
+  await Promise.all([stock?.stop(), full?.stop()]);
+  await disk?.remove();
+});
+
+const post = (route: string, body: object) =>
+  fetch(`${console.url}/api/${route}`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', origin: console.url },
+    body: JSON.stringify(body),
+  });
+
+const tileOf = (page: Page, name: string): Locator =>
+  page.locator('section', { has: page.getByRole('link', { name, exact: true }) });
+
+/** At least 270 ms. */
+const slow = String.raw`(2[7-9]\d|[3-9]\d\d|\d+,\d{3}) ms`;
+
+test('a stock member shows its sync until the write probe is switched on, and then its slow writes on every page', async () => {
+  const entry = { id: 'stock', connect: stock.address, adminServer: false, metricsProvider: false };
+  expect((await post('settings/clusters', entry)).status).toBe(200);
+  await disk.setDelay(diskDelayMs);
+  const { page, faults, close } = await openPage(browser);
+  await page.goto(console.url + pagePaths.overview('stock'));
+  const tile = tileOf(page, 'Latency');
+  const sync = tile.getByRole('link', { name: /\d ms Sync$/ });
+  expect(await sync.getAttribute('title')).toMatch(/sync probe .* No write was measured/);
+  await tile.getByRole('link', { name: /\d ms Read$/ }).waitFor();
+  await page.getByRole('cell', { name: /^sync probe/ }).waitFor();
+  await tile.getByRole('button', { name: 'Measure writes' }).click();
+  const settings = page.getByRole('link', { name: 'the cluster’s settings' });
+  await settings.waitFor();
+  expect(await axeFaults(page)).toEqual([]);
+  await settings.click();
+
+  const writeProbe = page.getByRole('switch', { name: 'Write probe' });
+  for (const [name, reason] of [
+    ['Read-only', 'never sends writes to a read-only cluster'],
+    ['Latency probe', 'turn on the latency probe first'],
+  ] as const) {
+    await page.getByRole('switch', { name }).click();
+    await page.getByText(reason).waitFor();
+    expect(await writeProbe.isDisabled()).toBe(true);
+    await page.getByRole('switch', { name }).click();
+  }
+  await writeProbe.click();
+  expect(await axeFaults(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Save cluster' }).click();
+  await page.waitForURL(console.url + pagePaths.clusterSettings());
+
+  await page.goto(`${console.url}${pagePaths.fleet()}?sort=-latency`);
+  await page
+    .getByRole('row')
+    .nth(1)
+    .filter({ hasText: new RegExp(`^stock.*probe (≥ )?${slow}`) })
+    .waitFor();
+  await page.getByRole('link', { name: 'stock' }).click();
+  await page.getByRole('cell', { name: new RegExp(`^probe (≥ )?${slow}`) }).waitFor();
+  await page.getByRole('link', { name: stock.address }).click();
+  await page.getByText(/^The console’s write probe at/).waitFor();
+  await page.getByText('Since start, avg / max').waitFor();
+  expect(await axeFaults(page)).toEqual([]);
+  await tile.getByRole('link', { name: new RegExp(`${slow} Write$`) }).click();
+  await page.getByRole('heading', { name: 'Write latency' }).first().waitFor();
+  expect(new URL(page.url()).pathname).toBe('/c/stock/metrics');
+  expect(faults).toEqual([]);
+  await close();
+});
+
+test('the Overview and Members count the clients, and show the console’s connections separately', async () => {
+  const client = createClient(full.address);
+  client.connect();
+  try {
+    await client.exists('/');
+    const { page, faults, close } = await openPage(browser);
+    await page.goto(console.url + pagePaths.overview('full'));
+    await tileOf(page, 'Connections')
+      .filter({ hasText: /^Connections1\s*Clients · console: [\d.]+ more/ })
+      .waitFor();
+    await page.getByTitle(/^1 from clients, and \d more from the console$/).waitFor();
+    expect((await post('clusters/full/sessions', {})).status).toBe(200);
+    const { balance } = await until('the members are read', async () => {
+      const reply = (await (await post('clusters/full/ensemble', {})).json()) as {
+        reading: MembersView | null;
+      };
+      return reply.reading ?? undefined;
+    });
+    expect(balance).toMatchObject({ total: 1, hosts: { rows: [{ connections: 1 }] } });
+    expect(faults).toEqual([]);
+    await close();
+  } finally {
+    await client.close();
+  }
+});
