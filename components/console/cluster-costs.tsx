@@ -42,6 +42,7 @@ export function ClusterCosts({ report }: ClusterCostsProps) {
       { key: 'cluster', head: t('columns.cluster'), cell: ({ label }) => label },
       { key: 'session', head: t('columns.session'), cell: (cost) => session(cost.session) },
       count('sessions', (cost) => cost.sessions, 1),
+      count('probeSessions', (cost) => cost.probeSessions),
       count('watches', (cost) => cost.watches, limits.watches),
       count('browsers', (cost) => cost.browsers),
       count('streams', (cost) => cost.streams, limits.streams),

@@ -22,6 +22,8 @@ export const clusterCost = z.object({
   label: z.string(),
   session: sessionState,
   sessions: z.int(),
+  /** The sessions of the latency probe, which `sessions` leaves out. */
+  probeSessions: z.int(),
   watches: z.int(),
   /** Connected browsers. `streams` includes the streams that are retained for browsers that may reconnect. */
   browsers: z.int(),

@@ -24,6 +24,7 @@ export const console = {
     cluster: 'Cluster',
     session: 'Session',
     sessions: 'Sessions',
+    probeSessions: 'Probe sessions',
     watches: 'Watches',
     browsers: 'Browsers',
     streams: 'Open streams',

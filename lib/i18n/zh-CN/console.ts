@@ -23,6 +23,7 @@ export const console = {
     cluster: '集群',
     session: '会话',
     sessions: '会话数',
+    probeSessions: '探测会话数',
     watches: '监听数',
     browsers: '浏览器',
     streams: '事件流',

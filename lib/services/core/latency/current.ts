@@ -28,3 +28,6 @@ export function currentLatencyOf(cluster: ClusterSettings, member: string): Memb
 export function clusterLatencyOf(cluster: ClusterSettings): CurrentLatency {
   return slowestOf([...memberProbes(cluster).keys()].map((member) => currentLatencyOf(cluster, member)));
 }
+
+export const openProbeSessions = (cluster: ClusterSettings): number =>
+  [...memberProbes(cluster).values()].filter((probe) => probeSessionOf(probe).isOpen).length;

@@ -6,9 +6,7 @@ import { lineageOf } from '../clusters/lineage';
 import { clusterSession } from '../clusters/sessions';
 import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
-import { probeSessionOf } from '../latency/cluster-probe';
-import { currentLatencyOf } from '../latency/current';
-import { memberProbes } from '../latency/own-probes';
+import { currentLatencyOf, openProbeSessions } from '../latency/current';
 import { memberView } from './member-row';
 import { ensembleHistoryOf, clusterProber } from './prober';
 import { availabilityNow } from './quorum-now';
@@ -48,9 +46,7 @@ export async function overview(
     limit: eventsShown,
   });
   const { sessions, watches } = clusterSession(settings).cost();
-  const probeSessions = [...memberProbes(settings).values()].filter(
-    (probe) => probeSessionOf(probe).isOpen,
-  ).length;
+  const probeSessions = openProbeSessions(settings);
   const { setBack } = lineageOf(settings.id);
   return {
     members: members.map(({ row, id, presence }) => ({

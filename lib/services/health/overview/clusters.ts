@@ -11,7 +11,6 @@ import { withoutReasoning } from '@/lib/api/causes';
 import { redundancyOf } from '@/lib/api/redundancy';
 import { affectsVerdict, ensembleStatusOf, growthOf, verdictOf } from '@/lib/api/verdict';
 import { memberName } from '@/lib/base/connection-string';
-import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -31,10 +30,9 @@ import { applicationCount } from '../lenses/views';
 import { visibleConsoleProblems } from '../alerts/console-problems';
 import { runningRestart } from './running-restart';
 import { snapshotView } from './snapshot-view';
+import { isStaleReading } from './stale-reading';
 
 const problemsMax = 5;
-/** Readings are stale after this many sampling intervals, and never within `leastMs`. */
-const staleAfter = { intervals: 3, leastMs: 60_000 };
 
 function verdictView(health: Parameters<typeof verdictOf>[0]): ClusterHealth['verdict'] {
   const { title, tone } = verdictOf(health);
@@ -55,7 +53,6 @@ function clusterHealth(
     return values.length === 0 ? null : Math.max(...values);
   };
   const at = Math.min(...readings.map((reading) => reading.at));
-  const staleMs = Math.max(staleAfter.leastMs, staleAfter.intervals * consoleHost().settings.sampleEveryMs);
   const versions = rows.flatMap(({ reading, lastUp }) => reading?.version ?? lastUp?.reading.version ?? []);
   const findings = findingsOf(settings, viewer);
   const problems = findings.filter(({ tone }) => tone !== 'note').map(withoutReasoning);
@@ -84,7 +81,7 @@ function clusterHealth(
       problems,
       restart,
     }),
-    isStale: clock.now() - at > staleMs,
+    isStale: isStaleReading(at),
     serving: members.filter(({ presence }) => presence === 'serving').length,
     redundancy: quorum.mode === 'ensemble' && quorum.writes === 'yes' ? redundancyOf(quorum) : null,
     unlistedVoters: Math.max(

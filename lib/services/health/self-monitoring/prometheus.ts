@@ -52,7 +52,7 @@ export function prometheusText(
     ...family(
       'zoodeck_cluster_sessions',
       'gauge',
-      'Sessions of the console at the cluster.',
+      'Sessions of the console at the cluster, without those of the latency probe.',
       each((c) => c.sessions),
     ),
     ...family(

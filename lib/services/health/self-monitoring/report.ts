@@ -19,6 +19,7 @@ import { clusterProber, probeEveryMs } from '@/lib/services/core/probes/prober';
 import { metricsAreDurable } from '@/lib/services/core/databases/database';
 import { eventRetentionMs } from '@/lib/services/core/databases/events';
 import { termRetentionMs } from '@/lib/services/core/databases/terms';
+import { openProbeSessions } from '@/lib/services/core/latency/current';
 import { meter } from '@/lib/services/core/meter/meter';
 import { databaseBytes, processFigures } from '@/lib/services/core/meter/process-figures';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
@@ -41,6 +42,7 @@ function clusterCost(cluster: ClusterSettings): ConsoleResponse['clusters'][numb
     label: cluster.label,
     session: clusterSession(cluster).view().state,
     ...consoleCost(cluster),
+    probeSessions: openProbeSessions(cluster),
     members: cluster.members.length,
     tunnel: tunnelOf(cluster),
     requests: meter().requestsOf(cluster.id),

@@ -61,7 +61,7 @@ test('the Prometheus output has unique families, cumulative buckets and escaped 
     clusters: [
       {
         ...{ id: 'a', label: 'A', session: 'connected', sessions: 1, watches: 7, browsers: 2, streams: 3 },
-        ...{ members: 1, requests: counts.requestsOf('a'), probeMs: 1, sampledAt: null },
+        ...{ members: 1, probeSessions: 1, requests: counts.requestsOf('a'), probeMs: 1, sampledAt: null },
       },
     ],
     process: {
