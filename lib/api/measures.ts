@@ -224,6 +224,11 @@ export type FolderSeries = (typeof folderSeries)[number];
 export type SeriesName = GaugeName | RateName | FindingName | SpanSeries | FolderSeries;
 export const seriesNames: readonly SeriesName[] = [
   'probeMs',
+  'readProbeMs',
+  'syncProbeMs',
+  'writeProbeMs',
+  'networkMs',
+  'ownConnections',
   ...spanNames.flatMap((name) => [`${name}Mean`, `${name}Median`, `${name}Worst`] as const),
   ...gaugeNames,
   ...rateNames,
