@@ -223,10 +223,6 @@ export type FolderSeries = (typeof folderSeries)[number];
 
 export type SeriesName = GaugeName | RateName | FindingName | SpanSeries | FolderSeries;
 export const seriesNames: readonly SeriesName[] = [
-  'writeProbeMs',
-  'readProbeMs',
-  'syncProbeMs',
-  'networkMs',
   'probeMs',
   'readProbeMs',
   'syncProbeMs',
@@ -236,6 +232,5 @@ export const seriesNames: readonly SeriesName[] = [
   ...spanNames.flatMap((name) => [`${name}Mean`, `${name}Median`, `${name}Worst`] as const),
   ...gaugeNames,
   ...rateNames,
-  'ownConnections',
   ...folderSeries,
 ];
