@@ -72,7 +72,7 @@ test('queued samples are stored within seconds', async () => {
   db.close();
 });
 
-test('a fleet writes less than 1,000 bytes per sample, also when old samples expire', async () => {
+test('a fleet writes less than 25 bytes per value, also when old samples expire', async () => {
   const folder = await tempDir('sample-bytes');
   onTestFinished(() => removeDir(folder));
   const db = openDatabase(`${folder}/metrics.db`);
@@ -105,6 +105,6 @@ test('a fleet writes less than 1,000 bytes per sample, also when old samples exp
   db.exec('PRAGMA wal_checkpoint(TRUNCATE)');
   // A checkpoint writes each page of the file at most once.
   const written = logged + Math.max(sizeBefore, statSync(`${folder}/metrics.db`).size);
-  expect(written / (fleet * 3 * rounds)).toBeLessThan(1_000);
+  expect(written / (fleet * 3 * rounds * storedFields.length)).toBeLessThan(25);
   db.close();
 });

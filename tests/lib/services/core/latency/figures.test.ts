@@ -1,0 +1,169 @@
+import { PassThrough } from 'node:stream';
+import { expect, test } from 'vitest';
+import { OwnTraffic } from '@/lib/services/core/clusters/own-traffic';
+import { latencyOf, slowestOf } from '@/lib/services/core/latency/figures';
+import { withMeasurement, type Measurement } from '@/lib/services/core/latency/measurements';
+import { memberMs, RoundTrip } from '@/lib/services/core/latency/timing';
+import { DiscountedCounter, OwnShare } from '@/lib/services/core/probes/own-share';
+import { unread, type ProbeReading } from '@/lib/services/core/probes/reading';
+import type { SampleRow } from '@/lib/services/ensemble/metrics/fields';
+import { ProbeCursor } from '@/lib/services/ensemble/metrics/probe-findings';
+import { gridOf, seriesOf } from '@/lib/services/ensemble/metrics/series';
+import { Random } from '../../../../sim/random';
+
+const seeds = (count: number) => Array.from({ length: count }, (_, index) => new Random(index + 1));
+const measured = (to: number, ms: number, atLeast = false): Measurement => ({
+  from: to - ms,
+  to,
+  ms,
+  atLeast,
+});
+const reading = (at: number, fields: Partial<ProbeReading>): ProbeReading => ({
+  ...unread,
+  ...{ at, up: true, role: 'follower', ...fields },
+});
+
+test('the member is never blamed for the network or for a console that is busy when the reply arrives', () => {
+  for (const random of seeds(2_000)) {
+    const [trueMs, networkMs] = [random.pick([0, 2, 10, 300, 2_000]), random.pick([0, 1, 80, 250])];
+    const blockedMs = random.pick([0, 5, 29, 60, 400, 5_000]);
+    const stalledMs = blockedMs > 30 ? blockedMs - random.int(0, 25) : 0;
+    const activeMs = blockedMs + random.int(0, Math.min(trueMs + networkMs, 100));
+    const ms = memberMs({ totalMs: trueMs + networkMs + blockedMs, stalledMs, activeMs }, networkMs);
+    if (ms === null) expect(blockedMs).toBeGreaterThan(trueMs + networkMs);
+    else {
+      expect(ms).toBeLessThanOrEqual(trueMs);
+      expect(ms).toBeGreaterThanOrEqual(trueMs - 30);
+    }
+  }
+});
+
+test('a slower network is recognised within three samples, and a slow member is not taken for one', () => {
+  const roundTrip = new RoundTrip();
+  const sample = (wordMs: number, requestMs: number) => {
+    roundTrip.beginSample();
+    for (const ms of [wordMs, requestMs]) roundTrip.add(ms);
+    return roundTrip.ms;
+  };
+  expect(roundTrip.ms).toBeNull();
+  expect([1, 2, 3, 4].map(() => sample(2, 300))).toEqual([2, 2, 2, 2]);
+  expect([1, 2, 3].map(() => sample(400, 200))).toEqual([2, 2, 200]);
+});
+
+test('the number of clients is exact if the console’s connections are steady, and within bounds otherwise', async () => {
+  for (const random of seeds(100)) {
+    const [traffic, share] = [new OwnTraffic(), new OwnShare()];
+    const open: PassThrough[] = [];
+    const connect = () => traffic.dial(() => Promise.resolve(open[open.push(new PassThrough()) - 1]!));
+    const change = async () => (random.chance(0.5) ? connect() : open.shift()?.destroy());
+    for (let round = 0; round < 20; round += 1) {
+      await change();
+      const [clients, isSteady] = [random.int(0, 3), random.chance(0.6)];
+      const counted = traffic.watch(1);
+      const word = await traffic.dial(() => Promise.resolve(new PassThrough()));
+      if (!isSteady) await change();
+      const own = open.length + 1;
+      if (!isSteady) await change();
+      word.destroy();
+      const range = counted();
+      expect(range.least).toBeLessThanOrEqual(own);
+      expect(range.most).toBeGreaterThanOrEqual(own);
+      const totals = { slowSyncs: { count: 0, sumMs: 0 }, lapsedSessions: 0 };
+      const found = share.without(reading(0, { connections: clients + own }), range, totals);
+      expect(found.connections! + found.ownConnections!).toBe(clients + own);
+      if (isSteady) expect(found.connections).toBe(clients);
+    }
+  }
+});
+
+test('a discounted counter rises by the clients’ part, also after missed readings, and restarts with the member', () => {
+  for (const random of seeds(100)) {
+    const counter = new DiscountedCounter();
+    let [reported, own, clients] = [1_000, random.int(0, 50), 0];
+    const first = counter.of(reported, own)!;
+    for (let round = 0; round < 20; round += 1) {
+      const [ours, theirs] = [random.int(0, 3), random.int(0, 3)];
+      [reported, own, clients] = [reported + ours + theirs, own + ours, clients + theirs];
+      if (random.chance(0.2)) expect(counter.of(null, own)).toBeNull();
+      else expect(counter.of(reported, own)).toBe(first + clients);
+    }
+    expect(counter.of(7, own + 1)).toBe(7);
+    // The console's part may be overestimated.
+    expect(counter.of(8, own + 9)).toBe(7);
+  }
+});
+
+test('the rate of requests leaves out the console, and is unknown across its restart', () => {
+  const totals = [[0], [100], [200, 5], [750, 505], [810, 515], [870, 3], [930, 13]];
+  const rows = totals.map(([packetsReceived, ownRequests], index): SampleRow => ({
+    ...{ at: index * 10_000, member: 'zk1' },
+    sample: { packetsReceived, ...(ownRequests !== undefined && { ownRequests }) },
+  }));
+  expect(seriesOf(rows, gridOf(10_000, 60_000, 10_000), 25_000)).toMatchObject({
+    receivedPerSecond: [10, null, 5, 5, null, 5],
+    ownPerSecond: [null, null, 50, 1, null, 1],
+  });
+});
+
+test('a percentile appears when the member has counted enough requests', () => {
+  const rows = [0, 15, 99, 100].map((updateCount, index): SampleRow => ({
+    ...{ at: index * 10_000, member: 'zk1' },
+    sample: { updateCount, updateP50: 2, updateP99: 9 },
+  }));
+  expect(seriesOf(rows, gridOf(0, 30_000, 10_000), 25_000)).toMatchObject({
+    updateP50: [null, 2, 2, 2],
+    updateP99: [null, null, null, 9],
+  });
+});
+
+test('current latency covers the last interval, however long the member has run', () => {
+  for (const random of seeds(200)) {
+    let [at, updateCount, updateSumMs] = [0, 1e9, 2e9];
+    const readings = [reading(at, { updateCount, updateSumMs })];
+    for (const ms of [10, 10, 10, 300, 300, 300]) {
+      const count = random.int(1, 500);
+      [at, updateCount, updateSumMs] = [
+        at + random.pick([5_000, 10_000]),
+        updateCount + count,
+        updateSumMs + count * ms,
+      ];
+      readings.push(reading(at, { updateCount, updateSumMs }));
+    }
+    const { write, read } = latencyOf(readings, () => undefined, { now: at + 3_000, everyMs: 10_000 });
+    expect(write).toMatchObject({ ms: 300, source: 'member', to: at });
+    expect(write!.count).toBe(updateCount - readings.find((one) => one.at === write!.from)!.updateCount!);
+    expect(read).toBeNull();
+  }
+});
+
+test('the probe stands in for a member without news, and nothing is current for long', () => {
+  const idle = [0, 10_000].map((at) => reading(at, { updateCount: 5, updateSumMs: 50 }));
+  const busy = [idle[0]!, reading(10_000, { updateCount: 6, updateSumMs: 53 })];
+  const write = (readings: ProbeReading[], last: Measurement | undefined, now = 12_000) =>
+    latencyOf(readings, (kind) => (kind === 'write' ? last : undefined), { now, everyMs: 10_000 }).write;
+  expect(write(idle, undefined)).toBeNull();
+  expect(write(idle, measured(10_100, 7))).toMatchObject({ ms: 7, source: 'probe', count: 1 });
+  expect(write(busy, measured(10_100, 7))).toMatchObject({ ms: 3, source: 'member' });
+  expect(write(busy, measured(12_000, 2_000, true))).toMatchObject({ ms: 2_000, atLeast: true });
+  expect(write(busy, measured(10_100, 7), 60_000)).toBeNull();
+  expect(write([...busy, reading(11_000, { role: 'looking' })], measured(10_100, 7))).toBeNull();
+  const restarted = [...busy, reading(11_000, { updateCount: 1, updateSumMs: 900 })];
+  expect(write(restarted, undefined)).toBeNull();
+  const figures = [3, 9].map((ms) => ({ read: null, sync: null, write: write(idle, measured(10_100, ms)) }));
+  expect(slowestOf(figures)).toEqual(figures[1]);
+});
+
+test('each result of the probe goes into one sample, and few results are kept', () => {
+  let all: readonly Measurement[] = [];
+  const cursor = new ProbeCursor({
+    measurements: (kind) => (kind === 'sync' ? all : []),
+    roundTrip: new RoundTrip(),
+  });
+  for (let at = 10_000; at < 3_600_000; at += 10_000) {
+    const ms = at < 1_800_000 ? 500 - at / 10_000 : 1;
+    all = withMeasurement(all, measured(at, ms));
+    expect([cursor.next(0), cursor.next(0)]).toEqual([{ syncProbeMs: ms }, {}]);
+    expect(all.length).toBeLessThanOrEqual(91);
+  }
+  expect(all).toHaveLength(8);
+});
