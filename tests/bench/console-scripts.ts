@@ -15,6 +15,8 @@ const atRestMs = 1_000;
 
 /** Selectors that match only after the page's largest component has rendered. */
 const drawn: Partial<Record<PageName, string>> = {
+  // Its charts load after its first reply, which takes a new console longer than the time at rest.
+  overview: 'svg.recharts-surface',
   tree: '[role=textbox][aria-multiline]',
   metrics: 'svg.recharts-surface',
 };
