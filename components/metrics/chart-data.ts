@@ -1,6 +1,4 @@
-import { findings, folderSeries, gauges, type FolderSeries, type SeriesName } from '@/lib/api/measures';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import type { metrics as texts } from '@/lib/i18n/en/metrics';
 import { dayMs, hourMs, minuteMs, secondMs } from '@/lib/base/duration';
 import { formatClock, type Zone } from '@/lib/base/format';
 
@@ -10,127 +8,19 @@ import { formatClock, type Zone } from '@/lib/base/format';
 export type Unit = 'ms' | 'perSecond' | 'count' | 'bytes' | 'number';
 export type Values = readonly (number | null)[];
 
-type ChartId =
-  | 'reads'
-  | 'updates'
-  | 'fsync'
-  | 'quorum'
-  | 'commits'
-  | 'probes'
-  | 'received'
-  | 'sent'
-  | 'outstanding'
-  | 'connections'
-  | 'watches'
-  | 'znodes'
-  | 'ephemerals'
-  | 'data'
-  | 'files'
-  | FolderSeries
-  | 'latencyAll'
-  | 'latencyRange'
-  | 'readsAll'
-  | 'updatesAll'
-  | 'fsyncAll';
-
-export interface ChartSpec {
-  readonly id: ChartId;
-  readonly unit: Unit;
-  /** The first is the main series. A second one is drawn dotted. */
-  readonly lines: readonly SeriesName[];
-  readonly band?: readonly [low: SeriesName, high: SeriesName];
-  /** The note below the title, which has the unit. */
-  readonly note: keyof typeof texts.notes;
-}
-
-const latencySpecs: readonly ChartSpec[] = [
-  {
-    id: 'updates',
-    unit: 'ms',
-    note: 'spread',
-    lines: ['updateMean'],
-    band: ['updateMedian', 'updateWorst'],
-  },
-  { id: 'reads', unit: 'ms', lines: ['readMean'], band: ['readMedian', 'readWorst'], note: 'spread' },
-  { id: 'fsync', unit: 'ms', lines: ['fsyncMean'], band: ['fsyncMedian', 'fsyncWorst'], note: 'spread' },
-  {
-    id: 'quorum',
-    unit: 'ms',
-    note: 'spread',
-    lines: ['quorumMean'],
-    band: ['quorumMedian', 'quorumWorst'],
-  },
-  {
-    id: 'commits',
-    unit: 'ms',
-    note: 'spread',
-    lines: ['commitMean'],
-    band: ['commitMedian', 'commitWorst'],
-  },
-  { id: 'probes', unit: 'ms', lines: ['probeMs'], note: 'probes' },
-];
-
-const loadSpecs: readonly ChartSpec[] = [
-  { id: 'received', unit: 'perSecond', lines: ['receivedPerSecond'], note: 'received' },
-  { id: 'sent', unit: 'perSecond', lines: ['sentPerSecond'], note: 'sent' },
-  { id: 'outstanding', unit: 'count', lines: ['outstanding'], note: 'outstanding' },
-  { id: 'connections', unit: 'count', lines: ['connections'], note: 'connections' },
-  { id: 'watches', unit: 'count', lines: ['watches'], note: 'watches' },
-  { id: 'files', unit: 'count', lines: ['openFiles'], note: 'files' },
-];
-
-const dataSpecs: readonly ChartSpec[] = [
-  { id: 'znodes', unit: 'count', lines: ['znodes'], note: 'znodes' },
-  { id: 'ephemerals', unit: 'count', lines: ['ephemerals'], note: 'ephemerals' },
-  { id: 'data', unit: 'bytes', lines: ['dataBytes'], note: 'data' },
-];
-
-const diskSpecs = folderSeries.map((id): ChartSpec => ({ id, unit: 'bytes', lines: [id], note: id }));
-
-export const chartGroups = [
-  { id: 'load', specs: loadSpecs },
-  { id: 'latency', specs: latencySpecs },
-  { id: 'data', specs: dataSpecs },
-  { id: 'disk', specs: diskSpecs },
-] as const;
-export const chartSpecs: readonly ChartSpec[] = chartGroups.flatMap(({ specs }) => specs);
-
-/** Metrics that cover the whole time since a member's statistics were reset. An incident hardly changes them. */
-export const sinceResetSpecs: readonly ChartSpec[] = [
-  {
-    id: 'updatesAll',
-    unit: 'ms',
-    lines: ['updateP95'],
-    band: ['updateP50', 'updateP99'],
-    note: 'percentiles',
-  },
-  { id: 'readsAll', unit: 'ms', lines: ['readP95'], band: ['readP50', 'readP99'], note: 'percentiles' },
-  { id: 'fsyncAll', unit: 'ms', lines: ['fsyncAvg'], note: 'ms' },
-  { id: 'latencyAll', unit: 'ms', lines: ['latencyAvg'], note: 'ms' },
-  { id: 'latencyRange', unit: 'ms', lines: ['latencyMax', 'latencyMin'], note: 'latencyRange' },
-];
-
-const gaugeUnits: Partial<Record<string, { readonly unit: Unit }>> = { ...gauges, ...findings };
-
-export function unitOf(series: SeriesName): Unit {
-  if (folderSeries.some((name) => name === series)) return 'bytes';
-  return gaugeUnits[series]?.unit ?? (series.endsWith('PerSecond') ? 'perSecond' : 'ms');
-}
-
-type MemberSeries = MetricsResponse['members'][number];
-
 export interface MemberLineStyle {
   readonly name: string;
   /** The name without the parts that all members share. */
   readonly label: string;
   /** A CSS colour. A member has the same colour on every chart, regardless of the filter. */
   readonly color: string;
-  /** An SVG dash pattern, which distinguishes members once the six colours repeat. */
+  /** An SVG dash pattern, which distinguishes members once the colours repeat. */
   readonly dash: string | undefined;
 }
 
-const seriesColors = 6;
-const dashes = [undefined, '6 3', '2 3'];
+/** Violet and teal are left out, because they mean leader and observer on all pages. */
+const memberColors = ['series-1', 'series-2', 'series-5', 'series-6', 'ink-2'];
+const dashes = [undefined, '6 3', '3 3'];
 
 /** Drops a port and a domain that all members share: `zk1.example.com:2181` becomes `zk1`. */
 function shortNames(names: readonly string[]): readonly string[] {
@@ -146,9 +36,14 @@ export function memberLineStyles(names: readonly string[]): MemberLineStyle[] {
   return names.map((name, index) => ({
     name,
     label: labels[index]!,
-    color: `var(--series-${(index % seriesColors) + 1})`,
-    dash: dashes[Math.floor(index / seriesColors) % dashes.length],
+    color: `var(--${memberColors[index % memberColors.length]})`,
+    dash: dashes[Math.floor(index / memberColors.length) % dashes.length],
   }));
+}
+
+/** Returns the member that led at a time, or null if none did or it is unknown. */
+export function leaderAt({ leaders = [] }: Pick<MetricsResponse, 'leaders'>, at: number): string | null {
+  return leaders.find(({ from, to }) => at >= from && at <= (to ?? Infinity))?.member ?? null;
 }
 
 export interface PlotLine {
@@ -166,20 +61,6 @@ export interface PlotLine {
 export interface MemberLines {
   readonly style: MemberLineStyle;
   readonly lines: readonly PlotLine[];
-}
-
-export function linesOf(
-  { series }: MemberSeries,
-  { color, dash }: MemberLineStyle,
-  spec: ChartSpec,
-): PlotLine[] {
-  return spec.lines.map((name, order) => ({
-    color,
-    dash: order > 0 ? '1 3' : dash,
-    unit: spec.unit,
-    values: series[name] ?? [],
-    band: order > 0 ? undefined : spec.band && [series[spec.band[0]] ?? [], series[spec.band[1]] ?? []],
-  }));
 }
 
 /** A chart point: the time `t`, each line's value as `l<index>`, and its band as a pair in `b<index>`. */
@@ -228,13 +109,6 @@ export function lonePoints(
     const isJoined = [rows[index - 1], rows[index + 1]].some((other) => typeof other?.[key] === 'number');
     return typeof value !== 'number' || isJoined ? [] : [{ t: row.t, value }];
   });
-}
-
-/** Whether any of these members has a value for the chart anywhere in the range. */
-export function hasData(members: readonly MemberSeries[], spec: ChartSpec): boolean {
-  return members.some(({ series }) =>
-    spec.lines.some((line) => series[line]?.some((value) => value !== null)),
-  );
 }
 
 const latestPointsMax = 3;

@@ -6,6 +6,7 @@ import { Table, type Column } from '@/components/ui/table';
 import { latestValue, toggledMembers, valueAt, type MemberLines, type Values } from './chart-data';
 import type { ChartView } from './chart-view';
 import { useCursor } from './cursor';
+import { LeaderMark } from './leader-mark';
 import { Swatch } from './swatch';
 import { useMetricFormatter } from './use-metric-formatter';
 
@@ -13,12 +14,19 @@ export interface ChartLegendProps {
   readonly view: ChartView;
   readonly times: readonly number[];
   readonly members: readonly MemberLines[];
+  /** The console's share on the shown members, which the lines leave out. */
+  readonly own?: Values | undefined;
 }
 
 /** Returns the value under the crosshair, or else at the pinned time, or else the latest. */
 function useCurrentValue({ view, times }: ChartLegendProps): (values: Values) => number | null {
   const at = useCursor(view.cursor) ?? view.held;
   return (values) => (at === null ? latestValue(values) : valueAt(times, values, at));
+}
+
+/** Returns the leader at the time of the values. */
+function useLeader(view: ChartView): string | null {
+  return view.leaderAt(useCursor(view.cursor) ?? view.held);
 }
 
 function toggleProps({ state, styles, shown }: ChartView, name: string) {
@@ -32,14 +40,16 @@ function toggleProps({ state, styles, shown }: ChartView, name: string) {
 
 /** Names each member with its value, and toggles it. The keyboard uses the member filter, to save a tab stop per line. */
 export function ChartLegend(props: ChartLegendProps) {
-  const { view, members } = props;
+  const { view, members, own } = props;
+  const t = useTranslations('metrics.legend');
+  const leader = useLeader(view);
   const formatValue = useMetricFormatter();
   const current = useCurrentValue(props);
   const isShort = members.every(({ style, lines }) => style.label.length <= 6 && lines.length === 1);
   return (
     <div
       className={cx(
-        'grid px-1.5 pb-1.5',
+        'grid px-1.5',
         isShort
           ? 'grid-cols-[repeat(auto-fill,minmax(110px,1fr))]'
           : 'grid-cols-[repeat(auto-fill,minmax(160px,1fr))]',
@@ -58,6 +68,7 @@ export function ChartLegend(props: ChartLegendProps) {
             <span className={cx('truncate', isShown ? 'text-ink-2' : 'text-ink-3 line-through')}>
               {style.label}
             </span>
+            {style.name === leader && <LeaderMark />}
             {isShown && (
               <span className="font-semibold">
                 {lines.map(({ values, unit }) => formatValue(current(values), unit, 'bare')).join(' / ')}
@@ -66,6 +77,14 @@ export function ChartLegend(props: ChartLegendProps) {
           </button>
         );
       })}
+      {own?.some((value) => value !== null) === true && (
+        <span
+          title={t('ownHint')}
+          className="tnum flex h-6 items-center px-1.5 text-xs whitespace-nowrap text-ink-3"
+        >
+          {t('own', { value: formatValue(current(own), members[0]!.lines[0]!.unit) })}
+        </span>
+      )}
     </div>
   );
 }
@@ -82,6 +101,7 @@ export function LegendTable(props: ChartLegendProps) {
   const t = useTranslations('metrics.legend');
   const formatValue = useMetricFormatter();
   const current = useCurrentValue(props);
+  const leader = useLeader(view);
   const figure = (key: keyof typeof statistics | 'value', of: (values: Values) => number | null) => ({
     key,
     head: t(key),
@@ -101,6 +121,7 @@ export function LegendTable(props: ChartLegendProps) {
         >
           <Swatch look={style} />
           {style.name}
+          {style.name === leader && <LeaderMark />}
         </button>
       ),
     },

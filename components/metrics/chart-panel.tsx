@@ -17,8 +17,10 @@ export interface ChartPanelProps extends ChartLegendProps {
   /** Identifies the enlarged chart in the address. */
   readonly id: string;
   readonly title: string;
-  /** The unit, and how to read the chart. */
+  /** How to read the chart. */
   readonly note: string;
+  /** Where the values come from, and the period of a point. */
+  readonly source: string;
   readonly actions?: ReactNode;
   /** A row between the title and the chart. */
   readonly controls?: ReactNode;
@@ -26,9 +28,9 @@ export interface ChartPanelProps extends ChartLegendProps {
   readonly empty?: ReactNode;
 }
 
-/** One chart with its name, its unit and its legend. It can be enlarged. */
+/** One chart with its name, its legend and its source. It can be enlarged. */
 export function ChartPanel(props: ChartPanelProps) {
-  const { id, title, note, actions, controls, view } = props;
+  const { id, title, note, source, actions, controls, view } = props;
   const t = useTranslations('metrics');
   const { state } = view;
   const large = useRef<HTMLDivElement>(null);
@@ -54,12 +56,13 @@ export function ChartPanel(props: ChartPanelProps) {
         <PanelPlot {...props} />
       </div>
       <ChartLegend {...props} />
+      <p className="mt-auto px-3 pb-1.5 text-xs wrap-anywhere text-ink-3">{source}</p>
       <Dialog
         size="wide"
         open={state.chart === id}
         onOpenChange={() => state.enlarge(null)}
         title={<VisibleText text={title} />}
-        description={note}
+        description={`${note} · ${source}`}
         initialFocus={large}
       >
         <div className="flex flex-wrap items-center gap-2">

@@ -11,6 +11,8 @@ export interface ChartView {
   readonly marks: readonly number[];
   /** The pinned time, if it is within the range. */
   readonly held: number | null;
+  /** Returns the leader at a time, or for null at the end of the range. */
+  readonly leaderAt: (at: number | null) => string | null;
   /** All members, including hidden ones. */
   readonly styles: readonly MemberLineStyle[];
   readonly shown: readonly string[];

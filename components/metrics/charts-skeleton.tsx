@@ -6,7 +6,7 @@ export function ChartsSkeleton() {
   return (
     <div role="status" aria-busy className={chartColumns}>
       {Array.from({ length: 9 }, (_, index) => (
-        <Skeleton key={index} className="h-62" />
+        <Skeleton key={index} className="h-66" />
       ))}
     </div>
   );

@@ -47,6 +47,7 @@ export function KeyChart({ view, charted }: { readonly view: ChartView; readonly
       id={name}
       title={name}
       note={key === undefined ? '' : t(key.kind === 'gauge' ? 'notes.gauge' : `notes.${key.kind}.${mode}`)}
+      source={key === undefined || since === null ? '' : t(key.isStored === true ? 'stored' : 'notStored')}
       view={view}
       times={key?.times ?? []}
       members={members}

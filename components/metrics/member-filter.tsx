@@ -4,17 +4,19 @@ import { Toggle } from '@base-ui/react/toggle';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { toggledMembers, type MemberLineStyle } from './chart-data';
+import { LeaderMark } from './leader-mark';
 import { Swatch } from './swatch';
 
 export interface MemberFilterProps {
   readonly styles: readonly MemberLineStyle[];
   readonly shown: readonly string[];
+  readonly leader: string | null;
   /** Null means all members. */
   readonly onChange: (members: string[] | null) => void;
 }
 
 /** Selects the members on all charts. */
-export function MemberFilter({ styles, shown, onChange }: MemberFilterProps) {
+export function MemberFilter({ styles, shown, leader, onChange }: MemberFilterProps) {
   const t = useTranslations('metrics');
   return (
     <div role="group" aria-label={t('members')} className="flex min-w-0 flex-wrap gap-1.5">
@@ -27,6 +29,7 @@ export function MemberFilter({ styles, shown, onChange }: MemberFilterProps) {
         >
           <Swatch look={style} />
           <span className="truncate">{style.name}</span>
+          {style.name === leader && <LeaderMark />}
         </Toggle>
       ))}
       {shown.length < styles.length && (

@@ -18,8 +18,8 @@ import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { useTimeline } from '@/lib/queries/timeline';
 import { ChartsSkeleton } from './charts-skeleton';
 import { MemberFilter } from './member-filter';
-import { MetricsToolbar } from './metrics-toolbar';
-import { drawnRange, memberLineStyles, shownMembers } from './chart-data';
+import { MetricsToolbar, RangeEnd } from './metrics-toolbar';
+import { drawnRange, leaderAt, memberLineStyles, shownMembers } from './chart-data';
 import { useMetricsState, views, type MetricsState } from './use-metrics-state';
 import type { WhatChangedProps } from './what-changed/period';
 import { ZoomControls } from './zoom-controls';
@@ -63,14 +63,17 @@ export function MetricsPage({ cluster, whatChanged: WhatChanged }: MetricsPagePr
             label: words(value === 'charts' ? 'charts' : 'title'),
           }))}
         />
-        <MetricsToolbar state={state} longHistory={data?.longHistory ?? false}>
+        {state.to === null ? (
           <MetricsRefresh cluster={cluster} state={state} />
-        </MetricsToolbar>
+        ) : (
+          <RangeEnd state={state} to={state.to} />
+        )}
       </PageHeader>
+      <MetricsToolbar state={state} metrics={data} />
       {state.view === 'timeline' ? (
         <TimelineView cluster={cluster} state={state} />
       ) : data !== undefined && !awaitsEvents ? (
-        <div className="flex flex-col gap-3">
+        <div className="flex flex-col gap-3 **:scroll-mt-14">
           {error !== null && <ErrorNote error={error} onRetry={() => void refetch()} />}
           <MetricsBody cluster={cluster} metrics={data} state={state}>
             <WhatChanged cluster={cluster} subject={state} />
@@ -130,7 +133,12 @@ function MetricsBody({
     <>
       <SourceNote metrics={metrics} />
       <div className="flex flex-wrap items-start justify-between gap-2">
-        <MemberFilter styles={styles} shown={shown} onChange={state.setMembers} />
+        <MemberFilter
+          styles={styles}
+          shown={shown}
+          leader={leaderAt(metrics, state.at ?? metrics.to)}
+          onChange={state.setMembers}
+        />
         <div className="ml-auto flex flex-wrap items-center justify-end gap-1">
           <ZoomControls state={state} range={range} />
           {children}

@@ -1,53 +1,75 @@
 'use client';
 
-import { ChevronsRight } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { CalendarClock, ChevronsRight } from 'lucide-react';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
+import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatDuration } from '@/lib/base/format';
 import { Segmented } from '@/components/ui/segmented';
 import { Time } from '@/components/ui/time';
-import type { MetricRange } from '@/lib/api/metrics';
-import { ranges, type MetricsState } from './use-metrics-state';
+import type { MetricRange, MetricsResponse } from '@/lib/api/metrics';
+import { RangeFields } from './range-fields';
+import { lengthOf, ranges, type MetricsState } from './use-metrics-state';
 
 export interface MetricsToolbarProps {
   readonly state: MetricsState;
-  /** Whether there is more history than the one week of the console's own samples. */
-  readonly longHistory: boolean;
-  /** The refresh control. It is shown only while the range ends at the current time. */
-  readonly children: ReactNode;
+  readonly metrics: MetricsResponse | undefined;
 }
 
-export function MetricsToolbar({ state, longHistory, children }: MetricsToolbarProps) {
+/** Chooses the range, and stays in view while the page scrolls. A phone shows the fields only on request. */
+export function MetricsToolbar({ state, metrics }: MetricsToolbarProps) {
   const t = useTranslations('metrics');
-  const { locale } = useDisplay();
-  const { from, to } = state;
+  const [showsFields, setShowsFields] = useState(false);
+  const to = state.to ?? metrics?.to;
   return (
-    <>
+    <div className="sticky top-0 z-20 -mx-3 -mt-2 mb-1 flex flex-wrap items-center gap-x-3 gap-y-2 bg-canvas px-3 py-2 max-sm:gap-x-1 sm:-mx-5 sm:px-5">
       <Segmented<MetricRange | 'zoomed'>
         label={t('range')}
-        value={from === null ? state.range : 'zoomed'}
+        value={state.from === null ? state.range : 'zoomed'}
         onChange={(range) => range !== 'zoomed' && state.setRange(range)}
         options={ranges
-          .filter((range) => range !== '30d' || longHistory || state.range === range)
+          .filter((range) => range !== '30d' || metrics?.longHistory === true || state.range === range)
           .map((range) => ({ value: range, label: t(`ranges.${range}`) }))}
       />
-      {to === null ? (
-        children
-      ) : (
-        <>
-          <span className="text-xs text-ink-2">
-            {t.rich('until', {
-              span: from === null ? t(`ranges.${state.range}`) : formatDuration(to - from, locale),
-              time: () => <Time at={to} />,
-            })}
-          </span>
-          <Button icon={ChevronsRight} onClick={state.follow}>
-            {t('follow')}
-          </Button>
-        </>
+      <IconButton
+        icon={CalendarClock}
+        label={t('fields.label')}
+        aria-expanded={showsFields}
+        onClick={() => setShowsFields(!showsFields)}
+        className="sm:hidden"
+      />
+      <RangeFields
+        range={to === undefined ? null : { from: state.from ?? to - lengthOf(state.range), to }}
+        choice={`${state.range} ${state.from} ${state.to}`}
+        onApply={state.setZoom}
+        className={showsFields ? undefined : 'max-sm:hidden'}
+      />
+      {state.to !== null && (
+        <Button icon={ChevronsRight} onClick={state.follow}>
+          {t('follow')}
+        </Button>
       )}
-    </>
+    </div>
+  );
+}
+
+/** Takes the place of the refresh control while the range has a fixed end. */
+export function RangeEnd({
+  state: { range, from },
+  to,
+}: {
+  readonly state: MetricsState;
+  readonly to: number;
+}) {
+  const t = useTranslations('metrics');
+  const { locale } = useDisplay();
+  return (
+    <span className="text-xs text-ink-2">
+      {t.rich('until', {
+        span: from === null ? t(`ranges.${range}`) : formatDuration(to - from, locale),
+        time: () => <Time at={to} />,
+      })}
+    </span>
   );
 }

@@ -27,7 +27,7 @@ export interface PlotProps extends PlotActions {
   readonly margin?: PlotMargin;
 }
 
-const defaultMargin: PlotMargin = { top: 8, right: 12, bottom: 22, left: 44 };
+const defaultMargin: PlotMargin = { top: 8, right: 12, bottom: 22, left: 54 };
 const bytesMargin: PlotMargin = { ...defaultMargin, left: 64 };
 const plain = { type: 'linear', activeDot: false, connectNulls: false, isAnimationActive: false } as const;
 

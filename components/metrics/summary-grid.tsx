@@ -97,7 +97,7 @@ function SummaryCard(props: CardProps) {
   const router = useRouter();
   const title = t(`titles.${chart.id}`);
   const hasTwoAxes = new Set(chart.lines.map(({ unit }) => unit)).size > 1;
-  const margin: PlotMargin = { top: 18, right: hasTwoAxes ? 62 : 14, bottom: 22, left: 40 };
+  const margin: PlotMargin = { top: 18, right: hasTwoAxes ? 62 : 14, bottom: 22, left: 54 };
   const hrefAt = (at: number) => `${href}&at=${Math.round(at)}`;
   const isYoung = metrics.oldest === null || metrics.to - metrics.oldest < 3 * metrics.stepMs;
   return (

@@ -10,12 +10,18 @@ import {
 } from 'nuqs';
 import type { MetricRange } from '@/lib/api/metrics';
 import { consoleTime } from '@/lib/base/console-clock';
+import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
+import type { TimeRange } from './chart-data';
 import type { ChartedKey } from './charted-keys';
 import { useChartedKeys } from './use-charted-keys';
 import { parseZoom, zoomBetween, zoomText } from './zoom';
 
 // A copy of the API's ranges, in order. Importing them would add the schema parser to the bundle.
 export const ranges = ['5m', '15m', '1h', '6h', '24h', '7d', '30d'] as const satisfies readonly MetricRange[];
+
+export function lengthOf(range: MetricRange): number {
+  return Number.parseInt(range, 10) * (range.endsWith('m') ? minuteMs : range.endsWith('h') ? hourMs : dayMs);
+}
 
 export const views = ['charts', 'timeline'] as const;
 type MetricsView = (typeof views)[number];
@@ -37,6 +43,8 @@ export interface MetricsState {
   /** The id of the enlarged chart. */
   readonly chart: string | null;
   readonly zoomBetween: (one: number, other: number) => void;
+  /** Shows exactly this range. */
+  readonly setZoom: (zoom: TimeRange) => void;
   /** Returns to the range before the first zoom. */
   readonly resetZoom: () => void;
   readonly setKeys: (keys: readonly ChartedKey[]) => void;
@@ -77,6 +85,7 @@ export function useMetricsState(cluster: string): MetricsState {
     keys,
     zoomBetween: (one, other) =>
       void setQuery({ zoom: zoomBetween(one, other, consoleTime(Date.now())) }, push),
+    setZoom: (next) => void setQuery({ zoom: next }, push),
     resetZoom: () => void setQuery({ zoom: null }, push),
     setKeys,
     enlarge: (chart) => void setQuery({ chart }, chart === null ? {} : push),

@@ -37,9 +37,15 @@ export function secondAxis(values: readonly number[], unit: Unit, first: ValueAx
   return { ...axis, ticks: Array.from({ length }, (_, index) => low + index * (next - low)) };
 }
 
-export function axisLabel(value: number, { unit, scale }: ValueAxis, locale: string): string {
+/** Every label but zero has its unit. An axis that reaches a second counts in seconds. */
+export function axisLabel(value: number, { unit, scale, ticks }: ValueAxis, locale: string): string {
   if (value === 0) return '0';
-  if (unit !== 'bytes')
-    return Math.abs(value) < 1_000 ? formatNumber(value, locale, 6) : formatCompact(value, locale);
-  return `${formatNumber(value / scale, locale, 2)} ${formatBytes(scale, locale).split(' ')[1]}`;
+  if (unit === 'bytes')
+    return `${formatNumber(value / scale, locale, 2)} ${formatBytes(scale, locale).split(' ')[1]}`;
+  if (unit === 'ms')
+    return ticks.at(-1)! < 1_000
+      ? `${formatNumber(value, locale, 6)} ms`
+      : `${formatNumber(value / 1_000, locale, 3)} s`;
+  const number = Math.abs(value) < 1_000 ? formatNumber(value, locale, 6) : formatCompact(value, locale);
+  return unit === 'perSecond' ? `${number}/s` : number;
 }

@@ -8,8 +8,10 @@ import { Table, type Column } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { Unknown } from '@/components/ui/values';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import { latestValue, unitOf, valueAt } from './chart-data';
+import { latestValue, valueAt } from './chart-data';
+import { seriesIn, sinceResetSpecs, unitOf } from './chart-specs';
 import type { ChartView } from './chart-view';
+import { LeaderMark } from './leader-mark';
 import { Swatch } from './swatch';
 import { useMetricFormatter } from './use-metric-formatter';
 import { seriesNames, type SeriesName, type SpanName } from '@/lib/api/measures';
@@ -21,11 +23,14 @@ interface ValueTableProps {
 }
 
 type TableSeries = Exclude<SeriesName, `${SpanName}Median`>;
+const lifetimeSeries = sinceResetSpecs.flatMap(seriesIn);
 /** The medians only serve as the lower edge of a band, so the table omits them. */
-const tableSeries = seriesNames.filter((name): name is TableSeries => !name.endsWith('Median'));
+const tableSeries = seriesNames.filter(
+  (name): name is TableSeries => !name.endsWith('Median') && !lifetimeSeries.includes(name),
+);
 
 /** The charts as a table, with a row per metric and a column per member. */
-export function ValueTable({ metrics, view: { styles, held, state } }: ValueTableProps) {
+export function ValueTable({ metrics, view: { styles, held, state, leaderAt } }: ValueTableProps) {
   const t = useTranslations('metrics');
   const { locale } = useDisplay();
   const formatValue = useMetricFormatter();
@@ -43,6 +48,7 @@ export function ValueTable({ metrics, view: { styles, held, state } }: ValueTabl
           <span title={member.name} className="inline-flex items-center gap-1.5">
             <Swatch look={style} />
             {style.label}
+            {member.name === leaderAt(held) && <LeaderMark />}
           </span>
         ),
         cell: (series: TableSeries) => {

@@ -22,3 +22,20 @@ export function zoomBetween(one: number, other: number, latest: number): TimeRan
   const to = toSeconds(Math.min((one + other + spanMs) / 2, latest));
   return { from: to - spanMs, to };
 }
+
+export type RangeMistake = 'from' | 'to' | 'future' | 'order' | 'short' | 'long';
+
+/** Checks a range that the user typed. Null is a field without a valid time. An end in the future becomes `now`. */
+export function typedRange(
+  from: number | null,
+  typedTo: number | null,
+  now: number,
+): TimeRange | RangeMistake {
+  if (from === null || from <= 0) return 'from';
+  if (typedTo === null) return 'to';
+  if (from >= now) return 'future';
+  if (typedTo <= from) return 'order';
+  const to = Math.min(typedTo, Math.ceil(now / secondMs) * secondMs);
+  if (to - from < spanMinMs) return 'short';
+  return to - from > spanMaxMs ? 'long' : { from, to };
+}

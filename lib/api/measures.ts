@@ -1,6 +1,6 @@
 /**
  * Defines how each member metric is read, stored and drawn. A new metric needs a row here, a chart
- * (components/metrics/chart-data.ts) and a name in each language.
+ * (components/metrics/chart-specs.ts) and a name in each language.
  */
 
 export interface Gauge {

@@ -84,6 +84,12 @@ export const metricsResponse = z.object({
   marks: z.array(
     z.object({ at: epochMs, kind: z.string(), member: z.string().nullable(), text: z.string() }),
   ),
+  leaders: z
+    .array(z.object({ member: z.string(), from: epochMs, to: epochMs.nullable() }))
+    .optional()
+    .describe(
+      'The leaders in the range, newest first. The current one has no end. Absent if `series` is given.',
+    ),
   /** The time of the oldest sample, or null before the first. */
   oldest: epochMs.nullable(),
   sampleEveryMs: z.number(),

@@ -24,9 +24,11 @@ describe('the value axis', () => {
     return axis.ticks.map((tick) => axisLabel(tick, axis, 'en'));
   };
 
-  test('labels are round numbers, and integers for counts', () => {
-    expect(labels(27, 'ms')).toEqual(['0', '10', '20', '30']);
-    expect(labels(0.27, 'ms')).toEqual(['0', '0.1', '0.2', '0.3']);
+  test('labels are round numbers with their unit, and integers for counts', () => {
+    expect(labels(27, 'ms')).toEqual(['0', '10 ms', '20 ms', '30 ms']);
+    expect(labels(0.27, 'ms')).toEqual(['0', '0.1 ms', '0.2 ms', '0.3 ms']);
+    expect(labels(1_400, 'ms')).toEqual(['0', '0.5 s', '1 s', '1.5 s']);
+    expect(labels(1_400, 'perSecond')).toEqual(['0', '500/s', '1K/s', '1.5K/s']);
     expect(labels(1, 'count')).toEqual(['0', '1']);
     expect(labels(0, 'count')).toEqual(['0', '1']);
     expect(labels(1_400, 'count')).toEqual(['0', '500', '1K', '1.5K']);

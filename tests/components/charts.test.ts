@@ -4,23 +4,27 @@ import { scaleLinear, scalePoint } from '@/components/metrics/scales';
 import {
   bandKey,
   chartRows,
-  chartSpecs,
-  hasData,
   latestValue,
+  leaderAt,
   lineKey,
-  linesOf,
   lonePoints,
   markTimes,
   memberLineStyles,
   nearestIndex,
   shownMembers,
-  sinceResetSpecs,
   timeTicks,
   valueAt,
-  type ChartSpec,
 } from '@/components/metrics/chart-data';
+import {
+  chartGroups,
+  hasData,
+  linesOf,
+  seriesIn,
+  sinceResetSpecs,
+  type ChartSpec,
+} from '@/components/metrics/chart-specs';
 import { sparkSegments } from '@/components/ui/spark';
-import { ranges } from '@/components/metrics/use-metrics-state';
+import { lengthOf, ranges } from '@/components/metrics/use-metrics-state';
 import { metricRanges, type MetricsResponse } from '@/lib/api/metrics';
 import { seriesNames } from '@/lib/api/measures';
 
@@ -36,12 +40,12 @@ function rowsOf(times: number[], members: MetricsResponse['members'], spec: Char
 }
 
 test('every series of the contract is drawn on some chart and has a unit', () => {
-  const drawn = [...chartSpecs, ...sinceResetSpecs].flatMap(({ lines, band }) => [...lines, ...(band ?? [])]);
+  const drawn = [...chartGroups([]).flatMap(({ specs }) => specs), ...sinceResetSpecs].flatMap(seriesIn);
   expect(new Set(drawn)).toEqual(new Set(seriesNames));
 });
 
 test('the offered ranges match the contract', () => {
-  expect([...ranges]).toEqual(Object.keys(metricRanges));
+  expect(ranges.map((range) => [range, lengthOf(range)])).toEqual(Object.entries(metricRanges));
 });
 
 describe('rows of a chart', () => {
@@ -124,6 +128,17 @@ describe('members', () => {
   test('seven members get seven distinct line styles', () => {
     const looks = memberLineStyles(['a', 'b', 'c', 'd', 'e', 'f', 'g']);
     expect(new Set(looks.map(({ color, dash }) => `${color} ${dash}`)).size).toBe(7);
+  });
+  test('no member has the violet of leaders or the teal of observers', () => {
+    const colors = memberLineStyles([...'abcdefg']).map(({ color }) => color);
+    expect(colors.filter((color) => /series-[34]/.test(color))).toEqual([]);
+  });
+  test('the leader is the one of that time, and nobody during an election', () => {
+    const leaders = [
+      { member: 'b', from: 30, to: null },
+      { member: 'a', from: 10, to: 20 },
+    ];
+    expect([5, 15, 25, 99].map((at) => leaderAt({ leaders }, at))).toEqual([null, 'a', null, 'b']);
   });
   test('the URL selects among the configured members, in configured order', () => {
     expect(shownMembers(['a', 'b', 'c'], null)).toEqual(['a', 'b', 'c']);

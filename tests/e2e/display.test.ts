@@ -132,6 +132,6 @@ test.each(['overview', 'metrics', 'console'] as const)(
 /** Returns an element that appears only after the page has its data. */
 function landmark(page: Page, name: 'overview' | 'metrics' | 'console') {
   if (name === 'overview') return page.getByText('The server is up');
-  if (name === 'metrics') return page.getByText('Packets in').first();
+  if (name === 'metrics') return page.getByRole('heading', { name: 'Outstanding requests' });
   return page.getByRole('region', { name: 'Requests to members, by purpose' });
 }

@@ -94,7 +94,7 @@ test('a legend hides a member, and a chart is zoomed by dragging and by keyboard
   await close();
 });
 
-test('any mntr key is charted, a counter as a rate or as its value, and survives a reload', async () => {
+test('any mntr key is charted, a counter as a rate or as its value, and survives a restart of the console', async () => {
   const { page, faults, close } = await open('sam');
   await page.goto(`${running.url}${pagePaths.metrics('main')}`);
   await page.getByRole('button', { name: 'Add chart' }).click();
@@ -111,6 +111,13 @@ test('any mntr key is charted, a counter as a rate or as its value, and survives
   await panel.getByText('Counter · total since start or reset').waitFor();
   // The write counts the bytes of its path and its value.
   await panel.getByRole('button', { name: members[0]!.address }).getByText('16', { exact: true }).waitFor();
+  const since = async () => (await ask(page, `series=&key=${namedKey}`)).key!.since;
+  const first = await since();
+  await page.goto('about:blank');
+  await running.killAndRestart();
+  expect(await since()).toBe(first);
+  await page.goto(`${running.url}${pagePaths.metrics('main')}`);
+  await panel.getByText('stored each minute for 7 days').waitFor();
   await panel.getByRole('button', { name: 'Remove chart' }).click();
   await expect.poll(() => parameter(page, 'keys'), patient).toBeNull();
   expect(faults).toEqual([]);

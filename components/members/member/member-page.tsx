@@ -49,10 +49,11 @@ export interface MemberPageProps {
     readonly member: string;
     readonly states: OverviewResponse['members'];
   }>;
+  readonly lifetime: ComponentType<{ readonly cluster: string; readonly member: string }>;
 }
 
 /** One member: its problems, charts, figures, log, clients, events and settings. */
-export function MemberPage({ cluster, member: name, charts }: MemberPageProps) {
+export function MemberPage({ cluster, member: name, ...parts }: MemberPageProps) {
   const t = useTranslations('members.page');
   const table = useTranslations('overview.members');
   const choice = useRefreshChoice();
@@ -106,13 +107,7 @@ export function MemberPage({ cluster, member: name, charts }: MemberPageProps) {
           {(error ?? members.error) !== null && (
             <ErrorNote error={error ?? members.error} onRetry={refresh} />
           )}
-          <MemberBody
-            cluster={cluster}
-            member={member}
-            overview={overview}
-            members={members}
-            charts={charts}
-          />
+          <MemberBody cluster={cluster} member={member} overview={overview} members={members} {...parts} />
         </div>
       )}
     </Page>
@@ -133,11 +128,18 @@ function Identity({ member, overview }: MemberProps) {
   );
 }
 
-interface MemberBodyProps extends MemberProps, Pick<MemberPageProps, 'cluster' | 'charts'> {
+interface MemberBodyProps extends MemberProps, Pick<MemberPageProps, 'cluster' | 'charts' | 'lifetime'> {
   readonly members: ReturnType<typeof useMembersReading>;
 }
 
-function MemberBody({ cluster, member, overview, members: { reading }, charts: Charts }: MemberBodyProps) {
+function MemberBody({
+  cluster,
+  member,
+  overview,
+  members: { reading },
+  charts: Charts,
+  lifetime: Lifetime,
+}: MemberBodyProps) {
   const t = useTranslations('overview.blind');
   const { name, up } = member;
   const seesLog = useMayManage(cluster);
@@ -158,6 +160,7 @@ function MemberBody({ cluster, member, overview, members: { reading }, charts: C
         <Charts cluster={cluster} member={name} states={overview.members} />
       </div>
       {up && <MemberLatency cluster={cluster} member={member} />}
+      <Lifetime cluster={cluster} member={name} />
       {up && <MemberFacts member={member} newest={referenceZxid(overview)} reading={reading} />}
       {blind.length > 0 && !isRestarting && (
         <Panel title={t('title')}>

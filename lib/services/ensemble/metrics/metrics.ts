@@ -9,6 +9,7 @@ import { singleton } from '@/lib/config/singleton';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
+import { TermStore } from '@/lib/services/core/databases/terms';
 import { groupBy } from '@/lib/base/group-by';
 import { minuteMs } from '@/lib/base/duration';
 import { folderSeriesOf } from './folder-series';
@@ -32,6 +33,7 @@ import type { Db } from '@/lib/store/sqlite/driver';
 /** For longer ranges, one row per minute is enough. */
 const sampledRangeMaxMs = 3_600_000;
 const marksMax = 200;
+const termsMax = 500;
 
 interface Timing {
   readonly now: number;
@@ -70,6 +72,17 @@ function rangeOf(query: ChartsQuery, oldest: number | null, { now, sampleEveryMs
   const { from, to } = windowOf(query, now);
   const fits = query.fit === 'true' && oldest !== null && oldest <= to;
   return { from: fits ? Math.max(from, oldest - sampleEveryMs) : from, to };
+}
+
+function leadersOf(db: Db, cluster: string, from: number, to: number): MetricsResponse['leaders'] {
+  return new TermStore(db)
+    .list(cluster, termsMax)
+    .map(({ term, seenAt }, index) => ({
+      member: term.leader,
+      from: term.from,
+      to: term.to ?? (index === 0 ? null : seenAt),
+    }))
+    .filter((term) => term.from <= to && (term.to ?? Infinity) >= from);
 }
 
 export function readMetrics(
@@ -111,6 +124,7 @@ export function readMetrics(
     marks: events
       .map((event) => ({ at: event.at, kind: event.kind, member: event.member, text: markText(event) }))
       .reverse(),
+    leaders: query.series === undefined ? leadersOf(db, cluster.id, from, to) : undefined,
     oldest,
     sampleEveryMs,
     source: 'console',

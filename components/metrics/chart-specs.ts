@@ -1,0 +1,204 @@
+import { latencyPoints, type LatencySlot } from '@/components/ui/current-latency';
+import { findings, folderSeries, gauges, type SeriesName, type SpanName } from '@/lib/api/measures';
+import type { MetricsResponse } from '@/lib/api/metrics';
+import type { metrics as texts } from '@/lib/i18n/en/metrics';
+import type { MemberLineStyle, PlotLine, Unit, Values } from './chart-data';
+
+/** Defines the charts, their order, and where their values come from. */
+
+type Members = MetricsResponse['members'];
+type Note = keyof typeof texts.notes;
+type Source = keyof typeof texts.sources;
+
+export interface ChartSpec {
+  readonly id: keyof typeof texts.charts;
+  readonly unit: Unit;
+  /** The first is the main series. A second one is drawn dotted. */
+  readonly lines: readonly SeriesName[];
+  readonly band?: readonly [low: SeriesName, high: SeriesName];
+  /** Fills the main series' gaps. Its note is for a chart that has nothing else. */
+  readonly probe?: { readonly kind: LatencySlot; readonly series: SeriesName; readonly note: Note };
+  /** The console's share, which the main series leaves out at the points where it is known. */
+  readonly own?: SeriesName;
+  /** The note below the title. */
+  readonly note: Note;
+  readonly source: Source;
+}
+
+const span = (id: ChartSpec['id'], name: SpanName): ChartSpec => ({
+  id,
+  unit: 'ms',
+  lines: [`${name}Mean`],
+  band: [`${name}Median`, `${name}Worst`],
+  note: 'spread',
+  source: 'counters',
+});
+
+const writes: ChartSpec = {
+  ...span('updates', 'update'),
+  probe: { kind: 'write', series: 'writeProbeMs', note: 'writeProbe' },
+};
+const reads: ChartSpec = {
+  ...span('reads', 'read'),
+  probe: { kind: 'read', series: 'readProbeMs', note: 'readProbe' },
+};
+const syncs: ChartSpec = { id: 'syncs', unit: 'ms', lines: ['syncProbeMs'], note: 'syncs', source: 'probe' };
+const network: ChartSpec = {
+  id: 'probes',
+  unit: 'ms',
+  lines: ['networkMs', 'probeMs'],
+  note: 'probes',
+  source: 'console',
+};
+const stages = [span('fsync', 'fsync'), span('quorum', 'quorum'), span('commits', 'commit')];
+
+const loadSpecs: readonly ChartSpec[] = [
+  {
+    id: 'received',
+    unit: 'perSecond',
+    lines: ['receivedPerSecond'],
+    own: 'ownPerSecond',
+    note: 'received',
+    source: 'counters',
+  },
+  {
+    id: 'connections',
+    unit: 'count',
+    lines: ['connections'],
+    own: 'ownConnections',
+    note: 'connections',
+    source: 'mean',
+  },
+  { id: 'outstanding', unit: 'count', lines: ['outstanding'], note: 'outstanding', source: 'most' },
+  { id: 'sent', unit: 'perSecond', lines: ['sentPerSecond'], note: 'sent', source: 'counters' },
+  { id: 'watches', unit: 'count', lines: ['watches'], note: 'watches', source: 'mean' },
+  { id: 'files', unit: 'count', lines: ['openFiles'], note: 'files', source: 'mean' },
+];
+
+const dataSpecs: readonly ChartSpec[] = [
+  { id: 'znodes', unit: 'count', lines: ['znodes'], note: 'znodes', source: 'mean' },
+  { id: 'ephemerals', unit: 'count', lines: ['ephemerals'], note: 'ephemerals', source: 'mean' },
+  { id: 'data', unit: 'bytes', lines: ['dataBytes'], note: 'data', source: 'mean' },
+];
+
+const diskSpecs = folderSeries.map((id): ChartSpec => ({
+  id,
+  unit: 'bytes',
+  lines: [id],
+  note: id,
+  source: 'folders',
+}));
+
+interface ChartGroup {
+  readonly id: keyof typeof texts.groups;
+  readonly specs: readonly ChartSpec[];
+}
+
+/** Without a write figure, a sync is the best sign of slow writes, and the first row has room for the network. */
+export function chartGroups(members: Members): [latency: ChartGroup, ...others: ChartGroup[]] {
+  const hasWrites = hasData(members, writes);
+  return [
+    { id: 'latency', specs: hasWrites ? [writes, reads, syncs] : [syncs, reads, network, writes] },
+    { id: 'load', specs: loadSpecs },
+    { id: 'details', specs: hasWrites ? [...stages, network] : stages },
+    { id: 'data', specs: dataSpecs },
+    { id: 'disk', specs: diskSpecs },
+  ];
+}
+
+const lifetime = { unit: 'ms', source: 'lifetime' } as const;
+
+/** Metrics that cover the whole time since a member's statistics were reset. An incident hardly changes them. */
+export const sinceResetSpecs: readonly ChartSpec[] = [
+  {
+    ...lifetime,
+    id: 'updatesAll',
+    lines: ['updateP95'],
+    band: ['updateP50', 'updateP99'],
+    note: 'percentiles',
+  },
+  { ...lifetime, id: 'readsAll', lines: ['readP95'], band: ['readP50', 'readP99'], note: 'percentiles' },
+  { ...lifetime, id: 'fsyncAll', lines: ['fsyncAvg'], note: 'fsyncAll' },
+  { ...lifetime, id: 'latencyAll', lines: ['latencyAvg'], note: 'latencyAll' },
+  { ...lifetime, id: 'latencyRange', lines: ['latencyMax', 'latencyMin'], note: 'latencyRange' },
+];
+
+export function seriesIn({ lines, band, probe, own }: ChartSpec): SeriesName[] {
+  return [...lines, ...(band ?? []), probe?.series, own].filter((name) => name !== undefined);
+}
+
+const gaugeUnits: Partial<Record<string, { readonly unit: Unit }>> = { ...gauges, ...findings };
+
+export function unitOf(series: SeriesName): Unit {
+  if (folderSeries.some((name) => name === series)) return 'bytes';
+  return gaugeUnits[series]?.unit ?? (series.endsWith('PerSecond') ? 'perSecond' : 'ms');
+}
+
+export function linesOf(
+  { series }: Members[number],
+  { color, dash }: Pick<MemberLineStyle, 'color' | 'dash'>,
+  { lines, unit, band, probe }: ChartSpec,
+): PlotLine[] {
+  const probed = probe && latencyPoints(series, probe.kind).map((point) => point?.ms ?? null);
+  return lines.map((name, order) => ({
+    color,
+    dash: order > 0 ? '1 3' : dash,
+    unit,
+    values: probed ?? series[name] ?? [],
+    band: order > 0 ? undefined : band && [series[band[0]] ?? [], series[band[1]] ?? []],
+  }));
+}
+
+const hasValue = (values: Values | undefined): boolean => values?.some((value) => value !== null) ?? false;
+
+/** Whether any of these members has a value for the chart anywhere in the range. */
+export function hasData(members: Members, { lines, probe }: ChartSpec): boolean {
+  return members.some(({ series }) =>
+    [...lines, probe?.series].some((name) => name && hasValue(series[name])),
+  );
+}
+
+/** Returns the source of the values that are drawn, and the members with values of the probe in place of their own. */
+export function sourceOf(members: Members, spec: ChartSpec): { source: Source; probed: string[] } {
+  const { probe, lines } = spec;
+  const probed = members
+    .filter(
+      ({ series }) => probe && latencyPoints(series, probe.kind).some((point) => point?.source === 'probe'),
+    )
+    .map(({ name }) => name);
+  if (probed.length === 0) return { source: spec.source, probed };
+  return { source: members.some(({ series }) => hasValue(series[lines[0]!])) ? 'both' : 'probe', probed };
+}
+
+/** Returns the console's share on these members together, and the last point that includes it (or -1). */
+export function ownShareOf(
+  members: Members,
+  main: SeriesName,
+  own: SeriesName,
+): { values: Values; lastIncluded: number } {
+  const length = Math.max(0, ...members.map(({ series }) => series[main]?.length ?? 0));
+  const values = Array.from({ length }, (_, index) => {
+    const known = members.flatMap(({ series }) => series[own]?.[index] ?? []);
+    return known.length === 0 ? null : known.reduce((sum, value) => sum + value, 0);
+  });
+  const lastIncluded = values.findLastIndex((_, index) =>
+    members.some(
+      ({ series }) => (series[main]?.[index] ?? null) !== null && (series[own]?.[index] ?? null) === null,
+    ),
+  );
+  return { values, lastIncluded };
+}
+
+/**
+ * Says why write latency is missing, or returns null if it is not. A member that counts writes but had none is worth
+ * a word only if no member has a figure.
+ */
+export function missingWrites(
+  members: Members,
+): { reason: 'notReported' | 'noWrites'; names: string[] } | null {
+  const sampled = members.filter(({ series }) => hasValue(series.znodes));
+  const without = sampled.filter((member) => !hasData([member], writes));
+  const names = without.filter(({ series }) => series.updateMean === undefined).map(({ name }) => name);
+  if (names.length > 0) return { reason: 'notReported', names };
+  return without.length > 0 && !hasData(members, writes) ? { reason: 'noWrites', names } : null;
+}

@@ -1,0 +1,78 @@
+import { describe, expect, test } from 'vitest';
+import {
+  chartGroups,
+  hasData,
+  linesOf,
+  missingWrites,
+  ownShareOf,
+  sourceOf,
+} from '@/components/metrics/chart-specs';
+import { typedRange } from '@/components/metrics/zoom';
+import type { MetricsResponse } from '@/lib/api/metrics';
+import { dayMs } from '@/lib/base/duration';
+
+type Member = MetricsResponse['members'][number];
+const member = (name: string, series: Member['series']): Member => ({
+  name,
+  series: { znodes: [5, 5], probeMs: [2, 2], ...series },
+});
+const probes = { readProbeMs: [1, 1], syncProbeMs: [2, 250] };
+const counting = member('counting', { ...probes, updateMean: [10, 310], writeProbeMs: [9, 400] });
+const idle = member('idle', { ...probes, updateMean: [null, null] });
+const onlySrvr = member('srvr', probes);
+const probed = member('probed', { ...probes, writeProbeMs: [11, 320] });
+const writes = chartGroups([counting])[0].specs[0]!;
+
+describe('latency', () => {
+  test('a point has the member’s own mean, and otherwise the probe', () => {
+    const valuesOf = (one: Member) => linesOf(one, { color: '', dash: undefined }, writes)[0]!.values;
+    const partly = member('partly', { updateMean: [0, null], writeProbeMs: [9, 400] });
+    expect([counting, probed, partly, onlySrvr].map(valuesOf)).toEqual([[10, 310], [11, 320], [0, 400], []]);
+  });
+
+  test.each([
+    [[counting, onlySrvr], 'counters', []],
+    [[probed, idle], 'probe', ['probed']],
+    [[counting, probed], 'both', ['probed']],
+  ])('the source names only what is drawn (%#)', (members, source, names) => {
+    expect(sourceOf(members, writes)).toEqual({ source, probed: names });
+  });
+
+  test('writes come first, and without a write figure the sync does', () => {
+    const firstRow = (members: Member[]) =>
+      chartGroups(members)[0].specs.flatMap((spec) => (hasData(members, spec) ? [spec.id] : []));
+    expect(firstRow([probed, onlySrvr])).toEqual(['updates', 'reads', 'syncs']);
+    expect(firstRow([idle, onlySrvr])).toEqual(['syncs', 'reads', 'probes']);
+  });
+
+  test('a missing write figure is explained, unless the member is down or only idle beside others', () => {
+    expect(missingWrites([counting, onlySrvr])).toEqual({ reason: 'notReported', names: ['srvr'] });
+    expect(missingWrites([idle])).toMatchObject({ reason: 'noWrites' });
+    expect(missingWrites([counting, idle, { name: 'down', series: {} }])).toBeNull();
+  });
+});
+
+test('the console’s share is summed, and points without it are known to include the console', () => {
+  const members = [
+    member('a', { connections: [9, 4, 1, null], ownConnections: [null, null, 2, null] }),
+    member('b', { connections: [9, 1, 1, 1], ownConnections: [null, 1, 1, 1] }),
+  ];
+  const share = (some: Member[]) => ownShareOf(some, 'connections', 'ownConnections');
+  expect(share(members)).toEqual({ values: [null, 1, 3, 1], lastIncluded: 1 });
+  expect(share([member('c', { connections: [1], ownConnections: [0] })]).lastIncluded).toBe(-1);
+});
+
+const now = 100 * dayMs;
+test.each([
+  [null, now, 'from'],
+  [-1, dayMs, 'from'],
+  [now - dayMs, null, 'to'],
+  [now + 1_000, now + dayMs, 'future'],
+  [now - dayMs, now - dayMs, 'order'],
+  [now - 9_000, now + dayMs, 'short'],
+  [now - 30 * dayMs - 1_000, now, 'long'],
+  [now - 30 * dayMs, now, { from: now - 30 * dayMs, to: now }],
+  [now - dayMs, now + dayMs, { from: now - dayMs, to: now }],
+])('the typed range from %s to %s gives %j', (from, to, result) => {
+  expect(typedRange(from, to, now)).toEqual(result);
+});
