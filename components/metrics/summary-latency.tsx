@@ -7,6 +7,7 @@ import {
   shownLatency,
   slowestLatency,
   type LatencyKind,
+  type LatencyPoint,
 } from '@/components/ui/current-latency';
 import { unmeasuredReason, useLatencyTexts } from '@/components/ui/latency-value';
 import { Link } from '@/components/ui/link';
@@ -15,7 +16,6 @@ import type { MetricsResponse } from '@/lib/api/metrics';
 import { useCluster } from '@/lib/queries/clusters';
 import { pointIndex } from './chart-data';
 import { latencyColors, slowestPoints, type MemberState } from './summary-data';
-import { useMetricFormatter } from './use-metric-formatter';
 
 interface LatencyFiguresProps {
   readonly cluster: string;
@@ -28,7 +28,7 @@ interface LatencyFiguresProps {
 
 interface Figure {
   readonly kind: LatencyKind;
-  readonly number: string | null;
+  readonly value: LatencyPoint | null;
   readonly source: string;
   readonly description?: string;
 }
@@ -37,26 +37,23 @@ interface Figure {
 export function LatencyFigures({ cluster, states, metrics, at, href }: LatencyFiguresProps) {
   const t = useTranslations('currentLatency');
   const texts = useLatencyTexts();
-  const formatValue = useMetricFormatter();
   const view = useCluster(cluster);
   const latency = slowestLatency(states.map((state) => state.latency));
-  const none = { number: null, source: t('tile.none') };
+  const none = { value: null, source: t('tile.none') };
   const current = latencySlots.map((slot): Figure => {
     const { kind, figure } = shownLatency(latency, slot);
     if (figure === null)
       return { ...none, kind, description: t(`unmeasured.${unmeasuredReason(view?.probes, states)}`) };
     return {
       kind,
-      number: texts.number(figure),
+      value: figure,
       source: t(`tile.${figure.source}`, { period: texts.period(figure) }),
       description: texts.full(kind, figure) + texts.syncNote(kind),
     };
   });
   const pointed = (kind: LatencyKind, time: number): Figure | null => {
     const point = slowestPoints(metrics.members, kind)[pointIndex(metrics.times, time) ?? -1] ?? null;
-    return (
-      point && { kind, number: formatValue(point.ms, 'ms', 'bare'), source: t(`tile.${point.source}Point`) }
-    );
+    return point && { kind, value: point, source: t(`tile.${point.source}Point`) };
   };
   const figures: Figure[] =
     at === null
@@ -66,16 +63,15 @@ export function LatencyFigures({ cluster, states, metrics, at, href }: LatencyFi
           pointed('write', at) ?? pointed('sync', at) ?? { ...none, kind: 'write' },
         ];
   return (
-    <div className="grid grid-cols-[2fr_3fr] gap-x-2 text-xs whitespace-nowrap">
-      {figures.map(({ kind, number, source, description }, index) => (
+    <div className="grid grid-cols-[minmax(max-content,2fr)_3fr] gap-x-2 text-xs whitespace-nowrap">
+      {figures.map(({ kind, value, source, description }, index) => (
         <div key={index} className="min-w-0">
           <Link
             href={href}
             title={description}
             className="tnum flex h-7 items-baseline gap-1 hover:text-accent-text"
           >
-            <span className="text-xl font-semibold">{number ?? '–'}</span>{' '}
-            {number !== null && <span className="text-ink-2">ms </span>}
+            <LargeValue value={value} />{' '}
             <span className="font-medium" style={{ color: `var(--series-${latencyColors[kind]})` }}>
               {t(`kinds.${kind}`)}
             </span>
@@ -101,5 +97,20 @@ export function LatencyFigures({ cluster, states, metrics, at, href }: LatencyFi
         </div>
       ))}
     </div>
+  );
+}
+
+/** Long times are in seconds, so that both figures fit side by side. */
+function LargeValue({ value }: Pick<Figure, 'value'>) {
+  const texts = useLatencyTexts();
+  if (value === null) return <span className="text-xl font-semibold">–</span>;
+  const isLong = value.ms >= 1000;
+  return (
+    <>
+      <span className="text-xl font-semibold">
+        {texts.number(isLong ? { ...value, ms: value.ms / 1000 } : value)}
+      </span>{' '}
+      <span className="text-ink-2">{isLong ? 's' : 'ms'}</span>
+    </>
   );
 }

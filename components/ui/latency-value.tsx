@@ -4,7 +4,7 @@ import { useTranslations } from 'use-intl';
 import type { LatencyFigure, ProbeMode } from '@/lib/api/latency';
 import type { MemberView } from '@/lib/api/overview';
 import { clockOf, formatDuration, formatMeasure } from '@/lib/base/format';
-import type { LatencyKind, ShownLatency } from './current-latency';
+import type { LatencyKind, LatencyPoint, ShownLatency } from './current-latency';
 import { useDisplay } from './display';
 import { Unknown } from './values';
 
@@ -27,7 +27,12 @@ export function useLatencyTexts() {
   const periodOf = ({ from, to }: LatencyFigure) =>
     formatDuration(Math.round((to - from) / 1000) * 1000, locale);
   return {
-    number: ({ ms, atLeast }: LatencyFigure): string => `${atLeast ? '≥ ' : ''}${formatMeasure(ms, locale)}`,
+    number: ({ ms, source, atLeast = false }: LatencyPoint & { readonly atLeast?: boolean }): string => {
+      if (atLeast) return `≥ ${formatMeasure(ms, locale)}`;
+      // Members count whole milliseconds, and a probe can be as fast as the round trip. Neither takes no time.
+      if (ms === 0 && source === 'member') return '< 1';
+      return ms < 0.1 ? `< ${formatMeasure(0.1, locale)}` : formatMeasure(ms, locale);
+    },
     period: periodOf,
     brief: (figure: LatencyFigure): string =>
       figure.source === 'probe' ? t('brief.probe') : t('brief.member', { period: periodOf(figure) }),

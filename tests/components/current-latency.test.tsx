@@ -29,7 +29,7 @@ const writeCell = (latency: Partial<CurrentLatency>) =>
 
 test('a figure names its source and period, and a lower bound is marked', () => {
   expect(writeCell({ write: probe(0, { source: 'member', count: 1_200 }), sync: probe(5) })).toEqual([
-    '10 s avg 0 ms',
+    '10 s avg &lt; 1 ms',
     'The average of 1,200 writes that the member counted in the 10 s until 00:00:29.',
   ]);
   expect(writeCell({ write: probe(9_800, { atLeast: true }) })).toEqual([

@@ -7,7 +7,6 @@ import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { startMember, type Member } from '../support/member';
 import { createSlowDisk, type SlowDisk } from '../support/slow-disk';
-import { until } from '../support/wait';
 import { axeFaults } from './axe';
 
 /** The pages lead with current latency, even for a member that allows only `srvr`. */
@@ -19,6 +18,7 @@ let stock: Member;
 let full: Member;
 let console: RunningConsole;
 let browser: Browser;
+let client: ReturnType<typeof createClient>;
 
 beforeAll(async () => {
   disk = await createSlowDisk();
@@ -26,14 +26,18 @@ beforeAll(async () => {
     startMember('apache', { isStock: true, env: disk.env }),
     startMember('apache'),
   ]);
+  // It connects first, because the console shares a reading of the sessions for ten seconds.
+  client = createClient(full.address);
+  client.connect();
+  await client.exists('/');
   const config = `clusters:\n  - { id: full, connect: "${full.address}", adminServer: false, metricsProvider: false }\n`;
-  console = await startConsole({ config, env: { ZOODECK_SAMPLE_SECONDS: '1' } });
+  console = await startConsole({ config, env: { ZOODECK_SAMPLE_SECONDS: '2' } });
   browser = await sharedBrowser();
 });
 
 afterAll(async () => {
   await closePages();
-  await console?.stop();
+  await Promise.all([client?.close(), console?.stop()]);
   await Promise.all([stock?.stop(), full?.stop()]);
   await disk?.remove();
 });
@@ -49,7 +53,7 @@ const tileOf = (page: Page, name: string): Locator =>
   page.locator('section', { has: page.getByRole('link', { name, exact: true }) });
 
 /** At least 270 ms. */
-const slow = String.raw`(2[7-9]\d|[3-9]\d\d|\d+,\d{3}) ms`;
+const slow = String.raw`((2[7-9]\d|[3-9]\d\d|\d+,\d{3}) ms|\d s)`;
 
 test('a stock member shows its sync until the write probe is switched on, and then its slow writes on every page', async () => {
   const entry = { id: 'stock', connect: stock.address, adminServer: false, metricsProvider: false };
@@ -58,9 +62,9 @@ test('a stock member shows its sync until the write probe is switched on, and th
   const { page, faults, close } = await openPage(browser);
   await page.goto(console.url + pagePaths.overview('stock'));
   const tile = tileOf(page, 'Latency');
-  const sync = tile.getByRole('link', { name: /\d ms Sync$/ });
+  const sync = tile.getByRole('link', { name: /\d m?s Sync$/ });
   expect(await sync.getAttribute('title')).toMatch(/sync probe .* No write was measured/);
-  await tile.getByRole('link', { name: /\d ms Read$/ }).waitFor();
+  await tile.getByRole('link', { name: /\d m?s Read$/ }).waitFor();
   await page.getByRole('cell', { name: /^sync probe/ }).waitFor();
   await tile.getByRole('button', { name: 'Measure writes' }).click();
   const settings = page.getByRole('link', { name: 'the cluster’s settings' });
@@ -103,27 +107,15 @@ test('a stock member shows its sync until the write probe is switched on, and th
 });
 
 test('the Overview and Members count the clients, and show the console’s connections separately', async () => {
-  const client = createClient(full.address);
-  client.connect();
-  try {
-    await client.exists('/');
-    const { page, faults, close } = await openPage(browser);
-    await page.goto(console.url + pagePaths.overview('full'));
-    await tileOf(page, 'Connections')
-      .filter({ hasText: /^Connections1\s*Clients · console: [\d.]+ more/ })
-      .waitFor();
-    await page.getByTitle(/^1 from clients, and \d more from the console$/).waitFor();
-    expect((await post('clusters/full/sessions', {})).status).toBe(200);
-    const { balance } = await until('the members are read', async () => {
-      const reply = (await (await post('clusters/full/ensemble', {})).json()) as {
-        reading: MembersView | null;
-      };
-      return reply.reading ?? undefined;
-    });
-    expect(balance).toMatchObject({ total: 1, hosts: { rows: [{ connections: 1 }] } });
-    expect(faults).toEqual([]);
-    await close();
-  } finally {
-    await client.close();
-  }
+  const { page, faults, close } = await openPage(browser);
+  await page.goto(console.url + pagePaths.overview('full'));
+  await tileOf(page, 'Connections')
+    .filter({ hasText: /^Connections1\s*Clients · console: [\d.]+ more/ })
+    .waitFor();
+  await page.getByTitle(/^1 from clients, and \d more from the console$/).waitFor();
+  expect((await post('clusters/full/sessions', {})).status).toBe(200);
+  const { reading } = (await (await post('clusters/full/ensemble', {})).json()) as { reading: MembersView };
+  expect(reading.balance).toMatchObject({ total: 1, hosts: { rows: [{ connections: 1 }] } });
+  expect(faults).toEqual([]);
+  await close();
 });

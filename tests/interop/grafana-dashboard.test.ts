@@ -55,7 +55,7 @@ beforeAll(async () => {
     `  - { id: stock, connect: "${stock.address}", ${noHttp} }`,
     `  - { id: down, connect: "127.0.0.1:${closedPort}", ${noHttp} }`,
   ].join('\n');
-  console = await startConsole({ config, env: { ZOODECK_SAMPLE_SECONDS: '1' } });
+  console = await startConsole({ config, env: { ZOODECK_SAMPLE_SECONDS: '2' } });
   const file = path.join(home, 'prometheus.yml');
   const job = {
     ...{ job_name: 'zoodeck', metrics_path: '/api/metrics', scrape_interval: '2s' },
@@ -135,7 +135,7 @@ test('each query of the Grafana dashboard has data, with the values that the mem
     'Members up': [{ Up: 1 }, { Listed: 1 }],
     Leader: [{ [name]: 1 }],
     'Client connections': [{ [name]: 2 }, {}],
-    // The root, /orders, and /zookeeper with its two children, as Apache counts them.
+    // Apache counts five znodes in an empty tree.
     Znodes: [{ [name]: 6 }],
   });
   const only = (title: string, query = 0) => Object.values(panels[title]![query]!)[0]!;

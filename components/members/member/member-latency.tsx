@@ -36,7 +36,7 @@ export function MemberLatency({
     );
   const networkMs = latency?.networkMs ?? null;
   return (
-    <Panel title={t('title')}>
+    <Panel title={t('member.title')}>
       <dl className="divide-y divide-line">
         {kinds.map((kind) => {
           const figure = latency?.[kind] ?? null;
@@ -80,7 +80,7 @@ interface RowProps {
 function Row({ name, value, children }: RowProps) {
   const t = useTranslations('currentLatency');
   return (
-    <div className="grid grid-cols-[1fr_auto] items-baseline gap-x-6 py-1 sm:grid-cols-[9rem_7rem_1fr]">
+    <div className="grid grid-cols-[1fr_auto] items-baseline gap-x-6 py-1 sm:grid-cols-[11rem_9rem_1fr]">
       <dt className="text-xs text-ink-2">{name}</dt>
       <dd className="tnum text-right whitespace-nowrap">{value === null ? '–' : t('millis', { value })}</dd>
       <dd className="text-xs wrap-anywhere text-ink-3 max-sm:col-span-2">{children}</dd>

@@ -1,5 +1,4 @@
 export const currentLatency = {
-  title: 'Latency',
   columns: { read: 'Read latency', write: 'Write latency' },
   kinds: { read: 'Read', write: 'Write', sync: 'Sync' },
   millis: '{value} ms',
@@ -9,9 +8,9 @@ export const currentLatency = {
     sync: 'sync probe',
   },
   tile: {
-    member: 'Member’s {period} avg',
-    probe: 'Last probe',
-    memberPoint: 'Member’s avg',
+    member: '{period} average',
+    probe: 'Probe',
+    memberPoint: 'Average',
     probePoint: 'Slowest probe',
     none: 'Not measured',
   },
@@ -43,6 +42,7 @@ export const currentLatency = {
       'The console never sends writes to a read-only cluster. From ZooKeeper 3.6, members report their clients’ writes through mntr or the AdminServer.',
   },
   member: {
+    title: 'Latency in detail',
     noWrite: 'Not measured: the member reported no write, and the write probe is off.',
     probeFault: 'The latency probe has no session:',
     network: 'Network round trip',

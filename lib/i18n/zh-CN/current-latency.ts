@@ -2,7 +2,6 @@ import type { currentLatency as source } from '../en/current-latency';
 import type { Translation } from '../shape';
 
 export const currentLatency: Translation<typeof source> = {
-  title: '延迟',
   columns: { read: '读延迟', write: '写延迟' },
   kinds: { read: '读', write: '写', sync: 'sync' },
   millis: '{value} 毫秒',
@@ -12,9 +11,9 @@ export const currentLatency: Translation<typeof source> = {
     sync: 'sync 探测',
   },
   tile: {
-    member: '成员 {period}平均',
-    probe: '最近一次探测',
-    memberPoint: '成员统计的平均值',
+    member: '{period}平均',
+    probe: '探测',
+    memberPoint: '平均值',
     probePoint: '最慢的一次探测',
     none: '未测量',
   },
@@ -45,6 +44,7 @@ export const currentLatency: Translation<typeof source> = {
       '控制台从不向只读集群发送写请求。从 ZooKeeper 3.6 起，成员会通过 mntr 或 AdminServer 上报其客户端的写延迟。',
   },
   member: {
+    title: '延迟详情',
     noWrite: '未测量：该成员未上报写请求，且写探测未开启。',
     probeFault: '延迟探测没有会话：',
     network: '网络往返时间',
