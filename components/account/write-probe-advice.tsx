@@ -23,7 +23,7 @@ export function WriteProbeAdvice({ cluster }: { readonly cluster: ClusterView })
         probes,
         code: (text) => <code className="font-mono text-xs">{text}</code>,
         link: (text) => (
-          <Link href={pagePaths.editCluster(id)} className="link underline">
+          <Link href={pagePaths.editCluster(id)} className="link">
             {text}
           </Link>
         ),

@@ -23,8 +23,8 @@ export function family(
   help: string,
   samples: readonly Sample[],
 ): string[] {
-  const lines = samples.flatMap(([labels, value, suffix = '']) =>
-    value === null ? [] : [`${name}${suffix}${labelText(labels)} ${value}`],
-  );
+  const lines: string[] = [];
+  for (const [labels, value, suffix = ''] of samples)
+    if (value !== null) lines.push(`${name}${suffix}${labelText(labels)} ${value}`);
   return lines.length === 0 ? [] : [`# HELP ${name} ${help}`, `# TYPE ${name} ${type}`, ...lines];
 }
