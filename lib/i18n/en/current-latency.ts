@@ -22,7 +22,8 @@ export const currentLatency = {
     pending:
       'A lower bound: the console’s {kind, select, read {read} write {write} other {sync}} probe had no reply yet at {time}.',
   },
-  syncInstead: 'No write was measured. A sync waits for earlier writes, but is not written to disk itself.',
+  syncInstead:
+    'No write was measured. A sync is not written to disk, so it can be fast while writes are slow.',
   unmeasured: {
     notServing: 'Not measured: no requests are being served.',
     probeOff: 'Not measured: the latency probe is off, and no such request was reported.',

@@ -24,7 +24,7 @@ export const currentLatency: Translation<typeof source> = {
     pending:
       '此为下限：截至 {time}，控制台的{kind, select, read {读} write {写} other { sync }}探测尚未收到响应。',
   },
-  syncInstead: '未测量到写请求。sync 会等待之前的写请求完成，但其本身不写入磁盘。',
+  syncInstead: '未测量到写请求。sync 不写入磁盘，因此即使写请求很慢，它也可能很快。',
   unmeasured: {
     notServing: '未测量：当前未处理任何请求。',
     probeOff: '未测量：延迟探测已关闭，且成员未上报此类请求。',
