@@ -10,7 +10,7 @@ const spoilingMs = 50;
 
 export interface Elapsed {
   readonly totalMs: number;
-  /** How long the event loop was blocked, or the process was paused. */
+  /** How long the event loop was blocked, or the process was paused, just before the reply was read. */
   readonly stalledMs: number;
   /** How long the event loop was working. */
   readonly activeMs: number;
@@ -25,7 +25,7 @@ export class RequestTimer {
   read(): Elapsed {
     return {
       totalMs: performance.now() - this.startedAt,
-      stalledMs: this.stopwatch.lateMs,
+      stalledMs: this.stopwatch.recentLateMs,
       activeMs: performance.eventLoopUtilization(this.loop).active,
     };
   }

@@ -24,6 +24,7 @@ function tick(): void {
 export class Stopwatch {
   private tickedAt = performance.now();
   private stalledMs = 0;
+  private lastStallMs = 0;
   private leftMs: number;
   private hasExpired = false;
   /** Called when the deadline has passed. */
@@ -44,10 +45,16 @@ export class Stopwatch {
     return Math.round(this.stalledMs + stallOf(performance.now() - this.tickedAt));
   }
 
+  /** The part of `lateMs` since the tick before the last. A reply that had arrived earlier would have been read. */
+  get recentLateMs(): number {
+    return this.lastStallMs + stallOf(performance.now() - this.tickedAt);
+  }
+
   tick(now: number): void {
     const turnMs = now - this.tickedAt;
     this.tickedAt = now;
-    this.stalledMs += stallOf(turnMs);
+    this.lastStallMs = stallOf(turnMs);
+    this.stalledMs += this.lastStallMs;
     this.leftMs -= Math.min(turnMs, turnMaxMs);
     if (this.leftMs > 0 || this.hasExpired) return;
     this.hasExpired = true;

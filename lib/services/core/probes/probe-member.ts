@@ -86,6 +86,7 @@ function isAnswer(result: WordResult): result is WordReply & { kind: 'answer' } 
 /** A question to the member, with the console's traffic at that time. */
 interface Asked<Result> {
   readonly result: Result;
+  readonly startedAt: number;
   readonly ms: number;
   readonly own: { readonly connections: OwnConnections; readonly requests: number } | undefined;
 }
@@ -100,6 +101,7 @@ async function asked<Result>(
   const result = await question();
   return {
     result,
+    startedAt,
     ms: clock.now() - startedAt,
     own: own && { connections: counted!(), requests: own.traffic.requests },
   };
@@ -121,10 +123,11 @@ export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
   const [parts, measured] = rest.result;
   const reading = readingOf({ at, probeMs: Math.max(mntr.ms, srvr.ms) + rest.ms }, parts, measured);
   const wordMs = srvr.result instanceof WordError ? null : (srvr.result.firstByteMs ?? null);
-  const { own } = reading.source === 'mntr' ? mntr : reading.source === 'srvr' ? srvr : rest;
+  const { own, startedAt, ms } = reading.source === 'mntr' ? mntr : reading.source === 'srvr' ? srvr : rest;
   // Assign in place, so that all readings keep the same V8 object shape.
   Object.assign(reading, {
     wordMs,
+    countedAt: Math.round(startedAt + ms / 2),
     ownRequests: reading.packetsReceived === null ? null : (own?.requests ?? null),
   });
   return own === undefined ? reading : Object.assign(reading, target.own!.correct(reading, own.connections));

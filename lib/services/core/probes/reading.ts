@@ -57,6 +57,8 @@ export interface ClientCounts {
 interface OwnPart {
   /** The time from sending `srvr` to its reply, which includes the network's round trip. */
   readonly wordMs: number | null;
+  /** When the member read its counters, as nearly as is known. That may be well after `at`. */
+  readonly countedAt: number | null;
   /** The console's connections, which `connections` leaves out. */
   readonly ownConnections: number | null;
   /** The part of `packetsReceived` that the console has sent. Only its increase has a meaning. */
@@ -124,6 +126,7 @@ export const nothingMeasured: Measured & EnsemblePart & ClientCounts & OwnPart =
   productName: null,
   zxid: null,
   wordMs: null,
+  countedAt: null,
   ownConnections: null,
   ownRequests: null,
 };

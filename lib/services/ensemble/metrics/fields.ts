@@ -53,7 +53,7 @@ export function sampleOf(
     const value = reading[field];
     if (value !== null) sample[field] = value;
   }
-  return Object.assign(sample, found, timed, { countedAt: reading.at });
+  return Object.assign(sample, found, timed, { countedAt: reading.countedAt ?? reading.at });
 }
 
 /** Merges several values of a metric. Returns null for an empty list. */

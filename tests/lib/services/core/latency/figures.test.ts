@@ -1,9 +1,9 @@
 import { PassThrough } from 'node:stream';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { OwnTraffic } from '@/lib/services/core/clusters/own-traffic';
 import { latencyOf, slowestOf } from '@/lib/services/core/latency/figures';
 import { withMeasurement, type Measurement } from '@/lib/services/core/latency/measurements';
-import { memberMs, RoundTrip } from '@/lib/services/core/latency/timing';
+import { memberMs, RequestTimer, RoundTrip } from '@/lib/services/core/latency/timing';
 import { DiscountedCounter, OwnShare } from '@/lib/services/core/probes/own-share';
 import { unread, type ProbeReading } from '@/lib/services/core/probes/reading';
 import type { SampleRow } from '@/lib/services/ensemble/metrics/fields';
@@ -36,6 +36,25 @@ test('the member is never blamed for the network or for a console that is busy w
       expect(ms).toBeGreaterThanOrEqual(trueMs - 30);
     }
   }
+});
+
+test('a stall that ends before the reply arrives is not subtracted, and one that ends with it spoils the result', () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void (vi.useRealTimers(), vi.restoreAllMocks()));
+  let now = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => now);
+  const timed = (turnsMs: readonly number[]) => {
+    const timer = new RequestTimer();
+    for (const ms of turnsMs) {
+      now += ms;
+      vi.advanceTimersByTime(25);
+    }
+    const elapsed = timer.read();
+    timer.stop();
+    return memberMs({ ...elapsed, activeMs: 0 }, 0);
+  };
+  expect(timed([225, 25, 25, 25])).toBe(300);
+  expect(timed([25, 25, 25, 225])).toBeNull();
 });
 
 test('a slower network is recognised within three samples, and a slow member is not taken for one', () => {
