@@ -5,7 +5,18 @@ import { epochMs } from './common';
 /** GET /api/console: the console's own status and the load that it causes. */
 
 /** Why the console sends a request to a member. Pings and the handshake are not counted. */
-export const purposes = ['browse', 'edit', 'live', 'probe', 'job', 'search', 'holds', 'command'] as const;
+export const purposes = [
+  'browse',
+  'edit',
+  'live',
+  'probe',
+  'job',
+  'search',
+  'holds',
+  'applications',
+  'checks',
+  'command',
+] as const;
 export const purpose = z.enum(purposes);
 export type Purpose = z.infer<typeof purpose>;
 

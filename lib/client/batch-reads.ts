@@ -54,7 +54,10 @@ export class BatchReadClient extends OperationsClient {
   }
 
   /** Reads the values of several znodes in one `multiRead` request (3.6+). The member checks the ACL of each. */
-  async multiGetData(paths: readonly string[]): Promise<(ReadReplies['getData'] | Unread)[]> {
+  async multiGetData(
+    paths: readonly string[],
+    { reportsRefusals = true } = {},
+  ): Promise<(ReadReplies['getData'] | Unread)[]> {
     const writer = new JuteWriter(4096);
     for (const path of paths) {
       writePartHeader(writer, ops.getData.code, -1);
@@ -67,7 +70,7 @@ export class BatchReadClient extends OperationsClient {
         const isError = body.int() === ops.error.code;
         body.boolean();
         body.int();
-        return isError ? this.unreadFor(body.int(), path) : decoders.getData(body);
+        return isError ? this.unreadFor(body.int(), path, reportsRefusals) : decoders.getData(body);
       });
     return (await this.request({ op: ops.multiRead, path: paths[0] ?? '/', body: writer.view(), read }))
       .value;
@@ -157,10 +160,10 @@ export class BatchReadClient extends OperationsClient {
     return reply;
   }
 
-  private unreadFor(code: number, path: string): Unread {
+  private unreadFor(code: number, path: string, reportsRefusal = true): Unread {
     if (code === errorCodes.NONODE) return 'NONODE';
     if (code !== errorCodes.NOAUTH) throw keeperError(code, path);
-    this.onRefused(path);
+    if (reportsRefusal) this.onRefused(path);
     return 'NOAUTH';
   }
 }

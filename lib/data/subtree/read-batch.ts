@@ -77,6 +77,35 @@ export async function readList(
   }
 }
 
+/**
+ * Splits znodes into `multiRead` requests. Fills at most half of jute.maxbuffer, because values may have grown since
+ * their Stats were read. Leaves out a znode that would be alone.
+ */
+export function multiReadGroups<Read extends Pick<ZnodeRead, 'path' | 'stat'>>(
+  client: ZooKeeperClient,
+  reads: readonly Read[],
+  juteMaxBuffer: number,
+  requestBytesMax = multiRequestBytesMax,
+): Read[][] {
+  const replyMax = Math.min(multiReplyBytesMax, juteMaxBuffer / 2);
+  const requestMax = Math.min(requestBytesMax, juteMaxBuffer / 2);
+  const around = requestPartBytes + Buffer.byteLength(client.chroot);
+  const groups: Read[][] = [];
+  let [requestBytes, replyBytes] = [Infinity, Infinity];
+  for (const read of reads) {
+    const asked = around + Buffer.byteLength(read.path);
+    const answered = replyPartBytes + (read.stat?.dataLength ?? 0);
+    if (requestBytes + asked > requestMax || replyBytes + answered > replyMax) {
+      groups.push([]);
+      [requestBytes, replyBytes] = [0, 0];
+    }
+    groups.at(-1)!.push(read);
+    requestBytes += asked;
+    replyBytes += answered;
+  }
+  return groups.filter((group) => group.length > 1);
+}
+
 /** Keeps what one walk has learned about the member and the link. */
 export class BatchReader {
   /** The requests that were sent. */
@@ -126,7 +155,10 @@ export class BatchReader {
   async readValues(client: ZooKeeperClient, reads: readonly ZnodeRead[]): Promise<void> {
     if (reads.length === 0) return;
     const beganAt = performance.now();
-    const groups = client.hasMultiRead && !this.isMultiReadRefused ? this.groupsOf(client, reads) : [];
+    const groups =
+      client.hasMultiRead && !this.isMultiReadRefused
+        ? multiReadGroups(client, reads, this.juteMaxBuffer)
+        : [];
     const grouped = new Set(groups.flat());
     const single = reads.filter((read) => !grouped.has(read));
     await Promise.all([
@@ -139,29 +171,6 @@ export class BatchReader {
     if (tookMs > valuesMs.slow) this.valueBytesMax = Math.max(valueBytes.least, this.valueBytesMax / 2);
     else if (tookMs < valuesMs.quick && bytes * 2 >= this.valueBytesMax)
       this.valueBytesMax = Math.min(valueBytes.most, this.valueBytesMax * 2);
-  }
-
-  /** Fills at most half of jute.maxbuffer, because values may have grown since their Stats were read. */
-  private groupsOf(client: ZooKeeperClient, reads: readonly ZnodeRead[]): ZnodeRead[][] {
-    const replyMax = Math.min(multiReplyBytesMax, this.juteMaxBuffer / 2);
-    const requestMax = Math.min(multiRequestBytesMax, this.juteMaxBuffer / 2);
-    const around = requestPartBytes + Buffer.byteLength(client.chroot);
-    const groups: ZnodeRead[][] = [];
-    let [requestBytes, replyBytes] = [Infinity, Infinity];
-    for (const read of reads) {
-      const [asked, answered] = [
-        around + Buffer.byteLength(read.path),
-        replyPartBytes + read.stat!.dataLength,
-      ];
-      if (requestBytes + asked > requestMax || replyBytes + answered > replyMax) {
-        groups.push([]);
-        [requestBytes, replyBytes] = [0, 0];
-      }
-      groups.at(-1)!.push(read);
-      requestBytes += asked;
-      replyBytes += answered;
-    }
-    return groups.filter((group) => group.length > 1);
   }
 
   private async readTogether(client: ZooKeeperClient, group: readonly ZnodeRead[]): Promise<void> {

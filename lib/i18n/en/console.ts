@@ -42,6 +42,8 @@ export const console = {
     job: 'Jobs',
     search: 'Search',
     holds: 'Sessions and locks',
+    applications: 'Applications',
+    checks: 'Checks',
     command: 'Commands',
   },
   purposeHints: {
@@ -51,7 +53,9 @@ export const console = {
     probe: 'state and latency of the members',
     job: 'plans, changes of many znodes, exports',
     search: 'searches of znodes and locks, sizes of subtrees',
-    holds: 'sessions, watches and lock queues, on request or to explain a problem',
+    holds: 'sessions, watches and lock queues, on request or to find and explain problems',
+    applications: 'znodes of recognised applications, and scans for new ones',
+    checks: 'your checks, and those of quotas, queues and ACLs',
     command: 'four-letter words run by users',
   },
   facts: {

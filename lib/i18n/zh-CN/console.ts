@@ -41,6 +41,8 @@ export const console = {
     job: '任务',
     search: '搜索',
     holds: '会话与锁',
+    applications: '应用',
+    checks: '检查',
     command: '命令',
   },
   purposeHints: {
@@ -50,7 +52,9 @@ export const console = {
     probe: '读取成员的自身状态并测量延迟',
     job: '计划、批量变更和导出',
     search: '对 znode 和锁的搜索，以及子树大小的统计',
-    holds: '按请求或为说明问题而读取的会话、监听和锁队列',
+    holds: '按请求或为发现、说明问题而读取的会话、监听和锁队列',
+    applications: '读取已识别应用的 znode，并扫描新应用',
+    checks: '自定义检查，以及对配额、队列和 ACL 的检查',
     command: '用户执行的四字命令',
   },
   facts: {

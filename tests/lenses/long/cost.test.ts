@@ -8,7 +8,7 @@ import { startMember } from '../../support/member';
 import { plant } from '../../support/plant';
 import { largeTrees } from './large-trees';
 
-// Measures how many requests each lens sends to a large tree, in its first round and in the following minutes. Each
+// Measures how many reads each lens needs on a large tree, in its first round and in the following minutes. Each
 // system is a separate cluster with its own chroot.
 
 const minutes = 5;

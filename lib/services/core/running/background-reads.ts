@@ -1,4 +1,5 @@
 import 'server-only';
+import type { Purpose } from '@/lib/api/console';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { asPurpose } from '../meter/meter';
@@ -11,6 +12,7 @@ export class BackgroundReads {
   constructor(
     private readonly cluster: ClusterSettings,
     private readonly failed: { readonly event: string; readonly message: string },
+    private readonly purpose: Purpose = 'holds',
   ) {}
 
   get isBusy(): boolean {
@@ -19,7 +21,7 @@ export class BackgroundReads {
 
   begin(read: () => Promise<void>): void {
     this.isReading = true;
-    asPurpose(this.cluster.id, 'holds', read)
+    asPurpose(this.cluster.id, this.purpose, read)
       .catch((error: unknown) => {
         const { event, message } = this.failed;
         if (String(error) !== this.lastError)

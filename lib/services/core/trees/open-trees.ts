@@ -7,10 +7,13 @@ import { openTree } from './source';
 export class OpenTrees {
   private readonly trees = new Map<string, Promise<TreeSource>>();
 
-  constructor(private readonly cancelled: (cluster: ClusterSettings) => boolean) {}
+  constructor(
+    private readonly cancelled: (cluster: ClusterSettings) => boolean,
+    private readonly open = openTree,
+  ) {}
 
   of(cluster: ClusterSettings): Promise<TreeSource> {
-    const tree = this.trees.get(cluster.id) ?? openTree(cluster, () => this.cancelled(cluster));
+    const tree = this.trees.get(cluster.id) ?? this.open(cluster, () => this.cancelled(cluster));
     this.trees.set(cluster.id, tree);
     return tree;
   }

@@ -28,6 +28,7 @@ import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { isLargeFleet } from '@/lib/services/core/meter/large-fleet';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { BackgroundReads } from '@/lib/services/core/running/background-reads';
+import { currentTreeVersion, KeptResult } from '@/lib/services/core/trees/tree-version';
 import { clusterSessions, type SessionReading } from '../sessions/session-reading';
 import { ownersAt } from './owners';
 import { lockQueuesAt } from './read-queues';
@@ -83,6 +84,9 @@ class LockWatch {
   private deadlocks: readonly TrackedDeadlock[] = [];
   private readonly values = new Map<string, string | null>();
   private readonly known = new Set<string>();
+  /** The tree's version and the queue at each lock's last inspection. */
+  private readonly inspected = new Map<string, string>();
+  private readonly knownQueues = new KeptResult<HeldLock[]>();
   private reading: SessionReading | null = null;
   private readAt = -Infinity;
   private inspectedAt = -Infinity;
@@ -121,7 +125,8 @@ class LockWatch {
     // The members have not been probed yet, or there is no session.
     if (held === null) return void (this.readAt = -Infinity);
     this.uses = updateLockUses(this.uses, held, clock.now());
-    for (const key of this.values.keys()) if (!this.uses.has(key)) this.values.delete(key);
+    for (const byKey of [this.values, this.inspected])
+      for (const key of byKey.keys()) if (!this.uses.has(key)) byKey.delete(key);
     this.deadlocks = deadlocksAmong(this.uses);
     const wanted = [...this.uses.values()].filter((use) => this.needsInspection(use));
     wanted.sort((left, right) => waitingIn(right.queue).length - waitingIn(left.queue).length);
@@ -152,8 +157,11 @@ class LockWatch {
   private async fromKnown(): Promise<HeldLock[] | null> {
     if (!this.isConnected) return null;
     const client = clusterSession(this.cluster).use();
-    const found = await pMap(this.known, (path) => lockQueuesAt(client, path), { concurrency });
-    return found.flat();
+    if (this.known.size === 0) return [];
+    const paths = [...this.known].sort();
+    return this.knownQueues.get([await currentTreeVersion(this.cluster, client), paths], async () =>
+      (await pMap(paths, (path) => lockQueuesAt(client, path), { concurrency })).flat(),
+    );
   }
 
   /** Includes queues without visible waiters, because the apparent holder may be behind a persistent znode. */
@@ -179,7 +187,17 @@ class LockWatch {
     if (uses.length === 0) return;
     this.inspectedAt = clock.now();
     const client = clusterSession(this.cluster).use();
-    await pMap(uses, (use) => this.inspectOne(client, use), { concurrency });
+    const version = await currentTreeVersion(this.cluster, client);
+    const basisOf = ({ queue }: LockUse) => [version, ...queue.entries.map(({ name }) => name)].join('/');
+    const inspect = async (use: LockUse): Promise<void> => {
+      const key = keyOf(use);
+      // The wait goes on although nothing has changed.
+      if (use.ages !== null && this.inspected.get(key) === basisOf(use))
+        return void this.uses.set(key, advanceLockUse(use, use.queue, clock.now()));
+      await this.inspectOne(client, use);
+      this.inspected.set(key, basisOf(this.uses.get(key)!));
+    };
+    await pMap(uses, inspect, { concurrency });
     this.deadlocks = deadlocksAmong(this.uses);
   }
 

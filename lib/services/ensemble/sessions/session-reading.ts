@@ -15,6 +15,7 @@ import { isProbeSession } from '@/lib/services/core/latency/own-probes';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
 import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
+import { probedTreeVersion, recentRows } from '@/lib/services/core/trees/tree-version';
 
 /** Reads the sessions of all members, with their connections and ephemerals, only on request. It leaves out the latency probe. */
 
@@ -36,6 +37,8 @@ export interface SessionReading {
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]> | null;
   /** In a snapshot, it is unknown whether the clients were connected. */
   readonly isFrozen?: true;
+  /** The result of `probedState` when the reading began. */
+  readonly state?: string;
 }
 
 /** Tries the leader first, because only it knows when sessions expire. Any member can report the rest. */
@@ -76,9 +79,18 @@ async function readFrozenSessions(cluster: ClusterSettings): Promise<SessionRead
   };
 }
 
+/** Sessions and ephemerals only change with the zxid. A lost connection only shows in the number of connections. */
+const probedState = (cluster: ClusterSettings): string =>
+  [probedTreeVersion(cluster), ...recentRows(cluster).map(({ reading }) => reading!.connections)].join();
+
+/** Whether the probes show no change of sessions, ephemerals or connections since the reading. */
+export const isStillCurrent = (cluster: ClusterSettings, reading: SessionReading): boolean =>
+  reading.state === probedState(cluster);
+
 async function readSessions(cluster: ClusterSettings): Promise<SessionReading> {
   if (isFrozen(cluster)) return readFrozenSessions(cluster);
   const at = clock.now();
+  const state = probedState(cluster);
   const [connections, { dump, sources }] = await Promise.all([
     Promise.all(cluster.members.map((member) => queryMember(cluster, member, connectionsQuery))),
     readDump(cluster),
@@ -90,6 +102,7 @@ async function readSessions(cluster: ClusterSettings): Promise<SessionReading> {
   const clients = joinSessions(members, dump).filter(({ id }) => !isProbeSession(cluster, id));
   return {
     at,
+    state,
     sources: [...connections.map(({ source }) => source), ...sources],
     sessions: new Map(clients.map((session) => [session.id, session])),
     ephemerals: dump?.ephemerals ?? null,

@@ -23,6 +23,7 @@ import { clusterCacheKey } from '@/lib/services/core/clusters/cache-key';
 import { readZnodes, readZnodeStats } from '@/lib/data/subtree/read-znodes';
 import type { TreeSource } from '@/lib/data/subtree/source';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
+import type { openTree } from '@/lib/services/core/trees/source';
 import { isApiError } from '@/lib/api/errors';
 
 /** Reads a cluster for one run of a check. The Stat is read first, so the size of each list and value is known. */
@@ -55,8 +56,8 @@ export interface CheckUsage {
 }
 
 /** Returns the trees for some runs. Checks do not wait for a lost connection. */
-export const treesForChecks = (): OpenTrees =>
-  new OpenTrees((cluster) => clusterSession(cluster).view().state !== 'connected');
+export const treesForChecks = (open?: typeof openTree): OpenTrees =>
+  new OpenTrees((cluster) => clusterSession(cluster).view().state !== 'connected', open);
 
 /** Whether a run ended because its tree could not be reached, which says nothing about the check. */
 export const isTreeLost = (error: unknown): boolean =>

@@ -6,11 +6,12 @@ import { localize } from '@/lib/i18n/localize';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { forEachCluster, onClusterChange } from '@/lib/config/live-settings';
-import { perCluster } from '@/lib/config/per-cluster';
+import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import { isSameSetting } from '@/lib/config/same-setting';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { every } from '@/lib/services/core/periodic/every';
+import { KeptTree } from '@/lib/services/core/trees/kept-tree';
 import type { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { storedChecks } from './check-store';
 import { ClusterTree, isTreeLost, treesForChecks } from './cluster-tree';
@@ -19,7 +20,7 @@ import { ClusterTree, isTreeLost, treesForChecks } from './cluster-tree';
 
 const baseEveryMs = 10_000;
 const readsPerSecond = 200;
-/** The recorder's copy shows the tree as it was when it was opened, so a long round opens it again. */
+/** A tree may show its znodes as they were when it was opened, so a long round opens it again. */
 const sharedTreeMs = 1_000;
 
 export interface CheckRun extends CheckVerdict {
@@ -53,7 +54,7 @@ export async function runCheck(
   const now = clock.now();
   const tree = new ClusterTree(cluster, usage, false, trees);
   try {
-    const verdict = await asPurpose(cluster.id, 'probe', () => evaluateCheck(check, { tree, treeOf, now }));
+    const verdict = await asPurpose(cluster.id, 'checks', () => evaluateCheck(check, { tree, treeOf, now }));
     return { ...verdict, at: now, reads: usage.reads };
   } finally {
     if (shared === undefined) trees.close();
@@ -72,6 +73,8 @@ class ClusterChecks {
     () => this.round(),
   );
   private isStopped = false;
+  /** For this cluster, and for those that `sameAs` names. */
+  private readonly kept = new Map<ClusterSettings, KeptTree>();
 
   constructor(private readonly cluster: ClusterSettings) {
     this.load();
@@ -99,7 +102,8 @@ class ClusterChecks {
   private async round(): Promise<void> {
     const began = performance.now();
     let reads = 0;
-    const trees = treesForChecks();
+    for (const kept of this.kept.values()) kept.beginPass('round');
+    const trees = treesForChecks((cluster, cancelled) => this.keptTree(cluster).open(cluster, cancelled));
     let openedAt = began;
     for (const known of this.checks) {
       if (this.isStopped) break;
@@ -112,8 +116,21 @@ class ClusterChecks {
       if (this.isStale) break;
     }
     trees.close();
+    for (const [cluster, kept] of this.kept) {
+      if (hasEnded(cluster)) this.kept.delete(cluster);
+      else kept.sweep();
+    }
     this.everyMs = Math.max(baseEveryMs, (1000 * reads) / readsPerSecond);
     this.pauseMs = Math.max(1_000, this.everyMs - (performance.now() - began));
+  }
+
+  private keptTree(cluster: ClusterSettings): KeptTree {
+    let kept = this.kept.get(cluster);
+    if (kept === undefined) {
+      this.kept.set(cluster, (kept = new KeptTree()));
+      kept.beginPass('round');
+    }
+    return kept;
   }
 
   /** Never rejects. */

@@ -12,6 +12,7 @@ import { deniedReads, type DeniedRead } from '@/lib/services/core/clusters/denie
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { SharedReading } from '@/lib/services/core/probes/shared-reading';
+import { KeptResult, probedTreeVersion } from '@/lib/services/core/trees/tree-version';
 import { closedSamplePath } from '@/lib/services/tree/edit/sample-tree';
 
 /** Subtrees that the console may not read, and who may. Only paths that a user opened are checked again. */
@@ -68,17 +69,24 @@ async function readClosed(cluster: ClusterSettings): Promise<readonly ClosedSubt
   return found.filter((closed) => closed !== null);
 }
 
-const readings = perCluster(
-  'closedSubtrees',
-  (cluster: ClusterSettings) =>
-    new SharedReading(() => asPurpose(cluster.id, 'holds', () => readClosed(cluster)), everyMs),
-);
+/** The console's identities belong to its session. */
+const basisOf = (cluster: ClusterSettings, now: number): unknown[] => [
+  probedTreeVersion(cluster),
+  clusterSession(cluster).view().sessionId,
+  unexpectedDenials(cluster, now).map(({ path, since }) => [path, since]),
+];
+
+const readings = perCluster('closedSubtrees', (cluster: ClusterSettings) => {
+  const kept = new KeptResult<readonly ClosedSubtree[]>();
+  const read = () => kept.get(basisOf(cluster, clock.now()), () => readClosed(cluster));
+  return { kept, reading: new SharedReading(() => asPurpose(cluster.id, 'checks', read), everyMs) };
+});
 
 /** Reads nothing if the console has no session, because that would open one. */
 export function closedFacts(cluster: ClusterSettings, now: number): readonly ClosedSubtree[] {
   if (unexpectedDenials(cluster, now).length === 0) return [];
-  const reading = readings(cluster);
-  if (clusterSession(cluster).view().state === 'connected')
+  const { kept, reading } = readings(cluster);
+  if (clusterSession(cluster).view().state === 'connected' && !kept.has(basisOf(cluster, now)))
     reading.fresh(now).catch((error: unknown) => {
       const fields = { event: 'refusalsNotRead', cluster: cluster.id, err: error };
       consoleHost().log.warn(fields, 'ACLs could not be read');

@@ -9,10 +9,11 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { SharedReading } from '@/lib/services/core/probes/shared-reading';
+import { currentTreeVersion, KeptResult } from '@/lib/services/core/trees/tree-version';
 import { isNearLimit, type LimitFacts, type QuotaUse } from './limits';
 import { readQuota, readQuotas } from './quota-uses';
 
-/** Collects facts about limits. Quotas, and znodes that were near a limit, are read again every ten minutes. */
+/** Collects facts about limits. Quotas, and znodes that were near a limit, are read again every ten minutes if the tree has changed. */
 
 const everyMs = 600_000;
 /** While a page is open, items near a limit are read more often, so that a problem clears soon after it is fixed. */
@@ -34,14 +35,20 @@ async function readLarge(cluster: ClusterSettings, most = Infinity): Promise<voi
 type Regular = Pick<LimitFacts, 'quotas' | 'quotasAt'>;
 
 const regular = perCluster('limits', (cluster: ClusterSettings) => {
-  // A failure counts as a reading, so that it is not retried at once. Quotas are outside any chroot.
+  const kept = new KeptResult<QuotaUse[]>();
+  const readChanged = async (): Promise<QuotaUse[]> =>
+    kept.get([await currentTreeVersion(cluster, clusterSession(cluster).use())], async () => {
+      await readLarge(cluster).catch(() => undefined);
+      // Quotas are outside any chroot.
+      return cluster.chroot === '' ? readQuotas(cluster) : [];
+    });
+  // A failure counts as a reading, so that it is not retried at once.
   const read = async (): Promise<Regular> => {
     await requestLimit(cluster);
-    await readLarge(cluster).catch(() => undefined);
-    const quotas = cluster.chroot === '' ? await readQuotas(cluster).catch(() => []) : [];
+    const quotas = await readChanged().catch(() => []);
     return { quotas, quotasAt: clock.now() };
   };
-  return new SharedReading(() => asPurpose(cluster.id, 'holds', read), everyMs);
+  return new SharedReading(() => asPurpose(cluster.id, 'checks', read), everyMs);
 });
 
 /** The last reading of the quotas that are near their limit. */
@@ -59,7 +66,7 @@ const near = perCluster('nearLimits', (cluster: ClusterSettings) => {
       quotas.set(path, await readQuota(cluster, path));
     return { at: clock.now(), quotas };
   };
-  return new SharedReading(() => asPurpose(cluster.id, 'holds', read), nearEveryMs);
+  return new SharedReading(() => asPurpose(cluster.id, 'checks', read), nearEveryMs);
 });
 
 function latest(cluster: ClusterSettings, now: number): Regular {

@@ -9,6 +9,7 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { BackgroundReads } from '@/lib/services/core/running/background-reads';
+import { probedTreeVersion } from '@/lib/services/core/trees/tree-version';
 import { growthTreeReader } from './find-origin';
 import { backlogMin, backlogSince, newQueueUse, updateQueueUse, type QueueUse } from './queue-uses';
 import { treeGrowth } from './tree-growth';
@@ -16,6 +17,7 @@ import { treeGrowth } from './tree-growth';
 /**
  * Monitors growing queues. It searches for them only while the members' metrics show new znodes, with a bounded number
  * of Stats, and backs off while it finds none. Afterwards, one Stat per queue shows whether entries are consumed.
+ * Neither is repeated while the tree is unchanged.
  */
 
 const followEveryMs = 10_000;
@@ -29,39 +31,51 @@ const numberedShare = 0.9;
 /** A queue that has not grown for this time is no longer monitored. */
 const keptMs = 900_000;
 
+const isFollowed = ({ isEmptied, at, addedAt }: QueueUse): boolean => !isEmptied && at - addedAt < keptMs;
+
 class QueueWatch {
   private uses: readonly QueueUse[] = [];
   private followedAt = -Infinity;
+  private followedVersion = NaN;
   private searchedAt = -Infinity;
+  private searchedVersion = NaN;
   private pauseMs = searchEveryMs.first;
   private readonly reads: BackgroundReads;
 
   constructor(private readonly cluster: ClusterSettings) {
     const message = 'queues could not be read';
-    this.reads = new BackgroundReads(cluster, { event: 'queuesNotFollowed', message });
+    this.reads = new BackgroundReads(cluster, { event: 'queuesNotFollowed', message }, 'checks');
   }
 
   look(trails: readonly MemberTrail[], now: number): readonly QueueUse[] {
     if (!this.reads.isBusy) {
       const since = now - this.searchedAt >= this.pauseMs ? backlogSince(trails, now) : null;
       const isDue = this.uses.length > 0 && now - this.followedAt >= followEveryMs;
-      if (since !== null) this.reads.begin(() => this.search(since, now));
-      else if (isDue) this.reads.begin(() => this.follow(now));
+      const version = since !== null || isDue ? probedTreeVersion(this.cluster) : NaN;
+      if (since !== null && version !== this.searchedVersion)
+        this.reads.begin(() => this.search(since, now, version));
+      else if (isDue) this.followIfChanged(now, version);
     }
     return this.uses;
   }
 
-  private async follow(now: number): Promise<void> {
+  private followIfChanged(now: number, version: number): void {
+    if (version !== this.followedVersion) return this.reads.begin(() => this.follow(now, version));
+    this.uses = this.uses.map((use) => ({ ...use, at: now })).filter(isFollowed);
+  }
+
+  private async follow(now: number, version: number): Promise<void> {
     this.followedAt = now;
     const client = clusterSession(this.cluster).use();
     const next = await pMap(this.uses, async (use) => {
       const stat = await shownStat(client, use.path);
       return updateQueueUse(use, stat === 'hidden' ? null : stat, clock.now());
     });
-    this.uses = next.filter(({ isEmptied, at, addedAt }) => !isEmptied && at - addedAt < keptMs);
+    this.uses = next.filter(isFollowed);
+    this.followedVersion = version;
   }
 
-  private async search(since: number, now: number): Promise<void> {
+  private async search(since: number, now: number, version: number): Promise<void> {
     this.searchedAt = now;
     const figures = { since, newShare: 0, bytesEach: 0, statsMax: searchStatsMax };
     const { znodes } = await treeGrowth(growthTreeReader(this.cluster), figures);
@@ -74,6 +88,7 @@ class QueueWatch {
     const queues = found.filter((use) => use !== null);
     this.pauseMs = queues.length > 0 ? searchEveryMs.first : Math.min(searchEveryMs.most, this.pauseMs * 2);
     this.uses = [...queues, ...this.uses].slice(0, queuesMax);
+    this.searchedVersion = version;
   }
 
   /** Returns null if the children are not queue entries. */

@@ -1,6 +1,5 @@
 import 'server-only';
 import pMap from 'p-map';
-import { mayWarn, sessionsBytes } from '@/lib/base/readings';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import { consoleHost } from '@/lib/config/host';
@@ -18,8 +17,10 @@ import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import { every } from '@/lib/services/core/periodic/every';
 import { forEachClusterInTurn } from '@/lib/services/core/periodic/in-turn';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { clusterSessions, type SessionReading } from '@/lib/services/ensemble/sessions/session-reading';
+import { readingListeners } from '@/lib/services/core/probes/reading-listeners';
+import { probedTreeVersion, recentRows } from '@/lib/services/core/trees/tree-version';
 import { keyOf, KnownRoots } from './known-roots';
+import { LensSessions } from './lens-sessions';
 import { LensZnodeCache } from './znode-cache';
 import { RecordedChanges } from './recorded';
 import { msPerRead, ScanSchedule } from './scan-schedule';
@@ -27,7 +28,7 @@ import { msPerRead, ScanSchedule } from './scan-schedule';
 /**
  * Finds the systems of a cluster and reads their state, in rounds. The more a round reads, the later the next one
  * begins, so all lenses together need at most about 100 reads a second. Between rounds, short checks find new
- * systems and read only those.
+ * systems and read only those. Reads of znodes that have not changed send few requests or none (`KeptTree`).
  */
 
 const roundMs = { least: 10_000, most: 600_000 };
@@ -39,8 +40,7 @@ const briefMs = 3_000;
 /** Without any system, a round only checks whether a scan is due. */
 const emptyRoundMs = 30_000;
 const concurrency = 4;
-const sessionsBytesMax = 200_000;
-/** Watched znodes are read again at this interval, in case a member missed an event. */
+/** Unless the whole tree is unchanged, watched znodes are read again at this interval, in case a member missed an event. */
 const watchedMs = 1_800_000;
 
 export interface SeenFinding extends Omit<Finding, 'since'> {
@@ -77,10 +77,10 @@ export class ClusterLenses {
   private readonly scans = new ScanSchedule();
   /** The scan of this round was requested. */
   private isScanning = false;
-  private readonly followed = new Map<string, boolean>();
+  private readonly followed = new Set<string>();
   private readonly znodes: LensZnodeCache;
   private readonly recorded: RecordedChanges;
-  private sessions: SessionReading | null = null;
+  private readonly sessions: LensSessions;
   /** When the next round is due. Null before `start`, and while the cluster has no system and no viewer. */
   private roundAt: number | null = null;
   /** Null before `start`. */
@@ -93,12 +93,21 @@ export class ClusterLenses {
   private release: (() => void) | null = null;
   private isStopped = false;
   private rounds = 0;
-  private watchedAt = 0;
+  private watchedRead = { at: 0, version: NaN };
   private lastError = '';
 
   constructor(readonly cluster: ClusterSettings) {
     this.znodes = new LensZnodeCache(cluster, () => this.isStopped);
     this.recorded = new RecordedChanges(cluster);
+    this.sessions = new LensSessions(cluster);
+    readingListeners(cluster.id).add(() => this.repeatIfInDoubt());
+  }
+
+  /** A round that relied on the probes must not show a lost connection later than one that asked the members. */
+  private repeatIfInDoubt(): void {
+    if (this.roundAt === null || !this.sessions.takeDoubt(clock.now())) return;
+    this.roundAt = 0;
+    this.loop.runIn(0);
   }
 
   start(): void {
@@ -149,12 +158,14 @@ export class ClusterLenses {
 
   private async tick(): Promise<void> {
     const now = clock.now();
+    const counts = recentRows(this.cluster).map(({ reading }) => [reading!.znodes, reading!.ephemerals]);
+    this.scans.noteCounts(counts.length > 0 && counts.every(([all]) => all !== null) ? counts.join() : null);
     const isRound =
       (this.roundAt !== null && (now >= this.roundAt || this.roundAt - now > roundMs.most)) ||
       (this.scans.isRequested && now >= this.scans.dueAt);
     const isCheck = this.isCheckDue();
     if (isRound || isCheck || this.followUps.size > 0 || this.hasUnreadRoots(now))
-      await asPurpose(this.cluster.id, 'holds', () => this.read(isRound, isCheck));
+      await asPurpose(this.cluster.id, 'applications', () => this.read(isRound, isCheck));
     const dueAt = Math.min(this.roundAt ?? Infinity, this.scans.isRequested ? this.scans.dueAt : Infinity);
     const least = this.lastError === '' ? 0 : roundMs.least;
     const most = this.followUps.size > 0 ? followUpMs : checkMs;
@@ -185,11 +196,15 @@ export class ClusterLenses {
     try {
       await this.forgetChanged(began);
       this.znodes.beginRound();
+      const isScan = isRound && clock.now() >= this.scans.dueAt;
+      const reports = isRound ? 'reports' : 'newRoots';
+      this.znodes.beginPass(isScan ? 'scan' : isCheck ? 'check' : reports);
       const reader = this.readerFor(Infinity, true);
       // Without a connection this fails, and the systems keep their last findings.
       await reader.stats(['/']);
-      if (isRound && clock.now() >= this.scans.dueAt) await this.search(began);
+      if (isScan) await this.search(began);
       else if (isCheck) await this.roots.check(reader);
+      if (isScan || isCheck) this.znodes.beginPass(reports);
       await this.readAll(began, isRound);
       isRead = true;
       this.lastError = '';
@@ -235,11 +250,10 @@ export class ClusterLenses {
       if (this.recorded.hasCreations) this.roots.forgetFalseMatches();
       return;
     }
-    const isDue = now - this.watchedAt > watchedMs;
-    if (isDue) this.watchedAt = now;
-    this.znodes.keepOnly(
-      isDue ? [] : [...this.followed].flatMap(([path, isWatched]) => (isWatched ? [path] : [])),
-    );
+    const version = probedTreeVersion(this.cluster);
+    const isDue = now - this.watchedRead.at > watchedMs && version !== this.watchedRead.version;
+    if (isDue) this.watchedRead = { at: now, version };
+    this.znodes.keepOnly(isDue ? [] : this.znodes.watched);
   }
 
   private async search(now: number): Promise<void> {
@@ -258,7 +272,7 @@ export class ClusterLenses {
     const wanted = this.roots.worthReading(now);
     const isDue = (root: LensRoot): boolean =>
       isRound || this.followUps.has(keyOf(root)) || !this.seen.has(keyOf(root));
-    if (wanted.some(isDue)) await this.readSessions(now);
+    if (wanted.some(isDue)) await this.sessions.read(now);
     const refresh = (root: LensRoot): Promise<SeenRoot | null> | SeenRoot =>
       (isDue(root) ? null : this.seen.get(keyOf(root))) ?? this.readOne(root, now);
     const read = await pMap(wanted, refresh, { concurrency });
@@ -312,19 +326,6 @@ export class ClusterLenses {
       if (!kept.has(key) && !failed.some((start) => key.startsWith(start))) this.firstSeen.delete(key);
   }
 
-  /** Queries the members only if that is cheap for them. */
-  private async readSessions(now: number): Promise<void> {
-    const reading = clusterSessions(this.cluster);
-    const figures = clusterProber(this.cluster)
-      .list()
-      .flatMap((row) => (row.reading?.up === true ? [row.reading] : []));
-    const isCheap =
-      figures.some(({ connections }) => connections !== null) && sessionsBytes(figures) <= sessionsBytesMax;
-    const last = isCheap ? await reading.fresh(now).catch(() => null) : reading.current();
-    const isWhole = last?.sources.every(({ fault, truncated }) => fault === null && !truncated) === true;
-    this.sessions = last !== null && isWhole && mayWarn(last.at, now) ? last : null;
-  }
-
   private readerFor(readsMax: number, isLenient: boolean): LensReader {
     const { znodes } = this;
     const slice = new TimeSlice();
@@ -356,26 +357,20 @@ export class ClusterLenses {
         return 'value' in outcome ? outcome.value.text : null;
       },
       timeOfZxid: (zxid) => znodes.zxidTimes.of(zxid, clock.now()),
-      isConnected: (session) => this.isConnected(session),
+      isConnected: (session) => this.sessions.isConnected(session),
       follow: (path) => this.follow(path),
       yieldIfDue: () => slice.yieldIfDue(),
     };
   }
 
-  private isConnected(session: bigint): boolean | null {
-    if (this.sessions === null || this.sessions.isFrozen === true) return null;
-    const facts = this.sessions.sessions.get(BigInt.asUintN(64, session));
-    return facts === undefined ? null : facts.connection !== null;
-  }
-
   private async follow(path: string): Promise<void> {
     if (this.followed.has(path)) return;
-    this.followed.set(path, false);
+    this.followed.add(path);
     const isWatched = await liveHub(this.cluster).follow(path, (changed) => {
       if (changed === null) this.znodes.keepOnly([]);
       else this.znodes.changed(changed);
     });
-    this.followed.set(path, isWatched);
+    if (isWatched) this.znodes.watched.push(path);
   }
 }
 

@@ -5,6 +5,8 @@
 
 export const msPerRead = 10;
 const pauseMs = { least: 30_000, most: 900_000 };
+/** A new application adds znodes. While their number stays the same, a scan is only a safeguard. */
+const sameCountsMs = 300_000;
 /** An early scan waits for this share of the pause that its reads deserve. */
 const earlyShare = 0.1;
 const earlyLeastMs = { change: 10_000, request: 1_000 };
@@ -17,6 +19,8 @@ export class ScanSchedule {
   /** The number of paths that changed since the last scan. Null if they are not all known. */
   private changed: number | null = null;
   private hasCreations = false;
+  private counts: string | null = null;
+  private hasSameCounts = false;
 
   get dueAt(): number {
     const { scannedAt, costMs, changed } = this;
@@ -29,7 +33,13 @@ export class ScanSchedule {
   }
 
   private get regularMs(): number {
-    return Math.min(pauseMs.most, Math.max(pauseMs.least, this.costMs));
+    return Math.min(pauseMs.most, Math.max(this.hasSameCounts ? sameCountsMs : pauseMs.least, this.costMs));
+  }
+
+  /** Takes the members' numbers of znodes and ephemerals. Null means that they are unknown. */
+  noteCounts(counts: string | null): void {
+    if (counts === null || counts !== this.counts) this.hasSameCounts = false;
+    this.counts = counts;
   }
 
   /** Counts the paths that a recorder reported. Null means that they are unknown. */
@@ -49,6 +59,7 @@ export class ScanSchedule {
     this.scannedAt = at;
     this.costMs = reads * msPerRead;
     this.changed = 0;
+    this.hasSameCounts = this.counts !== null;
     this.hasCreations = false;
   }
 }

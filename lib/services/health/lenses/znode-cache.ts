@@ -10,11 +10,13 @@ import { Pacer } from '@/lib/data/subtree/pace';
 import { isMaskedByUser } from '@/lib/services/core/redaction/gate';
 import { readZnodes, readZnodeStats } from '@/lib/data/subtree/read-znodes';
 import type { TreeSource } from '@/lib/data/subtree/source';
+import { KeptTree } from '@/lib/services/core/trees/kept-tree';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
 
 /**
  * The znode cache that all lenses share. Between rounds it keeps the entries that are known to be current: all
- * unchanged ones if a recorder follows the leader, otherwise those below a watch.
+ * unchanged ones if a recorder follows the leader, otherwise those below a watch. All others are asked for again, and
+ * `KeptTree` answers for those that have not changed.
  */
 
 /** Leaves time for plans and searches, and for the console's other work. */
@@ -27,14 +29,21 @@ type PathCache<T> = Map<string, Promise<T>>;
 type ReadAll<T> = (tree: TreeSource, paths: readonly string[]) => Promise<(T | HiddenZnodeError)[]>;
 
 export class LensZnodeCache {
-  /** Reads since the console started. */
+  /** Reads since the console started, including those that `KeptTree` answered. */
   requests = 0;
   zxidTimes = new ZxidTimes();
   private readonly values: PathCache<Znode | null> = new Map();
   private readonly statCache: PathCache<Stat | null> = new Map();
   private readonly lists: PathCache<readonly string[]> = new Map();
   private readonly pace = new Pacer(readsPerSecond);
-  private readonly trees = new OpenTrees(() => this.isStopped());
+  /** A watch event can be newer than the version that a round began with. */
+  private readonly kept = new KeptTree((path) => !this.watched.some((top) => isWithin(path, top)));
+  private readonly trees = new OpenTrees(
+    () => this.isStopped(),
+    (cluster, cancelled) => this.kept.open(cluster, cancelled),
+  );
+  /** The subtrees whose changes are reported through `changed`. */
+  readonly watched: string[] = [];
   /** Entries from the recorder's copy can be older than a watch event that has already arrived. */
   private hasCopied = false;
   private isInRound = false;
@@ -49,10 +58,16 @@ export class LensZnodeCache {
     this.isInRound = true;
   }
 
+  /** Names the part of the round that reads next, so that the znodes that it read last time are compared together. */
+  beginPass(kind: 'scan' | 'check' | 'reports' | 'newRoots'): void {
+    this.kept.beginPass(kind);
+  }
+
   /** Closes the round's tree, so that the next one reads a newer tree. */
   endRound(): void {
     this.isInRound = false;
     this.trees.close();
+    this.kept.sweep();
   }
 
   changed(path: string): void {
@@ -124,6 +139,7 @@ export class LensZnodeCache {
     const answers: Promise<T>[] = [];
     for (let from = 0; from < paths.length; from += batchSize) {
       const part = paths.slice(from, from + batchSize);
+      this.kept.noteUse(part);
       const missing = [...new Set(part.filter((path) => !cache.has(path)))];
       const batch = this.readBatch(missing, readAll);
       missing.forEach((path, at) => {

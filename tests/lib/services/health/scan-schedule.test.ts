@@ -28,3 +28,17 @@ test('with a recorder, a new znode triggers an earlier scan, depending on how mu
   scans.noteChanges(null, false);
   expect(scans.dueAt).toBe(500_000);
 });
+
+test('while the members report the same numbers of znodes, a scan waits for five minutes', () => {
+  const scans = new ScanSchedule();
+  const dueAfter = (...counts: (string | null)[]): number => {
+    scans.scanned(0, 100);
+    for (const one of counts) scans.noteCounts(one);
+    return scans.dueAt;
+  };
+  scans.noteCounts('400,20');
+  expect(dueAfter('400,20')).toBe(300_000);
+  expect(dueAfter('401,21', '400,20')).toBe(30_000);
+  expect(dueAfter(null)).toBe(30_000);
+  expect(dueAfter(null)).toBe(30_000);
+});
