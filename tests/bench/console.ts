@@ -16,6 +16,7 @@ import { benchHarm } from './console-harm';
 import { benchInteraction } from './console-interaction';
 import { benchJobs } from './console-jobs';
 import { markdown, type Line } from './console-line';
+import { benchQuiet } from './console-quiet';
 import { benchRest } from './console-rest';
 import { benchScripts } from './console-scripts';
 import { benchTyping } from './console-typing';
@@ -231,6 +232,7 @@ export const consoleFigures = [
   'harm',
   'restore',
   'rest',
+  'quiet',
   'fleet',
   'access',
 ] as const;
@@ -240,7 +242,7 @@ export type ConsoleFigure = (typeof consoleFigures)[number];
 export async function benchConsole(options: ConsoleBenchOptions): Promise<string> {
   const wants = (figure: ConsoleFigure) => options.figures.includes(figure);
   const lines: Line[] = [];
-  const own: readonly ConsoleFigure[] = ['harm', 'restore', 'rest', 'fleet', 'access'];
+  const own: readonly ConsoleFigure[] = ['harm', 'restore', 'rest', 'quiet', 'fleet', 'access'];
   if (options.figures.some((figure) => !own.includes(figure))) lines.push(...(await benchOverOurs(options)));
   if (wants('harm')) {
     const { pairs, browsers } = options;
@@ -248,6 +250,7 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
   }
   if (wants('restore')) lines.push(...(await benchRestore(options.nodes, options.kinds)));
   if (wants('rest')) lines.push(...(await benchRest()));
+  if (wants('quiet')) lines.push(...(await benchQuiet()));
   if (wants('fleet')) lines.push(...(await benchFleet()));
   if (wants('access')) lines.push(...(await (await import('./console-access')).benchAccess()));
   return markdown(lines);
