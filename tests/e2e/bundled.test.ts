@@ -52,6 +52,19 @@ test('the overview shows one leader, two followers, an observer and the failure 
   await close();
 });
 
+test('the legends of Metrics mark the leader', async () => {
+  const { page, faults, close } = await openPage(browser);
+  await page.goto(overviewUrl());
+  const leader = await leaderShown(page);
+  await page.goto(pageUrl(console.url, cluster, 'metrics'));
+  const marked = page.locator('section button').filter({ has: page.getByRole('img', { name: 'Leader' }) });
+  await marked.first().waitFor();
+  const names = await marked.evaluateAll((buttons) => buttons.map((button) => button.getAttribute('title')));
+  expect(new Set(names)).toEqual(new Set([leader]));
+  expect(faults).toEqual([]);
+  await close();
+});
+
 test('the Members page compares the members, and restarts the observer first in its plan', async () => {
   const { page, faults, close } = await openPage(browser, { reducedMotion: 'no-preference' });
   await page.goto(pageUrl(console.url, cluster, 'members'));
