@@ -57,6 +57,7 @@ declare module '@/lib/queries/routes' {
     'clusters/[cluster]/lenses/warnings': typeof import('./clusters/[cluster]/lenses/warnings/route');
     'clusters/[cluster]/living': typeof import('./clusters/[cluster]/living/route');
     'clusters/[cluster]/living/source': typeof import('./clusters/[cluster]/living/source/route');
+    'clusters/[cluster]/load': typeof import('./clusters/[cluster]/load/route');
     'clusters/[cluster]/lock-list': typeof import('./clusters/[cluster]/lock-list/route');
     'clusters/[cluster]/lock-scans': typeof import('./clusters/[cluster]/lock-scans/route');
     'clusters/[cluster]/lock-scans/[id]': typeof import('./clusters/[cluster]/lock-scans/[id]/route');

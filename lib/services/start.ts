@@ -6,6 +6,7 @@ import { startUsageSummaries } from '@/lib/services/bulk/usage/periodic';
 import { startChecks } from '@/lib/services/health/checks/rounds';
 import { startSavedComparisons } from '@/lib/services/bulk/compare/saved-runs';
 import { startRememberingClients } from '@/lib/services/health/clients/remember';
+import { startCollectingLoad } from '@/lib/services/health/load/collector';
 import { startLenses } from '@/lib/services/health/lenses/rounds';
 import { settleOnEachSession } from '@/lib/services/core/journal/unsettled';
 import { startRestoringSceneValue } from '@/lib/services/entry/sample/borrowed-value';
@@ -27,6 +28,7 @@ export function startBackgroundWork(): void {
   followSchemaFiles();
   auditReloads();
   startSampler();
+  startCollectingLoad();
   startRecoveryWatches();
   backupScheduler();
   settleOnEachSession();

@@ -31,6 +31,10 @@ export class HostClient {
     return client;
   }
 
+  get sessionId(): bigint {
+    return this.ticket.sessionId;
+  }
+
   private async connect(ticket: Ticket): Promise<void> {
     this.connection = await RawConnection.open(this.port, '127.0.0.1', 10_000, null, this.from);
     const hello = { protocolVersion: 0, lastZxidSeen: 0n, timeOut: 10_000, ...ticket };
@@ -50,8 +54,14 @@ export class HostClient {
   readonly read = (path: string) =>
     this.ask(ops.getData.code, proto.getDataRequest.encode({ path, watch: false }));
 
+  readonly write = (path: string) =>
+    this.ask(ops.setData.code, proto.setDataRequest.encode({ path, data: Buffer.from('x'), version: -1 }));
+
   readonly list = (path: string) =>
     this.ask(ops.getChildren2.code, proto.getChildren2Request.encode({ path, watch: false }));
+
+  readonly createEphemeral = (path: string) =>
+    this.ask(ops.create.code, proto.createRequest.encode({ path, data: null, acl: [...openAcl], flags: 1 }));
 
   /** Creates `count` sequential znodes in one multi. */
   createMany(path: string, count: number): Promise<Buffer | null> {

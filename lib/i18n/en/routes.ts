@@ -109,6 +109,7 @@ export const routes = {
     'GET clusters': 'Lists the clusters with their health',
     'GET clusters/[cluster]/overview': 'Returns the state of the members and the problems found',
     'GET clusters/[cluster]/metrics': 'Returns the history of member metrics',
+    'GET clusters/[cluster]/load': 'Lists the busiest clients and paths of a time range',
     'GET clusters/[cluster]/metric-changes': 'Lists the metrics that moved most in a time range',
     'GET clusters/[cluster]/timeline': 'Lists elections, restarts, problems, changes and notes',
     'POST clusters/[cluster]/notes': 'Adds a note to the timeline',

@@ -98,6 +98,7 @@ export const routes: Translation<typeof source> = {
     'GET clusters': '列出集群及其健康状况',
     'GET clusters/[cluster]/overview': '返回成员状态和发现的问题',
     'GET clusters/[cluster]/metrics': '返回成员指标的历史数据',
+    'GET clusters/[cluster]/load': '列出某个时间范围内请求最多的客户端和路径',
     'GET clusters/[cluster]/metric-changes': '列出某个时间范围内变化最大的指标',
     'GET clusters/[cluster]/timeline': '列出选举、重启、问题、变更和备注',
     'POST clusters/[cluster]/notes': '在时间线上添加备注',

@@ -1,7 +1,7 @@
 import { numberOf } from './state';
 import { recordOf } from './text';
 
-/** Reads below a top-level znode since the member started, from `mntr` or AdminServer's `monitor`. */
+/** Reads and writes below a top-level znode since the member started, from `mntr` or AdminServer's `monitor`. */
 
 export interface ReadSum {
   readonly count: number;
@@ -39,3 +39,21 @@ export const parseNamespaceReads = (text: string): NamespaceReads =>
 
 export const namespaceReadsFromJson = (reply: unknown): NamespaceReads =>
   collect(Object.entries(recordOf(reply)).map(([key, value]) => [key, String(value)]));
+
+/** The numbers of requests, by the name of the top-level znode. */
+export type NamespaceCounts = Readonly<Record<'reads' | 'writes', ReadonlyMap<string, number>>>;
+
+const mntrCount = /^cnt_(?<name>.+)_(?<kind>read|write)_per_namespace$/;
+const prometheusCount = /^(?<kind>read|write)_per_namespace_count\{key="(?<name>.*?)",?\}$/;
+
+/** `keys` are those of mntr without `zk_`. */
+export function namespaceCounts(keys: ReadonlyMap<string, string>): NamespaceCounts {
+  const counts = { reads: new Map<string, number>(), writes: new Map<string, number>() };
+  for (const [key, value] of keys) {
+    const { name, kind } = (mntrCount.exec(key) ?? prometheusCount.exec(key))?.groups ?? {};
+    const count = name === undefined ? null : numberOf(value);
+    // A substring would keep the whole reply in memory.
+    if (count !== null) counts[kind === 'read' ? 'reads' : 'writes'].set(name!.split('').join(''), count);
+  }
+  return counts;
+}

@@ -13,7 +13,7 @@ import { dumpFromJson, type DumpFacts, parseDump } from '@/lib/services/core/com
 import { joinSessions, type SessionFacts } from '@/lib/services/core/command-output/join';
 import { isProbeSession } from '@/lib/services/core/latency/own-probes';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
+import { queryMember, type MemberAnswer, type MemberQuery } from '@/lib/services/core/probes/query-member';
 import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
 import { probedTreeVersion, recentRows } from '@/lib/services/core/trees/tree-version';
 
@@ -119,6 +119,8 @@ export interface ConnectionReading {
   readonly isWhole: boolean;
   /** By unsigned session id. */
   readonly connections: ReadonlyMap<bigint, ConnectionFacts>;
+  /** Each member's whole list, or why it is missing. */
+  readonly members: readonly MemberAnswer<ConnectionFacts[]>[];
 }
 
 async function readConnections(cluster: ClusterSettings): Promise<ConnectionReading> {
@@ -135,6 +137,7 @@ async function readConnections(cluster: ClusterSettings): Promise<ConnectionRead
     connections: new Map(
       all.flatMap((facts) => (facts.sessionId === null ? [] : [[facts.sessionId, facts] as const])),
     ),
+    members: results,
   };
 }
 

@@ -94,6 +94,7 @@ GET    clusters/[cluster]/living                        login      no         no
 POST   clusters/[cluster]/living                        login      no         no         no         yes
 DELETE clusters/[cluster]/living                        login      no         no         no         yes
 GET    clusters/[cluster]/living/source                 login      no         no         no         yes
+GET    clusters/[cluster]/load                          login      yes        yes        yes        yes
 GET    clusters/[cluster]/lock-list                     login      no         yes        yes        yes
 POST   clusters/[cluster]/lock-scans                    login      no         no         yes        yes
 GET    clusters/[cluster]/lock-scans/[id]               login      no         yes        yes        yes
