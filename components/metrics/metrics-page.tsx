@@ -17,6 +17,7 @@ import { chartsPollMs, useMetrics } from '@/lib/queries/metrics';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { useTimeline } from '@/lib/queries/timeline';
 import { ChartsSkeleton } from './charts-skeleton';
+import { LoadDock } from './load/load-dock';
 import { MemberFilter } from './member-filter';
 import { MetricsToolbar, RangeEnd } from './metrics-toolbar';
 import { drawnRange, leaderAt, memberLineStyles, shownMembers } from './chart-data';
@@ -78,6 +79,7 @@ export function MetricsPage({ cluster, whatChanged: WhatChanged }: MetricsPagePr
           <MetricsBody cluster={cluster} metrics={data} state={state}>
             <WhatChanged cluster={cluster} subject={state} />
           </MetricsBody>
+          <LoadDock cluster={cluster} state={state} metrics={data} />
         </div>
       ) : error !== null ? (
         <ErrorState error={error} onRetry={() => void refetch()} />

@@ -22,6 +22,7 @@ import { fleet } from './fleet';
 import { frame } from './frame';
 import { journal } from './journal';
 import { jobs } from './jobs';
+import { load } from './load';
 import { locks } from './locks';
 import { metrics } from './metrics';
 import { overview } from './overview';
@@ -88,6 +89,7 @@ export const en = {
   recorder,
   restore,
   transfer,
+  load,
   locks,
   sessions,
   settings,

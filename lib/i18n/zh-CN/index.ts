@@ -24,6 +24,7 @@ import { fleet } from './fleet';
 import { frame } from './frame';
 import { journal } from './journal';
 import { jobs } from './jobs';
+import { load } from './load';
 import { locks } from './locks';
 import { metrics } from './metrics';
 import { overview } from './overview';
@@ -89,6 +90,7 @@ export const zhCN: Translation<typeof en> = {
   recorder,
   restore,
   transfer,
+  load,
   locks,
   sessions,
   settings,

@@ -1,0 +1,192 @@
+'use client';
+
+import type { ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
+import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
+import { Skeleton } from '@/components/ui/panel';
+import { ReadablePath } from '@/components/ui/readable-path';
+import { ErrorNote } from '@/components/ui/states';
+import type { ClientLoad, LoadGap, LoadResponse } from '@/lib/api/load';
+import { formatMeasure } from '@/lib/base/format';
+import { useLoad } from '@/lib/queries/load';
+import { pagePaths } from '@/lib/queries/paths';
+import { useRefreshChoice } from '@/lib/queries/refresh';
+import { Gaps, LoadList, Warning } from './load-list';
+import type { LoadSelection } from './selection';
+
+interface ListProps {
+  readonly cluster: string;
+  readonly reply: LoadResponse;
+}
+
+export function LoadLists({
+  cluster,
+  selection,
+}: {
+  readonly cluster: string;
+  readonly selection: LoadSelection;
+}) {
+  const t = useTranslations('load');
+  const { data, error, refetch } = useLoad(cluster, { ...selection, refresh: useRefreshChoice() });
+  const failure = error !== null && (
+    <ErrorNote error={error} onRetry={() => void refetch()} className="m-3" />
+  );
+  if (data === undefined) return failure || <Skeleton className="m-3 h-40" />;
+  const props = { cluster, reply: data };
+  const isRecorded = data.writes.period !== null;
+  const link = (text: ReactNode) => (
+    <Link href={pagePaths.changes(cluster)} className="link">
+      {text}
+    </Link>
+  );
+  const notes = [
+    data.isPending && selection.to !== null && t('pending'),
+    data.clients === null && t('clients.forbidden'),
+    !isRecorded && t.rich('writes.unknown', { link }),
+  ].filter(Boolean);
+  return (
+    <>
+      {failure}
+      <div className="flex divide-line max-lg:flex-col max-lg:divide-y lg:divide-x">
+        {data.clients !== null && <Clients {...props} clients={data.clients} />}
+        <Paths {...props} />
+        {isRecorded && <Writes {...props} />}
+      </div>
+      {notes.length > 0 && (
+        <div className="flex flex-wrap gap-x-3 border-t border-line px-3 py-1.5 text-xs text-ink-3">
+          {notes.map((note, index) => (
+            <p key={index}>{note}</p>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+/** If the members could not report, their gaps give the reason. */
+function Unknown({ reply, gaps }: Pick<ListProps, 'reply'> & { readonly gaps: readonly LoadGap[] }) {
+  const t = useTranslations('load');
+  return (
+    <>
+      <p>{t('unknown')}</p>
+      {gaps.length === 0 && !reply.isPending && <p className="text-ink-3">{t('unknownNext')}</p>}
+    </>
+  );
+}
+
+const isOneOf = <Reason extends string>(reasons: readonly Reason[], reason: string): reason is Reason =>
+  (reasons as readonly string[]).includes(reason);
+
+const clientGaps = ['refused', 'keeperRefused', 'truncated', 'tooMany'] as const;
+const pathGaps = ['refused', 'release', 'keeper', 'truncated', 'reset', 'chroot'] as const;
+
+function Clients({ cluster, reply, clients }: ListProps & { readonly clients: ClientLoad }) {
+  const t = useTranslations('load');
+  const { locale } = useDisplay();
+  const { period, top, others, unattributed, consolePerSecond, isFiltered, gaps } = clients;
+  const rows = top.map(({ address, session, perSecond, share }) => ({
+    key: address,
+    name: <ClientName cluster={cluster} address={address} withAddress />,
+    detail: (
+      <>
+        <ClientName cluster={cluster} session={session.id} />
+        {session.perSecond < perSecond &&
+          ` ${t('clients.atLeast', { rate: formatMeasure(session.perSecond, locale) })}`}
+      </>
+    ),
+    rates: [perSecond],
+    share,
+  }));
+  const own = t('clients.console', { rate: formatMeasure(consolePerSecond, locale) });
+  const none = t(isFiltered ? 'clients.noneVisible' : 'clients.none');
+  return (
+    <LoadList
+      isWide
+      title={t('clients.title')}
+      selected={reply}
+      period={period}
+      heads={[t('clients.client'), t('clients.rate')]}
+      rows={rows}
+      rest={[
+        [t('others'), others],
+        [t('clients.unattributed'), unattributed],
+      ]}
+      empty={period === null ? <Unknown reply={reply} gaps={gaps} /> : none}
+      source={[t('clients.source'), own, isFiltered ? t('clients.filtered') : ''].join(' ')}
+    >
+      <Gaps
+        gaps={gaps}
+        textOf={(reason, members) =>
+          t(`clients.gaps.${isOneOf(clientGaps, reason) ? reason : 'other'}`, { members })
+        }
+      />
+    </LoadList>
+  );
+}
+
+function PathLink({ cluster, path }: { readonly cluster: string; readonly path: string }) {
+  return (
+    <Link href={pagePaths.tree(cluster, path)} className="link flex min-w-0">
+      <ReadablePath path={path} truncate />
+    </Link>
+  );
+}
+
+function Paths({ cluster, reply }: ListProps) {
+  const t = useTranslations('load');
+  const { period, top, others, isFiltered, gaps } = reply.paths;
+  const rows = top.map(({ path, readsPerSecond, writesPerSecond, share }) => ({
+    key: path,
+    name: <PathLink cluster={cluster} path={path} />,
+    rates: [readsPerSecond, writesPerSecond],
+    share,
+  }));
+  const none = t(isFiltered ? 'paths.noneVisible' : 'paths.none');
+  return (
+    <LoadList
+      title={t('paths.title')}
+      selected={reply}
+      period={period}
+      heads={[t('paths.path'), t('paths.reads'), t('paths.writes')]}
+      rows={rows}
+      rest={[[t('others'), others]]}
+      empty={period === null ? <Unknown reply={reply} gaps={gaps} /> : none}
+      source={[t('paths.source'), isFiltered ? t('paths.filtered') : ''].join(' ')}
+    >
+      <Gaps
+        gaps={gaps}
+        textOf={(reason, members) =>
+          t(`paths.gaps.${isOneOf(pathGaps, reason) ? reason : 'other'}`, { members })
+        }
+      />
+    </LoadList>
+  );
+}
+
+function Writes({ cluster, reply }: ListProps) {
+  const t = useTranslations('load');
+  const { period, top, others, isPartial } = reply.writes;
+  const rows = top.map(({ path, isChildren, perSecond, share }) => ({
+    key: `${isChildren} ${path}`,
+    name: <PathLink cluster={cluster} path={path} />,
+    detail: isChildren ? t('writes.children') : undefined,
+    rates: [perSecond],
+    share,
+  }));
+  return (
+    <LoadList
+      title={t('writes.title')}
+      selected={reply}
+      period={period}
+      heads={[t('writes.path'), t('paths.writes')]}
+      rows={rows}
+      rest={[[t('others'), others]]}
+      empty={t('writes.none')}
+      source={[t('writes.source'), reply.paths.isFiltered ? t('paths.filtered') : ''].join(' ')}
+    >
+      {isPartial && <Warning>{t('writes.partial')}</Warning>}
+    </LoadList>
+  );
+}
