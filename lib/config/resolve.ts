@@ -154,12 +154,7 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
         defaults.sampleEverySeconds),
     backupFolders: (file?.content.backupFolders ?? []).map((folder) => inputs.absolutePath(folder, 'file')),
     backupDestinations: destinationsOf(inputs, collect),
-    alerts: (file?.content.alerts ?? []).flatMap((entry, index) => {
-      const target = alertTargetOf(entry, (reference, validate) =>
-        secretOf(reference, `alerts[${index}]`, inputs, collect, validate),
-      );
-      return target === null ? [] : [target];
-    }),
+    alerts: alertsOf(inputs, collect),
     clusters: [
       ...(withServer ? [{ ...bundledCluster(plan, protobufOf(undefined, inputs)), ...probes }] : []),
       ...(chosenConnect === undefined
@@ -202,6 +197,15 @@ function trustedProxiesOf({ env, file }: ConfigInputs, collect: ConfigIssueColle
     ['ZOODECK_TRUSTED_PROXIES', listOf(env.ZOODECK_TRUSTED_PROXIES)],
   ]);
   return [...(file?.content.trustedProxies ?? []), ...(named ?? [])];
+}
+
+function alertsOf(inputs: ConfigInputs, collect: ConfigIssueCollector): ConsoleSettings['alerts'] {
+  return (inputs.file?.content.alerts ?? []).flatMap((entry, index) => {
+    const target = alertTargetOf(entry, (reference, validate) =>
+      secretOf(reference, `alerts[${index}]`, inputs, collect, validate),
+    );
+    return target === null ? [] : [target];
+  });
 }
 
 /** The bundled ensemble and `--connect` have no entry in the file that could hold these settings. */

@@ -19,12 +19,14 @@ import { startRecoveryWatches } from '@/lib/services/health/recovery/watch';
 import { uploads } from '@/lib/services/bulk/transfer/uploads';
 import { auditReloads } from '@/lib/services/core/audit/reloads';
 import { followConnectionSettings } from '@/lib/services/core/clusters/follow-settings';
+import { followProbeSettings } from '@/lib/services/core/latency/cluster-probe';
 import { followSchemaFiles } from '@/lib/services/tree/protobuf/schemas';
 import { scanSnapshotsDirectly } from '@/lib/services/core/trees/snapshot-scans';
 
 /** Starts all background tasks; add new ones here. instrumentation.ts calls this once, when the process listens. */
 export function startBackgroundWork(): void {
   followConnectionSettings();
+  followProbeSettings();
   followSchemaFiles();
   auditReloads();
   startSampler();

@@ -4,7 +4,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { openAcl } from '@/lib/protocol/data';
 import { ops } from '@/lib/protocol/ops';
 import { clusterProbe } from '@/lib/services/core/latency/cluster-probe';
-import { currentLatencyOf } from '@/lib/services/core/latency/current';
+import { currentLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { hasOnlyProbeWrites, memberProbes } from '@/lib/services/core/latency/own-probes';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { readSessions } from '@/lib/services/ensemble/sessions/sessions';

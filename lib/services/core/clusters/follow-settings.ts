@@ -1,6 +1,5 @@
 import 'server-only';
 import { onClusterChange } from '@/lib/config/live-settings';
-import { clusterProbe } from '../latency/cluster-probe';
 import { clusterCacheKey } from './cache-key';
 import { deniedReads } from './denied-reads';
 import { clusterTunnels } from './dialer';
@@ -19,8 +18,4 @@ export function followConnectionSettings(): void {
     deniedReads.forget(id);
     clusterSession.made(id)?.renew();
   });
-  onClusterChange(
-    ['credentials', 'sasl', 'kerberos', 'latencyProbe'],
-    ({ id }) => void clusterProbe.made(id)?.release(),
-  );
 }

@@ -79,7 +79,7 @@ export class ClusterSession {
   /** A session keeps the identities that it has had, so other credentials need a new one. */
   renew(): void {
     const wasOpen = this.client !== null;
-    this.close();
+    void this.close();
     this.kerberos?.close();
     this.kerberos = kerberosClientOf(this.settings);
     if (wasOpen) this.open();
@@ -241,25 +241,27 @@ export class ClusterSession {
   }
 
   private closeIfIdle(now: number): void {
-    if (this.client !== null && this.holders === 0 && now - this.usedAt >= idleMs) this.close();
+    if (this.client !== null && this.holders === 0 && now - this.usedAt >= idleMs) void this.close();
   }
 
-  private close(): void {
+  private close(): Promise<void> {
     const { client } = this;
-    if (client === null) return;
+    if (client === null) return Promise.resolve();
     this.client = null;
     this.idleSince = clock.now();
     lineageOf(this.settings.id).observe(client.lastZxid);
-    client.close();
+    const closed = client.close();
     for (const listener of this.listeners) listener(this.view());
+    return closed;
   }
 
-  end(): void {
+  end(): Promise<void> {
     clearInterval(this.sweep);
-    this.close();
+    const closed = this.close();
     this.kerberos?.close();
     // No later start finds this snapshot again.
     if (this.settings.snapshot === undefined) this.observedLineage().keep();
+    return closed;
   }
 }
 

@@ -1,13 +1,13 @@
 import 'server-only';
 import type { MemberRole } from '@/lib/api/overview';
 import { memberName, type Member } from '@/lib/base/connection-string';
+import { onClusterChange } from '@/lib/config/live-settings';
 import { perCluster } from '@/lib/config/per-cluster';
 import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { clusterSession } from '../clusters/sessions';
 import { meter } from '../meter/meter';
-import type { ProbeReading } from '../probes/reading';
 import type { ProbeKind } from './measurements';
 import type { MemberProbe } from './member-probe';
 import { memberProbes } from './own-probes';
@@ -38,6 +38,13 @@ interface Holding {
 
 const holdings = singleton('probeHoldings', () => new WeakMap<MemberProbe, Holding>());
 
+/** What the four-letter words of this sample have shown. */
+interface MemberState {
+  readonly up: boolean;
+  readonly role: MemberRole;
+  readonly wordMs: number | null;
+}
+
 interface Target {
   readonly probe: MemberProbe;
   readonly holding: Holding;
@@ -62,7 +69,7 @@ class ClusterProbe {
   constructor(private readonly cluster: ClusterSettings) {}
 
   /** Resolves when the results are in, or after a bounded wait. Slow requests go on, and count for the next sample. */
-  async run(readings: ReadonlyMap<string, ProbeReading>, turn: Turn): Promise<void> {
+  async run(readings: ReadonlyMap<string, MemberState>, turn: Turn): Promise<void> {
     if (this.isEnded || probeModeOf(this.cluster) === 'off') return;
     const targets = this.cluster.members.flatMap((member) => this.targetOf(member, readings) ?? []);
     // A session on a member that does not serve can be closed through one that does.
@@ -72,7 +79,7 @@ class ClusterProbe {
     await within(Math.min(turn.everyMs / 2, 3 * stepWaitMs), this.timeAll(targets, turn));
   }
 
-  private targetOf(member: Member, readings: ReadonlyMap<string, ProbeReading>): Target | null {
+  private targetOf(member: Member, readings: ReadonlyMap<string, MemberState>): Target | null {
     const reading = readings.get(memberName(member));
     if (reading === undefined || !reading.up || !probedRoles.has(reading.role)) return null;
     const probe = memberProbes(this.cluster).get(memberName(member))!;
@@ -144,6 +151,14 @@ export const clusterProbe = perCluster(
   (cluster: ClusterSettings) => new ClusterProbe(cluster),
   (probe) => probe.end(),
 );
+
+/** Closes the probe's sessions when a cluster's credentials change, or its probe is turned off. */
+export function followProbeSettings(): void {
+  onClusterChange(
+    ['credentials', 'sasl', 'kerberos', 'latencyProbe'],
+    ({ id }) => void clusterProbe.made(id)?.release(),
+  );
+}
 
 /** Returns the state of the probe's session on a member. */
 export function probeSessionOf(probe: MemberProbe): Pick<ProbeSession, 'fault' | 'isOpen'> {

@@ -6,7 +6,7 @@ import { lineageOf } from '../clusters/lineage';
 import { clusterSession } from '../clusters/sessions';
 import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
-import { currentLatencyOf, openProbeSessions } from '../latency/current';
+import { currentLatencyOf, openProbeSessions } from './current-latency';
 import { memberView } from './member-row';
 import { ensembleHistoryOf, clusterProber } from './prober';
 import { availabilityNow } from './quorum-now';

@@ -34,8 +34,8 @@ export class OwnShare {
   private readonly readSumMs = new DiscountedCounter();
   private readonly readCount = new DiscountedCounter();
   private readonly expiredSessions = new DiscountedCounter();
-  /** The number of clients in the previous reading, if it was exact. */
-  private exactClients: number | null = null;
+  /** The number of clients in the previous reading. */
+  private clients = 0;
 
   without(
     reading: ProbeReading,
@@ -55,9 +55,7 @@ export class OwnShare {
 
   /** If another connection of the console opened or closed during the reading, the previous number decides. */
   private clientsOf(reported: number, { least, most }: OwnConnections): number {
-    const likely = Math.min(reported - least, Math.max(reported - most, this.exactClients ?? Infinity));
-    const clients = Math.max(0, likely);
-    if (least === most || clients !== this.exactClients) this.exactClients = least === most ? clients : null;
-    return clients;
+    this.clients = Math.max(0, Math.min(reported - least, Math.max(reported - most, this.clients)));
+    return this.clients;
   }
 }

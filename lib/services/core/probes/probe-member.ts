@@ -32,8 +32,8 @@ import { silenceOf } from './silence';
  */
 
 export const probeTimeoutMs = 2_000;
-/** mntr waits this long for the end of srvr, so that the member counts only one of their connections. */
-const staggerMs = 250;
+/** mntr waits for the end of srvr, so that the member counts only one of their connections, but not for a member that hangs. */
+const staggerMs = (lastMs = 0): number => Math.min(probeTimeoutMs, 250 + 2 * lastMs);
 const answerBytesMax = 262_144;
 const probedValues = mntrReader(monitorKeys);
 
@@ -44,6 +44,8 @@ export interface ProbeTarget extends AdminTarget {
   readonly holdsSession: boolean;
   /** Receives all metrics, if the member reports them. */
   readonly onMonitor?: (monitor: Monitor) => void;
+  /** The time of the previous probe, if the member answered it. */
+  readonly lastMs?: number | undefined;
   readonly own?: {
     readonly traffic: OwnTraffic;
     /** Returns the fields that change when the console's share is left out. */
@@ -110,12 +112,15 @@ async function asked<Result>(
 async function askBoth(target: ProbeTarget): Promise<[mntr: Asked<WordResult>, srvr: Asked<WordResult>]> {
   const srvr = asked(target, 1, () => ask(target, 'srvr'));
   let timer: NodeJS.Timeout | undefined;
-  await Promise.race([srvr, new Promise((resolve) => (timer = setTimeout(resolve, staggerMs)))]);
+  await Promise.race([
+    srvr,
+    new Promise((resolve) => (timer = setTimeout(resolve, staggerMs(target.lastMs)))),
+  ]);
   clearTimeout(timer);
   return Promise.all([asked(target, 1, () => ask(target, 'mntr')), srvr]);
 }
 
-/** Takes about twice `probeTimeoutMs` at most, and as long again for AdminServer. Never throws: failures are in the reading. */
+/** Takes at most three times `probeTimeoutMs`, and twice more for AdminServer. Never throws: failures are in the reading. */
 export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
   const at = clock.now();
   const [mntr, srvr] = await askBoth(target);

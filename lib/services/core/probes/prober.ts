@@ -235,6 +235,7 @@ function makeProber(settings: ClusterSettings): Prober {
     }
   };
   const monitors = latestMonitors(settings);
+  const history = ensembleHistoryOf(settings);
   const shares = new Map(
     settings.members.map((member) => [member, ownShareOf(settings, memberName(member))]),
   );
@@ -244,11 +245,14 @@ function makeProber(settings: ClusterSettings): Prober {
     const holdsSession = isConnected && view.member === memberName(member);
     const { metricsProvider } = settings;
     const onMonitor = (monitor: Monitor) => void monitors.set(memberName(member), monitor);
+    const last = history.trailOf(memberName(member)).list().at(-1);
+    const lastMs = last?.fault === null ? last.probeMs : undefined;
     // V8 would create new object shapes for each probe if fields were added after the spread.
     return {
       metricsProvider,
       holdsSession,
       onMonitor,
+      lastMs,
       own: shares.get(member)!,
       ...adminTarget(settings, member),
     };
@@ -268,7 +272,6 @@ function makeProber(settings: ClusterSettings): Prober {
     // Assign in place, so that all readings keep the same V8 object shape.
     return Object.assign(reading, { lateMs: stopwatch.lateMs, scannedBytes });
   };
-  const history = ensembleHistoryOf(settings);
   const prober = new Prober({
     cluster: settings.id,
     members: settings.members,

@@ -1,6 +1,6 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { currentLatencyOf } from '@/lib/services/core/latency/current';
+import { currentLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { waitedMs } from '@/lib/services/core/latency/measurements';
 import { memberProbes } from '@/lib/services/core/latency/own-probes';
 import type { ProbeSeries } from './slow-probes';

@@ -19,7 +19,7 @@ import { currentGrants } from '@/lib/services/core/access/grants';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { findingsOf } from '../diagnosis/diagnosis';
 import { jobsUnderWay } from '@/lib/services/bulk/jobs/read-jobs';
-import { clusterLatencyOf } from '@/lib/services/core/latency/current';
+import { clusterLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';

@@ -3,7 +3,7 @@ import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { backupFigures } from '@/lib/services/bulk/backups/views';
 import { currentViewer } from '@/lib/services/core/access/viewer';
-import { currentLatencyOf } from '@/lib/services/core/latency/current';
+import { currentLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { meter } from '@/lib/services/core/meter/meter';
 import { clusterProber, ensembleHistoryOf } from '@/lib/services/core/probes/prober';
 import { noCluster } from '../alerts/rounds';

@@ -19,7 +19,7 @@ import { clusterProber, probeEveryMs } from '@/lib/services/core/probes/prober';
 import { metricsAreDurable } from '@/lib/services/core/databases/database';
 import { eventRetentionMs } from '@/lib/services/core/databases/events';
 import { termRetentionMs } from '@/lib/services/core/databases/terms';
-import { openProbeSessions } from '@/lib/services/core/latency/current';
+import { openProbeSessions } from '@/lib/services/core/probes/current-latency';
 import { meter } from '@/lib/services/core/meter/meter';
 import { databaseBytes, processFigures } from '@/lib/services/core/meter/process-figures';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { OwnTraffic } from '@/lib/services/core/clusters/own-traffic';
-import { latencyOf, slowestOf } from '@/lib/services/core/latency/figures';
+import { latencyOf, slowestOf } from '@/lib/services/core/probes/latency-figures';
 import { withMeasurement, type Measurement } from '@/lib/services/core/latency/measurements';
 import { memberMs, RequestTimer, RoundTrip } from '@/lib/services/core/latency/timing';
 import { DiscountedCounter, OwnShare } from '@/lib/services/core/probes/own-share';

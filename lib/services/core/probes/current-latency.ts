@@ -4,10 +4,10 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { ensembleHistoryOf } from '../probes/prober';
-import { probeSessionOf } from './cluster-probe';
-import { latencyOf, slowestOf } from './figures';
-import { memberProbes } from './own-probes';
+import { ensembleHistoryOf } from './prober';
+import { probeSessionOf } from '../latency/cluster-probe';
+import { latencyOf, slowestOf } from './latency-figures';
+import { memberProbes } from '../latency/own-probes';
 
 /** Returns a member's current latency from what has been read. `member` is its `host:port`. */
 export function currentLatencyOf(cluster: ClusterSettings, member: string): MemberLatency {

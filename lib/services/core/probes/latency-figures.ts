@@ -1,7 +1,7 @@
 import type { CurrentLatency, LatencyFigure } from '@/lib/api/latency';
 import { spans } from '@/lib/api/measures';
-import type { ProbeReading } from '../probes/reading';
-import type { Measurement, ProbeKind } from './measurements';
+import type { ProbeReading } from './reading';
+import type { Measurement, ProbeKind } from '../latency/measurements';
 
 /** Chooses the figures of current latency: a member's own sums and counts if they have news, or else the probe. Pure. */
 
