@@ -30,7 +30,7 @@ export interface ClientOptions extends Dialling {
   readonly versionOf?: VersionOf;
   /** Called for each request, in the caller's async context. */
   readonly onRequest?: () => void;
-  /** Called with the member (`host:port`) and the number of requests that were sent to it, including pings. */
+  /** Called with the member (`host:port`) and the number of requests that were sent to it, except connect requests. */
   readonly onSent?: (member: string, count: number) => void;
   /** Called with each Stat that is read. `listBytes` is the size of the child list in the same reply, or null. */
   readonly onStat?: (path: string, stat: Stat, listBytes: number | null) => void;

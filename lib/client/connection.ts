@@ -192,7 +192,7 @@ export class Connection extends PackageConnection {
     const { settings, rounds } = this;
     const { capabilities } = settings;
     const member = this.member ?? '';
-    const handshake = new Handshake(
+    const handshake: Handshake = new Handshake(
       {
         sessionId: this.sessionId.readBigInt64BE(0),
         password: this.sessionPassword,
@@ -210,7 +210,10 @@ export class Connection extends PackageConnection {
         watchFrames: (zxid) => settings.watchFrames(member, zxid),
         onKind: (kind) => capabilities.identify(member, kind),
       },
-      (frame) => this.socket?.write(frame),
+      (frame) => {
+        if (!handshake.isFirst) this.noteSent(1);
+        this.socket?.write(frame);
+      },
       (end) => this.onHandshakeEnd(end),
     );
     return new Incoming(

@@ -7,10 +7,15 @@ import { singleton } from '@/lib/config/singleton';
 
 /** Counts the console's connections and requests to a member, which the member's own figures include. */
 
-/** How many of the console's connections a member may have counted. */
-export interface OwnConnections {
+export interface Bounds {
   readonly least: number;
   readonly most: number;
+}
+
+/** How much of the console's traffic a member may have counted when it answered. */
+export interface CountedTraffic {
+  readonly connections: Bounds;
+  readonly requests: Bounds;
 }
 
 export class OwnTraffic {
@@ -41,12 +46,15 @@ export class OwnTraffic {
    * Call this before asking the member, and the result after its reply. `asking` is the number of connections that the
    * question itself needs.
    */
-  watch(asking: 0 | 1): () => OwnConnections {
+  watch(asking: 0 | 1): () => CountedTraffic {
     const before = this.open();
-    const { dials, dialling } = this;
+    const { dials, dialling, requests } = this;
     return () => {
       const least = this.open().filter((stream) => before.includes(stream)).length + asking;
-      return { least, most: Math.max(least, before.length + dialling + this.dials - dials) };
+      return {
+        connections: { least, most: Math.max(least, before.length + dialling + this.dials - dials) },
+        requests: { least: requests + asking, most: this.requests },
+      };
     };
   }
 }

@@ -94,7 +94,7 @@ export class ProbeConnection {
         watchFrames: () => [],
         onKind: () => undefined,
       },
-      (frame) => this.stream?.write(frame),
+      (frame) => (this.incoming.handshake.isFirst ? this.stream?.write(frame) : this.send(frame)),
       (end) => {
         if (end.kind === 'open') this.attach(end.session);
         else if (end.kind === 'refused') this.end('refused', end.fault);

@@ -3,7 +3,7 @@ import { spans } from '@/lib/api/measures';
 import type { ProbeReading } from './reading';
 import type { Measurement, ProbeKind } from '../latency/measurements';
 
-/** Chooses the figures of current latency: a member's own sums and counts if they have news, or else the probe. Pure. */
+/** Chooses the figures of current latency: a member's own sums and counts if it counted requests, or else the probe. Pure. */
 
 interface Timing {
   readonly now: number;

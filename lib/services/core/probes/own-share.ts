@@ -1,4 +1,4 @@
-import type { OwnConnections } from '../clusters/own-traffic';
+import type { Bounds, CountedTraffic } from '../clusters/own-traffic';
 import type { ProbeReading } from './reading';
 
 /** Takes the console's own share out of one member's readings. */
@@ -27,7 +27,7 @@ export class DiscountedCounter {
 
 type Corrected = Pick<
   ProbeReading,
-  'connections' | 'ownConnections' | 'readSumMs' | 'readCount' | 'expiredSessions'
+  'connections' | 'ownConnections' | 'ownRequests' | 'readSumMs' | 'readCount' | 'expiredSessions'
 >;
 
 export class OwnShare {
@@ -36,10 +36,11 @@ export class OwnShare {
   private readonly expiredSessions = new DiscountedCounter();
   /** The number of clients in the previous reading. */
   private clients = 0;
+  private requests: { readonly all: number; readonly own: number; readonly sent: number } | null = null;
 
   without(
     reading: ProbeReading,
-    connections: OwnConnections,
+    { connections, requests }: CountedTraffic,
     { slowSyncs, lapsedSessions }: OwnTotals,
   ): Corrected {
     const reported = reading.connections;
@@ -47,14 +48,27 @@ export class OwnShare {
     return {
       connections: clients,
       ownConnections: clients === null ? null : reported! - clients,
+      ownRequests:
+        reading.packetsReceived === null ? null : this.ownRequestsOf(reading.packetsReceived, requests),
       readSumMs: this.readSumMs.of(reading.readSumMs, slowSyncs.sumMs),
       readCount: this.readCount.of(reading.readCount, slowSyncs.count),
       expiredSessions: this.expiredSessions.of(reading.expiredSessions, lapsedSessions),
     };
   }
 
+  /** Requests that are still on their way must not count yet, or they would be taken for a client's when they arrive. */
+  private ownRequestsOf(all: number, { least, most }: Bounds): number {
+    const last = this.requests;
+    const isContinued = last !== null && all >= last.all;
+    const counted = isContinued ? Math.min(most, last.own + all - last.all) : least;
+    // What has not arrived after a whole interval never will, as behind a load balancer.
+    const own = Math.max(counted, last?.sent ?? 0);
+    this.requests = { all, own, sent: most };
+    return own;
+  }
+
   /** If another connection of the console opened or closed during the reading, the previous number decides. */
-  private clientsOf(reported: number, { least, most }: OwnConnections): number {
+  private clientsOf(reported: number, { least, most }: Bounds): number {
     this.clients = Math.max(0, Math.min(reported - least, Math.max(reported - most, this.clients)));
     return this.clients;
   }

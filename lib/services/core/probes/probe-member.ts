@@ -4,7 +4,7 @@ import { memberName } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { WordError, sendFourLetterWord, type WordAnswer } from '../four-letter/send';
-import type { OwnConnections, OwnTraffic } from '../clusters/own-traffic';
+import type { CountedTraffic, OwnTraffic } from '../clusters/own-traffic';
 import { notZooKeeperError } from '../four-letter/verified';
 import { reportedKeys, withoutAliases } from '../command-output/monitor-keys';
 import { mntrReader, parseSrvr } from '../command-output/state';
@@ -49,7 +49,7 @@ export interface ProbeTarget extends AdminTarget {
   readonly own?: {
     readonly traffic: OwnTraffic;
     /** Returns the fields that change when the console's share is left out. */
-    readonly correct: (reading: ProbeReading, connections: OwnConnections) => Partial<ProbeReading>;
+    readonly correct: (reading: ProbeReading, counted: CountedTraffic) => Partial<ProbeReading>;
   };
 }
 
@@ -90,7 +90,7 @@ interface Asked<Result> {
   readonly result: Result;
   readonly startedAt: number;
   readonly ms: number;
-  readonly own: { readonly connections: OwnConnections; readonly requests: number } | undefined;
+  readonly own: CountedTraffic | undefined;
 }
 
 async function asked<Result>(
@@ -105,7 +105,7 @@ async function asked<Result>(
     result,
     startedAt,
     ms: clock.now() - startedAt,
-    own: own && { connections: counted!(), requests: own.traffic.requests },
+    own: counted?.(),
   };
 }
 
@@ -133,9 +133,8 @@ export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
   Object.assign(reading, {
     wordMs,
     countedAt: Math.round(startedAt + ms / 2),
-    ownRequests: reading.packetsReceived === null ? null : (own?.requests ?? null),
   });
-  return own === undefined ? reading : Object.assign(reading, target.own!.correct(reading, own.connections));
+  return own === undefined ? reading : Object.assign(reading, target.own!.correct(reading, own));
 }
 
 async function interpret(

@@ -217,8 +217,8 @@ function ownShareOf(settings: ClusterSettings, member: string): NonNullable<Prob
   const probes = memberProbes(settings);
   return {
     traffic: ownTraffic(settings).get(member)!,
-    correct: (reading, connections) =>
-      share.without(reading, connections, {
+    correct: (reading, counted) =>
+      share.without(reading, counted, {
         slowSyncs: probes.get(member)!.slowSyncs,
         lapsedSessions: [...probes.values()].reduce((sum, { lapsed }) => sum + lapsed, 0),
       }),

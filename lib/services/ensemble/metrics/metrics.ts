@@ -139,7 +139,7 @@ function beginsBefore(response: MetricsResponse): boolean {
   return response.oldest === null || response.from < response.oldest;
 }
 
-/** Prometheus cannot tell the console from the clients. */
+/** In Prometheus, these include the console. */
 const ownFirst: readonly SeriesName[] = ['connections', 'receivedPerSecond'];
 
 /** Fills the gaps in Prometheus' history from the console's own samples. */

@@ -85,13 +85,32 @@ test('the number of clients is exact if the console’s connections are steady, 
       if (!isSteady) await change();
       word.destroy();
       const range = counted();
-      expect(range.least).toBeLessThanOrEqual(own);
-      expect(range.most).toBeGreaterThanOrEqual(own);
+      expect(range.connections.least).toBeLessThanOrEqual(own);
+      expect(range.connections.most).toBeGreaterThanOrEqual(own);
       const totals = { slowSyncs: { count: 0, sumMs: 0 }, lapsedSessions: 0 };
       const found = share.without(reading(0, { connections: clients + own }), range, totals);
       expect(found.connections! + found.ownConnections!).toBe(clients + own);
       if (isSteady) expect(found.connections).toBe(clients);
     }
+  }
+});
+
+test('a scan whose requests are on their way during a reading is not taken for clients', () => {
+  for (const random of seeds(100)) {
+    const share = new OwnShare();
+    const totals = { slowSyncs: { count: 0, sumMs: 0 }, lapsedSessions: 0 };
+    const isIdle = random.chance(0.5);
+    let [sent, clients] = [0, 0];
+    const found = Array.from({ length: 20 }, () => {
+      const least = (sent += random.int(0, 5_000));
+      const most = (sent += random.pick([0, 200]));
+      clients += isIdle ? 0 : 1_000;
+      const packetsReceived = clients + random.int(least, most);
+      const counted = { connections: { least: 0, most: 0 }, requests: { least, most } };
+      return packetsReceived - share.without(reading(0, { packetsReceived }), counted, totals).ownRequests!;
+    });
+    if (isIdle) expect(new Set(found).size).toBe(1);
+    else expect(Math.abs(found.at(-1)! - clients)).toBeLessThanOrEqual(200);
   }
 });
 
@@ -155,7 +174,7 @@ test('current latency covers the last interval, however long the member has run'
   }
 });
 
-test('the probe stands in for a member without news, and nothing is current for long', () => {
+test('the probe is used if the member counted no request, and old figures are dropped', () => {
   const idle = [0, 10_000].map((at) => reading(at, { updateCount: 5, updateSumMs: 50 }));
   const busy = [idle[0]!, reading(10_000, { updateCount: 6, updateSumMs: 53 })];
   const write = (readings: ProbeReading[], last: Measurement | undefined, now = 12_000) =>
