@@ -60,8 +60,10 @@ function clusterHealth(
   return {
     at,
     members: rows.length,
+    // A proxy accepts connections and closes them when its member is gone.
     down: members
-      .filter(({ row, presence }) => row.reading?.up === false && presence !== 'serving')
+      .filter(({ row, contact }) => row.reading?.up === false || contact.kind === 'closes')
+      .filter(({ presence }) => presence !== 'serving')
       .map(({ name }) => name),
     leader:
       rows.find(({ reading }) => reading?.role === 'leader' || reading?.role === 'standalone')?.name ?? null,
