@@ -57,6 +57,8 @@ interface ProblemDescriptor {
   readonly since?: 'baseline' | 'reading';
   /** The changes of znodes that cause it. The problem links to them. */
   readonly causedBy?: 'create' | 'set' | 'any';
+  /** A member or the whole cluster does not serve, or cannot be reached. Such alerts of a cluster form one incident. */
+  readonly isOutage?: true;
   /** The guided recovery may solve it. */
   readonly offersRecovery?: true;
   /** Its text already names the unreachable members. */
@@ -69,7 +71,7 @@ const lensFinding = { figure: 'count', page: 'systems', verdict: 'none', place: 
 
 const kinds = {
   /** A jump host or proxy fails, so the console cannot reach the members. */
-  tunnel: { figure: 'duration', page: 'members', verdict: 'members' },
+  tunnel: { figure: 'duration', page: 'members', verdict: 'members', isOutage: true },
   /** The configured members do not belong to one ensemble. */
   strangers: { figure: 'count', page: 'members', verdict: 'members' },
   /** None of the ensemble's members responds to the console. */
@@ -77,11 +79,19 @@ const kinds = {
     figure: 'count',
     page: 'members',
     verdict: 'members',
+    isOutage: true,
     offersRecovery: true,
     namesAbsent: true,
   },
   /** The members that respond have no leader, for example because too few voters are up. */
-  noLeader: { figure: 'count', page: 'members', verdict: 'members', offersRecovery: true, namesAbsent: true },
+  noLeader: {
+    figure: 'count',
+    page: 'members',
+    verdict: 'members',
+    isOutage: true,
+    offersRecovery: true,
+    namesAbsent: true,
+  },
   /** The cluster has older data than before, an empty tree, or another ensemble's data. */
   dataLost: { figure: 'count', page: 'members', verdict: 'members', offersRecovery: true },
   /** Several members report the same id, so they have one vote. */
@@ -91,6 +101,7 @@ const kinds = {
     against: 'duration',
     page: 'members',
     verdict: 'members',
+    isOutage: true,
     offersRecovery: true,
   },
   /** The member does not answer. If `words.known` is `no`, it may still take part in the ensemble. */
@@ -98,15 +109,28 @@ const kinds = {
     figure: 'duration',
     page: 'members',
     verdict: 'members',
+    isOutage: true,
     offersRecovery: true,
     namesAbsent: true,
   },
   /** The member has not served requests since it started, while others do. */
-  notJoined: { figure: 'duration', page: 'members', verdict: 'members', offersRecovery: true },
+  notJoined: {
+    figure: 'duration',
+    page: 'members',
+    verdict: 'members',
+    isOutage: true,
+    offersRecovery: true,
+  },
   /** The member stopped serving requests without a restart. */
-  notServing: { figure: 'duration', page: 'members', verdict: 'members', offersRecovery: true },
+  notServing: {
+    figure: 'duration',
+    page: 'members',
+    verdict: 'members',
+    isOutage: true,
+    offersRecovery: true,
+  },
   /** The console cannot reach a member that takes part in the ensemble, or seems to. */
-  outOfReach: { figure: 'duration', page: 'members', verdict: 'members', namesAbsent: true },
+  outOfReach: { figure: 'duration', page: 'members', verdict: 'members', isOutage: true, namesAbsent: true },
   /** The value is the number of members already restarted. */
   restartStopped: { figure: 'count', page: 'members', verdict: 'none' },
   /** The console's own login fails. */
@@ -246,10 +270,12 @@ export type ConsoleKind = {
 }[ProblemKind];
 export type ClusterKind = Exclude<ProblemKind, ConsoleKind>;
 
-/** Silences are stored, so their kind may be one that this release does not know. */
+/** Silences and alerts are stored, so their kind may be one that this release does not know. */
 const storedKinds: Readonly<Partial<Record<string, ProblemDescriptor>>> = kinds;
 
 export const isConsoleKind = (kind: string): kind is ConsoleKind => storedKinds[kind]?.isOfConsole === true;
+
+export const isOutageKind = (kind: string): boolean => storedKinds[kind]?.isOutage === true;
 
 /** Returns what the `member` of a silence names. */
 export const silenceSubject = (kind: string): 'member' | 'check' | 'target' =>

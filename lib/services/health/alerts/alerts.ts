@@ -6,10 +6,13 @@ import { consoleHost, onStop } from '@/lib/config/host';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
+import { isFrozen } from '@/lib/config/snapshot';
 import { every } from '@/lib/services/core/periodic/every';
+import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { consoleProblems, recordConsoleProblems } from './console-problems';
 import { isApprovalKind } from './approval-alerts';
 import { allConditions, conditionOf } from './conditions';
+import { ongoingOutage } from './ongoing-outage';
 import { keyOf, noCluster, type Condition } from './rounds';
 import { activeSilences, type ClusterSilence } from './silences';
 import { activeTargets } from './targets';
@@ -20,10 +23,10 @@ const everyMs = 10_000;
 /** A round over many clusters lets requests and probes run after this much work. */
 const sliceMs = 10;
 
-/** Returns the conditions of the clusters, and the ids of those that could be diagnosed. */
+/** Returns the conditions of the clusters, and the ongoing outage of each that could be diagnosed. */
 async function collect(clusters: readonly ClusterSettings[], isOverloaded: boolean) {
   const conditions: Condition[] = [];
-  const diagnosed = new Set<string>();
+  const diagnosed = new Map<string, (alert: Condition) => boolean>();
   let failure: { cluster: string; err: unknown } | null = null;
   let pausedAt = performance.now();
   for (const cluster of clusters) {
@@ -33,8 +36,12 @@ async function collect(clusters: readonly ClusterSettings[], isOverloaded: boole
     }
     if (hasEnded(cluster)) continue;
     try {
-      conditions.push(...allConditions(cluster, isOverloaded));
-      diagnosed.add(cluster.id);
+      const found = allConditions(cluster, isOverloaded);
+      conditions.push(...found);
+      diagnosed.set(
+        cluster.id,
+        isFrozen(cluster) ? () => false : ongoingOutage(availabilityNow(cluster).members, found),
+      );
     } catch (err) {
       failure ??= { cluster: cluster.id, err };
     }
@@ -84,6 +91,7 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
     return delivery.deliver([...ofConsole, ...conditions], now, isSilenced, {
       lacksEvidence: (condition) =>
         isUnread(condition) || (withheld !== undefined && condition.target === name),
+      isInOutage: (condition) => diagnosed.get(condition.cluster)?.(condition) === true,
       silences,
     });
   });

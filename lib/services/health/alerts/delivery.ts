@@ -1,4 +1,5 @@
 import 'server-only';
+import { randomBytes } from 'node:crypto';
 import os from 'node:os';
 import type { DeliveryFailure } from '@/lib/api/alerts';
 import type { AlertTarget } from '@/lib/config/alert-targets';
@@ -12,14 +13,11 @@ import { withApprovalOutcome } from './approval-alerts';
 import { Attempts } from './attempts';
 import { DeliveryResults, failureOf } from './results';
 import { AlertRounds, noCluster, type Absence, type Condition, type Notice } from './rounds';
-import { send, type Addressed, type MessageTarget } from './send';
+import { countThatFits, firstOfEachCluster, send, type Addressed, type MessageTarget } from './send';
 import { saveSentAlerts, type Receiver, receiversOf, loadSentAlerts } from './sent-alerts';
 import type { ClusterSilence } from './silences';
 
 /** Sends notices to one target until it accepts them. Each recipient of an e-mail is tracked separately. */
-
-/** The limit for one message. The rest follow in the next. */
-const noticesMax = 100;
 
 interface Channel {
   receiver: Receiver;
@@ -35,6 +33,8 @@ interface Message {
 export interface RoundContext {
   /** Whether the absence of a condition proves nothing in this round. */
   readonly lacksEvidence?: (condition: Condition) => boolean;
+  /** Whether an outage of its member or cluster has replaced the condition, or hides it. */
+  readonly isInOutage?: (condition: Condition) => boolean;
   /** Absent if they could not be read. */
   readonly silences?: readonly ClusterSilence[] | undefined;
 }
@@ -103,18 +103,17 @@ export class Delivery {
     conditions: readonly Condition[],
     now: number,
     isSilenced: (condition: Condition) => boolean,
-    { lacksEvidence, silences = this.silences }: RoundContext = {},
+    { lacksEvidence, isInOutage, silences = this.silences }: RoundContext = {},
   ): Promise<void> {
     const { target, channels } = this;
     const isMinor = ({ tone }: Condition): boolean => target.least === 'danger' && tone !== 'danger';
     const wanted = conditions.filter(({ cluster }) => this.covers(cluster));
     const isHeldBack = (condition: Condition): boolean => isMinor(condition) || isSilenced(condition);
-    const absenceOf = (condition: Condition): Absence =>
-      !this.covers(condition.cluster)
-        ? 'removed'
-        : lacksEvidence?.(condition) === true
-          ? 'noEvidence'
-          : 'ended';
+    const absenceOf = (condition: Condition): Absence => {
+      if (!this.covers(condition.cluster)) return 'removed';
+      if (isInOutage?.(condition) === true) return 'outage';
+      return lacksEvidence?.(condition) === true ? 'noEvidence' : 'ended';
+    };
     for (const { rounds } of channels) rounds.update(wanted, now, isHeldBack, absenceOf);
     this.silences = silences;
     if (target.type === 'alertmanager') return this.updateAlertmanagers(channels[0]!, now);
@@ -130,15 +129,12 @@ export class Delivery {
   /** Sends one alert to all addresses, regardless of severity and silences. Returns the first failure. */
   async test(condition: Condition, now: number): Promise<DeliveryFailure | null> {
     const { target, channels } = this;
+    const incident = randomBytes(8).toString('hex');
+    const notices: Notice[] = [{ status: 'firing', condition, incident, event: 'opened' }];
     const failures =
       target.type === 'alertmanager'
         ? await this.testAlertmanagers(condition, now)
-        : await this.transmit(
-            target,
-            { notices: [{ status: 'firing', condition }], channels: [...channels] },
-            now,
-            true,
-          );
+        : (await this.transmit(target, { notices, channels: [...channels] }, now, true)).failures;
     const failure = failures.find((one) => one !== null) ?? null;
     // The target works, so undelivered alerts need not wait for their next retry.
     if (failure === null) for (const { attempts } of channels) attempts.reset();
@@ -156,7 +152,7 @@ export class Delivery {
     if (notices.length > 0) this.save(channel);
     const name = consoleName();
     const alerts = channel.rounds
-      .sentConditions()
+      .sentAlerts()
       .map((one) => postableAlert(one, this.namesOf(one.cluster), name));
     const silences = this.silences
       .filter(({ cluster }) => this.covers(cluster))
@@ -198,7 +194,7 @@ export class Delivery {
   private messages(now: number): Message[] {
     const messages = new Map<string, Message>();
     for (const channel of this.channels) {
-      const notices = channel.rounds.waiting().slice(0, noticesMax);
+      const notices = firstOfEachCluster(channel.rounds.waiting());
       if (notices.length === 0 || !channel.attempts.isDue(notices, now)) continue;
       const text = JSON.stringify(notices);
       const message = messages.get(text) ?? { notices, channels: [] };
@@ -209,29 +205,31 @@ export class Delivery {
   }
 
   private async send(target: MessageTarget, message: Message, now: number): Promise<void> {
-    const failures = await this.transmit(target, message, now, false);
+    const { failures, count } = await this.transmit(target, message, now, false);
     message.channels.forEach((channel, index) => {
       if (failures[index] !== null) return channel.attempts.failed(message.notices, now);
       channel.attempts.reset();
-      channel.rounds.markSent(message.notices);
+      channel.rounds.markSent(message.notices.slice(0, count));
       this.save(channel);
     });
   }
 
-  /** Returns the failure for each channel of the message. */
+  /** Sends the first `count` notices, as many as fit. Returns the failure for each channel of the message. */
   private async transmit(
     target: MessageTarget,
     { notices, channels }: Message,
     now: number,
     isTest: boolean,
-  ): Promise<(DeliveryFailure | null)[]> {
+  ): Promise<{ failures: (DeliveryFailure | null)[]; count: number }> {
+    let count = 0;
     const receivers = channels.map(({ receiver }) => receiver);
     let failures: (DeliveryFailure | null)[];
     try {
       const addressed = notices.map((notice) => this.addressed(notice));
+      count = countThatFits(target.type, addressed);
       const refusals = await send(
         target,
-        addressed,
+        addressed.slice(0, count),
         receivers.flatMap(({ recipient }) => recipient ?? []),
       );
       for (const { error, recipient } of refusals) this.warn(error, { recipient });
@@ -246,15 +244,17 @@ export class Delivery {
     receivers.forEach((receiver, index) =>
       this.results.note(addressOf(receiver), now, failures[index]!, isTest),
     );
-    return failures;
+    return { failures, count };
   }
 
-  private addressed({ status, condition }: Notice): Addressed {
+  private addressed(notice: Notice): Addressed {
+    const { status, condition } = notice;
     const { label } = this.namesOf(condition.cluster);
-    if (status === 'firing') return { status, label, condition };
-    if (this.covers(condition.cluster)) return { status, label, condition: withApprovalOutcome(condition) };
+    if (status === 'firing') return { ...notice, label };
+    if (this.covers(condition.cluster))
+      return { ...notice, label, condition: withApprovalOutcome(condition) };
     const text = `The cluster was removed from the console or from this target, so the problem may still exist: ${condition.text}`;
-    return { status, label, condition: { ...condition, text } };
+    return { ...notice, label, condition: { ...condition, text } };
   }
 
   private warn(error: unknown, more: Readonly<Record<string, string>> = {}): void {
@@ -265,7 +265,7 @@ export class Delivery {
 
   private save({ receiver, rounds }: Channel): void {
     try {
-      saveSentAlerts(receiver.key, rounds.sentConditions());
+      saveSentAlerts(receiver.key, rounds.sentAlerts());
     } catch (error) {
       const text = 'sent alerts could not be kept, and may be sent again after a restart';
       consoleHost().log.error({ event: 'alertsNotKept', err: error }, text);

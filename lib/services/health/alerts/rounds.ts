@@ -1,7 +1,12 @@
-import { subjectOf } from '@/lib/api/problem-kinds';
+import { createHash } from 'node:crypto';
+import { isOutageKind, subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
+import { groupBy } from '@/lib/base/group-by';
 
-/** The alert state of one target: each problem is sent once when it fires, and once when it is resolved. Pure. */
+/**
+ * The alert state of one receiver. Each problem is sent once when it fires, once more if it becomes critical, and once
+ * when it is resolved. The outages of a cluster form one incident, and every other alert is an incident by itself. Pure.
+ */
 
 /** The `cluster` of the console's own problems. */
 export const noCluster = '';
@@ -17,20 +22,42 @@ export type Condition = Pick<Problem, 'tone' | 'member' | 'check' | 'target' | '
 export interface Notice {
   readonly status: 'firing' | 'resolved';
   readonly condition: Condition;
+  /** The id of its incident. */
+  readonly incident: string;
+  /** What it means for the incident. */
+  readonly event: 'opened' | 'changed' | 'escalated' | 'ended';
 }
 
-/** Why a condition is not reported: it `ended`, the console has `noEvidence` either way, or its cluster was `removed`. */
-export type Absence = 'ended' | 'noEvidence' | 'removed';
+/**
+ * Why a condition is not reported: it `ended`, an `outage` has replaced or hides it, the console has `noEvidence` either
+ * way, or its cluster was `removed`.
+ */
+export type Absence = 'ended' | 'outage' | 'noEvidence' | 'removed';
+
+/** What the receiver knows of an alert. */
+interface Sent {
+  /** The highest severity that it accepted. */
+  readonly tone: Condition['tone'];
+  readonly incident: string;
+}
+
+/** Earlier releases stored no `sent`. */
+export type SentAlert = Condition & { readonly sent?: Sent | undefined };
 
 interface AlertState {
   readonly condition: Condition;
   readonly firstAt: number;
   readonly lastAt: number;
-  /** It has lasted long enough to fire. From then on it is sent, even if it ends before the target accepts it. */
-  readonly isDue: boolean;
-  readonly isSent: boolean;
+  /**
+   * The last reading at the highest severity, once it has lasted long enough to fire. From then on it is sent, even if it
+   * ends or becomes a warning before the receiver accepts it.
+   */
+  readonly due: Condition | null;
+  readonly sent: Sent | null;
   readonly isResolved: boolean;
 }
+
+type DueAlert = AlertState & { readonly due: Condition };
 
 /** A problem that ends within this time sends no alert. */
 const firesAfterMs = 30_000;
@@ -41,13 +68,59 @@ export const keyOf = (
   condition: Pick<Condition, 'cluster' | 'kind' | 'member' | 'check' | 'target'>,
 ): string => JSON.stringify([condition.cluster, condition.kind, subjectOf(condition)]);
 
+const groupOf = (condition: Condition): string =>
+  isOutageKind(condition.kind) ? JSON.stringify([condition.cluster]) : keyOf(condition);
+
+/** It is not random, so that a retry has the same id, and the recipients of an e-mail share a message. */
+const incidentId = (name: string, at: number): string =>
+  createHash('sha256').update(`${name} ${at}`).digest('hex').slice(0, 16);
+
+const isCritical = (one: Pick<Condition, 'tone'> | null): boolean => one?.tone === 'danger';
+
+function dueOf(before: Condition | null, condition: Condition, mayFire: boolean): Condition | null {
+  if (before?.tone === condition.tone) return condition;
+  return mayFire && !isCritical(before) ? condition : before;
+}
+
+/** Firing notices come first, so that the incident never seems to be over in between. */
+function noticesOf(alerts: readonly DueAlert[]): Notice[] {
+  const first = alerts[0]!;
+  const known = alerts.flatMap(({ sent }) => sent ?? []);
+  const incident = known[0]?.incident ?? incidentId(keyOf(first.condition), first.firstAt);
+  const firing = alerts
+    .filter(({ due, sent }) => sent === null || (isCritical(due) && !isCritical(sent)))
+    .sort((one, other) => Number(isCritical(other.due)) - Number(isCritical(one.due)))
+    .map(({ due, sent }, index): Notice => {
+      const escalates = sent !== null || (index === 0 && isCritical(due) && !known.some(isCritical));
+      const event = index === 0 && known.length === 0 ? 'opened' : escalates ? 'escalated' : 'changed';
+      return { status: 'firing', condition: due, incident, event };
+    });
+  const resolved = alerts
+    .filter(({ isResolved }) => isResolved)
+    .map(({ due }, index): Notice => {
+      const event = index === alerts.length - 1 ? 'ended' : 'changed';
+      return { status: 'resolved', condition: due, incident, event };
+    });
+  return [...firing, ...resolved];
+}
+
 export class AlertRounds {
   private readonly known = new Map<string, AlertState>();
 
-  /** `sent` are the problems that the target accepted before the console restarted. */
-  constructor(sent: readonly Condition[], now: number) {
-    const state = { firstAt: now, lastAt: now, isDue: true, isSent: true, isResolved: false };
-    for (const condition of sent) this.known.set(keyOf(condition), { condition, ...state });
+  /** `stored` are the alerts that the receiver accepted before the console restarted. */
+  constructor(stored: readonly SentAlert[], now: number) {
+    for (const { sent: kept, ...condition } of stored) {
+      const sent = kept ?? { tone: condition.tone, incident: incidentId(groupOf(condition), now) };
+      const due = { ...condition, tone: sent.tone };
+      this.known.set(keyOf(condition), {
+        condition,
+        firstAt: now,
+        lastAt: now,
+        due,
+        sent,
+        isResolved: false,
+      });
+    }
   }
 
   /** Updates the state from the current conditions. A condition that is held back becomes due when the hold ends. */
@@ -61,46 +134,44 @@ export class AlertRounds {
     for (const condition of conditions) {
       const key = keyOf(condition);
       absent.delete(key);
-      const { firstAt, isDue, isSent } = this.known.get(key) ?? { firstAt: now, isDue: false, isSent: false };
-      this.known.set(key, {
-        condition,
-        firstAt,
-        lastAt: now,
-        isSent,
-        isResolved: false,
-        isDue: isDue || (now - firstAt >= firesAfterMs && !isHeldBack(condition)),
-      });
+      const { firstAt = now, due: before = null, sent = null } = this.known.get(key) ?? {};
+      const mayFire = (before !== null || now - firstAt >= firesAfterMs) && !isHeldBack(condition);
+      const due = dueOf(before, condition, mayFire);
+      this.known.set(key, { condition, firstAt, lastAt: now, due, sent, isResolved: false });
     }
     for (const [key, one] of absent) {
       const absence = absenceOf(one.condition);
-      if (absence === 'ended' && now - one.lastAt < endsAfterMs) continue;
-      if (!one.isDue) this.known.delete(key);
+      const isRecent = now - one.lastAt < endsAfterMs;
+      if (absence === 'ended' && isRecent) continue;
+      if (one.due === null) {
+        // Kinds that take turns must still fire.
+        if (absence !== 'outage' || !isRecent) this.known.delete(key);
+      } else if (absence === 'outage') this.known.set(key, { ...one, lastAt: now, isResolved: false });
       else if (absence === 'noEvidence') this.known.set(key, { ...one, lastAt: now });
       else this.known.set(key, { ...one, isResolved: true });
     }
   }
 
+  /** The notices of an incident must be sent in this order. */
   waiting(): Notice[] {
-    return [...this.known.values()].flatMap(({ condition, isDue, isSent, isResolved }): Notice[] => [
-      ...(isDue && !isSent ? [{ status: 'firing' as const, condition }] : []),
-      ...(isResolved ? [{ status: 'resolved' as const, condition }] : []),
-    ]);
+    const due = [...this.known.values()].filter((one): one is DueAlert => one.due !== null);
+    return [...groupBy(due, ({ condition }) => groupOf(condition)).values()].flatMap(noticesOf);
   }
 
   markSent(notices: readonly Notice[]): void {
-    for (const { status, condition } of notices) {
+    for (const { status, condition, incident } of notices) {
       const key = keyOf(condition);
       const one = this.known.get(key);
       if (one === undefined) continue;
-      if (status === 'firing') this.known.set(key, { ...one, isSent: true });
+      if (status === 'firing') this.known.set(key, { ...one, sent: { tone: condition.tone, incident } });
       else if (one.isResolved) this.known.delete(key);
       // It came back while its resolution was being sent, so it starts over.
-      else this.known.set(key, { ...one, firstAt: one.lastAt, isDue: false, isSent: false });
+      else this.known.set(key, { ...one, firstAt: one.lastAt, due: null, sent: null });
     }
   }
 
-  /** Returns the conditions that were sent and not yet reported as resolved, for storage. */
-  sentConditions(): Condition[] {
-    return [...this.known.values()].flatMap(({ condition, isSent }) => (isSent ? [condition] : []));
+  /** Returns the alerts that were sent and not yet reported as resolved, each with its last reading. */
+  sentAlerts(): SentAlert[] {
+    return [...this.known.values()].flatMap(({ condition, sent }) => (sent ? { ...condition, sent } : []));
   }
 }

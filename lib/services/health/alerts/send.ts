@@ -1,4 +1,6 @@
 import 'server-only';
+import { shortened } from '@/lib/api/errors';
+import { groupBy } from '@/lib/base/group-by';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { type Refused, sendMail } from './mail';
 import { requestTarget, targetTimeoutMs } from './request';
@@ -10,31 +12,63 @@ export interface Addressed extends Notice {
   readonly label: string;
 }
 
-function lineOf({ status, label, condition }: Addressed): string {
+/** The limit for one message. The rest follow in the next. */
+const noticesMax = 100;
+/** Slack cuts off the rest of a longer message. */
+const slackCharsMax = 40_000;
+/** Texts and links can quote paths of any length. With these limits one notice always fits, even if it is all escapes. */
+const textCharsMax = 4_000;
+const linkCharsMax = 2_000;
+
+const byCluster = <Item extends Notice>(notices: readonly Item[]): Item[][] => [
+  ...groupBy(notices, ({ condition }) => condition.cluster).values(),
+];
+
+/** Selects the notices for one message. No cluster gets a second one before all have their first. */
+export const firstOfEachCluster = (notices: readonly Notice[]): Notice[] =>
+  byCluster(notices)
+    .flatMap((own) => own.map((notice, turn) => ({ notice, turn })))
+    .sort((one, other) => one.turn - other.turn)
+    .slice(0, noticesMax)
+    .map(({ notice }) => notice);
+
+function lineOf({ status, event, label, condition }: Addressed): string {
+  // The cut may split a surrogate pair, which is not valid Unicode.
+  const text = shortened(condition.text, textCharsMax).replace(/\p{Surrogate}/gu, '');
+  if (status === 'resolved') return `${label}: Resolved: ${text}`;
   const since = new Date(condition.since).toISOString();
-  return status === 'firing'
-    ? `${label}: ${condition.text} (since ${since})`
-    : `${label}: Resolved: ${condition.text}`;
+  return `${label}: ${event === 'escalated' ? 'Now critical: ' : ''}${text} (since ${since})`;
 }
 
 const withLink = (text: string, { link }: Condition, gap = ' '): string =>
   link === undefined ? text : `${text}${gap}${link}`;
 
+const linkedLine = (notice: Addressed, gap: string): string =>
+  (notice.condition.link?.length ?? 0) > linkCharsMax
+    ? lineOf(notice)
+    : withLink(lineOf(notice), notice.condition, gap);
+
 /** Slack reads `<…>` as a link and `&` as an entity. */
-const slackText = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+const slackLine = (notice: Addressed): string =>
+  linkedLine(notice, ' ').replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+
+/** Returns how many of the first notices fit into one message. */
+export function countThatFits(type: MessageTarget['type'], notices: readonly Addressed[]): number {
+  if (type !== 'slack') return notices.length;
+  let chars = 0;
+  return notices.filter((notice) => (chars += slackLine(notice).length + 1) <= slackCharsMax).length;
+}
 
 function bodyFor(type: 'webhook' | 'slack', notices: readonly Addressed[]): unknown {
-  if (type === 'slack')
-    return {
-      text: slackText(notices.map((notice) => withLink(lineOf(notice), notice.condition)).join('\n')),
-    };
-  const alerts = notices.map(({ status, label, condition }) => ({
+  if (type === 'slack') return { text: notices.map(slackLine).join('\n') };
+  const alerts = notices.map(({ status, label, condition, incident, event }) => ({
     status,
     ...condition,
     text: withLink(condition.text, condition),
     label,
     since: new Date(condition.since).toISOString(),
+    incident,
+    event,
   }));
   return { alerts };
 }
@@ -45,16 +79,17 @@ function bodyFor(type: 'webhook' | 'slack', notices: readonly Addressed[]): unkn
  */
 export async function send(
   target: MessageTarget,
-  notices: readonly Addressed[],
+  selected: readonly Addressed[],
   recipients?: readonly string[],
 ): Promise<readonly Refused[]> {
+  const notices = byCluster(selected).flat();
   if (target.type !== 'email') {
     await requestTarget(target.url.reveal(), { method: 'POST', body: bodyFor(target.type, notices) });
     return [];
   }
   const [first] = notices;
   const subject = notices.length === 1 ? lineOf(first!) : `${notices.length} ZooKeeper alerts`;
-  const text = notices.map((notice) => withLink(lineOf(notice), notice.condition, '\n')).join('\n\n');
+  const text = notices.map((notice) => linkedLine(notice, '\n')).join('\n\n');
   const mail = { subject, text };
   return sendMail(target, recipients ?? target.to, mail, targetTimeoutMs);
 }

@@ -5,7 +5,7 @@ import { problem } from '@/lib/api/problems';
 import { parseStored } from '@/lib/base/stored-json';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
-import type { Condition } from './rounds';
+import type { SentAlert } from './rounds';
 
 /** Stores which alerts each target accepted, so that a restart neither repeats nor loses one. */
 
@@ -45,7 +45,12 @@ function keyOf(target: AlertTarget, to: readonly string[]): string {
 
 const storedCondition = problem
   .pick({ tone: true, member: true, check: true, target: true, since: true })
-  .extend({ kind: z.string(), text: z.string(), link: z.string().optional() })
+  .extend({
+    kind: z.string(),
+    text: z.string(),
+    link: z.string().optional(),
+    sent: z.object({ tone: problem.shape.tone, incident: z.string() }).optional(),
+  })
   .loose();
 
 interface Row {
@@ -53,7 +58,7 @@ interface Row {
   readonly condition: string;
 }
 
-export function loadSentAlerts(target: string): Condition[] {
+export function loadSentAlerts(target: string): SentAlert[] {
   const rows = journalDatabase()
     .prepare('SELECT cluster, condition FROM alertsTold WHERE target = ?')
     .all(target) as Row[];
@@ -63,7 +68,7 @@ export function loadSentAlerts(target: string): Condition[] {
   }));
 }
 
-export function saveSentAlerts(target: string, sent: readonly Condition[]): void {
+export function saveSentAlerts(target: string, sent: readonly SentAlert[]): void {
   const db = journalDatabase();
   db.transaction(() => {
     db.prepare('DELETE FROM alertsTold WHERE target = ?').run(target);

@@ -1,4 +1,5 @@
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import net from 'node:net';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { GET as getAudit } from '@/app/api/audit/route';
 import { POST as postTest } from '@/app/api/clusters/[cluster]/alert-targets/[id]/test/route';
 import { GET as getAlerts } from '@/app/api/clusters/[cluster]/alerts/route';
@@ -113,6 +114,27 @@ test('alerts follow reloads of targets and clusters without duplicates', async (
     { status: 'resolved', label: 'Orders', text: expect.stringContaining('so the problem may still exist') },
   ]);
   expect(taken(bad)).toEqual([]);
+});
+
+test('a dead member whose proxy starts to accept connections is neither resolved nor listed as up', async () => {
+  await reload([hook(good)], [a]);
+  await outage('a');
+  await rounds(30);
+  expect(taken(good)).toEqual(['firing a memberDown']);
+  const proxy = net.createServer((socket) =>
+    socket
+      .on('error', () => undefined)
+      .resume()
+      .end(),
+  );
+  await new Promise<void>((resolve) => proxy.listen(a.members[0]!.port, '127.0.0.1', resolve));
+  onTestFinished(() => void proxy.close());
+  const readAgain = async () => (await clock.advance(5_000), outage('a'));
+  await expect.poll(readAgain, { timeout: 60_000 }).toBe('outOfReach');
+  await rounds(90);
+  expect(good.take()).toMatchObject([{ status: 'firing', kind: 'outOfReach', event: 'changed' }]);
+  const list = await callRoute(getClusters, 'GET', '', as('admin'));
+  expect(list.body.clusters[0].health.down).toHaveLength(1);
 });
 
 test('a failing target is one problem, one alert and a metric, until it accepts a message', async () => {

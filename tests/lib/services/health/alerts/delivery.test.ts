@@ -13,6 +13,7 @@ import { cluster, type ServicesHost, startServices } from '../../../../support/c
 let hook: Server;
 let refuses: boolean;
 let taken: string[];
+let bodies: { text: string; alerts: object[] }[];
 let answer: () => void;
 let target: AlertTarget;
 let host: ServicesHost;
@@ -21,12 +22,16 @@ const clusters = [cluster('a', [1]), cluster('b', [2])];
 beforeEach(async () => {
   refuses = false;
   taken = [];
+  bodies = [];
   answer = () => undefined;
   hook = createServer((request, response) => {
     let text = '';
     request.on('data', (chunk) => (text += chunk));
     request.on('end', () => {
-      const { alerts } = JSON.parse(text) as { alerts: { status: string; cluster: string; kind: string }[] };
+      if (!refuses) bodies.push(JSON.parse(text));
+      const { alerts = [] } = JSON.parse(text) as {
+        alerts?: { status: string; cluster: string; kind: string }[];
+      };
       if (!refuses) taken.push(...alerts.map(({ status, cluster, kind }) => `${status} ${cluster} ${kind}`));
       answer();
       response.writeHead(refuses ? 503 : 200).end();
@@ -141,4 +146,67 @@ test('backs off from a failing target, but retries at once for a new alert', asy
   for (const at of [3_600, 3_610, 3_620, 3_630])
     await delivery.deliver([problem('noLeader'), problem('hangs')], at * 1_000, never);
   expect(requests).toBe(12);
+});
+
+test('a warning that becomes critical is sent again once, also after a silence and a restart', async () => {
+  const [warning, critical] = [problem('slowDisk', 'a', 'warn'), problem('slowDisk')];
+  const before = await started(0, [warning]);
+  // The other alert causes a save while the critical reading is silenced.
+  for (const now of [40_000, 70_000])
+    await before.deliver([critical, problem('hangs')], now, ({ kind }) => kind === 'slowDisk');
+  await started(100_000, [critical]);
+  const after = await started(200_000, [critical]);
+  for (const [round, conditions] of [[warning], [critical], [warning]].entries())
+    await after.deliver(conditions, 240_000 + round * 10_000, never);
+  await after.deliver([], 320_000, never);
+  const alerts = bodies.flatMap((body) => body.alerts as (Condition & { incident: string })[]);
+  const own = alerts.filter(({ kind }) => kind === 'slowDisk');
+  const { incident } = own[0]!;
+  expect(own).toMatchObject([
+    { status: 'firing', tone: 'warn', event: 'opened', incident },
+    { status: 'firing', tone: 'danger', event: 'escalated', incident },
+    { status: 'resolved', tone: 'danger', event: 'ended', incident },
+  ]);
+  expect(JSON.stringify(alerts)).not.toContain('"sent"');
+});
+
+test('the stored outage alerts of an earlier release become one incident', async () => {
+  const insert = journalDatabase().prepare(
+    'INSERT INTO alertsTold (target, cluster, condition) VALUES (?, ?, ?)',
+  );
+  for (const old of [problem('noLeader'), { ...problem('memberDown'), member: 'zk1' }])
+    insert.run(receiversOf(target)[0]!.key, 'a', JSON.stringify(old));
+  const delivery = new Delivery(target, clusters, 0);
+  for (const now of [0, 100_000])
+    await delivery.deliver([problem('noneAnswers')], now, never, { isInOutage: () => true });
+  await new Delivery(target, clusters, 200_000).deliver([], 260_000, never);
+  const alerts = bodies.flatMap((body) => body.alerts as { incident: string }[]);
+  const { incident } = alerts[0]!;
+  expect(alerts).toMatchObject([
+    { status: 'firing', kind: 'noneAnswers', event: 'changed', incident },
+    { status: 'resolved', kind: 'noLeader', event: 'changed', incident },
+    { status: 'resolved', kind: 'memberDown', event: 'changed', incident },
+    { status: 'resolved', kind: 'noneAnswers', event: 'ended', incident },
+  ]);
+});
+
+test('Slack gets every alert within its limit, and every cluster is named in the first message', async () => {
+  const sites = Array.from({ length: 25 }, (_, index) => cluster(`site-${index}`, [1]));
+  const text = 'A & B. '.repeat(80);
+  const conditions = sites.flatMap(({ id }) => [
+    ...['zk1', 'zk2', 'zk3'].map((member) => ({ ...problem('memberDown', id), member, text })),
+    { ...problem('noneAnswers', id), text },
+  ]);
+  const huge = {
+    text: `${'&'.repeat(1_999)}${'😀'.repeat(50_000)}!`,
+    link: `https://zk.example/${'&'.repeat(50_000)}`,
+  };
+  conditions.push({ ...problem('stuckLock', 'site-0'), ...huge });
+  const delivery = new Delivery({ ...target, type: 'slack' } as AlertTarget, sites, 0);
+  for (let now = 0; now <= 100_000; now += 10_000) await delivery.deliver(conditions, now, never);
+  const texts = bodies.map((body) => body.text);
+  expect(texts.map(({ length }) => length <= 40_000)).toEqual([true, true, true]);
+  expect(sites.filter(({ id }) => !texts[0]!.includes(`${id}: `))).toEqual([]);
+  expect(texts.join('\n').split('\n')).toHaveLength(conditions.length);
+  expect(texts.join()).not.toMatch(/\p{Surrogate}/u);
 });

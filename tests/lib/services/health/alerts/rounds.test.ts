@@ -43,12 +43,12 @@ test('after a restart, resends only undelivered alerts and resolves the delivere
   look(before, 0, [slow, other]);
   look(before, 30, [slow]);
   expect(look(before, 40, [slow, other], { refuses: true })).toEqual(['firing']);
-  expect(before.sentConditions()).toEqual([slow]);
-  const after = new AlertRounds(before.sentConditions(), 100_000);
+  expect(before.sentAlerts()).toMatchObject([slow]);
+  const after = new AlertRounds(before.sentAlerts(), 100_000);
   expect(look(after, 100, [slow, other])).toEqual([]);
   expect(look(after, 140, [slow, other])).toEqual(['firing']);
   expect(look(after, 200, [])).toEqual(['resolved', 'resolved']);
-  expect(after.sentConditions()).toEqual([]);
+  expect(after.sentAlerts()).toEqual([]);
 });
 
 test('sends both firing and resolved for a problem that ended while the target was failing', () => {

@@ -16,6 +16,8 @@ async function listening(server: Server | net.Server): Promise<number> {
 
 const notice: Addressed = {
   status: 'firing',
+  incident: '0123456789abcdef',
+  event: 'opened',
   label: 'Orders <prod>',
   condition: {
     ...{ cluster: 'orders', kind: 'slowDisk', member: 'zk1', tone: 'danger', since: 0 },
@@ -56,8 +58,12 @@ test('a webhook gets structured alerts, and Slack gets text with markup escaped'
   const [hook, slack, linkedHook, linkedSlack] = bodies.map((body) => JSON.parse(body));
   expect(linkedHook.alerts).toMatchObject([{ link, text: `${notice.condition.text} ${link}` }]);
   expect(linkedSlack.text).toBe(`${slack.text} ${link}`);
-  expect(hook.alerts).toMatchObject([
-    { status: 'firing', cluster: 'orders', kind: 'slowDisk', member: 'zk1' },
+  expect(hook.alerts).toEqual([
+    {
+      ...{ status: 'firing', cluster: 'orders', kind: 'slowDisk', member: 'zk1', tone: 'danger' },
+      ...{ label: 'Orders <prod>', since: '1970-01-01T00:00:00.000Z', text: notice.condition.text },
+      ...{ incident: '0123456789abcdef', event: 'opened' },
+    },
   ]);
   expect(slack.text).toBe(
     'Orders &lt;prod&gt;: Writes are slow: zk1 takes 1,501 ms to write to its disk (other members: 4 ms) (since 1970-01-01T00:00:00.000Z)',
@@ -90,7 +96,7 @@ test('an e-mail names the problem in its subject', async () => {
     ...({ ...all, type: 'email', to: ['ops@example.org'], from: 'zoodeck@example.org' } as const),
     ...{ smtp: `smtp://127.0.0.1:${port}`, username: null, password: null, requireTls: false },
   };
-  await send(target, [notice]);
+  await send(target, [{ ...notice, event: 'escalated' }]);
   expect(sent).toContain('To: ops@example.org');
-  expect(sent.replace(/=?\r\n */g, ' ')).toContain('Writes are slow');
+  expect(sent.replace(/=?\r\n */g, ' ')).toMatch(/Subject: .*Now critical: Writes are slow/);
 });

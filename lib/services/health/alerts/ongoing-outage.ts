@@ -1,0 +1,32 @@
+import { isOutageKind } from '@/lib/api/problem-kinds';
+import type { JudgedMember } from '@/lib/services/core/probes/quorum';
+import { isApprovalKind } from './approval-alerts';
+import type { Condition } from './rounds';
+
+/**
+ * A problem also disappears when things get worse: it changes its kind, or can no longer be measured. So an alert ends
+ * only when its member and its cluster are seen to work. Pure.
+ */
+
+export type MemberState = Pick<JudgedMember, 'name' | 'presence'> & {
+  readonly contact: Pick<JudgedMember['contact'], 'kind'>;
+};
+
+/** A member that hides its role gives no better evidence than an answer. */
+const responds = ({ contact }: MemberState): boolean =>
+  contact.kind === 'serves' || contact.kind === 'hidesRole';
+
+/** Returns a function that checks whether an outage keeps an alert of this cluster open. `current` are its problems. */
+export function ongoingOutage(
+  members: readonly MemberState[],
+  current: readonly Condition[],
+): (alert: Condition) => boolean {
+  const isClusterOut = !members.some((one) => responds(one) || one.presence === 'serving');
+  const affected = new Set([
+    ...members.filter((one) => !responds(one)).map(({ name }) => name),
+    // A member in a crash loop responds at times.
+    ...current.filter(({ kind }) => isOutageKind(kind)).flatMap(({ member }) => member ?? []),
+  ]);
+  return ({ kind, member }) =>
+    !isApprovalKind(kind) && (isClusterOut || (member !== null && affected.has(member)));
+}
