@@ -39,9 +39,9 @@ export const digestView = z.object({
   verdict: z.enum(['equal', 'diverged', 'unknown']),
   /**
    * Why the verdict is unknown. `none`: a member has digests disabled, or has not logged one yet (it logs one every 128
-   * transactions). `noCommon`: no two members logged the same zxid.
+   * transactions). `noCommon`: no two members logged the same zxid. `unsupported`: fewer than two run 3.6 or later.
    */
-  why: z.enum(['alone', 'refused', 'none', 'noCommon']).nullable(),
+  why: z.enum(['alone', 'refused', 'none', 'noCommon', 'unsupported']).nullable(),
   /** The number of zxids that two or more members logged. */
   compared: z.int(),
   /** The zxid of `digests`: the oldest with a mismatch, or else the newest compared. */

@@ -63,6 +63,7 @@ export function problemFigures(problem: Problem, locale: string, as: 'page' | 'p
     value: formatterOf(kind)(value, locale),
     against: against === null ? '' : againstFormatterOf(kind)(against, locale),
     compared: against === null ? 'no' : 'yes',
+    share: against === null || value < against ? 'part' : value === against ? 'all' : 'more',
     whose: member === null ? 'console' : 'member',
     over: value <= 0 ? 'yes' : 'no',
   };

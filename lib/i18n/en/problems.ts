@@ -110,8 +110,10 @@ export const problems = {
     certificateNearEnd:
       '{whose, select, console {The console’s TLS certificate} other {The TLS certificate of {member}}} {over, select, yes {has expired} other {expires in {value}}}',
     answerNearLimit: 'A response is {value}, and clients accept at most {against} by default',
-    quotaZnodesNearLimit: 'A quota is nearly used up: {value} of {against} znodes',
-    quotaDataNearLimit: 'A quota is nearly used up: {value} of {against}',
+    quotaZnodesNearLimit:
+      'A quota is {share, select, more {exceeded} all {used up} other {nearly used up}}: {value} of {against} znodes',
+    quotaDataNearLimit:
+      'A quota is {share, select, more {exceeded} all {used up} other {nearly used up}}: {value} of {against}',
     moreConnections: 'Connections grew from {against} to {value}',
     moreWatches: 'Watches grew from {against} to {value}',
     moreZnodes: 'Znodes grew from {against} to {value}',

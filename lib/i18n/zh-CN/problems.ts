@@ -107,8 +107,10 @@ export const problems: Translation<typeof source> = {
     certificateNearEnd:
       '{whose, select, console {控制台的 TLS 证书} other {{member} 的 TLS 证书}}{over, select, yes {已过期} other {将在 {value} 后过期}}',
     answerNearLimit: '有一个响应的大小为 {value}，而客户端默认最多接受 {against}',
-    quotaZnodesNearLimit: '配额即将用尽：{against} 个 znode 中已用 {value} 个',
-    quotaDataNearLimit: '配额即将用尽：{against} 中已用 {value}',
+    quotaZnodesNearLimit:
+      '配额{share, select, more {已超出} all {已用尽} other {即将用尽}}：{against} 个 znode 中已用 {value} 个',
+    quotaDataNearLimit:
+      '配额{share, select, more {已超出} all {已用尽} other {即将用尽}}：{against} 中已用 {value}',
     moreConnections: '连接数从 {against} 增加到 {value}',
     moreWatches: '监听数从 {against} 增加到 {value}',
     moreZnodes: 'znode 数从 {against} 增加到 {value}',

@@ -20,10 +20,13 @@ export interface DumpedSession {
 
 type Section = 'sessions' | 'ephemerals' | 'other';
 
-/** Parses Java's `Sat Nov 28 23:42:19 UTC 2026`. Returns null if JavaScript does not know the time zone. */
+/** ZooKeeper 3.4.14 prints its monotonic clock as a date, which is then 1970 plus the uptime of the host. */
+const earliestDateMs = Date.UTC(2008, 0);
+
+/** Parses Java's `Sat Nov 28 23:42:19 UTC 2026`. Returns null for an unknown time zone, or if it is not a real date. */
 function javaDate(text: string): number | null {
   const at = Date.parse(text);
-  return Number.isNaN(at) ? null : at;
+  return Number.isNaN(at) || at < earliestDateMs ? null : at;
 }
 
 export function parseDump(text: string, truncated = false): DumpFacts {

@@ -117,7 +117,7 @@ const otherNumbers = [
 const numbers = [...figures, ...otherNumbers];
 type Numbers = { [Name in (typeof numbers)[number][0]]: number | null };
 
-export const monitorKeys = ['version', 'server_state', ...numbers.map(([, key]) => key)];
+export const monitorKeys = ['version', 'server_state', 'followers', ...numbers.map(([, key]) => key)];
 
 export const nothingMeasured: Measured & EnsemblePart & ClientCounts & OwnPart = {
   ...(Object.fromEntries(numbers.map(([name]) => [name, null])) as Numbers),
@@ -190,11 +190,11 @@ export function productNameOf(version: string | null): string | null {
   return product && productNames[product];
 }
 
-/** Shortens `3.8.4-<commit>, built on …` to `3.8.4`. Other suffixes remain: `3.8.4-zoodeck-0.1.0`. */
+/** Shortens `3.8.4-<commit>, built on …` to `3.8.4`, also with the two hyphens of 3.6. Other suffixes remain. */
 export function shortVersion(version: string | null): string | null {
   const release = version?.split(',')[0]?.trim() ?? '';
   if (release === '') return null;
-  return release.replace(/-([0-9a-f]{40}|\$\{[^}]*\}|)$/, '');
+  return release.replace(/-(-?[0-9a-f]{40}|\$\{[^}]*\}|)$/, '');
 }
 
 type Release = Pick<Measured, 'version' | 'product' | 'productName'>;
@@ -220,6 +220,8 @@ export function fromMonitor(values: ReadonlyMap<string, string>): typeof nothing
   const measured = Object.assign({ ...nothingMeasured }, releaseOf(values.get('version') ?? null));
   const fields: Numbers = measured;
   for (const [name, key] of numbers) fields[name] = numberOf(values.get(key));
+  // Its name before 3.6. It includes observers too.
+  fields.learners ??= numberOf(values.get('followers'));
   return measured;
 }
 

@@ -10,7 +10,7 @@ import { singleton } from '@/lib/config/singleton';
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { findMember } from '@/lib/services/core/clusters/find';
-import { isKeeper } from '@/lib/services/core/clusters/member-versions';
+import { isKeeper, memberVersion, releaseNeededFor } from '@/lib/services/core/clusters/member-versions';
 import { WordError, type WordAnswer } from '@/lib/services/core/four-letter/send';
 import { sendVerifiedWord } from '@/lib/services/core/four-letter/verified';
 import { keeperRefusal, replyKind, whitelistLine } from '@/lib/services/core/command-output/refusals';
@@ -127,10 +127,18 @@ async function ask(
   const options = { dialer: clusterDialer(cluster), timeoutMs: commandTimeoutMs, bytesMax: replyBytesMax };
   const asked = bounded(cluster, () => sendVerifiedWord(member, word, options));
   const answer: WordAnswer = await asked.catch((error: unknown) => {
-    // A server that has logged no digest yet answers `hash` with nothing.
     const isSilent = error instanceof WordError && error.kind === 'silent';
     if (isSilent && isKeeper(cluster.id, request.member))
       throw refused(keeperRefusal(request.member, [word]));
+    // A server closes the connection if it does not know the word.
+    const version = memberVersion(cluster.id, request.member);
+    const needed = isSilent ? releaseNeededFor(word, version) : null;
+    if (needed !== null)
+      throw new ApiError(
+        'UNSUPPORTED',
+        `${word} needs ZooKeeper ${needed} or later, and ${request.member} runs ${version}.`,
+      );
+    // A server that has logged no digest yet answers `hash` with nothing.
     if (word === 'hash' && isSilent) return emptyAnswer;
     throw failure(error);
   });

@@ -40,12 +40,15 @@ export interface MemberDigests {
   readonly log: DigestLog | null;
   /** Whether it answers at all. No configuration change is suggested for a member that is down. */
   readonly up: boolean;
+  /** Its release has no digests, so neither waiting nor a setting helps. */
+  readonly isTooOld?: boolean;
 }
 
 /** Compares every zxid that at least two members have. Reports the oldest divergence, or else the newest zxid. */
 export function compareDigests(members: readonly MemberDigests[], enableWith: string): DigestView {
-  const reporting = members.filter((member) => member.log !== null);
-  const refusing = members.filter(({ log, up }) => log === null && up).map(({ member }) => member);
+  const capable = members.filter(({ isTooOld }) => isTooOld !== true);
+  const reporting = capable.filter((member) => member.log !== null);
+  const refusing = capable.filter(({ log, up }) => log === null && up).map(({ member }) => member);
   const view = { refusing, enableWith: refusing.length > 0 ? enableWith : null, compared: 0 };
   const unknown = (why: DigestView['why']): DigestView => ({
     ...view,
@@ -55,6 +58,7 @@ export function compareDigests(members: readonly MemberDigests[], enableWith: st
     digests: [],
   });
   if (members.length < 2) return unknown('alone');
+  if (capable.length < 2) return unknown('unsupported');
   if (reporting.length < 2) return unknown('refused');
   const zxids = [...new Set(reporting.flatMap(({ log }) => [...log!.keys()]))]
     .map((zxid) => ({ zxid, at: reporting.filter(({ log }) => log!.has(zxid)) }))

@@ -2,6 +2,7 @@ import 'server-only';
 import type { MembersView as EnsembleView, RestartResponse } from '@/lib/api/members';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { releaseNeededFor } from '@/lib/services/core/clusters/member-versions';
 import { hostOf } from '@/lib/services/core/command-output/connections';
 import { clusterSessions } from '../sessions/session-reading';
 import { numberOf } from '@/lib/services/core/command-output/state';
@@ -57,7 +58,12 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
     findings: findingsOf(members, config, quorum.unlisted),
     unjudged: uncheckedMembers(members, config),
     digests: compareDigests(
-      members.map(({ name, digests, isUp }) => ({ member: name, log: digests, up: isUp })),
+      members.map(({ name, digests, isUp, now }) => ({
+        member: name,
+        log: digests,
+        up: isUp,
+        isTooOld: releaseNeededFor('hash', now?.version ?? null) !== null,
+      })),
       healthLine,
     ),
     pace: paceView(

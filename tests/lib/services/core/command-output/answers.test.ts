@@ -166,3 +166,11 @@ test('lists a moved session at its current member, and a disconnected one that h
     [2n, null, null],
   ]);
 });
+
+test('the expiry times of 3.4.14 are unknown, because they count from the start of its host', () => {
+  const text = readFileSync(new URL('./apache-3.4.14/dump.txt', import.meta.url), 'utf8');
+  expect(text).toContain('1970');
+  expect([...parseDump(text).sessions.values()]).toEqual([
+    { timeoutMs: null, expiresAt: null, local: false },
+  ]);
+});

@@ -324,6 +324,7 @@ describe("AdminServer's numbers", () => {
 
 test.each([
   ['3.8.4-0123456789012345678901234567890123456789, built on 2024-01-01', '3.8.4', 'apache'],
+  ['3.6.4--d65253dcf68e9097c6e95a126463fd5fdeb4521c, built on 12/18/2022 18:10 GMT', '3.6.4', 'apache'],
   ['3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC', '3.8.0', 'apache'],
   ['3.8.4-zoodeck-0.1.0, built on 2026-11-22 23:12 UTC', '3.8.4-zoodeck-0.1.0', 'zoodeck'],
   ['v24.3.2.23-lts, built on x', 'v24.3.2.23-lts', null],

@@ -91,6 +91,15 @@ test('names the quota that is closest to its limit, for znode count and for data
   ]);
 });
 
+test.each([
+  [95, 'A quota is nearly used up: 95 of 100 znodes'],
+  [100, 'A quota is used up: 100 of 100 znodes'],
+  [120, 'A quota is exceeded: 120 of 100 znodes'],
+])('describes a quota of 100 znodes with %i in use', (used, sentence) => {
+  const [problem] = problems({ quotas: [{ path: '/a', used, limit: 100, unit: 'znodes' }] });
+  expect(sentenceOf(problem!)).toContain(sentence);
+});
+
 test('names a member that recently sent a very large response, but ignores an old one', () => {
   const grew = trail({ largestAnswer: 400 }, { largestAnswer: 1_030_000 }, { largestAnswer: 1_030_000 });
   expect(problems({}, [grew])).toMatchObject([
