@@ -72,7 +72,7 @@ export function ReadersReport({
   if (!hasAnswer(after)) return <ReadingNotes sources={after.sources} />;
   return (
     <div role="status" className="flex flex-col gap-1">
-      <ReadingNotes sources={[...beforeSources, ...after.sources]} />
+      <ReadingNotes sources={[...beforeSources, ...after.sources]} coverage={after.coverage} />
       <p>
         {before === null
           ? t('unknown')

@@ -51,11 +51,11 @@ function EffectsReport({ cluster, effects }: { readonly cluster: string; readonl
   const { watches, watchedPaths, sessions, paths, owners } = effects;
   return (
     <div className="flex flex-col gap-2">
-      <ReadingNotes sources={effects.sources} />
+      <ReadingNotes sources={effects.sources} coverage={effects.coverage} />
       <p className="font-medium">
         {watches === 0 && !effects.isComplete
           ? t('unknown')
-          : t('watches', { watches, znodes: watchedPaths, sessions })}
+          : t(effects.isComplete ? 'watches' : 'watchesAtLeast', { watches, znodes: watchedPaths, sessions })}
       </p>
       {paths.length > 0 && (
         <PathList

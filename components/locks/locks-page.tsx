@@ -10,7 +10,7 @@ import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { ReadingNotes } from '@/components/ui/reading-notes';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
-import type { ReadingSource } from '@/lib/api/reading';
+import type { ClientsHead } from '@/lib/api/reading';
 import { useCluster } from '@/lib/queries/clusters';
 import { useLockList, useLocks, useLockScan } from '@/lib/queries/locks';
 import { useSessions } from '@/lib/queries/sessions';
@@ -83,12 +83,7 @@ export function LocksPage({ cluster, tabs }: { readonly cluster: string; readonl
               }
             >
               {reading !== null && (
-                <AllLocks
-                  cluster={cluster}
-                  sources={reading.sources}
-                  onOpen={url.setPath}
-                  onRelease={onRelease}
-                />
+                <AllLocks cluster={cluster} head={reading} onOpen={url.setPath} onRelease={onRelease} />
               )}
             </OnRequest>
           )
@@ -119,19 +114,19 @@ export function LocksPage({ cluster, tabs }: { readonly cluster: string; readonl
 
 interface AllLocksProps {
   readonly cluster: string;
-  readonly sources: readonly ReadingSource[];
+  readonly head: ClientsHead;
   readonly onOpen: (path: string) => void;
   readonly onRelease: ((release: LockRelease) => void) | null;
 }
 
-function AllLocks({ cluster, sources, onOpen, onRelease }: AllLocksProps) {
+function AllLocks({ cluster, head, onOpen, onRelease }: AllLocksProps) {
   const t = useTranslations('locks');
   const { data, error, refetch } = useLockList(cluster, true);
   if (data === undefined)
     return error === null ? loading() : <ErrorState error={error} onRetry={() => void refetch()} />;
   return (
     <>
-      <ReadingNotes sources={sources} />
+      <ReadingNotes sources={head.sources} coverage={head.coverage} />
       {data.at === null ? (
         <EmptyState icon={Lock} title={t('untold')}>
           {t('untoldNext')}

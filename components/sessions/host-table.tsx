@@ -36,6 +36,7 @@ export function HostTable({ cluster, rows, sort, onSort }: HostTableProps) {
   const { locale } = useDisplay();
   const router = useRouter();
   const hosts = useMemo(() => byHost(rows), [rows]);
+  const noHost = t(rows.some(({ state }) => state === 'unknown') ? 'connectionUnknown' : 'noHost');
   const all = useMemo(
     (): readonly WideColumn<HostRow>[] => [
       {
@@ -44,7 +45,7 @@ export function HostTable({ cluster, rows, sort, onSort }: HostTableProps) {
         width: 'minmax(220px, 1fr)',
         sortKey: ({ host }) => host,
         cell: ({ host }) =>
-          host === null ? t('noHost') : <ClientName plain withAddress cluster={cluster} address={host} />,
+          host === null ? noHost : <ClientName plain withAddress cluster={cluster} address={host} />,
       },
       ...counts.map(([key, width]): WideColumn<HostRow> => ({
         key,
@@ -56,7 +57,7 @@ export function HostTable({ cluster, rows, sort, onSort }: HostTableProps) {
         cell: (row) => <Num value={row[key]} />,
       })),
     ],
-    [t, cluster],
+    [t, cluster, noHost],
   );
   const { columns, minWidthPx } = knownColumns(all, hosts);
   const shownSort = sort ?? { column: 'sessions', descending: true };

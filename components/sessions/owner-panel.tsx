@@ -72,11 +72,13 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
         {data !== undefined && <Holder cluster={cluster} details={data} />}
       </div>
       {read.error !== null && <ErrorNote error={read.error} className="mx-3 mb-2" />}
-      {head !== null && head.sources.some(({ fault, truncated }) => fault !== null || truncated) && (
-        <div className="px-3 pb-2">
-          <ReadingNotes sources={head.sources} />
-        </div>
-      )}
+      {head !== null &&
+        (head.coverage !== 'complete' ||
+          head.sources.some(({ fault, truncated }) => fault !== null || truncated)) && (
+          <div className="px-3 pb-2">
+            <ReadingNotes sources={head.sources} coverage={head.coverage} />
+          </div>
+        )}
       {open && data !== undefined && (
         <div
           className="max-h-[40vh] overflow-auto border-t border-line"
@@ -106,9 +108,11 @@ function Holder({ cluster, details }: { readonly cluster: string; readonly detai
   return (
     <span className="flex w-full flex-wrap items-center gap-x-2">
       <ClientName withAddress cluster={cluster} session={session.id} address={session.address} />
-      {session.address === null || session.member === null ? (
-        !isSnapshot && <span className="text-warn-text">{t('gone')}</span>
-      ) : (
+      {session.state === 'disconnected' && <span className="text-warn-text">{t('gone')}</span>}
+      {session.state === 'unknown' && !isSnapshot && (
+        <span className="text-ink-2">{t('connectionUnknown')}</span>
+      )}
+      {session.member !== null && (
         <span className="text-ink-2 wrap-anywhere">{t('at', { member: session.member })}</span>
       )}
       {session.silent && session.idleMs !== null && (
@@ -122,7 +126,7 @@ function Holder({ cluster, details }: { readonly cluster: string; readonly detai
             {t('timeout')} <Duration ms={session.timeoutMs} />
           </>
         )}
-        {ephemerals !== null && ` · ${t('others', { count: Math.max(0, ephemerals.total - 1) })}`}
+        {ephemerals?.isComplete === true && ` · ${t('others', { count: Math.max(0, ephemerals.total - 1) })}`}
       </span>
     </span>
   );

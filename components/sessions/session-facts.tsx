@@ -29,8 +29,11 @@ export function SessionFacts({
   return (
     <div className="flex flex-col">
       {session?.local === true && <p className="px-3 pt-2 text-sm text-ink-2">{t('local')}</p>}
-      {session !== null && session.address === null && !isSnapshot && (
+      {session?.state === 'disconnected' && (
         <p className="px-3 pt-2 text-sm text-warn-text">{t('notConnected')}</p>
+      )}
+      {session?.state === 'unknown' && !isSnapshot && (
+        <p className="px-3 pt-2 text-sm text-ink-2">{t('connectionUnknown')}</p>
       )}
       <Facts>
         <Fact name={t('decimal')}>
@@ -58,7 +61,7 @@ export function SessionFacts({
         empty={t('noWatches')}
         note={details.watchesAt !== null && <Time at={details.watchesAt} />}
       >
-        <UnreadWatches cluster={cluster} />
+        {details.watchesAt === null ? <UnreadWatches cluster={cluster} /> : t('watchesUnknown')}
       </SessionPaths>
     </div>
   );
@@ -170,12 +173,16 @@ interface SessionPathsProps {
 }
 
 function SessionPaths({ cluster, title, paths, empty, note, children }: SessionPathsProps) {
+  const t = useTranslations('sessions');
   const { locale } = useDisplay();
+  const count = formatNumber(paths?.total ?? 0, locale);
   return (
     <section className="border-t border-line px-3 py-2">
       <h3 className="flex items-baseline gap-2 text-xs font-medium text-ink-2">
         {title}
-        {paths !== null && <span className="tnum text-ink-3">{formatNumber(paths.total, locale)}</span>}
+        {paths !== null && (
+          <span className="tnum text-ink-3">{paths.isComplete ? count : t('atLeast', { count })}</span>
+        )}
         {note !== undefined && <span className="ml-auto font-normal text-ink-3">{note}</span>}
       </h3>
       {paths === null ? (

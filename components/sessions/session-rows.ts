@@ -26,7 +26,7 @@ export function matchingSessions(
 }
 
 export interface HostRow {
-  /** Null for disconnected sessions. */
+  /** Null for the sessions without a known connection. */
   readonly host: string | null;
   readonly sessions: number;
   /** The number of members that the host's sessions are connected to. */
@@ -58,7 +58,11 @@ export function byHost(rows: readonly SessionRow[]): HostRow[] {
         sent: sum(before?.sent ?? null, session.sent),
         maxLatencyMs: larger(before?.maxLatencyMs ?? null, session.maxLatencyMs),
         ephemerals: sum(before?.ephemerals ?? null, session.ephemerals),
-        watches: sum(before?.watches ?? null, session.watches),
+        // A sum without one session's watches would look exact.
+        watches:
+          before?.watches === null || session.watches === null
+            ? null
+            : (before?.watches ?? 0) + session.watches,
       },
     });
   }

@@ -102,9 +102,14 @@ function useColumns(cluster: string): readonly SessionColumn[] {
 }
 
 /** A snapshot does not say which clients were connected. */
-function NotConnected() {
+function NoConnection({ state }: Pick<SessionRow, 'state'>) {
   const t = useTranslations('sessions');
-  return usePageSnapshot() === null && <Badge tone="warn">{t('gone')}</Badge>;
+  if (usePageSnapshot() !== null) return null;
+  return state === 'disconnected' ? (
+    <Badge tone="warn">{t('gone')}</Badge>
+  ) : (
+    <Badge>{t('connectionUnknown')}</Badge>
+  );
 }
 
 function identityColumns(
@@ -117,10 +122,10 @@ function identityColumns(
       head: t('columns.client'),
       width: 'minmax(180px, 2fr)',
       sortKey: ({ address }) => address,
-      cell: ({ id, address, local }) => (
+      cell: ({ id, address, state, local }) => (
         <span className="flex items-center gap-1.5">
           <ClientName plain withAddress cluster={cluster} session={id} address={address} />
-          {address === null && <NotConnected />}
+          {state !== 'connected' && <NoConnection state={state} />}
           {local && <Badge>{t('local')}</Badge>}
         </span>
       ),

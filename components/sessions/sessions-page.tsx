@@ -18,6 +18,7 @@ import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState } from '@/components/ui/states';
 import type { SessionsReading } from '@/lib/api/sessions';
+import { hasAnswer } from '@/lib/base/readings';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
@@ -90,9 +91,10 @@ function SessionsBody(props: {
   const rows = useMemo(() => matchingSessions(reading.sessions, filter, namesOf), [reading, filter, namesOf]);
   const number = (value: number) => formatNumber(value, locale);
   const counts = { shown: rows.length, total: reading.total };
+  const all = reading.coverage === 'complete' ? 'countAll' : 'countAtLeast';
   return (
     <>
-      <ReadingNotes sources={reading.sources} />
+      <ReadingNotes sources={reading.sources} coverage={reading.coverage} />
       <div className={cx('grid items-start gap-3', url.id !== null && 'lg:grid-cols-[minmax(0,1fr)_360px]')}>
         <div className="min-w-0 overflow-clip rounded-base border border-line bg-surface">
           <div className="flex flex-wrap items-center gap-2 border-b border-line px-3 py-1.5">
@@ -103,7 +105,9 @@ function SessionsBody(props: {
               className="w-full max-w-80"
             />
             <span role="status" className="tnum text-xs text-ink-3">
-              <Term id="session">{t(rows.length === reading.total ? 'countAll' : 'count', counts)}</Term>
+              {hasAnswer(reading) && (
+                <Term id="session">{t(rows.length === reading.total ? all : 'count', counts)}</Term>
+              )}
             </span>
           </div>
           {rows.length === 0 && isPending ? (
@@ -113,7 +117,7 @@ function SessionsBody(props: {
               cluster={cluster}
               filter={filter}
               total={reading.total}
-              answered={reading.sources.some(({ fault }) => fault === null)}
+              answered={hasAnswer(reading)}
               isPartial={isPartial}
               onClear={() => url.setQ('')}
             />

@@ -67,8 +67,12 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
         {needsConfirmation && <CostNote counts={counts} />}
       </div>
       {read.error !== null && <ErrorNote error={read.error} />}
-      <ReadingNotes sources={reading?.sources ?? counts.sources} />
-      {reading !== null ? (
+      <ReadingNotes sources={(reading ?? counts).sources} coverage={(reading ?? counts).coverage} />
+      {reading?.coverage === 'none' ? (
+        <EmptyState icon={Eye} title={t('untold')}>
+          {t('untoldNext')}
+        </EmptyState>
+      ) : reading !== null ? (
         <WatchTables cluster={cluster} reading={reading} filter={filter} address={address} />
       ) : needsConfirmation && !read.isPending ? (
         <EmptyState icon={Eye} title={t('notRead')} />
@@ -82,14 +86,23 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
 function Counts(props: { readonly counts: WatchCounts; readonly reading: WatchesReading | null }) {
   const { counts, reading } = props;
   const t = useTranslations('sessions.watches');
-  if (reading !== null) {
+  if (reading !== null && reading.coverage !== 'none') {
     // The members' own counts include a path once for each member that has a watch on it.
     const { watches, sessions, paths } = reading;
-    return <span className="tnum text-sm">{t('listed', { watches, sessions, paths })}</span>;
+    return (
+      <span className="tnum text-sm">
+        {t(reading.coverage === 'complete' ? 'listed' : 'listedAtLeast', { watches, sessions, paths })}
+      </span>
+    );
   }
-  if (counts.sources.every(({ fault }) => fault !== null)) return <span>{t('uncounted')}</span>;
+  if (counts.coverage === 'none') return <span>{t('uncounted')}</span>;
   return (
-    <span className="tnum text-sm">{t('count', { watches: counts.watches, sessions: counts.sessions })}</span>
+    <span className="tnum text-sm">
+      {t(counts.coverage === 'complete' ? 'count' : 'countAtLeast', {
+        watches: counts.watches,
+        sessions: counts.sessions,
+      })}
+    </span>
   );
 }
 
@@ -97,7 +110,7 @@ function CostNote({ counts }: { readonly counts: WatchCounts }) {
   const words = useTranslations('clients.reading');
   const t = useTranslations('sessions.watches');
   const { locale } = useDisplay();
-  const known = counts.sources.some(({ fault }) => fault === null);
+  const known = counts.coverage !== 'none';
   const sizes = {
     size: known ? formatBytes(watchesBytes(counts), locale) : '?',
     limit: formatBytes(ownReadBytesMax, locale),
@@ -150,7 +163,14 @@ function WatchTables({ cluster, reading, filter, address }: WatchTablesProps) {
           </span>
         </div>
         {shown === 0 ? (
-          <EmptyState icon={SearchX} title={filter === '' ? t('none') : t('noMatch', { filter })}>
+          <EmptyState
+            icon={SearchX}
+            title={
+              filter === ''
+                ? t(reading.coverage === 'complete' ? 'none' : 'noneSeen')
+                : t('noMatch', { filter })
+            }
+          >
             {filter === '' && t('noneNext')}
           </EmptyState>
         ) : byPath ? (
@@ -312,7 +332,7 @@ function Watchers(props: { readonly cluster: string; readonly path: string; read
         <Skeleton className="m-3 h-24" />
       ) : (
         <div className="flex flex-col gap-2 px-3 py-2">
-          <p>{t('fires', { count: data.total })}</p>
+          <p>{t(data.coverage === 'complete' ? 'fires' : 'firesAtLeast', { count: data.total })}</p>
           <ul className="flex flex-col gap-0.5">
             {data.watchers.map(({ id, address }) => (
               <li key={id} className="flex items-center justify-between gap-x-2 py-0.5">

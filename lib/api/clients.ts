@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { clientAddressMax, labelLengthMax, namedClientsMax } from '@/lib/base/client-limits';
 import { epochMs, hexId } from './common';
 import { lockUse } from './locks';
-import { readingHead } from './reading';
+import { clientsHead } from './reading';
 import { sessionRow, truncatedPaths } from './sessions';
 
 /** The names of ZooKeeper's clients. These routes use what the console already knows, and query no member. */
@@ -66,7 +66,7 @@ export type ClientQuery = z.infer<typeof clientQuery>;
 export const clientRowsMax = 200;
 const clientSession = z.object({
   id: hexId,
-  /** `disconnected` sessions still exist. `unknown`: the last reading lacks it, but is incomplete or too old to be sure. */
+  /** `disconnected` sessions still exist. `unknown`: the last reading is too incomplete or old to be sure. */
   state: z.enum(['connected', 'disconnected', 'ended', 'unknown']),
   /** When the console last saw it. */
   seenAt: epochMs.nullable(),
@@ -81,7 +81,7 @@ export const clientResponse = z.object({
   address: z.string().nullable(),
   names,
   pending,
-  head: readingHead.nullable(),
+  head: clientsHead.nullable(),
   /** Existing sessions first, and at most `clientRowsMax`. */
   sessions: z.array(clientSession),
   /** All sessions in the last reading, and all that have a stored address. */

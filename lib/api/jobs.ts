@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { backupPart } from './backups';
 import { certainty } from './certainty';
 import { settingState } from './quotas';
-import { readingHead } from './reading';
+import { clientsHead } from './reading';
 import { changeKinds, copyEndpoints, nodeImage, shownKinds } from './changes';
 import { epochMs, hexId, znodePath } from './common';
 import { substitution } from './comparisons';
@@ -367,8 +367,8 @@ export const jobItemResponse = z.object({
 export type JobItemResponse = z.infer<typeof jobItemResponse>;
 
 /** POST /jobs/:id/effects: queries the members for the clients that the plan affects. It changes nothing. */
-export const jobEffects = readingHead.extend({
-  /** Every member listed all its watches. Otherwise the counts are lower bounds. */
+export const jobEffects = clientsHead.extend({
+  /** Every member of the ensemble listed all its watches. Otherwise the counts are lower bounds. */
   isComplete: z.boolean(),
   /** Other clients' data watches on the znodes that are created, set or deleted. */
   watches: z.int(),

@@ -39,8 +39,8 @@ const lockOwner = z.object({
   address: z.string().nullable(),
   member: z.string().nullable(),
   /**
-   * `silent`: idle for longer than a live client's ping interval. `gone`: no responding member has a connection for it.
-   * Both last until the session expires. Null if sessions were not read, or this one was not among them.
+   * `silent`: idle for longer than a live client's ping interval. `gone`: no member of the ensemble has a connection for it.
+   * Both last until the session expires. Null if that is unknown, for example because a member was not read.
    */
   client: z.enum(['live', 'silent', 'gone']).nullable(),
   /** A lower bound for the time since its last response, as of the last reading. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { epochMs, hexId, znodePath } from './common';
-import { readingHead, readingSource } from './reading';
+import { clientsHead, readingSource } from './reading';
 
 /**
  * Finds the clients that have read a znode's new value. A watch fires only once, so a session that watches the znode
@@ -37,7 +37,7 @@ export const readersResponse = z.object({
   /** The result for each member in the last reading before the change. The sessions of a member that failed are missing from it. */
   beforeSources: z.array(readingSource),
   /** The newest reading, with the result for each member. Null if there is none after the change. */
-  after: readingHead.nullable(),
+  after: clientsHead.nullable(),
   counts: z.record(z.enum(readerStates), z.int()),
   /** At most `readersShownMax`. Sessions that have not read the value come first. Empty if no member answered in `after`. */
   readers: z.array(

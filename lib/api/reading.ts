@@ -24,3 +24,16 @@ export const readingSource = z.object({
 export type ReadingSource = z.infer<typeof readingSource>;
 
 export const readingHead = z.object({ at: epochMs, sources: z.array(readingSource) });
+
+/**
+ * Whether a list of connections or watches comes from every member of the ensemble. Unless it is `complete`, a missing
+ * entry is unknown, and a count is a lower bound. `none`: no member answered. `unlisted`: the connection string lacks
+ * members. `failed`: a listed member failed, or its reply was truncated. `unverified`: the console cannot establish
+ * that its addresses lead to all members.
+ */
+export const coverage = z.enum(['complete', 'none', 'unlisted', 'failed', 'unverified']);
+export type Coverage = z.infer<typeof coverage>;
+
+/** The head of a reading of sessions or watches. */
+export const clientsHead = readingHead.extend({ coverage });
+export type ClientsHead = z.infer<typeof clientsHead>;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { epochMs, hexId } from './common';
-import { readingHead } from './reading';
+import { clientsHead } from './reading';
 
 /**
  * GET /sessions returns the last reading of all members' sessions, or null before the first. POST /sessions reads them
@@ -11,6 +11,8 @@ export const sessionPathsMax = 500;
 
 export const sessionRow = z.object({
   id: hexId,
+  /** `disconnected`: every member of the ensemble listed its connections, and none has this session. */
+  state: z.enum(['connected', 'disconnected', 'unknown']),
   /** The client's `host:port` as its member sees it. Null if no responding member has a connection for it. */
   address: z.string().nullable(),
   host: z.string().nullable(),
@@ -29,9 +31,9 @@ export const sessionRow = z.object({
   silent: z.boolean(),
   /** When it expires if it stays idle. Only the leader reports this. */
   expiresAt: epochMs.nullable(),
-  /** Null if no member reports ephemerals. */
+  /** Null unless a member listed all ephemerals. */
   ephemerals: z.int().nullable(),
-  /** Data watches in the last reading of watches, or null before the first. */
+  /** Data watches in the last reading of watches. Null before the first, or if that reading may lack some. */
   watches: z.int().nullable(),
   local: z.boolean(),
   secure: z.boolean(),
@@ -40,7 +42,7 @@ export const sessionRow = z.object({
 });
 export type SessionRow = z.infer<typeof sessionRow>;
 
-export const sessionsReading = readingHead.extend({
+export const sessionsReading = clientsHead.extend({
   sessions: z.array(sessionRow),
   /** `sessions` has at most `sessionsShownMax` of these. */
   total: z.int(),
@@ -51,7 +53,13 @@ export const sessionsResponse = z.object({ reading: sessionsReading.nullable() }
 export type SessionsResponse = z.infer<typeof sessionsResponse>;
 
 /** A truncated list of paths. `outside` counts those outside the cluster's chroot, which cannot be opened. */
-export const truncatedPaths = z.object({ total: z.int(), outside: z.int(), paths: z.array(z.string()) });
+export const truncatedPaths = z.object({
+  total: z.int(),
+  /** Otherwise `total` is a lower bound. */
+  isComplete: z.boolean(),
+  outside: z.int(),
+  paths: z.array(z.string()),
+});
 export type TruncatedPaths = z.infer<typeof truncatedPaths>;
 
 /** GET /sessions/:id (`0x…` or decimal): one session from the last reading. It queries no member. */
@@ -60,9 +68,10 @@ export const sessionResponse = z.object({
   /** The id as a signed decimal, as it appears in other programs' logs. */
   decimal: z.string(),
   own: z.boolean(),
-  head: readingHead.nullable(),
+  head: clientsHead.nullable(),
   /** Null if the session is not in the last reading. */
   session: sessionRow.nullable(),
+  /** These two are null if they were not read, or an incomplete reading has none. */
   ephemerals: truncatedPaths.nullable(),
   watches: truncatedPaths.nullable(),
   watchesAt: epochMs.nullable(),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { hexId, znodePath } from './common';
-import { readingHead } from './reading';
+import { clientsHead, coverage } from './reading';
 
 /**
  * Data watches (getData, exists). ZooKeeper does not report child watches.
@@ -12,7 +12,7 @@ export const watchRowsMax = 2_000;
 
 export const watchesQuery = z.object({ q: z.string().max(1_000).default('') });
 
-export const watchCounts = readingHead.extend({
+export const watchCounts = clientsHead.extend({
   sessions: z.int(),
   /** The sum over all members, so a path that is watched on two counts twice. */
   paths: z.int(),
@@ -20,7 +20,7 @@ export const watchCounts = readingHead.extend({
 });
 export type WatchCounts = z.infer<typeof watchCounts>;
 
-export const watchesReading = readingHead.extend({
+export const watchesReading = clientsHead.extend({
   watches: z.int(),
   paths: z.int(),
   sessions: z.int(),
@@ -45,6 +45,7 @@ export const watchersQuery = z.object({ path: znodePath });
 export const watchersResponse = z.object({
   path: z.string(),
   at: z.number().nullable(),
+  coverage,
   total: z.int(),
   watchers: z.array(z.object({ id: hexId, address: z.string().nullable(), member: z.string().nullable() })),
 });

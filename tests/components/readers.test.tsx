@@ -2,7 +2,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { IntlProvider } from 'use-intl';
 import { expect, test } from 'vitest';
 import { ReadersReport } from '@/components/changes/readers';
-import type { ReadingSource } from '@/lib/api/reading';
+import type { Coverage, ReadingSource } from '@/lib/api/reading';
 import { messagesFor } from '@/lib/i18n/messages';
 
 const counts = { again: 0, notified: 0, since: 0, gone: 0, unknown: 2 };
@@ -16,7 +16,8 @@ function reportOf(
   beforeSources: ReadingSource[] = [answered],
   locale: 'en' | 'zh-CN' = 'en',
 ): string {
-  const after = sources && { at: 2_000, sources };
+  const coverage: Coverage = sources?.some(({ fault }) => fault !== null) ? 'failed' : 'complete';
+  const after = sources && { at: 2_000, sources, coverage };
   return renderToStaticMarkup(
     <IntlProvider locale={locale} messages={messagesFor(locale)} timeZone="UTC">
       <ReadersReport

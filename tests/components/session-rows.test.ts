@@ -6,6 +6,7 @@ function row(id: string, rest: Partial<SessionRow> = {}): SessionRow {
   return {
     ...{
       id,
+      state: 'unknown',
       address: null,
       host: null,
       member: null,
@@ -62,6 +63,16 @@ test('sums session values per host, and keeps unknown values unknown', () => {
     { ...host('10.0.0.2', 1, 1), watches: 0 },
     host(null, 1, 0),
   ]);
+});
+
+test('the watches of a host are unknown if those of one of its sessions are', () => {
+  const [known, unknown] = [row('0x1', { watches: 2 }), row('0x2')];
+  const sums = [
+    [known, known],
+    [known, unknown],
+    [unknown, known],
+  ].map((both) => byHost(both)[0]!.watches);
+  expect(sums).toEqual([4, null, null]);
 });
 
 function host(name: string | null, sessions: number, members: number) {

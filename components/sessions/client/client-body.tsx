@@ -40,7 +40,7 @@ export function ClientBody({ cluster, client, changes }: ClientBodyProps) {
   return (
     <div className="flex flex-col gap-3">
       <Summary cluster={cluster} client={client} />
-      {head !== null && <ReadingNotes sources={head.sources} />}
+      {head !== null && <ReadingNotes sources={head.sources} coverage={head.coverage} />}
       <div className="grid items-start gap-3 lg:grid-cols-[minmax(0,1fr)_360px]">
         <div className="flex min-w-0 flex-col gap-3">
           {session === null && client.total > 0 && <ClientSessions cluster={cluster} client={client} />}
@@ -84,16 +84,21 @@ function Summary({ cluster, client }: ClientProps) {
   const read = useReadWatches(cluster);
   const bytes = useWatchesBytes(cluster);
   const needsConfirmation = useReadOnOpen(read, cluster, current > 0 ? bytes : undefined);
+  const bound = ({ isComplete }: TruncatedPaths, count: string) =>
+    isComplete ? count : words('atLeast', { count });
   const counts = [
-    ephemerals !== null && t('ephemerals', { count: ephemerals.total }),
-    ephemerals !== null && t('locks', { count: client.locksTotal }),
-    watches !== null && t('watches', { count: watches.total }),
+    ephemerals !== null && bound(ephemerals, t('ephemerals', { count: ephemerals.total })),
+    ephemerals !== null && bound(ephemerals, t('locks', { count: client.locksTotal })),
+    watches !== null && bound(watches, t('watches', { count: watches.total })),
   ];
   return (
     <div className="flex flex-col items-start gap-1">
       <p className="text-md">
         {client.session === null ? (
-          t('address', { current, earlier: total - current })
+          t(client.head?.coverage === 'complete' ? 'address' : 'addressSeen', {
+            current,
+            earlier: total - current,
+          })
         ) : (
           <SessionSummary session={sessions[0]!} />
         )}

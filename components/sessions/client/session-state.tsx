@@ -13,11 +13,12 @@ const tones = {
   inSnapshot: 'neutral',
   ended: 'neutral',
   unknown: 'neutral',
+  connectionUnknown: 'neutral',
 } as const;
 
 function useShownState({ state, row }: ClientSession) {
   const isSnapshot = usePageSnapshot() !== null;
-  if (isSnapshot && state === 'disconnected') return 'inSnapshot';
+  if (row?.state === 'unknown') return isSnapshot ? 'inSnapshot' : 'connectionUnknown';
   return row?.silent === true ? 'silent' : state;
 }
 

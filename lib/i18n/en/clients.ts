@@ -31,6 +31,7 @@ export const clients = {
     connected: 'Connected',
     silent: 'Silent',
     disconnected: 'Not connected',
+    connectionUnknown: 'Connection unknown',
     ended: 'Ended',
     unknown: 'Not listed',
   },
@@ -40,11 +41,14 @@ export const clients = {
     connected: 'This session is connected to {member}.',
     silent: 'This session is connected to {member}, but its heartbeats are overdue.',
     disconnected: 'This session has no connection. Its client has stopped or is reconnecting.',
+    connectionUnknown: 'This session is open. Its client may be connected to a member that was not read.',
     ended: 'This session has ended.',
     unknown: 'This session is not among the loaded sessions. It may have ended, or be new.',
     lastSeen: 'Last seen <time></time>.',
     address:
       '{current, plural, =0 {No open sessions} one {# open session} other {# open sessions}} from this address{earlier, plural, =0 {.} other {, and # seen earlier.}}',
+    addressSeen:
+      '{current, plural, =0 {No open sessions} one {# open session} other {# open sessions}} from this address on the members that were read{earlier, plural, =0 {.} other {, and # seen earlier.}}',
     ephemerals: '{count, plural, one {# ephemeral znode} other {# ephemeral znodes}}',
     locks: '{count, plural, one {# lock znode} other {# lock znodes}}',
     watches: '{count, plural, one {# watched znode} other {# watched znodes}}',

@@ -31,6 +31,11 @@ export const common = {
   },
   readingNotes: {
     failed: '{count, plural, one {One member} other {# members}} did not report everything',
+    partial: 'Clients of other members may be missing',
+    unlisted:
+      'The connection string does not list every member, and each member reports only its own clients. Add the other members to it.',
+    unverified:
+      'The console cannot verify that the connection string reaches every member. List each member at its own address, including observers, and allow conf and mntr.',
     truncated: '{member} answered {asked} with more than 8 MiB. The rest is missing.',
     enable: 'Add this line to its configuration, and keep the commands that it already allows:',
   },

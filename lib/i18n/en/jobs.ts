@@ -385,6 +385,8 @@ export const jobs = {
     cost: 'This loads the watches and sessions of every member, at most once in 10 seconds.',
     watches:
       '{watches, plural, =0 {No watch would fire.} one {# watch would fire} other {# watches would fire}}{watches, plural, =0 {} other { on {znodes, plural, one {# znode} other {# znodes}}, in {sessions, plural, one {# session} other {# sessions}}.}}',
+    watchesAtLeast:
+      'At least {watches, plural, one {# watch} other {# watches}} would fire on {znodes, plural, one {# znode} other {# znodes}}, in {sessions, plural, one {# session} other {# sessions}}.',
     unknown: 'The console could not check whether clients watch these znodes.',
     watched: 'Watched znodes',
     watchers: '{count, plural, one {# watch} other {# watches}}',

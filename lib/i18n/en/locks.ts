@@ -118,7 +118,7 @@ export const locks = {
     'This znode is persistent, so ZooKeeper never deletes it. The clients behind it wait until someone does.',
   gone: 'Not connected',
   goneHint:
-    'The client is not connected to any member that responded. It has stopped or is reconnecting. When the session expires, ZooKeeper deletes the znode.',
+    'The client is not connected to any member. It has stopped or is reconnecting. When the session expires, ZooKeeper deletes the znode.',
   silent: 'Silent for',
   silentHint:
     'The client has sent no request for at least this long. A healthy client sends one within half of its timeout of {timeout}. When the session expires, ZooKeeper deletes the znode.',

@@ -34,6 +34,7 @@ export const clients: Translation<typeof source> = {
     connected: '已连接',
     silent: '无心跳',
     disconnected: '未连接',
+    connectionUnknown: '连接状态未知',
     ended: '已结束',
     unknown: '不在列表中',
   },
@@ -42,11 +43,14 @@ export const clients: Translation<typeof source> = {
     connected: '该会话已连接到 {member}。',
     silent: '该会话已连接到 {member}，但未按时发送心跳。',
     disconnected: '该会话没有连接，其客户端已停止或正在重连。',
+    connectionUnknown: '该会话尚未结束，其客户端可能连接在未读取的成员上。',
     ended: '该会话已结束。',
     unknown: '已加载的会话中没有该会话。它可能已结束，也可能刚刚建立。',
     lastSeen: '最后出现于 <time></time>。',
     address:
       '该地址{current, plural, =0 {当前没有会话} other {当前有 # 个会话}}{earlier, plural, =0 {。} other {，此前出现过 # 个。}}',
+    addressSeen:
+      '在已读取的成员上，该地址{current, plural, =0 {当前没有会话} other {当前有 # 个会话}}{earlier, plural, =0 {。} other {，此前出现过 # 个。}}',
     ephemerals: '{count, plural, other {# 个临时 znode}}',
     locks: '{count, plural, other {# 个锁 znode}}',
     watches: '{count, plural, other {监听 # 个 znode}}',

@@ -34,6 +34,10 @@ export const common: Translation<typeof source> = {
   },
   readingNotes: {
     failed: '{count, plural, other {# 个成员未返回完整数据}}',
+    partial: '可能缺少其他成员的客户端',
+    unlisted: '连接字符串未列出全部成员，而每个成员只报告自己的客户端。请将其他成员加入连接字符串。',
+    unverified:
+      '控制台无法确认连接字符串覆盖了全部成员。请列出每个成员（包括 Observer）各自的地址，并允许 conf 和 mntr。',
     truncated: '{member} 对 {asked} 的响应超过 8 MiB，其余内容已截断。',
     enable: '请在其配置中添加此行，并保留已允许的命令：',
   },

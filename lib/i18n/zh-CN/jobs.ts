@@ -362,6 +362,8 @@ export const jobs: Translation<typeof source> = {
     cost: '将读取每个成员的全部监听和会话，每 10 秒最多一次。',
     watches:
       '{watches, plural, =0 {不会触发任何监听。} other {将触发 # 个监听，涉及 {znodes, plural, other {#}} 个 znode、{sessions, plural, other {#}} 个会话。}}',
+    watchesAtLeast:
+      '至少将触发 {watches, plural, other {#}} 个监听，涉及 {znodes, plural, other {#}} 个 znode、{sessions, plural, other {#}} 个会话。',
     unknown: '控制台未能检查是否有客户端监听这些 znode。',
     watched: '被监听的 znode',
     watchers: '{count, plural, other {#}} 个监听',

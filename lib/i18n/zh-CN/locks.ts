@@ -110,7 +110,7 @@ export const locks: Translation<typeof source> = {
   persists: '无会话',
   persistsHint: '这是持久 znode，ZooKeeper 不会自动删除它。排在其后的客户端会一直等待，直到有人删除它。',
   gone: '未连接',
-  goneHint: '该客户端未连接到任何已响应的成员，可能已停止或正在重连。会话过期后，ZooKeeper 会删除该 znode。',
+  goneHint: '该客户端未连接到任何成员，可能已停止或正在重连。会话过期后，ZooKeeper 会删除该 znode。',
   silent: '无心跳',
   silentHint:
     '客户端至少已有这么久未发送请求。正常的客户端会在超时时间（{timeout}）的一半之内发送请求。会话过期后，ZooKeeper 会删除该 znode。',

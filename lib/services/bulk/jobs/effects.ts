@@ -1,6 +1,6 @@
 import 'server-only';
 import { jobListedMax, type JobEffects } from '@/lib/api/jobs';
-import type { ReadingSource } from '@/lib/api/reading';
+import type { Coverage, ReadingSource } from '@/lib/api/reading';
 import { hasAnswer, ownReadBytesMax, watchesBytes } from '@/lib/base/readings';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -19,8 +19,6 @@ import { touchedBy } from './touched';
  * Finds the clients that a plan affects: sessions whose watches would fire, and owners of the ephemerals it deletes.
  * Queries the members only on request, and shares its cache with the Clients page.
  */
-
-const isWhole = ({ fault, truncated }: ReadingSource): boolean => fault === null && !truncated;
 
 /** Whether the members count so few watches that they can list them without a request from the user. */
 async function hasFewWatches(cluster: ClusterSettings): Promise<boolean> {
@@ -42,11 +40,11 @@ export async function readEffects(
   const watchers = new Set<bigint>();
   const clients = new Map<string, { address: string | null; member: string | null }>();
   const watchersOf = new Map<string, (path: string) => readonly bigint[] | undefined>();
-  let isComplete = true;
+  const coverages: Coverage[] = [];
   for (const clusterId of clusters) {
     const settings = findCluster(clusterId);
     if (ifCheap && !(await hasFewWatches(settings))) {
-      isComplete = false;
+      coverages.push('none');
       continue;
     }
     const [watches, sessions] = await Promise.all([
@@ -54,7 +52,7 @@ export async function readEffects(
       ephemerals.length > 0 ? clusterSessions(settings).fresh(now) : null,
     ]);
     sources.push(...watches.sources, ...(sessions?.sources ?? []));
-    isComplete &&= watches.sources.every(isWhole);
+    coverages.push(watches.coverage);
     watchersOf.set(clusterId, (path) =>
       watches.byPath.get(fromChroot(settings, path))?.filter((session) => !isOwnSession(clusterId, session)),
     );
@@ -74,10 +72,13 @@ export async function readEffects(
     for (const one of ids) watchers.add(one);
   }
   const owners = [...new Set(ephemerals.map(({ owner }) => owner))];
+  const gap = coverages.find((one) => one !== 'complete') ?? 'complete';
+  const coverage = gap === 'none' && coverages.some((one) => one !== 'none') ? 'failed' : gap;
   return {
     at: now,
     sources,
-    isComplete,
+    coverage,
+    isComplete: coverage === 'complete',
     watches: watched.reduce((sum, one) => sum + one.watchers, 0),
     watchedPaths: watched.length,
     sessions: watchers.size,

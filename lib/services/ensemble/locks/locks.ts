@@ -23,6 +23,7 @@ import { ownersAt } from './owners';
 import { readQueues } from './read-queues';
 import { shortValue } from './short-value';
 import { clusterSessions } from '../sessions/session-reading';
+import { hasAllWatchesOf } from '../sessions/session-state';
 import { clusterWatches } from '../sessions/watch-reading';
 
 function queueView(
@@ -38,6 +39,7 @@ function queueView(
   const watches = ({ owner, waitsFor: name, createdAt }: QueueEntry): boolean | null => {
     if (watched === null || owner === null || name === null) return null;
     const seen = watched.byPath.get(fromChroot(cluster, joinPath(path, name)))?.includes(owner) ?? false;
+    if (!seen && !hasAllWatchesOf(watched, owner)) return null;
     // A missing watch causes a warning, so report it only for an entry that is older than a recent reading.
     return seen || (mayWarn(watched.at, now) && createdAt !== null && createdAt < watched.at) ? seen : null;
   };

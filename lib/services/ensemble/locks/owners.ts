@@ -5,11 +5,13 @@ import { mayWarn } from '@/lib/base/readings';
 import type { WaitStep } from './model/deadlocks';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import type { SessionReading } from '../sessions/session-reading';
+import { connectionState, isKnownSilent } from '../sessions/session-state';
 
-function clientOf(facts: SessionFacts, warns: boolean): LockOwner['client'] {
-  if (!warns) return facts.connection === null ? null : 'live';
-  if (facts.connection === null) return 'gone';
-  return isSilent(facts) ? 'silent' : 'live';
+function clientOf(reading: SessionReading, facts: SessionFacts, warns: boolean): LockOwner['client'] {
+  const state = connectionState(reading, facts);
+  if (state !== 'connected') return warns && state === 'disconnected' ? 'gone' : null;
+  if (!warns || !isSilent(facts)) return 'live';
+  return isKnownSilent(reading, facts) ? 'silent' : null;
 }
 
 /** Returns a lookup by unsigned session id. Null means a hidden owner. */
@@ -22,7 +24,7 @@ export function ownersAt(reading: SessionReading | null, now: number): (owner: b
       persists: owner === 0n,
       address: facts?.connection?.address ?? null,
       member: facts?.member ?? null,
-      client: facts === undefined ? null : clientOf(facts, warns),
+      client: reading === null || facts === undefined ? null : clientOf(reading, facts, warns),
       idleMs: facts?.idleMs ?? null,
       timeoutMs: facts?.timeoutMs ?? null,
       expiresAt: facts?.expiresAt ?? null,

@@ -133,5 +133,5 @@ export const settingsSeen = (cluster: ClusterSettings, now: number): SettingsSee
   watches(cluster).look(now);
 
 /** The first verdict needs the members' ids, so that it does not count one id twice. */
-export const firstSettings = (cluster: ClusterSettings, now: number): Promise<void> =>
-  watches(cluster).first(now, firstWaitMs);
+export const firstSettings = (cluster: ClusterSettings, now: number, waitMs = firstWaitMs): Promise<void> =>
+  watches(cluster).first(now, waitMs);

@@ -1,5 +1,5 @@
 import 'server-only';
-import type { ReadingSource } from '@/lib/api/reading';
+import type { Coverage, ReadingSource } from '@/lib/api/reading';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -16,6 +16,7 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { queryMember, type MemberAnswer, type MemberQuery } from '@/lib/services/core/probes/query-member';
 import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
 import { probedTreeVersion, recentRows } from '@/lib/services/core/trees/tree-version';
+import { currentCoverage } from './current-coverage';
 
 /** Reads the sessions of all members, with their connections and ephemerals, only on request. It leaves out the latency probe. */
 
@@ -28,13 +29,21 @@ const dumpQuery: MemberQuery<DumpFacts> = {
   admin: { command: 'dump', read: dumpFromJson },
 };
 
+/** A session that has moved can have a connection on two members, but not from the same port. */
+const connectionKeys = (list: readonly ConnectionFacts[]): string[] =>
+  list.flatMap(({ sessionId, address }) => (sessionId === null ? [] : `${sessionId} ${address}`));
+
 export interface SessionReading {
   readonly at: number;
   readonly sources: readonly ReadingSource[];
+  /** The coverage of the connections. Use `connectionState` to find out whether a session has one. */
+  readonly coverage: Coverage;
   /** By unsigned id. */
   readonly sessions: ReadonlyMap<bigint, SessionFacts>;
   /** Server-side paths by owner, or null if no member reported them. */
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]> | null;
+  /** A member listed the ephemerals, and its reply was not truncated. */
+  readonly hasAllEphemerals: boolean;
   /** In a snapshot, it is unknown whether the clients were connected. */
   readonly isFrozen?: true;
   /** The result of `probedState` when the reading began. */
@@ -75,6 +84,8 @@ async function readFrozenSessions(cluster: ClusterSettings): Promise<SessionRead
     sources,
     sessions: new Map(sessions.map((session) => [session.id, { ...session, expiresAt: null }])),
     ephemerals: dump?.ephemerals ?? null,
+    coverage: dump === null ? 'none' : 'complete',
+    hasAllEphemerals: dump !== null && !sources[0]!.truncated,
     isFrozen: true,
   };
 }
@@ -106,6 +117,8 @@ async function readSessions(cluster: ClusterSettings): Promise<SessionReading> {
     sources: [...connections.map(({ source }) => source), ...sources],
     sessions: new Map(clients.map((session) => [session.id, session])),
     ephemerals: dump?.ephemerals ?? null,
+    coverage: await currentCoverage(cluster, connections, connectionKeys),
+    hasAllEphemerals: dump !== null && !sources[0]!.truncated,
   };
 }
 
@@ -115,7 +128,7 @@ export function clusterSessions(cluster: ClusterSettings): SharedReading<Session
 
 export interface ConnectionReading {
   readonly at: number;
-  /** Whether every member returned a complete list. */
+  /** Whether every member of the ensemble returned a complete list. */
   readonly isWhole: boolean;
   /** By unsigned session id. */
   readonly connections: ReadonlyMap<bigint, ConnectionFacts>;
@@ -133,7 +146,7 @@ async function readConnections(cluster: ClusterSettings): Promise<ConnectionRead
     .filter(({ sessionId }) => !isProbeSession(cluster, sessionId));
   return {
     at,
-    isWhole: results.every(({ answer, source }) => answer !== null && !source.truncated),
+    isWhole: (await currentCoverage(cluster, results, connectionKeys)) === 'complete',
     connections: new Map(
       all.flatMap((facts) => (facts.sessionId === null ? [] : [[facts.sessionId, facts] as const])),
     ),

@@ -12,13 +12,14 @@ import { mayWarn } from '@/lib/base/readings';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { hostOf } from '@/lib/services/core/command-output/connections';
-import { isSilent, type SessionFacts } from '@/lib/services/core/command-output/join';
+import type { SessionFacts } from '@/lib/services/core/command-output/join';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { visibleSessions, visibleWatches } from './visible-clients';
 import { clusterSessions, type SessionReading } from './session-reading';
+import { connectionState, hasAllWatchesOf, headOf, isKnownSilent } from './session-state';
 import type { WatchReading } from './watch-reading';
 
 function rowOf(
@@ -32,6 +33,7 @@ function rowOf(
   const id = formatSessionId(facts.id);
   return {
     id,
+    state: connectionState(reading, facts),
     address: connection?.address ?? null,
     host: connection === null ? null : hostOf(connection.address),
     member: facts.member,
@@ -44,10 +46,13 @@ function rowOf(
     avgLatencyMs: connection?.latencyMs?.avg ?? null,
     maxLatencyMs: connection?.latencyMs?.max ?? null,
     idleMs: facts.idleMs,
-    silent: warns && isSilent(facts),
+    silent: warns && isKnownSilent(reading, facts),
     expiresAt: facts.expiresAt,
-    ephemerals: reading.ephemerals === null ? null : (reading.ephemerals.get(facts.id)?.length ?? 0),
-    watches: watches === null ? null : (watches.bySession.get(facts.id)?.length ?? 0),
+    ephemerals: reading.hasAllEphemerals ? (reading.ephemerals?.get(facts.id)?.length ?? 0) : null,
+    watches:
+      watches !== null && hasAllWatchesOf(watches, facts.id)
+        ? (watches.bySession.get(facts.id)?.length ?? 0)
+        : null,
     local: facts.local,
     secure: connection?.secure ?? false,
     own: isOwn,
@@ -74,8 +79,7 @@ function answerOf(cluster: ClusterSettings, reading: SessionReading): SessionsRe
   const shown = [...reading.sessions.values()].slice(0, sessionsShownMax);
   const response = {
     reading: {
-      at: reading.at,
-      sources: [...reading.sources],
+      ...headOf(reading),
       sessions: shown.map((facts) =>
         rowOf(facts, reading, watches, isOwnSession(cluster.id, facts.id), warns),
       ),
@@ -98,12 +102,37 @@ export async function readSessions(cluster: ClusterSettings): Promise<SessionsRe
   return lastSessions(cluster);
 }
 
-export function truncated(cluster: ClusterSettings, all: readonly string[]): TruncatedPaths {
+function pathsOf(
+  cluster: ClusterSettings,
+  bySession: ReadonlyMap<bigint, readonly string[]> | null,
+  ids: readonly bigint[],
+  isComplete: boolean,
+): TruncatedPaths | null {
+  const all = [...new Set(ids.flatMap((id) => bySession?.get(id) ?? []))];
+  if (all.length === 0 && !isComplete) return null;
   const inside = all.map((path) => belowChroot(cluster, path)).filter((path) => path !== null);
   return {
     total: all.length,
+    isComplete,
     outside: all.length - inside.length,
     paths: inside.sort().slice(0, sessionPathsMax),
+  };
+}
+
+/** Returns the ephemerals and watched paths of these sessions. Each is null if none are known, but some may exist. */
+export function sessionPaths(
+  cluster: ClusterSettings,
+  reading: SessionReading | null,
+  ids: readonly bigint[],
+): Pick<SessionResponse, 'ephemerals' | 'watches' | 'watchesAt'> {
+  const watches = visibleWatches(cluster);
+  const hasAllWatches =
+    watches !== null &&
+    (ids.length === 1 ? hasAllWatchesOf(watches, ids[0]!) : watches.coverage === 'complete');
+  return {
+    ephemerals: reading && pathsOf(cluster, reading.ephemerals, ids, reading.hasAllEphemerals),
+    watches: watches && pathsOf(cluster, watches.bySession, ids, hasAllWatches),
+    watchesAt: watches?.at ?? null,
   };
 }
 
@@ -135,16 +164,13 @@ export function readSession(cluster: ClusterSettings, text: string): SessionResp
   const key = BigInt.asUintN(64, parsed);
   const id = formatSessionId(parsed);
   const reading = visibleSessions(cluster);
-  const watches = visibleWatches(cluster);
   const isOwn = isOwnSession(cluster.id, parsed);
   return {
     id,
     decimal: parsed.toString(),
     own: isOwn,
-    head: reading === null ? null : { at: reading.at, sources: [...reading.sources] },
+    head: reading && headOf(reading),
     session: sessionRows(cluster, reading)(key),
-    ephemerals: reading?.ephemerals ? truncated(cluster, reading.ephemerals.get(key) ?? []) : null,
-    watches: watches === null ? null : truncated(cluster, watches.bySession.get(key) ?? []),
-    watchesAt: watches?.at ?? null,
+    ...sessionPaths(cluster, reading, [key]),
   };
 }

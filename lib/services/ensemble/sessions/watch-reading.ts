@@ -1,5 +1,5 @@
 import 'server-only';
-import type { ReadingSource } from '@/lib/api/reading';
+import type { Coverage, ReadingSource } from '@/lib/api/reading';
 import type { WatchCounts } from '@/lib/api/watches';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -14,6 +14,7 @@ import {
 } from '@/lib/services/core/command-output/watches';
 import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
 import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
+import { currentCoverage } from './current-coverage';
 
 /** Reads the watches of all members, by path and by session, only on request. Counting them is cheap. */
 
@@ -33,6 +34,7 @@ const watchesQuery: MemberQuery<WatchedPaths> = {
 export interface WatchReading {
   readonly at: number;
   readonly sources: readonly ReadingSource[];
+  readonly coverage: Coverage;
   /** Unsigned ids by server-side path. */
   readonly byPath: ReadonlyMap<string, readonly bigint[]>;
   readonly bySession: ReadonlyMap<bigint, readonly string[]>;
@@ -65,7 +67,8 @@ async function readWatches(cluster: ClusterSettings): Promise<WatchReading> {
     cluster.members.map((member) => queryMember(cluster, member, watchesQuery)),
   );
   const answers = results.flatMap(({ answer }) => (answer === null ? [] : [answer]));
-  return { at, sources: results.map(({ source }) => source), ...joined(answers) };
+  const coverage = await currentCoverage(cluster, results, (answer) => [...answer.values()].flat());
+  return { at, sources: results.map(({ source }) => source), coverage, ...joined(answers) };
 }
 
 async function readCounts(cluster: ClusterSettings): Promise<WatchCounts> {
@@ -76,7 +79,8 @@ async function readCounts(cluster: ClusterSettings): Promise<WatchCounts> {
   const sum = (field: keyof WatchCount) =>
     results.reduce((total, { answer }) => total + (answer === null ? 0 : answer[field]), 0);
   const sources = results.map(({ source }) => source);
-  return { at, sources, sessions: sum('sessions'), paths: sum('paths'), watches: sum('watches') };
+  const coverage = await currentCoverage(cluster, results, () => []);
+  return { at, sources, coverage, sessions: sum('sessions'), paths: sum('paths'), watches: sum('watches') };
 }
 
 export function clusterWatches(cluster: ClusterSettings): SharedReading<WatchReading> {

@@ -10,6 +10,7 @@ import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
+import { headOf } from './session-state';
 import { visibleSessions, visibleWatches } from './visible-clients';
 import { clusterWatchCounts, clusterWatches, type WatchReading } from './watch-reading';
 
@@ -50,8 +51,7 @@ function readingView(
     sessions.push({ id, address, member, watches: watched.length });
   }
   return {
-    at: reading.at,
-    sources: [...reading.sources],
+    ...headOf(reading),
     watches: reading.watches,
     paths: reading.byPath.size,
     sessions: reading.bySession.size,
@@ -94,5 +94,11 @@ export function watchersOf(cluster: ClusterSettings, path: string): WatchersResp
   const connectionOf = connectionLookup(cluster);
   const ids = reading?.byPath.get(fromChroot(cluster, path)) ?? [];
   const watchers = ids.slice(0, watchersMax).map((id) => ({ id: formatSessionId(id), ...connectionOf(id) }));
-  return { path, at: reading?.at ?? null, total: ids.length, watchers };
+  return {
+    path,
+    at: reading?.at ?? null,
+    coverage: reading?.coverage ?? 'none',
+    total: ids.length,
+    watchers,
+  };
 }

@@ -21,10 +21,14 @@ async function sessionsOf(
     return { ...lastSessions(cluster), next };
   }
   const { reading } = await readSessions(cluster);
-  if (reading?.sources.every(({ fault }) => fault === null)) return { reading };
+  if (
+    reading?.coverage === 'complete' &&
+    reading.sources.every(({ fault, truncated }) => fault === null && !truncated)
+  )
+    return { reading };
   return {
     reading,
-    next: 'Some members did not list their sessions, so this may be incomplete. "sessions" shows why.',
+    next: 'Some members did not list their sessions, so this may be incomplete. A client without an address may still be connected. "sessions" shows why, in "coverage" and "sources".',
   };
 }
 

@@ -10,8 +10,8 @@ import { withKnownOwnerless } from '@/lib/services/ensemble/locks/lock-watch';
 import { locksAmong } from '@/lib/services/ensemble/locks/model/ephemerals';
 import { lockUseOf } from '@/lib/services/ensemble/locks/model/long-waits';
 import { waitingIn } from '@/lib/services/ensemble/locks/model/uses';
-import { requireSessionId, sessionRows, truncated } from '@/lib/services/ensemble/sessions/sessions';
-import { visibleWatches } from '@/lib/services/ensemble/sessions/visible-clients';
+import { requireSessionId, sessionPaths, sessionRows } from '@/lib/services/ensemble/sessions/sessions';
+import { headOf } from '@/lib/services/ensemble/sessions/session-state';
 import { ClientDirectory, spellingsOf } from './names';
 import { storedSessionsAt } from './seen-store';
 
@@ -42,14 +42,11 @@ function sessionViews(
   const { reading, access } = directory;
   const rowOf = sessionRows(cluster, reading);
   // A filtered reading lacks the sessions that have only stopped using the caller's znodes.
-  const isComplete =
-    access.hasAll('clients') &&
-    reading?.sources.every(({ fault, truncated }) => fault === null && !truncated) === true;
+  const isComplete = access.hasAll('clients') && reading?.coverage === 'complete' && reading.hasAllEphemerals;
   return ids.map((key) => {
     const id = formatSessionId(key);
     const row = rowOf(key);
-    if (row !== null)
-      return { id, row, state: row.address === null ? 'disconnected' : 'connected', seenAt: reading!.at };
+    if (row !== null) return { id, row, state: row.state, seenAt: reading!.at };
     const seenAt = directory.stored(key)?.at ?? null;
     return {
       id,
@@ -89,20 +86,19 @@ export function readClient(cluster: ClusterSettings, query: ClientQuery, locale:
   const address = (ids[0] === undefined ? null : directory.hostOf(ids[0])) ?? (id === null ? asked : null);
   const session = id === null ? null : formatSessionId(id);
   const names = directory.namesOf(session === null ? { address: asked } : { session });
-  const pathsIn = (bySession: ReadonlyMap<bigint, readonly string[]> | null | undefined) =>
-    bySession ? truncated(cluster, [...new Set(ids.flatMap((one) => bySession.get(one) ?? []))]) : null;
+  const { ephemerals, watches } = sessionPaths(cluster, reading, ids);
   const locks = locksOf(cluster, directory, new Set(ids));
   return {
     session,
     address,
     names,
     pending: directory.pending,
-    head: reading === null ? null : { at: reading.at, sources: [...reading.sources] },
+    head: reading && headOf(reading),
     sessions: sessionViews(cluster, directory, ids.slice(0, clientRowsMax)),
     current: ids.filter((one) => reading?.sessions.has(one)).length,
     total: ids.length,
-    ephemerals: pathsIn(reading?.ephemerals),
-    watches: pathsIn(visibleWatches(cluster)?.bySession),
+    ephemerals,
+    watches,
     locks: locks.slice(0, clientRowsMax),
     locksTotal: locks.length,
   };

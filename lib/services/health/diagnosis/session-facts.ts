@@ -62,7 +62,7 @@ function sightingOf(cluster: ClusterSettings, reading: SessionReading): SessionS
     connections: new Map(
       [...sessions].flatMap(([id, { connection }]) => (connection ? [[id, connection]] : [])),
     ),
-    isWhole: !isCut && sources.slice(0, cluster.members.length).every(({ fault }) => fault === null),
+    isWhole: !isCut && reading.coverage === 'complete',
     living:
       ephemerals === null || isCut ? null : new Map([...sessions.keys()].map((id) => [id, parentOf(id)])),
   };

@@ -39,7 +39,7 @@ export class LensSessions {
     this.kept = isCheap && isRecent && isStillCurrent(cluster, last!) ? last : null;
     if (isCheap && this.kept === null)
       last = await asPurpose(cluster.id, 'holds', () => shared.fresh(now)).catch(() => null);
-    const isWhole = last?.sources.every(({ fault, truncated }) => fault === null && !truncated) === true;
+    const isWhole = last?.coverage === 'complete';
     this.reading = last !== null && isWhole && mayWarn(last.at, now) ? last : null;
   }
 

@@ -14,6 +14,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { clusterConnections, type ConnectionReading } from '@/lib/services/ensemble/sessions/session-reading';
+import { headOf } from '@/lib/services/ensemble/sessions/session-state';
 import {
   clusterWatchCounts,
   clusterWatches,
@@ -64,7 +65,7 @@ export function readersOf(cluster: ClusterSettings, { path, at }: ReadersQuery):
   const changedAt = at ?? Infinity;
   const watchersIn = (reading: WatchReading | null): Watchers => ({
     sessions: new Set(reading?.byPath.get(fromChroot(cluster, path)) ?? []),
-    isComplete: reading?.sources.every(({ fault, truncated }) => fault === null && !truncated) ?? false,
+    isComplete: reading?.coverage === 'complete',
   });
   const before = kept.findLast((reading) => reading.at <= changedAt) ?? null;
   const newest = kept.at(-1) ?? null;
@@ -74,7 +75,7 @@ export function readersOf(cluster: ClusterSettings, { path, at }: ReadersQuery):
     path,
     before: before !== null && hasAnswer(before) ? before.at : null,
     beforeSources: [...(before?.sources ?? [])],
-    after: after && { at: after.at, sources: [...after.sources] },
+    after: after && headOf(after),
     counts,
     readers: [],
   };

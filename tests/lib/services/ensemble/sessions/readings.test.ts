@@ -12,7 +12,8 @@ import { cluster as settings, startServices, type ServicesHost } from '../../../
 import { type FakeMember, startFakeMember } from '../../../../support/fake-member';
 
 const texts = new URL('../../core/command-output/apache-3.8.0/', import.meta.url);
-const answerOf = (word: string) => readFileSync(new URL(`${word}.txt`, texts), 'utf8');
+const answerOf = (word: string) =>
+  readFileSync(new URL(`${/srvr|mntr/.test(word) ? 'standalone-' : ''}${word}.txt`, texts), 'utf8');
 const refusal = (word: string) => `${word} is not executed because it is not in the whitelist.\n`;
 
 let fake: FakeMember;
@@ -45,7 +46,7 @@ test('queries members only on request, and once for concurrent callers', async (
   expect(fake.words).toEqual([]);
   await Promise.all([readSessions(made), readSessions(made)]);
   await readSessions(made);
-  expect([...fake.words].sort()).toEqual(['cons', 'dump']);
+  expect([...fake.words].sort()).toEqual(['cons', 'dump', 'mntr', 'srvr']);
   const reading = sessionsResponse.parse(lastSessions(made)).reading!;
   expect(reading.total).toBe(4);
   const row = reading.sessions.find(({ id }) => id === holder);
@@ -76,6 +77,20 @@ test('shows partial results and the whitelist line if a member rejects dump', as
   });
 });
 
+test('the ephemerals of a truncated dump are a lower bound, or unknown', async () => {
+  await fake.stop();
+  const long = answerOf('dump').replace(
+    /Connections dump:[^]*/,
+    `0x1:\n${`\t/${'x'.repeat(9_000)}\n`.repeat(1_000)}`,
+  );
+  fake = await startFakeMember((word) => (word === 'dump' ? long : answerOf(word)));
+  const made = cluster();
+  const { sessions } = (await readSessions(made)).reading!;
+  expect(new Set(sessions.map(({ ephemerals }) => ephemerals))).toEqual(new Set([null]));
+  expect(readSession(made, '0x1').ephemerals).toMatchObject({ isComplete: false });
+  expect(readSession(made, '0x2').ephemerals).toBe(null);
+});
+
 test('falls back to wchc if wchp is rejected', async () => {
   refused = ['wchp'];
   const { counts, reading } = watchListResponse.parse(await readWatches(cluster(), ''));
@@ -87,13 +102,14 @@ test('falls back to wchc if wchp is rejected', async () => {
 test('counts watches automatically, lists them on request, and filters them', async () => {
   const made = cluster();
   expect(await lastWatches(made, '')).toMatchObject({ counts: { watches: 6 }, reading: null });
-  expect(fake.words).toEqual(['wchs']);
+  const watchWords = () => fake.words.filter((word) => word.startsWith('wch'));
+  expect(watchWords()).toEqual(['wchs']);
   await readWatches(made, '');
   const { reading } = await lastWatches(made, 'ORDERS');
   expect(reading).toMatchObject({ pathsMatching: 2, paths: 6 });
   const path = '/locks/orders/2d6960981ab44451849c25b57df5b4f0__lock__0000000000';
   expect(watchersOf(made, path)).toMatchObject({ total: 1, watchers: [{ id: '0x100000e95a40001' }] });
-  expect(fake.words).toEqual(['wchs', 'wchp']);
+  expect(watchWords()).toEqual(['wchs', 'wchp']);
 });
 
 test('shows paths relative to the chroot, and only counts those outside it', async () => {
@@ -102,6 +118,7 @@ test('shows paths relative to the chroot, and only counts those outside it', asy
   await readWatches(made, '');
   expect(readSession(made, holder).ephemerals).toEqual({
     total: 5,
+    isComplete: true,
     outside: 4,
     paths: ['/2d6960981ab44451849c25b57df5b4f0__lock__0000000000'],
   });

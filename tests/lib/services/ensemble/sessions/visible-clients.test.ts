@@ -46,7 +46,12 @@ test('a user sees only the clients, ephemerals, watches and locks within their p
 
     const [{ id }] = reading.sessions;
     const found = await as('ann', session.GET, 'GET', { params: { id } });
-    expect(found.ephemerals).toEqual({ total: 1, outside: 0, paths: ['/orders/lock/lock-0000000000'] });
+    expect(found.ephemerals).toEqual({
+      total: 1,
+      isComplete: true,
+      outside: 0,
+      paths: ['/orders/lock/lock-0000000000'],
+    });
     expect(found.watches.paths).toEqual(['/orders']);
     const hidden = all.sessions.find(
       (one: { id: string; ephemerals: number }) => one.id !== id && one.ephemerals > 0,

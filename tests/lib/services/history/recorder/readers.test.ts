@@ -19,11 +19,15 @@ let hasChanged: boolean;
 /** A session id is the member's number followed by a letter for the session's actual state. */
 const trueStates = { a: 'again', b: 'notified', c: 'since' };
 const watchesOf = (id: number) => `/a\n\t0x${id}a\n\t0x${id}${hasChanged ? 'c' : 'b'}\n\n`;
+/** The two members show that they are the whole ensemble. */
+const answersOf = (id: number): Record<string, string | undefined> => ({
+  mntr: id === 1 ? 'zk_server_state\tleader\nzk_learners\t1\n' : 'zk_server_state\tfollower\n',
+  conf: `clientPort=2181\nserverId=${id}\n`,
+  wchp: refusing.includes(id) ? undefined : watchesOf(id),
+});
 const startMember = (id: number) =>
-  startFakeMember((word) =>
-    word === 'wchp' && !refusing.includes(id)
-      ? watchesOf(id)
-      : `${word} is not executed because it is not in the whitelist.\n`,
+  startFakeMember(
+    (word) => answersOf(id)[word] ?? `${word} is not executed because it is not in the whitelist.\n`,
   );
 
 beforeEach(async () => void (members = await Promise.all([1, 2].map(startMember))));
