@@ -7,7 +7,7 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { runCommand } from '@/lib/services/ensemble/commands/run-command';
 import { listLocks } from '@/lib/services/ensemble/locks/lock-list';
-import { readMembers } from '@/lib/services/ensemble/members/members';
+import { readMembers } from '@/lib/services/ensemble/members-view/members';
 import { clusterConnections } from '@/lib/services/ensemble/sessions/session-reading';
 import { readSession, readSessions } from '@/lib/services/ensemble/sessions/sessions';
 import { readWatches, watchersOf } from '@/lib/services/ensemble/sessions/watches';

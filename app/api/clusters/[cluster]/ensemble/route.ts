@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { membersResponse } from '@/lib/api/members';
-import { lastMembers, readMembers } from '@/lib/services/ensemble/members/members';
+import { lastMembers, readMembers } from '@/lib/services/ensemble/members-view/members';
 
 export const GET = clusterGet(
   { permission: 'members', where: 'everywhere', reply: membersResponse },

@@ -12,13 +12,13 @@ import { ensembleConfig } from '@/lib/services/core/probes/read-config';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
-import { balanceView } from './balance';
-import { compareDigests } from './digests';
-import { driftRows } from './drift';
-import { clusterMembers, type MembersReading, healthLine } from './members-reading';
-import { findingsOf, uncheckedMembers } from './findings';
-import { paceView } from './pace';
-import { restartAdvice } from './restart-advice';
+import { balanceView } from '../members/balance';
+import { compareDigests } from '../members/digests';
+import { driftRows } from '../members/drift';
+import { clusterMembers, type MembersReading, healthLine } from '../members/members-reading';
+import { findingsOf, uncheckedMembers } from '../members/findings';
+import { paceView } from '../members/pace';
+import { restartAdvice } from '../members/restart-advice';
 
 /** A longer window does not reflect the current state. */
 const windowMaxMs = 3_600_000;
