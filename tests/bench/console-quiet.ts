@@ -17,7 +17,8 @@ import type { Line } from './console-line';
  */
 
 const checkout = process.env.BENCH_CHECKOUT;
-const settleMs = 70_000;
+/** For five minutes after the tree has grown, the console may search it for queues. */
+const settleMs = 310_000;
 const measuredMs = 120_000;
 const perSecondMax = 2;
 
