@@ -15,6 +15,8 @@ import { matcherOf, type FoundZnodes } from './tree-filter';
 
 export interface FindStatusProps {
   readonly cluster: string;
+  /** The subtree to search. It is the root, unless the console may not read that. */
+  readonly start: string;
   readonly text: string;
   /** The matches that have a row. */
   readonly matches: readonly string[];
@@ -66,10 +68,10 @@ function useFoundPaths({ view, isRunning }: LiveSearch, text: string): readonly 
   }, [results, isRunning, last, text, zone]);
 }
 
-function WordStatus({ cluster, text, matches, onFound, onSearchValues }: FindStatusProps) {
+function WordStatus({ cluster, start, text, matches, onFound, onSearchValues }: FindStatusProps) {
   const t = useTranslations('tree.find');
   const isPast = usePointInTime() !== null;
-  const search = useLiveSearch(cluster, isPast ? null : { path: '/', text, places: ['name'] });
+  const search = useLiveSearch(cluster, isPast ? null : { path: start, text, places: ['name'] });
   const paths = useFoundPaths(search, text);
   useReport(paths, onFound);
   const { view } = search;
@@ -78,7 +80,8 @@ function WordStatus({ cluster, text, matches, onFound, onSearchValues }: FindSta
     return paths.filter((path) => ancestorPaths(path).some((above) => shown.has(above))).length;
   }, [paths, matches]);
   const counts = { count: matches.length };
-  const found = t('matches', { ...counts, inside });
+  const total = t('matches', { ...counts, inside });
+  const found = start === '/' ? total : t('below', { found: total, path: start });
   if (isPast) return <Line text={t('open', counts)} />;
   if (search.isRunning) {
     const stop = view === undefined ? undefined : { label: t('stop'), run: search.stop };

@@ -67,6 +67,7 @@ export function TreePane(props: TreePaneProps) {
         ) : (
           <FindStatus
             cluster={cluster}
+            start={tree.start}
             text={text}
             matches={tree.matches}
             onFound={setFound}

@@ -36,7 +36,7 @@ export function useFind(options: FindOptions, pane: RefObject<HTMLElement | null
   const [found, setFound] = useState<FoundZnodes | null>(null);
   const [collapsed, setCollapsed] = useState({ text, paths: noPaths });
   const closed = collapsed.text === text ? collapsed.paths : noPaths;
-  const tree = useTree(cluster, expansion.expanded, { text, found, closed });
+  const tree = useTree(cluster, selected, expansion.expanded, { text, found, closed });
   const [jumps, setJumps] = useState(0);
   /** A new view of the tree scrolls to the selected znode. */
   const viewKey = `${jumps} ${tree.text === ''}`;

@@ -12,6 +12,7 @@ import { useLingeringLists } from '@/lib/queries/deleted-children';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { filteredTree, matcherOf, type FilteredTree, type TreeFilter } from './tree-filter';
 import { reachable, visibleRows, type Folder } from './tree-model';
+import { useEntrances } from './use-entrances';
 
 /** Above this many children, the server also applies the filter, so that results do not wait for the whole list. */
 const bigFolder = 20_000;
@@ -22,6 +23,8 @@ export interface Tree extends FilteredTree {
   /** The text that the rows are filtered by. It lags behind fast typing. */
   readonly text: string;
   readonly folders: ReadonlyMap<string, Folder>;
+  /** Where a search of the whole tree starts. */
+  readonly start: string;
   /** Reloads one znode's children. An oversize list is reloaded only on the user's request. */
   readonly reload: (path: string) => void;
 }
@@ -29,6 +32,7 @@ export interface Tree extends FilteredTree {
 /** Returns the tree's rows, and loads each list of children when it is first needed. */
 export function useTree(
   cluster: string,
+  selected: string,
   expanded: ReadonlySet<string>,
   filter: Omit<TreeFilter, 'clock'>,
 ): Tree {
@@ -53,7 +57,8 @@ export function useTree(
     return outside.map((path) => ({ path, filter: text }));
   }, [big, text, clock]);
   const found = useChildLists(client, cluster, searched);
-  const folders = useFolders(open, whole, searched, found);
+  const listed = useFolders(open, whole, searched, found);
+  const { folders, start } = useEntrances(cluster, at === null ? selected : null, listed);
   const complete = useMemo(
     () =>
       new Map(
@@ -74,7 +79,7 @@ export function useTree(
     (path: string) => void client.invalidateQueries({ queryKey: childrenKey(cluster, path, undefined, at) }),
     [client, cluster, at],
   );
-  return { ...shown, text, folders, reload };
+  return { ...shown, text, folders, start, reload };
 }
 
 type Result = {

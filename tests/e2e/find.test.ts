@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
-import { expect, test } from 'vitest';
-import { openAcl } from '@/lib/protocol/data';
+import { expect, onTestFinished, test } from 'vitest';
+import { openAcl, permissions } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
 import { axeFaults, axeFaultsLightAndDark } from './axe';
 import { databaseHost, providerPath, serviceOf, springConfig, type Znodes } from './everyday-data';
@@ -182,4 +182,31 @@ test('on a phone, a service is found, and a replacement by menu waits for approv
   await page.getByRole('dialog').getByRole('button', { name: 'Request approval' }).tap();
   await page.getByText('Waiting for approval').first().waitFor();
   expect(await valuesOf(znodes)).toEqual(znodes);
+});
+
+test('below a closed root, an opened path gets its rows, and the field searches it', async () => {
+  const closed = [{ ...openAcl[0]!, perms: permissions.ADMIN }];
+  await create({ '/staging/corp/app/deep/needle': '' }, stage.other);
+  for (const path of ['/staging/corp', '/staging']) await stage.other.setACL(path, closed, -1);
+  onTestFinished(async () => {
+    for (const path of ['/staging/corp', '/staging']) await stage.other.setACL(path, openAcl, -1);
+    for (const path of ['/app/deep/needle', '/app/deep', '/app', ''])
+      await stage.other.delete(`/staging/corp${path}`, -1);
+  });
+  const page = await open('/corp/app', { cluster: 'staging', expected: [/status of 40[34]/] });
+  await treeRow(page, 'corp').waitFor();
+  await page.getByRole('treeitem', { selected: true }).getByText('app').waitFor();
+  await findField(page).fill('/missing');
+  await page.keyboard.press('Enter');
+  await shows(page, '/missing');
+  await findField(page).fill('needle');
+  await status(page, '1 match. Only /corp/app was searched');
+  await page.screenshot({ path: '/tmp/shots/roots/find.png' });
+  await page.keyboard.press('Enter');
+  await shows(page, '/corp/app/deep/needle');
+  await page.keyboard.press('Escape');
+  await status(page, '5 ');
+  expect(await treeRow(page, 'missing').count()).toBe(0);
+  await page.screenshot({ path: '/tmp/shots/roots/tree.png' });
+  expect(await axeFaults(page)).toEqual([]);
 });

@@ -14,6 +14,7 @@ export const tree = {
     full: '{count, plural, =0 {No matches} one {# match} other {# matches}}. There may be more.',
     incomplete:
       '{count, plural, =0 {No matches} one {# match} other {# matches}}. The search did not finish.',
+    below: '{found}. Only {path} was searched',
     unreadable: '{found}. {count, plural, one {# znode} other {# znodes}} could not be read.',
     stop: 'Stop',
     again: 'Search again',

@@ -15,6 +15,7 @@ export const tree: Translation<typeof source> = {
     part: '已展开的和前 {read, number} 个 znode 中{count, plural, =0 {没有匹配项} other {有 # 个匹配项}}',
     full: '{count, plural, =0 {没有匹配项} other {有 # 个匹配项}}。可能还有更多。',
     incomplete: '{count, plural, =0 {没有匹配项} other {有 # 个匹配项}}。搜索未完成。',
+    below: '{found}。仅搜索了 {path}',
     unreadable: '{found}。{count, plural, other {#}} 个 znode 无法读取。',
     stop: '停止',
     again: '重新搜索',
