@@ -67,7 +67,7 @@ export function RecorderOffer({ cluster, view }: RecorderOfferProps) {
       </div>
       {isConfigured ? (
         <p className="text-ink-2">{t(isFailing ? 'configured' : 'configuredOff')}</p>
-      ) : fault === 'tooLarge' ? (
+      ) : fault === 'tooLarge' || fault === 'denied' ? (
         <Subtrees
           view={view}
           disabled={!mayStart}
@@ -100,7 +100,7 @@ interface SubtreesProps {
   readonly onStart: (subtrees: string[]) => void;
 }
 
-/** Selects the subtrees to record if the tree is too large to watch as a whole. */
+/** Selects the subtrees to record if the tree cannot be watched as a whole. */
 function Subtrees({ view, disabled, onStart }: SubtreesProps) {
   const t = useTranslations('recorder');
   const [typed, setTyped] = useState(view.subtrees.join(' '));

@@ -50,6 +50,8 @@ export const recorderFailures = [
   'refused',
   /** Too many znodes for a watch. Choose `subtrees`. */
   'tooLarge',
+  /** A watch must start at a znode that the console may read. Choose `subtrees`. */
+  'denied',
   /** Recursive watches need ZooKeeper 3.6 or ClickHouse Keeper 25.12. */
   'noWatches',
   /** The recorder exited. `reason` has its message. */

@@ -74,11 +74,12 @@ export const recorder = {
     closed:
       'The console cannot reach the port at which the leader accepts followers. Open it for the console.',
     unnamed:
-      'No member reports where it accepts followers. Add these addresses in the configuration file (history.quorum).',
+      'The console cannot find the port at which the leader accepts followers. Add the members’ quorum addresses in the configuration file (history.quorum).',
     tls: 'The members require TLS at this port. Set a certificate in the configuration file (history.tls).',
     refused:
       'The leader closed the connection. It may require authentication (history.sasl in the configuration file).',
     tooLarge: 'The tree is too large for one watch. Choose the subtrees to record.',
+    denied: 'The console may not read the znode at which the watch starts. Choose subtrees that it may read.',
     noWatches:
       'These members do not support recursive watches. They need ZooKeeper 3.6 or ClickHouse Keeper 25.12.',
     ended: 'The recorder exited unexpectedly.',

@@ -1,6 +1,7 @@
 import { Argument, Command } from 'commander';
 import { parseConnectionString, type ConnectionString } from '@/lib/base/connection-string';
 import { ZooKeeperClient } from '@/lib/client/client';
+import { roundTrip } from '@/lib/client/presence';
 import { examples } from './examples';
 
 /** `npm run example -- NAME` runs a recipe on a live ensemble, under a temporary znode. */
@@ -34,7 +35,7 @@ async function main(): Promise<void> {
     const client = new ZooKeeperClient({ connection: connect, sessionTimeoutMs });
     clients.push(client);
     client.connect();
-    await client.exists('/');
+    await roundTrip(client);
     return client;
   };
   const root = `/zoodeck-example-${process.pid}`;

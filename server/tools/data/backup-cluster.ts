@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { roundTrip } from '@/lib/client/presence';
 import type { BackupOwner } from '@/lib/data/backup/folder';
 import { makeBackup, writeBackupFile, type SubtreeBackupProgress } from '@/lib/data/backup/make';
 import { gzipText } from '@/lib/data/backup/pack';
@@ -87,7 +88,7 @@ export async function runBackup(
     const quotas = await withQuotaClient(cluster, options, true, ({ run, pace, chroot }) =>
       readQuotas(membersSource({ run, reads: pace }), root, chroot),
     );
-    const startZxid = formatZxid((await cluster.run((client) => client.exists('/'))).zxid);
+    const startZxid = formatZxid(await cluster.run(roundTrip));
     const source = { cluster: name, root, startZxid, hasKinds: false, quotas, nodes: nodes() };
     const owner = { cluster: name, paths, mark: markOf(cluster.name, options, paths) };
     const written = await write(options, owner, source, totals);

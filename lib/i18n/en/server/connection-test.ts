@@ -44,6 +44,8 @@ export const connectionTest = {
       'The password may be wrong. ZooKeeper accepts any digest password, but {denied} of {checked} checked znodes deny access, and none confirms it.',
     otherPassword:
       'The password is probably wrong: an ACL in this cluster has this user with another password.',
+    rootClosed:
+      'These credentials give no access to /. If they are meant for a subtree, open it by its path. Otherwise check the user and the password.',
     rootDenied: 'These credentials give no access to {path}. Check the user and the password.',
     rootNeedsLogin: 'Reading {path} requires credentials. Enter them.',
     required:

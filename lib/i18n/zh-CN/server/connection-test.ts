@@ -37,6 +37,7 @@ export const connectionTest: Translation<typeof source> = {
     denied:
       '密码可能有误。ZooKeeper 接受任何 digest 密码，但已检查的 {checked} 个 znode 中有 {denied} 个拒绝访问，且没有一个能验证该密码。',
     otherPassword: '密码很可能有误：此集群的一条 ACL 中，该用户使用的是另一个密码。',
+    rootClosed: '这些凭据无权访问 /。如果凭据只用于某个子树，请按路径打开该子树；否则请检查用户名和密码。',
     rootDenied: '这些凭据无权访问 {path}。请检查用户名和密码。',
     rootNeedsLogin: '读取 {path} 需要凭据。请输入凭据。',
     required: '成员要求登录，而当前设置未提供所需的登录方式。请输入 SASL 或 digest 凭据。',

@@ -2,6 +2,7 @@ import 'server-only';
 import { mkdir } from 'node:fs/promises';
 import type { BackupPart } from '@/lib/api/backups';
 import { isApiError } from '@/lib/api/errors';
+import { roundTrip } from '@/lib/client/presence';
 import { BackupError } from '@/lib/data/backup/error';
 import {
   incompleteCountOf,
@@ -78,7 +79,7 @@ async function make(
   const release = clusterSession(cluster).hold();
   try {
     // Opening a session reveals whether the cluster was replaced.
-    await withReconnectRetry(cluster, cancelled, (client) => client.exists('/'));
+    await withReconnectRetry(cluster, cancelled, roundTrip);
     await lineage.wasReplacedSince(0);
     const at = clock.now();
     return await withTree(cluster, cancelled, async (tree) => {

@@ -2,6 +2,7 @@ import 'server-only';
 import { jobKindOf, ruleKindOf, type JobKind } from '@/lib/api/job-kinds';
 import type { JobState } from '@/lib/api/jobs';
 import { isConnectionFault } from '@/lib/client/faults';
+import { roundTrip } from '@/lib/client/presence';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isDescendant } from '@/lib/protocol/path';
 import { readParts } from '@/lib/services/core/journal/image';
@@ -145,7 +146,7 @@ export class JobRun {
       if (this.mayBeBehind || items[0]!.op !== 'create') await client.sync(items[0]!.path);
       this.mayBeBehind = false;
       // A new session may connect to a replaced cluster, so wait for a reply before checking that.
-      await client.exists('/');
+      await roundTrip(client);
       await lineageOf(cluster.id).requireSameSince(job.at, 'The plan');
       const hasTemporaryAcl = items.some(({ args }) => args.temporaryAcl !== undefined);
       const restorer = hasTemporaryAcl ? await restorerIn(cluster, client) : undefined;

@@ -1,9 +1,11 @@
 import 'server-only';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { Stat } from '@/lib/protocol/data';
+import { isKeeperError } from '@/lib/protocol/errors';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { Db } from '@/lib/store/sqlite/driver';
+import { shownStat } from './shown-stat';
 
 /**
  * Landmarks are a few of a cluster's oldest top-level znodes, with their creation zxid and time. If different znodes
@@ -24,6 +26,23 @@ interface Landmark {
   readonly made: string;
 }
 
+/** A znode that the console may not read proves nothing, like a missing one. */
+async function visibleStat(client: ZooKeeperClient, path: string): Promise<Stat | null> {
+  const stat = await shownStat(client, path);
+  return stat === 'hidden' ? null : stat;
+}
+
+/** Returns null if the console may not list the root. */
+async function topLevelNames(client: ZooKeeperClient): Promise<string[] | null> {
+  try {
+    if (((await client.exists('/')).value?.numChildren ?? 0) > childrenMax) return [];
+    return (await client.getChildren('/')).value.children.filter((name) => name !== 'zookeeper');
+  } catch (error) {
+    if (isKeeperError(error, 'NOAUTH')) return null;
+    throw error;
+  }
+}
+
 export class Landmarks {
   constructor(
     private readonly db: Db,
@@ -35,21 +54,23 @@ export class Landmarks {
     const known = this.db
       .prepare('SELECT path, made FROM landmarks WHERE cluster = ?')
       .all(this.cluster) as Landmark[];
-    const now = await Promise.all(known.map(async ({ path }) => (await client.exists(path)).value));
+    const now = await Promise.all(known.map(({ path }) => visibleStat(client, path)));
     const isSame = known.some(({ made }, index) => {
       const stat = now[index] ?? null;
       return stat !== null && creationOf(stat) === made;
     });
     if (isSame) return false;
-    this.remember(await this.oldest(client));
+    const names = await topLevelNames(client);
+    // Below a closed root, only the known paths can be found.
+    this.remember(
+      await this.oldest(client, names?.map((name) => `/${name}`) ?? known.map(({ path }) => path)),
+    );
     return now.filter((stat) => stat !== null).length >= replacedMin;
   }
 
-  private async oldest(client: ZooKeeperClient): Promise<Landmark[]> {
-    if (((await client.exists('/')).value?.numChildren ?? 0) > childrenMax) return [];
-    const names = (await client.getChildren('/')).value.children.filter((name) => name !== 'zookeeper');
+  private async oldest(client: ZooKeeperClient, paths: readonly string[]): Promise<Landmark[]> {
     const found = await Promise.all(
-      names.map(async (name) => ({ path: `/${name}`, stat: (await client.exists(`/${name}`)).value })),
+      paths.map(async (path) => ({ path, stat: await visibleStat(client, path) })),
     );
     return found
       .flatMap(({ path, stat }) =>

@@ -3,6 +3,7 @@ import type { ZxidRegression } from '@/lib/api/overview';
 import { ApiError } from '@/lib/api/errors';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { roundTrip } from '@/lib/client/presence';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
@@ -129,8 +130,8 @@ export class Lineage {
   check(client: ZooKeeperClient, members: readonly Member[]): Promise<void> {
     this.checking = client
       .sync('/')
-      .then(() => Promise.all([originOf(client, members), client.exists('/')]))
-      .then(async ([origin, { zxid }]) => {
+      .then(() => Promise.all([originOf(client, members), roundTrip(client)]))
+      .then(async ([origin, zxid]) => {
         const lostIn = this.lossAt(origin);
         const isBehind = this.checkZxid(zxid, clock.now(), origin);
         const isReplaced = await this.landmarks.wereReplaced(client);

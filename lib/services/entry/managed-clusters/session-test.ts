@@ -84,6 +84,8 @@ async function loginOutcome(context: TestContext, client: ZooKeeperClient): Prom
     const path = chroot || '/';
     if (!hasLogin)
       return { status: 'warning', message: localize('connectionTest.login.rootNeedsLogin', { path }) };
+    // Credentials for one application often open only its subtree. A chroot names that subtree.
+    if (chroot === '') return { status: 'warning', message: localize('connectionTest.login.rootClosed') };
     return { status: 'failed', message: localize('connectionTest.login.rootDenied', { path }) };
   }
   if (credentials.some(({ scheme }) => scheme === 'digest'))

@@ -32,9 +32,10 @@ export async function findQuorumAddresses(cluster: ClusterSettings): Promise<Quo
     config: null,
     readable: false,
   }));
-  const roles = clusterProber(cluster)
-    .list()
-    .flatMap(({ reading }) => (reading?.up === true ? [reading.role] : []));
+  const prober = clusterProber(cluster);
+  // 3.4 has no configuration znode, so only the roles tell what it is.
+  if (!readable && prober.list().some(({ reading }) => reading === null)) await prober.refresh(configWaitMs);
+  const roles = prober.list().flatMap(({ reading }) => (reading?.up === true ? [reading.role] : []));
   if (roles.length > 0 && roles.every((role) => role === 'standalone')) return none('standalone');
   if (config === null) {
     // A recovery leaves the znode empty for a while, and a member that elects is no standalone server either.

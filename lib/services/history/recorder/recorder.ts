@@ -2,6 +2,7 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { RecorderFailure, RecorderRequest, RecorderView } from '@/lib/api/recorder';
 import { memberName, type Member } from '@/lib/base/connection-string';
+import { roundTrip } from '@/lib/client/presence';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { forEachCluster, onClusterChange } from '@/lib/config/live-settings';
@@ -9,7 +10,6 @@ import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { resetBudget } from '@/lib/data/history/budget-file';
 import type { RecorderSettings, RecorderStatus } from '@/lib/data/history/recorder-messages';
-import { currentPermissions } from '@/lib/services/core/access/decide';
 import { clusterDialer, hasTunnel } from '@/lib/services/core/clusters/dialer';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { recordedHistoryOf, recorderFolder } from '@/lib/services/core/journal/recorded-history';
@@ -19,15 +19,16 @@ import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { copyProviders } from '@/lib/services/core/trees/source';
 import { AuditLogs } from './audit-logs';
+import { costOf } from './cost';
+import { LeaderSearch } from './leader-search';
 import { feedChanges, feedOf } from './live-feed';
 import { observerId } from './observer-id';
 import { RecorderProcess } from './process';
 import { retentionOf } from './retention';
 import { noteSessions } from './session-clients';
-import { snapshotHistoryState } from './snapshot-history';
 import { choose, chosenSubtrees, isWanted } from './wanted';
 import { WatchRecorder, type HistoryScope } from './watch-recorder';
-import { speakTls, findQuorumAddresses } from './quorum-addresses';
+import { speakTls, findQuorumAddresses, type QuorumAddresses } from './quorum-addresses';
 
 /**
  * Manages the recorder of a cluster. The recorder gets all quorum addresses. Only the leader listens on its address, so
@@ -39,6 +40,9 @@ const checkEveryMs = 10_000;
 const checkSoonMs = 1_000;
 /** How often members are read during a long sync. */
 const writesEveryMs = 2_000;
+/** How old the members' roles may be in a search for the leader, and while a watch records. */
+const readingsMs = 2_000;
+const idleReadingsMs = 30_000;
 /** A restart costs the leader nothing: the process connects only when its budget allows it. */
 const restartMs = 5_000;
 /** How long to try a closed port before falling back to a watch, and when to try it again. */
@@ -72,7 +76,11 @@ export class ClusterRecorder {
   private ownId: number | null = null;
   private readonly listeners = new Set<(status: RecorderStatus) => void>();
 
-  constructor(private readonly cluster: ClusterSettings) {}
+  readonly search: LeaderSearch;
+
+  constructor(private readonly cluster: ClusterSettings) {
+    this.search = new LeaderSearch(cluster);
+  }
 
   /** Calls the listener when the recorder has new changes or a new state. Returns a function that unsubscribes. */
   onStatus(listener: (status: RecorderStatus) => void): () => void {
@@ -123,9 +131,10 @@ export class ClusterRecorder {
 
   /** Runs periodically, because a reconfiguration can change the quorum addresses. */
   private async checkSource(): Promise<void> {
-    const quorum = await findQuorumAddresses(this.cluster);
+    const quorum = await this.quorumAddresses();
     await this.ending;
     if (!this.isOn) return;
+    if (this.closedSince !== null) this.scheduleCheck(checkSoonMs);
     // While no member answers, keep the last known addresses.
     if (quorum === null) return this.scheduleCheck(checkSoonMs);
     // Keep them also if the members no longer name any.
@@ -136,6 +145,28 @@ export class ClusterRecorder {
   }
 
   // --- a leader ---------------------------------------------------------------------------------------------------
+
+  /** Searches the listed hosts if the members name no addresses, or only closed ones. */
+  private async quorumAddresses(): Promise<QuorumAddresses | null> {
+    const { cluster, search } = this;
+    const named = await findQuorumAddresses(cluster);
+    if (named === null || cluster.history.quorum.length > 0) return named;
+    if (named.fault !== null && named.fault !== 'unnamed') return named;
+    if (this.process !== null && this.isInSync)
+      return search.found === null ? named : { addresses: [search.found], fault: null };
+    const hasFailed = this.closedSince !== null || performance.now() < this.watchUntil;
+    if (named.fault === null && !hasFailed && !search.hasSucceeded) return named;
+    const found = await search.find(named.addresses, this.watcher === null ? readingsMs : idleReadingsMs);
+    if (found === 'unknown') return named.fault === null && !search.hasSucceeded ? named : null;
+    if (found === null) return named;
+    if (memberName(found) !== this.addresses.map(memberName).join()) this.reopen();
+    return { addresses: [found], fault: null };
+  }
+
+  private reopen(): void {
+    this.closedSince = null;
+    this.watchUntil = -Infinity;
+  }
 
   private follow(addresses: readonly Member[]): void {
     if (this.watcher !== null) {
@@ -230,7 +261,7 @@ export class ClusterRecorder {
     this.explained = reason;
     const { cluster } = this;
     // Without a leader there is nothing to explain.
-    const serves = asPurpose(cluster.id, 'probe', () => clusterSession(cluster).use().exists('/'));
+    const serves = asPurpose(cluster.id, 'probe', () => roundTrip(clusterSession(cluster).use()));
     const isServing = await serves.then(
       () => true,
       () => false,
@@ -244,7 +275,7 @@ export class ClusterRecorder {
     this.fault = { fault: wantsTls ? 'tls' : isClosed ? 'closed' : 'refused', reason };
     if (this.fault.fault !== 'closed') return;
     this.closedSince ??= performance.now();
-    this.scheduleCheck(closedMs);
+    this.scheduleCheck(0);
   }
 
   /** No address answers during an election either, but not for this long. */
@@ -286,7 +317,9 @@ export class ClusterRecorder {
       status: (status) => this.handleStatus(status),
       failed: (fault, reason) => {
         this.endSources();
-        this.fault = { fault, reason };
+        // Members without recursive watches can still be followed, so that is what the user must fix.
+        const isFixable = this.fault?.fault === 'unnamed' || this.fault?.fault === 'closed';
+        if (fault !== 'noWatches' || !isFixable) this.fault = { fault, reason };
         this.scheduleCheck(closedRetryMs);
       },
     });
@@ -308,8 +341,9 @@ export class ClusterRecorder {
     this.isOn = false;
     this.loop?.stop();
     this.auditLogs?.stop();
-    this.fault = this.explained = this.closedSince = null;
-    this.watchUntil = -Infinity;
+    this.fault = this.explained = null;
+    this.reopen();
+    this.search.forget();
     this.endSources();
     await this.ending;
   }
@@ -347,48 +381,11 @@ export class ClusterRecorder {
   }
 }
 
-/** Returns the size of the tree, which the leader sends first. Members report it in their metrics. */
-function costOf(cluster: ClusterSettings): RecorderView['cost'] {
-  const readings = clusterProber(cluster)
-    .list()
-    .flatMap(({ reading }) => reading ?? []);
-  const most = (figures: readonly (number | null)[]): number | null =>
-    figures.reduce((max, figure) => (figure === null ? max : Math.max(max ?? 0, figure)), null);
-  return {
-    znodes: most(readings.map(({ znodes }) => znodes)),
-    bytes: most(readings.map(({ dataBytes }) => dataBytes)),
-  };
-}
-
 export const clusterRecorder = perCluster(
   'recorders',
   (cluster: ClusterSettings) => new ClusterRecorder(cluster),
   (recorder) => recorder.stop(),
 );
-
-/** For a user who sees only part of the tree: the numbers would reveal something about the rest. */
-function withoutFigures(view: RecorderView): RecorderView {
-  const cost = { znodes: null, bytes: null };
-  const kept = view.kept && { ...view.kept, changes: 0, bytes: 0 };
-  return { ...view, reason: null, addresses: [], subtrees: [], cost, kept };
-}
-
-export async function visibleRecorder(cluster: ClusterSettings): Promise<RecorderView> {
-  const view = await recorderView(cluster);
-  return currentPermissions(cluster.id).hasAll('read') ? view : withoutFigures(view);
-}
-
-/** For a recorder that is off, also shows where it would connect. */
-async function recorderView(cluster: ClusterSettings): Promise<RecorderView> {
-  const view = clusterRecorder(cluster).view();
-  const state = snapshotHistoryState(cluster);
-  if (state !== null) return { ...view, state };
-  if (view.state !== 'off') return view;
-  const quorum = await findQuorumAddresses(cluster);
-  if (quorum === null) return view;
-  const source = quorum.fault === null ? 'leader' : 'watch';
-  return { ...view, source, fault: quorum.fault, addresses: quorum.addresses.map(memberName) };
-}
 
 export async function setRecorder(
   cluster: ClusterSettings,

@@ -6,6 +6,7 @@ import { dayMs } from '@/lib/base/duration';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { WatchEvent } from '@/lib/client/session-client';
+import { roundTrip } from '@/lib/client/presence';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
@@ -28,6 +29,7 @@ import { KnownTree } from './known-tree';
 import { ReportedZnodes } from './reported';
 import { changesBetween, soleChangeTime, type ZnodeObservation } from './seen-changes';
 import { withAuthorSessions } from './authors';
+import { deniedRoot } from './denied-root';
 import { everywhere, UnreadableZnodes } from './unreadable';
 
 /**
@@ -145,6 +147,8 @@ export class WatchRecorder {
     const { roots } = this;
     try {
       for (const root of roots) await client.addWatch(root, 'persistentRecursive');
+      const denied = await deniedRoot(client, roots);
+      if (denied !== null && !this.isStopped) return this.parts.failed('denied', denied);
       await this.compare(client, roots, () => this.isStopped || round !== this.round);
       if (this.isStopped || round !== this.round) return;
       this.setPhase('level');
@@ -315,7 +319,7 @@ export class WatchRecorder {
     if (this.phase !== 'level' || seen <= this.newestZxid) return;
     const client = this.session.use();
     const { round } = this;
-    if (client.lastZxid < seen) await client.exists('/').catch(() => undefined);
+    if (client.lastZxid < seen) await roundTrip(client).catch(() => undefined);
     const { lastZxid } = client;
     if (round === this.round && this.waiting.size === 0 && this.reading === null) this.noteZxid(lastZxid);
   }

@@ -1,6 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { recorderRequest, recorderView } from '@/lib/api/recorder';
-import { visibleRecorder, setRecorder } from '@/lib/services/history/recorder/recorder';
+import { setRecorder } from '@/lib/services/history/recorder/recorder';
+import { visibleRecorder } from '@/lib/services/history/recorder/visible-recorder';
 
 export const GET = clusterGet(
   { permission: 'read', where: 'somewhere', reply: recorderView },

@@ -2,6 +2,7 @@ import 'server-only';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import { jutemaxbufferDefault } from '@/lib/client/session-client';
+import { roundTrip } from '@/lib/client/presence';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { ReadWindow } from '@/lib/data/subtree/read-window';
 import type { ErrorName } from '@/lib/protocol/errors';
@@ -99,7 +100,7 @@ export class CleanupWriter {
     return withReconnectRetry(cluster, givesUp, async (client) => {
       await client.sync(context.job.path);
       // A new session may connect to a replaced cluster, so wait for a reply before checking that.
-      await client.exists('/');
+      await roundTrip(client);
       await lineageOf(cluster.id).requireSameSince(context.job.at, 'The plan');
       return work(client);
     });

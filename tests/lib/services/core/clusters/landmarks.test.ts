@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
-import { openAcl } from '@/lib/protocol/data';
+import { openAcl, permissions } from '@/lib/protocol/data';
 import { Landmarks } from '@/lib/services/core/clusters/landmarks';
 import { openDatabase } from '@/lib/services/core/databases/database';
 import { openStage } from '../../../../support/recipe-stage';
@@ -31,4 +31,22 @@ test('detects a different ensemble by its znodes, even if its zxids are higher',
     await make(b, path);
   }
   expect(await landmarks().wereReplaced(b)).toBe(false);
+});
+
+test('a closed znode or a closed root does not hide a different ensemble', async () => {
+  const [{ client: a }, { client: b }] = await Promise.all([
+    openStage().then((stage) => stage.client()),
+    openStage().then((stage) => stage.client()),
+  ]);
+  const closed = [{ ...openAcl[0]!, perms: permissions.CREATE }];
+  const landmarks = new Landmarks(openDatabase(':memory:', journalMigrations), 'c');
+  await a.create('/closed', null, closed, 'persistent');
+  await b.setACL('/', closed, -1);
+  await make(b, '/first');
+  await make(b, '/second');
+  for (const client of [a, b]) for (const path of ['/brokers', '/config']) await make(client, path);
+  expect(await landmarks.wereReplaced(a)).toBe(false);
+  expect(await landmarks.wereReplaced(b)).toBe(true);
+  expect(await landmarks.wereReplaced(b)).toBe(false);
+  expect(await landmarks.wereReplaced(a)).toBe(true);
 });

@@ -5,7 +5,7 @@ import ssh2 from 'ssh2';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { ConnectionTestResponse } from '@/lib/api/managed-clusters';
 import { memberName } from '@/lib/base/connection-string';
-import { permissions } from '@/lib/protocol/data';
+import { openAcl, permissions } from '@/lib/protocol/data';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { mismatchesOf } from '@/lib/services/entry/managed-clusters/mismatches';
@@ -90,6 +90,19 @@ test('each member is tested step by step, with the line of zoo.cfg that would fi
   expect(good!.steps[5]!.fix).toMatch(/^4lw\.commands\.whitelist=.*conf/);
   expect(closed!.steps[1]!.fix).toBe(`clientPort=${closedPort}`);
   expect(result).toMatchObject({ ok: false, otherMembers: [], suggestedConnect: null });
+});
+
+test('a closed root is only a warning, because the credentials may be meant for a subtree', async () => {
+  await startConsole();
+  const client = connectTo(server.port);
+  await client.setACL('/', [{ ...openAcl[0]!, perms: permissions.ADMIN }], -1);
+  onTestFinished(async () => {
+    await client.setACL('/', openAcl, -1);
+    await client.close();
+  });
+  expect(await finding({ connect, auth: [{ scheme: 'digest', secret: 'app:right' }] })).toMatch(
+    /^login warning: .*no access to \/\. If they are meant for a subtree/,
+  );
 });
 
 test('the login step reports only what the ACLs can verify', async () => {
