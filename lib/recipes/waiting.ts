@@ -1,5 +1,6 @@
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault, isPassing } from '@/lib/client/faults';
+import { isPresent } from '@/lib/client/presence';
 import { openAcl, type Acl, type Stat } from '@/lib/protocol/data';
 import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';
@@ -31,6 +32,15 @@ export async function getIfThere(
   }
 }
 
+async function existsWhenPossible(
+  client: ZooKeeperClient,
+  path: string,
+  options: WaitOptions,
+): Promise<boolean> {
+  const read = async () => ({ exists: await isPresent(client, path) });
+  return (await readWhenPossible(client, read, options)).exists;
+}
+
 /** Creates a znode and its ancestors without data, if they do not exist. */
 export async function ensurePath(
   client: ZooKeeperClient,
@@ -47,9 +57,11 @@ export async function ensurePath(
       if (isKeeperError(error, 'NODEEXISTS')) return;
       // The outcome is unknown. Wait for a connection, then retry.
       if (isConnectionFault(error, 'outcomeUnknown') || isPassing(error)) {
-        await readWhenPossible(client, () => client.exists(path), options);
+        await existsWhenPossible(client, path, options);
         continue;
       }
+      // Members check the permission to create before they check whether the znode exists.
+      if (isKeeperError(error, 'NOAUTH') && (await existsWhenPossible(client, path, options))) return;
       if (!isKeeperError(error, 'NONODE')) throw error;
       await ensurePath(client, parentPath(path), options);
     }
@@ -59,8 +71,7 @@ export async function ensurePath(
 /** The chroot is never created automatically. That is the operator's decision. */
 async function requireChroot(client: ZooKeeperClient, options: WaitOptions): Promise<void> {
   const { chroot } = client;
-  if (chroot === '' || (await readWhenPossible(client, () => client.exists('/'), options)).value !== null)
-    return;
+  if (chroot === '' || (await existsWhenPossible(client, '/', options))) return;
   const reason = 'this is the chroot of the connection; create it first';
   throw new KeeperError('NONODE', { path: chroot, reason });
 }
@@ -78,7 +89,7 @@ export async function ensureGone(
     } catch (error) {
       if (isKeeperError(error, 'NONODE')) return;
       if (!isConnectionFault(error, 'outcomeUnknown') && !isPassing(error)) throw error;
-      await readWhenPossible(client, () => client.exists(path), options);
+      await existsWhenPossible(client, path, options);
     }
   }
 }

@@ -201,12 +201,10 @@ test('below a closed root, an opened path gets its rows, and the field searches 
   await shows(page, '/missing');
   await findField(page).fill('needle');
   await status(page, '1 match. Only /corp/app was searched');
-  await page.screenshot({ path: '/tmp/shots/roots/find.png' });
   await page.keyboard.press('Enter');
   await shows(page, '/corp/app/deep/needle');
   await page.keyboard.press('Escape');
   await status(page, '5 ');
   expect(await treeRow(page, 'missing').count()).toBe(0);
-  await page.screenshot({ path: '/tmp/shots/roots/tree.png' });
   expect(await axeFaults(page)).toEqual([]);
 });
