@@ -39,6 +39,7 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'core/trees/copy-access',
     'history/changes/own-rows',
     'history/changes/undo-counters',
+    'history/recorder/denied-root',
     'bulk/jobs/jobs',
     'core/redaction/recorded-acls',
     'entry/managed-clusters/session-test',

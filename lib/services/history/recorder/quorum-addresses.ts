@@ -33,7 +33,7 @@ export async function findQuorumAddresses(cluster: ClusterSettings): Promise<Quo
     readable: false,
   }));
   const prober = clusterProber(cluster);
-  // 3.4 has no configuration znode, so only the roles tell what it is.
+  // 3.4 has no configuration znode, so only the roles show whether it is an ensemble.
   if (!readable && prober.list().some(({ reading }) => reading === null)) await prober.refresh(configWaitMs);
   const roles = prober.list().flatMap(({ reading }) => (reading?.up === true ? [reading.role] : []));
   if (roles.length > 0 && roles.every((role) => role === 'standalone')) return none('standalone');
