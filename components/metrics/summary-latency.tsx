@@ -5,7 +5,6 @@ import { lacksWriteProbe, WriteProbeAdvice } from '@/components/account/write-pr
 import {
   latencySlots,
   shownLatency,
-  slowestLatency,
   type LatencyKind,
   type LatencyPoint,
 } from '@/components/ui/current-latency';
@@ -13,6 +12,7 @@ import { unmeasuredReason, useLatencyTexts } from '@/components/ui/latency-value
 import { Link } from '@/components/ui/link';
 import { Popover } from '@/components/ui/popover';
 import type { MetricsResponse } from '@/lib/api/metrics';
+import { slowestLatency } from '@/lib/base/slowest-latency';
 import { useCluster } from '@/lib/queries/clusters';
 import { pointIndex } from './chart-data';
 import { latencyColors, slowestPoints, type MemberState } from './summary-data';

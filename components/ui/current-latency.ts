@@ -21,12 +21,6 @@ export function shownLatency(latency: CurrentLatency | undefined, slot: LatencyS
   return { kind, figure: latency?.[kind] ?? null };
 }
 
-export function slowestLatency(all: readonly (CurrentLatency | undefined)[]): CurrentLatency {
-  const slowest = (kind: LatencyKind) =>
-    all.flatMap((latency) => latency?.[kind] ?? []).sort((left, right) => right.ms - left.ms)[0] ?? null;
-  return { read: slowest('read'), write: slowest('write'), sync: slowest('sync') };
-}
-
 type Series = MetricsResponse['members'][number]['series'];
 
 const seriesOfKind = {

@@ -1,12 +1,13 @@
 import 'server-only';
 import type { CurrentLatency, MemberLatency } from '@/lib/api/latency';
+import { slowestLatency } from '@/lib/base/slowest-latency';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { ensembleHistoryOf } from './prober';
 import { probeSessionOf } from '../latency/cluster-probe';
-import { latencyOf, slowestOf } from './latency-figures';
+import { latencyOf } from './latency-figures';
 import { memberProbes } from '../latency/own-probes';
 
 /** Returns a member's current latency from what has been read. `member` is its `host:port`. */
@@ -26,7 +27,7 @@ export function currentLatencyOf(cluster: ClusterSettings, member: string): Memb
 
 /** Returns the figures of the slowest member, for each kind of request. */
 export function clusterLatencyOf(cluster: ClusterSettings): CurrentLatency {
-  return slowestOf([...memberProbes(cluster).keys()].map((member) => currentLatencyOf(cluster, member)));
+  return slowestLatency([...memberProbes(cluster).keys()].map((member) => currentLatencyOf(cluster, member)));
 }
 
 export const openProbeSessions = (cluster: ClusterSettings): number =>

@@ -63,13 +63,3 @@ export function latencyOf(
   };
   return { read: best('read', 'read'), write: best('write', 'update'), sync: probed('sync') };
 }
-
-export function slowestOf(members: readonly CurrentLatency[]): CurrentLatency {
-  const slowest = (kind: ProbeKind): LatencyFigure | null =>
-    members.reduce<LatencyFigure | null>(
-      (most, { [kind]: figure }) =>
-        figure !== null && (most === null || figure.ms > most.ms) ? figure : most,
-      null,
-    );
-  return { read: slowest('read'), write: slowest('write'), sync: slowest('sync') };
-}

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { OwnTraffic } from '@/lib/services/core/clusters/own-traffic';
-import { latencyOf, slowestOf } from '@/lib/services/core/probes/latency-figures';
+import { latencyOf } from '@/lib/services/core/probes/latency-figures';
 import { withMeasurement, type Measurement } from '@/lib/services/core/latency/measurements';
 import { memberMs, RequestTimer, RoundTrip } from '@/lib/services/core/latency/timing';
 import { DiscountedCounter, OwnShare } from '@/lib/services/core/probes/own-share';
@@ -188,8 +188,6 @@ test('the probe is used if the member counted no request, and old figures are dr
   expect(write([...busy, reading(11_000, { role: 'looking' })], measured(10_100, 7))).toBeNull();
   const restarted = [...busy, reading(11_000, { updateCount: 1, updateSumMs: 900 })];
   expect(write(restarted, undefined)).toBeNull();
-  const figures = [3, 9].map((ms) => ({ read: null, sync: null, write: write(idle, measured(10_100, ms)) }));
-  expect(slowestOf(figures)).toEqual(figures[1]);
 });
 
 test('each result of the probe goes into one sample, and few results are kept', () => {
