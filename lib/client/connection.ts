@@ -60,10 +60,7 @@ export class Connection extends PackageConnection {
   /** The client closed the connection. */
   private isDropped = false;
   private readonly pulse = new Pulse(
-    (frame) => {
-      this.noteSent(1);
-      this.socket?.write(frame);
-    },
+    (frame) => this.send(frame),
     (silentMs) => this.drop(`${this.member} was silent for ${silentMs} ms`),
   );
   /** Functions that cancel the pending timers. */
@@ -210,10 +207,7 @@ export class Connection extends PackageConnection {
         watchFrames: (zxid) => settings.watchFrames(member, zxid),
         onKind: (kind) => capabilities.identify(member, kind),
       },
-      (frame) => {
-        if (!handshake.isFirst) this.noteSent(1);
-        this.socket?.write(frame);
-      },
+      (frame) => (handshake.isFirst ? this.socket?.write(frame) : this.send(frame)),
       (end) => this.onHandshakeEnd(end),
     );
     return new Incoming(

@@ -72,6 +72,12 @@ export abstract class PackageConnection extends ConnectionManager {
     socket?.uncork();
   }
 
+  /** Sends a frame ahead of the queue. */
+  protected send(frame: Buffer): void {
+    this.noteSent(1);
+    this.socket?.write(frame);
+  }
+
   protected resume(): void {
     if (this.trials.canResume) this.onPacketQueueReadable();
   }
