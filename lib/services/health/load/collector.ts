@@ -8,6 +8,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { isFrozen } from '@/lib/config/snapshot';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { flushWrites, writeLater } from '@/lib/services/core/databases/write-batch';
+import { isLargeFleet } from '@/lib/services/core/meter/large-fleet';
 import { every } from '@/lib/services/core/periodic/every';
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import { clusterProber } from '@/lib/services/core/probes/prober';
@@ -23,12 +24,15 @@ import type { LoadPeriod } from './periods';
 
 const busyEveryMs = 10_000;
 const restEveryMs = { least: 30_000, perMember: 10_000 };
+/** With hundreds of clusters, readings at rest would be a large part of the console's work. */
+const largeFleetFactor = 4;
 /** Probes are not evenly spaced, and one that comes a little early must count. */
 const earlyShare = 0.2;
 
 function waitsOf({ members }: ClusterSettings): Waits {
   const everyMs = Math.min(busyEveryMs, consoleHost().settings.sampleEveryMs);
-  const restMs = Math.max(restEveryMs.least, members.length * restEveryMs.perMember);
+  const factor = isLargeFleet() ? largeFleetFactor : 1;
+  const restMs = Math.max(restEveryMs.least, members.length * restEveryMs.perMember) * factor;
   return { busyMs: everyMs * (1 - earlyShare), restMs: restMs - everyMs * earlyShare };
 }
 

@@ -55,9 +55,9 @@ export class RequestLevel {
       this.last.set(count.member, { ...count, perSecond: rate });
     }
     if (!step.isKnown) return step;
-    const level = this.level ?? 0;
+    const level = this.level ?? perSecond;
     step.isBusy = perSecond > level * spike.factor + spike.perSecond;
-    const weight = this.level === null ? 1 : Math.min(1, Math.abs(at - this.at) / levelOverMs);
+    const weight = Math.min(1, Math.abs(at - this.at) / levelOverMs);
     [this.level, this.at] = [level + (perSecond - level) * weight, at];
     return step;
   }
