@@ -35,6 +35,8 @@ export class ClientPeriods {
   private counts = new Map<string, ConnectionCounts>();
   private gaps: readonly MemberGap[] = [];
   private refusedAt = -Infinity;
+  /** Requests that the last lists had, but that the total of a member with a late probe did not have yet. */
+  private ahead = 0;
 
   constructor(
     private readonly cluster: ClusterSettings,
@@ -63,7 +65,12 @@ export class ClientPeriods {
     const { from, isBusy, own, calm } = open;
     const named = sumOf(entries, ({ count }) => count);
     const knownMs = open.isKnown || named > 0 ? step.at - from : 0;
-    const figures = { knownMs, total: Math.max(named, open.requests), named, own };
+    const counted = open.requests - this.ahead;
+    const isLate = rows.some(
+      ({ reading }) => reading?.up === true && step.at - reading.at > waits.busyMs / 2,
+    );
+    this.ahead = isLate ? Math.max(0, named - counted) : 0;
+    const figures = { knownMs, total: Math.max(named, counted), named, own };
     return [{ from, to: step.at, isBusy, ...figures, entries: entries.slice(0, entriesMax), gaps, calm }];
   }
 
