@@ -1,18 +1,16 @@
-import { Agent, createServer, get } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import path from 'node:path';
+import { Agent, get } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { startChild } from '../support/child';
 import { startConsole, type RunningConsole } from '../support/console';
-import { root, startMember } from '../support/member';
+import { startMember } from '../support/member';
 import type { Line } from './console-line';
+import { configOf, startAlertSink, startOnlyAsking } from './fleet-parts';
 import { percentile } from './median';
 import { cpuMs, peakResidentMb, writtenBytes } from './proc';
 import { recordReplies, startStandIns, type StandIns } from './stand-ins';
 
 /**
- * Measures a console with 500 clusters and an alert target: at rest, beside a program that only sends the same probes,
- * and then with many open fleet pages.
+ * Measures a console with 500 clusters and an alert target: at rest, beside a console without the latency probe and a
+ * program that only sends the same four-letter words, and then with many open fleet pages.
  */
 
 const clusters = 500;
@@ -23,35 +21,83 @@ const settleMs = 60_000;
 /** Whole minutes, because samples are rolled up once a minute. */
 const restMs = 60_000;
 const tabsMs = 30_000;
-const limits = { cpuFactor: 2, mib: 600, sampleBytes: 1_000, p95Ms: 100 };
+const limits = {
+  cpuFactor: 2,
+  probeFactor: 4 / 3,
+  probeRequests: 3,
+  mib: 600,
+  sampleBytes: 1_000,
+  p95Ms: 100,
+};
+const label = `${clusters} clusters of ${members} members at rest`;
 
-function configOf({ ensembles }: StandIns, alertsTo: string): string {
-  const lines = ensembles.map((ports, index) => {
-    const connect = ports.map((port) => `127.0.0.1:${port}`).join(',');
-    return `  - { id: c${index}, connect: '${connect}', adminServer: false, metricsProvider: false }`;
-  });
-  return `alerts:\n  - { type: webhook, url: '${alertsTo}' }\nclusters:\n${lines.join('\n')}\n`;
+/** A console with its own stand-ins. */
+interface Fleet {
+  readonly running: RunningConsole;
+  readonly standIns: StandIns;
 }
 
-async function atRest(pid: number, peerPid: number, standIns: StandIns): Promise<Line[]> {
-  const read = () => [cpuMs(pid), cpuMs(peerPid), writtenBytes(pid), standIns.probes()];
-  const before = read();
+/** Starts to measure. The result returns the CPU time, the written bytes and the stand-ins' traffic since then. */
+function meterOf({ running, standIns }: Fleet) {
+  const { pid } = running.child;
+  const before = { cpu: cpuMs(pid), written: writtenBytes(pid), ...standIns.traffic() };
+  return () => {
+    const { samples, connects, replies } = standIns.traffic();
+    return {
+      cpu: cpuMs(pid) - before.cpu,
+      written: writtenBytes(pid) - before.written,
+      samples: samples - before.samples,
+      connects: connects - before.connects,
+      replies: replies - before.replies,
+    };
+  };
+}
+
+const percent = (ms: number) => `${((100 * ms) / restMs).toFixed(1)} %`;
+
+function cpuLine(other: string, cpu: number, otherCpu: number, factor: number): Line {
+  return {
+    what: `${label}: CPU, and that ${other}`,
+    value: `${percent(cpu)} and ${percent(otherCpu)} of a core: ${(cpu / otherCpu).toFixed(2)} times`,
+    limit: `${Number(factor.toFixed(2))} times`,
+    good: cpu <= factor * otherCpu,
+  };
+}
+
+/** `others` are the consoles to compare with, by the words that describe them. */
+async function atRest(own: Fleet, others: ReadonlyMap<string, Fleet>, peerPid: number): Promise<Line[]> {
+  const meter = meterOf(own);
+  const otherMeters = [...others].map(([name, fleet]) => [name, meterOf(fleet)] as const);
+  const peerBefore = cpuMs(peerPid);
   await sleep(restMs);
-  const [cpu = 0, peerCpu = 0, bytes = 0, samples = 0] = read().map((value, index) => value - before[index]!);
-  const percent = (ms: number) => `${((100 * ms) / restMs).toFixed(1)} %`;
-  const label = `${clusters} clusters of ${members} members at rest`;
+  const { cpu, written, samples, connects, replies } = meter();
+  const sessions = own.standIns.membersWithSession();
+  // Without them, the figures would leave out the cost of the latency probe.
+  if (sessions !== clusters * members || replies < samples)
+    throw new Error(
+      `${sessions} members have a probe session, with ${replies} replies in ${samples} samples.`,
+    );
+  const mib = peakResidentMb(own.running.child.pid);
   return [
+    ...otherMeters.map(([name, other]) => cpuLine(name, cpu, other().cpu, limits.probeFactor)),
+    cpuLine('of only sending the four-letter words', cpu, cpuMs(peerPid) - peerBefore, limits.cpuFactor),
     {
-      what: `${label}: CPU, and that of only sending the probes`,
-      value: `${percent(cpu)} and ${percent(peerCpu)} of a core: ${(cpu / peerCpu).toFixed(2)} times`,
-      limit: `${limits.cpuFactor} times`,
-      good: cpu <= limits.cpuFactor * peerCpu,
+      what: `${label}: probe sessions, new connections among them, and requests per sample`,
+      value: `${sessions}, ${connects} and ${(replies / samples).toFixed(2)}`,
+      limit: `${clusters * members}, 0 and ${limits.probeRequests}`,
+      good: connects === 0 && replies / samples <= limits.probeRequests + 0.1,
     },
     {
       what: `${label}: bytes written per sample`,
-      value: `${(bytes / samples).toFixed(0)} (${samples} samples)`,
+      value: `${(written / samples).toFixed(0)} (${samples} samples)`,
       limit: String(limits.sampleBytes),
-      good: bytes / samples <= limits.sampleBytes,
+      good: written / samples <= limits.sampleBytes,
+    },
+    {
+      what: `${label}: peak memory`,
+      value: `${mib.toFixed(0)} MiB`,
+      limit: `${limits.mib} MiB`,
+      good: mib < limits.mib,
     },
   ];
 }
@@ -95,41 +141,35 @@ async function withTabs(running: RunningConsole): Promise<Line> {
   };
 }
 
-export async function benchFleet(): Promise<Line[]> {
+/** `baseline` is the folder of a built release without the latency probe. */
+export async function benchFleet(baseline?: string): Promise<Line[]> {
   const stops: (() => unknown)[] = [];
   try {
     const recording = await recordReplies(members);
     const member = await startMember('zoodeck');
     stops.push(() => member.stop());
-    const options = { recording, clusters, sessionPort: member.port };
-    const [own, peers] = await Promise.all([startStandIns(options), startStandIns(options)]);
-    const sink = createServer((request, response) => request.resume().on('end', () => response.end()));
-    await new Promise<void>((resolve) => sink.listen(0, '127.0.0.1', resolve));
-    stops.push(own.stop, peers.stop, () => sink.close());
-    const running = await startConsole({
-      config: configOf(own, `http://127.0.0.1:${(sink.address() as AddressInfo).port}/`),
-    });
-    const peer = startChild(process.execPath, [
-      path.join(root, 'tests/bench/only-asks.mjs'),
-      ...peers.ensembles.flat().map(String),
-    ]);
-    stops.push(
-      () => running.stop(),
-      () => peer.stop(),
-    );
-    await sleep(settleMs);
-    const lines = await atRest(running.child.pid, peer.pid, own);
-    const mib = peakResidentMb(running.child.pid);
-    const memory = {
-      what: `${clusters} clusters of ${members} members at rest: peak memory`,
-      value: `${mib.toFixed(0)} MiB`,
+    const sink = await startAlertSink();
+    stops.push(sink.stop);
+    const newStandIns = async () => {
+      const standIns = await startStandIns({ recording, clusters, sessionPort: member.port });
+      stops.push(standIns.stop);
+      return standIns;
     };
-    await peer.stop();
-    return [
-      ...lines,
-      { ...memory, limit: `${limits.mib} MiB`, good: mib < limits.mib },
-      await withTabs(running),
-    ];
+    const startFleet = async (settings: object, checkout?: string): Promise<Fleet> => {
+      const standIns = await newStandIns();
+      const running = await startConsole({ config: configOf(standIns, sink.url, settings), checkout });
+      stops.push(() => running.stop());
+      return { running, standIns };
+    };
+    const own = await startFleet({});
+    const others = new Map([['without the latency probe', await startFleet({ latencyProbe: false })]]);
+    if (baseline !== undefined) others.set('of the earlier release', await startFleet({}, baseline));
+    const peer = startOnlyAsking(await newStandIns());
+    stops.push(() => peer.stop());
+    await sleep(settleMs);
+    const lines = await atRest(own, others, peer.pid);
+    await Promise.all([peer.stop(), ...[...others.values()].map(({ running }) => running.stop())]);
+    return [...lines, await withTabs(own.running)];
   } finally {
     for (const stop of stops.reverse()) await stop();
   }

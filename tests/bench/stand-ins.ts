@@ -1,10 +1,11 @@
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
+import { FrameReader } from '@/lib/client/framing';
 import { startApacheEnsemble } from '../support/ensemble';
 import { fourLetter } from '../support/four-letter';
 
 /**
  * Imitates many ensembles in one process. Four-letter words get the replies of a real Apache ensemble, with counters
- * that keep growing. Sessions are forwarded to one real member.
+ * that keep growing. Sessions, such as those of the latency probe, are forwarded to one real member.
  */
 
 type Replies = ReadonlyMap<string, string>;
@@ -53,11 +54,24 @@ function aged(reply: string, seconds: number): string {
     .replace(/^Zxid: .*$/m, `Zxid: 0x${(2 ** 32 + 100 * seconds).toString(16)}`);
 }
 
+/** The totals since the start. */
+export interface Traffic {
+  words: number;
+  /** The `mntr` among the words: one per member and sample. */
+  samples: number;
+  /** The bytes of the replies to words. */
+  bytes: number;
+  connects: number;
+  /** The replies in sessions, without the first. */
+  replies: number;
+}
+
 export interface StandIns {
   /** The ports of each ensemble. */
   readonly ensembles: readonly (readonly number[])[];
-  /** The number of `mntr` replies so far. */
-  probes(): number;
+  traffic(): Traffic;
+  /** The number of members on which the real member has accepted a session that is still connected. */
+  membersWithSession(): number;
   stop(): void;
 }
 
@@ -71,10 +85,13 @@ export async function startStandIns(options: StandInOptions): Promise<StandIns> 
   const startedAt = Date.now();
   const sockets = new Set<Socket>();
   const cache = new Map<string, { readonly seconds: number; readonly bytes: Buffer }>();
-  let probes = 0;
+  const traffic: Traffic = { words: 0, samples: 0, bytes: 0, connects: 0, replies: 0 };
+  /** The member's port, by the connection of each session. */
+  const sessions = new Map<Socket, number | undefined>();
 
   function reply(member: number, word: string): Buffer {
-    if (word === 'mntr') probes += 1;
+    traffic.words += 1;
+    if (word === 'mntr') traffic.samples += 1;
     const seconds = ageSeconds + Math.floor((Date.now() - startedAt) / 1_000);
     const key = `${member} ${word}`;
     if (cache.get(key)?.seconds !== seconds) {
@@ -84,7 +101,9 @@ export async function startStandIns(options: StandInOptions): Promise<StandIns> 
         bytes: Buffer.from(aged(options.recording[member]!.get(word) ?? refusal, seconds)),
       });
     }
-    return cache.get(key)!.bytes;
+    const { bytes } = cache.get(key)!;
+    traffic.bytes += bytes.length;
+    return bytes;
   }
 
   function track(socket: Socket): Socket {
@@ -92,11 +111,25 @@ export async function startStandIns(options: StandInOptions): Promise<StandIns> 
     return socket.on('error', () => undefined).on('close', () => sockets.delete(socket));
   }
 
+  function countReplies(real: Socket, client: Socket): void {
+    const frames = new FrameReader(100_000_000, 0);
+    traffic.connects += 1;
+    real.on('data', (chunk) =>
+      frames.push(chunk, ({ bytes }) => {
+        if (sessions.has(client)) traffic.replies += 1;
+        // The timeout is 0 if the session has expired.
+        else if (!client.destroyed && bytes.readInt32BE(4) > 0) sessions.set(client, client.localPort);
+      }),
+    );
+    client.on('close', () => sessions.delete(client));
+  }
+
   function serve(member: number, socket: Socket): void {
     track(socket).once('data', (first: Buffer) => {
       const word = first.toString('latin1', 0, 4);
       if (/^[a-z]{4}$/.test(word)) return void socket.end(reply(member, word));
       const real = track(connect({ port: options.sessionPort, host: '127.0.0.1', noDelay: true }));
+      countReplies(real, socket);
       real.write(first);
       socket.setNoDelay(true).pipe(real).pipe(socket);
     });
@@ -110,7 +143,8 @@ export async function startStandIns(options: StandInOptions): Promise<StandIns> 
   );
   return {
     ensembles: servers.map((own) => own.map((server) => (server.address() as AddressInfo).port)),
-    probes: () => probes,
+    traffic: () => ({ ...traffic }),
+    membersWithSession: () => new Set(sessions.values()).size,
     stop() {
       for (const server of servers.flat()) server.close();
       for (const socket of sockets) socket.destroy();
