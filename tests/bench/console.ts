@@ -9,6 +9,7 @@ import { until } from '../support/wait';
 import { Writer } from '../support/writer';
 import { benchAnswers } from './console-answers';
 import { benchRestore } from './console-backups';
+import { benchCharts, type ChartRow } from './console-charts';
 import { benchChildren, blankFrames } from './console-children';
 import { benchFeed } from './console-feed';
 import { benchFleet } from './console-fleet';
@@ -41,6 +42,10 @@ export interface ConsoleBenchOptions {
   readonly browsers: number;
   /** Servers into which a backup is restored. */
   readonly kinds: readonly MemberKind[];
+  /** The installations of `charts`. */
+  readonly installations: readonly ChartRow[];
+  /** The folder of a built release that `fleet` also measures. */
+  readonly baseline?: string;
 }
 
 const cluster = 'bench';
@@ -235,6 +240,7 @@ export const consoleFigures = [
   'quiet',
   'fleet',
   'access',
+  'charts',
 ] as const;
 export type ConsoleFigure = (typeof consoleFigures)[number];
 
@@ -242,7 +248,7 @@ export type ConsoleFigure = (typeof consoleFigures)[number];
 export async function benchConsole(options: ConsoleBenchOptions): Promise<string> {
   const wants = (figure: ConsoleFigure) => options.figures.includes(figure);
   const lines: Line[] = [];
-  const own: readonly ConsoleFigure[] = ['harm', 'restore', 'rest', 'quiet', 'fleet', 'access'];
+  const own: readonly ConsoleFigure[] = ['harm', 'restore', 'rest', 'quiet', 'fleet', 'access', 'charts'];
   if (options.figures.some((figure) => !own.includes(figure))) lines.push(...(await benchOverOurs(options)));
   if (wants('harm')) {
     const { pairs, browsers } = options;
@@ -251,9 +257,11 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
   if (wants('restore')) lines.push(...(await benchRestore(options.nodes, options.kinds)));
   if (wants('rest')) lines.push(...(await benchRest()));
   if (wants('quiet')) lines.push(...(await benchQuiet()));
-  if (wants('fleet')) lines.push(...(await benchFleet()));
+  if (wants('fleet')) lines.push(...(await benchFleet(options.baseline)));
   if (wants('access')) lines.push(...(await (await import('./console-access')).benchAccess()));
-  return markdown(lines);
+  const tables = lines.length === 0 ? [] : [markdown(lines)];
+  if (wants('charts')) tables.push(await benchCharts(options.installations));
+  return tables.join('\n\n');
 }
 
 /** Runs all measurements that can share one Zoodeck server. */

@@ -4,6 +4,7 @@ import { memberKinds, type MemberKind } from '../support/member';
 import { benchBackups } from './backups';
 import { benchClients } from './clients';
 import { benchConsole, consoleFigures, type ConsoleFigure } from './console';
+import { chartRows, type ChartRow } from './console-charts';
 import { benchEnsembles } from './ensemble';
 import { benchFailover } from './failover';
 import { benchMemory } from './memory';
@@ -61,6 +62,12 @@ function figure(text: string, before: ConsoleFigure[] | undefined): ConsoleFigur
   return [...(before ?? []), found];
 }
 
+function installation(text: string, before: ChartRow[] | undefined): ChartRow[] {
+  const found = chartRows.find((name) => name === text);
+  if (found === undefined) throw new InvalidArgumentError(`Installations are ${chartRows.join(', ')}.`);
+  return [...(before ?? []), found];
+}
+
 function recorded(text: string, before: RecorderFigure[] | undefined): RecorderFigure[] {
   const found = recorderFigures.find((name) => name === text);
   if (found === undefined) throw new InvalidArgumentError(`Figures are ${recorderFigures.join(', ')}.`);
@@ -104,6 +111,15 @@ const command = new Command('bench')
     figure,
   )
   .option(
+    '--installation <name>',
+    `of the figure charts, again for more: ${chartRows.join(', ')} (default: all)`,
+    installation,
+  )
+  .option(
+    '--baseline <folder>',
+    'a built checkout of an earlier release, which the figure fleet also measures',
+  )
+  .option(
     '--recorded <name>',
     `figure of the recorder, again for more: ${recorderFigures.join(', ')} (default: all)`,
     recorded,
@@ -129,6 +145,8 @@ const options = command.opts<{
   gigabytes: number;
   load?: ServerLoad[];
   figure?: ConsoleFigure[];
+  installation?: ChartRow[];
+  baseline?: string;
   recorded?: RecorderFigure[];
   changes: number;
   history: number;
@@ -158,7 +176,12 @@ if (chosen.includes('resync')) await benchResync(results, { ...options, kinds })
 const toolsTable = chosen.includes('tools') ? await benchTools(options) : null;
 const backupsTable = chosen.includes('backups') ? await benchBackups(options) : null;
 const consoleTable = chosen.includes('console')
-  ? await benchConsole({ ...options, kinds, figures: options.figure ?? consoleFigures })
+  ? await benchConsole({
+      ...options,
+      kinds,
+      figures: options.figure ?? consoleFigures,
+      installations: options.installation ?? chartRows,
+    })
   : null;
 const recorderTable = chosen.includes('recorder')
   ? await benchRecorder({ ...options, kinds, figures: options.recorded ?? recorderFigures })
