@@ -20,6 +20,7 @@ const tabEveryMs = 5_000;
 const settleMs = 60_000;
 /** Whole minutes, because samples are rolled up once a minute. */
 const restMs = 60_000;
+const samplesDue = (clusters * members * restMs) / 10_000;
 const tabsMs = 30_000;
 const limits = {
   cpuFactor: 2,
@@ -79,6 +80,13 @@ async function atRest(own: Fleet, others: ReadonlyMap<string, Fleet>, peerPid: n
     );
   const mib = peakResidentMb(own.running.child.pid);
   return [
+    // On an overloaded machine, a console skips samples, and its CPU time says nothing.
+    {
+      what: `${label}: samples taken`,
+      value: String(samples),
+      limit: String(samplesDue),
+      good: samples >= 0.97 * samplesDue,
+    },
     ...otherMeters.map(([name, other]) => cpuLine(name, cpu, other().cpu, limits.probeFactor)),
     cpuLine('of only sending the four-letter words', cpu, cpuMs(peerPid) - peerBefore, limits.cpuFactor),
     {
@@ -89,7 +97,7 @@ async function atRest(own: Fleet, others: ReadonlyMap<string, Fleet>, peerPid: n
     },
     {
       what: `${label}: bytes written per sample`,
-      value: `${(written / samples).toFixed(0)} (${samples} samples)`,
+      value: (written / samples).toFixed(0),
       limit: String(limits.sampleBytes),
       good: written / samples <= limits.sampleBytes,
     },
