@@ -96,12 +96,14 @@ class ClusterProbe {
 
   /** Opening a session is a write, and so is the write probe. Nothing is timed beside them, or it would wait for them. */
   private async timeAll(targets: readonly Target[], turn: Turn): Promise<void> {
+    // The last member's write must begin well before the next sample.
+    const stepMs = Math.min(stepWaitMs, turn.everyMs / (2 * targets.length + 2));
     const opened = targets.map(async (target) => {
       target.holding.isOpening = true;
       target.connection = await target.holding.session.connected();
       target.holding.isOpening = false;
     });
-    await within(stepWaitMs, Promise.all(opened));
+    await within(stepMs, Promise.all(opened));
     const timed = targets.map(async (target, index) => {
       await opened[index];
       // A request that follows a slow one arrives just after a write to disk, so the sync goes first.
@@ -109,10 +111,10 @@ class ClusterProbe {
       await this.time('read', target, turn);
     });
     if (probeModeOf(this.cluster) !== 'writes') return void (await Promise.all(timed));
-    await within(stepWaitMs, Promise.all(timed));
+    await within(stepMs, Promise.all(timed));
     for (const [index, target] of targets.entries())
       await within(
-        stepWaitMs,
+        stepMs,
         timed[index]!.then(() => this.time('write', target, turn)),
       );
   }

@@ -101,6 +101,12 @@ function hasQuickWrites({ readings }: MemberTrail): boolean {
   return last !== undefined && last.value < slowMs;
 }
 
+/** How much the times of the last four-letter words vary. A distance adds the same time to each. */
+function jitterMs({ readings }: MemberTrail): number {
+  const times = readings.slice(-2 * intervalsMin).map(({ probeMs, lateMs = 0 }) => probeMs - lateMs);
+  return (median(times) ?? 0) - Math.min(...times);
+}
+
 function slowestProbe(facts: Facts): ProblemOf<Kind>[] {
   const [top] = facts.probes
     .flatMap((series) => {
@@ -108,7 +114,10 @@ function slowestProbe(facts: Facts): ProblemOf<Kind>[] {
       const trail = facts.trails.find(({ name }) => name === member)!;
       // Observers are far away by design.
       if (trail.readings.at(-1)?.role === 'observer' || hasQuickWrites(trail)) return [];
-      const found = slowProbesOf(series, isHostBusy(facts) ? busyProbeMs[kind] : slowMs);
+      const found = slowProbesOf(
+        series,
+        isHostBusy(facts) ? Math.max(busyProbeMs[kind], jitterMs(trail)) : slowMs,
+      );
       if (found === null) return [];
       const { since, value, count } = found;
       const values = { what: kind, count, ms: Math.round(value) };
@@ -146,8 +155,7 @@ export const slowness: ProblemDetector<Kind | LateAnswerKind> = (facts) => {
   );
   if (disks.length > 0 || isOneMember) return [...late, ...disks];
   const counted = slowestMember('slowWrites', 'update', facts);
-  // If a busy host delays even the four-letter words, the probe's times say little about the members.
-  const writes = counted.length > 0 || (late.length > 0 && isHostBusy(facts)) ? counted : slowestProbe(facts);
+  const writes = counted.length > 0 ? counted : slowestProbe(facts);
   return [
     ...late,
     ...writes.map((one) => withSlowStorage(one, facts, late.length === 0)),

@@ -418,7 +418,7 @@ export class WatchRecorder {
     if (this.phase === 'level') await this.write();
     this.isStopped = true;
     for (const timer of this.timers) clearInterval(timer);
-    this.session.end();
+    void this.session.end();
     await Promise.all([this.reading, this.writing]);
     this.known.close();
     this.writer.close();

@@ -62,6 +62,9 @@ test('single stalls, quick writes of clients, a far observer and a busy host are
 });
 
 test.each([1, 3])('a console that is far from its %i members still reports slow writes', (members) => {
-  const found = slowWrites({ kind: 'sync', msAt: () => 250, read: () => ({ probeMs: 300 }), members });
-  expect(found.at(-1)).toMatchObject({ value: 250 });
+  const scene = { kind: 'sync', msAt: () => 250, read: () => ({ probeMs: 300 }), members } as const;
+  for (const load of [0.3, 8]) {
+    const found = slowWrites({ ...scene, facts: { host: { load, cores: 2, loopMs: 1 } } });
+    expect(found.at(-1)).toMatchObject({ value: 250 });
+  }
 });
