@@ -96,6 +96,9 @@ function traces({ scene, phases }: Run): string {
 
 const ms = (value: number): string => value.toFixed(Math.abs(value) < 100 ? 1 : 0);
 
+/** The first interval after a change has no steady point, and the queue of a slow disk drains in it. */
+const settled = ({ from, to, charts }: Phase) => ({ from: from + charts.stepMs, to });
+
 /** The clients' mean, the mean of the points and its error, and the range of the points. */
 function latency(run: Run, kind: 'read' | 'write', names: readonly PhaseName[]): string[] {
   const members = names.flatMap((name) =>
@@ -103,7 +106,7 @@ function latency(run: Run, kind: 'read' | 'write', names: readonly PhaseName[]):
   );
   const points = members.flatMap((member) => member.points);
   const series = drawnSeries(points, kind);
-  const felt = mean(members.flatMap(({ workload, phase }) => measuredMs(workload, kind, phase)));
+  const felt = mean(members.flatMap(({ workload, phase }) => measuredMs(workload, kind, settled(phase))));
   if (series === undefined) return ['none ✗', ms(felt), '', '', ''];
   const shown = valuesOf(points, series);
   const error = mean(shown) - felt;
