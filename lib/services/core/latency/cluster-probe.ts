@@ -76,7 +76,7 @@ class ClusterProbe {
     const idle =
       targets.length === 0 ? [] : this.own().filter((one) => targets.every(({ holding }) => holding !== one));
     for (const { session } of idle) void session.rescue();
-    await within(Math.min(turn.everyMs / 2, 3 * stepWaitMs), this.timeAll(targets, turn));
+    await within(Math.min(turn.everyMs / 2, 5 * stepWaitMs), this.timeAll(targets, turn));
   }
 
   private targetOf(member: Member, readings: ReadonlyMap<string, MemberState>): Target | null {

@@ -43,7 +43,7 @@ export function memberMs({ totalMs, stalledMs, activeMs }: Elapsed, networkMs: n
 }
 
 /** A slower network is taken for the member's delay in fewer samples than a problem needs. */
-const samplesCompared = 3;
+const samplesCompared = 2;
 
 /**
  * Estimates the round trip as the quickest exchange of the last samples. These include `srvr`, which does not wait in

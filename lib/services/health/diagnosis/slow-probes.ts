@@ -17,28 +17,36 @@ export interface SlowProbes {
   readonly count: number;
 }
 
-/**
- * A sync waits only for the rest of the write that is under way, so its time is anywhere between zero and that of a
- * write. Therefore a problem begins with three waits, and one quick sync does not end it.
- */
-const opening = 3;
-const closing = { quick: 2, notSlow: 4 };
+/** Two results are enough if both are this many times the threshold. */
+const clearFactor = 2;
+/** Results this many times quicker than the problem's show that it is over. */
+const reliefFactor = 4;
+const resultsShown = 3;
 
 const timesOf = (measurements: readonly Measurement[]): number[] => measurements.map(({ ms }) => ms);
 
+const lastWaitsOf = (times: readonly number[]): number[] =>
+  times.filter((ms) => ms >= waitedMs).slice(-resultsShown);
+
+/**
+ * A sync waits only for the rest of the write that is under way, so its time is anywhere between zero and that of a
+ * write. Therefore not every sync has to be slow, and one quick sync does not end the problem.
+ */
 export function slowProbesOf({ kind, measurements }: ProbeSeries, slowMs: number): SlowProbes | null {
+  const times = timesOf(measurements);
+  const [leastMs, quickCount] = kind === 'write' ? [slowMs, 1] : [waitedMs, 2];
   let start: number | null = null;
-  for (let end = opening; end <= measurements.length; end += 1) {
-    const last = (count: number) => timesOf(measurements.slice(Math.max(0, end - count), end));
-    const areBelow = (count: number, ms: number) => last(count).every((one) => one < ms);
-    const leastMs = kind === 'write' ? slowMs : waitedMs;
-    if (last(opening).every((ms) => ms >= leastMs) && median(last(opening))! >= slowMs)
-      start ??= end - opening;
-    else if (areBelow(kind === 'write' ? 1 : closing.quick, waitedMs)) start = null;
-    else if (areBelow(kind === 'write' ? closing.quick : closing.notSlow, slowMs)) start = null;
+  for (let end = 2; end <= times.length; end += 1) {
+    const last = (count: number) => times.slice(Math.max(0, end - count), end);
+    const areBelow = (count: number, limitMs: number) => last(count).every((ms) => ms < limitMs);
+    if (start !== null) {
+      const beforeMs = median(lastWaitsOf(times.slice(start, end - quickCount))) ?? 0;
+      const quickMs = Math.min(slowMs, Math.max(waitedMs, beforeMs / reliefFactor));
+      if (areBelow(quickCount, quickMs) || areBelow(quickCount + 1, slowMs)) start = null;
+    } else if (end >= 3 && Math.min(...last(3)) >= leastMs && median(last(3))! >= slowMs) start = end - 3;
+    else if (Math.min(...last(2)) >= clearFactor * slowMs) start = end - 2;
   }
   if (start === null) return null;
-  const waits = timesOf(measurements.slice(start)).filter((ms) => ms >= waitedMs);
-  const last = waits.slice(-opening);
-  return { since: measurements[start]!.from, value: median(last)!, count: last.length };
+  const waits = lastWaitsOf(times.slice(start));
+  return { since: measurements[start]!.from, value: median(waits)!, count: waits.length };
 }

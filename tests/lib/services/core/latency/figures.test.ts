@@ -57,7 +57,7 @@ test('a stall that ends before the reply arrives is not subtracted, and one that
   expect(timed([25, 25, 25, 225])).toBeNull();
 });
 
-test('a slower network is recognised within three samples, and a slow member is not taken for one', () => {
+test('a slower network is recognised within two samples, and a slow member is not taken for one', () => {
   const roundTrip = new RoundTrip();
   const sample = (wordMs: number, requestMs: number) => {
     roundTrip.beginSample();
@@ -66,7 +66,7 @@ test('a slower network is recognised within three samples, and a slow member is 
   };
   expect(roundTrip.ms).toBeNull();
   expect([1, 2, 3, 4].map(() => sample(2, 300))).toEqual([2, 2, 2, 2]);
-  expect([1, 2, 3].map(() => sample(400, 200))).toEqual([2, 2, 200]);
+  expect([1, 2, 3].map(() => sample(400, 200))).toEqual([2, 200, 200]);
 });
 
 test('the number of clients is exact if the console’s connections are steady, and within bounds otherwise', async () => {

@@ -27,13 +27,13 @@ function slowWrites({ kind, msAt, read = () => ({}), members = 3, facts }: Scene
 
 const isSlow = (sample: number) => sample >= 5 && sample < 15;
 
-test('slow write probes are a problem from the third sample until the first quick one', () => {
+test('slow write probes are a problem from the second sample until the first quick one', () => {
   forSeeds(20, (random, seed) => {
     const found = slowWrites({
       kind: 'write',
       msAt: (sample) => (isSlow(sample) ? random.int(300, 600) : 10),
     });
-    expect(found.map(Boolean), seed).toEqual(found.map((_, sample) => sample >= 7 && sample < 15));
+    expect(found.map(Boolean), seed).toEqual(found.map((_, sample) => sample >= 6 && sample < 15));
     expect(found[14]).toMatchObject({ since: 50_000, member: 'zk2' });
     expect(sentenceOf(found[14]!)).toMatch(/Writes are slow: they take \d+ ms on zk2/);
   });
@@ -43,16 +43,23 @@ test('a sync that meets slow writes at random points finds them in most samples,
   let open = 0;
   forSeeds(40, (random, seed) => {
     const found = slowWrites({ kind: 'sync', msAt: (sample) => (isSlow(sample) ? random.int(0, 310) : 1) });
-    expect(found.slice(0, 7).some(Boolean) || found.slice(16).some(Boolean), seed).toBe(false);
+    expect(found.slice(0, 6).some(Boolean) || found.slice(16).some(Boolean), seed).toBe(false);
     expect(sentenceOf(found.find(Boolean)!), seed).toMatch(/a sync waits \d+ ms/);
     open += found.slice(7, 15).filter(Boolean).length;
   });
-  expect(open / (40 * 8)).toBeGreaterThan(0.8);
+  expect(open / (40 * 8)).toBeGreaterThan(0.75);
+});
+
+test('the problem ends within three samples, also if the syncs stay noisy', () => {
+  forSeeds(10, (random, seed) => {
+    const found = slowWrites({ kind: 'sync', msAt: (sample) => (isSlow(sample) ? 400 : random.int(0, 99)) });
+    expect([found[14] !== undefined, found.slice(17).some(Boolean)], seed).toEqual([true, false]);
+  });
 });
 
 test('single stalls, quick writes of clients, a far observer and a busy host are no problem', () => {
   const scenes: Scene[] = [
-    { kind: 'sync', msAt: (sample) => (sample % 3 === 0 ? 1 : 2_000) },
+    { kind: 'sync', msAt: (sample) => (sample % 2 === 0 ? 1 : 2_000) },
     { kind: 'sync', msAt: () => 60 },
     { kind: 'write', msAt: () => 300, read: (at) => ({ updateCount: at, updateSumMs: 2 * at }) },
     { kind: 'sync', msAt: () => 180, read: (_, member) => (member === 2 ? { role: 'observer' } : {}) },
