@@ -31,6 +31,7 @@ export function useNow(): number {
   return useSyncExternalStore(
     subscribe,
     () => current,
-    () => current,
+    // On the server nothing subscribes, so `current` is the time at which the console started.
+    () => (typeof window === 'undefined' ? consoleTime(Date.now()) : current),
   );
 }

@@ -40,6 +40,8 @@ interface LoadListProps {
 const shortRows = 5;
 /** Readings are not taken exactly at the times of a chart. */
 const slackMs = 2_000;
+/** The newest period ends with a sample, so a little is always missing. */
+const missingMs = 15_000;
 
 /** A ranking with its period, its source, and what is missing from it. */
 export function LoadList(props: LoadListProps) {
@@ -84,7 +86,8 @@ function Period({ period, selected }: { readonly period: LoadSpan; readonly sele
   const { from, to, knownMs } = period;
   const times = usePeriodText()(period);
   const isWider = from < selected.from - slackMs || to > selected.to + slackMs;
-  const text = isWider ? t('wider', { period: times }) : times;
+  const isShorter = from > selected.from + missingMs || to < selected.to - missingMs;
+  const text = isShorter || isWider ? t(isShorter ? 'shorter' : 'wider', { period: times }) : times;
   const isPartial = knownMs < to - from - slackMs;
   return (
     <span className="tnum text-xs text-ink-3">

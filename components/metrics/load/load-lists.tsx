@@ -10,6 +10,7 @@ import { ReadablePath } from '@/components/ui/readable-path';
 import { ErrorNote } from '@/components/ui/states';
 import type { ClientLoad, LoadGap, LoadResponse } from '@/lib/api/load';
 import { formatMeasure } from '@/lib/base/format';
+import { useCluster } from '@/lib/queries/clusters';
 import { useLoad } from '@/lib/queries/load';
 import { pagePaths } from '@/lib/queries/paths';
 import { useRefreshChoice } from '@/lib/queries/refresh';
@@ -79,6 +80,9 @@ function Unknown({ reply, gaps }: Pick<ListProps, 'reply'> & { readonly gaps: re
 const isOneOf = <Reason extends string>(reasons: readonly Reason[], reason: string): reason is Reason =>
   (reasons as readonly string[]).includes(reason);
 
+/** Below this, the four-letter words of other monitors may be most of the load. */
+const noticeablePerSecond = 5;
+
 const clientGaps = ['refused', 'keeperRefused', 'truncated', 'tooMany'] as const;
 const pathGaps = ['refused', 'release', 'keeper', 'truncated', 'reset', 'chroot'] as const;
 
@@ -101,6 +105,12 @@ function Clients({ cluster, reply, clients }: ListProps & { readonly clients: Cl
   }));
   const own = t('clients.console', { rate: formatMeasure(consolePerSecond, locale) });
   const none = t(isFiltered ? 'clients.noneVisible' : 'clients.none');
+  const hasChroot = Boolean(useCluster(cluster)?.chroot);
+  const isMostlyUnknown =
+    gaps.length === 0 &&
+    unattributed !== null &&
+    unattributed.share > 0.5 &&
+    unattributed.perSecond >= noticeablePerSecond;
   return (
     <LoadList
       isWide
@@ -114,8 +124,10 @@ function Clients({ cluster, reply, clients }: ListProps & { readonly clients: Cl
         [t('clients.unattributed'), unattributed],
       ]}
       empty={period === null ? <Unknown reply={reply} gaps={gaps} /> : none}
-      source={[t('clients.source'), own, isFiltered ? t('clients.filtered') : ''].join(' ')}
+      source={[t('clients.source'), own, hasChroot ? t('clients.wholeEnsemble') : ''].join(' ')}
     >
+      {isFiltered && <Warning>{t('clients.filtered')}</Warning>}
+      {isMostlyUnknown && <Warning>{t('clients.mostlyUnknown')}</Warning>}
       <Gaps
         gaps={gaps}
         textOf={(reason, members) =>

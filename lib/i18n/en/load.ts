@@ -8,6 +8,7 @@ export const load = {
   },
   period: '{from} – {to}',
   wider: '{period}, wider than the selection',
+  shorter: '{period}, only part of the selection',
   partly: '{period}, with figures for {span}',
   pending: 'The latest requests appear after the next sample.',
   showAll: 'Show {count, number} more',
@@ -27,8 +28,12 @@ export const load = {
       'From cons, including pings. Requests of connections that closed between two readings are not attributed.',
     console: 'This console sent another {rate}/s.',
     none: 'No client sent requests',
-    noneVisible: 'None of the busiest sessions uses your znodes',
-    filtered: 'Only sessions that use your znodes are listed.',
+    noneVisible: 'None of the busiest sessions is visible to your role',
+    filtered:
+      'Your role shows only sessions that now have an ephemeral znode or a watch in your subtrees. Other sessions may have read or written there too.',
+    wholeEnsemble: 'Members count clients for the whole ensemble, also outside the chroot.',
+    mostlyUnknown:
+      'Most of the load is not attributed. It usually comes from clients that connect, work and leave within seconds. The members’ logs name their addresses, and the paths may show what they do.',
     forbidden: 'You need the "clients" permission to view clients.',
     gaps: {
       refused: '{members} did not allow cons. Its requests are not attributed.',
@@ -45,7 +50,7 @@ export const load = {
     writes: 'Writes/s',
     source: 'From mntr, with descendants. Reads include those of this console. /zookeeper is left out.',
     none: 'No znode was read or written',
-    noneVisible: 'You cannot read all of any of the busiest top-level znodes',
+    noneVisible: 'Only top-level znodes that you may read completely are listed',
     filtered: 'Only subtrees that you may read are listed and counted.',
     gaps: {
       refused: '{members} did not allow mntr. Its reads are missing.',

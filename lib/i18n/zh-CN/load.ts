@@ -11,6 +11,7 @@ export const load: Translation<typeof source> = {
   },
   period: '{from} – {to}',
   wider: '{period}，宽于所选时段',
+  shorter: '{period}，仅为所选时段的一部分',
   partly: '{period}，其中 {span} 有数据',
   pending: '最新的请求将在下次采样后显示。',
   showAll: '再显示 {count, number} 项',
@@ -29,8 +30,11 @@ export const load: Translation<typeof source> = {
     source: '来自 cons，包含心跳。在两次读取之间关闭的连接，其请求无法归属。',
     console: '本控制台另外发送了 {rate}/秒。',
     none: '没有客户端发送请求',
-    noneVisible: '最繁忙的会话都未使用有权查看的 znode',
-    filtered: '仅列出使用有权查看的 znode 的会话。',
+    noneVisible: '当前角色看不到最繁忙的会话',
+    filtered: '当前角色只能看到此刻在其子树中有临时 znode 或监听的会话。其他会话也可能读写过这些子树。',
+    wholeEnsemble: '成员统计的是整个集群的客户端，包括 chroot 之外的。',
+    mostlyUnknown:
+      '大部分负载无法归属。这通常来自连接后几秒内即断开的客户端。成员的日志记录了它们的地址，路径列表可能显示它们的操作。',
     forbidden: '查看客户端需要“clients”权限。',
     gaps: {
       refused: '{members} 不允许 cons，其请求无法归属。',

@@ -36,6 +36,7 @@ export class OwnShare {
   private readonly expiredSessions = new DiscountedCounter();
   /** The number of clients in the previous reading. */
   private clients = 0;
+  private wasExact = false;
   private requests: { readonly all: number; readonly own: number; readonly sent: number } | null = null;
 
   without(
@@ -47,7 +48,7 @@ export class OwnShare {
     const clients = reported === null ? null : this.clientsOf(reported, connections);
     return {
       connections: clients,
-      ownConnections: clients === null ? null : reported! - clients,
+      ownConnections: clients === null || !this.wasExact ? null : reported! - clients,
       ownRequests:
         reading.packetsReceived === null ? null : this.ownRequestsOf(reading.packetsReceived, requests),
       readSumMs: this.readSumMs.of(reading.readSumMs, slowSyncs.sumMs),
@@ -69,6 +70,7 @@ export class OwnShare {
 
   /** If another connection of the console opened or closed during the reading, the previous number decides. */
   private clientsOf(reported: number, { least, most }: Bounds): number {
+    this.wasExact ||= least === most || reported <= least;
     this.clients = Math.max(0, Math.min(reported - least, Math.max(reported - most, this.clients)));
     return this.clients;
   }

@@ -81,6 +81,11 @@ export class Prober {
     return [...this.rows.values()];
   }
 
+  /** Whether a member that answered last time is being probed, so that its row is about to change. */
+  get awaitsReading(): boolean {
+    return [...this.pending.keys()].some((name) => this.rows.get(name)?.reading?.up === true);
+  }
+
   /** Returns the rows for a page, and keeps probing regularly until no page has called this for a while. */
   async listForViewer(): Promise<MemberRow[]> {
     this.viewedAt = clock.now();

@@ -59,7 +59,7 @@ interface OwnPart {
   readonly wordMs: number | null;
   /** When the member read its counters, as nearly as is known. That may be well after `at`. */
   readonly countedAt: number | null;
-  /** The console's connections, which `connections` leaves out. */
+  /** The console's connections, which `connections` leaves out. Null while that is only an estimate, after its start. */
   readonly ownConnections: number | null;
   /** The part of `packetsReceived` that the console has sent. Only its increase has a meaning. */
   readonly ownRequests: number | null;

@@ -53,6 +53,8 @@ export function sampleOf(
     const value = reading[field];
     if (value !== null) sample[field] = value;
   }
+  // While the console opens its sessions, an estimate would look like clients that leave.
+  if (reading.ownRequests !== null && reading.ownConnections === null) delete sample.connections;
   return Object.assign(sample, found, timed, { countedAt: reading.countedAt ?? reading.at });
 }
 

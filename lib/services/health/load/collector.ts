@@ -59,7 +59,9 @@ class LoadCollector {
     const message = 'the load could not be summarized';
     this.reads = new BackgroundReads(cluster, { event: 'loadNotSummarized', message });
     readingListeners(cluster.id).add((at) => {
-      if (!this.isStopped && !this.reads.isBusy) this.reads.begin(() => this.advance(at));
+      // A member that answers later than the others would have its requests counted in the next period.
+      if (this.isStopped || this.reads.isBusy || clusterProber(cluster).awaitsReading) return;
+      this.reads.begin(() => this.advance(at));
     });
   }
 

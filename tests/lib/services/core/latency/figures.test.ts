@@ -89,8 +89,8 @@ test('the number of clients is exact if the console’s connections are steady, 
       expect(range.connections.most).toBeGreaterThanOrEqual(own);
       const totals = { slowSyncs: { count: 0, sumMs: 0 }, lapsedSessions: 0 };
       const found = share.without(reading(0, { connections: clients + own }), range, totals);
-      expect(found.connections! + found.ownConnections!).toBe(clients + own);
-      if (isSteady) expect(found.connections).toBe(clients);
+      if (isSteady) expect(found).toMatchObject({ connections: clients, ownConnections: own });
+      else if (round === 0 && found.ownConnections !== null) expect(found.connections).toBe(clients);
     }
   }
 });
