@@ -177,7 +177,7 @@ describe('wrong, unreachable or restricted members', () => {
         await go(page, pagePaths.members('away'));
         await page.getByRole('region', { name: 'Members' }).getByText('Down', { exact: true }).waitFor();
         await blind(page).getByText('127.0.0.1:1 refuses connections.').waitFor();
-        expect(await page.getByText(/^(All members|No member is slow)/).count()).toBe(0);
+        expect(await page.getByText(/^(All members|No member is slower than the others)/).count()).toBe(0);
         // No zoo.cfg setting helps with a member that is down.
         expect(await page.getByText('4lw.commands.whitelist').count()).toBe(0);
         await go(page, pagePaths.sessions('away'));

@@ -41,7 +41,7 @@ test('the Members page compares the members, lists CVEs and shows the restart or
   await page.getByRole('switch', { name: 'Show all settings' }).click();
   const drift = page.getByRole('region', { name: 'Settings', exact: true });
   expect(await drift.getByRole('row').filter({ hasText: 'tickTime' }).getByText('2000').count()).toBe(3);
-  await page.getByText('No member is slow').waitFor();
+  await page.getByText('No member is slower than the others').waitFor();
   const note = page.getByRole('region', { name: 'Support and CVEs' });
   await note.getByText('ZooKeeper 3.8.0 is supported.').waitFor();
   expect(await note.getByRole('listitem').count()).toBe(0);

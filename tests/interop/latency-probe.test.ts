@@ -150,6 +150,7 @@ describe.each(memberKinds)('%s', (kind) => {
       (await fourLetter(member.port, 'cons')).split('\n').filter((line) => line.includes('sid='));
     const received = async () => Number(/recved=(\d+)/.exec((await connections())[0]!)![1]);
     await measured(other, 'write');
+    expect(currentLatencyOf(guarded, member.address).write?.source).not.toBe('probe');
     const before = await received();
     await sample(guarded, other);
     await until('no probe waits', () => !probesOf(other)[0]!.isWaiting || undefined);

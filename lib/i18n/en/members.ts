@@ -198,7 +198,7 @@ export const members = {
   pace: {
     sinceStart: 'Averages since the counters were reset.',
     window: 'Averages over the last {time}.',
-    nobody: 'No member is slow',
+    nobody: 'No member is slower than the others',
     notJudged: 'Speed not compared, because fewer than two members answer mntr',
     blame: {
       disk: '{member} has a slow disk. A log write takes {value} ms, compared with {others} ms on the others.',

@@ -66,7 +66,7 @@ export const problems = {
     hangs:
       'Requests may be delayed: {member} takes {value} to respond{leads, select, yes {, and it is the leader} other {}}',
     slowWrites:
-      'Writes are slow: {timed, select, sync {a sync waits {value} for them} other {they take {value}}} on {member}',
+      'Writes are slow: {timed, select, sync {a sync waits {value} for them} other {they take {value}}}{whose, select, member { on {member}} other {}}',
     slowReads: 'Reads are slow: they take {value} on {member}',
     notJoined:
       '{member} {after, select, start {restarted {value} ago and has not joined the other members} other {is running but has not joined the other members}}',
@@ -171,7 +171,7 @@ export const problems = {
       'The member itself answers quickly. Check the network between it and the console. If the other members use the same network, {leads, select, yes {every write waits that long, because it is the leader} other {its clients wait that long for each write}}.',
     hangs:
       '{leads, select, yes {It is the leader, so every write waits for it. } other {}}Check its garbage collection, memory and CPU.',
-    slowWrites: 'Compare the members on the Metrics page, and check the network between them.',
+    slowWrites: 'Check the disks of the transaction logs first, and then the network between the members.',
     slowReads: 'Check its CPU, and clients that read very large values or lists.',
     notJoined: `It has no vote until it joins. Its log usually names the cause.${beforeStart}`,
     notServing: `It has no vote until it joins again. Its log usually names the cause.${beforeStart}`,

@@ -63,7 +63,7 @@ export const problems: Translation<typeof source> = {
       '到 {member} 的网络很慢：每次应答需要 {value}{compared, select, yes {（其他成员为 {against}）} other {}}',
     hangs: '请求可能延迟：{member} 的响应耗时 {value}{leads, select, yes {，且它是 Leader} other {}}',
     slowWrites:
-      '写入缓慢：{member} {timed, select, sync {上的 sync 需等待写入 {value}} other {每次写入需要 {value}}}',
+      '写入缓慢：{whose, select, member {{member} } other {}}{timed, select, sync {每次 sync 需等待 {value}} other {每次写入需要 {value}}}',
     slowReads: '读取缓慢：{member} 每次读取需要 {value}',
     notJoined:
       '{member} {after, select, start {在 {value}前重启，此后一直没有加入其他成员} other {正在运行，但没有加入其他成员}}',
@@ -163,7 +163,7 @@ export const problems: Translation<typeof source> = {
     slowNetwork:
       '该成员自身应答很快。请检查它与控制台之间的网络。如果其他成员使用同一网络，{leads, select, yes {每次写入都要等待这么长时间，因为它是 Leader} other {它的客户端每次写入都要等待这么长时间}}。',
     hangs: '{leads, select, yes {它是 Leader，每次写入都要等待它。} other {}}请检查其垃圾回收、内存和 CPU。',
-    slowWrites: '请在“指标”页比较各成员，并检查它们之间的网络。',
+    slowWrites: '请先检查事务日志所在的磁盘，再检查成员之间的网络。',
     slowReads: '请检查其 CPU，以及读取超大值或超长列表的客户端。',
     notJoined: `加入之前它没有投票权。其日志通常会给出原因。${beforeStart}`,
     notServing: `重新加入之前它没有投票权。其日志通常会给出原因。${beforeStart}`,

@@ -39,7 +39,7 @@ export const evidence = {
     probeTimes:
       'The last {count, plural, one {probe} other {# probes}} of {member} took from {fastest, number} to {slowest, number} ms',
     probeLatency:
-      'The console’s last {count, number} {what, select, sync {syncs} other {write probes}} on {member} took a median of {ms, number} ms, without the network’s round trip',
+      'The console’s slow {what, select, sync {syncs} other {write probes}} in the last three samples ({count, number}) took a median of {ms, number} ms, without the network’s round trip',
     meanTime:
       '{member} needed {ms, number} ms on average for {count, number} {what, select, fsync {log writes} update {writes} other {reads}}',
     rate: '{member} {what, select, bytes {sends {count, number} bytes} other {opens {count, number} short sessions}} a second',

@@ -36,7 +36,7 @@ export const evidence: Translation<typeof source> = {
     probeTimes:
       '对 {member} 最近 {count, plural, other {#}} 次探测的耗时为 {fastest, number} 至 {slowest, number} ms',
     probeLatency:
-      '控制台在 {member} 上最近 {count, number} 次{what, select, sync { sync } other {写探测}}的耗时中位数为 {ms, number} ms（不含网络往返）',
+      '最近三次采样中，控制台 {count, number} 次缓慢的{what, select, sync { sync } other {写探测}}的耗时中位数为 {ms, number} ms（不含网络往返）',
     meanTime:
       '{member} 的 {count, number} 次{what, select, fsync {日志写入} update {写入} other {读取}}平均耗时 {ms, number} ms',
     rate: '{member} 每秒{what, select, bytes {发送 {count, number} 字节} other {打开 {count, number} 个短会话}}',

@@ -1,4 +1,5 @@
 import 'server-only';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { MemberRole } from '@/lib/api/overview';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { onClusterChange } from '@/lib/config/live-settings';
@@ -7,6 +8,7 @@ import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { clusterSession } from '../clusters/sessions';
+import { isLargeFleet } from '../meter/large-fleet';
 import { meter } from '../meter/meter';
 import type { ProbeKind } from './measurements';
 import type { MemberProbe } from './member-probe';
@@ -26,6 +28,7 @@ const probedRoles: ReadonlySet<MemberRole> = new Set([
 ]);
 /** A member that needs longer for one step no longer holds up the others. */
 const stepWaitMs = 1_000;
+const syncGapMs = 300;
 
 /** A member's session, and the cluster whose credentials it has. */
 interface Holding {
@@ -43,6 +46,7 @@ interface MemberState {
   readonly up: boolean;
   readonly role: MemberRole;
   readonly wordMs: number | null;
+  readonly zxid: string | null;
 }
 
 interface Target {
@@ -65,6 +69,7 @@ async function within(ms: number, work: Promise<unknown>): Promise<void> {
 
 class ClusterProbe {
   private isEnded = false;
+  private zxids = '';
 
   constructor(private readonly cluster: ClusterSettings) {}
 
@@ -76,7 +81,10 @@ class ClusterProbe {
     const idle =
       targets.length === 0 ? [] : this.own().filter((one) => targets.every(({ holding }) => holding !== one));
     for (const { session } of idle) void session.rescue();
-    await within(Math.min(turn.everyMs / 2, 5 * stepWaitMs), this.timeAll(targets, turn));
+    const zxids = [...readings.values()].map(({ zxid }) => zxid).join();
+    const spreads = zxids !== this.zxids && probeModeOf(this.cluster) === 'reads' && !isLargeFleet();
+    this.zxids = zxids;
+    await within(Math.min(turn.everyMs / 2, 5 * stepWaitMs), this.timeAll(targets, turn, spreads));
   }
 
   private targetOf(member: Member, readings: ReadonlyMap<string, MemberState>): Target | null {
@@ -89,13 +97,15 @@ class ClusterProbe {
       const session = new ProbeSession(member, others, () => clusterSession(this.cluster).route(), probe);
       holdings().set(probe, (holding = { owner: this, session, turns: {}, isOpening: false }));
     }
-    probe.roundTrip.beginSample();
-    if (reading.wordMs !== null) probe.roundTrip.add(reading.wordMs);
+    probe.roundTrip.beginSample(reading.wordMs);
     return holding.isOpening ? null : { probe, holding, connection: null };
   }
 
-  /** Opening a session is a write, and so is the write probe. Nothing is timed beside them, or it would wait for them. */
-  private async timeAll(targets: readonly Target[], turn: Turn): Promise<void> {
+  /**
+   * Opening a session is a write, and so is the write probe. Nothing is timed beside them, or it would wait for them.
+   * While clients write, each member gets a second sync, and all are spread out, so that some of them meet a write.
+   */
+  private async timeAll(targets: readonly Target[], turn: Turn, spreads: boolean): Promise<void> {
     // The last member's write must begin well before the next sample.
     const stepMs = Math.min(stepWaitMs, turn.everyMs / (2 * targets.length + 2));
     const opened = targets.map(async (target) => {
@@ -104,11 +114,16 @@ class ClusterProbe {
       target.holding.isOpening = false;
     });
     await within(stepMs, Promise.all(opened));
+    const gapMs = Math.min(syncGapMs, stepMs / 3);
     const timed = targets.map(async (target, index) => {
       await opened[index];
-      // A request that follows a slow one arrives just after a write to disk, so the sync goes first.
+      // A request that follows a slow one arrives just after a write to disk, so each sync has a time of its own.
+      const slotOf = (slot: number) => sleep((slot + Math.random()) * gapMs, undefined, { ref: false });
+      const second = spreads && slotOf(targets.length + index + 1);
+      if (spreads) await slotOf(index);
       await this.time('sync', target, turn);
       await this.time('read', target, turn);
+      if (second !== false) await second.then(() => this.time('sync', target, turn));
     });
     if (probeModeOf(this.cluster) !== 'writes') return void (await Promise.all(timed));
     await within(stepMs, Promise.all(timed));
@@ -126,7 +141,7 @@ class ClusterProbe {
     if (connection === null || isDone || !isAllowed || probe.isWaiting) return;
     holding.turns[kind] = { by: this, at: turn.at };
     meter().request(this.cluster.id, 'probe');
-    await probe.time(kind, connection);
+    await probe.time(kind, connection, turn.at);
   }
 
   private own(): Holding[] {

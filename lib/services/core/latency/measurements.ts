@@ -6,6 +6,8 @@ export const probeKinds = ['sync', 'read', 'write'] as const;
 export type ProbeKind = (typeof probeKinds)[number];
 
 export interface Measurement {
+  /** The scheduled time of its sample. */
+  readonly sample: number;
   /** When the request was sent, and when it ended. */
   readonly from: number;
   readonly to: number;

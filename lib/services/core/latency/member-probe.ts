@@ -30,6 +30,11 @@ const notableSyncMs = 5;
 /** About an hour of probes. */
 const zxidsKept = 400;
 
+interface Request extends Pick<Measurement, 'sample' | 'from'> {
+  readonly kind: ProbeKind;
+  readonly timer: RequestTimer;
+}
+
 export class MemberProbe implements SessionLedger {
   ids: readonly bigint[] = [];
   lapsed = 0;
@@ -39,8 +44,7 @@ export class MemberProbe implements SessionLedger {
   readonly zxids = new Set<bigint>();
   readonly roundTrip = new RoundTrip();
   private readonly results: Record<ProbeKind, readonly Measurement[]> = { read: [], sync: [], write: [] };
-  private pending: { readonly kind: ProbeKind; readonly from: number; readonly timer: RequestTimer } | null =
-    null;
+  private pending: Request | null = null;
   private check: 0 | 1 = 0;
 
   get isWaiting(): boolean {
@@ -54,31 +58,26 @@ export class MemberProbe implements SessionLedger {
   }
 
   private overdue(): Measurement | null {
-    const { from, timer } = this.pending!;
+    const { sample, from, timer } = this.pending!;
     const ms = memberMs(timer.read(), this.roundTrip.ms ?? 0) ?? 0;
     // Whole seconds, so that the figure does not change with each look.
     const seconds = Math.floor(ms / 1_000) * 1_000;
-    return ms < overdueMs ? null : { from, to: from + seconds, ms: seconds, atLeast: true };
+    return ms < overdueMs ? null : { sample, from, to: from + seconds, ms: seconds, atLeast: true };
   }
 
   /** Does nothing while an earlier request is waiting, because the member answers them in order. */
-  async time(kind: ProbeKind, connection: ProbeConnection): Promise<void> {
+  async time(kind: ProbeKind, connection: ProbeConnection, sample: number): Promise<void> {
     if (this.pending !== null) return;
     const body = kind === 'write' ? checks[this.check] : kind === 'read' ? read : sync;
-    const { from, timer } = (this.pending = { kind, from: clock.now(), timer: new RequestTimer() });
+    const request = (this.pending = { kind, sample, from: clock.now(), timer: new RequestTimer() });
     const reply = await connection.request(codes[kind], body);
-    const result = reply === null ? this.overdue() : this.answered(kind, reply, from, timer);
-    timer.stop();
+    const result = reply === null ? this.overdue() : this.answered(request, reply);
+    request.timer.stop();
     this.pending = null;
     if (result !== null) this.results[kind] = withMeasurement(this.results[kind], result);
   }
 
-  private answered(
-    kind: ProbeKind,
-    reply: ProbeReply,
-    from: number,
-    timer: RequestTimer,
-  ): Measurement | null {
+  private answered({ kind, sample, from, timer }: Request, reply: ProbeReply): Measurement | null {
     const elapsed = timer.read();
     this.roundTrip.add(elapsed.totalMs);
     const ms = memberMs(elapsed, this.roundTrip.ms!);
@@ -89,7 +88,7 @@ export class MemberProbe implements SessionLedger {
       this.slowSyncs.count += 1;
       this.slowSyncs.sumMs += ms;
     }
-    return { from, to: clock.now(), ms, atLeast: false };
+    return { sample, from, to: clock.now(), ms, atLeast: false };
   }
 
   private wasWritten({ header, body }: ProbeReply): boolean {

@@ -44,6 +44,7 @@ export function memberMs({ totalMs, stalledMs, activeMs }: Elapsed, networkMs: n
 
 /** A slower network is taken for the member's delay in fewer samples than a problem needs. */
 const samplesCompared = 2;
+const leap = { factor: 1.5, ms: 30 };
 
 /**
  * Estimates the round trip as the quickest exchange of the last samples. These include `srvr`, which does not wait in
@@ -52,8 +53,13 @@ const samplesCompared = 2;
 export class RoundTrip {
   private quickest: number[] = [];
 
-  beginSample(): void {
-    this.quickest = [...this.quickest.slice(1 - samplesCompared), Infinity];
+  private wordMs: number | null = null;
+
+  /** `wordMs` is the time of this sample's `srvr`. If that has leapt, the network has changed, and the past is no guide. */
+  beginSample(wordMs: number | null): void {
+    const hasLeapt = wordMs !== null && this.wordMs !== null && wordMs > this.wordMs * leap.factor + leap.ms;
+    this.wordMs = wordMs;
+    this.quickest = [...(hasLeapt ? [] : this.quickest.slice(1 - samplesCompared)), wordMs ?? Infinity];
   }
 
   add(ms: number): void {

@@ -8,14 +8,19 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { ensembleHistoryOf } from './prober';
 import { probeSessionOf } from '../latency/cluster-probe';
 import { latencyOf } from './latency-figures';
+import type { ProbeKind } from '../latency/measurements';
 import { memberProbes } from '../latency/own-probes';
 
 /** Returns a member's current latency from what has been read. `member` is its `host:port`. */
 export function currentLatencyOf(cluster: ClusterSettings, member: string): MemberLatency {
-  const probe = probeModeOf(cluster) === 'off' ? undefined : memberProbes(cluster).get(member);
+  const mode = probeModeOf(cluster);
+  const probe = mode === 'off' ? undefined : memberProbes(cluster).get(member);
   const readings = ensembleHistoryOf(cluster).trailOf(member).list();
   const timing = { now: clock.now(), everyMs: consoleHost().settings.sampleEveryMs };
-  const { read, write, sync } = latencyOf(readings, (kind) => probe?.measurements(kind).at(-1), timing);
+  // The write probes of another cluster with this member are not shown, because this one may be read-only.
+  const resultsOf = (kind: ProbeKind) =>
+    kind === 'write' && mode !== 'writes' ? [] : (probe?.measurements(kind) ?? []);
+  const { read, write, sync } = latencyOf(readings, resultsOf, timing);
   return {
     read,
     write,

@@ -43,17 +43,22 @@ function meanOf(
   return figure;
 }
 
+function slowestOfLastSample(results: readonly Measurement[]): Measurement | undefined {
+  const last = results.filter(({ sample }) => sample === results.at(-1)!.sample);
+  return last.sort((left, right) => right.ms - left.ms)[0];
+}
+
 export function latencyOf(
   readings: readonly ProbeReading[],
-  lastOf: (kind: ProbeKind) => Measurement | undefined,
+  resultsOf: (kind: ProbeKind) => readonly Measurement[],
   timing: Timing,
 ): CurrentLatency {
   const role = readings.at(-1)?.role;
   const probed = (kind: ProbeKind): LatencyFigure | null => {
-    const last = lastOf(kind);
+    const last = slowestOfLastSample(resultsOf(kind));
     if (last === undefined || timing.now - last.to > currentForMs(timing)) return null;
     // The last reply of a member that has stopped serving says nothing about now.
-    if (!last.atLeast && (role === 'down' || role === 'looking' || role === 'readOnly')) return null;
+    if (role === 'down' || role === 'looking' || role === 'readOnly') return null;
     return { ms: last.ms, source: 'probe', from: last.from, to: last.to, count: 1, atLeast: last.atLeast };
   };
   // A member counts a request when it ends, so its mean does not show those that hang.
@@ -61,5 +66,9 @@ export function latencyOf(
     const [mean, probe] = [meanOf(readings, span, timing), probed(kind)];
     return mean === null || (probe?.atLeast === true && probe.ms > mean.ms) ? probe : mean;
   };
-  return { read: best('read', 'read'), write: best('write', 'update'), sync: probed('sync') };
+  const sync = probed('sync');
+  // Nothing can be timed behind a sync that hangs, and a quicker write from before it is no longer true.
+  const write = best('write', 'update');
+  const isOutdated = sync?.atLeast === true && write !== null && write.ms < sync.ms;
+  return { read: best('read', 'read'), write: isOutdated ? null : write, sync };
 }

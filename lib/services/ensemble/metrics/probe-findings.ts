@@ -14,9 +14,10 @@ export class ProbeCursor {
   constructor(private readonly probe: Pick<MemberProbe, 'measurements' | 'roundTrip'>) {}
 
   /** Returns the slowest request of each kind that has ended since the last call, or is still waiting. */
-  next(since: number): ProbeFindings {
+  next(since: number, hasWrites: boolean): ProbeFindings {
     const found: ProbeFindings = {};
     for (const kind of probeKinds) {
+      if (kind === 'write' && !hasWrites) continue;
       const fresh = this.probe.measurements(kind).filter((one) => one.to >= since && !this.taken.has(one));
       for (const one of fresh) this.taken.add(one);
       if (fresh.length > 0) found[`${kind}ProbeMs`] = rounded(Math.max(...fresh.map(({ ms }) => ms)));

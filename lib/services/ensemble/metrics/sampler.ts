@@ -171,8 +171,11 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
   trailOf: (member) => ensembleHistoryOf(cluster).trailOf(member).list(),
   async timeRequests(readings, turn) {
     await clusterProbe(cluster).run(readings, turn);
-    const probed = probeModeOf(cluster) === 'off' ? [] : cursors(cluster);
-    return new Map(probed.map(([member, cursor]) => [member, cursor.next(turn.at - 2 * turn.everyMs)]));
+    const mode = probeModeOf(cluster);
+    const probed = mode === 'off' ? [] : cursors(cluster);
+    return new Map(
+      probed.map(([member, cursor]) => [member, cursor.next(turn.at - 2 * turn.everyMs, mode === 'writes')]),
+    );
   },
   onRound(at, readings) {
     rounds(cluster).at = clock.now();

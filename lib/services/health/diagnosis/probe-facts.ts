@@ -1,19 +1,25 @@
 import 'server-only';
+import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { currentLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { waitedMs } from '@/lib/services/core/latency/measurements';
 import { memberProbes } from '@/lib/services/core/latency/own-probes';
+import { currentLatencyOf } from '@/lib/services/core/probes/current-latency';
 import type { ProbeSeries } from './slow-probes';
 
-/** Returns the current results of the latency probe for the members where it has had to wait. Usually there are none. */
+/** Three samples have at most this many results of one kind. */
+const recentCount = 6;
+
+/** Returns the current results of the latency probe if it has had to wait recently. Usually it has not. */
 export function waitingProbes(cluster: ClusterSettings): ProbeSeries[] {
-  return [...memberProbes(cluster)].flatMap(([member, probe]) => {
-    const [writes, syncs] = [probe.measurements('write'), probe.measurements('sync')];
-    // A write is timed after the sync of its sample.
-    const kind = (writes.at(-1)?.from ?? -1) >= (syncs.at(-2)?.from ?? 0) ? 'write' : 'sync';
-    const measurements = kind === 'write' ? writes : syncs;
-    if (measurements.slice(-2).every(({ ms }) => ms < waitedMs)) return [];
-    const { write, sync } = currentLatencyOf(cluster, member);
-    return sync === null && write?.source !== 'probe' ? [] : [{ member, kind, measurements }];
-  });
+  const kind = probeModeOf(cluster) === 'writes' ? 'write' : 'sync';
+  const all = [...memberProbes(cluster)].map(([member, probe]): ProbeSeries => ({
+    member,
+    kind,
+    measurements: probe.measurements(kind),
+  }));
+  const hasWaited = ({ measurements }: ProbeSeries) =>
+    measurements.slice(-recentCount).some(({ ms }) => ms >= waitedMs);
+  return all.some(hasWaited)
+    ? all.filter(({ member }) => currentLatencyOf(cluster, member).sync !== null)
+    : [];
 }

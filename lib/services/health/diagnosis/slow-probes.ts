@@ -1,5 +1,6 @@
+import { groupBy } from '@/lib/base/group-by';
 import { median } from '@/lib/base/median';
-import { waitedMs, type Measurement } from '@/lib/services/core/latency/measurements';
+import type { Measurement } from '@/lib/services/core/latency/measurements';
 
 /** Finds slow writes in the results of the latency probe, for members that count no writes or too few. Pure. */
 
@@ -12,41 +13,69 @@ export interface ProbeSeries {
 
 export interface SlowProbes {
   readonly since: number;
-  /** The median of the last results. */
+  /** The median of the last slow results, and their number. */
   readonly value: number;
   readonly count: number;
 }
 
-/** Two results are enough if both are this many times the threshold. */
-const clearFactor = 2;
-/** Results this many times quicker than the problem's show that it is over. */
-const reliefFactor = 4;
-const resultsShown = 3;
+/** The results of one sample. */
+type Sample = readonly Measurement[];
 
-const timesOf = (measurements: readonly Measurement[]): number[] => measurements.map(({ ms }) => ms);
+const samplesCompared = 3;
 
-const lastWaitsOf = (times: readonly number[]): number[] =>
-  times.filter((ms) => ms >= waitedMs).slice(-resultsShown);
+/** Replays the samples. `opens` and `closes` get the last ones, oldest first. */
+function slowSince(
+  all: readonly Measurement[],
+  slowMs: number,
+  opens: (last: readonly Sample[]) => boolean,
+  closes: (last: readonly Sample[]) => boolean,
+): SlowProbes | null {
+  const samples = [...groupBy(all, ({ sample }) => sample)].sort(([left], [right]) => left - right);
+  let found: SlowProbes | null = null;
+  for (let end = 1; end <= samples.length; end += 1) {
+    const last = samples.slice(Math.max(0, end - samplesCompared), end).map(([, results]) => results);
+    const slow = last.flat().filter(({ ms }) => ms >= slowMs);
+    if (found === null ? !opens(last) : closes(last)) found = null;
+    else {
+      const since: number = found?.since ?? Math.min(...slow.map(({ from }) => from));
+      found = { since, value: median(slow.map(({ ms }) => ms))!, count: slow.length };
+    }
+  }
+  return found;
+}
+
+/** Judges one member's write probes. */
+export function slowWriteProbes(measurements: readonly Measurement[], slowMs: number): SlowProbes | null {
+  const reach = (last: readonly Sample[], count: number, leastMs: number) =>
+    last.length >= count && last.slice(-count).every((sample) => sample.some(({ ms }) => ms >= leastMs));
+  const areBelow = (last: readonly Sample[], count: number, limitMs: number) =>
+    last.slice(-count).every((sample) => sample.every(({ ms }) => ms < limitMs));
+  return slowSince(
+    measurements,
+    slowMs,
+    (last) => reach(last, 3, slowMs) || reach(last, 2, 2 * slowMs),
+    (last) => areBelow(last, 1, slowMs / 2) || areBelow(last, 2, slowMs),
+  );
+}
+
+/** From this many syncs in two samples, one more must be slow, and two samples without a slow one are conclusive. */
+const manySyncs = 8;
 
 /**
- * A sync waits only for the rest of the write that is under way, so its time is anywhere between zero and that of a
- * write. Therefore not every sync has to be slow, and one quick sync does not end the problem.
+ * Judges the syncs of all members together. A sync waits only if it meets a write, and only for the rest of it, so most
+ * syncs may be quick while every write is slow.
  */
-export function slowProbesOf({ kind, measurements }: ProbeSeries, slowMs: number): SlowProbes | null {
-  const times = timesOf(measurements);
-  const [leastMs, quickCount] = kind === 'write' ? [slowMs, 1] : [waitedMs, 2];
-  let start: number | null = null;
-  for (let end = 2; end <= times.length; end += 1) {
-    const last = (count: number) => times.slice(Math.max(0, end - count), end);
-    const areBelow = (count: number, limitMs: number) => last(count).every((ms) => ms < limitMs);
-    if (start !== null) {
-      const beforeMs = median(lastWaitsOf(times.slice(start, end - quickCount))) ?? 0;
-      const quickMs = Math.min(slowMs, Math.max(waitedMs, beforeMs / reliefFactor));
-      if (areBelow(quickCount, quickMs) || areBelow(quickCount + 1, slowMs)) start = null;
-    } else if (end >= 3 && Math.min(...last(3)) >= leastMs && median(last(3))! >= slowMs) start = end - 3;
-    else if (Math.min(...last(2)) >= clearFactor * slowMs) start = end - 2;
-  }
-  if (start === null) return null;
-  const waits = lastWaitsOf(times.slice(start));
-  return { since: measurements[start]!.from, value: median(waits)!, count: waits.length };
+export function slowSyncs(measurements: readonly Measurement[], slowMs: number): SlowProbes | null {
+  const slowCounts = (last: readonly Sample[]) =>
+    last.map((sample) => sample.filter(({ ms }) => ms >= slowMs).length).filter((count) => count > 0);
+  const areMany = (last: readonly Sample[]) => last.slice(-2).flat().length >= manySyncs;
+  return slowSince(
+    measurements,
+    slowMs,
+    (last) => {
+      const counts = slowCounts(last);
+      return counts.length >= 2 && counts.reduce((sum, count) => sum + count) >= (areMany(last) ? 3 : 2);
+    },
+    (last) => slowCounts(areMany(last) ? last.slice(-2) : last).length === 0,
+  );
 }

@@ -9,7 +9,7 @@ import { withReasoning } from './candidates';
 import { evidenceOf } from './evidence';
 import type { Facts, ProblemDetector } from './facts';
 import { isHostBusy, lateAnswers, type LateAnswerKind } from './late-answers';
-import { slowProbesOf } from './slow-probes';
+import { slowSyncs, slowWriteProbes, type ProbeSeries } from './slow-probes';
 
 /**
  * Finds slow disks, writes and reads from the members' own counters, and slow writes also from the latency probe. A few
@@ -107,25 +107,44 @@ function jitterMs({ readings }: MemberTrail): number {
   return (median(times) ?? 0) - Math.min(...times);
 }
 
-function slowestProbe(facts: Facts): ProblemOf<Kind>[] {
-  const [top] = facts.probes
-    .flatMap((series) => {
-      const { member, kind, measurements } = series;
-      const trail = facts.trails.find(({ name }) => name === member)!;
-      // Observers are far away by design.
-      if (trail.readings.at(-1)?.role === 'observer' || hasQuickWrites(trail)) return [];
-      const found = slowProbesOf(
-        series,
-        isHostBusy(facts) ? Math.max(busyProbeMs[kind], jitterMs(trail)) : slowMs,
-      );
-      if (found === null) return [];
-      const { since, value, count } = found;
-      const values = { what: kind, count, ms: Math.round(value) };
-      const seen = observed('probeLatency', member, 'console', measurements.at(-1)!.to, values);
-      return [{ ...problemOf('slowWrites', { member, since, value, seen }, null), words: { timed: kind } }];
-    })
-    .sort((left, right) => right.value - left.value);
-  return top === undefined ? [] : [top];
+/** If several members are slow, the problem is the ensemble's. Otherwise each new slowest member would send an alert. */
+const ofEnsemble = (problem: ProblemOf<Kind>, isShared: boolean): ProblemOf<Kind> =>
+  isShared ? { ...problem, member: null } : problem;
+
+function countedWrites(facts: Facts): ProblemOf<Kind>[] {
+  const count = facts.trails.filter((trail) => slownessOf(trail, 'update', facts) !== null).length;
+  return count === 0
+    ? []
+    : slowestMember('slowWrites', 'update', facts).map((one) => ofEnsemble(one, count > 1));
+}
+
+function probedWrites(facts: Facts): ProblemOf<Kind>[] {
+  const trailOf = ({ member }: ProbeSeries) => facts.trails.find(({ name }) => name === member)!;
+  // Observers are far away by design.
+  const judged = facts.probes.filter(
+    (one) => trailOf(one).readings.at(-1)?.role !== 'observer' && !hasQuickWrites(trailOf(one)),
+  );
+  if (judged.length === 0) return [];
+  const { kind } = judged[0]!;
+  const limitMs = isHostBusy(facts)
+    ? Math.max(busyProbeMs[kind], ...judged.map(trailOf).map(jitterMs))
+    : slowMs;
+  const all = judged.flatMap(({ measurements }) => measurements);
+  const found =
+    kind === 'sync'
+      ? [{ member: judged[0]!.member, slow: slowSyncs(all, limitMs) }]
+      : judged.map(({ member, measurements }) => ({ member, slow: slowWriteProbes(measurements, limitMs) }));
+  const slow = found.flatMap(({ member, slow: one }) => (one === null ? [] : { member, ...one }));
+  // A probe that arrives behind a client's write waits for both, so the quickest member is nearest to the truth.
+  const [least] = slow.sort((left, right) => left.value - right.value);
+  if (least === undefined) return [];
+  const { member, value, count } = least;
+  const isShared = (kind === 'sync' ? facts.trails : slow).length > 1;
+  const at = Math.max(...all.map(({ to }) => to));
+  const seen = observed('probeLatency', null, 'console', at, { what: kind, count, ms: Math.round(value) });
+  const since = Math.min(...slow.map((one) => one.since));
+  const problem = problemOf('slowWrites', { member, since, value, seen }, null);
+  return [ofEnsemble({ ...problem, words: { timed: kind } }, isShared)];
 }
 
 /** If most disks are slow, none stands out, and yet every write waits for one of them. */
@@ -154,8 +173,8 @@ export const slowness: ProblemDetector<Kind | LateAnswerKind> = (facts) => {
     ({ kind, against }) => kind === 'hangs' || (kind === 'slowNetwork' && against !== null),
   );
   if (disks.length > 0 || isOneMember) return [...late, ...disks];
-  const counted = slowestMember('slowWrites', 'update', facts);
-  const writes = counted.length > 0 ? counted : slowestProbe(facts);
+  const counted = countedWrites(facts);
+  const writes = counted.length > 0 ? counted : probedWrites(facts);
   return [
     ...late,
     ...writes.map((one) => withSlowStorage(one, facts, late.length === 0)),

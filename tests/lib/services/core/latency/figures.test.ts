@@ -13,6 +13,7 @@ import { Random } from '../../../../sim/random';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, index) => new Random(index + 1));
 const measured = (to: number, ms: number, atLeast = false): Measurement => ({
+  sample: to,
   from: to - ms,
   to,
   ms,
@@ -57,16 +58,16 @@ test('a stall that ends before the reply arrives is not subtracted, and one that
   expect(timed([25, 25, 25, 225])).toBeNull();
 });
 
-test('a slower network is recognised within two samples, and a slow member is not taken for one', () => {
+test('a slower network is recognised at once, and a slow member is not taken for one', () => {
   const roundTrip = new RoundTrip();
   const sample = (wordMs: number, requestMs: number) => {
-    roundTrip.beginSample();
-    for (const ms of [wordMs, requestMs]) roundTrip.add(ms);
+    roundTrip.beginSample(wordMs);
+    roundTrip.add(requestMs);
     return roundTrip.ms;
   };
   expect(roundTrip.ms).toBeNull();
   expect([1, 2, 3, 4].map(() => sample(2, 300))).toEqual([2, 2, 2, 2]);
-  expect([1, 2, 3].map(() => sample(400, 200))).toEqual([2, 200, 200]);
+  expect([1, 2, 3].map(() => sample(400, 200))).toEqual([200, 200, 200]);
 });
 
 test('the number of clients is exact if the console’s connections are steady, and within bounds otherwise', async () => {
@@ -168,7 +169,7 @@ test('current latency covers the last interval, however long the member has run'
       ];
       readings.push(reading(at, { updateCount, updateSumMs }));
     }
-    const { write, read } = latencyOf(readings, () => undefined, { now: at + 3_000, everyMs: 10_000 });
+    const { write, read } = latencyOf(readings, () => [], { now: at + 3_000, everyMs: 10_000 });
     expect(write).toMatchObject({ ms: 300, source: 'member', to: at });
     expect(write!.count).toBe(updateCount - readings.find((one) => one.at === write!.from)!.updateCount!);
     expect(read).toBeNull();
@@ -179,13 +180,16 @@ test('the probe is used if the member counted no request, and old figures are dr
   const idle = [0, 10_000].map((at) => reading(at, { updateCount: 5, updateSumMs: 50 }));
   const busy = [idle[0]!, reading(10_000, { updateCount: 6, updateSumMs: 53 })];
   const write = (readings: ProbeReading[], last: Measurement | undefined, now = 12_000) =>
-    latencyOf(readings, (kind) => (kind === 'write' ? last : undefined), { now, everyMs: 10_000 }).write;
+    latencyOf(readings, (kind) => (kind === 'write' && last ? [last] : []), { now, everyMs: 10_000 }).write;
   expect(write(idle, undefined)).toBeNull();
   expect(write(idle, measured(10_100, 7))).toMatchObject({ ms: 7, source: 'probe', count: 1 });
   expect(write(busy, measured(10_100, 7))).toMatchObject({ ms: 3, source: 'member' });
   expect(write(busy, measured(12_000, 2_000, true))).toMatchObject({ ms: 2_000, atLeast: true });
   expect(write(busy, measured(10_100, 7), 60_000)).toBeNull();
   expect(write([...busy, reading(11_000, { role: 'looking' })], measured(10_100, 7))).toBeNull();
+  const syncs = [{ ...measured(11_000, 4_000, true), sample: 10_000 }, measured(10_000, 1)];
+  const hanging = latencyOf(busy, (kind) => (kind === 'sync' ? syncs : []), { now: 12_000, everyMs: 10_000 });
+  expect(hanging).toMatchObject({ write: null, sync: { ms: 4_000, atLeast: true } });
   const restarted = [...busy, reading(11_000, { updateCount: 1, updateSumMs: 900 })];
   expect(write(restarted, undefined)).toBeNull();
 });
@@ -199,7 +203,7 @@ test('each result of the probe goes into one sample, and few results are kept', 
   for (let at = 10_000; at < 3_600_000; at += 10_000) {
     const ms = at < 1_800_000 ? 500 - at / 10_000 : 1;
     all = withMeasurement(all, measured(at, ms));
-    expect([cursor.next(0), cursor.next(0)]).toEqual([{ syncProbeMs: ms }, {}]);
+    expect([cursor.next(0, true), cursor.next(0, true)]).toEqual([{ syncProbeMs: ms }, {}]);
     expect(all.length).toBeLessThanOrEqual(91);
   }
   expect(all).toHaveLength(8);
