@@ -32,7 +32,7 @@ export interface Phase extends Period {
   /** The clients' connections, and what the Overview showed at the end, by member. */
   readonly open: readonly number[];
   readonly overview: readonly (number | null)[];
-  /** The time until the chart of each member had shown the disk's state, or null if one never did. */
+  /** The time until the chart of each member that can show it had shown the disk's state, or null if one never did. */
   readonly chartMs: number | null;
   /** The time after which the Overview's problems agreed with the disk's state until the end, or null. */
   readonly problemMs: number | null;
@@ -59,7 +59,13 @@ async function runPhase(scene: ChartScene, name: PhaseName): Promise<Phase> {
       const last = writeTimesOf(pointsOf(charts, member.name)).at(-1);
       if (last !== undefined && last >= slowMs === isSlow) shown.add(member.name);
     }
-    if (shown.size === scene.members.length) chartMs ??= to - changedAt;
+    // On the leader of 3.6 or later, a sync waits for no write.
+    const blind = overview.members.filter(
+      ({ role, version, latency }) =>
+        role === 'leader' && latency?.write === null && !/^3\.[45]\./.test(version ?? ''),
+    );
+    if (scene.members.every(({ name }) => shown.has(name) || blind.some((one) => one.name === name)))
+      chartMs ??= to - changedAt;
     problemMs = hasSlowWrites(overview) === isSlow ? (problemMs ?? to - changedAt) : null;
     if (to < end) continue;
     return {

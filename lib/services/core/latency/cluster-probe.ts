@@ -47,11 +47,13 @@ interface MemberState {
   readonly role: MemberRole;
   readonly wordMs: number | null;
   readonly zxid: string | null;
+  readonly readCount: number | null;
 }
 
 interface Target {
   readonly probe: MemberProbe;
   readonly holding: Holding;
+  readonly timesRead: boolean;
   connection: ProbeConnection | null;
 }
 
@@ -65,6 +67,12 @@ async function within(ms: number, work: Promise<unknown>): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
   await Promise.race([work, new Promise((resolve) => (timer = setTimeout(resolve, ms).unref()))]);
   clearTimeout(timer);
+}
+
+async function connect(target: Target): Promise<void> {
+  target.holding.isOpening = true;
+  target.connection = await target.holding.session.connected();
+  target.holding.isOpening = false;
 }
 
 class ClusterProbe {
@@ -98,7 +106,9 @@ class ClusterProbe {
       holdings().set(probe, (holding = { owner: this, session, turns: {}, isOpening: false }));
     }
     probe.roundTrip.beginSample(reading.wordMs);
-    return holding.isOpening ? null : { probe, holding, connection: null };
+    // A member's own mean is shown instead of the probe's read, which a large fleet therefore saves.
+    const timesRead = reading.readCount === null || !isLargeFleet();
+    return holding.isOpening ? null : { probe, holding, timesRead, connection: holding.session.open };
   }
 
   /**
@@ -108,21 +118,17 @@ class ClusterProbe {
   private async timeAll(targets: readonly Target[], turn: Turn, spreads: boolean): Promise<void> {
     // The last member's write must begin well before the next sample.
     const stepMs = Math.min(stepWaitMs, turn.everyMs / (2 * targets.length + 2));
-    const opened = targets.map(async (target) => {
-      target.holding.isOpening = true;
-      target.connection = await target.holding.session.connected();
-      target.holding.isOpening = false;
-    });
-    await within(stepMs, Promise.all(opened));
+    const opened = targets.map((target) => target.connection === null && connect(target));
+    if (opened.some(Boolean)) await within(stepMs, Promise.all(opened));
     const gapMs = Math.min(syncGapMs, stepMs / 3);
     const timed = targets.map(async (target, index) => {
-      await opened[index];
+      if (opened[index] !== false) await opened[index];
       // A request that follows a slow one arrives just after a write to disk, so each sync has a time of its own.
       const slotOf = (slot: number) => sleep((slot + Math.random()) * gapMs, undefined, { ref: false });
       const second = spreads && slotOf(targets.length + index + 1);
       if (spreads) await slotOf(index);
       await this.time('sync', target, turn);
-      await this.time('read', target, turn);
+      if (target.timesRead) await this.time('read', target, turn);
       if (second !== false) await second.then(() => this.time('sync', target, turn));
     });
     if (probeModeOf(this.cluster) !== 'writes') return void (await Promise.all(timed));
@@ -178,6 +184,6 @@ export function followProbeSettings(): void {
 }
 
 /** Returns the state of the probe's session on a member. */
-export function probeSessionOf(probe: MemberProbe): Pick<ProbeSession, 'fault' | 'isOpen'> {
-  return holdings().get(probe)?.session ?? { fault: null, isOpen: false };
+export function probeSessionOf(probe: MemberProbe): Pick<ProbeSession, 'fault' | 'open'> {
+  return holdings().get(probe)?.session ?? { fault: null, open: null };
 }

@@ -46,8 +46,9 @@ export class ProbeSession {
     private readonly ledger: SessionLedger,
   ) {}
 
-  get isOpen(): boolean {
-    return this.connection !== null;
+  /** The connection, if the session is open. */
+  get open(): ProbeConnection | null {
+    return this.connection;
   }
 
   /** Returns the connection, after opening or resuming the session if necessary. Call this only if the member serves. */
@@ -56,7 +57,8 @@ export class ProbeSession {
     if (this.stranded !== null) await this.rescue();
     const waitMs = Math.min(pauseMs.most, (2 ** (this.failures - 1) - 1) * pauseMs.step);
     const isPaused = this.failures > 0 && Math.abs(clock.now() - this.failedAt) < waitMs;
-    if (this.connection === null && this.stranded === null && !isPaused) await this.alone(() => this.open());
+    if (this.connection === null && this.stranded === null && !isPaused)
+      await this.alone(() => this.openNew());
     return this.connection;
   }
 
@@ -70,7 +72,7 @@ export class ProbeSession {
     return (this.busy ??= work().finally(() => (this.busy = null)));
   }
 
-  private async open(): Promise<void> {
+  private async openNew(): Promise<void> {
     const connection = new ProbeConnection(this.member, this.route(), newSession, openWithinMs);
     const end = await connection.opened;
     if (end === null) this.keep(connection);

@@ -36,4 +36,4 @@ export function clusterLatencyOf(cluster: ClusterSettings): CurrentLatency {
 }
 
 export const openProbeSessions = (cluster: ClusterSettings): number =>
-  [...memberProbes(cluster).values()].filter((probe) => probeSessionOf(probe).isOpen).length;
+  [...memberProbes(cluster).values()].filter((probe) => probeSessionOf(probe).open !== null).length;
