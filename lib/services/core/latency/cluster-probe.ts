@@ -118,11 +118,12 @@ class ClusterProbe {
   private async timeAll(targets: readonly Target[], turn: Turn, spreads: boolean): Promise<void> {
     // The last member's write must begin well before the next sample.
     const stepMs = Math.min(stepWaitMs, turn.everyMs / (2 * targets.length + 2));
-    const opened = targets.map((target) => target.connection === null && connect(target));
-    if (opened.some(Boolean)) await within(stepMs, Promise.all(opened));
+    const closed = targets.filter(({ connection }) => connection === null);
+    const opening = new Map(closed.map((target) => [target, connect(target)]));
+    if (opening.size > 0) await within(stepMs, Promise.all(opening.values()));
     const gapMs = Math.min(syncGapMs, stepMs / 3);
     const timed = targets.map(async (target, index) => {
-      if (opened[index] !== false) await opened[index];
+      if (opening.has(target)) await opening.get(target);
       // A request that follows a slow one arrives just after a write to disk, so each sync has a time of its own.
       const slotOf = (slot: number) => sleep((slot + Math.random()) * gapMs, undefined, { ref: false });
       const second = spreads && slotOf(targets.length + index + 1);
