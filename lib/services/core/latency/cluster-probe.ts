@@ -126,7 +126,9 @@ class ClusterProbe {
       if (opening.has(target)) await opening.get(target);
       // A request that follows a slow one arrives just after a write to disk, so each sync has a time of its own.
       const slotOf = (slot: number) => sleep((slot + Math.random()) * gapMs, undefined, { ref: false });
-      const second = spreads && slotOf(targets.length + index + 1);
+      // The third request may be another cluster's write probe.
+      const hasWrite = Math.abs(turn.at - (target.holding.turns.write?.at ?? -Infinity)) < 2 * turn.everyMs;
+      const second = spreads && !hasWrite && slotOf(targets.length + index + 1);
       if (spreads) await slotOf(index);
       await this.time('sync', target, turn);
       if (target.timesRead) await this.time('read', target, turn);
