@@ -221,6 +221,8 @@ describe('by keyboard and mouse', () => {
     await menuItem(page, 'Quota…').waitFor();
     expect(await axeFaultsLightAndDark(page)).toEqual([]);
     await page.keyboard.press('ArrowRight');
+    // The focus enters the submenu with the next frame.
+    await menuItem(page, 'Search below').and(page.locator(':focus')).waitFor();
     await page.keyboard.press('ArrowLeft');
     await menuItem(page, 'Quota…').waitFor({ state: 'detached' });
     expect(await items()).toEqual(ofRow);
