@@ -3,6 +3,7 @@ import { backupProblem } from './backups';
 import { difference, problem, silence } from './problems';
 import { epochMs, hexId } from './common';
 import { reasoning } from './evidence';
+import { criterionNames, criterionReasons, criterionStates, type CriterionReason } from './health-criteria';
 import { memberLatency } from './latency';
 import { restartProgress } from './restarts';
 
@@ -204,11 +205,21 @@ export const ownCost = z.object({
 export const zxidRegression = z.object({ at: epochMs, from: hexId, to: hexId });
 export type ZxidRegression = z.infer<typeof zxidRegression>;
 
+/** For each criterion of health, whether it is met, and the evidence or why there is none. */
+export const healthCriteria = z.record(
+  z.enum(criterionNames),
+  z.object({
+    state: z.enum(criterionStates),
+    because: z.enum(Object.keys(criterionReasons) as CriterionReason[]),
+  }),
+);
+
 export const overviewResponse = z.object({
   members: z.array(memberView),
   quorum: quorumView,
   /** The observations behind `quorum`, and the candidates of the worst problem of the members. */
   verdict: reasoning.optional(),
+  criteria: healthCriteria.optional(),
   /** Newest first; empty for a standalone server. */
   terms: z.array(leaderTerm),
   events: z.array(clusterEvent),

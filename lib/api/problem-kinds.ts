@@ -1,3 +1,5 @@
+import type { CriterionName } from './health-criteria';
+
 /**
  * The descriptors of all kinds of problem, in display order: outages first, and causes before their effects. Browsers
  * load this half. `problemRules` and `consoleRules` in lib/services/health detect each kind and decide who may see it.
@@ -47,6 +49,8 @@ interface ProblemDescriptor {
    * - `none`: it is about the console, one client or the data of an application.
    */
   readonly verdict: 'members' | 'namedMember' | 'harm' | 'znodes' | 'watches' | 'none';
+  /** The criterion of health that is not met while it lasts. */
+  readonly fails?: CriterionName;
   /** The message that names the znode. Null if the problem's own message already names the znode and the host. */
   readonly place?: OriginMessageKey | null;
   /** The message that names the client, if it does not write, own or watch: `reads` for a host, or `session`. */

@@ -52,6 +52,23 @@ export const overview = {
       stopped: 'There is no leader.',
     },
   },
+  criteria: {
+    because: {
+      problem: 'See the problems below.',
+      notRead: 'Some members have not answered yet.',
+      noService: 'No member is known to serve requests.',
+      // Progress
+      progressUnknown: 'The console has no evidence yet.',
+      // Agreement
+      agreementUnknown: 'The console has no evidence yet.',
+      // Stability
+      stabilityUnknown: 'The console has no evidence yet.',
+      // Admission
+      admissionUnknown: 'The console has no evidence yet.',
+      // Tolerance
+      toleranceUnknown: 'The console has no evidence yet.',
+    },
+  },
   facts: {
     votersUp: 'Voters up',
     observersUp: 'Observers up',

@@ -53,6 +53,23 @@ export const overview: Translation<typeof source> = {
       stopped: '当前没有 Leader。',
     },
   },
+  criteria: {
+    because: {
+      problem: '详见下方的问题。',
+      notRead: '部分成员尚未应答。',
+      noService: '尚未确认有成员在提供服务。',
+      // Progress
+      progressUnknown: '控制台尚无相关证据。',
+      // Agreement
+      agreementUnknown: '控制台尚无相关证据。',
+      // Stability
+      stabilityUnknown: '控制台尚无相关证据。',
+      // Admission
+      admissionUnknown: '控制台尚无相关证据。',
+      // Tolerance
+      toleranceUnknown: '控制台尚无相关证据。',
+    },
+  },
   facts: {
     votersUp: '在线投票成员',
     observersUp: '在线 Observer',

@@ -1,5 +1,6 @@
 import 'server-only';
 import { consoleViewer, type Viewer } from '@/lib/access/viewer';
+import type { Criteria } from '@/lib/api/health-criteria';
 import type { Difference, Problem } from '@/lib/api/problems';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
@@ -11,10 +12,11 @@ import { asPurpose } from '@/lib/services/core/meter/meter';
 import { availabilityNow, trailsOf } from '@/lib/services/core/probes/quorum-now';
 import { trackedSince } from '../periods/tracked-periods';
 import { baselinesOf } from './baselines';
+import { judgeCriteria } from './criteria';
 import { diagnose } from './diagnose';
 import { DiagnosisCache } from './diagnosis-cache';
 import { differences } from './differences';
-import { currentFacts, derivedFacts, factsWithin, type DerivedFacts } from './facts';
+import { currentFacts, derivedFacts, factsWithin, type DerivedFacts, type Facts } from './facts';
 import { originFinders } from './find-origin';
 import { Origins } from './origins';
 import { ruleOf } from './problem-rules';
@@ -40,13 +42,14 @@ const originsOf = perCluster(
 
 const caches = perCluster('diagnoses', (_: ClusterSettings) => new DiagnosisCache<DerivedFacts>(), 'forget');
 
-function diagnosisFor(cluster: ClusterSettings, viewer: Viewer, now: number): readonly Problem[] {
-  const cache = caches(cluster);
+function factsFor(cluster: ClusterSettings, viewer: Viewer, now: number): Facts {
   const sources = [consoleHost().settings, availabilityNow(cluster), knownRequestLimit(cluster.id)];
-  const derived = cache.derived(sources, now, () => derivedFacts(cluster, now));
-  const facts = factsWithin(currentFacts(cluster, now, derived), viewer);
-  return cache.diagnosis(facts, diagnose);
+  const derived = caches(cluster).derived(sources, now, () => derivedFacts(cluster, now));
+  return factsWithin(currentFacts(cluster, now, derived), viewer);
 }
+
+const diagnosisFor = (cluster: ClusterSettings, viewer: Viewer, now: number): readonly Problem[] =>
+  caches(cluster).diagnosis(factsFor(cluster, viewer, now), diagnose);
 
 /**
  * Returns all problems and notes of a cluster that a viewer may see, sorted. Pages, alerts and the timeline each show a
@@ -67,6 +70,13 @@ export function findingsOf(cluster: ClusterSettings, viewer: Viewer = consoleVie
 
 export const problemsOf = (cluster: ClusterSettings, viewer?: Viewer): Problem[] =>
   findingsOf(cluster, viewer).filter(({ tone }) => tone !== 'note');
+
+/** Returns undefined for a snapshot, in which nothing runs. */
+export function criteriaOf(cluster: ClusterSettings, viewer: Viewer = consoleViewer): Criteria | undefined {
+  if (isFrozen(cluster)) return undefined;
+  const facts = factsFor(cluster, viewer, clock.now());
+  return judgeCriteria(facts, caches(cluster).diagnosis(facts, diagnose));
+}
 
 export function differencesOf(cluster: ClusterSettings): Difference[] {
   return differences(trailsOf(cluster), baselinesOf(cluster, clock.now()));

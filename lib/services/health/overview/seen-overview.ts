@@ -7,7 +7,7 @@ import { sendsAlerts } from '../alerts/alerts';
 import { visibleSilences } from '../alerts/silences';
 import { withConsoleProblems } from '../alerts/console-problems';
 import { backupProblems } from '@/lib/services/bulk/backups/views';
-import { differencesOf, findingsOf } from '../diagnosis/diagnosis';
+import { criteriaOf, differencesOf, findingsOf } from '../diagnosis/diagnosis';
 import { reasoningWithin, verdictEvidence } from '../diagnosis/evidence';
 import { watchNearLimits } from '../diagnosis/limit-facts';
 import { consoleCost } from '@/lib/services/tree/live/feeds';
@@ -46,6 +46,7 @@ export async function visibleOverview(cluster: ClusterSettings): Promise<Overvie
     ...current,
     members: seesTree ? members : members.map(withoutZxid),
     verdict: reasoningWithin({ evidence, candidates }, reach),
+    criteria: criteriaOf(cluster, viewer),
     restart: runningRestart(cluster),
     emptyTree: offersSample ? current.emptyTree : null,
     sampleLoaded: offersSample ? current.sampleLoaded : null,

@@ -1,0 +1,52 @@
+/** The criteria that must all be met before a cluster is called healthy. Browsers load this, so it has no schema. */
+
+export const criterionNames = ['progress', 'agreement', 'stability', 'admission', 'tolerance'] as const;
+export type CriterionName = (typeof criterionNames)[number];
+
+export const criterionStates = ['met', 'failed', 'unchecked'] as const;
+type CriterionState = (typeof criterionStates)[number];
+
+/** The reasons that every criterion may have. */
+const common = {
+  /** A problem whose descriptor `fails` the criterion. */
+  problem: 'failed',
+  /** Some members have not been probed yet. */
+  notRead: 'unchecked',
+  /** No member is known to serve requests. */
+  noService: 'unchecked',
+} as const;
+
+const progress = {
+  progressUnknown: 'unchecked',
+} as const;
+
+const agreement = {
+  agreementUnknown: 'unchecked',
+} as const;
+
+const stability = {
+  stabilityUnknown: 'unchecked',
+} as const;
+
+const admission = {
+  admissionUnknown: 'unchecked',
+} as const;
+
+const tolerance = {
+  toleranceUnknown: 'unchecked',
+} as const;
+
+/** The evidence, or why there is none, and the state that follows. Each key has a text below `overview.criteria.because`. */
+export const criterionReasons = {
+  ...common,
+  ...progress,
+  ...agreement,
+  ...stability,
+  ...admission,
+  ...tolerance,
+} as const satisfies Readonly<Record<string, CriterionState>>;
+export type CriterionReason = keyof typeof criterionReasons;
+
+export type Criteria = Readonly<
+  Record<CriterionName, { readonly state: CriterionState; readonly because: CriterionReason }>
+>;
