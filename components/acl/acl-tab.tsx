@@ -1,6 +1,7 @@
 'use client';
 
-import { useState, type KeyboardEvent } from 'react';
+import { useQueryClient } from '@tanstack/react-query';
+import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { UnsavedBar } from '@/components/editing/edit-bars';
 import { NoAccess } from '@/components/editing/no-access';
@@ -11,11 +12,13 @@ import type { ClusterView } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { driftOf, type Edit } from '@/lib/data/editing/edit';
 import { aclMerger, type Acl } from '@/lib/data/editing/merge-acl';
+import { lockoutQuery, useAclIdentities } from '@/lib/queries/acls';
 import { currentAcl, isAclEdit, isComplete } from './acl-draft';
 import { AclSummary } from './acl-summary';
 import { AclTable } from './acl-table';
 import { AclToolbar } from './acl-toolbar';
-import { SaveAclDialog } from './save-acl-dialog';
+import type { AclChangeForm } from './change-form';
+import { SaveAclDialog, type SaveAclDialogProps } from './save-acl-dialog';
 
 export interface AclTabProps {
   readonly cluster: ClusterView;
@@ -23,6 +26,11 @@ export interface AclTabProps {
   readonly node: NodeResponse;
   readonly target: SaveTarget;
   readonly readOnly: string | null;
+  /** Why the user cannot change the ACLs of the whole subtree. */
+  readonly subtreeRefusal: string | null;
+  /** Opens the dialog that grants and revokes in a subtree, by default in this one. */
+  readonly onChangeSubtree: (form: Partial<AclChangeForm>, path?: string) => void;
+  readonly onPlan: NonNullable<SaveAclDialogProps['onPlan']>;
 }
 
 export function AclTab(props: AclTabProps) {
@@ -39,7 +47,9 @@ interface AclEditorProps extends AclTabProps {
   readonly edit: Edit<Acl>;
 }
 
-function AclEditor({ cluster, node, target, readOnly, kept, edit }: AclEditorProps) {
+function AclEditor(props: AclEditorProps) {
+  const { cluster, node, target, readOnly, subtreeRefusal, kept, edit } = props;
+  const client = useQueryClient();
   const t = useTranslations('acl');
   const { base, draft: entries } = edit;
   const dirty = kept.value !== null;
@@ -48,17 +58,18 @@ function AclEditor({ cluster, node, target, readOnly, kept, edit }: AclEditorPro
   if (isReviewing && !dirty) setReviewed(null);
   // No watch reports a change of an ACL. If the read fails, the write still checks the version.
   const startReview = (): void =>
-    void target.reread().then(
-      (current) => setReviewed({ ...target, current }),
-      () => setReviewed(target),
-    );
+    void Promise.all([
+      target.reread().catch(() => target.current),
+      // The dialog opens with its lockout warning, so that its buttons do not change under the pointer.
+      client.prefetchQuery(lockoutQuery(cluster.id, node.path, entries)),
+    ]).then(([current]) => setReviewed({ ...target, current }));
   // ZooKeeper's own znodes have ACL version -1, so a save cannot be version-checked.
   const locked = node.stat.aversion < 0 ? t('system') : readOnly;
   const change = (draft: Acl): void =>
     aclMerger.same(base.content, draft) ? kept.drop() : kept.keep({ base, draft });
   const review = dirty && locked === null && isComplete(entries) ? startReview : null;
-  const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement)) return;
+  const suggestions = useAclIdentities(cluster.id, node.path, dirty && locked === null);
+  const onSubmit = (event: FormEvent): void => {
     event.preventDefault();
     review?.();
   };
@@ -70,20 +81,21 @@ function AclEditor({ cluster, node, target, readOnly, kept, edit }: AclEditorPro
         locked={locked}
         entries={entries}
         onChange={change}
+        subtreeRefusal={subtreeRefusal}
+        onChangeSubtree={() => props.onChangeSubtree({})}
       />
-      <div
-        className="min-h-0 grow overflow-auto"
-        tabIndex={0}
-        role="region"
-        aria-label={t('label')}
-        onKeyDown={onKeyDown}
-      >
-        <AclTable
-          entries={entries}
-          faults={aclEntryErrors(entries)}
-          locked={locked !== null}
-          onChange={change}
-        />
+      <div className="min-h-0 grow overflow-auto" tabIndex={0} role="region" aria-label={t('label')}>
+        {/* Only the browser knows whether Enter chooses a suggestion or submits. */}
+        <form onSubmit={onSubmit}>
+          <AclTable
+            suggestions={suggestions}
+            entries={entries}
+            faults={aclEntryErrors(entries)}
+            locked={locked !== null}
+            onChange={change}
+          />
+          <button type="submit" hidden />
+        </form>
         {entries.length === 0 ? (
           <p className="px-3 py-2 text-sm text-ink-2">{t('empty')}</p>
         ) : (
@@ -105,6 +117,7 @@ function AclEditor({ cluster, node, target, readOnly, kept, edit }: AclEditorPro
           kept={kept}
           edit={edit}
           target={reviewed}
+          onPlan={subtreeRefusal === null ? props.onPlan : null}
           onClose={() => setReviewed(null)}
         />
       )}

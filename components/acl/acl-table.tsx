@@ -5,25 +5,27 @@ import { useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
-import { Input } from '@/components/ui/input';
-import { Select } from '@/components/ui/select';
 import { MoreAbout, TermSummary } from '@/components/terms/term';
-import { Tooltip } from '@/components/ui/tooltip';
-import { allPermissions, isScheme, schemes, type AclEntryError } from '@/lib/api/acl-rules';
-import type { AclEntry, PermissionName } from '@/lib/api/common';
+import type { AclIdentity } from '@/lib/api/acl-change';
+import { isScheme, type AclEntryError } from '@/lib/api/acl-rules';
+import type { AclEntry } from '@/lib/api/common';
 import { hasMaskedHash } from './acl-access';
+import { isSameIdentity } from './change-form';
+import { IdentityInputs, PermissionToggles } from './entry-fields';
 
 export interface AclTableProps {
   readonly entries: readonly AclEntry[];
   readonly faults: readonly (AclEntryError | null)[];
+  readonly suggestions: readonly AclIdentity[];
   readonly locked: boolean;
   readonly onChange: (entries: readonly AclEntry[]) => void;
 }
 
-export function AclTable({ entries, faults, locked, onChange }: AclTableProps) {
+export function AclTable({ entries, faults, suggestions, locked, onChange }: AclTableProps) {
   const t = useTranslations('acl');
   const replace = (index: number, entry: AclEntry | null): void =>
     onChange(entries.flatMap((old, at) => (at === index ? (entry === null ? [] : [entry]) : [old])));
+  const unused = suggestions.filter((one) => !entries.some((entry) => isSameIdentity(entry, one)));
   return (
     <ul aria-label={t('label')}>
       {entries.map((entry, index) => (
@@ -33,6 +35,7 @@ export function AclTable({ entries, faults, locked, onChange }: AclTableProps) {
           entry={entry}
           isFirst={entries.findIndex(({ scheme }) => scheme === entry.scheme) === index}
           fault={faults[index] ?? null}
+          suggestions={unused}
           locked={locked}
           onChange={(next) => replace(index, next)}
         />
@@ -47,18 +50,12 @@ interface AclRowProps {
   /** Whether this is the first entry with its scheme. */
   readonly isFirst: boolean;
   readonly fault: AclEntryError | null;
+  readonly suggestions: readonly AclIdentity[];
   readonly locked: boolean;
   readonly onChange: (entry: AclEntry | null) => void;
 }
 
-const placeholders: Readonly<Record<string, string>> = {
-  digest: 'user:hash',
-  ip: '10.0.0.0/8',
-  sasl: 'kafka',
-  x509: 'CN=app,O=Example',
-};
-
-function AclRow({ number, entry, isFirst, fault: found, locked, onChange }: AclRowProps) {
+function AclRow({ number, entry, isFirst, fault: found, suggestions, locked, onChange }: AclRowProps) {
   const t = useTranslations('acl');
   const isMasked = found === 'digestHash' && hasMaskedHash(entry);
   const fault = isMasked ? null : found;
@@ -67,44 +64,26 @@ function AclRow({ number, entry, isFirst, fault: found, locked, onChange }: AclR
   const isError =
     fault === 'noPermissions' || (fault !== null && !isTyping && (entry.id !== '' || fault === 'duplicate'));
   const id = useId();
-  const known = isScheme(entry.scheme);
-  const options = known ? schemes : [...schemes, entry.scheme];
-  const setScheme = (scheme: string): void =>
-    onChange({
-      ...entry,
-      scheme,
-      id: scheme === 'world' ? 'anyone' : scheme === 'auth' ? '' : reusableId(entry),
-    });
   return (
     <li className="flex flex-col gap-1.5 border-b border-line px-3 py-2">
       <div className="flex flex-wrap items-center gap-2">
-        <Select
-          label={t('scheme')}
-          value={entry.scheme}
-          onChange={setScheme}
-          disabled={locked}
-          mono
-          options={options.map((value) => ({ value, label: value }))}
-          className="w-28"
-        />
-        <Input
-          mono
-          aria-label={t('id')}
+        <IdentityInputs
+          identity={entry}
+          suggestions={suggestions}
+          locked={locked}
           aria-describedby={`${id}-help`}
           aria-invalid={(isError && fault !== 'noPermissions') || undefined}
           // Only an entry that was just added has no id.
           autoFocus={!locked && entry.id === '' && entry.scheme === 'digest'}
-          placeholder={placeholders[entry.scheme]}
+          onInput={() => setTyping(true)}
           onBlur={() => setTyping(false)}
-          readOnly={locked || entry.scheme === 'world' || entry.scheme === 'auth'}
-          value={entry.id}
-          onChange={(event) => {
-            setTyping(true);
-            onChange({ ...entry, id: event.target.value });
-          }}
-          className="min-w-40 flex-1"
+          onChange={(identity) => onChange({ ...entry, ...identity })}
         />
-        <Permissions entry={entry} locked={locked} onChange={onChange} />
+        <PermissionToggles
+          permissions={entry.permissions}
+          locked={locked}
+          onChange={(permissions) => onChange({ ...entry, permissions })}
+        />
         {!locked && (
           <IconButton
             icon={X}
@@ -134,62 +113,5 @@ function SchemeHelp({ scheme, isFirst }: { readonly scheme: string; readonly isF
     <>
       <TermSummary id={scheme} /> {isFirst && <MoreAbout id={scheme} />}
     </>
-  );
-}
-
-/** Returns the id to keep when the scheme changes. The fixed id of `world` is not valid for other schemes. */
-function reusableId(entry: AclEntry): string {
-  return entry.scheme === 'world' ? '' : entry.id;
-}
-
-const permissionTerms = {
-  READ: 'permissionRead',
-  WRITE: 'permissionWrite',
-  CREATE: 'permissionCreate',
-  DELETE: 'permissionDelete',
-  ADMIN: 'permissionAdmin',
-} as const;
-
-function Permissions({
-  entry,
-  locked,
-  onChange,
-}: {
-  readonly entry: AclEntry;
-  readonly locked: boolean;
-  readonly onChange: (entry: AclEntry) => void;
-}) {
-  const t = useTranslations('acl');
-  const toggle = (permission: PermissionName): void => {
-    const on = entry.permissions.includes(permission);
-    const next = allPermissions.filter((name) =>
-      name === permission ? !on : entry.permissions.includes(name),
-    );
-    onChange({ ...entry, permissions: next });
-  };
-  return (
-    <div role="group" aria-label={t('permissions')} className="flex flex-wrap gap-1">
-      {allPermissions.map((permission) => {
-        const on = entry.permissions.includes(permission);
-        return (
-          <Tooltip key={permission} content={<TermSummary id={permissionTerms[permission]} />}>
-            <button
-              type="button"
-              aria-pressed={on}
-              disabled={locked}
-              onClick={() => toggle(permission)}
-              className={cx(
-                'h-7 rounded-base border px-2 text-xs font-medium disabled:cursor-default',
-                on
-                  ? 'border-transparent bg-accent-soft text-accent-text ring-1 ring-accent-text/40 ring-inset'
-                  : 'border-line-strong bg-surface text-ink-3 line-through decoration-ink-3/40 not-disabled:hover:bg-hover',
-              )}
-            >
-              {t(`permissionNames.${permission}`)}
-            </button>
-          </Tooltip>
-        );
-      })}
-    </div>
   );
 }

@@ -1,6 +1,6 @@
 'use client';
 
-import { ChevronDown, KeyRound, ListPlus } from 'lucide-react';
+import { ChevronDown, FolderKey, KeyRound, ListPlus } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Term } from '@/components/terms/term';
@@ -16,9 +16,13 @@ export interface AclToolbarProps {
   readonly locked: string | null;
   readonly entries: readonly AclEntry[];
   readonly onChange: (entries: readonly AclEntry[]) => void;
+  /** Why the user cannot change the ACLs of the subtree. */
+  readonly subtreeRefusal: string | null;
+  readonly onChangeSubtree: () => void;
 }
 
-export function AclToolbar({ cluster, version, locked, entries, onChange }: AclToolbarProps) {
+export function AclToolbar(props: AclToolbarProps) {
+  const { cluster, version, locked, entries, onChange, subtreeRefusal } = props;
   const t = useTranslations('acl');
   const [digest, setDigest] = useState(false);
   const disabled = locked !== null;
@@ -32,6 +36,15 @@ export function AclToolbar({ cluster, version, locked, entries, onChange }: AclT
         {t('permissions')}
       </Term>
       <div className="ml-auto flex flex-wrap items-center gap-1">
+        <Button
+          tone="quiet"
+          icon={FolderKey}
+          disabled={disabled || subtreeRefusal !== null}
+          title={subtreeRefusal ?? undefined}
+          onClick={props.onChangeSubtree}
+        >
+          {t('change.open')}
+        </Button>
         <Menu
           align="end"
           trigger={

@@ -10,14 +10,23 @@ import { useDigest } from '@/lib/queries/znodes';
 
 export interface DigestDialogProps {
   readonly cluster: string;
+  /** Asks only for an identity, and adds no entry. */
+  readonly isIdentity?: boolean;
+  readonly initialUser?: string;
   readonly onClose: () => void;
   readonly onUse: (id: string) => void;
 }
 
-export function DigestDialog({ cluster, onClose, onUse }: DigestDialogProps) {
+export function DigestDialog({
+  cluster,
+  isIdentity = false,
+  initialUser = '',
+  onClose,
+  onUse,
+}: DigestDialogProps) {
   const t = useTranslations('acl.digest');
   const common = useTranslations('common');
-  const [user, setUser] = useState('');
+  const [user, setUser] = useState(initialUser);
   const [password, setPassword] = useState('');
   const first = useRef<HTMLInputElement>(null);
   const digest = useDigest(cluster);
@@ -31,8 +40,8 @@ export function DigestDialog({ cluster, onClose, onUse }: DigestDialogProps) {
       open
       onOpenChange={(open) => !open && onClose()}
       size="small"
-      title={t('title')}
-      description={t('description')}
+      title={t(isIdentity ? 'identityTitle' : 'title')}
+      description={t(isIdentity ? 'identityDescription' : 'description')}
       initialFocus={first}
       footer={
         <>
@@ -44,7 +53,7 @@ export function DigestDialog({ cluster, onClose, onUse }: DigestDialogProps) {
             busy={digest.isPending}
             disabled={user === '' || user.includes(':')}
           >
-            {t('compute')}
+            {t(isIdentity ? 'use' : 'compute')}
           </Button>
         </>
       }

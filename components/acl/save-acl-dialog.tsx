@@ -1,87 +1,139 @@
 'use client';
 
+import { useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { SaveDialog, WarningNote } from '@/components/editing/save-dialog';
 import type { KeptDraft } from '@/components/editing/use-draft';
 import { useMerge } from '@/components/editing/use-merge';
-import { useSave, type SaveTarget } from '@/components/editing/use-save';
-import { ChangeTargetNote } from '@/components/ui/change-target-note';
-import { AlertDialog } from '@/components/ui/dialog';
+import { useSave, type Save, type SaveTarget } from '@/components/editing/use-save';
 import { EquivalentCommands } from '@/components/ui/equivalent-commands';
+import { sameAcl } from '@/lib/api/acl-rules';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
+import type { JobRequest, JobView } from '@/lib/api/jobs';
 import type { Edit } from '@/lib/data/editing/edit';
 import { aclMerger, type Acl } from '@/lib/data/editing/merge-acl';
+import { lockoutQuery } from '@/lib/queries/acls';
 import { useSetAcl } from '@/lib/queries/znodes';
 import { aclCommands } from '@/lib/shell/changes';
 import { AclChanges } from './acl-changes';
 import { currentAcl, isComplete } from './acl-draft';
 import { AclSummary } from './acl-summary';
+import { changeBetween } from './change-form';
+import { SaveScopeField, type SaveScope } from './save-scope';
+
+interface SubtreePlan {
+  readonly request: JobRequest;
+  readonly reason: string;
+  readonly onApplied: (view: JobView) => void;
+}
 
 export interface SaveAclDialogProps {
   readonly cluster: ClusterView;
   readonly kept: KeptDraft<Edit<Acl>>;
   readonly edit: Edit<Acl>;
   readonly target: SaveTarget;
+  /** Opens the plan of a job. Null if the user cannot change the subtree. */
+  readonly onPlan: ((plan: SubtreePlan) => void) | null;
   readonly onClose: () => void;
 }
 
-/** Shows the changes before saving, and asks for confirmation if the console would lock itself out. */
-export function SaveAclDialog({ cluster, kept, edit, target, onClose }: SaveAclDialogProps) {
+function LockoutNote() {
+  const t = useTranslations('acl.lockout');
+  return (
+    <p role="alert" className="rounded-base bg-danger-soft px-3 py-2 text-sm text-danger-text">
+      <strong className="block font-medium">{t('title')}</strong>
+      {t('body')}
+    </p>
+  );
+}
+
+/** Writes an ACL. It allows a lockout only for an ACL about which the dialog has warned. */
+function useAclWrite(
+  save: Save,
+  { czxid, version: aversion }: Omit<Edit<Acl>['base'], 'content'>,
+  shown: Acl | null,
+) {
   const t = useTranslations('acl');
-  const editing = useTranslations('editing.acl');
-  const approval = useTranslations('node.approval.submit');
-  const { path } = kept.key;
-  const save = useSave(cluster, kept.key, target, onClose);
+  const {
+    cluster,
+    key: { path },
+  } = save;
   const setAcl = useSetAcl(cluster.id);
-  const current = useMemo(() => currentAcl(save.node), [save.node]);
-  const merge = useMerge(aclMerger, edit, current);
-  const { content, state } = merge.plan;
-  const { czxid, version: aversion } = current ?? edit.base;
   const [sent, setSent] = useState<Acl>([]);
-  const write = (acl: Acl, allowLockout = false): void => {
-    const change = { path, acl: [...acl], aversion, czxid };
+  const checked = useQuery({ ...lockoutQuery(cluster.id, path, shown ?? []), enabled: shown !== null }).data;
+  const wasRefused = isApiError(save.error, 'LOCKOUT');
+  const isWarned = (acl: Acl): boolean =>
+    (wasRefused && sameAcl(acl, sent)) || (Boolean(checked?.lockout.length) && sameAcl(acl, shown ?? []));
+  const write = (acl: Acl): void => {
+    const sending = { path, acl: [...acl], aversion, czxid };
+    const allowLockout = isWarned(acl);
     setSent(acl);
     void save.send({
-      change: { op: 'acl', ...change },
+      change: { op: 'acl', ...sending },
       allowLockout,
-      direct: (reason) => setAcl.mutateAsync({ ...change, allowLockout, reason }),
+      direct: (reason) => setAcl.mutateAsync({ ...sending, allowLockout, reason }),
       titleOf: () => t('save.saved'),
     });
   };
-  if (isApiError(save.error, 'LOCKOUT')) {
-    return (
-      <AlertDialog
-        open
-        onOpenChange={onClose}
-        title={t('lockout.title')}
-        cluster={cluster}
-        confirm={save.submission.mode === 'request' ? approval('request') : t('lockout.confirm')}
-        danger
-        busy={save.isBusy}
-        onConfirm={() => write(sent, true)}
-      >
-        <ChangeTargetNote path={path} />
-        <p className="mt-2">{t('lockout.body')}</p>
-      </AlertDialog>
-    );
-  }
+  return { write, wasRefused, locksOut: shown !== null && isWarned(shown) };
+}
+
+/** Shows the changes before saving, warns of a lockout, and offers to apply the edit to the subtree. */
+export function SaveAclDialog({ cluster, kept, edit, target, onPlan, onClose }: SaveAclDialogProps) {
+  const t = useTranslations('acl');
+  const editing = useTranslations('editing.acl');
+  const jobs = useTranslations('jobs');
+  const { path } = kept.key;
+  const save = useSave(cluster, kept.key, target, onClose);
+  const current = useMemo(() => currentAcl(save.node), [save.node]);
+  const merge = useMerge(aclMerger, edit, current);
+  const { content, state, drift } = merge.plan;
+  const { czxid, version: aversion } = current ?? edit.base;
+  const isReady = state === 'ready' && isComplete(content);
+  const { write, wasRefused, locksOut } = useAclWrite(save, current ?? edit.base, isReady ? content : null);
+  const [chosenScope, setScope] = useState<SaveScope>('znode');
+  const offersSubtree = onPlan !== null && drift === 'none' && (save.node?.stat.numChildren ?? 0) > 0;
+  const scope = offersSubtree ? chosenScope : 'znode';
+  const isSingle = scope === 'znode';
+  const change = changeBetween(edit.base.content, content);
+  const planJob = (acl: Acl): void => {
+    onClose();
+    onPlan?.({
+      request:
+        scope === 'replace'
+          ? { kind: 'aclTree', paths: [path], acl: [...acl] }
+          : { kind: 'aclChange', paths: [path], ...change },
+      reason: save.submission.reason,
+      onApplied: ({ left }) => {
+        if (!left.some((one) => one.path === path && one.why !== 'childrenUnreadable')) kept.drop();
+      },
+    });
+  };
   return (
     <SaveDialog
-      save={save}
+      // The job's dialog asks for approval.
+      save={isSingle ? save : { ...save, submission: { ...save.submission, mode: 'direct' } }}
       edit={edit}
       current={current}
       merge={merge}
       size="medium"
       texts={{
         title: t('save.title'),
-        description: t('save.description', { version: String(aversion) }),
+        description: isSingle ? t('save.description', { version: String(aversion) }) : t('save.planFirst'),
         deleted: editing('deleted'),
-        confirm: t('save.confirm'),
+        confirm: !isSingle ? jobs('review') : t(locksOut ? 'lockout.confirm' : 'save.confirm'),
       }}
       isBlocked={current === null || !isComplete(content)}
-      warnings={state === 'ready' && !isComplete(content) && <WarningNote>{editing('invalid')}</WarningNote>}
+      instead={locksOut && isSingle ? { label: t('lockout.back'), run: onClose } : undefined}
+      options={offersSubtree && <SaveScopeField scope={scope} change={change} onChange={setScope} />}
+      warnings={
+        <>
+          {state === 'ready' && !isReady && <WarningNote>{editing('invalid')}</WarningNote>}
+          {locksOut && !wasRefused && <LockoutNote />}
+        </>
+      }
       showChange={(before, after, whose) => (
         <div className="flex flex-col gap-3">
           <AclChanges before={before} after={after} />
@@ -91,9 +143,11 @@ export function SaveAclDialog({ cluster, kept, edit, target, onClose }: SaveAclD
         </div>
       )}
       commands={
-        <EquivalentCommands cluster={cluster} commands={() => aclCommands(path, content, aversion)} />
+        isSingle && (
+          <EquivalentCommands cluster={cluster} commands={() => aclCommands(path, content, aversion)} />
+        )
       }
-      onWrite={write}
+      onWrite={isSingle ? write : planJob}
       onContinue={() => {
         kept.keep({ base: { czxid, version: aversion, content: current!.content! }, draft: content });
         onClose();

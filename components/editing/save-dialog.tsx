@@ -29,6 +29,8 @@ export interface SaveDialogProps<Content> {
   readonly instead?: { readonly label: string; readonly run: () => void };
   readonly warnings: ReactNode;
   readonly showChange: (before: Content, after: Content, whose: 'theirs' | 'mine') => ReactNode;
+  /** Choices of how to save, below the changes. */
+  readonly options?: ReactNode;
   readonly commands: ReactNode;
   readonly onWrite: (content: Content) => void;
   /** Bases the draft on the current state, with the merged content. */
@@ -120,6 +122,7 @@ function Review<Content>({
   merge,
   warnings,
   showChange,
+  options,
   commands,
 }: SaveDialogProps<Content>) {
   const t = useTranslations('editing.merge');
@@ -145,6 +148,7 @@ function Review<Content>({
           <Section title={t('theirChanges')}>{showChange(edit.base.content, theirs, 'theirs')}</Section>
         </>
       )}
+      {options}
       <SubmitFields submission={save.submission} />
       {plan.state === 'ready' && commands}
     </>

@@ -5,7 +5,7 @@ import { useEffect, useEffectEvent, useRef, useState, type ComponentType } from 
 import { SystemWarnings } from '@/components/lenses/system-warnings';
 import type { ClusterView } from '@/lib/api/clusters';
 import { jobKindOf } from '@/lib/api/job-kinds';
-import type { JobRequest, JobRequestOf, JobView } from '@/lib/api/jobs';
+import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { lensWarningsQuery } from '@/lib/queries/lenses';
 import { useJobEnd, usePlannedJob } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -13,8 +13,6 @@ import { JobWindow, type RequestForm } from './job-window';
 import { pathsToWarnAbout, subjectOfRequest } from './request-subject';
 import { useEarlyConfirm } from './use-early-confirm';
 import { offersUndo, useJobToasts } from './use-job-toasts';
-
-type CleanupRequest = JobRequestOf<'deleteChildren'>;
 
 export interface JobDialogProps {
   readonly cluster: ClusterView;
@@ -27,8 +25,10 @@ export interface JobDialogProps {
   readonly isQuiet?: boolean;
   readonly form?: RequestForm;
   readonly onClose: () => void;
-  /** Returns to the form of a cleanup. */
-  readonly onBack?: (request: CleanupRequest) => void;
+  /** Returns to the form that made the request. */
+  readonly onBack?: (() => void) | undefined;
+  /** The reason that the user entered in that form. */
+  readonly reason?: string | undefined;
   readonly valueChange: ComponentType<ValueChangeProps>;
   readonly onDone: (view: JobView) => void;
   /** Called after Undo in the toast, when the dialog is gone. */
@@ -98,7 +98,8 @@ export function JobDialog(props: JobDialogProps) {
       requestForm={form}
       onRetry={planAgain}
       onClose={leave(onClose)}
-      onBack={onBack && request.kind === 'deleteChildren' ? leave(() => onBack(request)) : undefined}
+      onBack={onBack && leave(onBack)}
+      reason={props.reason}
       onPlan={planAgain}
       onStore={request.kind === 'import' ? () => plan({ ...request, asItIs: true }) : null}
       onUndo={

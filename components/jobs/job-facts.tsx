@@ -7,6 +7,7 @@ import { MissingParts } from '@/components/ui/missing-parts';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatDuration, formatList, formatNumber } from '@/lib/base/format';
 import { Skeleton } from '@/components/ui/panel';
+import { AclChangeFacts } from './acl-change-facts';
 import { jobOpNames } from './op-names';
 import { FinishFacts } from './finish-facts';
 import { SkippedChildren } from './skipped-children';
@@ -44,6 +45,7 @@ export function JobFacts({ view }: { readonly view: JobView }) {
   return (
     <div className="flex flex-col gap-3 text-sm">
       <Summary view={view} />
+      {view.aclChange !== undefined && <AclChangeFacts facts={view.aclChange} />}
       <Warning
         isNote
         icon={FolderPlus}

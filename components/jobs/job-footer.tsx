@@ -72,8 +72,8 @@ export function JobFooter(props: JobFooterProps) {
           {t(view.state === 'waiting' ? 'approval.withdraw' : 'giveUp')}
         </Button>
       )}
-      {view?.state === 'planned' && props.onBack !== undefined && (
-        <Button onClick={props.onBack}>{t('cleanup.back')}</Button>
+      {(view === undefined ? !props.isPlanning : view.state === 'planned') && props.onBack !== undefined && (
+        <Button onClick={props.onBack}>{t(view?.kind === 'deleteChildren' ? 'cleanup.back' : 'back')}</Button>
       )}
       <Button key={cancelKey} data-cancel onClick={onClose}>
         {common(

@@ -10,6 +10,7 @@ import { isApiError } from '@/lib/api/errors';
 import type { JobView } from '@/lib/api/jobs';
 import { useDownloads } from '@/lib/queries/download';
 import type { useJobStep } from '@/lib/queries/jobs';
+import { AclClients } from './acl-clients';
 import { JobApproval, JobProposal } from './job-approval';
 import { JobCommands } from './job-commands';
 import { JobEffects } from './job-effects';
@@ -34,6 +35,7 @@ export interface JobWindowProps extends JobActions {
   readonly error: Error | null;
   readonly onRetry: () => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
+  readonly reason?: string | undefined;
   readonly warnings?: ReactNode;
   readonly requestForm?: RequestForm | undefined;
 }
@@ -55,7 +57,7 @@ export function JobWindow(props: JobWindowProps) {
   const { cluster, subject, view, step, error, early, requestForm, onRetry, onClose } = props;
   const t = useTranslations('jobs');
   const downloads = useDownloads();
-  const form = useJobForm(cluster, view, step);
+  const form = useJobForm(cluster, view, step, props.reason);
   const title = useJobTitle(subject);
   const reason = view?.state === 'planned' ? early?.review?.reason : null;
   // Somebody who follows a link to another's plan must not run it by accident.
@@ -141,6 +143,9 @@ function JobBody({
       {state === 'failed' && <JobProgress view={view} />}
       {/* A job that failed before it had any items shows only its error. */}
       {(items > 0 || view.error === null) && <JobFacts view={view} />}
+      {(form.canRun || state === 'waiting') && view.aclChange !== undefined && (
+        <AclClients key={`clients ${id}`} cluster={cluster.id} id={id} paths={view.aclChange.paths} />
+      )}
       {items > 0 && <JobItems cluster={cluster.id} view={view} valueChange={valueChange} />}
       {(form.canRun || view.mayDecide) && view.ops.delete > 0 && (
         <JobEffects key={id} cluster={cluster.id} id={id} known={early?.review?.effects} />

@@ -19,10 +19,11 @@ export function useJobForm(
   cluster: ClusterView,
   view: JobView | undefined,
   step: ReturnType<typeof useJobStep>,
+  initialReason = '',
 ) {
   const [entered, setEntered] = useState({
     typed: '',
-    reason: '',
+    reason: initialReason,
     allowLockout: false,
     comment: '',
     isEmergency: false,

@@ -44,6 +44,7 @@ const marks: Readonly<Record<ActionKind, readonly [LucideIcon, Tone]>> = {
   setValues: [PencilLine, 'accent'],
   acl: [KeyRound, 'warn'],
   aclTree: [KeyRound, 'warn'],
+  aclChange: [KeyRound, 'warn'],
   delete: [CircleMinus, 'danger'],
   deleteTree: [CircleMinus, 'danger'],
   deleteChildren: [CircleMinus, 'danger'],

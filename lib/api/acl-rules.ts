@@ -106,10 +106,21 @@ export interface AclChange {
   readonly after: readonly PermissionName[];
 }
 
+/** Members add up the entries of one identity. */
+function byIdentity(acl: readonly AclEntry[]): Map<string, AclEntry> {
+  const entries = new Map<string, AclEntry>();
+  for (const entry of acl) {
+    const earlier = entries.get(identity(entry))?.permissions ?? [];
+    const permissions = [...new Set([...earlier, ...entry.permissions])];
+    entries.set(identity(entry), { ...entry, permissions });
+  }
+  return entries;
+}
+
 /** Matches entries by scheme and id. Returns the old entries in their order, then the added ones. */
 export function diffAcl(before: readonly AclEntry[], after: readonly AclEntry[]): AclChange[] {
-  const left = new Map(before.map((entry) => [identity(entry), entry]));
-  const right = new Map(after.map((entry) => [identity(entry), entry]));
+  const left = byIdentity(before);
+  const right = byIdentity(after);
   const changes: AclChange[] = [];
   for (const [key, entry] of left) {
     const now = right.get(key);

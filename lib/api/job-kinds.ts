@@ -69,6 +69,17 @@ export const jobKindTable = {
     warnedPaths: noPaths,
     warnsWhenOpened: false,
   },
+  aclChange: {
+    access: 'acl',
+    confirmsDeletes: true,
+    recordedValues: 'none',
+    source: null,
+    isDeletion: false,
+    ephemerals: 'stay',
+    titlePaths: allPaths,
+    warnedPaths: noPaths,
+    warnsWhenOpened: false,
+  },
   copyTree: {
     isPredictable: true,
     access: 'jobs',
@@ -212,5 +223,6 @@ export function findJobKind(kind: string): JobKindDefinition | null {
 
 /** Returns what the items of a history entry count. Most jobs can change a znode twice, or advance counters. */
 export function itemUnitOf(kind: string): 'znodes' | 'changes' {
-  return kind === 'aclTree' || (findJobKind(kind)?.isDeletion ?? true) ? 'znodes' : 'changes';
+  const found = findJobKind(kind);
+  return found === null || found.isDeletion || found.access === 'acl' ? 'znodes' : 'changes';
 }

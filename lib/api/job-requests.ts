@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { aclIdentity } from './acl-change';
 import { changesFilter, shownKinds } from './changes';
 import { aclEntry, base64, expectedCzxid, znodePath } from './common';
 import { comparisonLists } from './comparisons';
@@ -8,6 +9,8 @@ import { searchPattern, searchResultsMax } from './searches';
 /** The body of POST /jobs: one schema for each kind in job-kinds.ts. */
 
 const paths = z.array(znodePath).min(1).max(jobRootsMax);
+/** Each entry is applied to every znode. */
+const aclChangesMax = 100;
 /** Without `into`, one znode is copied or moved to `to`. With it, any number become children of `to`. */
 const copyFields = {
   from: z.object({ cluster: z.string().max(100), paths }),
@@ -71,6 +74,16 @@ export const jobRequest = z.discriminatedUnion('kind', [
     ageOf: childAge.optional(),
   }),
   z.object({ kind: z.literal('aclTree'), paths, acl: z.array(aclEntry).min(1).max(1000) }),
+  /** Adds and removes permissions, and keeps all other entries. A mistyped `sameAs` must not grant everywhere. */
+  z.strictObject({
+    kind: z.literal('aclChange'),
+    paths,
+    grant: z.array(aclEntry).max(aclChangesMax).optional(),
+    revoke: z.array(aclEntry).max(aclChangesMax).optional(),
+    sameAs: aclIdentity
+      .optional()
+      .describe('On each znode, grants only the permissions that this identity has there'),
+  }),
   z.object({ kind: z.literal('copyTree'), ...copyFields }),
   z.object({ kind: z.literal('moveTree'), ...copyFields }),
   /** Undoes a job, as far as the journal has the previous states. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { aclChangeFacts, lockoutPermissions, subtreeClients } from './acl-change';
 import { backupPart } from './backups';
 import { certainty } from './certainty';
 import { settingState } from './quotas';
@@ -60,6 +61,10 @@ export const planSkipReason = z.enum([
   'notKept',
   /** Members hide the digests of its ACL from the console (`alice:x`). */
   'aclHidden',
+  /** Its ACL would have no entry left, which members reject. */
+  'aclEmpty',
+  /** Only its children are left out, because the console may not list them. */
+  'childrenUnreadable',
   /** An ACL hid the old value, and the znode's present ACL would show it. */
   'valueHidden',
   'system',
@@ -147,7 +152,7 @@ export const skippedChildren = z.object({
 });
 
 /** Why undo cannot restore a znode that the plan changes or deletes. */
-export const irreversibleReason = z.enum(['unreadable', 'aclHidden', 'aclTooLong', 'tooLarge']);
+export const irreversibleReason = z.enum(['unreadable', 'aclHidden', 'aclTooLong', 'tooLarge', 'lockout']);
 export type IrreversibleReason = z.infer<typeof irreversibleReason>;
 
 const userNote = z.object({ name: z.string().nullable(), at: epochMs, note: z.string().nullable() });
@@ -303,7 +308,8 @@ export const jobView = z.object({
     })
     .default({ bytes: 0, isTooLarge: false, kept: 'all' }),
   /** Permissions that the console itself would lose; running needs `allowLockout`. */
-  lockout: z.array(z.enum(['ADMIN', 'READ'])),
+  lockout: lockoutPermissions,
+  aclChange: aclChangeFacts.optional(),
   sample: z.array(z.object({ op: itemOp, path: z.string() })),
   /** It changes znodes that the configuration names under `approval`. */
   needsApproval: z.boolean().default(false),
@@ -385,6 +391,8 @@ export const jobEffects = clientsHead.extend({
       member: z.string().nullable(),
     }),
   ),
+  /** Only for `aclChange`. */
+  clients: subtreeClients.optional(),
 });
 export type JobEffects = z.infer<typeof jobEffects>;
 

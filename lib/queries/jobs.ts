@@ -1,4 +1,10 @@
-import { useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
+import {
+  keepPreviousData,
+  useMutation,
+  useQuery,
+  useQueryClient,
+  type QueryClient,
+} from '@tanstack/react-query';
 import type { ItemOp, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
 import { api, apiQuery, apiUrl, invalidate } from './api';
 import { pollBackoffMs } from './poll-backoff';
@@ -128,6 +134,19 @@ export function useJobStep(cluster: string) {
 export function useJobEffects(cluster: string, id: string) {
   return useMutation({
     mutationFn: () => api('POST clusters/[cluster]/jobs/[id]/effects', { cluster, id, query: {} }),
+  });
+}
+
+/** The clients that use the subtrees of an ACL change. Costly lists are read from the members only with `isThorough`. */
+export function useJobClients(cluster: string, id: string, isThorough: boolean, enabled: boolean) {
+  const query = isThorough ? {} : { ifCheap: 'true' as const };
+  return useQuery({
+    queryKey: ['jobClients', cluster, id, isThorough],
+    queryFn: () => api('POST clusters/[cluster]/jobs/[id]/effects', { cluster, id, query }),
+    placeholderData: keepPreviousData,
+    staleTime: Infinity,
+    gcTime: 0,
+    enabled,
   });
 }
 

@@ -171,7 +171,6 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
         );
         await page.getByRole('group', { name: 'Permissions' }).getByRole('button', { name: /Admin/ }).click();
         await page.getByRole('button', { name: 'Review and save' }).click();
-        await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
         await page.getByText('This would lock the console out').waitFor();
       },
       [/4\d\d/],

@@ -26,8 +26,12 @@ export async function plan(body: Partial<JobRequest>, cluster = 'c'): Promise<Jo
   return over((reply.body as JobView).id, 'planning', cluster);
 }
 
-export async function run({ id, cluster }: JobView, confirm?: string): Promise<JobView> {
-  await callRoute(job.POST, 'POST', cluster, { params: { id }, body: { confirm } });
+export async function run(
+  { id, cluster }: JobView,
+  confirm?: string,
+  allowLockout = false,
+): Promise<JobView> {
+  await callRoute(job.POST, 'POST', cluster, { params: { id }, body: { confirm, allowLockout } });
   return over(id, 'running', cluster);
 }
 

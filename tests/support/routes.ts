@@ -33,6 +33,10 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'POST clusters/[cluster]/recovery-builds': { at: '0x100000007' },
   'DELETE clusters/[cluster]/recovery-builds/[id]': null,
   'POST clusters/[cluster]/readers': null,
+  'POST clusters/[cluster]/acl/lockout': {
+    path: '/a',
+    acl: [{ scheme: 'world', id: 'anyone', permissions: ['READ'] }],
+  },
   'PUT clusters/[cluster]/acl': {
     ...node,
     acl: [{ scheme: 'world', id: 'anyone', permissions: ['READ'] }],

@@ -10,6 +10,7 @@ export const changeRow = {
     change: 'Changed',
     acl: 'Changed ACL',
     aclTree: 'Changed ACLs',
+    aclChange: 'Changed permissions',
     setValues: 'Updated values',
     delete: 'Deleted',
     deleteTree: 'Deleted subtree',

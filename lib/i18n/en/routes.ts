@@ -5,6 +5,8 @@ export const routes = {
     'POST clusters/[cluster]/node': 'Creates a znode',
     'PUT clusters/[cluster]/data': 'Sets the value of a znode, if its version and czxid match',
     'PUT clusters/[cluster]/acl': 'Sets the ACL of a znode, if its aversion and czxid match',
+    'GET clusters/[cluster]/acl/identities': 'Lists identities that ACLs near a znode use',
+    'POST clusters/[cluster]/acl/lockout': 'Checks whether an ACL would lock the console out',
     'POST clusters/[cluster]/digest': 'Computes the digest ACL id for a user name and password',
     'GET clusters/[cluster]/children': 'Lists the children of a znode, a page at a time',
     'POST clusters/[cluster]/stats': 'Reads the Stats of many znodes',
@@ -44,7 +46,7 @@ export const routes = {
   },
   jobs: {
     'GET clusters/[cluster]/jobs': 'Lists jobs',
-    'POST clusters/[cluster]/jobs': 'Plans a job: delete, copy, move, import, set ACLs, undo',
+    'POST clusters/[cluster]/jobs': 'Plans a job: delete, copy, move, import, set or change ACLs, undo',
     'GET clusters/[cluster]/jobs/[id]': 'Returns a job and its progress',
     'POST clusters/[cluster]/jobs/[id]': 'Runs a planned job, or requests approval',
     'DELETE clusters/[cluster]/jobs/[id]': 'Stops a job',

@@ -13,6 +13,7 @@ export const changeRow: Translation<typeof source> = {
     change: '修改',
     acl: '修改 ACL',
     aclTree: '修改子树 ACL',
+    aclChange: '修改子树权限',
     setValues: '修改多个值',
     delete: '删除',
     deleteTree: '删除子树',

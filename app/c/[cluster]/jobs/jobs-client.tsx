@@ -64,10 +64,14 @@ export function JobsWithDialogs({ cluster }: { readonly cluster: string }) {
           request={request}
           valueChange={ValueChange}
           onClose={closeRequest}
-          onBack={({ path, olderThanDays = null }) => {
-            closeRequest();
-            void setCleanup({ cleanup: path, days: olderThanDays });
-          }}
+          onBack={
+            request.kind === 'deleteChildren'
+              ? () => {
+                  closeRequest();
+                  void setCleanup({ cleanup: request.path, days: request.olderThanDays ?? null });
+                }
+              : undefined
+          }
           onDone={closeRequest}
         />
       )}

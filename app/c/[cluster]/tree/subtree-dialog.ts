@@ -1,4 +1,5 @@
-import type { JobRequest } from '@/lib/api/jobs';
+import type { AclChangeForm } from '@/components/acl/change-form';
+import type { JobRequest, JobView } from '@/lib/api/jobs';
 
 /** The open dialog for an action on one or more subtrees. */
 export type SubtreeDialog =
@@ -10,6 +11,11 @@ export type SubtreeDialog =
       readonly isConfirmed?: boolean;
       /** The row of the tree that takes the place of the deleted ones. */
       readonly successor?: string | null;
+      /** The reason that the user has already entered. */
+      readonly reason?: string;
+      /** The form that made the request, as the user left it. */
+      readonly back?: SubtreeDialog;
+      readonly onApplied?: (view: JobView) => void;
     }
   | {
       readonly kind: 'copy';
@@ -18,7 +24,7 @@ export type SubtreeDialog =
       /** The znode of the page's cluster on which the paths were pasted or dropped. Null asks for a destination. */
       readonly at: string | null;
     }
-  | { readonly kind: 'acl'; readonly paths: readonly string[] }
+  | { readonly kind: 'acl'; readonly paths: readonly string[]; readonly form: Partial<AclChangeForm> }
   | { readonly kind: 'cleanup'; readonly path: string }
   | { readonly kind: 'quota'; readonly path: string }
   | { readonly kind: 'import'; readonly path: string };

@@ -24,9 +24,10 @@ const CopyDialog = dynamic(
   () => import('@/components/jobs/copy-dialog').then((module) => module.CopyDialog),
   { ssr: false },
 );
-const AclDialog = dynamic(() => import('@/components/jobs/acl-dialog').then((module) => module.AclDialog), {
-  ssr: false,
-});
+const SubtreeAclDialog = dynamic(
+  () => import('@/components/acl/subtree-acl-dialog').then((module) => module.SubtreeAclDialog),
+  { ssr: false },
+);
 const CleanupDialog = dynamic(
   () => import('@/components/jobs/cleanup-dialog').then((module) => module.CleanupDialog),
   { ssr: false },
@@ -123,15 +124,19 @@ export function TreeJobs(props: TreeJobsProps) {
   const target = dialog.cluster === cluster.id ? cluster : named;
   if (target === undefined) return null;
   const { request } = dialog;
+  const back =
+    request.kind === 'deleteChildren' ? { kind: 'cleanup' as const, path: request.path } : dialog.back;
   return (
     <JobDialog
       key={opening.key}
       {...shared}
       cluster={target}
       request={withShownZnode(request)}
-      onBack={({ path: parent }) => onDialog({ kind: 'cleanup', path: parent })}
+      reason={dialog.reason}
+      onBack={back && (() => onDialog(back))}
       onDone={(view) => {
         close();
+        dialog.onApplied?.(view);
         onDone(request, view);
       }}
     />
@@ -145,11 +150,15 @@ function FormDialog({ cluster, path, dialog, onDialog }: TreeJobsProps & { reado
   const close = (): void => onDialog(null);
   if (dialog.kind === 'acl') {
     return (
-      <AclDialog
+      <SubtreeAclDialog
+        cluster={cluster}
+        initial={dialog.form}
         paths={dialog.paths}
         source={acl === null ? null : { path, acl }}
         onClose={close}
-        onPlan={(request) => onDialog({ kind: 'job', cluster: cluster.id, request })}
+        onPlan={(request, form) =>
+          onDialog({ kind: 'job', cluster: cluster.id, request, back: { ...dialog, form } })
+        }
       />
     );
   }

@@ -299,7 +299,15 @@ function SelectedNode({ cluster, path, url, onGo, onCreate, onDialog }: Selected
       onQuota={() => onDialog({ kind: 'quota', path })}
       owner={(node) => !isPast && <OwnerPanel key={node.path} cluster={id} stat={node.stat} />}
       acl={(node, target) => (
-        <AclTab cluster={cluster} node={node} readOnly={refusal('acl', 'at', path)} target={target} />
+        <AclTab
+          cluster={cluster}
+          node={node}
+          readOnly={refusal('acl', 'at', path)}
+          target={target}
+          subtreeRefusal={refusal('acl', 'below', path)}
+          onChangeSubtree={(form, root = path) => onDialog({ kind: 'acl', paths: [root], form })}
+          onPlan={(plan) => onDialog({ kind: 'job', cluster: id, ...plan })}
+        />
       )}
       history={(at) => <HistoryTab key={at} cluster={id} path={at} onGo={onGo} valueChange={ValueChange} />}
     />

@@ -64,11 +64,10 @@ export function useToolActions(
   const aclAction = {
     id: 'acl',
     icon: Shield,
+    run: () => onDialog({ kind: 'acl', paths, form: { mode: 'replace' } }),
     ...refusedBy(paths.map((one) => refusal('acl', 'below', one)).find((one) => one !== null) ?? null),
   };
-  if (paths.length > 1)
-    return [{ ...aclAction, label: t('node.actions.setAcl'), run: () => onDialog({ kind: 'acl', paths }) }];
-  const acl = node?.acl ?? null;
+  if (paths.length > 1) return [{ ...aclAction, label: t('node.actions.setAcl') }];
   const isInternal = path === '/' || isSystem(path);
   const to = (href: string) => ({ run: () => router.push(href) });
   return [
@@ -79,14 +78,7 @@ export function useToolActions(
       label: `${t('compare.menu')}…`,
       ...to(pagePaths.compare(id, { left: `tree:${id}:${path}` })),
     },
-    {
-      ...aclAction,
-      label: `${t('jobs.menu.acl')}…`,
-      ...(acl === null && { disabled: true }),
-      run: () =>
-        acl !== null &&
-        onDialog({ kind: 'job', cluster: id, request: { kind: 'aclTree', paths: [path], acl } }),
-    },
+    { ...aclAction, label: `${t('jobs.menu.acl')}…`, ...(!node?.acl && { disabled: true }) },
     {
       id: 'cleanup',
       icon: Trash2,

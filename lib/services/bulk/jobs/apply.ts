@@ -147,6 +147,8 @@ export function sent(one: PreparedItem, stat: Stat | null, place: JournaledWrite
 }
 
 export function notDone(one: PreparedItem, fault: ItemFailure): AppliedItem {
+  if (fault.code === 'NONODE' && one.item.args.isEphemeral === true)
+    return { item: one.item, fault: null, how: 'gone', before: null, after: null };
   return { item: one.item, fault, how: 'not', before: beforeOf(one), after: null };
 }
 

@@ -1,4 +1,5 @@
 import 'server-only';
+import type { AclChangeFacts } from '@/lib/api/acl-change';
 import { jobListedMax, type JobEffects } from '@/lib/api/jobs';
 import type { Coverage, ReadingSource } from '@/lib/api/reading';
 import { hasAnswer, ownReadBytesMax, watchesBytes } from '@/lib/base/readings';
@@ -13,6 +14,7 @@ import { clusterSessions } from '@/lib/services/ensemble/sessions/session-readin
 import { clusterWatchCounts, clusterWatches } from '@/lib/services/ensemble/sessions/watch-reading';
 import { plannedOf } from './read-jobs';
 import { findJob } from './registry';
+import { subtreeClientsOf } from './subtree-clients';
 import { touchedBy } from './touched';
 
 /**
@@ -26,13 +28,43 @@ async function hasFewWatches(cluster: ClusterSettings): Promise<boolean> {
   return hasAnswer(counts) && watchesBytes(counts) <= ownReadBytesMax;
 }
 
+/** An ACL change fires no watch and deletes nothing, but it concerns every client of its subtrees. */
+async function readAclEffects(
+  cluster: ClusterSettings,
+  facts: AclChangeFacts,
+  ifCheap: boolean,
+): Promise<JobEffects> {
+  const at = clock.now();
+  const isRead = !ifCheap || (await hasFewWatches(cluster));
+  const [watches, sessions] = await Promise.all([
+    isRead ? clusterWatches(cluster).fresh(at) : null,
+    // Without a request from the user, the size of the list of ephemerals is unknown.
+    ifCheap ? null : clusterSessions(cluster).fresh(at),
+  ]);
+  const coverage = watches?.coverage ?? 'none';
+  return {
+    at,
+    sources: [...(watches?.sources ?? []), ...(sessions?.sources ?? [])],
+    coverage,
+    isComplete: coverage === 'complete',
+    watches: 0,
+    watchedPaths: 0,
+    sessions: 0,
+    paths: [],
+    owners: [],
+    clients: await subtreeClientsOf(cluster, facts, { watches, sessions }),
+  };
+}
+
 export async function readEffects(
   cluster: ClusterSettings,
   id: string,
   ifCheap: boolean,
 ): Promise<JobEffects> {
-  for (const { cluster: clusterId, paths, isSource } of touchedBy(findJob(cluster, id)))
+  const job = findJob(cluster, id);
+  for (const { cluster: clusterId, paths, isSource } of touchedBy(job))
     if (isSource !== true) requirePermission(findCluster(clusterId), 'clients', { below: paths });
+  if (job.facts.aclChange !== undefined) return readAclEffects(cluster, job.facts.aclChange, ifCheap);
   const { clusters, changed, ephemerals } = plannedOf(cluster, id);
   const now = clock.now();
   const sources: ReadingSource[] = [];

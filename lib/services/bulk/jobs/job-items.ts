@@ -44,6 +44,8 @@ export interface ItemArgs {
   readonly czxid?: string;
   readonly mzxid?: string;
   readonly acl?: readonly AclEntry[];
+  /** For an ACL change: the znode may end with its session at any time, which is no failure. */
+  readonly isEphemeral?: boolean;
   /** The bytes of other or older values that running this item reads. Set if that is a lot. */
   readonly reads?: number;
   /** The kind of znode to create, or that a delete removes. The default is persistent. */

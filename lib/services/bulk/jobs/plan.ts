@@ -151,6 +151,11 @@ export class PlanBuilder {
     return this.put(item, bytes, stages[item.op]);
   }
 
+  /** Like `addFound`, but the item runs after the others of its stage, and before its parent. */
+  addChildrenFirst(item: NewItem): void {
+    this.put(item, 0, stages[item.op], true);
+  }
+
   /** Adds an item that runs after all stages and steps. */
   addLast(item: NewItem): void {
     this.put(item, 0, lastStage);
@@ -161,7 +166,12 @@ export class PlanBuilder {
     this.facts.needsApproval ||= this.needsApprovalAt(cluster, path);
   }
 
-  private put(item: NewItem, bytes: number, stage: number): Planned | null {
+  private put(
+    item: NewItem,
+    bytes: number,
+    stage: number,
+    isReversed = stage === stages.delete,
+  ): Planned | null {
     const { cluster, op, path } = item;
     if (op === 'create' && this.absent.get(`${cluster}\n${parentPath(path)}`) === true) {
       this.absent.set(`${cluster}\n${path}`, true);
@@ -176,7 +186,7 @@ export class PlanBuilder {
     this.noteApprovalAt(cluster, path);
     const count = this.counts[stage]!;
     this.counts[stage] = count + 1;
-    const seq = stage === stages.delete ? (stage + 1) * stageSize - 1 - count : stage * stageSize + count;
+    const seq = isReversed ? (stage + 1) * stageSize - 1 - count : stage * stageSize + count;
     const reads = bytesRead(item, bytes);
     this.batch.push({ ...item, args: reads > largeReadBytes ? { ...item.args, reads } : item.args, seq });
     this.quotas.grow(item, bytes, stage);

@@ -1,6 +1,7 @@
 import 'server-only';
 import type { JobKind } from '@/lib/api/job-kinds';
 import type { JobRequestOf } from '@/lib/api/jobs';
+import { aclChangePlanner } from './plan-acl-change';
 import { changePlanner } from './plan-change';
 import { cleanupPlanner } from './plan-cleanup';
 import { copyPlanner } from './plan-copy';
@@ -17,6 +18,7 @@ import type { Planner } from './planner';
 const planners: { readonly [Kind in JobKind]: Planner<JobRequestOf<Kind>> } = {
   deleteTree: deleteTreePlanner,
   aclTree: aclTreePlanner,
+  aclChange: aclChangePlanner,
   copyTree: copyPlanner,
   moveTree: copyPlanner,
   import: importPlanner,

@@ -51,6 +51,7 @@ export const storedItemArgs = z.looseObject({
   czxid: z.string().optional(),
   mzxid: z.string().optional(),
   acl: storedAcl.optional(),
+  isEphemeral: z.boolean().optional(),
   reads: z.number().optional(),
   kind: storedNodeKind.optional(),
   undoes: z.int().optional(),

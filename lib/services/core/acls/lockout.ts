@@ -15,7 +15,7 @@ export interface Identity {
 export type EssentialPermission = 'ADMIN' | 'READ';
 
 /** The schemes that authenticate a client. An `auth` entry expands to every identity with one of them. */
-const authenticating: readonly string[] = ['digest', 'x509', 'sasl'];
+export const authenticating: readonly string[] = ['digest', 'x509', 'sasl'];
 
 function ipv4Bits(address: string): number | null {
   if (isIP(address) !== 4) return null;

@@ -18,7 +18,7 @@ import { conflict, readLatest, requireSameZnode } from './conflicts';
 import { isRecreated, lostRaceError, writeResult } from '@/lib/services/core/journal/recreated';
 import { refuseHiddenDigests } from '@/lib/services/core/acls/hidden-digests';
 import { ownIdentities, reportedIdentities } from '@/lib/services/core/acls/identities';
-import { permissionsLostUnder } from '@/lib/services/core/acls/lockout';
+import { permissionsLostUnder, type EssentialPermission } from '@/lib/services/core/acls/lockout';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 
 /** Returns which of ADMIN and READ this console would lack under the ACL. */
@@ -26,11 +26,19 @@ async function lostPermissions(
   cluster: ClusterSettings,
   client: ZooKeeperClient,
   acl: readonly Acl[],
-): Promise<readonly string[]> {
+): Promise<EssentialPermission[]> {
   const own = ownIdentities(cluster, client);
   if (permissionsLostUnder(acl, own).length === 0) return [];
   // Query the member only now. It may see another address, a certificate or the superuser.
   return permissionsLostUnder(acl, [...own, ...(await reportedIdentities(client))]);
+}
+
+export function readLockout(
+  cluster: ClusterSettings,
+  { path, acl }: Pick<SetAclRequest, 'path' | 'acl'>,
+): Promise<EssentialPermission[]> {
+  const session = clusterSession(cluster);
+  return withApiErrors(session, path, () => lostPermissions(cluster, session.use(), aclOf(acl)));
 }
 
 function lockoutError(path: string, lost: readonly string[]): ApiError {

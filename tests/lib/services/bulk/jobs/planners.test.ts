@@ -29,6 +29,7 @@ const copy = { from: { cluster: 'c', paths: ['/app/a', '/app/b'] }, to: '/other'
 const requests: { readonly [Kind in JobKind]: () => Omit<JobRequestOf<Kind>, 'kind'> } = {
   deleteTree: () => ({ paths: ['/app/a', '/app/b'] }),
   aclTree: () => ({ paths: ['/app'], acl: [{ scheme: 'world', id: 'anyone', permissions: ['READ'] }] }),
+  aclChange: () => ({ paths: ['/app'], grant: [{ scheme: 'sasl', id: 'app', permissions: ['READ'] }] }),
   copyTree: () => copy,
   moveTree: () => copy,
   import: () => ({ path: '/app', file: '', keepTop: false, overwrite: false, prune: false }),

@@ -143,6 +143,7 @@ function queriesFor({ id, handler }: Route, path: string): string[] {
 
 function bodyFor({ id, method }: Route, path: string, params: Record<string, string>): unknown {
   if (id.endsWith('[cluster]/commands')) return { member: `127.0.0.1:${servers[0]!.port}`, word: 'mntr' };
+  if (id === fullId('POST ./acl/lockout')) return { path, acl: aclView(openAcl) };
   if (id === fullId('PUT ./acl')) return { path, acl: aclView(openAcl), aversion: 0 };
   if (id.includes('/uploads') && method !== 'GET' && method !== 'DELETE') return new Blob(['{}']);
   if (method === 'PUT' && /backups|checks|saved-comparisons/.test(id)) {

@@ -27,6 +27,8 @@ GET    audit                                            login      no         ye
 GET    access                                           login      yes        yes        yes        yes
 GET    clusters                                         login      yes        yes        yes        yes
 PUT    clusters/[cluster]/acl                           login      no         no         yes        yes
+GET    clusters/[cluster]/acl/identities                login      no         no         yes        yes
+POST   clusters/[cluster]/acl/lockout                   login      no         no         yes        yes
 GET    clusters/[cluster]/alerts                        login      yes        yes        yes        yes
 POST   clusters/[cluster]/alert-targets/[id]/test       login      no         no         no         yes
 GET    clusters/[cluster]/backups                       login      no         yes        yes        yes

@@ -1,0 +1,75 @@
+import { z } from 'zod';
+import { aclEntry, hexId, znodePath } from './common';
+
+/** What the console reports about a change of ACLs before it is made. */
+
+export const aclIdentity = aclEntry.pick({ scheme: true, id: true });
+export type AclIdentity = z.infer<typeof aclIdentity>;
+
+/** The permissions that the console itself needs. */
+export const lockoutPermissions = z.array(z.enum(['ADMIN', 'READ']));
+
+/** The permissions of one identity. An empty list means that it has no entry. */
+const groupEntry = z.object({
+  scheme: z.string(),
+  /** For a digest, only the user's name. */
+  id: z.string(),
+  /** Numbers the digests of a user who has several in this plan. */
+  password: z.int().optional(),
+  before: aclEntry.shape.permissions,
+  after: aclEntry.shape.permissions,
+});
+export type AclGroupEntry = z.infer<typeof groupEntry>;
+
+/** Znodes with the same ACL before, and so also after. `paths` and `entries` are only the first ones. */
+const aclGroup = z.object({
+  count: z.int(),
+  paths: z.array(z.string()),
+  entries: z.array(groupEntry),
+  moreEntries: z.int(),
+});
+export type AclGroup = z.infer<typeof aclGroup>;
+
+/** The facts of an `aclChange` plan. They contain no digest hashes. */
+export const aclChangeFacts = z.object({
+  paths: z.array(z.string()),
+  /** The largest first. `ungrouped` counts the znodes of the others. */
+  groups: z.array(aclGroup),
+  ungrouped: z.int(),
+  /** Znodes where a revoked permission stays, because `world:anyone` has it. */
+  stillOpen: z.object({ count: z.int(), listed: z.array(z.string()) }),
+  /** How many of the changed znodes are ephemeral. */
+  ephemerals: z.int(),
+  /** The first sessions that own ephemerals in the subtrees, changed or not. */
+  owners: z.array(z.object({ id: hexId, ephemerals: z.int() })),
+});
+export type AclChangeFacts = z.infer<typeof aclChangeFacts>;
+
+/** The sessions that are known to use some subtrees. Members do not report clients that only read. */
+export const subtreeClients = z.object({
+  total: z.int(),
+  /** How many of them have no known identity. */
+  unidentified: z.int(),
+  /** Whether the history has writes of the last day in the subtrees, with their sessions. */
+  hasHistory: z.boolean(),
+  listed: z.array(
+    z.object({
+      session: hexId,
+      address: z.string().nullable(),
+      /** Its identities as the members' audit logs name them, or null if they are unknown. */
+      user: z.string().nullable(),
+      ephemerals: z.int(),
+      watches: z.int(),
+      writes: z.int(),
+    }),
+  ),
+});
+export type SubtreeClients = z.infer<typeof subtreeClients>;
+
+/** POST /acl/lockout: which permissions the console would lack under this ACL. It changes nothing. */
+export const lockoutRequest = z.object({ path: znodePath, acl: z.array(aclEntry).min(1).max(1000) });
+export const lockoutResponse = z.object({ lockout: lockoutPermissions });
+
+/** GET /acl/identities?path= : identities in a sample of the ACLs around a znode, the most frequent first. */
+export const identitiesQuery = z.object({ path: znodePath });
+export const identitiesResponse = z.object({ identities: z.array(aclIdentity) });

@@ -1,0 +1,92 @@
+import 'server-only';
+import type { AclEntry } from '@/lib/api/common';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { topmost } from '@/lib/data/subtree/roots';
+import { aclOf } from '@/lib/protocol/acl';
+import type { Acl, Stat } from '@/lib/protocol/data';
+import { isEphemeral } from '@/lib/protocol/owners';
+import { aclMayGrant, permissionsLostUnder, type Identity } from '@/lib/services/core/acls/lockout';
+import { requirePath } from '@/lib/services/core/clusters/views';
+import { expectedReads } from './expected-reads';
+import { aclLoss } from './losses';
+import { zxidsOf, type PlanBuilder } from './plan';
+import type { Planner } from './planner';
+import { isSystem, requireExists, requireNotSystem } from './request-checks';
+
+/** The parts that all jobs share which set the ACLs of subtrees. */
+
+export interface ZnodeWithAcl {
+  readonly path: string;
+  readonly stat: Stat;
+  readonly acl: readonly Acl[];
+}
+
+export const aclSubtrees: Pick<
+  Planner<{ readonly paths: readonly string[] }>,
+  'needs' | 'check' | 'roots'
+> = {
+  needs: ({ id }, { paths }) => [{ cluster: id, paths: topmost(paths), permissions: ['acl'] }],
+  async check(cluster, { paths }) {
+    const roots = topmost(paths);
+    roots.forEach(requirePath);
+    // Unlike a deletion, this job may begin at /.
+    if (roots.some((path) => isSystem(cluster, path)))
+      for (const path of roots) requireNotSystem(cluster, path);
+    return requireExists(cluster, roots[0]!);
+  },
+  roots: ({ paths }) => topmost(paths),
+};
+
+export class AclWrites {
+  constructor(
+    private readonly cluster: ClusterSettings,
+    private readonly plan: PlanBuilder,
+    private readonly identities: readonly Identity[],
+  ) {}
+
+  /** Visits the znodes whose ACL can be read, and lists all others as skipped. */
+  async visit(paths: readonly string[], visit: (node: ZnodeWithAcl) => void): Promise<void> {
+    const { cluster, plan } = this;
+    const roots = topmost(paths);
+    const missing = new Set(roots);
+    plan.facts.expected = await expectedReads(cluster, roots, plan);
+    const skip = (path: string): boolean => {
+      const isSkipped = isSystem(cluster, path);
+      if (isSkipped) plan.skip(path, 'system');
+      return isSkipped;
+    };
+    await plan.visit(cluster, roots, { acl: true, skip }, ({ path, stat, acl, readable, isTooWide }) => {
+      plan.facts.read += 1;
+      missing.delete(path);
+      if (isTooWide === true) return plan.skip(path, 'tooWide');
+      if (stat === null || acl === null) return plan.skip(path, 'unreadable');
+      if (!readable && stat.numChildren > 0) plan.skip(path, 'childrenUnreadable');
+      visit({ path, stat, acl });
+    });
+    if (!plan.cancelled()) for (const path of missing) plan.skip(path, 'gone');
+  }
+
+  /**
+   * Writes that lock the console out run after the others, children first, so that a new plan can reach the rest of a
+   * stopped job. Writes that will probably be denied run last, because too many failures end a job.
+   */
+  add({ path, stat, acl: before }: ZnodeWithAcl, acl: readonly AclEntry[]): void {
+    const { cluster, plan, identities } = this;
+    const args = {
+      version: stat.aversion,
+      acl,
+      ...zxidsOf(stat),
+      ...(isEphemeral(stat.ephemeralOwner) && { isEphemeral: true }),
+    };
+    const item = { cluster: cluster.id, op: 'acl', path, args } as const;
+    const isDenied = !aclMayGrant(before, 'ADMIN', identities);
+    const lost = isDenied ? [] : permissionsLostUnder(aclOf(acl), identities);
+    if (isDenied) {
+      plan.noteDenied(path);
+      plan.addLast(item);
+    } else if (lost.length > 0) plan.addChildrenFirst(item);
+    else plan.addFound(item);
+    const loss = aclLoss(before) ?? (lost.includes('ADMIN') ? 'lockout' : null);
+    if (loss !== null) plan.noteLoss(path, loss);
+  }
+}

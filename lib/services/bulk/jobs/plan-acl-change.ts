@@ -1,0 +1,115 @@
+import 'server-only';
+import type { AclChangeFacts } from '@/lib/api/acl-change';
+import { sameAcl } from '@/lib/api/acl-rules';
+import type { AclEntry } from '@/lib/api/common';
+import { ApiError } from '@/lib/api/errors';
+import { jobListedMax, type JobRequestOf } from '@/lib/api/jobs';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { topmost } from '@/lib/data/subtree/roots';
+import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
+import { isEphemeral } from '@/lib/protocol/owners';
+import { formatSessionId } from '@/lib/protocol/session-id';
+import { identitiesOf, restorerIn } from '@/lib/services/core/acls/identities';
+import {
+  authenticating,
+  permissionsLostUnder,
+  type EssentialPermission,
+  type Identity,
+} from '@/lib/services/core/acls/lockout';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { changedAcl, isStillOpen, permissionsIn, requireValidChange } from './acl-change-rules';
+import { AclGroups } from './acl-groups';
+import { aclSubtrees, AclWrites } from './acl-writes';
+import type { PlanBuilder } from './plan';
+import type { Planner } from './planner';
+
+/** Plans to grant and revoke permissions in subtrees. All other entries of each ACL stay as they are. */
+
+type Request = JobRequestOf<'aclChange'>;
+
+/** Returns the identities for which `auth` is short. Before 3.7, those of Kerberos and certificates have an empty id. */
+async function loginsOf(cluster: ClusterSettings): Promise<Identity[]> {
+  const { identities } = await restorerIn(cluster, clusterSession(cluster).use());
+  return identities.filter(({ scheme }) => authenticating.includes(scheme));
+}
+
+async function requireLogins(cluster: ClusterSettings, request: Request): Promise<void> {
+  const { grant = [], revoke = [], sameAs } = request;
+  const isMatched = [...revoke, sameAs].some((entry) => entry?.scheme === 'auth');
+  if (!isMatched && !grant.some(({ scheme }) => scheme === 'auth')) return;
+  const logins = await withApiErrors(clusterSession(cluster), request.paths[0]!, () => loginsOf(cluster));
+  const problem =
+    logins.length === 0
+      ? 'it has no credentials for this cluster'
+      : isMatched && logins.some(({ id }) => id === '') && 'the members do not report them';
+  if (problem === false) return;
+  throw new ApiError(
+    'INVALID_ACL',
+    `The scheme "auth" means the console's own identities, but ${problem}. Name the identity instead.`,
+  );
+}
+
+/** An entry that may be one of the console's logins, whose id is unknown, counts as its own. */
+function permissionsLost(
+  [before, after]: readonly [readonly AclEntry[], readonly AclEntry[]],
+  identities: readonly Identity[],
+  logins: readonly Identity[],
+): EssentialPermission[] {
+  const lacking = permissionsLostUnder(aclOf(after), [...identities, ...logins]);
+  if (lacking.length === 0) return [];
+  const lacked = permissionsLostUnder(aclOf(before), identities);
+  const unsure = before.filter(({ scheme }) => logins.some((one) => one.scheme === scheme && one.id === ''));
+  return lacking.filter(
+    (name) =>
+      !lacked.includes(name) ||
+      unsure.some((entry) => entry.permissions.includes(name) && !permissionsIn(after, entry).includes(name)),
+  );
+}
+
+async function planAclChange(cluster: ClusterSettings, request: Request, plan: PlanBuilder): Promise<void> {
+  const identities = await identitiesOf(cluster, clusterSession(cluster).use());
+  const logins = await loginsOf(cluster);
+  const writes = new AclWrites(cluster, plan, identities);
+  const groups = new AclGroups();
+  const owners = new Map<bigint, number>();
+  const lockout = new Set<EssentialPermission>();
+  const stillOpen: AclChangeFacts['stillOpen'] = { count: 0, listed: [] };
+  let ephemerals = 0;
+  await writes.visit(request.paths, (node) => {
+    const { path, stat } = node;
+    const owner = isEphemeral(stat.ephemeralOwner) ? stat.ephemeralOwner : null;
+    if (owner !== null && (owners.has(owner) || owners.size < jobListedMax))
+      owners.set(owner, (owners.get(owner) ?? 0) + 1);
+    if (hiddenDigest(node.acl) !== null) return plan.skip(path, 'aclHidden');
+    const before = aclView(node.acl);
+    const after = changedAcl(before, request, logins);
+    const isUnchanged = after === before || sameAcl(before, after);
+    if (!isUnchanged && after.every(({ permissions }) => permissions.length === 0))
+      return plan.skip(path, 'aclEmpty');
+    if (isStillOpen(after, request) && ++stillOpen.count <= jobListedMax) stillOpen.listed.push(path);
+    if (isUnchanged) return void (plan.facts.unchanged += 1);
+    for (const name of permissionsLost([before, after], identities, logins)) lockout.add(name);
+    if (owner !== null) ephemerals += 1;
+    groups.add(path, before, after);
+    writes.add(node, after);
+  });
+  plan.facts.lockout = [...lockout].sort();
+  plan.facts.aclChange = {
+    paths: topmost(request.paths),
+    ...groups.facts(),
+    stillOpen,
+    ephemerals,
+    owners: [...owners].map(([id, count]) => ({ id: formatSessionId(id), ephemerals: count })),
+  };
+}
+
+export const aclChangePlanner: Planner<Request> = {
+  ...aclSubtrees,
+  async check(cluster, request) {
+    requireValidChange(request);
+    await aclSubtrees.check(cluster, request);
+    await requireLogins(cluster, request);
+  },
+  plan: planAclChange,
+};

@@ -1,0 +1,217 @@
+import { describe, expect, onTestFinished, test } from 'vitest';
+import * as identitiesRoute from '@/app/api/clusters/[cluster]/acl/identities/route';
+import * as lockoutRoute from '@/app/api/clusters/[cluster]/acl/lockout/route';
+import * as effects from '@/app/api/clusters/[cluster]/jobs/[id]/effects/route';
+import * as items from '@/app/api/clusters/[cluster]/jobs/[id]/items/route';
+import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
+import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
+import { changeBetween } from '@/components/acl/change-form';
+import { allPermissions } from '@/lib/api/acl-rules';
+import type { AclEntry, PermissionName } from '@/lib/api/common';
+import type { JobRequestOf } from '@/lib/api/jobs';
+import { aclOf, aclView } from '@/lib/protocol/acl';
+import { formatSessionId } from '@/lib/protocol/session-id';
+import { digestId } from '@/lib/services/core/acls/digest';
+import { noteClients } from '@/lib/services/history/recorder/session-clients';
+import { connectTo } from '../../../../support/connect';
+import { callRoute, cluster } from '../../../../support/console-host';
+import { plan, run } from '../../../../support/import-jobs';
+import { serviceScene } from '../../../../support/service-scene';
+
+const scene = serviceScene('acl-change', (port) => [
+  cluster('c', [port], { digest: 'console:secret' }),
+  cluster('anonymous', [port]),
+  cluster('jailed', [port], { chroot: '/jail' }),
+]);
+
+const entryOf =
+  (scheme: string, id: string) =>
+  (...names: PermissionName[]): AclEntry => ({
+    scheme,
+    id,
+    permissions: names.length > 0 ? names : [...allPermissions],
+  });
+const [world, auth, app] = [entryOf('world', 'anyone'), entryOf('auth', ''), entryOf('ip', '10.0.0.1')];
+const own = entryOf('digest', digestId('console', 'secret'));
+const [alice, newAlice] = [
+  entryOf('digest', digestId('alice', '1')),
+  entryOf('digest', digestId('alice', '2')),
+];
+
+/** Children are created first below open parents, which then get their ACLs. */
+async function plant(acls: Record<string, AclEntry[]>): Promise<void> {
+  for (const path of Object.keys(acls)) await scene.client.create(path, null, aclOf([world()]), 'persistent');
+  for (const [path, acl] of Object.entries(acls)) await scene.client.setACL(path, aclOf(acl), -1);
+}
+async function aclsAt(...paths: string[]): Promise<AclEntry[][]> {
+  const client = connectTo(scene.server.port, {
+    credentials: [{ scheme: 'digest', auth: Buffer.from('console:secret') }],
+  });
+  onTestFinished(() => client.close());
+  return Promise.all(paths.map(async (path) => aclView((await client.getACL(path)).value.acl)));
+}
+type Change = Omit<JobRequestOf<'aclChange'>, 'kind' | 'paths'>;
+const change = (path: string, fields: Change, id = 'c') =>
+  plan({ kind: 'aclChange', paths: [path], ...fields }, id);
+
+test('a revocation covers duplicate entries, keeps all others, and skips what it cannot change', async () => {
+  const twice = [app('READ', 'WRITE'), own(), app('WRITE', 'CREATE')];
+  await plant({
+    '/r': twice,
+    '/r/same': twice,
+    '/r/open': [world(), app('WRITE')],
+    '/r/hidden': [world('READ'), alice(), app('WRITE')],
+    '/r/closed': [alice()],
+    '/r/admin': [own('ADMIN')],
+    '/r/admin/child': [world(), app()],
+  });
+  const planned = await change('/r', { revoke: [app('WRITE')] });
+  expect(planned).toMatchObject({ items: 3, unchanged: 1, lockout: [], lostCount: 0 });
+  expect(Object.fromEntries(planned.left.map(({ path, why }) => [path, why]))).toEqual({
+    '/r/hidden': 'aclHidden',
+    '/r/closed': 'unreadable',
+    '/r/admin': 'childrenUnreadable',
+  });
+  expect(planned.aclChange).toMatchObject({
+    stillOpen: { count: 1, listed: ['/r/open'] },
+    groups: [
+      { count: 2, entries: [{ id: '10.0.0.1', after: ['READ', 'CREATE'] }, { id: 'console' }] },
+      { count: 1, paths: ['/r/open'] },
+    ],
+  });
+  expect(await run(planned)).toMatchObject({ state: 'done' });
+  expect(await aclsAt('/r', '/r/open')).toEqual([[app('READ', 'CREATE'), own()], [world()]]);
+  await run(await plan({ kind: 'restore', job: planned.id }));
+  expect(await aclsAt('/r')).toEqual([twice]);
+});
+
+test('a rotation copies the permissions of the old identity, and the plan shows no hash', async () => {
+  await plant({ '/p': [own(), alice('READ'), alice('WRITE')], '/p/other': [own()] });
+  const { scheme, id } = alice();
+  const planned = await change('/p', { grant: [newAlice()], sameAs: { scheme, id } });
+  expect(planned.aclChange?.groups[0]?.entries).toEqual(
+    expect.arrayContaining([
+      { scheme, id: 'alice', password: 2, before: [], after: ['READ', 'WRITE'] },
+      { scheme, id: 'alice', password: 1, before: ['READ', 'WRITE'], after: ['READ', 'WRITE'] },
+    ]),
+  );
+  for (const one of [own(), alice(), newAlice()])
+    expect(JSON.stringify(planned)).not.toContain(one.id.slice(-28));
+  await run(planned);
+  await run(await change('/p', { revoke: [alice()] }));
+  expect(await aclsAt('/p', '/p/other')).toEqual([[own(), newAlice('READ', 'WRITE')], [own()]]);
+});
+
+test('a lockout needs consent, and its writes run last, children first', async () => {
+  const open = [world(), alice()];
+  await plant({
+    '/l': open,
+    '/l/a': open,
+    '/l/a/b': open,
+    '/l/empty': [world()],
+    '/l/kept': [world(), own()],
+  });
+  const planned = await change('/l', { revoke: [world()] });
+  expect(planned).toMatchObject({
+    lockout: ['ADMIN', 'READ'],
+    left: [{ path: '/l/empty', why: 'aclEmpty' }],
+    lostCount: 3,
+  });
+  const params = { id: planned.id };
+  const listed = (await callRoute(items.GET, 'GET', 'c', { params, query: { op: 'acl' } })).body.items;
+  expect(listed).toMatchObject(['/l/kept', '/l/a/b', '/l/a', '/l'].map((path) => ({ path })));
+  expect((await callRoute(job.POST, 'POST', 'c', { params, body: {} })).body.error.code).toBe('LOCKOUT');
+  expect(await run(planned, undefined, true)).toMatchObject({ state: 'done', done: 4 });
+});
+
+test('`auth` means the console’s identities', async () => {
+  await plant({ '/a': [world()], '/a/partly': [world(), own('READ')] });
+  const planned = await change('/a', { grant: [auth()], revoke: [world()] });
+  expect(planned).toMatchObject({ items: 2, lockout: [] });
+  await run(planned);
+  expect(await aclsAt('/a', '/a/partly')).toEqual([[own()], [own()]]);
+  expect(await change('/a', { grant: [auth()] })).toMatchObject({ items: 0, unchanged: 2 });
+  await run(await change('/a', { revoke: [auth('WRITE')] }));
+  expect(await aclsAt('/a')).toEqual([[own('READ', 'CREATE', 'DELETE', 'ADMIN')]]);
+  await expect(change('/a', { grant: [auth()] }, 'anonymous')).rejects.toThrow('it has no credentials');
+});
+
+test('an ACL that changed after the plan is kept, and an ephemeral that ended is no failure', async () => {
+  await plant({ '/v': [world()], '/v/changed': [world()] });
+  for (const path of ['/v/ends', '/v/stays'])
+    await scene.client.create(path, null, aclOf([world()]), 'ephemeral');
+  const planned = await change('/v', { grant: [app('READ')] });
+  expect(planned.aclChange?.ephemerals).toBe(2);
+  await scene.client.delete('/v/ends', -1);
+  await scene.client.setACL('/v/changed', aclOf([own()]), -1);
+  expect((await run(planned)).faults).toMatchObject([{ path: '/v/changed', code: 'CHANGED' }]);
+  expect(await aclsAt('/v/changed', '/v/stays')).toEqual([[own()], [world(), app('READ')]]);
+});
+
+test('the plan names the clients of the subtree, also in a chroot, with their identities if known', async () => {
+  await plant({ '/jail': [world()], '/jail/zookeeper': [world()], '/jailed': [world()] });
+  const [watcher, outsider] = [connectTo(scene.server.port), connectTo(scene.server.port)];
+  onTestFinished(() => [watcher, outsider].forEach((client) => client.close()));
+  await scene.client.create('/jail/lock', null, aclOf([world()]), 'ephemeral');
+  await watcher.getData('/jail', () => undefined);
+  await outsider.getData('/jailed', () => undefined);
+  const [owner, watching] = [scene.client, watcher].map(({ status }) => formatSessionId(status.sessionId!));
+  noteClients('jailed', [{ session: watching!, address: null, user: 'alice' }]);
+  const planned = await change('/', { grant: [app('READ')] }, 'jailed');
+  expect(planned).toMatchObject({ items: 3, left: [] });
+  const { body } = await callRoute(effects.POST, 'POST', 'jailed', { params: { id: planned.id } });
+  expect(body.clients).toMatchObject({
+    total: 2,
+    unidentified: 1,
+    listed: [
+      { session: owner, user: null, ephemerals: 1, address: expect.stringContaining('127.0.0.1') },
+      { session: watching, user: 'alice', watches: 1 },
+    ],
+  });
+});
+
+test('ZooKeeper’s own znodes are left out', async () => {
+  expect((await change('/', { grant: [app()] })).left).toContainEqual({ path: '/zookeeper', why: 'system' });
+  await expect(change('/zookeeper/config', { grant: [app()] })).rejects.toThrow('does not allow');
+});
+
+test.each<[object, string]>([
+  [{}, 'at least one entry in "grant" or "revoke"'],
+  [{ grant: [{ ...app(), permissions: [] }] }, '"grant" names no permission for ip:10.0.0.1'],
+  [{ grant: [app('READ')], revoke: [app()] }, 'READ is both granted to and revoked from ip:10.0.0.1'],
+  [{ grant: [entryOf('digest', 'alice:x')()] }, 'the mask of a digest'],
+  [{ revoke: [entryOf('digest', 'alice:x')()] }, 'the mask of a digest'],
+  [{ grant: [entryOf('digest', 'alice:password')()] }, 'invalid id for digest:alice. It must be user:hash'],
+  [{ grant: [entryOf('world', 'all')()] }, 'It must be "anyone"'],
+  [{ revoke: [app()], sameAs: { scheme: 'sasl', id: 'a' } }, '"sameAs" needs'],
+  [{ grant: [app()], sameas: { scheme: 'sasl', id: 'a' } }, 'sameas'],
+])('%j is refused', async (fields, message) => {
+  const body = { kind: 'aclChange', paths: ['/'], ...fields };
+  const reply = await callRoute(jobs.POST, 'POST', 'c', { body });
+  expect([reply.status, reply.body.error.message]).toEqual([400, expect.stringContaining(message)]);
+});
+
+describe('the editor', () => {
+  test('is warned of a lockout, and gets identities whose hashes the console may read', async () => {
+    await plant({
+      '/s': [world()],
+      '/s/a': [own(), newAlice()],
+      '/s/b': [world('READ'), entryOf('digest', 'bob:h')()],
+    });
+    const lockoutOf = async (acl: AclEntry[]) =>
+      (await callRoute(lockoutRoute.POST, 'POST', 'c', { body: { path: '/s', acl } })).body.lockout;
+    expect([await lockoutOf([world('READ')]), await lockoutOf([own()])]).toEqual([['ADMIN'], []]);
+    const { body } = await callRoute(identitiesRoute.GET, 'GET', 'c', { query: { path: '/s' } });
+    expect(body.identities).toContainEqual({ scheme: 'digest', id: newAlice().id });
+    expect(JSON.stringify(body)).not.toContain('bob');
+  });
+
+  test('turns an edit into grants and revocations', () => {
+    expect(
+      changeBetween([world('READ', 'ADMIN'), app('READ'), own()], [world('READ', 'WRITE'), own()]),
+    ).toEqual({
+      grant: [world('WRITE')],
+      revoke: [world('ADMIN'), app()],
+    });
+  });
+});
