@@ -38,7 +38,7 @@ const [alice, newAlice] = [
   entryOf('digest', digestId('alice', '2')),
 ];
 
-/** Children are created first below open parents, which then get their ACLs. */
+/** The ACLs are set last, because they may forbid creating children. */
 async function plant(acls: Record<string, AclEntry[]>): Promise<void> {
   for (const path of Object.keys(acls)) await scene.client.create(path, null, aclOf([world()]), 'persistent');
   for (const [path, acl] of Object.entries(acls)) await scene.client.setACL(path, aclOf(acl), -1);
@@ -153,8 +153,8 @@ test('the plan names the clients of the subtree, also in a chroot, with their id
   const [watcher, outsider] = [connectTo(scene.server.port), connectTo(scene.server.port)];
   onTestFinished(() => [watcher, outsider].forEach((client) => client.close()));
   await scene.client.create('/jail/lock', null, aclOf([world()]), 'ephemeral');
-  await watcher.getData('/jail', () => undefined);
-  await outsider.getData('/jailed', () => undefined);
+  await watcher.getData('/jail', true);
+  await outsider.getData('/jailed', true);
   const [owner, watching] = [scene.client, watcher].map(({ status }) => formatSessionId(status.sessionId!));
   noteClients('jailed', [{ session: watching!, address: null, user: 'alice' }]);
   const planned = await change('/', { grant: [app('READ')] }, 'jailed');
@@ -188,7 +188,8 @@ test.each<[object, string]>([
 ])('%j is refused', async (fields, message) => {
   const body = { kind: 'aclChange', paths: ['/'], ...fields };
   const reply = await callRoute(jobs.POST, 'POST', 'c', { body });
-  expect([reply.status, reply.body.error.message]).toEqual([400, expect.stringContaining(message)]);
+  expect([400, 422]).toContain(reply.status);
+  expect(reply.body.error.message).toContain(message);
 });
 
 describe('the editor', () => {

@@ -106,6 +106,19 @@ test('rejects a direct set, ACL change or create that needs approval', async () 
   expect(await value()).toBe('old');
 });
 
+test('a grant waits for approval, and neither its view nor the audit log has a digest hash', async () => {
+  const hash = 'zCF1zTmRqJrTnjnoHKyrTWIPGbI=';
+  const grant = [{ scheme: 'digest', id: `alice:${hash}`, permissions: ['READ' as const] }];
+  const plan = await planned('ann', { kind: 'aclChange', paths: ['/live'], grant });
+  expect((await run('ann', plan.id, {})).body.error.code).toBe('APPROVAL_REQUIRED');
+  expect((await run('ann', plan.id, { without: 'ask' })).body.state).toBe('waiting');
+  await decide('bob', plan.id, 'approve');
+  const done = await settled('rita', plan.id, ['running']);
+  expect(done).toMatchObject({ state: 'done', aclChange: { groups: [{ count: 1 }] } });
+  expect((await client.getACL('/live')).value.acl).toHaveLength(2);
+  expect(JSON.stringify([done, accounts().audit.between(0, 1e9, {})])).not.toContain(hash);
+});
+
 test('a cleanup skips a child that was used while it waited for approval', async () => {
   await plant(client, { '/live/used/state': 'a', '/live/used/input': 'b', '/live/old/state': 'c' });
   const plan = await planned('ann', await cleanupOf('/live'));
