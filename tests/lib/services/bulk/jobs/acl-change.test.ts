@@ -151,7 +151,7 @@ test('an ACL that changed after the plan is kept, and an ephemeral that ended is
 test('the plan names the clients of the subtree, also in a chroot, with their identities if known', async () => {
   await plant({ '/jail': [world()], '/jail/zookeeper': [world()], '/jailed': [world()] });
   const [watcher, outsider] = [connectTo(scene.server.port), connectTo(scene.server.port)];
-  onTestFinished(() => [watcher, outsider].forEach((client) => client.close()));
+  for (const client of [watcher, outsider]) onTestFinished(() => client.close());
   await scene.client.create('/jail/lock', null, aclOf([world()]), 'ephemeral');
   await watcher.getData('/jail', true);
   await outsider.getData('/jailed', true);
