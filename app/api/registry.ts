@@ -10,6 +10,8 @@ declare module '@/lib/queries/routes' {
     'clusters/[cluster]/acl': typeof import('./clusters/[cluster]/acl/route');
     'clusters/[cluster]/acl/identities': typeof import('./clusters/[cluster]/acl/identities/route');
     'clusters/[cluster]/acl/lockout': typeof import('./clusters/[cluster]/acl/lockout/route');
+    'clusters/[cluster]/acl-scans': typeof import('./clusters/[cluster]/acl-scans/route');
+    'clusters/[cluster]/acl-scans/[id]': typeof import('./clusters/[cluster]/acl-scans/[id]/route');
     'clusters/[cluster]/alert-targets/[id]/test': typeof import('./clusters/[cluster]/alert-targets/[id]/test/route');
     'clusters/[cluster]/alerts': typeof import('./clusters/[cluster]/alerts/route');
     'clusters/[cluster]/backups': typeof import('./clusters/[cluster]/backups/route');

@@ -17,12 +17,10 @@ export interface AclSummaryProps {
   readonly className?: string;
 }
 
-/** Says in plain words who can do what under an ACL. */
-export function AclSummary({ entries, isDraft, className }: AclSummaryProps) {
+/** Returns functions that name an identity, and that say what it can do. */
+export function useAccessWords() {
   const t = useTranslations('acl.summary');
   const { locale } = useDisplay();
-  const heading = useId();
-  const { grants, others, hasNoAdmin } = accessOf(entries, isDraft);
   const nameOf = ({ scheme, id }: AclEntry): string => {
     if (scheme === 'auth') return t('who.auth');
     // A digest id is `user:hash`. The hash is of no use to the reader.
@@ -45,6 +43,15 @@ export function AclSummary({ entries, isDraft, className }: AclSummaryProps) {
         ),
       },
     );
+  return { nameOf, sentence };
+}
+
+/** Says in plain words who can do what under an ACL. */
+export function AclSummary({ entries, isDraft, className }: AclSummaryProps) {
+  const t = useTranslations('acl.summary');
+  const { nameOf, sentence } = useAccessWords();
+  const heading = useId();
+  const { grants, others, hasNoAdmin } = accessOf(entries, isDraft);
   return (
     <section aria-labelledby={heading} className={className}>
       <p id={heading} className="mb-1 text-xs font-medium text-ink-2">

@@ -19,6 +19,7 @@ import { AclTable } from './acl-table';
 import { AclToolbar } from './acl-toolbar';
 import type { AclChangeForm } from './change-form';
 import { SaveAclDialog, type SaveAclDialogProps } from './save-acl-dialog';
+import { AclScope } from './subtree/acl-scope';
 
 export interface AclTabProps {
   readonly cluster: ClusterView;
@@ -38,8 +39,15 @@ export function AclTab(props: AclTabProps) {
   const kept = useDraft(props.cluster.id, path, 'acl', isAclEdit);
   const edit =
     kept.value ?? (acl && { base: { czxid: stat.czxid, version: stat.aversion, content: acl }, draft: acl });
-  if (edit === null) return <NoAccess cluster={props.cluster} />;
-  return <AclEditor key={path} {...props} kept={kept} edit={edit} />;
+  return (
+    <AclScope {...props}>
+      {edit === null ? (
+        <NoAccess cluster={props.cluster} />
+      ) : (
+        <AclEditor key={path} {...props} kept={kept} edit={edit} />
+      )}
+    </AclScope>
+  );
 }
 
 interface AclEditorProps extends AclTabProps {

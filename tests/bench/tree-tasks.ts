@@ -3,6 +3,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { ReadableStream } from 'node:stream/web';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { AclScanView } from '@/lib/api/acl-scans';
 import type { ComparisonView } from '@/lib/api/comparisons';
 import type { SearchField, SearchView } from '@/lib/api/searches';
 import type { SizesView } from '@/lib/api/sizes';
@@ -130,6 +131,14 @@ export class TreeConsole {
     return this.timed(async () => {
       const view = await this.toEnd<SizesView>('sizes', { path: '/' });
       check(view.total.znodes > nodes, view);
+      this.checkSource(view);
+    });
+  }
+
+  acls(nodes: number): Promise<number> {
+    return this.timed(async () => {
+      const view = await this.toEnd<AclScanView>('acl-scans', { path: '/' });
+      check(view.znodes > nodes && view.findings.open.znodes > nodes, view);
       this.checkSource(view);
     });
   }

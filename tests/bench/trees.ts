@@ -6,13 +6,14 @@ import { builtCheckout } from '../releases/checkout';
 import { apacheCliCommand, startMember, type Member, type MemberKind } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { startLeader, writeLargeTree } from './large-tree';
+import { median } from './median';
 import { untilIdle } from './proc';
 import { scanHarm } from './tree-harm';
 import { openSnapshotMs } from './tree-open';
 import { Refused, TreeConsole } from './tree-tasks';
 
 /**
- * Measures search, sizes, backups and snapshots of a large tree, compared with an earlier release and Apache's
+ * Measures search, sizes, ACL summaries, backups and snapshots of a large tree, compared with an earlier release and Apache's
  * `zkCli.sh ls -R`.
  */
 
@@ -26,6 +27,7 @@ export interface TreesBenchOptions {
 
 /** The targets are for a tree that our server loads in this time. */
 const referenceLoadMs = 2_600;
+const aclRounds = 5;
 const tasks = {
   name: ["search by name, from the recorder's copy", 3_000],
   value: ['search by value, from the copy', 3_000],
@@ -129,10 +131,25 @@ class TreesBench {
     await this.record(times, 'sizes', () => tree.sizes(this.nodes));
   }
 
+  /** Alternates the two, so that both meet the same machine. */
+  private async aclsBesideSizes(tree: TreeConsole): Promise<void> {
+    const times = { sizes: [] as number[], acls: [] as number[] };
+    for (let round = 0; round < aclRounds; round += 1) {
+      times.sizes.push(await tree.sizes(this.nodes));
+      times.acls.push(await tree.acls(this.nodes));
+    }
+    const [sizesMs, aclsMs] = [median(times.sizes), median(times.acls)];
+    const ratio = aclsMs / sizesMs;
+    const what = `summary of the ACLs of \`/\` (${aclsMs.toFixed(0)} ms) to its sizes (${sizesMs.toFixed(0)} ms), from the copy`;
+    console.error(what);
+    this.others.push([what, '', `${ratio.toFixed(2)} times${ratio > 2 ? ' ✗' : ''}`, '2 times']);
+  }
+
   fromCopy(snapshot: string): Promise<void> {
     return this.onLeader('zoodeck', snapshot, async (member) => {
       await this.onConsole(member, 'recorder', this.now, async (tree) => {
         await this.scans(tree, this.now);
+        await this.aclsBesideSizes(tree);
         await this.record(this.now, 'copy', () => tree.backup(this.nodes, this.backups[0]));
       });
       if (this.checkout === null) return;

@@ -111,6 +111,8 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'POST clusters/[cluster]/watches': null,
   'POST clusters/[cluster]/sizes': node,
   'DELETE clusters/[cluster]/sizes/[id]': null,
+  'POST clusters/[cluster]/acl-scans': node,
+  'DELETE clusters/[cluster]/acl-scans/[id]': null,
   'POST clusters/[cluster]/searches': { ...node, text: 'x', places: ['name'] },
   'DELETE clusters/[cluster]/searches/[id]': null,
   'POST clusters/[cluster]/comparisons': {

@@ -27,6 +27,7 @@ import { locks } from './locks';
 import { metrics } from './metrics';
 import { overview } from './overview';
 import { acl } from './acl';
+import { aclScan } from './acl-scan';
 import { lenses } from './lenses';
 import { node } from './node';
 import { places } from './places';
@@ -68,6 +69,7 @@ export const en = {
   commands,
   compare,
   acl,
+  aclScan,
   tree,
   places,
   node,

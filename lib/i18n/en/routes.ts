@@ -24,6 +24,9 @@ export const routes = {
     'POST clusters/[cluster]/sizes': 'Starts measuring the size of subtrees',
     'GET clusters/[cluster]/sizes/[id]': 'Returns the sizes measured so far',
     'DELETE clusters/[cluster]/sizes/[id]': 'Stops measuring',
+    'POST clusters/[cluster]/acl-scans': 'Starts reading the ACLs of a subtree',
+    'GET clusters/[cluster]/acl-scans/[id]': 'Returns the distinct ACLs and the findings so far',
+    'DELETE clusters/[cluster]/acl-scans/[id]': 'Stops reading the ACLs',
     'GET clusters/[cluster]/usage':
       'Returns the latest sizes of a subtree, with growth and its largest parts',
     'GET clusters/[cluster]/usage/writes': 'Lists the most-written paths and their writers',

@@ -29,6 +29,7 @@ import { locks } from './locks';
 import { metrics } from './metrics';
 import { overview } from './overview';
 import { acl } from './acl';
+import { aclScan } from './acl-scan';
 import { lenses } from './lenses';
 import { node } from './node';
 import { places } from './places';
@@ -69,6 +70,7 @@ export const zhCN: Translation<typeof en> = {
   commands,
   compare,
   acl,
+  aclScan,
   tree,
   places,
   node,

@@ -37,6 +37,8 @@ const harmless = [
   'DELETE clusters/[cluster]/exports/[id]',
   'POST clusters/[cluster]/lock-scans',
   'DELETE clusters/[cluster]/lock-scans/[id]',
+  'POST clusters/[cluster]/acl-scans',
+  'DELETE clusters/[cluster]/acl-scans/[id]',
   'POST clusters/[cluster]/ensemble',
   'POST clusters/[cluster]/backups',
   'PUT clusters/[cluster]/backups/[id]',

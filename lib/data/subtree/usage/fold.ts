@@ -1,3 +1,4 @@
+import { detached } from '@/lib/base/detached';
 import { dayMs } from '@/lib/base/duration';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { nodeName, parentPath } from '@/lib/protocol/path';
@@ -42,9 +43,6 @@ const datedDays = 1_100;
 const noFloor: Size = { znodes: -1, bytes: -1, ephemerals: -1 };
 /** Shared by all leaves, and never changed. */
 const noChildren: Subtree[] = [];
-
-/** A substring keeps its whole source alive, which may be all paths of a batch. */
-const detached = (text: string): string => ` ${text}`.slice(1);
 
 function emptySubtree(children: Subtree[]): Subtree {
   return {

@@ -34,6 +34,17 @@ export function reportedZnodes(cluster: ClusterSettings): number | null {
   return counts.length === 0 ? null : Math.max(...counts);
 }
 
+/** Returns the size of a subtree for a progress bar, or null if counting it would cost too much. */
+export async function expectedZnodes(
+  cluster: ClusterSettings,
+  path: string,
+  tree: TreeSource,
+): Promise<number | null> {
+  if (tree.count !== undefined) return tree.count(path);
+  const isAll = path === '/' && cluster.chroot === '';
+  return isAll || (reportedZnodes(cluster) ?? 0) <= countedTreeMax ? countOf(cluster, [path]) : null;
+}
+
 export class Measurement extends Run {
   protected readonly failed = { event: 'measureFailed', message: 'sizes failed' };
   readonly fold = new UsageFold(this.path, this.cluster.snapshot?.at ?? this.startedAt);
@@ -64,15 +75,6 @@ export class Measurement extends Run {
     return this.result ?? this.fold.snapshot();
   }
 
-  private async expectedZnodes(tree: TreeSource): Promise<number | null> {
-    // The members' counts include hidden znodes.
-    if (!this.isWhole) return null;
-    const { cluster, path } = this;
-    if (tree.count !== undefined) return tree.count(path);
-    const isAll = path === '/' && cluster.chroot === '';
-    return isAll || (reportedZnodes(cluster) ?? 0) <= countedTreeMax ? countOf(cluster, [path]) : null;
-  }
-
   private stopAbove(znodes: number): boolean {
     if (znodes <= this.limit) return false;
     this.isOverLimit = true;
@@ -88,7 +90,8 @@ export class Measurement extends Run {
         throw new ApiError('TOO_MANY', `${path} has more children than the limit of ${this.limit} znodes.`);
     };
     try {
-      this.expected = await this.expectedZnodes(tree);
+      // The members' counts include hidden znodes.
+      if (this.isWhole) this.expected = await expectedZnodes(this.cluster, this.path, tree);
       if (this.stopAbove(this.expected ?? 0)) return;
       for await (const nodes of tree.walk(roots, { sight, ...(this.limit < Infinity && { expect }) })) {
         this.fold.add(nodes);

@@ -139,6 +139,7 @@ const resources: Readonly<Record<string, Purpose>> = {
   backups: 'job',
   searches: 'search',
   sizes: 'search',
+  'acl-scans': 'search',
   comparisons: 'search',
   'lock-scans': 'search',
   'lock-list': 'holds',

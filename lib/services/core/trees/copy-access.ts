@@ -67,28 +67,29 @@ async function answerOf<Value extends { readonly stat: Stat | null }>(
   throw new ChangedSince(isRefused);
 }
 
+/** Returns a test for identities that the console cannot have, so that it does not matter which one an entry names. */
+export function foreignIdentities(cluster: ClusterSettings): (entry: Acl) => boolean {
+  const { credentials } = cluster;
+  // A credential of another scheme could give the console any identity.
+  if (credentials.some(({ scheme }) => scheme !== 'digest')) return () => false;
+  const users = new Set(credentials.map(({ secret }) => userOf(secret.reveal())));
+  return ({ scheme, id }) => {
+    if (scheme === 'digest') return !users.has(userOf(id));
+    if (scheme === 'sasl') return cluster.sasl === null && cluster.kerberos === null;
+    return scheme === 'x509' && cluster.tls === null;
+  };
+}
+
 export class CopyAccess {
   private readonly known = new Map<string, ZnodeAccess>();
   private reported: readonly Identity[] | undefined;
-  /** Null if a credential of another scheme could give the console any identity. */
-  private readonly users: ReadonlySet<string> | null;
+  private readonly isForeign: (entry: Acl) => boolean;
 
   constructor(
     private readonly cluster: ClusterSettings,
     private readonly reader: TreeReader,
   ) {
-    const { credentials } = cluster;
-    const hasOnlyDigests = credentials.every(({ scheme }) => scheme === 'digest');
-    this.users = hasOnlyDigests ? new Set(credentials.map(({ secret }) => userOf(secret.reveal()))) : null;
-  }
-
-  /** Whether the console cannot have this identity, so that it does not matter which one it is. */
-  private isForeign({ scheme, id }: Acl): boolean {
-    const { users, cluster } = this;
-    if (users === null) return false;
-    if (scheme === 'digest') return !users.has(userOf(id));
-    if (scheme === 'sasl') return cluster.sasl === null && cluster.kerberos === null;
-    return scheme === 'x509' && cluster.tls === null;
+    this.isForeign = foreignIdentities(cluster);
   }
 
   /** Members treat ACLs with the same key alike, so a user per tenant does not cost a question per tenant. */

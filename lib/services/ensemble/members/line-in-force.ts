@@ -38,3 +38,17 @@ export async function settingInForce(cluster: ClusterSettings, key: string): Pro
   if (states.includes('off')) return 'off';
   return states.includes('unknown') ? 'unknown' : 'on';
 }
+
+/** The setting changes only with a restart, and checks ask for it in every round. */
+const skipAclEveryMs = 600_000;
+
+/** Returns whether a member was started with `skipACL=yes`, or null if that is unknown. */
+export async function skipsAcls(cluster: ClusterSettings): Promise<boolean | null> {
+  const reading = clusterReading('skipAcl', cluster, () => readLines(cluster), skipAclEveryMs);
+  const members = await reading.fresh(clock.now());
+  if (members.some((lines) => lines.get('zookeeper.skipACL') === 'yes')) return true;
+  // The file alone does not show a setting on the command line.
+  const hasProperties = (lines: Lines): boolean =>
+    [...lines.keys()].some((key) => key.startsWith('zookeeper.'));
+  return members.every(hasProperties) ? false : null;
+}

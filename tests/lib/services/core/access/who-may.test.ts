@@ -29,6 +29,9 @@ GET    clusters                                         login      yes        ye
 PUT    clusters/[cluster]/acl                           login      no         no         yes        yes
 GET    clusters/[cluster]/acl/identities                login      no         no         yes        yes
 POST   clusters/[cluster]/acl/lockout                   login      no         no         yes        yes
+POST   clusters/[cluster]/acl-scans                     login      yes        no         yes        yes
+GET    clusters/[cluster]/acl-scans/[id]                login      yes        yes        yes        yes
+DELETE clusters/[cluster]/acl-scans/[id]                login      yes        yes        yes        yes
 GET    clusters/[cluster]/alerts                        login      yes        yes        yes        yes
 POST   clusters/[cluster]/alert-targets/[id]/test       login      no         no         no         yes
 GET    clusters/[cluster]/backups                       login      no         yes        yes        yes

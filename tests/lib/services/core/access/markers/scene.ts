@@ -238,6 +238,7 @@ export async function useFeatures(operator: Caller, client: ZooKeeperClient): Pr
 export async function startOwnWork(user: Caller, files: readonly BackupFile[]): Promise<void> {
   await user.start('searches', { path: '/', text: valueStart, places: ['name', 'value'] });
   await user.start('sizes', { path: '/' });
+  await user.start('acl-scans', { path: '/' });
   await user.start('lock-scans', { path: own });
   await user.start('exports', { paths: [own] });
   const backups = files

@@ -1,0 +1,45 @@
+import { identityText, matchesIdentity, type AclIdentity } from '@/lib/api/acl-findings';
+import { allPermissions } from '@/lib/api/acl-rules';
+import type { AclGroup } from '@/lib/api/acl-scans';
+import type { AclEntry } from '@/lib/api/common';
+
+/** Returns the entries that give an identity more than everyone has. ZooKeeper adds up entries, and so does this. */
+export function accessOfGroup({ acl, everyone }: AclGroup): AclEntry[] {
+  return acl
+    .filter(({ permissions }) => permissions.some((name) => !everyone.includes(name)))
+    .map((entry) => ({
+      ...entry,
+      permissions: allPermissions.filter(
+        (name) => entry.permissions.includes(name) || everyone.includes(name),
+      ),
+    }));
+}
+
+export const isOpenGroup = ({ everyone }: AclGroup): boolean => everyone.some((name) => name !== 'READ');
+
+/** Returns the ACLs that name an identity. A whole identity does not match longer ones, as `app` would match `app2`. */
+export function groupsOfIdentity(groups: readonly AclGroup[], text: string): readonly AclGroup[] {
+  if (text === '') return groups;
+  const exact = groups.filter(({ acl }) => acl.some((entry) => identityText(entry) === text));
+  return exact.length > 0
+    ? exact
+    : groups.filter(({ acl }) => acl.some((entry) => matchesIdentity(entry, text)));
+}
+
+/** Enough to distinguish two passwords of a user. Whole hashes do not belong in a file that is passed around. */
+const hashMarkLength = 3;
+
+/** Returns a function that gives the start of a digest's hash if the user has several, and otherwise null. */
+export function hashMarks(groups: readonly AclGroup[]): (identity: AclIdentity) => string | null {
+  const hashes = new Map<string, Set<string>>();
+  for (const { scheme, id } of groups.flatMap(({ acl }) => acl)) {
+    const [user = '', hash = 'x'] = id.split(':');
+    if (scheme === 'digest' && hash !== 'x')
+      hashes.set(user, (hashes.get(user) ?? new Set<string>()).add(hash));
+  }
+  return ({ scheme, id }) => {
+    const [user = '', hash = 'x'] = id.split(':');
+    const hasSeveral = scheme === 'digest' && hash !== 'x' && hashes.get(user)!.size > 1;
+    return hasSeveral ? `${hash.slice(0, hashMarkLength)}…` : null;
+  };
+}

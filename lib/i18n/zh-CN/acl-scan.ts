@@ -1,0 +1,84 @@
+import type { aclScan as source } from '../en/acl-scan';
+import type { Translation } from '../shape';
+
+export const aclScan: Translation<typeof source> = {
+  label: '子树的 ACL',
+  scope: { label: '要显示的 ACL', znode: '此 znode', subtree: '子树' },
+  verdict: {
+    running: '正在读取 ACL…',
+    empty: '此子树中没有对您可见的 znode。',
+    skipped: '成员不检查 ACL（skipACL），任何人都可以执行所有操作。',
+    open: '{znodes, plural, other {# 个 znode}} 中有 {open, number} 个可被任何人修改。',
+    openSoFar: '至少有 {open, plural, other {# 个 znode}} 可被任何人修改。',
+    exposed: '部分受保护的 znode 存在风险。',
+    unread: '未发现开放的 znode，但有些 znode 未被读取。',
+    protected: '{znodes, plural, other {# 个 znode}} 均受保护，不会被随意修改。',
+  },
+  overLimit: '此子树的 znode 超过 {max, number} 个。完整扫描会为每个 znode 向成员发送一次请求。',
+  stopped: '扫描提前结束，计数不完整。',
+  run: {
+    progress: '扫描进度',
+    read: '已读取 {read, plural, other {# 个 znode}}',
+    readOf: '已读取 {read, number} / {total, number} 个 znode',
+  },
+  stop: '停止',
+  again: '重新扫描',
+  scanAll: '扫描整个子树',
+  export: '下载 CSV',
+  findings: {
+    label: '发现的问题',
+    open: {
+      title: '{count, plural, other {# 个 znode}} 对所有人开放。',
+      help: '任何客户端都可以修改其值、子 znode 或 ACL。最上层的是：',
+    },
+    openBelowProtected: {
+      title: '{count, plural, other {# 个开放的 znode}} 位于受保护的父 znode 之下。',
+      help: 'ACL 不会继承。',
+    },
+    deletable: {
+      title: '任何人都可以删除 {count, plural, other {# 个受保护的 znode}}。',
+      help: '谁能删除一个 znode，由其父 znode 的 ACL 决定。',
+    },
+    credentials: {
+      title: '任何人都可以读取 {count, plural, other {# 个含凭据的 znode}}。',
+      help: '请先加以保护，再更换凭据。',
+    },
+    deletableOnceEmpty: {
+      title: '{count, plural, other {# 个受保护的 znode}} 一旦没有子 znode，即可被任何人删除。',
+      help: '其父 znode 是开放的。',
+    },
+    aclUnread: {
+      title: '控制台无权读取 {count, plural, other {# 个 znode}} 的 ACL。',
+      help: '需要读或管理权限。',
+    },
+    childrenUnread: {
+      title: '控制台无法列出 {count, plural, other {# 个 znode}} 的子 znode。',
+      help: '其下的 znode 未被计入，也可能是开放的。',
+    },
+  },
+  paths: { more: '另有 {count, number} 个', fewer: '收起', notListed: '另有 {count, number} 个未列出' },
+  groups: {
+    title: '{count, plural, other {# 种 ACL}}',
+    filtered:
+      '{all, plural, other {# 种 ACL}} 中的 {count, number} 种，涉及 {znodes, plural, other {# 个 znode}}',
+    soFar: '目前读到的前几种 ACL',
+    filter: '按身份筛选',
+    filterHelp: '筛选结果是列有该身份的 ACL。在其他 znode 上，该身份同样拥有授予所有人的权限。',
+    only: '本次扫描只列出与“{identity}”匹配的 ACL。',
+    unlisted:
+      'ACL 种类过多，另有 {count, plural, other {# 个 znode}} 的 ACL 未列出，但已计入上方的问题。输入一个身份即可扫描它的 ACL。',
+    scanIdentity: '扫描此身份',
+    scanAll: '扫描所有身份',
+    more: '显示更多（还有 {count, number} 种）',
+    znodes: '{count, plural, other {# 个 znode}}',
+    open: '开放',
+    starts: '始于',
+    withHash: '{name}（哈希 {mark}）',
+    byAddress: '前缀为 /0 的网段匹配所有客户端。',
+    byAdmin: '拥有管理权限的客户端可以授予自己其他所有权限。',
+  },
+  notes: {
+    partial: '只统计您的角色有权读取的 znode。',
+    enforcement: '此摘要假定成员会检查 ACL。若设置了 skipACL=yes，成员不会检查。',
+  },
+};
