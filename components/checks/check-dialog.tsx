@@ -147,6 +147,16 @@ function Fields({ form, faults, first, onForm }: FieldsProps) {
           {text('is')}
           {text('isNot')}
           {text('contains')}
+          <Field label={t('fields.everyoneCan')} className="col-span-2">
+            <Select
+              value={form.everyoneCan}
+              onChange={(everyoneCan) => onForm({ everyoneCan })}
+              options={(['any', 'read', 'nothing'] as const).map((value) => ({
+                value,
+                label: t(`everyoneCan.${value}`),
+              }))}
+            />
+          </Field>
         </>
       )}
     </div>

@@ -1,4 +1,4 @@
-import type { Check } from '@/lib/api/checks';
+import type { Check, EveryoneCan } from '@/lib/api/checks';
 import { checkPathError, parseAge, parseCount, parseValuePath, parseSameAs } from '@/lib/api/check-grammar';
 
 /** The text fields of the check form. An empty field sets no expectation. */
@@ -16,6 +16,7 @@ export type CheckTextField =
 
 export interface CheckForm extends Readonly<Record<CheckTextField, string>> {
   readonly exists: boolean;
+  readonly everyoneCan: EveryoneCan | 'any';
   readonly severity: Check['severity'];
 }
 
@@ -32,6 +33,7 @@ export function checkFormOf(check: Check | null): CheckForm {
     path,
     severity,
     exists,
+    everyoneCan: check?.expect.everyoneCan ?? 'any',
     ageBelow,
     sameAs,
     json,
@@ -63,6 +65,7 @@ export function checkOf(form: CheckForm, before: Check | null): Check {
     value: hasAny(value) ? value : undefined,
     ageBelow: trimmed('ageBelow'),
     sameAs: trimmed('sameAs'),
+    everyoneCan: form.everyoneCan === 'any' ? undefined : form.everyoneCan,
   };
   const omitsExists = before !== null && before.expect.exists === undefined && hasAny(more);
   return { ...head, expect: { exists: omitsExists ? undefined : true, ...more } };

@@ -69,6 +69,11 @@ export function CheckRow({ cluster, view, onEdit, onRemove }: CheckRowProps) {
               {t(`fields.${field}`)} <span className="font-mono text-ink">{form[field]}</span>
             </span>
           ))}
+        {form.everyoneCan !== 'any' && (
+          <span>
+            {t('fields.everyoneCan')} <span className="text-ink">{t(`everyoneCan.${form.everyoneCan}`)}</span>
+          </span>
+        )}
         {result?.state === 'passing' && <span>{t('result.passing', { total: result.total })}</span>}
       </p>
       {result !== null && result.state !== 'passing' && (

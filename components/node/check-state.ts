@@ -1,4 +1,5 @@
 import type { CheckView } from '@/lib/api/checks';
+import { isWithin } from '@/lib/protocol/path';
 
 export interface ZnodeCheck {
   readonly id: string;
@@ -13,7 +14,10 @@ export interface ZnodeCheck {
 export function checkAt({ id, check, result }: CheckView, path: string, isStale: boolean): ZnodeCheck {
   const known = { id, name: check.name, isSevere: check.severity === 'danger' };
   if (result === null || isStale) return { ...known, state: 'unknown', finding: null };
-  const finding = result.findings.find((one) => one.path === path)?.text ?? null;
+  const coversSubtree = check.expect.everyoneCan !== undefined;
+  const finding =
+    result.findings.find((one) => (coversSubtree ? isWithin(one.path, path) : one.path === path))?.text ??
+    null;
   // Findings do not say whether their znode failed or could not be read.
   if (finding !== null) return { ...known, state: result.unread === 0 ? 'failing' : 'unknown', finding };
   const isListComplete = result.findings.length >= result.wrong + result.unread;

@@ -40,6 +40,11 @@ const value = z
   .refine(hasAny, { error: 'must have json, is, isNot or contains' });
 export type ExpectedValue = z.infer<typeof value>;
 
+const everyoneCan = z
+  .enum(['read', 'nothing'], { error: 'must be read or nothing' })
+  .describe('The most that ACLs may let everyone do, at the znode and at all znodes below it');
+export type EveryoneCan = z.infer<typeof everyoneCan>;
+
 const countError = { error: "must be a number such as 3, '>=3' or 2..5" };
 const ageError = { error: 'must be a time such as 90s, 5m, 2h or 1d' };
 
@@ -55,8 +60,9 @@ const expectation = z
     value: z.preprocess((given) => (typeof given === 'object' ? given : { is: given }), value).optional(),
     ageBelow: text.refine((age) => parseAge(age) !== null, ageError).optional(),
     sameAs: text.optional(),
+    everyoneCan: everyoneCan.optional(),
   })
-  .refine(hasAny, { error: 'must have exists, children, value, ageBelow or sameAs' })
+  .refine(hasAny, { error: 'must have exists, children, value, ageBelow, sameAs or everyoneCan' })
   .refine(({ exists, ...more }) => exists !== false || !hasAny(more), {
     error: 'cannot combine exists: false with other conditions',
   });

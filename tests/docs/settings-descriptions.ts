@@ -129,6 +129,7 @@ const cluster: Descriptions = {
       'value.contains': 'The value must contain this text.',
       ageBelow: 'Maximum time since the value was set, such as `90s` or `5m`.',
       sameAs: 'Subtree that must be equal, such as `staging:/app`.',
+      everyoneCan: 'The most that ACLs may let any client do, at the znode and below it.',
     }),
   }),
 

@@ -8,21 +8,7 @@ import type { Stat } from '@/lib/protocol/data';
 import { isSystem, joinPath } from '@/lib/protocol/path';
 import { counterpart, parseAge, parseCount, parseSameAs } from '@/lib/api/check-grammar';
 import { firstDifference, missingAt } from './same';
-import { type CheckedTree, UnreadableError } from './tree';
-
-export interface CheckFinding {
-  readonly path: string;
-  readonly is: LocalizedText;
-  readonly isUnread: boolean;
-}
-
-export interface CheckVerdict {
-  readonly total: number;
-  readonly wrong: number;
-  readonly unread: number;
-  /** The first `findingsMax` findings. Failing znodes come before unreadable ones. */
-  readonly findings: readonly CheckFinding[];
-}
+import { type CheckedTree, type CheckFinding, type CheckVerdict, findingsMax, UnreadableError } from './tree';
 
 export interface CheckContext {
   readonly tree: CheckedTree;
@@ -30,7 +16,6 @@ export interface CheckContext {
   readonly now: number;
 }
 
-const findingsMax = 20;
 const matchesMax = 5_000;
 const mapOptions = { concurrency: 20 };
 
@@ -127,6 +112,26 @@ async function mismatchAt(
   return firstDifference({ tree, path, stat }, { ...other, stat: found }, cluster);
 }
 
+/** Judges the znodes that have passed all other conditions, together with their descendants. */
+async function verdictBelow(
+  { expect: { everyoneCan } }: Check,
+  roots: readonly string[],
+  tree: CheckedTree,
+): Promise<CheckVerdict> {
+  const passed = { total: roots.length, wrong: 0, unread: 0, findings: [] };
+  if (everyoneCan === undefined || roots.length === 0) return passed;
+  try {
+    return await tree.openZnodes(roots, everyoneCan);
+  } catch (error) {
+    if (!(error instanceof UnreadableError)) throw error;
+    return {
+      ...passed,
+      unread: roots.length,
+      findings: [{ path: roots[0]!, is: error.words, isUnread: true }],
+    };
+  }
+}
+
 export async function evaluateCheck(check: Check, context: CheckContext): Promise<CheckVerdict> {
   const { paths, findings: parentFindings } = await expand(check, context.tree);
   const results = await pMap(
@@ -134,14 +139,18 @@ export async function evaluateCheck(check: Check, context: CheckContext): Promis
     (path) => findingAt(path, () => mismatchAt(check, path, context)),
     mapOptions,
   );
-  const findings = [...parentFindings, ...results.flat()].sort(
+  const own = [...parentFindings, ...results.flat()];
+  // A znode has one finding, so the subtree of one that has failed already is not read.
+  const roots = paths.filter((_, at) => results[at]!.length === 0);
+  const below = await verdictBelow(check, roots, context.tree);
+  const findings = [...own, ...below.findings].sort(
     (left, right) => Number(left.isUnread) - Number(right.isUnread),
   );
-  const unread = findings.filter(({ isUnread }) => isUnread).length;
+  const unread = own.filter(({ isUnread }) => isUnread).length;
   return {
-    total: paths.length + parentFindings.length,
-    wrong: findings.length - unread,
-    unread,
+    total: own.length + below.total,
+    wrong: own.length - unread + below.wrong,
+    unread: unread + below.unread,
     findings: findings.slice(0, findingsMax),
   };
 }

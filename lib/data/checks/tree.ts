@@ -1,7 +1,23 @@
-import type { ExpectedValue } from '@/lib/api/checks';
+import type { EveryoneCan, ExpectedValue } from '@/lib/api/checks';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { localize } from '@/lib/i18n/localize';
 import type { Stat } from '@/lib/protocol/data';
+
+export const findingsMax = 20;
+
+export interface CheckFinding {
+  readonly path: string;
+  readonly is: LocalizedText;
+  readonly isUnread: boolean;
+}
+
+export interface CheckVerdict {
+  readonly total: number;
+  readonly wrong: number;
+  readonly unread: number;
+  /** The first `findingsMax` findings. Failing znodes come before unreadable ones. */
+  readonly findings: readonly CheckFinding[];
+}
 
 /** How a check reads a tree. Each method may throw `UnreadableError`. */
 export interface CheckedTree {
@@ -11,6 +27,8 @@ export interface CheckedTree {
   value(path: string, stat: Stat): Promise<CheckedValue | null>;
   /** Describes how a value differs from the expectation, or returns null if it matches. */
   valueMismatch(path: string, text: string, expected: ExpectedValue): Promise<LocalizedText | null>;
+  /** Judges the ACLs of whole subtrees. */
+  openZnodes(roots: readonly string[], allowed: EveryoneCan): Promise<CheckVerdict>;
 }
 
 export interface CheckedValue {

@@ -24,6 +24,11 @@ export const checks = {
   absent: 'Must not exist',
   states: { passing: 'Passing', failing: 'Failing', unread: 'Cannot run', waiting: 'Not run yet' },
   severities: { note: 'Note (no alert)', warn: 'Warning', danger: 'Critical' },
+  everyoneCan: {
+    any: 'Not checked',
+    read: 'Anonymous clients may only read',
+    nothing: 'Anonymous clients have no access',
+  },
   fields: {
     name: 'Name',
     severity: 'Severity',
@@ -36,6 +41,7 @@ export const checks = {
     is: 'Value is',
     isNot: 'Value is not',
     contains: 'Value contains',
+    everyoneCan: 'ACLs of the whole subtree',
   },
   result: {
     passing: '{total, plural, =0 {No znode matches the path} one {# znode passes} other {All # znodes pass}}',

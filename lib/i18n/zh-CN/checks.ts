@@ -27,6 +27,7 @@ export const checks: Translation<typeof source> = {
   absent: '不得存在',
   states: { passing: '通过', failing: '未通过', unread: '无法执行', waiting: '尚未执行' },
   severities: { note: '提示（不告警）', warn: '警告', danger: '严重' },
+  everyoneCan: { any: '不检查', read: '匿名客户端最多只能读取', nothing: '匿名客户端不得访问' },
   fields: {
     name: '名称',
     severity: '级别',
@@ -39,6 +40,7 @@ export const checks: Translation<typeof source> = {
     is: '值等于',
     isNot: '值不等于',
     contains: '值包含',
+    everyoneCan: '整个子树的 ACL',
   },
   result: {
     passing: '{total, plural, =0 {没有 znode 匹配该路径} =1 {1 个 znode 通过} other {# 个 znode 全部通过}}',

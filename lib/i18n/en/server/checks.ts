@@ -12,12 +12,17 @@ export const checks = {
   unexpected: '{subject} is {found}, not {expected}',
   forbidden: '{subject} is {found}',
   notContained: '{subject} does not contain {expected}',
+  open: 'Anyone can change {path}',
+  readable: 'Anyone can read {path}',
+  skipAcl: 'Anyone can change {path}, because the members ignore ACLs (skipACL)',
   unreadable: '{path} cannot be read: {why}',
   /** The `why` of `unreadable`. */
   why: {
     matchLimit: 'the path matches more than {max} znodes',
     childLimit: 'it has {count} children, and a check lists at most {max}',
     readLimit: 'the check needs more than {max} reads',
+    subtreeLimit: 'without a recorder, a check reads the ACLs of at most {max} znodes',
+    tooWide: 'its list of children is too large for the members to return',
     byteLimit: 'the check needs more than {max} MiB of values',
     parserLimit: 'parsing its value takes too much time or memory',
     notText: 'its value is not text',

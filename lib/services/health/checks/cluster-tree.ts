@@ -2,9 +2,14 @@ import 'server-only';
 import { createHash } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { fullAccess } from '@/lib/access/roles';
-import type { ExpectedValue } from '@/lib/api/checks';
+import type { EveryoneCan, ExpectedValue } from '@/lib/api/checks';
 import type { LocalizedText } from '@/lib/base/localized-text';
-import { type CheckedTree, type CheckedValue, UnreadableError } from '@/lib/data/checks/tree';
+import {
+  type CheckedTree,
+  type CheckedValue,
+  type CheckVerdict,
+  UnreadableError,
+} from '@/lib/data/checks/tree';
 import { valueMismatch } from '@/lib/data/checks/value';
 import { localize } from '@/lib/i18n/localize';
 import { isConnectionFault } from '@/lib/client/faults';
@@ -25,6 +30,8 @@ import type { TreeSource } from '@/lib/data/subtree/source';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import type { openTree } from '@/lib/services/core/trees/source';
 import { isApiError } from '@/lib/api/errors';
+import { currentTreeVersion, KeptResult } from '@/lib/services/core/trees/tree-version';
+import { findOpenZnodes } from './open-znodes';
 
 /** Reads a cluster for one run of a check. The Stat is read first, so the size of each list and value is known. */
 
@@ -32,6 +39,8 @@ const listMax = 1_000;
 const readsMax = 5_000;
 const valueMiBMax = 8;
 const unpackedBytesMax = 2 << 20;
+/** This many ACLs from the recorder's copy count as one read, so that large trees are checked less often. */
+const copiedAclsPerRead = 250;
 
 /** One rate limit for all checks and previews of a cluster. */
 const paceOf = perCluster('checkPaces', () => new Pacer(1_000));
@@ -75,6 +84,8 @@ export class ClusterTree implements CheckedTree {
     private readonly usage: CheckUsage,
     private readonly isOther: boolean,
     private readonly trees: OpenTrees,
+    /** The check's last verdict on the ACLs of its subtrees. */
+    private readonly keptAcls = new KeptResult<CheckVerdict>(),
   ) {
     // All users who see the check share its result.
     this.gate = new ValueGate(cluster, { reach: fullAccess });
@@ -129,6 +140,21 @@ export class ClusterTree implements CheckedTree {
     const outcome = await parseOne('checkValue', null, { path, text, expected });
     if ('exceeded' in outcome) throw new UnreadableError(path, localize('checks.why.parserLimit'));
     return outcome.value;
+  }
+
+  openZnodes(roots: readonly string[], allowed: EveryoneCan): Promise<CheckVerdict> {
+    const { cluster, usage } = this;
+    return this.request(roots[0]!, async (tree) => {
+      const { source, zxid } = tree.origin;
+      const client = clusterSession(cluster).use();
+      const version = zxid ?? (await currentTreeVersion(cluster, client));
+      // Another session may have other permissions.
+      return this.keptAcls.get([version, String(client.status.sessionId), roots, allowed], async () => {
+        const verdict = await findOpenZnodes(cluster, tree, roots, allowed);
+        usage.reads += Math.ceil(verdict.total / (source === 'members' ? 1 : copiedAclsPerRead));
+        return verdict;
+      });
+    });
   }
 
   /** Names in the other cluster stay hidden from the check's readers. */

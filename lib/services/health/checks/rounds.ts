@@ -1,7 +1,7 @@
 import 'server-only';
 import type { Check } from '@/lib/api/checks';
-import { evaluateCheck, type CheckVerdict } from '@/lib/data/checks/evaluate';
-import { UnreadableError } from '@/lib/data/checks/tree';
+import { evaluateCheck } from '@/lib/data/checks/evaluate';
+import { UnreadableError, type CheckVerdict } from '@/lib/data/checks/tree';
 import { localize } from '@/lib/i18n/localize';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
@@ -13,6 +13,7 @@ import { asPurpose } from '@/lib/services/core/meter/meter';
 import { every } from '@/lib/services/core/periodic/every';
 import { KeptTree } from '@/lib/services/core/trees/kept-tree';
 import type { OpenTrees } from '@/lib/services/core/trees/open-trees';
+import { KeptResult } from '@/lib/services/core/trees/tree-version';
 import { storedChecks } from './check-store';
 import { ClusterTree, isTreeLost, treesForChecks } from './cluster-tree';
 
@@ -42,6 +43,7 @@ export async function runCheck(
   cluster: ClusterSettings,
   check: Check,
   shared?: OpenTrees,
+  keptAcls?: KeptResult<CheckVerdict>,
 ): Promise<CheckRun> {
   const trees = shared ?? treesForChecks();
   const usage = { reads: 0, steps: 0, bytes: 0 };
@@ -52,7 +54,7 @@ export async function runCheck(
     return (other ??= new ClusterTree(found, usage, true, trees));
   };
   const now = clock.now();
-  const tree = new ClusterTree(cluster, usage, false, trees);
+  const tree = new ClusterTree(cluster, usage, false, trees, keptAcls);
   try {
     const verdict = await asPurpose(cluster.id, 'checks', () => evaluateCheck(check, { tree, treeOf, now }));
     return { ...verdict, at: now, reads: usage.reads };
@@ -75,6 +77,7 @@ class ClusterChecks {
   private isStopped = false;
   /** For this cluster, and for those that `sameAs` names. */
   private readonly kept = new Map<ClusterSettings, KeptTree>();
+  private readonly keptAcls = new WeakMap<Check, KeptResult<CheckVerdict>>();
 
   constructor(private readonly cluster: ClusterSettings) {
     this.load();
@@ -135,8 +138,10 @@ class ClusterChecks {
 
   /** Never rejects. */
   async run(known: KnownCheck, trees?: OpenTrees): Promise<void> {
+    const keptAcls = this.keptAcls.get(known.check) ?? new KeptResult();
+    this.keptAcls.set(known.check, keptAcls);
     try {
-      const ran = await runCheck(this.cluster, known.check, trees);
+      const ran = await runCheck(this.cluster, known.check, trees, keptAcls);
       known.last = ran;
       known.since = ran.findings.length === 0 ? null : (known.since ?? ran.at);
       this.isStale = false;

@@ -12,6 +12,7 @@ import { conditionsOf } from '@/lib/services/health/alerts/conditions';
 import { AlertRounds } from '@/lib/services/health/alerts/rounds';
 import { storedChecks } from '@/lib/services/health/checks/check-store';
 import { ClusterTree, treesForChecks } from '@/lib/services/health/checks/cluster-tree';
+import { clusterChecks } from '@/lib/services/health/checks/rounds';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { problemsOf } from '@/lib/services/health/diagnosis/diagnosis';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
@@ -94,6 +95,8 @@ test.each([
   ['/app/c/*', 'exists', ['/app/c has no children']],
   ['/*/flag', 'exists: false', ['/conf/flag exists']],
   ['/app', "children: '>=3'", []],
+  ['/none', 'everyoneCan: read', ['/none is missing']],
+  ['/app/a', 'everyoneCan: read', ['Anyone can change /app/a', 'Anyone can change /app/a/leader']],
   ['/app/*', 'children: 1', ['/app/c has 0 children, not 1']],
   ['/wide', 'children: 1..1000', ['/wide has 1001 children, not 1..1000']],
   [
@@ -123,6 +126,7 @@ test.each([
 
 test.each([
   ['/closed', 'value: x', 'its ACL denies the console access'],
+  ['/closed', 'everyoneCan: read', 'its ACL denies the console access'],
   ['/secret', 'value: word', 'its value is masked'],
   ['/wide/*', 'exists', 'it has 1001 children, and a check lists at most 1000'],
   ['/large/*', 'value: { contains: x }', 'more than 8 MiB of values'],
@@ -139,6 +143,42 @@ test('a value is read again only after it changed', async () => {
   expect([(await run('/kept', 'value: a')).reads, (await run('/kept', 'value: a')).reads]).toEqual([2, 1]);
   await scene.client.setData('/kept', Buffer.from('b'), -1);
   expect(await run('/kept', 'value: a')).toMatchObject({ state: 'failing', reads: 2 });
+});
+
+test('a check of ACLs alerts when a client creates or opens a znode, and reads an unchanged tree only once', async () => {
+  const { client } = scene;
+  const guarded = [
+    { ...openAcl[0]!, perms: 1 },
+    { scheme: 'ip', id: '127.0.0.1', perms: 31 },
+  ];
+  for (const path of ['/guarded', '/guarded/a', '/guarded/a/b'])
+    await client.create(path, null, guarded, 'persistent');
+  expect(await run('/guarded/*', 'everyoneCan: nothing')).toMatchObject({
+    total: 2,
+    wrong: 2,
+    findings: [{ text: 'Anyone can read /guarded/a' }, { text: 'Anyone can read /guarded/a/b' }],
+  });
+  const body = { name: 'guarded', path: '/guarded', expect: { everyoneCan: 'read' } };
+  const { id, result } = (await callRoute(all.POST, 'POST', 'unvisited', { headers, body })).body;
+  onTestFinished(
+    async () => void (await callRoute(one.DELETE, 'DELETE', 'unvisited', { headers, params: { id } })),
+  );
+  expect(result).toMatchObject({ state: 'passing', total: 3, reads: 5 });
+  const of = findCluster('unvisited');
+  const known = clusterChecks(of).checks[0]!;
+  const alertsAfterRun = async () => {
+    await clusterChecks(of).run(known);
+    return conditionsOf(of).flatMap(({ kind, text }) => (kind === 'check' ? text : []));
+  };
+  expect([await alertsAfterRun(), known.last?.reads]).toEqual([[], 2]);
+  await client.create('/guarded/a/new', null, openAcl, 'persistent');
+  expect(await alertsAfterRun()).toEqual([
+    expect.stringContaining('1 of 4 znodes: Anyone can change /guarded/a/new'),
+  ]);
+  await client.delete('/guarded/a/new', -1);
+  expect(await alertsAfterRun()).toEqual([]);
+  await client.setACL('/guarded/a/b', [...guarded, { scheme: 'ip', id: '0.0.0.0/0', perms: 16 }], -1);
+  expect(await alertsAfterRun()).toEqual([expect.stringContaining('Anyone can change /guarded/a/b')]);
 });
 
 test('ageBelow counts from the last change of the value', async () => {

@@ -1,0 +1,89 @@
+import 'server-only';
+import type { EveryoneCan } from '@/lib/api/checks';
+import { detached } from '@/lib/base/detached';
+import type { LocalizedText } from '@/lib/base/localized-text';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { findingsMax, type CheckFinding, type CheckVerdict } from '@/lib/data/checks/tree';
+import type { TreeSource } from '@/lib/data/subtree/source';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
+import { localize } from '@/lib/i18n/localize';
+import { permissions } from '@/lib/protocol/data';
+import { changePermissions, everyonesPermissions } from '@/lib/protocol/open-access';
+import { EnforcementTest } from '@/lib/services/bulk/acls/enforcement';
+
+/** Looks for znodes whose ACLs let everyone do more than a check allows. */
+
+/** The recorder's copy has no limit. */
+const membersZnodesMax = 20_000;
+
+class OverLimit extends Error {}
+
+class Tally {
+  total = 0;
+  wrong = 0;
+  unread = 0;
+  private readonly failing: CheckFinding[] = [];
+  private readonly unreadable: CheckFinding[] = [];
+
+  constructor(private readonly forbidden: number) {}
+
+  add({ path, acl, readable, isTooWide }: WalkedZnode): void {
+    this.total += 1;
+    const granted = acl === null ? 0 : everyonesPermissions(acl) & this.forbidden;
+    if (granted !== 0) this.fail(path, granted === permissions.READ ? 'checks.readable' : 'checks.open');
+    else if (acl === null || !readable)
+      this.skip(path, () => localize(isTooWide === true ? 'checks.why.tooWide' : 'checks.why.acl'));
+  }
+
+  fail(path: string, key: 'checks.readable' | 'checks.open' | 'checks.skipAcl'): void {
+    this.wrong += 1;
+    if (this.failing.length < findingsMax)
+      this.failing.push({ path: detached(path), is: localize(key, { path }), isUnread: false });
+  }
+
+  skip(path: string, why: () => LocalizedText): void {
+    this.unread += 1;
+    if (this.unreadable.length >= findingsMax) return;
+    const is = localize('checks.unreadable', { path, why: why() });
+    this.unreadable.push({ path: detached(path), is, isUnread: true });
+  }
+
+  get verdict(): CheckVerdict {
+    const { total, wrong, unread } = this;
+    return { total, wrong, unread, findings: [...this.failing, ...this.unreadable] };
+  }
+}
+
+/** `roots` must not be empty. Members manage the znodes below /zookeeper, so those are left out. */
+export async function findOpenZnodes(
+  cluster: ClusterSettings,
+  tree: TreeSource,
+  roots: readonly string[],
+  allowed: EveryoneCan,
+): Promise<CheckVerdict> {
+  const tally = new Tally(changePermissions | (allowed === 'nothing' ? permissions.READ : 0));
+  const [slice, test] = [new TimeSlice(), new EnforcementTest(cluster)];
+  const max = tree.origin.source === 'members' ? membersZnodesMax : Infinity;
+  const expect = (_: string, children: number): void => {
+    if (children > max) throw new OverLimit();
+  };
+  try {
+    for await (const nodes of tree.walk(roots, { acl: true, withoutSystem: true, expect })) {
+      test.add(nodes);
+      for (const node of nodes) tally.add(node);
+      if (tally.total > max) throw new OverLimit();
+      await slice.yieldIfDue();
+    }
+  } catch (error) {
+    if (!(error instanceof OverLimit)) throw error;
+    tally.total += 1;
+    tally.skip(roots[0]!, () => localize('checks.why.subtreeLimit', { max }));
+  }
+  // Checks do not wait for a lost connection.
+  if (tally.wrong > 0 || (await test.result(() => true)) !== 'skipped') return tally.verdict;
+  const skipped = new Tally(0);
+  skipped.total = 1;
+  skipped.fail(roots[0]!, 'checks.skipAcl');
+  return skipped.verdict;
+}
