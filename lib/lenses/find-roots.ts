@@ -68,8 +68,32 @@ class Search {
   /** Whether a system is at or below the znode. The `known` children are skipped. */
   async below(path: string, stat: Stat, depth: number, known: readonly string[] = []): Promise<boolean> {
     this.visitsLeft -= 1;
-    const names = await this.reader.children(path);
-    if (names === null) return this.longList(path, stat);
+    const listed = await this.reader.children(path);
+    if (listed === null) return this.longList(path, stat);
+    const isClosedRoot = path === '/' && listed.length === 0 && stat.numChildren > 0;
+    return this.among(path, isClosedRoot ? await this.usualNames() : listed, stat.pzxid, depth, known);
+  }
+
+  /** Newer releases also hide the Stat of a root that cannot be listed. */
+  async belowHiddenRoot(): Promise<boolean> {
+    return this.among('/', await this.usualNames(), 0n, 0, []);
+  }
+
+  /** Returns those children of `/` that systems use by default, and that exist. */
+  private async usualNames(): Promise<string[]> {
+    this.isPartial = true;
+    const names = [...new Set(this.lenses.flatMap(({ usualNames }) => usualNames))].sort();
+    const stats = await this.reader.stats(names.map((name) => joinPath('/', name)));
+    return names.filter((_, index) => (stats[index] ?? null) !== null);
+  }
+
+  private async among(
+    path: string,
+    names: readonly string[],
+    pzxid: bigint,
+    depth: number,
+    known: readonly string[],
+  ): Promise<boolean> {
     const areFolders = await this.areFoldersWithIds(path, names);
     const found = this.lenses.flatMap((lens) => {
       const root = lens.rootAt(path, names);
@@ -83,7 +107,7 @@ class Search {
       return found.length > 0;
     // A root was recognised above this znode, so the other children would only match it again.
     if (found.some(({ root }) => root !== path)) return true;
-    this.folders.push({ path, depth, pzxid: stat.pzxid, names });
+    this.folders.push({ path, depth, pzxid, names });
     const owned = new Set([...known, ...found.flatMap(({ lens }) => lens.owns)]);
     const others = names.filter((name) => !owned.has(name) && !(path === '/' && name === 'zookeeper'));
     return (await this.searchChildren(path, others, depth)) || found.length > 0;
@@ -177,9 +201,8 @@ export async function findRoots(
   visitsMax = 20_000,
 ): Promise<RootSearchResult> {
   const [top = null] = await reader.stats(['/']);
-  if (top === null) return { roots: [], folders: [], isPartial: true };
   const search = new Search(reader, lenses, visitsMax);
-  await search.below('/', top, 0);
+  await (top === null ? search.belowHiddenRoot() : search.below('/', top, 0));
   return search.result;
 }
 

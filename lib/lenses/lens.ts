@@ -134,6 +134,8 @@ export interface Lens {
   readonly rootAt: (path: string, names: readonly string[]) => string | null;
   /** For a system whose names can be anything: returns the possible root for one leaf, from its value. */
   readonly rootOfLeaf?: (leaf: Znode) => string | null;
+  /** The children of `/` that lead to the system, or by which `rootAt` recognises it there. They are tried if `/` cannot be listed. */
+  readonly usualNames: readonly string[];
   /** The children of a root that are not searched for other roots. */
   readonly owns: 'all' | readonly string[];
   /** A root may lose all its children. It is still recognised below a znode with one of these names. */

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as backupFile from '@/app/api/clusters/[cluster]/backups/[id]/files/[name]/route';
 import * as backups from '@/app/api/clusters/[cluster]/backups/route';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
+import * as lenses from '@/app/api/clusters/[cluster]/lenses/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as recorder from '@/app/api/clusters/[cluster]/recorder/route';
 import * as search from '@/app/api/clusters/[cluster]/searches/[id]/route';
@@ -23,6 +24,7 @@ import { startChild } from '../support/child';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { exported, plan, run } from '../support/import-jobs';
+import { exampleTree } from '../support/lens-trees/examples';
 import { Browser } from '../support/live-browser';
 import { describeMatrix } from '../support/matrix';
 import { root, startMember, type Member } from '../support/member';
@@ -141,6 +143,26 @@ describeMatrix(kinds, { long: ['zoodeck', 'apache 3.4'] })('a closed root on %s'
       expect((await browser.first('znode', (event) => event.path === at)).data.kind).toBe('childrenChanged');
       browser.close();
     });
+  });
+
+  test('applications are detected at their default paths', async () => {
+    // Kafka has no chroot here, so its root is the closed one.
+    for (const [at, { data }] of Object.entries({
+      ...exampleTree('kafka', 'healthy'),
+      ...exampleTree('solr', 'healthy'),
+    }))
+      if (at !== '/kafka')
+        await admin.create(at.replace(/^\/kafka\//, '/'), Buffer.from(data), openAcl, 'persistent');
+    const found = async () =>
+      (await callRoute(lenses.GET, 'GET', 'plain', { query: { scan: 1 } })).body.lenses;
+    await expect.poll(found).toMatchObject([
+      {
+        system: 'kafka',
+        root: '/',
+        facts: expect.arrayContaining([expect.objectContaining({ name: 'brokers' })]),
+      },
+      { system: 'solr', root: '/solr' },
+    ]);
   });
 
   const recorderOf = (id: string, isReady: (view: RecorderView) => boolean) =>

@@ -306,6 +306,7 @@ export const bookkeeper: Lens = {
   name: 'BookKeeper',
   rootAt: (path, names) =>
     names.includes('LAYOUT') && (names.includes('cookies') || names.includes('available')) ? path : null,
+  usualNames: ['ledgers'],
   owns: 'all',
   countsLongLists: (path) => path.includes('/underreplication/'),
   readsMax: 5_000,

@@ -13,6 +13,7 @@ export const clickhouse: Lens = {
     hasAll(names, ['metadata', 'log', 'replicas']) || names.some((name) => /^query-\d{10}$/.test(name))
       ? path
       : null,
+  usualNames: ['clickhouse'],
   owns: 'all',
   numbered: queryName,
   countsLongLists: () => true,

@@ -11,6 +11,7 @@ export const curator: Lens = {
     return looksLikeInstances(names) && path !== '/' ? parentPath(path) : null;
   },
   rootOfLeaf: rootOfInstance('curator'),
+  usualNames: ['services'],
   owns: 'all',
   numbered: 'queue-',
   countsLongLists: (path, root) => path === root,
@@ -31,6 +32,7 @@ export const springcloud: Lens = {
   name: 'Spring Cloud',
   rootAt: (path, names) => (looksLikeInstances(names) && path !== '/' ? parentPath(path) : null),
   rootOfLeaf: rootOfInstance('springcloud'),
+  usualNames: ['services'],
   owns: 'all',
   readsMax: 10_000,
   report: (reader, root, wasSeen, memory) => discoveryReport(reader, root, 'springcloud', wasSeen, memory),

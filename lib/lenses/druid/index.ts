@@ -213,6 +213,7 @@ export const druid: Lens = {
   system: 'druid',
   name: 'Druid',
   rootAt: (path, names) => (names.includes('internal-discovery') ? path : null),
+  usualNames: ['druid'],
   owns: [
     'announcements',
     'coordinator',

@@ -15,6 +15,7 @@ export const dubbo: Lens = {
   rootAt: (path, names) =>
     path !== '/' && (isInterface(names) || looksLikeInstances(names)) ? parentPath(path) : null,
   rootOfLeaf: rootOfInstance('dubbo'),
+  usualNames: ['dubbo', 'services'],
   owns: 'all',
   readsMax: 20_000,
   report: async (reader, root, wasSeen, memory) =>

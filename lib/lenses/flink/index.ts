@@ -226,6 +226,7 @@ export const flink: Lens = {
     [names.includes('leader'), names.includes('jobs'), hasPlans(names)].filter(Boolean).length >= 2
       ? path
       : null,
+  usualNames: ['flink'],
   owns: ['leader', 'jobs', ...planFolders],
   readsMax: 2_000,
   report,

@@ -10,6 +10,7 @@ export const hadoop: Lens = {
   name: 'Hadoop',
   rootAt: (path, names) =>
     names.some(isElection) || (names.includes('RMAppRoot') && names.includes('RMVersionNode')) ? path : null,
+  usualNames: [...usualParents, 'rmstore'],
   owns: 'all',
   // An orderly stop removes both the lock and the breadcrumb.
   emptyBelow: usualParents,

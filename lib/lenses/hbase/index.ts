@@ -359,6 +359,7 @@ export const hbase: Lens = {
     ['hbaseid', 'master', 'backup-masters', 'running'].some((name) => names.includes(name))
       ? path
       : null,
+  usualNames: ['hbase', 'hbase-secure', 'hbase-unsecure'],
   owns: 'all',
   readsMax: 5_000,
   report,

@@ -248,6 +248,7 @@ export const kafka: Lens = {
     (names.includes('controller_epoch') || names.includes('admin') || names.includes('cluster'))
       ? path
       : null,
+  usualNames: ['kafka', 'brokers', 'controller_epoch', 'admin', 'cluster'],
   owns: [
     'admin',
     'brokers',

@@ -209,6 +209,7 @@ export const nifi: Lens = {
     names.filter((name) => name === 'leaders' || name === 'components').length >= (names.length > 1 ? 2 : 1)
       ? path
       : null,
+  usualNames: ['nifi'],
   owns: ['components'],
   readsMax: 2_000,
   report,

@@ -208,6 +208,7 @@ export const patroni: Lens = {
     names.some((name) => ['config', 'members', 'initialize'].includes(name))
       ? path
       : null,
+  usualNames: ['service'],
   owns: known,
   readsMax: 2_000,
   report,

@@ -218,6 +218,7 @@ export const pulsar: Lens = {
       .length >= 2
       ? path
       : null,
+  usualNames: ['pulsar', 'managed-ledgers', 'loadbalance', 'namespace', 'bookies'],
   owns: [
     'admin',
     'bookies',

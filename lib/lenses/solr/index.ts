@@ -375,6 +375,7 @@ export const solr: Lens = {
     names.includes('live_nodes') && (names.includes('collections') || names.includes('overseer_elect'))
       ? path
       : null,
+  usualNames: ['solr', 'live_nodes', 'collections', 'overseer_elect'],
   owns: [
     'aliases.json',
     'autoscaling',
