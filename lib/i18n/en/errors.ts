@@ -169,7 +169,7 @@ export const errors = {
   },
   INVALID_ACL: {
     title: 'ZooKeeper does not accept this ACL',
-    next: 'Check the scheme and id of each entry. “auth” needs an authenticated session.',
+    next: 'Check the scheme and id of each entry. “auth” needs an authenticated session, and an “ip” range needs ZooKeeper 3.5.',
   },
   QUOTA_EXCEEDED: {
     title: 'A quota on this subtree would be exceeded',

@@ -150,7 +150,7 @@ export const errors: Translation<typeof source> = {
   },
   INVALID_ACL: {
     title: 'ZooKeeper 不接受此 ACL',
-    next: '请检查每一项的 scheme 和 id；“auth”要求会话已通过认证。',
+    next: '请检查每一项的 scheme 和 id；“auth”要求会话已通过认证，“ip”网段需要 ZooKeeper 3.5。',
   },
   QUOTA_EXCEEDED: {
     title: '将超出该子树的配额',
