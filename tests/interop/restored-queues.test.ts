@@ -9,9 +9,8 @@ import { startChild } from '../support/child';
 import { callRoute } from '../support/console-host';
 import { exported } from '../support/import-jobs';
 import { root } from '../support/member';
-import { startOlderMember } from '../support/older-member';
 import { runKazoo } from '../support/python';
-import { itemPath, makeQueue, nextNumber, worldAcl } from '../support/queue-trees';
+import { itemPath, makeQueue, worldAcl } from '../support/queue-trees';
 import { recordedConsole } from '../support/recorded-console';
 import { completed, restoreMethods, zkDataWrites } from '../support/restore-methods';
 import { removeDir, tempDir } from '../support/temp';
@@ -113,28 +112,4 @@ test('zkData restore continues after kill -9, and a consumer never sees another 
   await client.sync('/again');
   const { acl, stat } = (await client.getACL('/again')).value;
   expect([acl, nextSequence(stat), stat.numChildren]).toEqual([frozen, 20_000, 1]);
-});
-
-test('with the requests of 3.4, the restore works and says that the temporary ACL names anyone', async () => {
-  await makeQueue(scene.client, '/old', 300, 2);
-  const acl = worldAcl(permissions.READ | permissions.CREATE);
-  await scene.client.setACL('/old', acl, -1);
-  await scene.level();
-  const older = await startOlderMember(port(), '3.4.14');
-  try {
-    const restored = await zkDataWrites(
-      { port: older.port, dir },
-      'restore',
-      await exported('/old', 'backup'),
-      { to: '/old-2' },
-    );
-    expect(restored).toMatchObject({
-      problems: 0,
-      output: expect.stringContaining('Until then, anyone may'),
-    });
-  } finally {
-    await older.stop();
-  }
-  expect(await nextNumber(scene.client, '/old-2')).toBe(300);
-  expect((await scene.client.getACL('/old-2')).value.acl).toEqual(acl);
 });

@@ -11,7 +11,7 @@ import { projectFiles } from '../support/project-files.mjs';
 const args = process.argv.slice(2).filter((arg) => arg !== '--install');
 const used = projectFiles()
   .filter((file) => /^tests\/lenses\/(run\.mjs|.*\.test\.ts)$/.test(file))
-  .flatMap(needsOf);
+  .flatMap((file) => needsOf(file));
 const wanted = needs.filter((need) => used.includes(need));
 if (process.argv.includes('--install')) await install(wanted, console.log);
 if (reportMissing(wanted, console.log).length > 0) process.exit(1);

@@ -37,8 +37,9 @@ test('every prerequisite is used by a system test', () => {
 
 test('CI does not run the long tier, or install what only that tier needs', () => {
   expect(readFileSync('.ci/run', 'utf8')).not.toMatch(/test:long|run-long|lenses/);
-  const inCi = new Set(inTier('system').flatMap((file) => needsOf(file)));
+  const inCi = new Set(inTier('system').flatMap((file) => needsOf(file, 'system')));
   expect(needs.filter((need) => !inCi.has(need)).map(({ name }) => name)).toEqual([
+    'the releases of the long tier',
     'the systems of the lenses',
     'containers',
   ]);

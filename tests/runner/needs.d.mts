@@ -3,5 +3,5 @@ export interface Need {
   readonly sign?: RegExp;
 }
 export const needs: readonly Need[];
-export function needsOf(file: string): Need[];
+export function needsOf(file: string, tier?: 'system' | 'long'): Need[];
 export function readsSamples(file: string): boolean;

@@ -12,7 +12,7 @@ import { projects } from '../tiers.mjs';
  * @property {RegExp} [sign] A test file has this need if the pattern matches it, or a test module that it imports. Without a pattern, all have it.
  * @property {Record<string, string>} [debian] Package -> a file that shows it is there, however it was installed.
  * @property {Record<string, string>} [conda] The same for conda-forge. Each package gets the folder above the file's `bin`.
- * @property {boolean} [releases] Releases from Maven Central and PyPI (tests/support/releases.mjs).
+ * @property {'system' | 'long'} [releases] That tier's releases from Maven Central and PyPI (tests/support/releases.mjs).
  * @property {boolean} [lensSystems] The run fetches them itself (tests/lenses/long/fetch.mjs).
  * @property {boolean} [root]
  */
@@ -34,9 +34,15 @@ export const needs = [
   },
   {
     name: 'other releases',
-    sign: /'apache 3\.\d+'|curatorClassPath|releaseFolder/,
+    sign: /'apache 3\.(\d+|4\.14)'|curatorClassPath|releaseFolder/,
     debian: { maven: '/usr/bin/mvn', 'python3-pip': python('pip') },
-    releases: true,
+    releases: 'system',
+  },
+  {
+    name: 'the releases of the long tier',
+    sign: /'apache 3\.(4\.14|6|7)'/,
+    debian: { maven: '/usr/bin/mvn' },
+    releases: 'long',
   },
   { name: 'the npm registry', sign: /'install', |'buildah'/ },
   {
@@ -166,12 +172,17 @@ const starters = [
   'tests/support/releases.mjs',
 ];
 
-/** @returns {Need[]} */
-export function needsOf(file) {
+/**
+ * The system tier leaves out a file's long rows, and so needs none of their releases.
+ * @returns {Need[]}
+ */
+export function needsOf(file, tier = 'long') {
   const texts = [...modulesOf(file)].flatMap(([name, text]) => (starters.includes(name) ? [] : [text]));
   const release = projects.find(({ include }) => include.includes(file))?.env?.APACHE_RELEASE;
   if (release !== undefined) texts.push(`'${release}'`);
-  return needs.filter(({ sign }) => sign === undefined || texts.some((text) => sign.test(text)));
+  return needs
+    .filter(({ releases }) => releases !== 'long' || tier === 'long')
+    .filter(({ sign }) => sign === undefined || texts.some((text) => sign.test(text)));
 }
 
 /** Whether a test file reads the sample files that are not in the repository. */
@@ -185,7 +196,7 @@ export function missingFor({ debian, conda, releases, root: needsRoot }) {
   return [
     ...absent(debian),
     ...absent(conda).map((name) => `${name} (conda-forge)`),
-    ...(releases && !hasReleases() ? ['a download from Maven Central and PyPI'] : []),
+    ...(releases && !hasReleases(releases) ? ['a download from Maven Central and PyPI'] : []),
     ...(needsRoot && !isRoot() ? ['the tests must run as root'] : []),
   ];
 }
@@ -219,7 +230,7 @@ export async function install(wanted, print) {
       print(error === undefined ? `${stdout}${stderr}` : `${command} could not run: ${error.message}`);
   }
   const canFetch = (need) => need.releases && absent(need.debian).length === 0;
-  if (wanted.some(canFetch)) await releasesReady(print);
+  for (const need of wanted.filter(canFetch)) await releasesReady(print, need.releases);
 }
 
 /** Prints what is missing, and how to get it. Returns the needs that are not met. */
@@ -231,7 +242,7 @@ export function reportMissing(wanted, print) {
   const commands = installCommands(unmet);
   if (commands.length > 0) print('\nOn Debian 12, --install runs these commands if you are root:');
   for (const command of commands) print(`  ${command.join(' ')}`);
-  if (unmet.some((need) => need.releases) && !hasReleases())
+  if (unmet.some((need) => need.releases && !hasReleases(need.releases)))
     print('\nFor any user, --install downloads the other releases into ~/.cache/zoodeck-tests.');
   return unmet;
 }

@@ -109,7 +109,7 @@ async function runFiles(tier, files) {
  */
 export async function runTier(tier, help) {
   const { flags, filters } = readCommandLine(usageOf(tier, help), ['install', 'available', 'list']);
-  let files = (await chooseFiles(tier, filters)).map((one) => ({ ...one, needs: needsOf(one.file) }));
+  let files = (await chooseFiles(tier, filters)).map((one) => ({ ...one, needs: needsOf(one.file, tier) }));
   if (!existsSync(fieldCases))
     files = leaveOut(
       files,

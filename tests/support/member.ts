@@ -20,8 +20,11 @@ export const memberKinds: readonly MemberKind[] = ['apache', 'zoodeck'];
  * Debian's 3.8.0.
  */
 export const apacheReleases = ['apache 3.9', 'apache 3.8', 'apache 3.8.0'] as const;
-/** Releases that Apache no longer maintains. They lack many features, so a test names them one by one. */
-type OldRelease = 'apache 3.5' | 'apache 3.4';
+/**
+ * Releases that Apache no longer maintains. They lack many features, so a test names them one by one. `apache 3.4` is
+ * 3.4.10. Only rows of the long tier may use 3.7, 3.6 and 3.4.14.
+ */
+type OldRelease = 'apache 3.7' | 'apache 3.6' | 'apache 3.5' | 'apache 3.4.14' | 'apache 3.4';
 type Release = (typeof apacheReleases)[number] | OldRelease;
 export type ServerKind = MemberKind | Release;
 
@@ -81,7 +84,10 @@ const named = debian(
 const archivesOf: Readonly<Record<Release, () => readonly string[]>> = {
   'apache 3.9': () => [`${releaseFolder('zookeeper-3.9')}/*`, `${releaseFolder('netty')}/*`, ...named],
   'apache 3.8': () => [`${releaseFolder('zookeeper-3.8')}/*`, `${releaseFolder('netty')}/*`, ...named],
+  'apache 3.7': () => [`${releaseFolder('zookeeper-3.7')}/*`, `${releaseFolder('netty')}/*`, ...named],
+  'apache 3.6': () => [`${releaseFolder('zookeeper-3.6')}/*`, `${releaseFolder('netty')}/*`, ...named],
   'apache 3.5': () => [`${releaseFolder('zookeeper-3.5')}/*`, `${releaseFolder('netty')}/*`, ...named],
+  'apache 3.4.14': () => [`${releaseFolder('zookeeper-3.4.14')}/*`],
   'apache 3.4': () => [`${releaseFolder('zookeeper-3.4')}/*`],
   'apache 3.8.0': () => debian('zookeeper netty-codec netty-resolver'),
 };

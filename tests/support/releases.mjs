@@ -19,6 +19,13 @@ export const releases = {
   kazoo: '2.11.0',
 };
 
+/** Only the long tier installs and runs these. */
+export const longTierReleases = {
+  'ZooKeeper 3.7': '3.7.2',
+  'ZooKeeper 3.6': '3.6.4',
+  'ZooKeeper 3.4.14': '3.4.14',
+};
+
 /** The servers run with the netty of the newest one; the other libraries are Debian's. */
 const netty = '4.1.138.Final';
 const nettyParts = [
@@ -26,36 +33,53 @@ const nettyParts = [
   ...['transport-classes-epoll', 'transport-native-unix-common'],
 ];
 
+/** Jute has had its own archive since 3.5. */
 const server = (version) =>
-  ['zookeeper', 'zookeeper-jute'].map((name) => `org.apache.zookeeper:${name}:${version}`);
+  ['zookeeper', ...(version.startsWith('3.4.') ? [] : ['zookeeper-jute'])].map(
+    (name) => `org.apache.zookeeper:${name}:${version}`,
+  );
 
-/** Maps each folder of archives to the Maven coordinates of its contents. */
-const archives = {
-  'zookeeper-3.9': server(releases['ZooKeeper 3.9']),
-  'zookeeper-3.8': server(releases['ZooKeeper 3.8']),
-  'zookeeper-3.5': server(releases['ZooKeeper 3.5']),
-  // Jute has had its own archive since 3.5.
-  'zookeeper-3.4': [`org.apache.zookeeper:zookeeper:${releases['ZooKeeper 3.4']}`],
-  curator: ['client', 'framework', 'recipes'].map(
-    (part) => `org.apache.curator:curator-${part}:${releases.Curator}`,
-  ),
-  netty: nettyParts.map((part) => `io.netty:netty-${part}:${netty}`),
-};
+const serversIn = (table) =>
+  Object.fromEntries(
+    Object.entries(table)
+      .filter(([name]) => name.startsWith('ZooKeeper '))
+      .map(([name, version]) => [name.replace('ZooKeeper ', 'zookeeper-'), server(version)]),
+  );
 
 const cache = process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache');
 export const cacheFolder = path.join(cache, 'zoodeck-tests');
 /** Changing a version in the tables selects a new folder. */
-const home = path.join(cacheFolder, [...Object.values(releases), netty].join('_'));
+const homeOf = (...versions) => path.join(cacheFolder, versions.join('_'));
 
-export const hasReleases = () => existsSync(home);
+/** The download of each tier. `archives` maps each folder to the Maven coordinates of its contents. */
+const downloads = {
+  system: {
+    table: releases,
+    home: homeOf(...Object.values(releases), netty),
+    archives: {
+      ...serversIn(releases),
+      curator: ['client', 'framework', 'recipes'].map(
+        (part) => `org.apache.curator:curator-${part}:${releases.Curator}`,
+      ),
+      netty: nettyParts.map((part) => `io.netty:netty-${part}:${netty}`),
+    },
+  },
+  long: {
+    table: longTierReleases,
+    home: homeOf(...Object.values(longTierReleases)),
+    archives: serversIn(longTierReleases),
+  },
+};
 
-/** @param {keyof typeof archives | 'kazoo'} name */
+export const hasReleases = (tier) => existsSync(downloads[tier].home);
+
 export function releaseFolder(name) {
-  if (existsSync(home)) return path.join(home, name);
-  throw new Error('The releases that the tests run are not here. Run: npm run test:system -- --install');
+  const tier = name in downloads.long.archives ? 'long' : 'system';
+  if (hasReleases(tier)) return path.join(downloads[tier].home, name);
+  throw new Error(`The releases that the tests run are not here. Run: npm run test:${tier} -- --install`);
 }
 
-function project(folder) {
+function project(archives, folder) {
   const items = Object.entries(archives).flatMap(([name, list]) =>
     list.map((one) => {
       const [group, artifact, version] = one.split(':');
@@ -94,32 +118,37 @@ function fault(command, args) {
 }
 
 /** Fetches the missing releases. On failure, prints the reason and returns false. Concurrent calls are safe. */
-export async function releasesReady(print) {
+export async function releasesReady(print, tier = 'system') {
+  const { table, home, archives } = downloads[tier];
   if (existsSync(home)) return true;
-  const own = path.join(cacheFolder, `new-${process.pid}`);
+  const own = path.join(cacheFolder, `new-${tier}-${process.pid}`);
   mkdirSync(own, { recursive: true });
   const pom = path.join(own, 'pom.xml');
-  writeFileSync(pom, project(own));
-  const kazoo = ['--no-deps', '--target', path.join(own, 'kazoo'), `kazoo==${releases.kazoo}`];
+  writeFileSync(pom, project(archives, own));
+  const kazoo = ['--no-deps', '--target', path.join(own, 'kazoo'), `kazoo==${table.kazoo}`];
   const faults = await Promise.all([
     fault('mvn', ['-B', '-q', '-f', pom, 'dependency:copy']),
-    fault('/usr/bin/python3', ['-m', 'pip', 'install', '-q', '--root-user-action=ignore', ...kazoo]),
+    'kazoo' in table
+      ? fault('/usr/bin/python3', ['-m', 'pip', 'install', '-q', '--root-user-action=ignore', ...kazoo])
+      : null,
   ]);
   const found = faults.filter((one) => one !== null);
   if (found.length === 0 && !existsSync(home)) renameSync(own, home);
   rmSync(own, { recursive: true, force: true });
   if (found.length === 0) return true;
-  const names = Object.entries(releases).map(([name, version]) =>
+  const names = Object.entries(table).map(([name, version]) =>
     name.endsWith(version) ? name : `${name} (${version})`,
   );
   print(
-    `${found.join('\n')}\nThe tests need ${names.join(', ')} from Maven Central and PyPI. Where these can be reached, run:\n  node tests/support/releases.mjs`,
+    `${found.join('\n')}\nThe tests need ${names.join(', ')} from Maven Central and PyPI. Where these can be reached, run:\n  node tests/support/releases.mjs ${tier}`,
   );
   return false;
 }
 
 if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
-  const ready = await releasesReady((line) => console.error(line));
+  const tier = process.argv[2] === 'long' ? 'long' : 'system';
+  const { home } = downloads[tier];
+  const ready = await releasesReady((line) => console.error(line), tier);
   if (ready) console.log(`${home}: ${readdirSync(home).join(' ')}`);
   process.exitCode = ready ? 0 : 1;
 }

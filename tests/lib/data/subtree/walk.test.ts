@@ -11,7 +11,6 @@ import { ops } from '@/lib/protocol/ops';
 import { parentPath } from '@/lib/protocol/path';
 import { connectTo } from '../../../support/connect';
 import { startInProcess, type InProcessServer } from '../../../support/in-process';
-import { startOlderMember } from '../../../support/older-member';
 import { plant } from '../../../support/plant';
 import { startRelay, type Relay } from '../../../support/relay';
 import { removeDir, tempDir } from '../../../support/temp';
@@ -183,22 +182,6 @@ test('a member that limits multiRead is read with single requests', async () => 
     for (const { data } of nodes) values.push(data?.toString());
   expect([values.filter((value) => value === 'v').length, count(ops.getData.code)]).toEqual([200, 201]);
 });
-
-test.each(['3.4.14', '3.5.10'] as const)(
-  'a member of %s is never sent multiRead, even if its version is unknown',
-  async (release) => {
-    const older = await startOlderMember(server.port, release);
-    const clients = [connectTo(older.port), connectTo(older.port, { versionOf: () => release })];
-    try {
-      const expected = await singly('/flat', { data: true });
-      for (const one of clients) expect(await walked(one, '/flat', { data: true })).toEqual(expected);
-      expect(older.refused).toEqual([]);
-    } finally {
-      await Promise.all(clients.map((one) => one.close()));
-      await older.stop();
-    }
-  },
-);
 
 test('the client lists a subtree with more children than a call can have arguments', async () => {
   const names = Array.from({ length: 150_000 }, (_, at) => `n${at}`);
