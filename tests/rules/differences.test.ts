@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { zookeeperVersion } from '@/server/admin/version';
-import { releases } from '../support/releases.mjs';
+import { longTierReleases, releases } from '../support/releases.mjs';
 
 /** The pages in docs/differences name a test for each difference. Each test must exist with exactly that title. */
 
@@ -30,7 +30,7 @@ test('README and docs/members.md name every release that the tests run', () => {
   const text = fs.readFileSync('docs/members.md', 'utf8');
   const list = text.slice(text.indexOf('## What was tested'));
   const readme = fs.readFileSync('README.md', 'utf8');
-  for (const [name, version] of Object.entries(releases))
+  for (const [name, version] of Object.entries({ ...releases, ...longTierReleases }))
     for (const page of [list, readme]) expect(page, name).toContain(version);
 });
 

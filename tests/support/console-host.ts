@@ -101,6 +101,7 @@ export function startServices(
   clusters: readonly ClusterSettings[],
   dataDir = mkdtempSync(path.join(os.tmpdir(), 'zoodeck-services-')),
   access: AccessSettings = openAccess,
+  sampleEveryMs = 60_000,
 ): ServicesHost {
   forgetStoppedServices();
   const warnings: string[] = [];
@@ -122,7 +123,7 @@ export function startServices(
       audit: defaultAudit,
       mcp: false,
       dataDir,
-      sampleEveryMs: 60_000,
+      sampleEveryMs,
       backupFolders: [],
       alerts: [],
       clusters,

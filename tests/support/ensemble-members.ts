@@ -46,6 +46,8 @@ export interface EnsembleOptions {
   readonly home?: string;
   /** The address that a member's ports bind to, by id. Defaults to 127.0.0.1. */
   readonly hostOf?: (id: number) => string;
+  /** A member's host name in the server lines. Defaults to its address. */
+  readonly nameOf?: (id: number) => string;
   /** A command prefix that starts a member's process elsewhere, for example in a network namespace. */
   readonly wrap?: (id: number) => readonly string[];
 }
@@ -258,7 +260,7 @@ export class MixedEnsemble {
     const role = (id: number) => (options.observers?.includes(id) ? ':observer' : '');
     const client = (id: number) => (options.clientPortInLine ? `;${hostOf(id)}:${ports[id * 3 - 1]}` : '');
     const line = (id: number) =>
-      `${hostOf(id)}:${ports[id * 3 - 3]}:${ports[id * 3 - 2]}${role(id)}${client(id)}`;
+      `${(options.nameOf ?? hostOf)(id)}:${ports[id * 3 - 3]}:${ports[id * 3 - 2]}${role(id)}${client(id)}`;
     const known = (id: number) => ids.filter((one) => one === id || !options.joiners?.includes(one));
     const members = ids.map((id) => {
       const port = ports[id * 3 - 1]!;

@@ -8,22 +8,39 @@ export interface Relay {
   stop(): Promise<void>;
 }
 
+type Accept = (client: Socket, open: () => Socket) => void;
+
+interface Target {
+  readonly host: string;
+  readonly port: number;
+}
+
 /**
  * `accept` receives each client and must forward the data itself. `open` connects that client to the member. From then
  * on, closing either connection closes the other.
  */
-export async function startRelay(
-  targetPort: number,
-  accept: (client: Socket, open: () => Socket) => void,
-  host = '127.0.0.1',
-): Promise<Relay> {
+export function startRelay(targetPort: number, accept: Accept, host = '127.0.0.1'): Promise<Relay> {
+  return listen(() => ({ host, port: targetPort }), accept);
+}
+
+/** Passes each connection to the next of these members, as a load balancer does. With one member, it is a port-forward. */
+export function startForwarder(members: readonly Target[]): Promise<Relay> {
+  let turn = 0;
+  return listen(
+    () => members[turn++ % members.length]!,
+    (client, open) => void client.setNoDelay().pipe(open().setNoDelay()).pipe(client),
+  );
+}
+
+async function listen(nextTarget: () => Target, accept: Accept): Promise<Relay> {
   const sockets = new Set<Socket>();
   const cut = (): void => {
     for (const socket of sockets) socket.destroy();
   };
   const server = createServer((client) =>
     accept(client, () => {
-      const member = connect({ host, port: targetPort });
+      const { host, port } = nextTarget();
+      const member = connect({ host, port });
       for (const socket of [client, member]) {
         sockets.add(socket);
         socket.on('error', () => undefined);

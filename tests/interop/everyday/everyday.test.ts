@@ -1,0 +1,23 @@
+import { afterAll, beforeAll, test } from 'vitest';
+import { describeMatrix } from '../../support/matrix';
+import { installations } from './installations';
+import { memberTasks } from './member-tasks';
+import { startScene, type Scene, type Stops } from './scene';
+import { treeTasks } from './tree-tasks';
+
+/** Runs the same everyday tasks through the console's routes on every installation, and checks them with kazoo. */
+
+const rows = installations.map((installation) => [installation.name, installation] as const);
+const long = installations.filter(({ isInCi }) => isInCi !== true).map(({ name }) => name);
+
+describeMatrix(rows, { long })('%s', (_, installation) => {
+  const stops: Stops = [];
+  let scene: Scene;
+  beforeAll(async () => void (scene = await startScene(installation, stops)));
+  afterAll(async () => {
+    for (const stop of stops.reverse()) await stop();
+  });
+
+  for (const [title, task] of Object.entries({ ...treeTasks, ...memberTasks }))
+    test(title, () => task(scene));
+});
