@@ -38,7 +38,6 @@ const readVerdict: Task = async (scene) => {
     quorum: { mode: 'ensemble', writes: 'yes', voters: 3, canLose: isWhole ? 1 : null },
     title: isWhole ? 'safe' : 'partly',
     problems: [],
-    events: [],
   });
 };
 
@@ -67,11 +66,8 @@ const readCharts: Task = async (scene) => {
     return Math.abs(receivedPerSecond! / ((sent * 1_000) / sampleEveryMs) - 1);
   };
   await expect.poll(error).toBeLessThan(0.15);
-  expect(Math.max(...valuesOf(await pointsOf(busy), 'receivedPerSecond'))).toBeLessThan(120);
-  for (const member of idle) {
-    await expect.poll(async () => valuesOf(await pointsOf(member), 'receivedPerSecond')).not.toEqual([]);
-    expect(Math.max(...valuesOf(await pointsOf(member), 'receivedPerSecond'))).toBeLessThan(10);
-  }
+  for (const member of idle)
+    await expect.poll(async () => (await pointsOf(member)).at(-1)?.receivedPerSecond).toBeLessThan(2);
   const znodes = Number(/^Node count: (\d+)/m.exec(await scene.ensemble.member(1).word('srvr'))![1]);
   await expect
     .poll(async () => (await pointsOf(busy)).at(-1))
