@@ -17,7 +17,11 @@ const common = {
 } as const;
 
 const progress = {
-  progressUnknown: 'unchecked',
+  writesCommit: 'met',
+  probeCompletes: 'met',
+  nothingWaits: 'met',
+  requestsWait: 'unchecked',
+  queueUnread: 'unchecked',
 } as const;
 
 const agreement = {

@@ -92,9 +92,18 @@ const kinds = {
     figure: 'count',
     page: 'members',
     verdict: 'members',
+    fails: 'progress',
     isOutage: true,
     offersRecovery: true,
     namesAbsent: true,
+  },
+  /** Members report their roles, but requests wait and the zxid stands still. */
+  writesStalled: {
+    figure: 'duration',
+    page: 'metrics',
+    verdict: 'members',
+    fails: 'progress',
+    isOutage: true,
   },
   /** The cluster has older data than before, an empty tree, or another ensemble's data. */
   dataLost: { figure: 'count', page: 'members', verdict: 'members', offersRecovery: true },
@@ -132,6 +141,14 @@ const kinds = {
     verdict: 'members',
     isOutage: true,
     offersRecovery: true,
+  },
+  /** Others commit writes, but this member completes no requests, or no write to its disk. */
+  memberStalled: {
+    figure: 'duration',
+    page: 'metrics',
+    verdict: 'members',
+    fails: 'progress',
+    isOutage: true,
   },
   /** The console cannot reach a member that takes part in the ensemble, or seems to. */
   outOfReach: { figure: 'duration', page: 'members', verdict: 'members', isOutage: true, namesAbsent: true },

@@ -71,6 +71,7 @@ export const verdictTitles = [
   'unreached',
   'strangers',
   'dataLost',
+  'stalled',
 ] as const;
 
 interface Verdict {
@@ -83,6 +84,7 @@ interface Verdict {
     | 'unreached'
     | 'strangers'
     | 'dataLost'
+    | 'stalled'
     | 'zxidBack'
     | 'assumed'
     | 'weighted';
@@ -131,6 +133,7 @@ export function verdictOf(health: Health & Pick<OverviewResponse, 'restart'>): V
   if (kind === 'reading') return { title: kind, detail: kind, tone: 'neutral' };
   if (has('noneAnswers') || !members.some(({ up }) => up))
     return { title: members.length === 1 ? 'standaloneSilent' : 'silent', detail: 'silent', tone: 'danger' };
+  if (has('writesStalled')) return { title: 'stalled', detail: 'stalled', tone: 'danger' };
   const isExpected = isPlanned(health) && !own.some(({ tone }) => tone === 'danger');
   const isLeaderless = kind === 'stopped' || kind === 'leaderless';
   if (

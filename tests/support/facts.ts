@@ -1,7 +1,9 @@
 import type { Facts } from '@/lib/services/health/diagnosis/facts';
 import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/probes/member-row';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import { withProgress } from '@/lib/services/core/probes/progress';
 import { availabilityOf } from '@/lib/services/core/probes/quorum';
+import { noProbe } from '@/lib/services/core/probes/stalls';
 
 /** The inputs of a diagnosis. Rows and quorum are derived from the readings, as in the console. */
 
@@ -22,7 +24,8 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
   const session = holder && { member: holder.name, at: known.now, timeoutMs: 30_000 };
   return {
     rows,
-    availability: known.availability ?? availabilityOf(members, null, { session }),
+    availability:
+      known.availability ?? withProgress(availabilityOf(members, null, { session }), () => noProbe),
     dataLoss: null,
     starts: {},
     logs: [],

@@ -8,7 +8,7 @@ import { removeDir, tempDir } from './temp';
 export interface SlowDisk {
   /** The `env` option of the members that use this disk. */
   readonly env: Readonly<Record<string, string>>;
-  /** From now on, each write to a transaction log takes this much longer. */
+  /** From now on, each write to a transaction log takes this much longer. With Infinity, it hangs until the next call. */
   setDelay(ms: number): Promise<void>;
   remove(): Promise<void>;
 }
@@ -25,7 +25,7 @@ export async function createSlowDisk(): Promise<SlowDisk> {
     env: { LD_PRELOAD: library, DISK_DELAY_FILE: delayFile, UV_USE_IO_URING: '0' },
     async setDelay(ms) {
       // A member must never read a half-written file.
-      await writeFile(`${delayFile}.new`, `${ms}\n`);
+      await writeFile(`${delayFile}.new`, `${ms === Infinity ? -1 : ms}\n`);
       await rename(`${delayFile}.new`, delayFile);
     },
     remove: () => removeDir(home),

@@ -20,6 +20,7 @@ export const overview = {
     stopped: 'Not accepting writes',
     leaderless: 'No leader found',
     dataLost: 'Data was lost or replaced',
+    stalled: 'Writes do not complete',
     showEvidence: 'Show evidence',
     hideEvidence: 'Hide evidence',
     assumes: {
@@ -43,6 +44,7 @@ export const overview = {
       leaderless:
         'The members that answer accept no writes. The console cannot rule out a quorum among other voters.',
       dataLost: 'The cluster no longer has the data that it had before.',
+      stalled: 'ZooKeeper is running, but its clients wait or lose their connections.',
       zxidBack: 'Members refuse clients that have seen the newer data, until these clients restart.',
       electing: 'Writes pause briefly while the leader restarts.',
       unknown: 'The console cannot determine whether the ensemble accepts writes.',
@@ -58,7 +60,12 @@ export const overview = {
       notRead: 'Some members have not answered yet.',
       noService: 'No member is known to serve requests.',
       // Progress
-      progressUnknown: 'The console has no evidence yet.',
+      writesCommit: 'The zxid advances, so writes commit.',
+      probeCompletes: 'The console’s latency probe completes, so no write is stuck.',
+      nothingWaits: 'No requests pile up on the members.',
+      requestsWait:
+        'Requests are waiting, and the zxid stands still. The latency probe shows whether they complete.',
+      queueUnread: 'No member reports its outstanding requests. Allow srvr, or turn on the latency probe.',
       // Agreement
       agreementUnknown: 'The console has no evidence yet.',
       // Stability

@@ -51,6 +51,9 @@ export const problems = {
     noneAnswers: `{how, select, closes {All members close the console’s connections} other {No member answers}}{how, select, refused {: their ports refuse connections} hangs {: they accept connections but do not respond} noAddress {: their host names do not resolve} noRoute {: there is no route to their addresses} moved {: their host names resolve to different addresses than before} certificate {: their TLS certificates are not trusted} ownCertificate {: they do not accept the console’s TLS certificate} foreign {: another program answers on their ports} other {}}`,
     noLeader:
       '{writes, select, no {Writes fail: {lost, select, yes {{bound, select, yes {at most} other {only}} {value} of {against} voters are up} other {the members have no leader}}} other {The members that answer have no leader}}{some, select, yes {. Missing: {members}} other {}}',
+    writesStalled: 'Requests have been waiting on {members} for {value}, and no write has completed',
+    memberStalled:
+      '{of, select, disk {{member} has completed no write to its transaction log for {value}} other {Requests have been waiting on {member} for {value}}}',
     crashLoop: '{member} crashed or restarted {value} times in {against}',
     memberDown: `{known, select, no {${unreached}} other {{how, select, noAddress {${unreached}} noRoute {${unreached}} moved {${unreached}} certificate {${unreached}} ownCertificate {${unreached}} foreign {${unreached}} other {{member} is down}}}}${how}`,
     outOfReach: `The console cannot reach {member}{known, select, no {} other {, although it is working}}${how}`,
@@ -156,6 +159,10 @@ export const problems = {
       'The console cannot determine whether ZooKeeper still serves other clients.{how, select, refused { Follow the guided recovery before you start a member.} other {}}',
     noLeader:
       '{lost, select, yes {Writes work again as soon as a majority of the voters is up.} other {{writes, select, no {An election normally takes a few seconds.} other {Voters that the console cannot see may still have a quorum.}}{some, select, yes { Follow the guided recovery before you start a member.} other {}}}}',
+    writesStalled:
+      'Check the disks of the transaction logs first. Take thread dumps before you restart a member.',
+    memberStalled:
+      '{of, select, disk {Writes need the other voters, because this member acknowledges none. Check its disk.} other {Its clients cannot work until they move to another member. Take a thread dump before you restart it.}}',
     crashLoop: `Check its log just before each crash.${beforeStart}`,
     memberDown: `{known, select, no {The console cannot determine whether it still takes part in the ensemble.} other {It serves no clients at this address.}}${beforeStart}`,
     outOfReach:

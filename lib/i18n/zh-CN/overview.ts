@@ -23,6 +23,7 @@ export const overview: Translation<typeof source> = {
     stopped: '无法写入',
     leaderless: '未发现 Leader',
     dataLost: '数据已丢失或被替换',
+    stalled: '写入无法完成',
     showEvidence: '查看证据',
     hideEvidence: '收起证据',
     assumes: {
@@ -44,6 +45,7 @@ export const overview: Translation<typeof source> = {
       weighted: '再有一个投票成员故障，就可能无法写入。',
       leaderless: '有应答的成员不接受写入。控制台无法排除其他投票成员仍达到法定人数的可能。',
       dataLost: '集群中已不是之前的数据。',
+      stalled: 'ZooKeeper 仍在运行，但客户端在等待或连接中断。',
       zxidBack: '见过较新数据的客户端在重启之前会被成员拒绝。',
       electing: 'Leader 重启期间，写入会短暂停顿。',
       unknown: '控制台无法判断集群是否接受写入。',
@@ -59,7 +61,11 @@ export const overview: Translation<typeof source> = {
       notRead: '部分成员尚未应答。',
       noService: '尚未确认有成员在提供服务。',
       // Progress
-      progressUnknown: '控制台尚无相关证据。',
+      writesCommit: 'zxid 在增长，说明写入可以提交。',
+      probeCompletes: '控制台的延迟探测可以完成，说明没有写入被卡住。',
+      nothingWaits: '各成员上没有请求积压。',
+      requestsWait: '有请求在等待，且 zxid 没有增长。延迟探测可以确认这些请求能否完成。',
+      queueUnread: '没有成员报告未完成的请求数。请允许 srvr，或开启延迟探测。',
       // Agreement
       agreementUnknown: '控制台尚无相关证据。',
       // Stability

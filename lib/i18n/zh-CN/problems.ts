@@ -49,6 +49,9 @@ export const problems: Translation<typeof source> = {
     noneAnswers: `{how, select, closes {所有成员都关闭了控制台的连接} other {没有成员应答}}{how, select, refused {：它们的端口拒绝连接} hangs {：它们接受连接但不应答} noAddress {：它们的主机名无法解析} noRoute {：没有到它们地址的路由} moved {：它们的主机名解析到的地址已改变} certificate {：它们的 TLS 证书不受信任} ownCertificate {：它们不接受控制台的 TLS 证书} foreign {：在它们端口应答的是其他程序} other {}}`,
     noLeader:
       '{writes, select, no {无法写入：{lost, select, yes {{against} 个投票成员中{bound, select, yes {最多有} other {只有}} {value} 个正常} other {各成员没有 Leader}}} other {有应答的成员都没有 Leader}}{some, select, yes {。缺少：{members}} other {}}',
+    writesStalled: '{members} 上的请求已等待 {value}，期间没有写入完成',
+    memberStalled:
+      '{of, select, disk {{member} 已有 {value} 未完成事务日志的写入} other {{member} 上的请求已等待 {value}}}',
     crashLoop: '{member} 在 {against}内退出并重新启动了 {value} 次',
     memberDown: `{known, select, no {${unreached}} other {{how, select, noAddress {${unreached}} noRoute {${unreached}} moved {${unreached}} certificate {${unreached}} ownCertificate {${unreached}} foreign {${unreached}} other {{member} 不可用}}}}${how}`,
     outOfReach: `控制台无法连接 {member}{known, select, no {} other {，但它在正常工作}}${how}`,
@@ -149,6 +152,9 @@ export const problems: Translation<typeof source> = {
       '控制台无法判断 ZooKeeper 是否仍在为其他客户端提供服务。{how, select, refused {启动成员之前，请先按恢复向导操作。} other {}}',
     noLeader:
       '{lost, select, yes {多数投票成员恢复后即可写入。} other {{writes, select, no {选举通常只需几秒钟。} other {控制台看不到的投票成员可能仍达到法定人数。}}{some, select, yes {启动成员之前，请先按恢复向导操作。} other {}}}}',
+    writesStalled: '请先检查事务日志所在的磁盘。重启成员之前，请先获取线程转储。',
+    memberStalled:
+      '{of, select, disk {该成员不再确认写入，写入只能依靠其他投票成员。请检查其磁盘。} other {其客户端在切换到其他成员之前无法工作。重启之前，请先获取线程转储。}}',
     crashLoop: `请查看每次退出前的日志。${beforeStart}`,
     memberDown: `{known, select, no {控制台无法判断它是否仍在参与集群。} other {它没有在该地址为客户端提供服务。}}${beforeStart}`,
     outOfReach:

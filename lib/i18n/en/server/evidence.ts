@@ -23,6 +23,11 @@ export const evidence = {
     serverId: '{member} reports the id {id}',
     voters: 'The ensemble has {count, plural, one {# voter} other {# voters}}',
     zxidAdvanced: 'The zxid of {member} advanced from {from} to {to}',
+    zxidStill: 'The zxid of {member} has not changed for {seconds, number} s',
+    outstanding:
+      '{member} reports {count, plural, one {# outstanding request} other {# outstanding requests}}',
+    probeWaits: 'The console’s latency probe on {member} has had no reply for {seconds, number} s',
+    noLogWrites: '{member} has applied writes for {seconds, number} s without completing an fsync',
     zxidBack: 'The zxid went back from {from} to {to}',
     emptied: 'The number of znodes fell from {from, number} to {to, number}, which is an empty tree',
     otherZnodes: 'The oldest znodes have other creation times than before',
@@ -131,6 +136,17 @@ export const evidence = {
       name: 'The members cannot resolve each other’s host names',
       check: 'On a member’s host, look up the names in the server lines of zoo.cfg.',
       fix: 'Correct DNS or the server lines. In Kubernetes, set publishNotReadyAddresses on the headless Service.',
+    },
+    diskHangs: {
+      name: 'The disk of a transaction log does not respond',
+      check:
+        'Run “iostat -x” and dmesg on the host. In a thread dump, SyncThread waits in FileChannel.force.',
+      fix: 'Repair the disk or volume of dataLogDir.',
+    },
+    stuckThread: {
+      name: 'A thread that processes requests is stuck',
+      check: 'Take a thread dump with jstack, and look at ProcessThread, SyncThread and CommitProcessor.',
+      fix: 'Keep the thread dump, and restart the member.',
     },
     slowStorage: {
       name: 'The disks of most members are slow',

@@ -21,6 +21,10 @@ export const evidence: Translation<typeof source> = {
     serverId: '{member} 报告的 ID 为 {id}',
     voters: '集群有 {count, plural, other {#}} 个投票成员',
     zxidAdvanced: '{member} 的 zxid 从 {from} 增长到 {to}',
+    zxidStill: '{member} 的 zxid 已有 {seconds, number} 秒没有变化',
+    outstanding: '{member} 报告有 {count, plural, other {#}} 个未完成的请求',
+    probeWaits: '控制台对 {member} 的延迟探测已有 {seconds, number} 秒没有应答',
+    noLogWrites: '{member} 在 {seconds, number} 秒内持续应用写入，但没有完成任何 fsync',
     zxidBack: 'zxid 从 {from} 回退到 {to}',
     emptied: 'znode 数从 {from, number} 降到 {to, number}，即数据树为空',
     otherZnodes: '最早的几个 znode 的创建时间与之前不同',
@@ -122,6 +126,16 @@ export const evidence: Translation<typeof source> = {
       name: '成员之间无法解析彼此的主机名',
       check: '请在成员的主机上解析 zoo.cfg 中 server 行的主机名。',
       fix: '请更正 DNS 或 server 行。在 Kubernetes 中，请为 Headless Service 设置 publishNotReadyAddresses。',
+    },
+    diskHangs: {
+      name: '事务日志所在的磁盘没有响应',
+      check: '请在主机上运行“iostat -x”和 dmesg。在线程转储中，SyncThread 会停在 FileChannel.force。',
+      fix: '请修复 dataLogDir 所在的磁盘或卷。',
+    },
+    stuckThread: {
+      name: '处理请求的线程卡住',
+      check: '请用 jstack 获取线程转储，并查看 ProcessThread、SyncThread 和 CommitProcessor。',
+      fix: '请保留线程转储，然后重启该成员。',
     },
     slowStorage: {
       name: '多数成员的磁盘缓慢',

@@ -17,6 +17,9 @@ export interface Measurement {
   readonly atLeast: boolean;
 }
 
+/** One member's results, oldest first. */
+export type ProbeResults = (kind: ProbeKind) => readonly Measurement[];
+
 /** A request that took this long has waited for something. */
 export const waitedMs = 30;
 const keptCount = 8;

@@ -3,6 +3,7 @@ import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { ownTraffic, type OwnTraffic } from '../clusters/own-traffic';
+import type { ProbeResults } from './measurements';
 import { MemberProbe } from './member-probe';
 
 /** Recognises the sessions and transactions of the latency probe, so that they are not taken for a client's. */
@@ -17,6 +18,11 @@ export const memberProbes = perCluster('memberProbes', (cluster: ClusterSettings
   });
   return new Map(entries) as ReadonlyMap<string, MemberProbe>;
 });
+
+export function probeResultsOf(cluster: ClusterSettings, member: string): ProbeResults {
+  const probe = memberProbes(cluster).get(member);
+  return (kind) => probe?.measurements(kind) ?? [];
+}
 
 /** Session ids are unique only within an ensemble. */
 export function isProbeSession(cluster: ClusterSettings, session: bigint | null): boolean {

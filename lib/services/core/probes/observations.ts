@@ -30,6 +30,11 @@ interface ObservationValues {
   serverId: { id: string };
   voters: { count: number };
   zxidAdvanced: { from: string; to: string };
+  zxidStill: { seconds: number };
+  outstanding: { count: number };
+  probeWaits: { seconds: number };
+  /** It applied writes for this long without an fsync. */
+  noLogWrites: { seconds: number };
   zxidBack: { from: string; to: string };
   emptied: { from: number; to: number };
   /** The oldest znodes are not the ones that the console saw before. */

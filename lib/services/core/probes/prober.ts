@@ -9,7 +9,7 @@ import { loadWatchOf } from '../clusters/load-watch';
 import { noteMemberVersion } from '../clusters/member-versions';
 import { ownTraffic } from '../clusters/own-traffic';
 import { clusterSession, type ClusterSession } from '../clusters/sessions';
-import { memberProbes } from '../latency/own-probes';
+import { memberProbes, probeResultsOf } from '../latency/own-probes';
 import { Stopwatch } from '../meter/lateness';
 import { asPurpose, meter } from '../meter/meter';
 import { noteExhaustion } from '../meter/overload';
@@ -25,6 +25,7 @@ import { OwnShare } from './own-share';
 import { probeMember, type ProbeTarget } from './probe-member';
 import type { ProbeReading } from './reading';
 import { readingListeners } from './reading-listeners';
+import { needsCloserLook } from './stalls';
 import { adminTarget } from './admin-server';
 
 /**
@@ -277,7 +278,7 @@ function makeProber(settings: ClusterSettings): Prober {
     // Assign in place, so that all readings keep the same V8 object shape.
     return Object.assign(reading, { lateMs: stopwatch.lateMs, scannedBytes });
   };
-  const prober = new Prober({
+  const prober: Prober = new Prober({
     cluster: settings.id,
     members: settings.members,
     probe,
@@ -285,6 +286,8 @@ function makeProber(settings: ClusterSettings): Prober {
     onReading: (member, reading) => {
       noteMemberVersion(settings.id, member, reading.version);
       history.add(member, reading);
+      if (needsCloserLook(history.trailOf(member).list(), probeResultsOf(settings, member)))
+        prober.probeEarly();
     },
     onRead: (at) => readingListeners(settings.id).forEach((listener) => listener(at)),
   });

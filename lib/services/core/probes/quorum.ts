@@ -11,6 +11,7 @@ import {
   servingRole,
 } from './observations';
 import type { Conclusion, Standing } from './quorum-conclusion';
+import type { Progress } from './stalls';
 import { servesWrites, whileServing } from './quorum-serving';
 import {
   formQuorum,
@@ -41,6 +42,8 @@ export interface Availability {
   readonly leaders: readonly string[];
   /** The observations about the ensemble as a whole. */
   readonly evidence: readonly Observation[];
+  /** Whether requests complete. `withProgress` adds it. */
+  readonly progress?: Progress;
 }
 
 const nothingKnown: QuorumView = {

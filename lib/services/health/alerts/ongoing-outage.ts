@@ -21,7 +21,9 @@ export function ongoingOutage(
   members: readonly MemberState[],
   current: readonly Condition[],
 ): (alert: Condition) => boolean {
-  const isClusterOut = !members.some((one) => responds(one) || one.presence === 'serving');
+  const isClusterOut =
+    current.some(({ kind }) => kind === 'writesStalled') ||
+    !members.some((one) => responds(one) || one.presence === 'serving');
   const affected = new Set([
     ...members.filter((one) => !responds(one)).map(({ name }) => name),
     // A member in a crash loop responds at times.

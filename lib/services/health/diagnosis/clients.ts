@@ -1,7 +1,9 @@
 import type { Problem, ProblemOf, ProblemOrigin } from '@/lib/api/problems';
+import { minuteMs } from '@/lib/base/duration';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { observed } from '@/lib/services/core/probes/observations';
+import { lastBacklogAt } from '@/lib/services/core/probes/stalls';
 import { withReasoning } from './candidates';
 import { clientHints, steadySince, type ClientHints, type Hint } from './client-hints';
 import {
@@ -128,7 +130,8 @@ const unnamed = { count: 10, forMs: 45_000 };
 
 /** The clients of a restarting member reconnect once. A client that is disconnected at once may never be seen. */
 const breakingConnections: FromHints = ({ trails, clients, answerLimit, now, logs }, { reconnecting }) => {
-  if (reconnecting.length === 0) return [];
+  // Clients reconnect when their requests get no reply.
+  if (reconnecting.length === 0 || now - lastBacklogAt(trails) <= minuteMs) return [];
   const since = Math.min(...reconnecting.map((hint) => hint.since));
   const value = reconnecting.reduce((sum, hint) => sum + hint.value, 0);
   const isRare = reconnecting.some(({ member }) => member === '');

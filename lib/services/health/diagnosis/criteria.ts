@@ -8,13 +8,14 @@ import {
 import { problemKinds } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import type { Facts } from './facts';
+import { progressOf } from './stalled-requests';
 
 /** Decides which criteria of health have positive evidence. Pure. */
 
 /** A check runs only if all members were probed, one of them serves requests, and no problem fails its criterion. */
 const checks: Readonly<Record<CriterionName, (facts: Facts) => CriterionReason>> = {
   // Requests complete.
-  progress: () => 'progressUnknown',
+  progress: progressOf,
   // The members hold the same data.
   agreement: () => 'agreementUnknown',
   // There are no repeated, unexplained elections.

@@ -23,8 +23,12 @@ function byUrgency(left: Problem, right: Problem): number {
 export function ranked(problems: readonly Problem[]): Problem[] {
   const found = withReaders(problems);
   const isEffect = ({ kind, member }: Problem) =>
-    member !== null &&
-    found.some((other) => other.member === member && ruleOf(other.kind)?.explains?.includes(kind) === true);
+    found.some((other) => {
+      const { explains = [], explainsAll = [] } = ruleOf(other.kind) ?? {};
+      return (
+        explainsAll.includes(kind) || (member !== null && other.member === member && explains.includes(kind))
+      );
+    });
   return found.filter((problem) => !isEffect(problem)).sort(byUrgency);
 }
 

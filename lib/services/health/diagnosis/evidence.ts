@@ -9,6 +9,7 @@ import type { Availability } from '@/lib/services/core/probes/quorum';
 /** A zxid reveals when others write. A log may contain any path, address or user name. */
 const needs: Readonly<Partial<Record<ObservationKind, Evidence['needs']>>> = {
   zxidAdvanced: 'read',
+  zxidStill: 'read',
   zxidBack: 'read',
   logLine: 'members',
   sessionsEnded: 'clients',

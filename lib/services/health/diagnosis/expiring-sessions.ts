@@ -4,6 +4,7 @@ import { groupBy } from '@/lib/base/group-by';
 import type { Interval } from '@/lib/services/core/probes/intervals';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed } from '@/lib/services/core/probes/observations';
+import { lastBacklogAt } from '@/lib/services/core/probes/stalls';
 import { withReasoning, type LogFinding } from './candidates';
 import { isStillRecurring, recentRises } from './client-hints';
 import { mainHolder } from './holders';
@@ -18,8 +19,12 @@ const unnamedSpanMs = 45_000;
 /** How long the console looks at sessions after a single expiry, and after one of several. */
 const followedMs = { single: minuteMs, several: 5 * minuteMs };
 
-const expiriesOf = (trails: readonly MemberTrail[], now: number): Interval[] =>
-  recentRises(trails, 'expiredSessions', now - windowMs);
+/** Sessions that expire while requests pile up, or just afterwards, are not their clients' failure. */
+function expiriesOf(trails: readonly MemberTrail[], now: number): Interval[] {
+  const all = recentRises(trails, 'expiredSessions', now - windowMs);
+  const from = all.length === 0 ? 0 : lastBacklogAt(trails) + minuteMs;
+  return all.filter(({ to }) => to > from);
+}
 
 const sumOf = (intervals: readonly Interval[]): number =>
   intervals.reduce((sum, { value }) => sum + value, 0);

@@ -147,6 +147,7 @@ export function whyNotServing(one: JudgedMember, idle: NonServingMember, all: Av
   const sync: Hypothesis = { cause: 'slowSync', supporting: learner === null ? [] : [learner, onset] };
   return [
     ...(stopped === null ? [lines, epoch, link, disk, sync] : [link, disk, sync, lines, epoch]),
+    { cause: 'diskHangs' },
     { cause: 'peerDns' },
     { cause: 'peerAuth' },
     { cause: 'sameId' },
@@ -175,6 +176,7 @@ export function whyNoLeader({ quorum, members, hasConfig }: Availability, forMs:
     { cause: 'peerDns' },
     { cause: 'diskFull', supporting: flaps },
     { cause: 'largePacket', supporting: flaps },
+    { cause: 'diskHangs' },
     { cause: 'serverLines' },
     { cause: 'slowSync' },
     { cause: 'peerAuth' },

@@ -20,6 +20,7 @@ import { overloadProblems } from './overload';
 import type { RestartEffect } from './planned-restart';
 import { crashLoops } from './restarts';
 import { slowness } from './slow-requests';
+import { stalledRequests } from './stalled-requests';
 import { stoppedRestart } from './stopped-restart';
 import { stuckLocks } from './stuck-locks';
 import { stuckQueues } from './stuck-queues';
@@ -45,6 +46,8 @@ interface ProblemRule {
   ) => Problem;
   /** Problems of the same member that follow from this one, and are not reported with it. */
   readonly explains?: readonly ProblemKind[];
+  /** The same for problems anywhere in the cluster. */
+  readonly explainsAll?: readonly ProblemKind[];
   /** How the console's own rolling restart causes it. It is not reported then. */
   readonly inRestart?: RestartEffect;
   /** The query that finds the znode or the client behind it. */
@@ -65,6 +68,21 @@ const rules = {
   strangers: { detect: identities, reveals: 'members' },
   noneAnswers: { detect: outages, reveals: 'members' },
   noLeader: { detect: outages, reveals: 'members', inRestart: 'election' },
+  writesStalled: {
+    detect: stalledRequests,
+    reveals: 'members',
+    explainsAll: [
+      'slowDisk',
+      'slowWrites',
+      'slowReads',
+      'passingSessions',
+      'breakingConnections',
+      'expiringSessions',
+      'moreConnections',
+      'stuckLock',
+      'stuckQueue',
+    ],
+  },
   dataLost: { detect: lostData, reveals: 'members' },
   duplicateId: { detect: identities, reveals: 'members' },
   crashLoop: {
@@ -94,6 +112,11 @@ const rules = {
     explains: ['memberDown', 'outOfReach', 'hangs', 'slowNetwork'],
     inRestart: 'absence',
     isMemberFailure: true,
+  },
+  memberStalled: {
+    detect: stalledRequests,
+    reveals: 'members',
+    explains: ['slowDisk', 'slowWrites', 'slowReads', 'passingSessions'],
   },
   outOfReach: { detect: outages, reveals: 'members', explains: ['hangs'], inRestart: 'absence' },
   restartStopped: { detect: stoppedRestart, reveals: 'members' },

@@ -46,12 +46,14 @@ function situationOf({ members, quorum }: Availability, problems: readonly Probl
   if (members.some(({ row }) => row.reading === null)) return 'reading';
   if (has('strangers')) return 'strangers';
   if (states.every((state) => state === 'stopped')) return 'stopped';
+  // No step of the recovery helps members that serve and hang. Their hosts must be checked.
+  if (has('writesStalled')) return 'unreachable';
   if (quorum.writes === 'no' || has('noLeader')) return 'noQuorum';
   if (!states.includes('serving')) return 'unreachable';
   if (has('dataLost')) return 'dataLost';
   const { voters, votersUp, votersUnknown = 0, unlisted } = quorum;
   const lacksUnlisted = unlisted.length > 0 && (votersUp ?? Infinity) + votersUnknown < (voters ?? 0);
-  const isComplete = states.every((state) => state === 'serving') && !lacksUnlisted;
+  const isComplete = states.every((state) => state === 'serving') && !lacksUnlisted && !has('memberStalled');
   return isComplete && !problems.some(isMemberFailure) ? 'healthy' : 'memberFailing';
 }
 

@@ -1,0 +1,65 @@
+import type { ProbeResults } from '../latency/measurements';
+import { servingRole, zxidAdvance } from './observations';
+import type { Availability, JudgedMember, QuorumView } from './quorum';
+import { type Stall, stallOf, syncedAt } from './stalls';
+
+/** Corrects what the members' roles suggest by whether their requests complete. Pure. */
+
+/** The readings and probes of one round are a little apart, and the last write may fall between them. */
+const roundMs = 3_000;
+
+function quorumWhileStalled({ quorum, members }: Availability, stalled: readonly JudgedMember[]): QuorumView {
+  // Without a queue on the member, only the probe's connection may be broken.
+  const queued = stalled.filter(({ row }) => row.reading!.outstanding);
+  const leads = (one: JudgedMember) => servingRole(one) === 'leader';
+  const followers = members.filter((one) => servingRole(one) === 'follower');
+  const isEverywhere =
+    quorum.mode === 'standalone' ||
+    queued.some(leads) ||
+    (members.some(leads) && followers.every((one) => queued.includes(one)));
+  return {
+    ...quorum,
+    writes: queued.length > 0 && isEverywhere ? 'no' : 'unknown',
+    canLose: quorum.mode === 'standalone' ? 0 : null,
+    canLoseAtLeast: undefined,
+    assumes: undefined,
+  };
+}
+
+/** A voter whose disk hangs acknowledges no write, so it is no spare. */
+function quorumWithout(quorum: QuorumView, voters: number): QuorumView {
+  if (voters === 0) return quorum;
+  const canLose = quorum.canLose === null ? null : Math.max(0, quorum.canLose - voters);
+  return { ...quorum, canLose, canLoseAtLeast: undefined };
+}
+
+export function withProgress(found: Availability, resultsOf: (member: string) => ProbeResults): Availability {
+  const serving = found.members.filter((one) => servingRole(one) !== null);
+  const stalls = new Map<string, Stall>();
+  for (const { name, readings } of serving) {
+    const stall = stallOf(readings, resultsOf(name));
+    if (stall !== null) stalls.set(name, stall);
+  }
+  const confirmed = (of: Stall['of']) =>
+    serving.filter(
+      (one) =>
+        stalls.get(one.name)?.isConfirmed &&
+        stalls.get(one.name)!.of === of &&
+        servingRole(one) !== 'observer',
+    );
+  const stalled = confirmed('requests');
+  const synced = Math.max(0, ...serving.map(({ name, row }) => syncedAt(row.reading!, resultsOf(name))));
+  const since = Math.max(...stalled.map(({ name }) => stalls.get(name)!.since)) + roundMs;
+  const others = serving.filter((one) => !stalled.includes(one));
+  const isStalled =
+    stalled.length > 0 &&
+    zxidAdvance(others, since) === null &&
+    !others.some(({ name, row }) => syncedAt(row.reading!, resultsOf(name)) > since);
+  return {
+    ...found,
+    quorum: isStalled
+      ? quorumWhileStalled(found, stalled)
+      : quorumWithout(found.quorum, confirmed('disk').length),
+    progress: { stalls, isStalled, syncedAt: synced },
+  };
+}
