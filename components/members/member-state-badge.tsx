@@ -1,6 +1,6 @@
 'use client';
 
-import { RefreshCw, Unplug, type LucideIcon } from 'lucide-react';
+import { CircleMinus, RefreshCw, Unplug, type LucideIcon } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
@@ -13,6 +13,7 @@ export const stateStyles: Readonly<
   ...roleStyles,
   restarting: { icon: RefreshCw, color: 'text-accent-text' },
   unreached: { icon: Unplug, color: 'text-warn-text' },
+  removed: { icon: CircleMinus, color: 'text-ink-2' },
 };
 
 /** Shows a member's state like a role, and highlights it briefly when it changes. */

@@ -1,7 +1,7 @@
 import type { MemberRole, MemberView, OverviewResponse } from '@/lib/api/overview';
 
-/** A member's role, or the reason why it has none: a planned restart, or a fault between it and the console. */
-export type MemberState = MemberRole | 'restarting' | 'unreached';
+/** A member's role, or the reason why it has none: a planned restart, its removal, or a fault on the way to it. */
+export type MemberState = MemberRole | 'restarting' | 'unreached' | 'removed';
 
 type Situation = Pick<OverviewResponse, 'problems' | 'restart'>;
 
@@ -13,6 +13,7 @@ export function memberStateOf(
   { problems, restart }: Situation,
 ): MemberState {
   if (isServing(role)) return role;
+  if (problems.some(({ kind, member }) => kind === 'notInEnsemble' && member === name)) return 'removed';
   const isHidden = presence === 'serving' || problems.some(({ kind }) => kind === 'tunnel');
   const isSilent = role === 'down' || role === 'unknown';
   if (isSilent && isHidden) return 'unreached';

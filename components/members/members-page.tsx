@@ -136,7 +136,9 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
 
 function Unreadable({ overview }: { readonly overview: OverviewResponse }) {
   const t = useTranslations('overview.blind');
-  const expected = overview.members.filter((member) => memberStateOf(member, overview) !== 'restarting');
+  const expected = overview.members.filter(
+    (member) => !['restarting', 'removed'].includes(memberStateOf(member, overview)),
+  );
   const groups = [...blindGroups(expected), ...ensembleBlindGroups(expected, overview.quorum)];
   if (groups.length === 0) return null;
   return (

@@ -34,7 +34,9 @@ export function recoveryOf(health: Health): Recovery | null {
   const { members, quorum } = health;
   if (!needsStart(health)) return null;
   const order = (zxid: string | null) => (zxid === null ? -1n : BigInt(zxid));
-  const silent = members.filter(({ up, lastSeen }) => !up && lastSeen.role !== 'observer');
+  const silent = members.filter(
+    ({ name, up, lastSeen }) => !up && lastSeen.role !== 'observer' && !quorum.removed?.includes(name),
+  );
   const start = silent
     .map(({ name, lastSeen }) => ({ member: name, zxid: lastSeen.zxid }))
     .sort((left, right) => {

@@ -75,7 +75,10 @@ export function VerdictLine({ cluster, overview }: VerdictLineProps) {
       {hasCounts && (
         <dl className="flex flex-wrap gap-x-5 text-xs max-sm:pl-11">
           <Fact name={<Term id="quorum">{facts('votersUp')}</Term>}>
-            {facts(votersUnknown > 0 ? 'atLeast' : 'of', { up: String(votersUp), all: String(voters) })}
+            {facts(overview.quorum.voters === null ? 'noTotal' : votersUnknown > 0 ? 'atLeast' : 'of', {
+              up: String(votersUp),
+              all: String(voters),
+            })}
           </Fact>
           {observers > 0 && (
             <Fact name={<Term id="observer">{facts('observersUp')}</Term>}>

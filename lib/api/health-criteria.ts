@@ -37,7 +37,15 @@ const admission = {
 } as const;
 
 const tolerance = {
-  toleranceUnknown: 'unchecked',
+  listsAllow: 'met',
+  /** The release reports no server lists, so nothing could show more. */
+  listsAssumed: 'met',
+  singleServer: 'met',
+  noSpareByDesign: 'met',
+  noSpareVoter: 'failed',
+  listsPending: 'unchecked',
+  listsUnread: 'unchecked',
+  votersUnverified: 'unchecked',
 } as const;
 
 /** The evidence, or why there is none, and the state that follows. Each key has a text below `overview.criteria.because`. */

@@ -150,6 +150,8 @@ export const restartRefusal = z.object({
     'noSpare',
     'recentElection',
     'hidden',
+    /** The members' own server lists do not show that writes continue without it. */
+    'serverLists',
   ]),
   members: z.array(z.string()),
   /** For `recentElection`: how long to wait. */

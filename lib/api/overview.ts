@@ -125,6 +125,7 @@ export type ClusterEvent = z.infer<typeof clusterEvent>;
 /** Quorum safety, as far as the console can see it. Observers never count. */
 export const quorumView = z.object({
   mode: z.enum(['standalone', 'ensemble', 'unknown']),
+  /** Null if unknown, as when the connection string lists only a part of an ensemble that does not report its servers. */
   voters: z.int().nullable(),
   /** The distinct voters that are known to be in sync. Without a leader: known to be running. */
   votersUp: z.int().nullable(),
@@ -137,10 +138,14 @@ export const quorumView = z.object({
   /** A lower bound, if `canLose` is null. */
   canLoseAtLeast: z.int().optional(),
   /**
-   * Unverified premises of the figures: all voters are listed, no voter has a weight, no id is used twice, and the
-   * followers that only the leader reports have finished loading the data.
+   * Unverified premises of the figures: all voters are listed, no voter has a weight, no id is used twice, the
+   * followers that only the leader reports have finished loading the data, and all members have the same server list.
    */
-  assumes: z.array(z.enum(['allListed', 'equalVotes', 'distinctIds', 'dataLoaded'])).optional(),
+  assumes: z.array(z.enum(['allListed', 'equalVotes', 'distinctIds', 'dataLoaded', 'sameLists'])).optional(),
+  /** Set if the members' server lists differ, or are being read: the members without which writes may stop. */
+  needed: z.array(z.string()).optional(),
+  /** Addresses of the connection string that the ensemble's configuration does not have. */
+  removed: z.array(z.string()).optional(),
   /** Whether the running voters form a quorum. Null if unknown. */
   holds: z.boolean().nullable(),
   observers: z.int().nullable(),

@@ -152,6 +152,12 @@ const kinds = {
   },
   /** The console cannot reach a member that takes part in the ensemble, or seems to. */
   outOfReach: { figure: 'duration', page: 'members', verdict: 'members', isOutage: true, namesAbsent: true },
+  /** By their own server lists, two sets of members can each elect a leader. */
+  twoQuorums: { figure: 'count', page: 'members', verdict: 'members', fails: 'tolerance' },
+  /** The members' server lists differ, so that the failure of one member can stop writes. */
+  neededVoter: { figure: 'count', page: 'members', verdict: 'members', fails: 'tolerance' },
+  /** The connection string has an address that the ensemble's configuration lacks. */
+  notInEnsemble: { figure: 'duration', page: 'members', verdict: 'none' },
   /** The value is the number of members already restarted. */
   restartStopped: { figure: 'count', page: 'members', verdict: 'none' },
   /** The console's own login fails. */

@@ -117,7 +117,7 @@ function isPlanned({ members, restart }: Health & Pick<OverviewResponse, 'restar
 function detailOf(kind: EnsembleStatusKind, { quorum }: Health): Verdict['detail'] {
   const hasFigure = kind === 'safe' || kind === 'degraded' || kind === 'noSpare';
   if (hasFigure && quorum.assumes !== undefined) return 'assumed';
-  return kind === 'noSpare' && quorum.grouped ? 'weighted' : kind;
+  return kind === 'noSpare' && (quorum.grouped || quorum.needed !== undefined) ? 'weighted' : kind;
 }
 
 /** Returns ZooKeeper's own verdict. Problems of applications and checks never change it. */

@@ -43,6 +43,7 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
     checks: [],
     answerLimit: 1_048_576,
     settings: { members: [], rows: [], since: known.now },
+    chroot: '',
     folders: [],
     probes: [],
     host: { load: 0.4, cores: 2, loopMs: 1 },

@@ -68,6 +68,7 @@ export const members = {
       noSpare: 'Stopping {members} would lose the quorum.',
       recentElection: 'The last election was less than a minute ago. Wait {seconds} s.',
       hidden: 'Some voters are not monitored: {members}',
+      serverLists: 'The members’ server lists do not show that writes continue without {members}.',
     },
   },
   log: {

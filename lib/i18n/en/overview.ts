@@ -28,6 +28,7 @@ export const overview = {
       equalVotes: 'all votes have the same weight',
       distinctIds: 'each member has its own id',
       dataLoaded: 'no follower is still loading data',
+      sameLists: 'all members have the same server list',
     },
     detail: {
       reading: 'Some members have not answered yet.',
@@ -73,7 +74,17 @@ export const overview = {
       // Admission
       admissionUnknown: 'The console has no evidence yet.',
       // Tolerance
-      toleranceUnknown: 'The console has no evidence yet.',
+      listsAllow: 'By each member’s own server list, a voter may fail.',
+      listsAssumed:
+        'Enough voters are up. This release does not report its server lists, so the console assumes that they are the same.',
+      singleServer: 'A standalone server has no spare by design.',
+      noSpareByDesign: 'All voters are up. This ensemble has no spare voter by design.',
+      noSpareVoter: 'Writes can stop if one more voter fails.',
+      listsPending: 'The console is reading the members’ server lists.',
+      listsUnread:
+        'The server list of a voter cannot be read. List every voter in the connection string, and allow the word conf.',
+      votersUnverified:
+        'The console cannot verify a spare voter. List every voter in the connection string, and allow the words mntr and conf.',
     },
   },
   facts: {
@@ -81,6 +92,7 @@ export const overview = {
     observersUp: 'Observers up',
     of: '{up} of {all}',
     atLeast: 'at least {up} of {all}',
+    noTotal: 'at least {up}',
   },
   problems: {
     label: 'Problems',

@@ -39,6 +39,11 @@ export const problems = {
     tunnel: '{finding}',
     check:
       'The check {unread, select, yes {“{check}” cannot run} other {“{check}” fails}}{compared, select, yes { for {value} of {against} znodes} other {}}: {finding}',
+    twoQuorums:
+      'The members’ server lists allow two separate quorums: {own} on one side, and {others} on the other',
+    neededVoter:
+      'The members’ server lists differ, so writes {known, select, yes {can} other {may}} stop if {whose, select, member {{members}} other {any one of {members}}} fails',
+    notInEnsemble: 'The connection string is out of date: {member} is not in the ensemble’s configuration',
     restartStopped:
       'A rolling restart stopped after {value} of {against} members{missing, select, no {} other {, and {missing} has not returned}}',
     loginFailed:
@@ -148,6 +153,12 @@ export const problems = {
     tunnel: '{advice}',
     check:
       '{unread, select, yes {Give the console access to these znodes} other {Fix the znodes}}, or edit the check.',
+    twoQuorums:
+      'If the network separates them, each side can elect a leader and accept different writes. Give all members the same server lines. Add or remove one voter at a time, or use reconfig.',
+    neededVoter:
+      '{known, select, yes {} other {The console cannot verify every voter and its list. List them all in the connection string, and allow the word conf. }}Finish or revert the change: start the servers that the lists name, and give all members the same server lines. Restart the other members first.',
+    notInEnsemble:
+      '{serves, select, yes {It still serves clients, but has no vote.} other {The ensemble does not depend on it.}} Unless it is about to be added, change the connection string of the console and of all clients to {connect}',
     restartStopped: 'The Members page shows why. Continue or end the restart there.',
     loginFailed:
       'The console cannot read or change znodes until it can log in. {method, select, kerberos {Use Test Kerberos on the Members page to find the step that fails.} other {Check the credentials of this cluster in zoodeck.yaml.}}',

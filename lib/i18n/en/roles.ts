@@ -1,4 +1,4 @@
-/** Keys are the values of MemberRole, and the two further states of MemberState. */
+/** Keys are the values of MemberRole, and the further states of MemberState. */
 export const roles = {
   leader: 'Leader',
   follower: 'Follower',
@@ -10,4 +10,5 @@ export const roles = {
   down: 'Down',
   restarting: 'Restarting',
   unreached: 'Unreachable',
+  removed: 'Not a member',
 } as const;

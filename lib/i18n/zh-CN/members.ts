@@ -69,6 +69,7 @@ export const members: Translation<typeof source> = {
       noSpare: '停止 {members} 后将达不到法定人数。',
       recentElection: '距上次选举不足一分钟，请等待 {seconds} 秒。',
       hidden: '部分投票成员未受监控：{members}',
+      serverLists: '各成员的服务器列表无法证明停止 {members} 后仍可写入。',
     },
   },
   log: {

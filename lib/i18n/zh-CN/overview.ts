@@ -31,6 +31,7 @@ export const overview: Translation<typeof source> = {
       equalVotes: '各票权重相同',
       distinctIds: '各成员的 ID 互不相同',
       dataLoaded: '没有 Follower 仍在加载数据',
+      sameLists: '各成员的服务器列表相同',
     },
     detail: {
       reading: '部分成员尚未应答。',
@@ -73,7 +74,15 @@ export const overview: Translation<typeof source> = {
       // Admission
       admissionUnknown: '控制台尚无相关证据。',
       // Tolerance
-      toleranceUnknown: '控制台尚无相关证据。',
+      listsAllow: '按各成员自己的服务器列表，可容忍投票成员故障。',
+      listsAssumed: '在线的投票成员足够。此版本不报告服务器列表，控制台假定各成员的列表相同。',
+      singleServer: '单机服务器本身没有冗余。',
+      noSpareByDesign: '所有投票成员都在线。该集群本身没有冗余的投票成员。',
+      noSpareVoter: '再有一个投票成员故障，写入就可能停止。',
+      listsPending: '控制台正在读取各成员的服务器列表。',
+      listsUnread: '无法读取某个投票成员的服务器列表。请在连接字符串中列出所有投票成员，并允许 conf 命令。',
+      votersUnverified:
+        '控制台无法确认是否有冗余的投票成员。请在连接字符串中列出所有投票成员，并允许 mntr 和 conf 命令。',
     },
   },
   facts: {
@@ -81,6 +90,7 @@ export const overview: Translation<typeof source> = {
     observersUp: '在线 Observer',
     of: '{up} / {all}',
     atLeast: '至少 {up} / {all}',
+    noTotal: '至少 {up}',
   },
   problems: {
     label: '问题',

@@ -37,6 +37,10 @@ export const problems: Translation<typeof source> = {
     tunnel: '{finding}',
     check:
       '检查“{check}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{value}/{against} 个 znode）} other {}}：{finding}',
+    twoQuorums: '各成员的服务器列表允许两组成员分别达到法定人数：一组是 {own}，另一组是 {others}',
+    neededVoter:
+      '各成员的服务器列表不同，{whose, select, member {{members} } other {{members} 中任意一个}}故障时写入{known, select, yes {就可能} other {或许会}}停止',
+    notInEnsemble: '连接字符串已过时：{member} 不在集群的配置中',
     restartStopped:
       '滚动重启已停止，{against} 个成员中完成了 {value} 个{missing, select, no {} other {，{missing} 尚未恢复}}',
     loginFailed:
@@ -141,6 +145,12 @@ export const problems: Translation<typeof source> = {
   next: {
     tunnel: '{advice}',
     check: '{unread, select, yes {请让控制台能够读取这些 znode} other {请修正这些 znode}}，或修改该检查。',
+    twoQuorums:
+      '如果网络把两组隔开，它们会各自选出 Leader 并接受不同的写入。请让所有成员的 server 行保持一致。每次只增减一个投票成员，或使用 reconfig。',
+    neededVoter:
+      '{known, select, yes {} other {控制台无法确认每个投票成员及其列表。请在连接字符串中列出所有投票成员，并允许 conf 命令。}}请完成或撤销这次变更：启动列表中的服务器，并让所有成员的 server 行保持一致。请先重启其他成员。',
+    notInEnsemble:
+      '{serves, select, yes {它仍在为客户端提供服务，但没有投票权。} other {集群不依赖它。}}除非即将加入该成员，请把控制台和所有客户端的连接字符串改为 {connect}',
     restartStopped: '原因见“成员”页。可在该页继续或结束重启。',
     loginFailed:
       '登录成功之前，控制台无法读写 znode。{method, select, kerberos {请在“成员”页测试 Kerberos，找出失败的步骤。} other {请检查 zoodeck.yaml 中该集群的凭据。}}',

@@ -12,4 +12,5 @@ export const roles: Translation<typeof source> = {
   down: '不可用',
   restarting: '重启中',
   unreached: '无法连接',
+  removed: '不是成员',
 };

@@ -2,6 +2,7 @@ import { memberName, type Member } from '@/lib/base/connection-string';
 import { replyKind } from '@/lib/services/core/command-output/refusals';
 import { parseMntr, parseSrvr } from '@/lib/services/core/command-output/state';
 import { advanceMemberRow, firstRow, memberView } from '@/lib/services/core/probes/member-row';
+import { listFromConf, reportsList } from '@/lib/services/core/probes/own-list';
 import { quorumView } from '@/lib/services/core/probes/quorum';
 import {
   fromMonitor,
@@ -41,9 +42,11 @@ export async function readEnsemble(members: readonly Member[]): Promise<Ensemble
   const probed = await Promise.all(
     members.map(async (member) => {
       const reading = await probe(member);
+      const conf = reportsList(reading) ? await send(member, 'conf').catch(() => '') : '';
       return {
         member,
         reading,
+        list: listFromConf(conf, reading.at),
         row: advanceMemberRow(firstRow(memberName(member), reading.at), reading).row,
       };
     }),

@@ -22,6 +22,7 @@ export const evidence = {
       'The leader {member} reports {count, plural, one {# member that is} other {# members that are}} still syncing',
     serverId: '{member} reports the id {id}',
     voters: 'The ensemble has {count, plural, one {# voter} other {# voters}}',
+    ownVoters: '{member} lists these voters: {voters}',
     zxidAdvanced: 'The zxid of {member} advanced from {from} to {to}',
     zxidStill: 'The zxid of {member} has not changed for {seconds, number} s',
     outstanding:

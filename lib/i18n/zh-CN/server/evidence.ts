@@ -20,6 +20,7 @@ export const evidence: Translation<typeof source> = {
     syncing: 'Leader {member} 报告有 {count, plural, other {#}} 个成员仍在同步',
     serverId: '{member} 报告的 ID 为 {id}',
     voters: '集群有 {count, plural, other {#}} 个投票成员',
+    ownVoters: '{member} 列出的投票成员：{voters}',
     zxidAdvanced: '{member} 的 zxid 从 {from} 增长到 {to}',
     zxidStill: '{member} 的 zxid 已有 {seconds, number} 秒没有变化',
     outstanding: '{member} 报告有 {count, plural, other {#}} 个未完成的请求',

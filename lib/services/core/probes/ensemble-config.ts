@@ -113,9 +113,34 @@ export function serverOfMember(config: EnsembleConfig, member: Member): Ensemble
   return byHost.length === 1 ? byHost[0]! : null;
 }
 
+export const participantIds = ({ servers }: EnsembleConfig): string[] =>
+  servers.filter(({ role }) => role === 'participant').map(({ id }) => id);
+
+export const lacksServer = ({ servers }: EnsembleConfig, id: string): boolean =>
+  servers.every((server) => server.id !== id);
+
+/** Whether the members replicate it. Without reconfig the version stays 0, and each member has only its zoo.cfg. */
+export const isDynamic = ({ version }: EnsembleConfig): boolean => version !== '0';
+
+/** The version is a zxid. That of the first configuration is the start of an epoch, not a transaction. */
+export const isReconfigured = ({ version }: EnsembleConfig): boolean => !/(^0|0{8})$/.test(version);
+
+/** Versions are hexadecimal, without leading zeros. */
+export const isNewer = ({ version }: EnsembleConfig, { version: other }: EnsembleConfig): boolean =>
+  version.length === other.length ? version > other : version.length > other.length;
+
+/** Returns a text that is equal for configurations with the same voters, groups and weights. */
+export function votingRules(config: EnsembleConfig): string {
+  const voters = participantIds(config).sort();
+  const groups = [...config.groups.values()].map((ids) =>
+    voters.filter((id) => ids.includes(id)).map((id) => `${id}*${config.weights.get(id) ?? 1}`),
+  );
+  return [voters, ...groups.sort()].join(' ');
+}
+
 /** A quorum is a majority of the votes or, with groups, a majority of the weight in a majority of the groups. */
 export function isQuorum(config: EnsembleConfig, up: ReadonlySet<string>): boolean {
-  const participants = config.servers.filter(({ role }) => role === 'participant').map(({ id }) => id);
+  const participants = participantIds(config);
   if (config.groups.size === 0) {
     return participants.filter((id) => up.has(id)).length * 2 > participants.length;
   }

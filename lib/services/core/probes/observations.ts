@@ -2,6 +2,7 @@ import type { EvidenceSource } from '@/lib/api/evidence';
 import type { Member } from '@/lib/base/connection-string';
 import { type EnsembleConfig, serverOfMember } from './ensemble-config';
 import type { MemberRow } from './member-row';
+import type { OwnList } from './own-list';
 import type { ProbeReading } from './reading';
 import type { Silence } from './silence';
 
@@ -29,6 +30,8 @@ interface ObservationValues {
   syncing: { count: number };
   serverId: { id: string };
   voters: { count: number };
+  /** The ids of the voters in a member's own server list. */
+  ownVoters: { voters: string };
   zxidAdvanced: { from: string; to: string };
   zxidStill: { seconds: number };
   outstanding: { count: number };
@@ -111,6 +114,7 @@ export interface MemberSources {
   /** The readings of the last minutes, oldest first. */
   readonly readings?: readonly ProbeReading[];
   readonly report?: ReportedConfig | undefined;
+  readonly list?: OwnList | undefined;
 }
 
 export interface OtherSources {
@@ -122,9 +126,11 @@ export interface OtherSources {
 
 export interface ObservedMember {
   readonly name: string;
+  readonly member: Member;
   readonly row: MemberRow;
   readonly readings: readonly ProbeReading[];
   readonly report: ReportedConfig | undefined;
+  readonly list: OwnList | undefined;
   readonly contact: Contact;
   /** Since when it has not answered. Null if it answers, or was not read. */
   readonly quietSince: number | null;
@@ -173,7 +179,7 @@ function quietSinceOf({ reading, since }: MemberRow, readings: readonly ProbeRea
 }
 
 export function observeMember(
-  { member, row, readings = row.reading === null ? [] : [row.reading], report }: MemberSources,
+  { member, row, readings = row.reading === null ? [] : [row.reading], report, list }: MemberSources,
   config: EnsembleConfig | null,
   { session = null, staleBefore = -Infinity }: OtherSources,
 ): ObservedMember {
@@ -187,17 +193,19 @@ export function observeMember(
     quietSince !== null &&
     (!isTimeout(contact) || session.at - quietSince > session.timeoutMs);
   const id = report?.serverId ?? null;
-  const isCurrent = id !== null && report!.at >= (row.starts.at(-1) ?? 0);
+  const isCurrent = id !== null && (list?.id ?? id) === id && report!.at >= (row.starts.at(-1) ?? 0);
   return {
     name,
+    member,
     row,
     readings,
     report,
+    list,
     contact,
     quietSince,
     session: provesServing ? observed('session', name, 'session', session.at, {}) : null,
     reportedId: isCurrent ? observed('serverId', name, 'conf', report!.at, { id }) : null,
-    id: id ?? (config && serverOfMember(config, member)?.id) ?? null,
+    id: list?.id ?? id ?? (config && serverOfMember(config, member)?.id) ?? null,
     served: readings.findLast(servesInEnsemble) ?? null,
   };
 }
@@ -239,6 +247,34 @@ export function mayBeSameProcess(one: ObservedMember, other: ObservedMember): bo
 /** Keeps one address of each process. */
 export const distinctProcesses = (members: readonly ObservedMember[]): ObservedMember[] =>
   members.filter((one, index) => !members.slice(0, index).some((other) => mayBeSameProcess(one, other)));
+
+/** Returns when the last of these members was first seen in its current role. */
+export function lastChange(members: readonly ObservedMember[]): number {
+  const changes = members.map(
+    ({ readings, row }) =>
+      readings[readings.findLastIndex(({ role }) => role !== row.reading?.role) + 1]?.at ?? 0,
+  );
+  return Math.max(0, ...changes);
+}
+
+/** Readings of one round begin within this time. */
+export const sameRoundMs = 500;
+
+/** A member that was last read before another changed its role may have a new role too. */
+export function areCoherent(members: readonly ObservedMember[]): boolean {
+  const changedAt = lastChange(members) - sameRoundMs;
+  return members.every(({ contact }) => contact.at >= changedAt);
+}
+
+/** Apache's leader also counts the followers that its configuration lacks. It reports their number since 3.6. */
+export function votingFollowers({
+  syncedFollowers,
+  nonVotingFollowers,
+  product,
+}: ProbeReading): number | null {
+  if (syncedFollowers === null || product === 'zoodeck') return syncedFollowers;
+  return Math.max(0, syncedFollowers - (nonVotingFollowers ?? 0));
+}
 
 /** Returns a proof that a transaction was committed after `at`: two later readings of one member in one epoch. */
 export function zxidAdvance(

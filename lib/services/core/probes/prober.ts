@@ -19,6 +19,7 @@ import { EventStore } from '../databases/events';
 import { TermStore } from '../databases/terms';
 import { EnsembleHistory } from './ensemble-history';
 import { LastMinute } from './last-minute';
+import { listWatch } from './list-watch';
 import { advanceMemberRow, firstRow, type MemberRow } from './member-row';
 import { latestMonitors, type Monitor } from './monitors';
 import { OwnShare } from './own-share';
@@ -263,7 +264,7 @@ function makeProber(settings: ClusterSettings): Prober {
       ...adminTarget(settings, member),
     };
   };
-  const probe = async (member: Member) => {
+  const probe = async (member: Member): Promise<ProbeReading> => {
     const startedAt = performance.now();
     const stopwatch = new Stopwatch();
     let reading: ProbeReading;
@@ -274,6 +275,7 @@ function makeProber(settings: ClusterSettings): Prober {
     }
     if (reading.inconclusive === 'exhausted') noteExhaustion();
     meter().probe(settings.id, memberName(member), (performance.now() - startedAt) / 1000);
+    await listWatch(settings).follow(member, reading, prober.list());
     const scannedBytes = loadWatchOf.made(settings.id)?.bytesFrom(memberName(member)) ?? 0;
     // Assign in place, so that all readings keep the same V8 object shape.
     return Object.assign(reading, { lateMs: stopwatch.lateMs, scannedBytes });

@@ -6,6 +6,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterSession } from '../clusters/sessions';
 import { probeResultsOf } from '../latency/own-probes';
 import { overload } from '../meter/overload';
+import { listWatch } from './list-watch';
 import type { MemberTrail } from './not-serving';
 import { ensembleHistoryOf, clusterProber } from './prober';
 import { withProgress } from './progress';
@@ -38,8 +39,11 @@ function withoutUnsteady(found: Availability, now: number): Availability {
   const { quorum, members } = found;
   const rows = members.map(({ row }) => row);
   const unsteady = members.filter(
-    ({ row, presence }) =>
-      presence === 'serving' && row.lastRole !== 'observer' && restartLoop(row, rows, now) !== null,
+    ({ row, presence, isRemoved }) =>
+      presence === 'serving' &&
+      !isRemoved &&
+      row.lastRole !== 'observer' &&
+      restartLoop(row, rows, now) !== null,
   ).length;
   if (unsteady === 0) return found;
   const canLose = quorum.canLose === null ? null : Math.max(0, quorum.canLose - unsteady);
@@ -52,10 +56,11 @@ export function availabilityNow(cluster: ClusterSettings): Availability {
   const rows = clusterProber(cluster).list();
   const config = lastEnsembleConfig(cluster);
   const reports = rows.map(({ name }) => reportedConfigs(cluster).get(name));
+  const lists = rows.map(({ name }) => listWatch(cluster).lists.get(name));
   const { state, member, timeoutMs } = clusterSession(cluster).view();
   const session =
     state === 'connected' && member !== null && timeoutMs !== null ? { member, at: now, timeoutMs } : null;
-  const sources = [config, session?.member, ...rows, ...reports];
+  const sources = [config, session?.member, ...rows, ...reports, ...lists];
   const cache = cached(cluster);
   const { last } = cache;
   if (
@@ -69,6 +74,7 @@ export function availabilityNow(cluster: ClusterSettings): Availability {
     row: rows[index]!,
     readings,
     report: reports[index],
+    list: lists[index],
   }));
   const staleMs = Math.max(staleAfter.leastMs, staleAfter.intervals * consoleHost().settings.sampleEveryMs);
   const staleBefore = overload() === null ? undefined : now - staleMs;

@@ -1,19 +1,24 @@
 import { tolerableFailures } from './ensemble-config';
 import {
+  areCoherent,
   distinctProcesses,
   hasJustLooked,
   hasNoLeader,
   isRefused,
   isTimeout,
+  lastChange,
   type Observation,
   observed,
   type ObservedMember,
+  sameRoundMs,
   servingRole,
   sourceOf,
+  votingFollowers,
   zxidAdvance,
 } from './observations';
 import type { Conclusion, Standing } from './quorum-conclusion';
 import {
+  directMembers,
   formQuorum,
   groupsOf,
   idsWithout,
@@ -29,8 +34,6 @@ import {
 const endNoticedMs = 10_000;
 /** How long they may count one that has gone silent, if `conf` does not report their syncLimit. */
 const silenceNoticedMs = 60_000;
-/** Readings of one round begin within this time. */
-const sameRoundMs = 500;
 /**
  * The leader counts a follower while it loads the data, even if it then fails. So its count vouches for a quiet member
  * only after this many readings, and a rise of the count only after this time.
@@ -77,16 +80,7 @@ function isInCount(follower: ObservedMember, leader: ObservedMember): boolean {
 const countsSince = ({ readings }: ObservedMember, since: number): number[] =>
   readings
     .slice(readings.findLastIndex(({ role, at }) => role === 'looking' || at < since) + 1)
-    .flatMap(({ syncedFollowers }) => syncedFollowers ?? []);
-
-/** Returns when the last of these members was first seen in its current role. */
-function lastChange(members: readonly ObservedMember[]): number {
-  const changes = members.map(
-    ({ readings, row }) =>
-      readings[readings.findLastIndex(({ role }) => role !== row.reading?.role) + 1]?.at ?? 0,
-  );
-  return Math.max(0, ...changes);
-}
+    .flatMap((reading) => votingFollowers(reading) ?? []);
 
 /** Returns the leader's lowest recent count. It omits those from before a follower was seen to join, which explains a rise. */
 function steadyCount(leader: ObservedMember, followers: readonly ObservedMember[]): number {
@@ -129,9 +123,7 @@ function tallyOf(voters: Voters): Tally {
   const answering = listed.filter((one) => hasAnswered(one) || one.session !== null);
   const open = Math.max(0, count - votesOf(answering));
   if (synced === null) {
-    // A member that was last read before another changed its role may have a new role too.
-    const changedAt = lastChange(answering) - sameRoundMs;
-    const isCoherent = answering.every(({ contact }) => contact.at >= changedAt);
+    const isCoherent = areCoherent(answering);
     // A follower implies a leader.
     const isLeaderHidden =
       isCoherent && leaders.length === 0 && seen.every(({ session }) => session === null);
@@ -147,12 +139,13 @@ function tallyOf(voters: Voters): Tally {
   const followers = seen.filter((one) => one !== leaders[0]);
   const counted = followers.filter((one) => isInCount(one, leaders[0]!));
   // The leader counts a member before it has loaded the data, and one without a vote in some releases.
+  const countsOnlyVoters = leaders[0]!.row.reading!.nonVotingFollowers !== null;
   const mayBeCounted = voters.members.filter(
     (one) =>
       followers.includes(one) ||
       hasNoLeader(one) ||
       (one.quietSince !== null && hasJustLooked(one)) ||
-      servingRole(one) === 'follower',
+      (servingRole(one) === 'follower' && !countsOnlyVoters),
   );
   // Only a follower that was read after the leader adds to its count. One that was read before it may have left.
   const joined = followers.filter(
@@ -174,13 +167,26 @@ function tallyOf(voters: Voters): Tally {
   };
 }
 
+/** A proxy accepts the connection for a member that has stopped, and closes it. */
+const isTurnedAway = (one: ObservedMember): boolean => isRefused(one) || one.contact.kind === 'closes';
+
+/** Whether all of the leader's learners answer the console, so that a quiet member is none, whatever its role. */
+function areLearnersSeen({ members, leaders }: Voters): boolean {
+  const learners = leaders[0]?.row.reading?.learners ?? Infinity;
+  const seen = directMembers(members).filter((one) =>
+    ['follower', 'observer'].includes(servingRole(one) ?? ''),
+  );
+  return learners <= distinctProcesses(seen).length;
+}
+
 function observerStanding(one: ObservedMember, { leaders, config, observers }: Voters): Standing {
   const reading = leaders[0]?.row.reading;
   if (!reading || reading.syncedObservers === null) return { presence: 'unknown', because: [] };
   const { syncedObservers: count, at } = reading;
   const because = [observed('syncedObservers', leaders[0]!.name, sourceOf(reading), at, { count })];
   // Observers may follow a follower instead of the leader, so the count alone does not show that one is missing.
-  if (isRefused(one) && count <= observers.filter(servesWrites).length) return { presence: 'down', because };
+  if (isTurnedAway(one) && count <= observers.filter(servesWrites).length)
+    return { presence: 'down', because };
   const isSettled = at - (one.quietSince ?? at) >= (isTimeout(one.contact) ? silenceNoticedMs : endNoticedMs);
   // The console's recorder is an observer too, so a larger count proves nothing either.
   const all = config?.servers.filter(({ role }) => role === 'observer').length;
@@ -241,7 +247,8 @@ export function whileServing(voters: Voters): Conclusion {
       config?.servers.some(({ role }) => role === 'observer') ??
       leaders[0]?.row.reading?.syncedObservers !== 0;
     const isVoter = (listed.includes(one) && (reported !== null || one.served !== null)) || !hasObservers;
-    if (synced !== null && tally.most === 0 && isVoter && leaders.length === 1)
+    const isOut = isVoter || (isTurnedAway(one) && areLearnersSeen(voters));
+    if (synced !== null && tally.most === 0 && isOut && leaders.length === 1)
       return { presence: one.quietSince === null ? 'unknown' : 'down', because: [synced] };
     return {
       presence: 'unknown',
@@ -259,12 +266,14 @@ export function whileServing(voters: Voters): Conclusion {
   const atMost = isExact ? atLeast : tolerance(voters, most, possibleIds);
   // Without a reported number of voters, two addresses with one id may be one voter or two.
   const isSized = reported !== null || votesOf(listed) === listed.length;
-  const hasFigure = writes === 'yes' && leaders.length < 2 && isSized;
+  const hasFigure = writes === 'yes' && leaders.length < 2 && isSized && !voters.isPartial;
+  // A member that serves has a leader, even if the connection string omits it.
+  const isLeaderOmitted = voters.isPartial && leaders.length === 0 && tally.open === 0 && tally.isCoherent;
   return {
     writes,
     holds: writes === 'yes' ? true : null,
-    least,
-    most,
+    least: least + Number(isLeaderOmitted),
+    most: most + Number(isLeaderOmitted),
     canLose: hasFigure && tally.isCoherent && atLeast === atMost ? atLeast : null,
     canLoseAtLeast: hasFigure ? (atLeast ?? 0) : 0,
     // A member that the console does not see may have restarted with another id.

@@ -1,6 +1,8 @@
 import type { OverviewResponse } from '@/lib/api/overview';
 import type { EnsembleConfig, EnsembleServer } from './ensemble-config';
+import { formerMembersOf } from './former-members';
 import {
+  hasJustLooked,
   hasNoLeader,
   isKeeper,
   isRefused,
@@ -8,11 +10,13 @@ import {
   type Observation,
   type ObservedMember,
   type OtherSources,
+  sameRoundMs,
   servingRole,
 } from './observations';
 import type { Conclusion, Standing } from './quorum-conclusion';
 import type { Progress } from './stalls';
 import { servesWrites, whileServing } from './quorum-serving';
+import { noLists, type ServerLists, serverListsOf, withinLists } from './server-lists';
 import {
   formQuorum,
   groupsOf,
@@ -30,7 +34,11 @@ import {
  */
 
 export type QuorumView = OverviewResponse['quorum'];
-export type JudgedMember = ObservedMember & Standing;
+export type JudgedMember = ObservedMember &
+  Standing & {
+    /** The ensemble's configuration does not have it, so its absence is not an outage. */
+    readonly isRemoved: boolean;
+  };
 
 export interface Availability {
   readonly quorum: QuorumView;
@@ -40,6 +48,9 @@ export interface Availability {
   readonly hasConfig: boolean;
   /** The names of the different processes that report to be the leader. */
   readonly leaders: readonly string[];
+  readonly lists: ServerLists;
+  /** The addresses that the connection string should have, if some member `isRemoved`. */
+  readonly corrected: readonly string[];
   /** The observations about the ensemble as a whole. */
   readonly evidence: readonly Observation[];
   /** Whether requests complete. `withProgress` adds it. */
@@ -60,6 +71,18 @@ const nothingKnown: QuorumView = {
   writes: 'unknown',
 };
 
+/** Whether the last leader's count showed that a member had left, and it has closed every connection since. */
+function wasCountedOut({ contact, quietSince }: ObservedMember, { listed }: Voters): boolean {
+  if (contact.kind !== 'closes') return false;
+  const roleAt = ({ readings }: ObservedMember, at: number) =>
+    readings.findLast((reading) => reading.at <= at + sameRoundMs)?.role;
+  return listed.some((leader) => {
+    const { role, at, syncedFollowers } = leader.served ?? {};
+    if (role !== 'leader' || syncedFollowers === null || isKeeper(leader) || at! < quietSince!) return false;
+    return syncedFollowers! <= votesOf(listed.filter((other) => roleAt(other, at!) === 'follower'));
+  });
+}
+
 /**
  * A refused connection may come from a firewall or a proxy. It shows that a member is down only if a second source
  * agrees: a member that answers has no leader.
@@ -67,7 +90,8 @@ const nothingKnown: QuorumView = {
 function withoutLeader(voters: Voters): Conclusion {
   const { members, listed, reported, config } = voters;
   const looking = members.filter(hasNoLeader);
-  const isDown = (one: ObservedMember) => looking.length > 0 && isRefused(one);
+  const isDown = (one: ObservedMember) =>
+    looking.length > 0 && (isRefused(one) || wasCountedOut(one, voters));
   const running = listed.filter(hasNoLeader);
   const gone = listed.filter((one) => isDown(one) || servingRole(one) === 'standalone');
   const absent = [...running, ...gone];
@@ -77,9 +101,13 @@ function withoutLeader(voters: Voters): Conclusion {
       ? reported !== null && votesWithout(voters, absent) === 0
       : !mayFormQuorumWithout(voters, absent) && !mayFormQuorumWithTwin(voters, absent);
   const isLost = isStopped && !mayFormQuorumWithout(voters, gone);
-  const isHeld = formQuorum(voters, running) && (config !== null || looking.length === members.length);
+  const isHeld =
+    formQuorum(voters, running) &&
+    (config !== null || (looking.length === members.length && !voters.isPartial));
   const standingOf = (one: ObservedMember): Standing => {
-    if (isDown(one)) return { presence: 'down', because: looking.map(({ contact }) => contact) };
+    // If no quorum can exist, a member behind a proxy is in none.
+    if (isDown(one) || (isStopped && one.contact.kind === 'closes' && !hasJustLooked(one)))
+      return { presence: 'down', because: looking.map(({ contact }) => contact) };
     const hasAnswered = hasNoLeader(one) || one.contact.kind === 'serves';
     return { presence: hasAnswered ? 'notServing' : 'unknown', because: [] };
   };
@@ -105,9 +133,11 @@ function alone(one: ObservedMember): Availability {
   const presence = isUp ? 'serving' : isRefused(one) ? 'down' : hasNoLeader(one) ? 'notServing' : 'unknown';
   return {
     quorum: { ...nothingKnown, ...(isStandalone && figures), writes: isUp ? 'yes' : 'unknown' },
-    members: [{ ...one, presence, because: one.session === null ? [] : [one.session] }],
+    members: [{ ...one, presence, because: one.session === null ? [] : [one.session], isRemoved: false }],
     hasConfig: false,
     leaders: [],
+    lists: noLists,
+    corrected: [],
     evidence: [],
   };
 }
@@ -118,23 +148,32 @@ function serverName({ id, client, quorumHosts }: EnsembleServer): string {
   return `server.${id} ${where}`.trim();
 }
 
-function viewOf(voters: Voters, found: Conclusion, members: readonly JudgedMember[]): QuorumView {
-  const { config, reported, count } = voters;
+function viewOf(
+  voters: Voters,
+  found: Conclusion,
+  members: readonly JudgedMember[],
+  lists: ServerLists,
+): QuorumView {
+  const { config, reported, count, isPartial } = voters;
   const { writes, holds, least, most, canLose, canLoseAtLeast } = found;
-  const ids = members.map(({ id }) => id);
+  const removed = members.filter(({ isRemoved }) => isRemoved);
+  const ids = members.filter(({ isRemoved }) => !isRemoved).map(({ id }) => id);
   // A member without an id may be any of the servers.
   const unlisted = ids.includes(null) ? [] : (config?.servers.filter(({ id }) => !ids.includes(id)) ?? []);
   const observersUnlisted = unlisted.filter(({ role }) => role === 'observer').length;
-  const observers = members.filter(({ name }) => voters.observers.some((one) => one.name === name));
+  const observers = members.filter(
+    ({ name, isRemoved }) => !isRemoved && voters.observers.some((one) => one.name === name),
+  );
   const assumes = [
-    ...(reported === null && writes === 'yes' ? (['allListed'] as const) : []),
+    ...(reported === null && !isPartial && writes === 'yes' ? (['allListed'] as const) : []),
     ...(config === null && writes === 'yes' && !members.some(isKeeper) ? (['equalVotes'] as const) : []),
     ...(canLoseAtLeast > 0 && found.verifiedIds < least ? (['distinctIds'] as const) : []),
     ...(canLoseAtLeast > 0 && found.restsOnCount ? (['dataLoaded'] as const) : []),
+    ...(canLoseAtLeast > 0 && lists.state === 'unread' ? (['sameLists'] as const) : []),
   ];
   return {
     mode: 'ensemble',
-    voters: count,
+    voters: isPartial ? null : count,
     votersUp: least,
     canLose,
     holds,
@@ -148,6 +187,8 @@ function viewOf(voters: Voters, found: Conclusion, members: readonly JudgedMembe
     ...(most > least && { votersUnknown: most - least }),
     ...(canLose === null && canLoseAtLeast > 0 && { canLoseAtLeast }),
     ...(assumes.length > 0 && { assumes }),
+    ...(lists.needed !== null && { needed: [...lists.needed] }),
+    ...(removed.length > 0 && { removed: removed.map(({ name }) => name) }),
   };
 }
 
@@ -161,14 +202,23 @@ export function availabilityOf(
   const isEnsemble = voters.reported !== null || voters.members.some(({ served }) => served !== null);
   if (sources.length === 1 && (!isEnsemble || servingRole(first!) === 'standalone')) return alone(first!);
   const isServing = voters.members.some(servesWrites);
-  const found = isServing ? whileServing(voters) : withoutLeader(voters);
-  const members = voters.members.map((one, index) => ({ ...one, ...found.standings[index]! }));
+  const byLeader = isServing ? whileServing(voters) : withoutLeader(voters);
+  const lists = isServing ? serverListsOf(voters, byLeader) : noLists;
+  const found = withinLists(byLeader, lists, voters);
+  const former = formerMembersOf(voters);
+  const members = voters.members.map((one, index) => ({
+    ...one,
+    ...found.standings[index]!,
+    isRemoved: former.names.includes(one.name),
+  }));
   const isKnown = isEnsemble || isServing || members.some(hasNoLeader);
   return {
-    quorum: isKnown ? viewOf(voters, found, members) : nothingKnown,
+    quorum: isKnown ? viewOf(voters, found, members, lists) : nothingKnown,
     members,
     hasConfig: voters.config !== null,
     leaders: voters.leaders.map(({ name }) => name),
+    lists,
+    corrected: former.corrected,
     evidence: [voters.synced, voters.reported, found.proof].filter((one) => one !== null),
   };
 }

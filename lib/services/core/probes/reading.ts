@@ -19,6 +19,8 @@ export interface EnsemblePart {
   readonly quorumSize: number | null;
   /** The number of a leader's followers that are in sync, without observers. */
   readonly syncedFollowers: number | null;
+  /** The followers that the leader's configuration does not list as voters. Apache's `syncedFollowers` includes them. */
+  readonly nonVotingFollowers: number | null;
   readonly syncedObservers: number | null;
   /** All learners connected to a leader, including those that are still syncing. */
   readonly learners: number | null;
@@ -96,6 +98,7 @@ const otherNumbers = [
   ['openFilesMax', 'max_file_descriptor_count'],
   ['quorumSize', 'quorum_size'],
   ['syncedFollowers', 'synced_followers'],
+  ['nonVotingFollowers', 'synced_non_voting_followers'],
   ['syncedObservers', 'synced_observers'],
   ['learners', 'learners'],
   ['digestMismatches', 'digest_mismatches_count'],

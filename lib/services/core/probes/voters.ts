@@ -1,5 +1,13 @@
-import { type EnsembleConfig, isQuorum } from './ensemble-config';
 import {
+  type EnsembleConfig,
+  isDynamic,
+  isNewer,
+  isQuorum,
+  participantIds,
+  votingRules,
+} from './ensemble-config';
+import {
+  areCoherent,
   distinctProcesses,
   isKeeper,
   type MemberSources,
@@ -8,8 +16,10 @@ import {
   type ObservedMember,
   observeMember,
   type OtherSources,
+  servesInEnsemble,
   servingRole,
   sourceOf,
+  votingFollowers,
 } from './observations';
 
 /** Concludes who the voters are, and how many. Pure. */
@@ -26,13 +36,12 @@ export interface Voters {
   readonly reported: Observation<'voters'> | null;
   /** Without `reported`, the connection string is assumed to list the voters. */
   readonly count: number;
+  /** That assumption is false or unlikely, so `count` is only a lower bound. */
+  readonly isPartial: boolean;
   /** The listed members that are known to be voters. */
   readonly listed: readonly ObservedMember[];
   readonly observers: readonly ObservedMember[];
 }
-
-export const participantIds = ({ servers }: EnsembleConfig): string[] =>
-  servers.filter(({ role }) => role === 'participant').map(({ id }) => id);
 
 /** Members with the same id have one vote. A member whose id is unknown is assumed to have its own. */
 export const votesOf = (members: readonly ObservedMember[]): number =>
@@ -81,6 +90,12 @@ export function mayFormQuorumWithTwin(voters: Voters, members: readonly Observed
   );
 }
 
+/** A load balancer that is listed beside its members adds no vote. Alone, it still shows that one member serves. */
+export function directMembers(members: readonly ObservedMember[]): readonly ObservedMember[] {
+  const direct = members.filter(({ row }) => row.sharedAt === null);
+  return direct.some((one) => servingRole(one) !== null) ? direct : members;
+}
+
 function partOf(one: ObservedMember, config: EnsembleConfig | null): 'voter' | 'observer' | 'unknown' {
   const { id, served, contact, row } = one;
   const role = served?.role ?? row.lastRole;
@@ -107,7 +122,7 @@ function syncedOf(leader: ObservedMember | undefined): Observation<'syncedFollow
   const reading = leader?.row.reading;
   if (!reading || reading.syncedFollowers === null || isKeeper(leader)) return null;
   return observed('syncedFollowers', leader.name, sourceOf(reading), reading.at, {
-    count: reading.syncedFollowers,
+    count: votingFollowers(reading)!,
   });
 }
 
@@ -115,17 +130,33 @@ function syncedOf(leader: ObservedMember | undefined): Observation<'syncedFollow
 function configOf(sources: readonly MemberSources[], znode: EnsembleConfig | null): EnsembleConfig | null {
   const leader = sources.find(({ row }) => row.reading?.role === 'leader');
   const size = leader?.row.reading?.quorumSize ?? null;
-  const known = [znode, leader?.report?.membership, ...sources.map(({ report }) => report?.membership)];
-  const fitting = known.flatMap((one) =>
-    one && (size === null || participantIds(one).length === size) ? [one] : [],
+  const serving = sources.filter(({ row }) => row.reading !== null && servesInEnsemble(row.reading));
+  // AdminServer's list has no addresses and no observers.
+  const lists = [leader, ...serving, ...sources].flatMap((one) =>
+    one?.list?.config && one.list.isCertain && one.list.source !== 'adminServer' ? [one.list.config] : [],
   );
-  // Versions are hexadecimal, without leading zeros.
-  const isNewer = ({ version }: EnsembleConfig, { version: other }: EnsembleConfig) =>
-    version.length === other.length ? version > other : version.length > other.length;
-  return fitting.reduce<EnsembleConfig | null>(
-    (best, one) => (best === null || isNewer(one, best) ? one : best),
-    null,
-  );
+  // Without reconfig, the znode has only the list of the member that was asked, or an earlier one.
+  const [own] = lists;
+  const isZnodeOff =
+    own !== undefined && znode !== null && !isDynamic(own) && votingRules(znode) !== votingRules(own);
+  const reports = [leader, ...sources].map((one) => one?.report?.membership);
+  return [isZnodeOff ? null : znode, ...lists, ...reports]
+    .flatMap((one) => (one && (size === null || participantIds(one).length === size) ? [one] : []))
+    .reduce<EnsembleConfig | null>((best, one) => (best === null || isNewer(one, best) ? one : best), null);
+}
+
+/** Without a reported number of voters: whether the connection string may well omit some. */
+function omitsVoters({ members, leaders, synced, listed }: Omit<Voters, 'isPartial'>): boolean {
+  if (synced !== null) {
+    // Followers that the leader has counted in this term are still voters after they have failed.
+    const { readings } = leaders[0]!;
+    const term = readings.slice(readings.findLastIndex(({ role }) => role !== 'leader') + 1);
+    return Math.max(synced.values.count, ...term.map((one) => votingFollowers(one) ?? 0)) >= votesOf(listed);
+  }
+  if (members.every(({ served }) => served === null)) return false;
+  const isLeaderMissing = leaders.length === 0 && listed.every((one) => servingRole(one) !== null);
+  // An ensemble of one or two is far rarer than a port-forward to a part of a larger one.
+  return listed.length < 3 || (isLeaderMissing && areCoherent(listed));
 }
 
 /** An overloaded console drops probes. Readings that are further apart than this describe different ensembles. */
@@ -142,7 +173,8 @@ export function votersOf(
   const newest = Math.max(0, ...sources.map(({ row }) => row.reading?.at ?? 0));
   const staleBefore = other.staleBefore && Math.max(other.staleBefore, newest - comparableMs);
   const members = sources.map((one) => observeMember(one, config, { ...other, staleBefore }));
-  const leaders = distinctProcesses(members.filter((one) => servingRole(one) === 'leader'));
+  const direct = directMembers(members);
+  const leaders = distinctProcesses(direct.filter((one) => servingRole(one) === 'leader'));
   leaders.sort((left, right) => (epochOf(left) < epochOf(right) ? 1 : -1));
   const synced = syncedOf(leaders[0]);
   const readAt = Math.max(0, ...members.map(({ contact }) => contact.at));
@@ -152,13 +184,14 @@ export function votersOf(
       : observed('voters', null, config === znode ? 'config' : 'conf', readAt, {
           count: participantIds(config).length,
         });
-  const parts = members.map((one) => partOf(one, config));
-  const listed = members.filter(
+  const parts = direct.map((one) => partOf(one, config));
+  const listed = direct.filter(
     (one, index) =>
       parts[index] === 'voter' ||
       (parts[index] === 'unknown' && reported === null && servingRole(one) !== 'standalone'),
   );
   const count = reported?.values.count ?? Math.max(votesOf(listed), (synced?.values.count ?? 0) + 1);
-  const observers = members.filter((_, index) => parts[index] === 'observer');
-  return { members, config, leaders, synced, reported, count, listed, observers };
+  const observers = direct.filter((_, index) => parts[index] === 'observer');
+  const voters = { members, config, leaders, synced, reported, count, listed, observers };
+  return { ...voters, isPartial: reported === null && omitsVoters(voters) };
 }

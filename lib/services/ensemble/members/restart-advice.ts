@@ -100,11 +100,14 @@ export function restartRefusals(
   if (behind.length > 0) refuse('behind', behind);
   const settledMs = newestTerm === null || newestTerm.to !== null ? settleMs : now - newestTerm.from;
   if (settledMs < settleMs) refuse('recentElection', [], settleMs - settledMs);
-  if (next !== undefined && down.length === 0) {
-    const spare = hasQuorumWithout(next, facts);
-    if (spare === null) refuse('hidden', quorum.unlisted);
-    else if (!spare) refuse('noSpare', [next]);
+  if (next === undefined || down.length > 0) return refusals;
+  if (quorum.needed !== undefined) {
+    if (quorum.needed.includes(next)) refuse('serverLists', [next]);
+    return refusals;
   }
+  const spare = hasQuorumWithout(next, facts);
+  if (spare === null) refuse('hidden', quorum.unlisted);
+  else if (!spare) refuse('noSpare', [next]);
   return refusals;
 }
 

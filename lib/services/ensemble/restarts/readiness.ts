@@ -61,8 +61,11 @@ export function whyNotReady(
 export function whyImpossible(snapshot: EnsembleSnapshot): Reason | null {
   const { quorum, members, readings } = snapshot;
   if (quorum.mode === 'standalone') return reason('standalone');
-  if ((quorum.voters ?? 0) > members.filter(({ role }) => role !== 'observer').length)
+  const isPartial = quorum.voters === null && quorum.writes === 'yes';
+  if (isPartial || (quorum.voters ?? 0) > members.filter(({ role }) => role !== 'observer').length)
     return reason('hidden');
+  const removed = quorum.removed?.find((name) => !serves(readings.get(name)));
+  if (removed !== undefined) return reason('removed', { member: removed });
   if (![...readings.values()].every(serves)) return null;
   const needed = members.find(({ name }) =>
     restartRefusals(snapshot, name, 0).some(({ why }) => why === 'noSpare'),

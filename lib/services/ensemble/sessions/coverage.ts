@@ -32,7 +32,8 @@ export function coverageOf(
   ownLearners: number,
 ): Coverage {
   if (lists.every(({ state }) => state === 'failed')) return 'none';
-  if (quorum.unlisted.length > 0 || (quorum.voters ?? 0) > members.length) return 'unlisted';
+  if (quorum.unlisted.length > 0 || (quorum.voters ?? quorum.votersUp ?? 0) > members.length)
+    return 'unlisted';
   if (lists.some(({ state }) => state !== 'whole')) return 'failed';
   if (members.every((one) => servingRole(one) === 'standalone')) return 'complete';
   // Behind a load balancer, the member that reported an id need not be the one that sent the list.

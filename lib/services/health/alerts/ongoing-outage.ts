@@ -10,6 +10,7 @@ import type { Condition } from './rounds';
 
 export type MemberState = Pick<JudgedMember, 'name' | 'presence'> & {
   readonly contact: Pick<JudgedMember['contact'], 'kind'>;
+  readonly isRemoved?: boolean;
 };
 
 /** A member that hides its role gives no better evidence than an answer. */
@@ -25,7 +26,8 @@ export function ongoingOutage(
     current.some(({ kind }) => kind === 'writesStalled') ||
     !members.some((one) => responds(one) || one.presence === 'serving');
   const affected = new Set([
-    ...members.filter((one) => !responds(one)).map(({ name }) => name),
+    // A member that was removed from the ensemble will not respond again.
+    ...members.filter((one) => !responds(one) && one.isRemoved !== true).map(({ name }) => name),
     // A member in a crash loop responds at times.
     ...current.filter(({ kind }) => isOutageKind(kind)).flatMap(({ member }) => member ?? []),
   ]);

@@ -9,6 +9,7 @@ import { problemKinds } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import type { Facts } from './facts';
 import { progressOf } from './stalled-requests';
+import { checkTolerance } from './tolerance';
 
 /** Decides which criteria of health have positive evidence. Pure. */
 
@@ -23,7 +24,7 @@ const checks: Readonly<Record<CriterionName, (facts: Facts) => CriterionReason>>
   // Clients get sessions.
   admission: () => 'admissionUnknown',
   // Each member's own server list allows a voter to fail.
-  tolerance: () => 'toleranceUnknown',
+  tolerance: checkTolerance,
 };
 
 function reasonOf(name: CriterionName, facts: Facts, problems: readonly Problem[]): CriterionReason {

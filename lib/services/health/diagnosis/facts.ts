@@ -166,6 +166,7 @@ const sources = {
   }),
   probes: fact({ read: waitingProbes, within: everybody }),
   settings: fact({ read: settingsSeen, within: everybody }),
+  chroot: fact({ read: ({ chroot }) => chroot, within: everybody }),
   folders: fact({ read: growingFolders, within: everybody }),
 };
 

@@ -152,7 +152,10 @@ export function outages(facts: Facts): ProblemOf<Kind>[] {
   const isWell = ({ contact }: JudgedMember) => contact.kind === 'serves';
   if (members.every(isWell) || facts.rows.some(({ reading }) => reading === null)) return [];
   const hop = failedHop(facts);
-  const own = [...members.filter(isQuiet).map((one) => quietProblem(one, facts)), ...idleMembers(facts)];
+  const own = [
+    ...members.filter(isQuiet).map((one) => quietProblem(one, facts)),
+    ...idleMembers(facts),
+  ].filter(({ member }) => !members.some(({ name, isRemoved }) => isRemoved && name === member));
   if (hop.length > 0 || members.some(({ presence }) => presence === 'serving')) return [...hop, ...own];
   if (members.length > 1 && members.every(isQuiet)) return [noneAnswers(facts), ...own];
   const isLooking = (one: JudgedMember) =>

@@ -25,6 +25,7 @@ import { stoppedRestart } from './stopped-restart';
 import { stuckLocks } from './stuck-locks';
 import { stuckQueues } from './stuck-queues';
 import { systemProblems } from './systems';
+import { formerMembers, unsafeLists } from './tolerance';
 
 /** The server's half of the descriptors in lib/api/problem-kinds.ts, for the problems of a cluster. Pure. */
 
@@ -119,6 +120,13 @@ const rules = {
     explains: ['slowDisk', 'slowWrites', 'slowReads', 'passingSessions'],
   },
   outOfReach: { detect: outages, reveals: 'members', explains: ['hangs'], inRestart: 'absence' },
+  twoQuorums: { detect: unsafeLists, reveals: 'members', inRestart: 'newSettings' },
+  neededVoter: { detect: unsafeLists, reveals: 'members' },
+  notInEnsemble: {
+    detect: formerMembers,
+    reveals: 'members',
+    explains: ['crashLoop', 'hangs', 'slowNetwork', 'settingsDiffer'],
+  },
   restartStopped: { detect: stoppedRestart, reveals: 'members' },
   loginFailed: { detect: failedLogin, reveals: 'members' },
   slowConsole: { detect: slowness, reveals: 'members', isTimed: true },

@@ -63,7 +63,7 @@ function clusterHealth(
     // A proxy accepts connections and closes them when its member is gone.
     down: members
       .filter(({ row, contact }) => row.reading?.up === false || contact.kind === 'closes')
-      .filter(({ presence }) => presence !== 'serving')
+      .filter(({ presence, isRemoved }) => presence !== 'serving' && !isRemoved)
       .map(({ name }) => name),
     leader:
       rows.find(({ reading }) => reading?.role === 'leader' || reading?.role === 'standalone')?.name ?? null,
@@ -88,7 +88,7 @@ function clusterHealth(
     redundancy: quorum.mode === 'ensemble' && quorum.writes === 'yes' ? redundancyOf(quorum) : null,
     unlistedVoters: Math.max(
       0,
-      (quorum.voters ?? 0) - rows.length,
+      (quorum.voters ?? quorum.votersUp ?? 0) - rows.length,
       quorum.unlisted.length - (quorum.observersUnlisted ?? 0),
     ),
     versions: [...new Set(versions)].sort(),

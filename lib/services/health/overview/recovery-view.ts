@@ -42,7 +42,7 @@ function stateOf({ row: { reading }, presence }: JudgedMember): RecoveryMember['
 
 function situationOf({ members, quorum }: Availability, problems: readonly Problem[]) {
   const has = (wanted: ProblemKind) => problems.some(({ kind }) => kind === wanted);
-  const states = members.map(stateOf);
+  const states = members.filter(({ isRemoved }) => !isRemoved).map(stateOf);
   if (members.some(({ row }) => row.reading === null)) return 'reading';
   if (has('strangers')) return 'strangers';
   if (states.every((state) => state === 'stopped')) return 'stopped';
@@ -146,7 +146,8 @@ export async function visibleRecovery(cluster: ClusterSettings): Promise<Recover
     now,
     unlisted.map(({ name }) => name),
   );
-  const members = [...listed, ...unlisted].map((one) => ({
+  const current = listed.filter(({ name }) => !availability.quorum.removed?.includes(name));
+  const members = [...current, ...unlisted].map((one) => ({
     ...one,
     advice: advice[one.name] ?? null,
     isUnseen: one.state !== 'serving' && watch.continuity.inHistory?.has(one.name) === false,

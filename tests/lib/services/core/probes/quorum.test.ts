@@ -8,7 +8,8 @@ import {
 } from '@/lib/services/core/probes/ensemble-config';
 import { advanceMemberRow, firstRow } from '@/lib/services/core/probes/member-row';
 import type { MemberSources } from '@/lib/services/core/probes/observations';
-import { quorumView } from '@/lib/services/core/probes/quorum';
+import { listFromConf, mayHaveRejoined } from '@/lib/services/core/probes/own-list';
+import { availabilityOf, quorumView } from '@/lib/services/core/probes/quorum';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 
 /** Derives the voters, the members that are up and the failure tolerance from the probes and /zookeeper/config. */
@@ -83,7 +84,12 @@ describe('without the configuration', () => {
     [
       'only the leader is configured: it counts its followers',
       [leader],
-      { voters: 3, votersUp: 3, canLose: 1, assumes: ['equalVotes', 'distinctIds', 'dataLoaded'] },
+      {
+        voters: 3,
+        votersUp: 3,
+        canLose: 1,
+        assumes: ['equalVotes', 'distinctIds', 'dataLoaded', 'sameLists'],
+      },
     ],
     [
       'only a follower is configured: it proves a quorum, but not a spare voter',
@@ -217,6 +223,109 @@ describe('with the configuration', () => {
   test('a standalone server has no ensemble configuration', () => {
     expect(parseEnsembleConfig('')).toBeNull();
     expect(parseEnsembleConfig('version=0')).toBeNull();
+  });
+});
+
+describe('a part of an ensemble that does not report its servers', () => {
+  const [leads, follows, observes] = [reading('leader'), reading('follower'), reading('observer')];
+  const counts = (syncedFollowers: number) => ({ ...leads, syncedFollowers });
+  test.each([
+    ['a follower', [follows], 2],
+    ['an observer', [observes], 1],
+    ['the leader', [leads], 1],
+    ['the leader, with its count', [counts(2)], 3],
+    ['the leader and a follower', [leads, follows], 2],
+    ['two followers', [follows, follows], 3],
+    ['three followers', [follows, follows, follows], 4],
+    ['three of five, after the other two have failed', [[counts(4), counts(2)], follows, follows], 3],
+  ])('%s gives no number of voters, and no figure', (_, readings, votersUp) => {
+    const view = quorumView(members(...readings), null);
+    expect(view).toMatchObject({ mode: 'ensemble', writes: 'yes', voters: null, votersUp, canLose: null });
+    expect(view.canLoseAtLeast).toBeUndefined();
+  });
+
+  test('three members with a leader are assumed to be all', () => {
+    expect(quorumView(members(leads, follows, follows), null)).toMatchObject({
+      ...{ voters: 3, canLose: 1, assumes: ['allListed', 'equalVotes', 'distinctIds', 'sameLists'] },
+    });
+  });
+});
+
+describe('members behind proxies', () => {
+  const closes = reading('unknown', { blindSpots: [{ what: 'closes', message: '', enableWith: null }] });
+  const leadsOne = reading('leader', { syncedFollowers: 1, learners: 1 });
+  const presences = (all: MemberSources[], known: typeof three | null) =>
+    availabilityOf(all, known).members.map(({ presence }) => presence);
+
+  test('are down if the leader has no learner left for them, whatever their role', () => {
+    const follows = reading('follower');
+    expect(presences(members(leadsOne, follows, closes), null)[2]).toBe('down');
+    expect(presences(members({ ...leadsOne, learners: 2 }, follows, closes), null)[2]).toBe('unknown');
+    const noObserver = { ...leader, syncedObservers: 0 };
+    expect(presences(members(noObserver, follower, follower, closes), withObserver)[3]).toBe('down');
+  });
+
+  test('stay down when the leader loses its last follower too', () => {
+    const all = members([leadsOne, later(looking)], [follower, later(closes)], [closes, later(closes)]);
+    expect(presences(all, three)).toEqual(['notServing', 'down', 'down']);
+    expect(quorumView(all, three).writes).toBe('no');
+    const unproven = members([leader, later(looking)], [follower, later(closes)], [follower, later(closes)]);
+    expect(presences(unproven, three)).toEqual(['notServing', 'unknown', 'unknown']);
+  });
+});
+
+describe('own server lists', () => {
+  const listOf = (id: number, ids: number[], version = '0') =>
+    listFromConf(
+      [`serverId=${id}`, ...ids.map((one) => server(one)), `version=${version}`].join('\n'),
+      1_000,
+    );
+  const withLists = (all: MemberSources[], ids: number[], version?: string) =>
+    all.map((one, index) => (one.row.reading!.up ? { ...one, list: listOf(index + 1, ids, version) } : one));
+
+  test('nothing is promised while a list is being read, or if only the sizes show a difference', () => {
+    const [first, ...rest] = withLists(members(leader, follower, follower), [1, 2, 3]);
+    expect(quorumView([first!, ...rest], null)).toMatchObject({ canLose: 1, assumes: ['distinctIds'] });
+    const pending = { ...first!, list: { ...first!.list!, isPending: true } };
+    const ofFive = { ...follower, quorumSize: 5 };
+    for (const all of [[pending, ...rest], members(leader, ofFive, ofFive)]) {
+      const { canLose, canLoseAtLeast, needed } = quorumView(all, null);
+      expect([canLose, canLoseAtLeast, needed?.length]).toEqual([null, undefined, 3]);
+    }
+  });
+
+  test('a list is read again after a restart that only the counters show', () => {
+    const counted = (packetsReceived: number) => ({ ...follower, packetsReceived });
+    expect(mayHaveRejoined(counted(90), counted(3))).toBe(true);
+    expect(mayHaveRejoined(counted(90), counted(95))).toBe(false);
+  });
+
+  test('a follower without a vote does not vouch for a voter that is down', () => {
+    const counts = leadsOn.map((one) => ({ ...one, nonVotingFollowers: 1 }));
+    const all = members(counts, [follower, later(follower)], [down, later(down)]);
+    expect(quorumView(all, three)).toMatchObject({ votersUp: 2, canLose: 0 });
+  });
+
+  test('an address is removed only if reconfig has run, and no server can be at it', () => {
+    const judged = (ids: number[], version: string, count = 2) =>
+      availabilityOf(
+        withLists(
+          members(
+            reading('leader', { syncedFollowers: count }),
+            reading('follower'),
+            reading('follower'),
+            down,
+          ),
+          ids,
+          version,
+        ),
+        null,
+      );
+    expect(judged([1, 2, 3], '100000007').quorum).toMatchObject({ removed: ['zk4:2181'], canLose: 1 });
+    expect(judged([1, 2, 3, 5], '100000007', 3).corrected).toEqual([1, 2, 3, 5].map((id) => `zk${id}:2181`));
+    expect(judged([1, 2, 3, 4], '100000007').quorum.removed).toBeUndefined();
+    for (const version of ['0', '100000000'])
+      expect(judged([1, 2, 3], version).quorum.removed).toBeUndefined();
   });
 });
 

@@ -174,4 +174,8 @@ test('an outage keeps no request for approval open, and no alert of a cluster th
   const alerts = [problem('approval-12345678', null), problem('stuckLock', null), problem('hangs', 'zk9')];
   expect(alerts.map(ongoingOutage([silent], []))).toEqual([false, true, true]);
   expect(alerts.map(ongoingOutage([{ ...silent, presence: 'serving' }], []))).toEqual([false, false, false]);
+  const serving = { name: 'other', presence: 'serving', contact: { kind: 'serves' } } as const;
+  const ofSilent = { ...alerts[1]!, member: silent.name };
+  expect(ongoingOutage([serving, silent], [])(ofSilent)).toBe(true);
+  expect(ongoingOutage([serving, { ...silent, isRemoved: true }], [])(ofSilent)).toBe(false);
 });

@@ -20,6 +20,7 @@ function assumptionsHold(world: World, { quorum, problems }: Statements): boolea
     distinctIds: members.every(({ line, myid }) => line === myid),
     // The assumption fails only for a loading member that the console can never query.
     dataLoaded: !members.some((one) => keepsLoading(one) && (!one.isListed || failureOf(one) !== null)),
+    sameLists: true,
     equalVotes: world.setup.groups.length === 0,
     allListed: members.every((one) =>
       one.isObserver ? !one.isListed || showsRole(one) : one.isListed && !one.isStandalone,

@@ -12,6 +12,7 @@ import {
   memberView,
 } from '@/lib/services/core/probes/member-row';
 import type { ReportedConfig } from '@/lib/services/core/probes/observations';
+import { listFromConf, type OwnList, reportsList } from '@/lib/services/core/probes/own-list';
 import { probeMember } from '@/lib/services/core/probes/probe-member';
 import { availabilityOf } from '@/lib/services/core/probes/quorum';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
@@ -88,6 +89,7 @@ interface Watched {
   /** The second of its last reading. */
   readAt: number;
   report?: ReportedConfig;
+  list?: OwnList;
 }
 
 export type Statements = Pick<
@@ -153,6 +155,9 @@ export class Observer {
       one.readings.push(reading);
       one.readAt = world.now;
       this.data.add(one.row.name, reading);
+      // The list comes from `conf`, or else from the znode and the id of a session.
+      if (world.joined.has(member) && reportsList(reading) && this.readsConfig)
+        one.list = listFromConf([`serverId=${member.myid}`, ...membership(world)].join('\n'), at);
       // The settings watch queries a member when it starts serving. In this model it never misses a restart.
       const isNew = one.report === undefined || one.report.at < at - (world.now - member.since) * 1_000;
       const conf = isNew && world.joined.has(member) ? replyOf(world, member, 'conf', false) : null;

@@ -1,0 +1,79 @@
+import 'server-only';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { memberName, type Member } from '@/lib/base/connection-string';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { asPurpose } from '../meter/meter';
+import { isReconfigured, lacksServer } from './ensemble-config';
+import type { MemberRow } from './member-row';
+import { servesInEnsemble } from './observations';
+import { isListDue, mayHaveRejoined, type OwnList, reportsList, unreadList } from './own-list';
+import { readOwnList } from './read-list';
+import type { ProbeReading } from './reading';
+
+/** Keeps each member's own server list. A probe waits for it, so that no conclusion rests on the list of an earlier process. */
+
+const waitMs = 1_000;
+/** After this many failures in a row, the list counts as unreadable. */
+const failuresMax = 2;
+
+class ListWatch {
+  readonly lists = new Map<string, OwnList>();
+  private readonly reading = new Set<string>();
+  private readonly failures = new Map<string, number>();
+
+  constructor(private readonly cluster: ClusterSettings) {}
+
+  /** `rows` do not have the new reading yet. */
+  async follow(member: Member, reading: ProbeReading, rows: readonly MemberRow[]): Promise<void> {
+    const name = memberName(member);
+    const row = rows.find((one) => one.name === name)!;
+    const last = this.lists.get(name);
+    const isUseless = row.sharedAt !== null || reading.role === 'standalone';
+    if (isUseless || (servesInEnsemble(reading) && !reportsList(reading))) this.lists.delete(name);
+    else if (servesInEnsemble(reading) && !this.reading.has(name)) {
+      if (last === undefined || last.isPending || mayHaveRejoined(row.reading, reading))
+        this.lists.set(name, { ...(last ?? unreadList(reading.at)), isPending: true });
+      else if (!isListDue(last, reading.at, this.missingSince(row, last, rows))) return;
+      await Promise.race([this.read(member, reading), sleep(waitMs, undefined, { ref: false })]);
+    }
+  }
+
+  /** Only the first member that serves is asked whether an absent one was removed. */
+  private missingSince(row: MemberRow, { config }: OwnList, rows: readonly MemberRow[]): number | null {
+    const serving = rows.filter(({ reading }) => reading !== null && servesInEnsemble(reading));
+    if (serving[0] !== row || config === null) return null;
+    const isRemoved = ({ name }: MemberRow) => {
+      const id = this.lists.get(name)?.id ?? null;
+      return id === null ? rows.length > config.servers.length : lacksServer(config, id);
+    };
+    const missing = rows.filter(
+      (one) => !serving.includes(one) && !(isReconfigured(config) && isRemoved(one)),
+    );
+    return missing.length === 0 ? null : Math.max(...missing.map(({ since }) => since));
+  }
+
+  private async read(member: Member, reading: ProbeReading): Promise<void> {
+    const name = memberName(member);
+    this.reading.add(name);
+    try {
+      const read = () => readOwnList(this.cluster, member, reading);
+      this.lists.set(name, await asPurpose(this.cluster.id, 'probe', read));
+      this.failures.delete(name);
+    } catch {
+      const failures = (this.failures.get(name) ?? 0) + 1;
+      this.failures.set(name, failures);
+      const last = this.lists.get(name);
+      if (last === undefined || failures < failuresMax) return;
+      this.lists.set(name, last.isPending ? unreadList(reading.at) : { ...last, at: reading.at });
+    } finally {
+      this.reading.delete(name);
+    }
+  }
+}
+
+export const listWatch = perCluster(
+  'listWatch',
+  (cluster: ClusterSettings) => new ListWatch(cluster),
+  'forget',
+);
