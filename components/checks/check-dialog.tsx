@@ -26,13 +26,13 @@ interface CheckDialogProps {
   readonly cluster: string;
   /** Null when creating a check. */
   readonly edited: CheckView | null;
-  /** The path that a new check begins with. */
-  readonly path: string;
+  /** The fields that a new check begins with. */
+  readonly initial: Partial<CheckForm>;
   readonly onClose: () => void;
 }
 
 /** Creates or edits a check, and previews its current result. */
-export function CheckDialog({ cluster, edited, path, onClose }: CheckDialogProps) {
+export function CheckDialog({ cluster, edited, initial, onClose }: CheckDialogProps) {
   const t = useTranslations('checks.form');
   const common = useTranslations('common');
   const view = useCluster(cluster);
@@ -40,7 +40,7 @@ export function CheckDialog({ cluster, edited, path, onClose }: CheckDialogProps
   const change = useCheckChange(cluster);
   const first = useRef<HTMLInputElement>(null);
   const [form, setForm] = useState(() =>
-    edited === null ? { ...checkFormOf(null), path } : checkFormOf(edited.check),
+    edited === null ? { ...checkFormOf(null), ...initial } : checkFormOf(edited.check),
   );
   const check = checkOf(form, edited?.check ?? null);
   const faults = invalidCheckFieldsOf(check);

@@ -2,7 +2,7 @@
 
 import { ListChecks, Plus } from 'lucide-react';
 import dynamic from 'next/dynamic';
-import { parseAsString, useQueryState } from 'nuqs';
+import { parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
 import { useRef, useState, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { PartialNote } from '@/components/lenses/partial-note';
@@ -21,6 +21,12 @@ const CheckDialog = dynamic(() => import('./check-dialog').then((module) => modu
   ssr: false,
 });
 
+/** Other pages link here to add a check with these fields. */
+const newCheckParams = {
+  path: parseAsString,
+  everyoneCan: parseAsStringLiteral(['read', 'nothing'] as const),
+};
+
 interface ChecksPageProps {
   readonly cluster: string;
   /** The header and the tabs of the Alerts page. */
@@ -35,12 +41,12 @@ export function ChecksPage({ cluster, frame: Frame }: ChecksPageProps) {
   const permissions = usePermissions(cluster);
   const mayAdd = permissions.has('edit');
   const add = useRef<HTMLButtonElement>(null);
-  const [path, setPath] = useQueryState('path', parseAsString);
+  const [{ path, everyoneCan }, setNew] = useQueryStates(newCheckParams);
   const [chosen, setChosen] = useState<CheckView | 'new' | null>(null);
   const open = chosen ?? (path !== null && mayAdd ? 'new' : null);
   const close = (): void => {
     setChosen(null);
-    if (path !== null) void setPath(null);
+    if (path !== null) void setNew(null);
   };
   const remove = ({ id, check }: CheckView): void => {
     const action = { label: t('undo'), onClick: () => change.mutate({ check }) };
@@ -96,7 +102,7 @@ export function ChecksPage({ cluster, frame: Frame }: ChecksPageProps) {
         <CheckDialog
           cluster={cluster}
           edited={open === 'new' ? null : open}
-          path={path ?? ''}
+          initial={{ path: path ?? '', everyoneCan: everyoneCan ?? 'any' }}
           onClose={close}
         />
       )}

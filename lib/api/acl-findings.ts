@@ -1,4 +1,4 @@
-import type { AclEntry } from './common';
+import type { AclIdentity } from './acl-change';
 
 /** The parts of an ACL scan that browsers share with the server. */
 
@@ -13,8 +13,6 @@ export const aclFindingKinds = [
   'childrenUnread',
 ] as const;
 export type AclFindingKind = (typeof aclFindingKinds)[number];
-
-export type AclIdentity = Pick<AclEntry, 'scheme' | 'id'>;
 
 /** Returns `scheme:id`, without the hash of a digest. */
 export const identityText = ({ scheme, id }: AclIdentity): string =>

@@ -8,7 +8,7 @@ import {
 import type { ItemOp, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
 import { api, apiQuery, apiUrl, invalidate } from './api';
 import { pollBackoffMs } from './poll-backoff';
-import { listsKey, nodesKey } from './tree-keys';
+import { jobCountKey, listsKey, nodesKey } from './tree-keys';
 import type { WithReason } from './znodes';
 
 const pollMaxMs = 400;
@@ -154,6 +154,7 @@ export function useJobClients(cluster: string, id: string, isThorough: boolean, 
 export function invalidateTree(client: QueryClient, cluster: string): void {
   for (const queryKey of [nodesKey(cluster), listsKey(cluster, null)])
     void client.invalidateQueries({ queryKey });
+  client.setQueryData<number>(jobCountKey(cluster), (count = 0) => count + 1);
   void invalidate(
     client,
     [...jobLists, 'GET clusters/[cluster]/jobs/[id]/items/[seq]', 'GET clusters/[cluster]/changes'],

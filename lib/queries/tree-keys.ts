@@ -21,3 +21,6 @@ export function childrenKey(
 ): readonly unknown[] {
   return [...listsKey(cluster, at), path, ...(filter === undefined ? [] : [filter])];
 }
+
+/** Counts this tab's jobs and other changes of many znodes, for results that are too expensive to read again like a query. */
+export const jobCountKey = (cluster: string): readonly unknown[] => ['jobCount', cluster];

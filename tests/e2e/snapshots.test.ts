@@ -97,6 +97,12 @@ test('opens a damaged data folder read-only, copies from it to a sandbox, and re
   await page.getByRole('link', { name: 'Locks' }).click();
   await page.getByRole('row').filter({ hasText: '/locks' }).filter({ hasText: 'holder' }).waitFor();
 
+  await page.goto(`${url + pagePaths.tree('snapshot', '/')}&tab=acl&acl=subtree`);
+  const acls = page.getByRole('region', { name: 'ACLs of the subtree' });
+  await acls.getByText(`Read from the snapshot at zxid ${zxid}`).waitFor();
+  const deletable = acls.getByRole('listitem').filter({ hasText: 'Anyone can delete 1 protected znode.' });
+  await deletable.getByRole('link', { name: '/shop' }).waitFor();
+
   await page.goto(url + pagePaths.tree('snapshot', '/shop'));
   await page.getByText('second', { exact: true }).first().waitFor();
   await chooseAction(page, 'Duplicate…');

@@ -1,22 +1,29 @@
 'use client';
 
+import { Pencil } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
-import type { AclIdentity } from '@/lib/api/acl-findings';
+import { IconButton } from '@/components/ui/button';
+import type { AclIdentity } from '@/lib/api/acl-change';
 import type { AclGroup } from '@/lib/api/acl-scans';
 import { hasMaskedHash } from '../acl-access';
 import { useAccessWords } from '../acl-summary';
+import type { AclChangeForm } from '../change-form';
 import { accessOfGroup, isOpenGroup } from './group-access';
 import { PathList } from './path-list';
+
+/** Opens the dialog that grants and revokes. Null if the user cannot change the subtree. */
+export type OpenChange = ((form: Partial<AclChangeForm>) => void) | null;
 
 interface AclGroupRowProps {
   readonly cluster: string;
   readonly group: AclGroup;
   readonly markOf: (identity: AclIdentity) => string | null;
+  readonly onChange: OpenChange;
 }
 
 /** One distinct ACL in plain words, with its number of znodes and the paths where it starts. */
-export function AclGroupRow({ cluster, group, markOf }: AclGroupRowProps) {
+export function AclGroupRow({ cluster, group, markOf, onChange }: AclGroupRowProps) {
   const t = useTranslations('aclScan.groups');
   const who = useTranslations('acl.summary.who');
   const { nameOf, sentence } = useAccessWords();
@@ -35,12 +42,23 @@ export function AclGroupRow({ cluster, group, markOf }: AclGroupRowProps) {
       </p>
       <div className="min-w-0 grow text-sm wrap-anywhere text-ink-2">
         {grants.map((entry, index) => {
+          const { scheme, id, permissions } = entry;
           const mark = markOf(entry);
+          const name = mark === null ? nameOf(entry) : t('withHash', { name: nameOf(entry), mark });
+          // The mask of a hash is not an identity.
+          const identity = { scheme, id: hasMaskedHash(entry) ? id.slice(0, -1) : id };
           return (
-            <p key={`${entry.scheme}:${entry.id} ${hasMaskedHash(entry) ? index : ''}`}>
-              {sentence(
-                mark === null ? nameOf(entry) : t('withHash', { name: nameOf(entry), mark }),
-                entry.permissions,
+            <p
+              key={`${scheme}:${id} ${hasMaskedHash(entry) ? index : ''}`}
+              className="flex items-center gap-1"
+            >
+              <span className="min-w-0">{sentence(name, permissions)}</span>
+              {onChange !== null && (
+                <IconButton
+                  icon={Pencil}
+                  label={t('change', { name })}
+                  onClick={() => onChange({ identity })}
+                />
               )}
             </p>
           );

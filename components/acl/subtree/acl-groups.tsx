@@ -7,7 +7,7 @@ import { Button } from '@/components/ui/button';
 import { SearchInput } from '@/components/ui/input';
 import { identityText } from '@/lib/api/acl-findings';
 import type { AclScanView } from '@/lib/api/acl-scans';
-import { AclGroupRow } from './acl-group-row';
+import { AclGroupRow, type OpenChange } from './acl-group-row';
 import { groupsOfIdentity, hashMarks } from './group-access';
 
 const pageSize = 50;
@@ -21,10 +21,11 @@ interface AclGroupsProps {
   readonly view: AclScanView;
   /** Scans again, and lists the ACLs of only this identity, or of all. */
   readonly onScan: (identity: string | undefined) => void;
+  readonly onChange: OpenChange;
 }
 
 /** Lists the distinct ACLs of a subtree, with a filter by identity. */
-export function AclGroups({ cluster, view, onScan }: AclGroupsProps) {
+export function AclGroups({ cluster, view, onScan, onChange }: AclGroupsProps) {
   const t = useTranslations('aclScan.groups');
   const [heading, suggestions] = [useId(), useId()];
   const [typed, setFilter] = useIdentityFilter();
@@ -79,7 +80,13 @@ export function AclGroups({ cluster, view, onScan }: AclGroupsProps) {
       {groups.length > 0 && (
         <ul aria-labelledby={heading} className="divide-y divide-line rounded-base border border-line">
           {groups.slice(0, count).map((group) => (
-            <AclGroupRow key={JSON.stringify(group.acl)} cluster={cluster} group={group} markOf={markOf} />
+            <AclGroupRow
+              key={JSON.stringify(group.acl)}
+              cluster={cluster}
+              group={group}
+              markOf={markOf}
+              onChange={onChange}
+            />
           ))}
         </ul>
       )}

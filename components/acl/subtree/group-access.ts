@@ -1,4 +1,5 @@
-import { identityText, matchesIdentity, type AclIdentity } from '@/lib/api/acl-findings';
+import type { AclIdentity } from '@/lib/api/acl-change';
+import { identityText, matchesIdentity } from '@/lib/api/acl-findings';
 import { allPermissions } from '@/lib/api/acl-rules';
 import type { AclGroup } from '@/lib/api/acl-scans';
 import type { AclEntry } from '@/lib/api/common';

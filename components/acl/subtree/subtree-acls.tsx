@@ -17,20 +17,29 @@ import { automaticZnodesMax, useAclScan } from '@/lib/queries/acl-scans';
 import { usePermissions } from '@/lib/queries/permissions';
 import { aclScanCsv } from './acl-csv';
 import { AclFindings } from './acl-findings';
+import type { OpenChange } from './acl-group-row';
 import { AclGroups, useIdentityFilter } from './acl-groups';
+import { NextSteps } from './next-steps';
 import { verdictOf, type AclVerdict } from './verdict';
 
 export interface SubtreeAclsProps {
   readonly cluster: ClusterView;
   readonly node: NodeResponse;
+  readonly subtreeRefusal: string | null;
+  readonly onChangeSubtree: NonNullable<OpenChange>;
 }
 
 /** Shows who can access the znodes of a subtree: the conclusion, the findings, and then each distinct ACL. */
-export function SubtreeAcls({ cluster, node }: SubtreeAclsProps) {
+export function SubtreeAcls({ cluster, node, subtreeRefusal, onChangeSubtree }: SubtreeAclsProps) {
   const t = useTranslations('aclScan');
   const { path, stat } = node;
-  const { view, error, start, stop } = useAclScan(cluster.id, path, `${stat.czxid} ${stat.aversion}`);
+  const { view, error, isOutdated, start, stop } = useAclScan(
+    cluster.id,
+    path,
+    `${stat.czxid} ${stat.aversion}`,
+  );
   const [filter] = useIdentityFilter();
+  const onChange = subtreeRefusal === null ? onChangeSubtree : null;
   const isRunning = view?.state === 'running' && error === null;
   const save = (shown: AclScanView): void =>
     saveText(`acls-${cluster.id}.csv`, 'text/csv', aclScanCsv(shown, filter.trim()));
@@ -60,6 +69,7 @@ export function SubtreeAcls({ cluster, node }: SubtreeAclsProps) {
         )}
       </div>
       {error !== null && <ErrorNote error={error} />}
+      {isOutdated && <p className="text-sm text-warn-text">{t('outdated')}</p>}
       {isRunning && <Progress view={view} />}
       {view?.state === 'failed' && (
         <p role="alert" className="text-sm text-danger-text">
@@ -69,7 +79,9 @@ export function SubtreeAcls({ cluster, node }: SubtreeAclsProps) {
       {view !== undefined && view.znodes > 0 && (
         <>
           <AclFindings cluster={cluster.id} view={view} />
+          <NextSteps cluster={cluster} view={view} onChange={onChange} />
           <AclGroups
+            onChange={onChange}
             cluster={cluster.id}
             view={view}
             onScan={(identity) => start.mutate({ path, identity })}

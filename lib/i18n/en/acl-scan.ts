@@ -23,6 +23,9 @@ export const aclScan = {
   again: 'Scan again',
   scanAll: 'Scan whole subtree',
   export: 'Download CSV',
+  revoke: 'Revoke from everyone…',
+  addCheck: 'Alert on open znodes…',
+  outdated: 'The tree may have changed since this scan. Scan again to see its current ACLs.',
   findings: {
     label: 'Findings',
     open: {
@@ -78,6 +81,7 @@ export const aclScan = {
     open: 'Open',
     starts: 'Starts at',
     withHash: '{name} (hash {mark})',
+    change: 'Grant or revoke for {name}…',
     byAddress: 'An address range with /0 matches every client.',
     byAdmin: 'With the Admin permission, a client can grant itself all others.',
   },

@@ -25,6 +25,9 @@ export const aclScan: Translation<typeof source> = {
   again: '重新扫描',
   scanAll: '扫描整个子树',
   export: '下载 CSV',
+  revoke: '收回所有人的权限…',
+  addCheck: '出现开放的 znode 时告警…',
+  outdated: '本次扫描之后树可能已有变更。请重新扫描以查看当前的 ACL。',
   findings: {
     label: '发现的问题',
     open: {
@@ -74,6 +77,7 @@ export const aclScan: Translation<typeof source> = {
     open: '开放',
     starts: '始于',
     withHash: '{name}（哈希 {mark}）',
+    change: '授予或收回权限：{name}…',
     byAddress: '前缀为 /0 的网段匹配所有客户端。',
     byAdmin: '拥有管理权限的客户端可以授予自己其他所有权限。',
   },
