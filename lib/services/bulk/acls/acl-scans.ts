@@ -13,7 +13,7 @@ import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { visibleSubtrees, type VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
-import { SystemSecrets } from '@/lib/services/core/redaction/system-secrets';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { Run } from '@/lib/services/core/running/run';
 import { Runner } from '@/lib/services/core/running/runner';
 import { openTree } from '@/lib/services/core/trees/source';
@@ -88,11 +88,7 @@ class AclScan extends Run {
     const { cluster, fold } = this;
     const { seen, limit } = this.setup;
     const cancelled = (): boolean => this.stopAsked;
-    const [slice, secrets, test] = [
-      new TimeSlice(),
-      new SystemSecrets(cluster),
-      new EnforcementTest(cluster),
-    ];
+    const [slice, gate, test] = [new TimeSlice(), new ValueGate(cluster), new EnforcementTest(cluster)];
     const expect = (path: string, children: number): void => {
       if (this.stopAbove(children))
         throw new ApiError('TOO_MANY', `${path} has more children than the limit of ${limit} znodes.`);
@@ -105,7 +101,8 @@ class AclScan extends Run {
       for await (const nodes of tree.walk(seen.roots, options)) {
         test.add(nodes);
         for (const path of fold.add(nodes))
-          if (await withReconnectRetry(cluster, cancelled, () => secrets.has(path))) fold.addCredential(path);
+          if (await withReconnectRetry(cluster, cancelled, () => gate.isCredential(path)))
+            fold.addCredential(path);
         if (this.stopAsked || this.stopAbove(fold.znodes)) return;
         await slice.yieldIfDue();
       }

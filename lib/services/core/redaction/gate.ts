@@ -113,6 +113,11 @@ export class ValueGate {
     return isMaskedByUser(this.cluster.id, path) || this.mayBeSecret(path);
   }
 
+  /** Whether the znode is a credential of a known system. Rejects if the cluster must be asked and does not answer. */
+  isCredential(path: string): Promise<boolean> {
+    return this.secrets.has(path);
+  }
+
   /** Writes to the audit log if the value is shown only because the caller asked to reveal it. */
   async noteRevealed(path: string): Promise<void> {
     const { id } = this.cluster;
