@@ -9,13 +9,16 @@ export interface BlindGroup {
   readonly details: readonly string[];
 }
 
+export const isSharedAddress = ({ blindSpots }: Pick<MemberView, 'blindSpots'>): boolean =>
+  blindSpots.some(({ what }) => what === 'sharedAddress');
+
 export function blindGroups(members: readonly MemberView[]): BlindGroup[] {
   const groups = new Map<string, BlindGroup>();
   for (const { name, blindSpots } of members) {
     for (const { what, enableWith, message } of blindSpots) {
       const key = `${what} ${enableWith ?? ''}`;
       const group = groups.get(key);
-      const isExplained = enableWith !== null;
+      const isExplained = enableWith !== null || what === 'sharedAddress';
       const details = [...new Set([...(group?.details ?? []), ...(isExplained ? [] : [message])])];
       groups.set(key, { what, enableWith, details, members: [...(group?.members ?? []), name] });
     }
@@ -35,7 +38,9 @@ export function ensembleBlindGroups(
     members: names,
     details: [],
   });
-  const nameless = members.filter(({ serverId }) => serverId === null).map(({ name }) => name);
+  const nameless = members
+    .filter((one) => one.serverId === null && !isSharedAddress(one))
+    .map(({ name }) => name);
   return [
     ...(unlisted.length > 0 ? [group('unlisted', unlisted)] : []),
     ...(configVersion === null ? [group('noConfig', ['/zookeeper/config'])] : []),

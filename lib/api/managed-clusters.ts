@@ -87,14 +87,14 @@ const ssh = formObject({
     .describe('Needed to save. Without it, the connection test returns the key that the host presents'),
 });
 
-/** Only the scheme and the port are free, so that the form cannot make the console request other pages. */
+/** Only the scheme and the ports are free, so that the form cannot make the console request other pages. */
 const memberUrl = (path: string, port: number) =>
   z.custom<false | string>(
     (value) =>
       value === false ||
       (typeof value === 'string' &&
-        new RegExp(`^https?://\\{host\\}:\\d{1,5}${path}$`).test(value) &&
-        Number(/\d+/.exec(value)?.[0]) <= 65_535),
+        new RegExp(`^https?://\\{host\\}:\\d{1,5}(,\\d{1,5})*${path}$`).test(value) &&
+        value.match(/\d+/g)!.every((one) => Number(one) <= 65_535)),
     { error: `must be false, or a URL such as http://{host}:${port}${path} with another scheme or port` },
   );
 
@@ -242,7 +242,7 @@ export const connectionTestResponse = z.object({
   otherMembers: z.array(z.string()),
   /** The configuration has no client port for some of `otherMembers`, so they have the tested member's port. */
   isPortGuessed: z.boolean().default(false),
-  /** How many more members the ensemble has, whose addresses are unknown or not allowed. */
+  /** How many more members the ensemble has, whose addresses are unknown, not allowed or do not resolve. */
   missingMembers: z.int().default(0),
   /** Why the addresses do not seem to be different members of one ensemble. */
   warnings: z.array(z.object({ en: z.string(), zh: z.string() })).default([]),

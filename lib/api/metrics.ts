@@ -99,6 +99,10 @@ export const metricsResponse = z.object({
   sourceNotes: z.array(z.string()).default([]),
   /** Whether a Prometheus server is configured, so that ranges beyond the console's samples have data. */
   longHistory: z.boolean(),
+  sharedAddresses: z
+    .array(z.string())
+    .optional()
+    .describe('The addresses that now lead to several members. They get no rates.'),
   /** By member, as of its last reply to `conf`. */
   folders: z.record(z.string(), folderState).optional(),
   /** Keys that name top-level znodes need the permission to read the whole tree. */

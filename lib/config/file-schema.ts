@@ -5,6 +5,7 @@ import { clusterColors, clusterLabels, clustersMax } from '@/lib/api/clusters';
 import { clusterId } from '@/lib/api/managed-clusters';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
+import { listedPorts, portCountFault, withPort } from '@/lib/base/member-url';
 import { login, accessScopeEntries, publicUrl, roles } from './access-schema';
 import { audit } from './audit-schema';
 import { destinationEntries } from './backup-destinations';
@@ -98,12 +99,16 @@ const tls = z
     error: 'must have both cert and key, or neither',
   });
 
-/** A URL with `{host}` in place of each member's host. */
+const isMemberUrl = (text: string): boolean =>
+  /^https?:\/\//.test(text) &&
+  ['80', ...listedPorts(text)].every((one) => URL.canParse(withPort(text, one).replaceAll('{host}', 'host')));
+
+/** A URL with `{host}` in place of each member's host, and one port or one for each member. */
 const memberUrl = (example: string) =>
   z
     .string()
     .max(1000)
-    .refine((text) => /^https?:\/\//.test(text) && URL.canParse(text.replaceAll('{host}', 'host')), {
+    .refine(isMemberUrl, {
       error: `must be an http or https URL such as ${example}, or false`,
     });
 
@@ -201,6 +206,11 @@ export const configFile = z
   .superRefine((file, context) => {
     const first = new Map<string, number>();
     file.clusters.forEach((cluster, index) => {
+      for (const key of ['adminServer', 'metricsProvider'] as const) {
+        const message = portCountFault(cluster[key], cluster.connect);
+        if (message !== null)
+          context.addIssue({ code: 'custom', path: ['clusters', index, key], message, input: cluster[key] });
+      }
       const earlier = first.get(cluster.id);
       if (earlier === undefined) first.set(cluster.id, index);
       else {

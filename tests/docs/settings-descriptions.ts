@@ -51,8 +51,8 @@ const cluster: Descriptions = {
   requireReason: 'Requires a reason for every change, which the history stores.',
   sessionTimeoutMs: "Timeout of the console's ZooKeeper session, in milliseconds.",
   juteMaxBuffer: "The members' `jute.maxbuffer` in bytes, for members whose AdminServer does not report it.",
-  adminServer: "URL of each member's AdminServer, or `false` to not use it.",
-  metricsProvider: "URL of each member's Prometheus endpoint, or `false` to not use it.",
+  adminServer: "URL of each member's AdminServer, with one port or one for each, or `false`.",
+  metricsProvider: "URL of each member's Prometheus endpoint, with one port or one for each, or `false`.",
   latencyProbe: 'Times a read and a `sync` on each member for each sample, over one connection per member.',
   writeProbe:
     'Also times a transaction that changes no znode. A read-only cluster is never probed with writes.',

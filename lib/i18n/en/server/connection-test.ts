@@ -57,7 +57,18 @@ export const connectionTest = {
       'The member does not offer SASL with a password. It needs this line, and a JAAS file with a Server section.',
     lost: 'The session was lost before the first read was answered. Check the member’s log.',
   },
+  endpoint: {
+    adminServer: 'The member does not answer {word}. The console reads the same from its AdminServer.',
+    prometheus:
+      'The member does not answer mntr. The console reads its metrics from its Prometheus endpoint.',
+    foreign:
+      'The member does not answer mntr, and the AdminServer at the configured port belongs to another server. Most metrics will be missing until you correct the AdminServer URL or allow mntr.',
+  },
   mismatch: {
+    shared:
+      '{address} leads to several members, as a load balancer does. Roles, rates and elections cannot be shown for it. List each member’s own address instead.',
+    sharedBy:
+      '{address} leads to several members, as a load balancer does. Roles, rates and elections cannot be shown for it. List the members instead: {members}',
     standalone:
       '{members} {count, plural, one {runs} other {run}} standalone, not in an ensemble with the other addresses. List one standalone server, or the members of one ensemble.',
     servers:

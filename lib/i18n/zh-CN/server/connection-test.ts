@@ -46,7 +46,17 @@ export const connectionTest: Translation<typeof source> = {
     noSasl: '成员不支持基于密码的 SASL。它需要这一行配置，以及包含 Server 段的 JAAS 文件。',
     lost: '首次读取尚未得到应答，会话就已断开。请查看成员的日志。',
   },
+  endpoint: {
+    adminServer: '该成员不应答 {word}。控制台改从其 AdminServer 读取相同的信息。',
+    prometheus: '该成员不应答 mntr。控制台改从其 Prometheus 端点读取指标。',
+    foreign:
+      '该成员不应答 mntr，且所配置端口上的 AdminServer 属于另一台服务器。在更正 AdminServer 地址或允许 mntr 之前，大部分指标将缺失。',
+  },
   mismatch: {
+    shared:
+      '{address} 指向多个成员（例如负载均衡器），无法显示其角色、速率和选举。请改为列出每个成员各自的地址。',
+    sharedBy:
+      '{address} 指向多个成员（例如负载均衡器），无法显示其角色、速率和选举。请改为列出这些成员：{members}',
     standalone:
       '{members} {count, plural, other {以单机模式运行}}，与其他地址不属于同一个集群。请只列出一台单机服务器，或同一个集群的成员。',
     servers:

@@ -18,19 +18,24 @@ export interface CountedTraffic {
   readonly requests: Bounds;
 }
 
+interface Dialled {
+  readonly number: number;
+  readonly stream: Duplex;
+}
+
 export class OwnTraffic {
   /** Since the console started. Members count a four-letter word, a connect request and a ping as one request each. */
   requests = 0;
-  private streams: Duplex[] = [];
+  private streams: Dialled[] = [];
   private dials = 0;
   private dialling = 0;
 
   async dial(connect: () => Promise<Duplex>): Promise<Duplex> {
-    this.dials += 1;
+    const number = (this.dials += 1);
     this.dialling += 1;
     try {
       const stream = await connect();
-      this.streams = [...this.open(), stream];
+      this.streams = [...this.open(), { number, stream }];
       this.requests += 1;
       return stream;
     } finally {
@@ -38,8 +43,13 @@ export class OwnTraffic {
     }
   }
 
-  private open(): Duplex[] {
-    return (this.streams = this.streams.filter(({ destroyed }) => !destroyed));
+  private open(): Dialled[] {
+    return (this.streams = this.streams.filter(({ stream }) => !stream.destroyed));
+  }
+
+  /** Returns a number for each open connection. No other connection ever gets it. */
+  openNumbers(): number[] {
+    return this.open().map(({ number }) => number);
   }
 
   /**
@@ -50,7 +60,7 @@ export class OwnTraffic {
     const before = this.open();
     const { dials, dialling, requests } = this;
     return () => {
-      const least = this.open().filter((stream) => before.includes(stream)).length + asking;
+      const least = this.open().filter((one) => before.includes(one)).length + asking;
       return {
         connections: { least, most: Math.max(least, before.length + dialling + this.dials - dials) },
         requests: { least: requests + asking, most: this.requests },

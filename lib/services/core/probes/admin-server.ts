@@ -1,97 +1,89 @@
 import 'server-only';
-import { LRUCache } from 'lru-cache';
 import { memberName, type Member } from '@/lib/base/connection-string';
+import { memberUrlOf } from '@/lib/base/member-url';
 import type { Dialer } from '@/lib/client/dialer';
+import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { singleton } from '@/lib/config/singleton';
 import { withDefaultNames } from '../command-output/monitor-keys';
 import { clusterDialer } from '../clusters/dialer';
 import { countWord } from '../meter/meter';
+import { srvrAsker } from './ask-srvr';
+import { EndpointProof } from './endpoint-proof';
 import { parseJsonExactly } from './json';
 import { readUrl, type UrlLimits } from './read-url';
 
 /** A client for a member's AdminServer. It has its own port, so a failure does not mean that the member is down. */
 
-const adminTimeoutMs = 2_000;
-const replyBytesMax = 1_048_576;
-
-export function adminUrl(base: string | null, member: Member, command: string): string | null {
-  if (base === null) return null;
-  const host = memberName(member).replace(/:\d+$/, '');
-  return `${base.replaceAll('{host}', host).replace(/\/$/, '')}/${command}`;
-}
+const monitorLimits = { timeoutMs: 2_000, bytesMax: 1_048_576 };
 
 export interface AdminTarget {
   readonly member: Member;
+  /** The URL of this member's commands, or null if the console must not ask for them. */
   readonly adminServer: string | null;
   readonly dialer: Dialer;
-  /** Whether other members have the same AdminServer URL, as happens when they share a host. */
-  readonly isShared?: boolean;
+  /** By member and URL. Without it, each use of an endpoint needs a new proof. */
+  readonly proofs?: Map<string, EndpointProof>;
 }
+
+const proofsOf = perCluster('endpointProofs', (_: ClusterSettings) => new Map<string, EndpointProof>());
 
 export function adminTarget(cluster: ClusterSettings, member: Member): AdminTarget {
-  const { members, adminServer } = cluster;
-  const urlOf = (one: Member) => adminUrl(adminServer, one, '');
-  const isShared = members.some((one) => one !== member && urlOf(one) === urlOf(member));
-  return { member, adminServer, dialer: clusterDialer(cluster), isShared };
+  const adminServer = memberUrlOf(cluster.adminServer, cluster.members, member);
+  return { member, adminServer, dialer: clusterDialer(cluster), proofs: proofsOf(cluster) };
 }
 
-const portCacheTtlMs = 600_000;
-
-const portCache = singleton(
-  'adminServerPorts',
-  () => new LRUCache<string, readonly string[]>({ max: 10_000, ttl: portCacheTtlMs }),
-);
-
-/** Returns the client ports of the member that owns this AdminServer URL. */
-async function portsAt(target: AdminTarget, limits: UrlLimits): Promise<readonly string[]> {
-  const url = adminUrl(target.adminServer, target.member, 'configuration');
-  if (url === null) return [];
-  let ports = portCache().get(url);
-  if (ports === undefined) {
-    const reply = await adminReply({ ...target, isShared: false }, 'configuration', limits);
-    // Not cached, because the AdminServer may be starting.
-    if (reply === null) return [];
-    const fields = flatten(reply.value, '');
-    ports = [fields.get('client_port'), fields.get('secure_client_port')].filter(
-      (port) => port !== undefined,
-    );
-    portCache().set(url, ports);
-  }
-  return ports;
+export function proofOf({ member, proofs }: AdminTarget, url: string): EndpointProof {
+  const key = `${memberName(member)} ${url}`;
+  const proof = proofs?.get(key) ?? new EndpointProof();
+  proofs?.set(key, proof);
+  return proof;
 }
 
-/** Whether the AdminServer that last answered at this member's address is another member's. */
-export function hasOtherOwner({ member, adminServer }: AdminTarget): boolean {
-  const ports = portCache().get(adminUrl(adminServer, member, 'configuration') ?? '');
-  return ports !== undefined && !ports.includes(String(member.port));
-}
-
-/** Returns the reply's fields as strings, with dotted keys if nested. Null if AdminServer is absent or fails. */
-export async function adminCommand(
-  target: AdminTarget,
-  command: 'monitor' | 'server_stats',
-): Promise<Map<string, string> | null> {
-  const reply = await adminReply(target, command, { timeoutMs: adminTimeoutMs, bytesMax: replyBytesMax });
+/** Returns the metrics of whichever server owns the URL. Use it only through an `EndpointProof`. */
+export async function unprovenMonitor(target: AdminTarget): Promise<Map<string, string> | null> {
+  const reply = await unprovenReply(target, 'monitor', monitorLimits);
   return reply === null ? null : withDefaultNames(flatten(reply.value, ''));
 }
 
+async function isOwn(target: AdminTarget, url: string): Promise<boolean> {
+  const proof = proofOf(target, url);
+  if (proof.isCurrent) return true;
+  // Most members have no AdminServer within reach, and are spared the words of a proof.
+  if (proof.isRejected || (await unprovenMonitor(target)) === null) return false;
+  const askSrvr = srvrAsker(target.member, target.dialer);
+  const read = async () => ({ result: await unprovenMonitor(target) });
+  return typeof (await proof.read({ url, read, askSrvr }, await askSrvr())) !== 'string';
+}
+
+interface AdminReply {
+  readonly value: unknown;
+  readonly bytes: number;
+}
+
 /**
- * Returns the parsed reply, with 64-bit integers as strings. Returns null if AdminServer is absent, reports an error,
- * or exceeds the limits, because truncated JSON cannot be parsed.
+ * Returns the parsed reply, with 64-bit integers as strings. Returns null if AdminServer is absent, cannot be shown to be
+ * the member's own, reports an error, or exceeds the limits, because truncated JSON cannot be parsed.
  */
 export async function adminReply(
   target: AdminTarget,
   command: string,
   limits: UrlLimits,
-): Promise<{ readonly value: unknown; readonly bytes: number } | null> {
-  const url = adminUrl(target.adminServer, target.member, command);
-  if (url === null) return null;
-  if (target.isShared === true && !(await portsAt(target, limits)).includes(String(target.member.port)))
-    return null;
+): Promise<AdminReply | null> {
+  const { adminServer } = target;
+  return adminServer !== null && (await isOwn(target, adminServer))
+    ? unprovenReply(target, command, limits)
+    : null;
+}
+
+async function unprovenReply(
+  { adminServer, dialer }: AdminTarget,
+  command: string,
+  limits: UrlLimits,
+): Promise<AdminReply | null> {
+  if (adminServer === null) return null;
   countWord();
   try {
-    const { text, bytes } = await readUrl(new URL(url), target.dialer, limits);
+    const { text, bytes } = await readUrl(new URL(`${adminServer}/${command}`), dialer, limits);
     const value = parseJsonExactly(text) as { readonly command?: unknown; readonly error?: unknown } | null;
     // Any service could return JSON on port 8080. An AdminServer echoes the command.
     if (value?.command !== command) return null;

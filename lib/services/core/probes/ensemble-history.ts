@@ -3,7 +3,7 @@ import type { TermStore } from '../databases/terms';
 import { DataLossWatch } from './data-loss';
 import { type Contact, contactAfter, departureOf, noContact } from './departure';
 import { type LeadershipState, noLeadership, observe } from './leadership';
-import type { ProbeReading } from './reading';
+import { isShared, type ProbeReading } from './reading';
 import { Trail } from './trail';
 import { type TimeLag, ZxidClock } from './zxid-clock';
 
@@ -20,6 +20,13 @@ interface FormerLeader {
   readonly from: number;
   readonly measured: number | null;
 }
+
+/** Removes what only a known member's reading can show. A shared address has no zxid either. */
+const anonymous = (reading: ProbeReading): ProbeReading => ({
+  ...reading,
+  role: 'unknown',
+  leaderlessCount: null,
+});
 
 export class EnsembleHistory {
   readonly data = new DataLossWatch();
@@ -42,8 +49,9 @@ export class EnsembleHistory {
     this.state = last ?? noLeadership;
   }
 
-  add(member: string, reading: ProbeReading): void {
-    this.trailOf(member).add(reading);
+  add(member: string, read: ProbeReading): void {
+    this.trailOf(member).add(read);
+    const reading = isShared(read) ? anonymous(read) : read;
     const { loss } = this.data;
     this.data.add(member, reading);
     const before = this.state;

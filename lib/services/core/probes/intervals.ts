@@ -1,5 +1,5 @@
 import type { CounterName } from '@/lib/api/measures';
-import type { ProbeReading } from './reading';
+import { isSwitchBetween, type ProbeReading } from './reading';
 
 /** Computes values between consecutive readings of a member, as opposed to totals since its start. */
 
@@ -26,7 +26,7 @@ export function intervalsBetween(
   const found: Interval[] = [];
   for (let index = 1; index < readings.length; index += 1) {
     const [before, after] = [readings[index - 1]!, readings[index]!];
-    const value = valueOf(before, after);
+    const value = isSwitchBetween(before, after) ? null : valueOf(before, after);
     if (value !== null) found.push({ from: before.at, to: after.at, value });
   }
   return found;

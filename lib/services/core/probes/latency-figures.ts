@@ -1,6 +1,6 @@
 import type { CurrentLatency, LatencyFigure } from '@/lib/api/latency';
 import { spans } from '@/lib/api/measures';
-import type { ProbeReading } from './reading';
+import { isSwitchBetween, type ProbeReading } from './reading';
 import type { Measurement, ProbeKind } from '../latency/measurements';
 
 /** Chooses the figures of current latency: a member's own sums and counts if it counted requests, or else the probe. Pure. */
@@ -32,7 +32,8 @@ function meanOf(
     const before = readings[index]!;
     if (before[sum] === null || before[count] === null) continue;
     const isReset = before[sum] > after[sum]! || before[count] > after[count]!;
-    if (isReset || last.at - before.at > currentForMs(timing) + timing.everyMs) break;
+    if (isReset || isSwitchBetween(before, last)) break;
+    if (last.at - before.at > currentForMs(timing) + timing.everyMs) break;
     const requests = last[count] - before[count];
     const ms = (last[sum] - before[sum]) / requests;
     if (requests > 0)

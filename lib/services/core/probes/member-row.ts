@@ -1,6 +1,6 @@
 import { memberRole, type BlindSpot, type ClusterEvent, type MemberView } from '@/lib/api/overview';
 import { epochOf } from '@/lib/protocol/zxid';
-import { type ProbeReading, unread } from './reading';
+import { type ProbeReading, startOf, unread, uptimeSlackMs } from './reading';
 import type { TimeLag } from './zxid-clock';
 
 /** Tracks a member over time: its row in the overview, and the events between two readings. */
@@ -20,14 +20,12 @@ export interface MemberRow {
   readonly lastTimed: ProbeReading | null;
   /** When each restart was first seen, newest last. */
   readonly starts: readonly number[];
-  /** When several members were last seen answering at this address, as behind a proxy or a Kubernetes service. */
+  /** Set while several members answer at this address, as behind a load balancer: when that was last shown. */
   readonly sharedAt: number | null;
   /** While a jump host is failing: the last reading that reached the member. */
   readonly beforeHop?: ProbeReading | null;
 }
 
-/** For this long after `sharedAt`, roles and restarts cannot be attributed to one member. */
-const sharedMs = 600_000;
 const startsKeptMs = 900_000;
 
 export function firstRow(name: string, now: number): MemberRow {
@@ -44,26 +42,7 @@ export function firstRow(name: string, now: number): MemberRow {
   };
 }
 
-/**
- * A drop in uptime indicates a restart. The slack covers clock skew and probe duration. An election also resets the
- * uptime, but increments the election count.
- */
-const uptimeSlackMs = 2_000;
-
-/**
- * Returns when the member began to serve, on the console's clock. It is a range, because the uptime was taken at some
- * point during the probe, which is long if the member pauses.
- */
-function startOf({ at, probeMs, uptimeMs }: ProbeReading): { earliest: number; latest: number } | null {
-  return uptimeMs === null ? null : { earliest: at - uptimeMs, latest: at + probeMs - uptimeMs };
-}
-
-/** Whether a different process answers, one that started before the previous one. A restart cannot cause that. */
-function isOlderProcess(before: ProbeReading, after: ProbeReading): boolean {
-  const [was, is] = [startOf(before), startOf(after)];
-  return was !== null && is !== null && is.latest + uptimeSlackMs < was.earliest;
-}
-
+/** A drop in uptime indicates a restart. An election also resets the uptime, but increments the election count. */
 function restarted(before: ProbeReading, after: ProbeReading): boolean {
   if (before.uptimeMs === null || after.uptimeMs === null) return false;
   if (startOf(after)!.latest + uptimeSlackMs < before.at) return false;
@@ -113,9 +92,8 @@ export function advanceMemberRow(
   const event = (kind: ClusterEvent['kind'], from: string | null, to: string | null, agoMs = 0) =>
     // A new leader reports when it was elected. Backdate the event, but not beyond the previous reading.
     events.push({ at: Math.max(reading.at - agoMs, before?.at ?? 0), kind, member, from, to });
-  const isShared = row.lastTimed !== null && isOlderProcess(row.lastTimed, reading);
-  const sharedAt = isShared ? reading.at : row.sharedAt;
-  const isSingleMember = sharedAt === null || reading.at - sharedAt > sharedMs;
+  const { sharedAt = null } = reading;
+  const isSingleMember = sharedAt === null && row.sharedAt === null;
   const named = reading.role === 'unknown' || reading.role === 'down' ? null : reading.role;
   const known = before?.silence === 'hop' ? (row.beforeHop ?? null) : before;
   const isHopDown = reading.silence === 'hop';
@@ -138,12 +116,12 @@ export function advanceMemberRow(
       reading,
       since,
       lastRole: named ?? row.lastRole,
-      lastZxid: reading.zxid ?? row.lastZxid,
+      lastZxid: sharedAt === null ? (reading.zxid ?? row.lastZxid) : null,
       lastUp: reading.up ? { since, reading } : lastUp,
       lastTimed: timed(row.lastTimed, reading),
       // The starts before a rebuild say nothing about the member with its new data.
       starts: isRebuiltBetween(row.lastZxid, reading.zxid) ? starts.slice(-1) : starts,
-      sharedAt: isSingleMember ? null : sharedAt,
+      sharedAt,
       beforeHop: isHopDown ? known : null,
     },
     events,
@@ -159,7 +137,7 @@ export interface MemberContext {
 
 function sharedAddress(name: string): BlindSpot {
   const message =
-    `Several members answer at ${name} in turn, as behind a proxy or a Kubernetes service. ` +
+    `Several members answer at ${name} in turn, as behind a load balancer or a Kubernetes Service. ` +
     'List the address of each member in the connection string instead.';
   return { what: 'sharedAddress', message, enableWith: null };
 }

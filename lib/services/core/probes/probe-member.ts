@@ -1,20 +1,24 @@
 import 'server-only';
 import type { BlindSpot } from '@/lib/api/overview';
 import { memberName } from '@/lib/base/connection-string';
+import { isAtLeast, kindOfVersion } from '@/lib/client/capabilities';
 import { clock } from '@/lib/config/clock';
-import { formatZxid } from '@/lib/protocol/zxid';
 import { WordError, sendFourLetterWord, type WordAnswer } from '../four-letter/send';
 import type { CountedTraffic, OwnTraffic } from '../clusters/own-traffic';
 import { notZooKeeperError } from '../four-letter/verified';
 import { reportedKeys, withoutAliases } from '../command-output/monitor-keys';
-import { mntrReader, parseSrvr } from '../command-output/state';
+import { mntrReader, parseSrvr, type SrvrAnswer } from '../command-output/state';
 import { keeperRefusal, replyKind, whitelistLine } from '../command-output/refusals';
-import { adminCommand, type AdminTarget, hasOtherOwner } from './admin-server';
+import type { AddressWatch } from './address-watch';
+import { type AdminTarget, proofOf, unprovenMonitor } from './admin-server';
+import { seriesAsker, srvrAsker } from './ask-srvr';
+import type { Rejection } from './endpoint-proof';
 import type { Monitor } from './monitors';
-import { prometheusMonitor } from './prometheus';
+import { unprovenMetrics } from './prometheus';
 import {
   fromMonitor,
   fromSrvr,
+  isShared,
   monitorKeys,
   type nothingMeasured,
   productNameOf,
@@ -38,7 +42,7 @@ const answerBytesMax = 262_144;
 const probedValues = mntrReader(monitorKeys);
 
 export interface ProbeTarget extends AdminTarget {
-  /** The URL of its Prometheus endpoint with `{host}`, or null if that is disabled. */
+  /** The URL of its Prometheus endpoint, or null if that is disabled. */
   readonly metricsProvider: string | null;
   /** Whether the console's session is on this member now. */
   readonly holdsSession: boolean;
@@ -46,6 +50,7 @@ export interface ProbeTarget extends AdminTarget {
   readonly onMonitor?: (monitor: Monitor) => void;
   /** The time of the previous probe, if the member answered it. */
   readonly lastMs?: number | undefined;
+  readonly address?: AddressWatch;
   readonly own?: {
     readonly traffic: OwnTraffic;
     /** Returns the fields that change when the console's share is left out. */
@@ -120,20 +125,32 @@ async function askBoth(target: ProbeTarget): Promise<[mntr: Asked<WordResult>, s
   return Promise.all([asked(target, 1, () => ask(target, 'mntr')), srvr]);
 }
 
-/** Takes at most three times `probeTimeoutMs`, and twice more for AdminServer. Never throws: failures are in the reading. */
+/** A reading's content. `from` is the question that its figures answer, if that was not a word. */
+type Interpreted = readonly [parts: ReadingParts, measured?: typeof nothingMeasured, from?: Asked<unknown>];
+
+/**
+ * Takes at most three times `probeTimeoutMs`, twice more for the HTTP endpoints, and sometimes a few seconds to establish
+ * who answered. Never throws: failures are in the reading.
+ */
 export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
   const at = clock.now();
+  const openBefore = target.own?.traffic.openNumbers() ?? [];
   const [mntr, srvr] = await askBoth(target);
-  const rest = await asked(target, 0, () => interpret(target, mntr.result, srvr.result, at));
-  const [parts, measured] = rest.result;
-  const reading = readingOf({ at, probeMs: Math.max(mntr.ms, srvr.ms) + rest.ms }, parts, measured);
+  const open = target.own?.traffic.openNumbers().filter((one) => openBefore.includes(one)) ?? [];
+  const lines = isAnswer(srvr.result) ? parseSrvr(srvr.result.text) : null;
+  const [parts, measured, from] = await interpret(target, mntr.result, srvr.result, lines, at);
+  const reading = readingOf({ at, probeMs: Math.max(mntr.ms, srvr.ms) + (from?.ms ?? 0) }, parts, measured);
   const wordMs = srvr.result instanceof WordError ? null : (srvr.result.firstByteMs ?? null);
-  const { own, startedAt, ms } = reading.source === 'mntr' ? mntr : reading.source === 'srvr' ? srvr : rest;
+  const { own, startedAt, ms } = from ?? (reading.source === 'mntr' ? mntr : srvr);
   // Assign in place, so that all readings keep the same V8 object shape.
-  Object.assign(reading, {
-    wordMs,
-    countedAt: Math.round(startedAt + ms / 2),
-  });
+  Object.assign(reading, { wordMs, countedAt: Math.round(startedAt + ms / 2) });
+  if (target.address !== undefined && reading.inconclusive === undefined) {
+    const sighting = lines && { reading, srvr: lines, open };
+    const askAgain = seriesAsker(target.member, target.dialer);
+    Object.assign(reading, await target.address.attribute(at, sighting, askAgain));
+  }
+  // The zxid may be another member's than the figures, and the console's sessions may be on any of the members.
+  if (isShared(reading)) return Object.assign(reading, { zxid: null });
   return own === undefined ? reading : Object.assign(reading, target.own!.correct(reading, own));
 }
 
@@ -141,9 +158,9 @@ async function interpret(
   target: ProbeTarget,
   mntr: WordResult,
   srvr: WordResult,
+  srvrLines: SrvrAnswer | null,
   at: number,
-): Promise<[parts: ReadingParts, measured?: typeof nothingMeasured]> {
-  const srvrLines = isAnswer(srvr) ? parseSrvr(srvr.text) : null;
+): Promise<Interpreted> {
   if (isAnswer(mntr)) {
     target.onMonitor?.({ at, read: () => reportedKeys(mntr.text) });
     const values = probedValues(mntr.text);
@@ -157,7 +174,7 @@ async function interpret(
   const fault = srvr instanceof WordError ? srvr : null;
   if (fault !== null && fault.kind !== 'silent')
     return [target.holdsSession ? sessionOnly(fault) : down(fault)];
-  return [await withoutMntr(target, srvrLines, fault, mntr, at)];
+  return withoutMntr(target, srvrLines, fault, mntr, at);
 }
 
 function inconclusive({ member }: ProbeTarget, error: WordError): ReadingParts {
@@ -220,53 +237,78 @@ function mntrBlindSpot(name: string, mntr: WordResult, productName: string | nul
   return { what: 'mntr', message, enableWith: whitelistLine() };
 }
 
+type EndpointReply = Asked<Map<string, string> | null>;
+
+/** Reads an HTTP endpoint, if it is the member's own. Returns null if the console does not look for it. */
+async function fromEndpoint(
+  target: ProbeTarget,
+  url: string | null,
+  srvr: SrvrAnswer | null,
+  fetch: (url: string) => Promise<Map<string, string> | null>,
+): Promise<EndpointReply | Rejection | null> {
+  if (url === null || target.address?.isShared === true) return null;
+  const read = () => asked(target, 0, () => fetch(url));
+  return proofOf(target, url).read({ url, read, askSrvr: srvrAsker(target.member, target.dialer) }, srvr);
+}
+
+function adminBlindSpots(
+  { member, adminServer }: ProbeTarget,
+  rejection: Rejection | null,
+  srvr: SrvrAnswer | null,
+): BlindSpot[] {
+  const kind = kindOfVersion(srvr?.version ?? null);
+  const hasNone = kind !== null && (kind.product === 'keeper' || !isAtLeast(kind.release!, [3, 5, 0]));
+  if (rejection === null || hasNone) return [];
+  // The URL may have a password.
+  const where = new URL(adminServer!).host;
+  if (rejection === 'silent')
+    return [{ what: 'adminServer', message: `No AdminServer answers at ${where}.`, enableWith: null }];
+  const message = `The AdminServer at ${where} could not be shown to belong to ${memberName(member)}.`;
+  return [{ what: 'sharedAdminServer', message, enableWith: null }];
+}
+
 /** Falls back to AdminServer, the Prometheus endpoint, srvr, and finally the fact that connections are accepted. */
 async function withoutMntr(
   target: ProbeTarget,
-  srvr: ReturnType<typeof parseSrvr> | null,
+  srvr: SrvrAnswer | null,
   fault: WordError | null,
   mntr: WordResult,
   at: number,
-): Promise<ReadingParts> {
+): Promise<Interpreted> {
   const name = memberName(target.member);
   const noMntr = mntrBlindSpot(name, mntr, productNameOf(srvr?.version ?? null));
-  const admin = await adminCommand(target, 'monitor');
-  if (admin !== null) {
-    target.onMonitor?.({ at, read: () => withoutAliases(admin) });
-    const measured = fromMonitor(admin);
-    const zxid = srvr?.zxid ?? (await adminZxid(target));
-    const role = roleOf(admin.get('server_state') ?? srvr?.mode);
-    return { ...measured, zxid, up: true, role, source: 'adminServer', fault: null, blindSpots: [] };
+  const serving = { up: true, role: roleOf(srvr?.mode), zxid: srvr?.zxid ?? null, fault: null } as const;
+  const admin = await fromEndpoint(target, target.adminServer, srvr, () => unprovenMonitor(target));
+  if (admin !== null && typeof admin !== 'string') {
+    const values = admin.result!;
+    target.onMonitor?.({ at, read: () => withoutAliases(values) });
+    const role = roleOf(values.get('server_state') ?? srvr?.mode);
+    return [{ ...serving, role, source: 'adminServer', blindSpots: [] }, fromMonitor(values), admin];
   }
-  const noAdmin: BlindSpot = {
-    what: hasOtherOwner(target) ? 'sharedAdminServer' : 'adminServer',
-    message: `${name} has no AdminServer where the console looks for it.`,
-    enableWith: 'admin.enableServer=true',
-  };
-  const blindSpots = target.adminServer === null ? [noMntr] : [noMntr, noAdmin];
-  const scraped = await prometheusMonitor(target);
+  const blindSpots = [noMntr, ...adminBlindSpots(target, admin, srvr)];
+  const scraped = await fromEndpoint(target, target.metricsProvider, srvr, (url) =>
+    unprovenMetrics(url, target.dialer),
+  );
   // The endpoint reports neither role nor zxid, so these come from srvr if it answered.
-  if (scraped !== null) {
-    target.onMonitor?.({ at, read: () => withoutAliases(scraped) });
-    const measured = mergeKnown(fromMonitor(scraped), srvr === null ? null : fromSrvr(srvr));
-    const role = roleOf(srvr?.mode);
-    return { ...measured, up: true, role, source: 'prometheus', fault: null, blindSpots: [noMntr] };
+  if (scraped !== null && typeof scraped !== 'string') {
+    const values = scraped.result!;
+    target.onMonitor?.({ at, read: () => withoutAliases(values) });
+    const measured = mergeKnown(fromMonitor(values), srvr === null ? null : fromSrvr(srvr));
+    return [{ ...serving, source: 'prometheus', blindSpots: [noMntr] }, measured, scraped];
   }
-  if (srvr !== null) {
-    return { ...fromSrvr(srvr), up: true, role: roleOf(srvr.mode), source: 'srvr', fault: null, blindSpots };
-  }
+  if (srvr !== null) return [{ ...serving, source: 'srvr', blindSpots }, fromSrvr(srvr)];
   const known = { up: true, role: 'unknown', source: 'client' } as const;
   if (fault !== null) {
     // The word was not refused but unanswered, so no configuration change is suggested.
     const closes: BlindSpot = { what: 'closes', message: fault.message, enableWith: null };
-    return { ...known, fault: fault.message, blindSpots: [closes] };
+    return [{ ...known, fault: fault.message, blindSpots: [closes] }];
   }
   const noSrvr: BlindSpot = {
     what: 'srvr',
     message: `${name} refuses the word srvr.`,
     enableWith: whitelistLine(),
   };
-  return { ...known, fault: null, blindSpots: [noSrvr, ...blindSpots] };
+  return [{ ...known, fault: null, blindSpots: [noSrvr, ...blindSpots] }];
 }
 
 /** Fills the nulls in `first` from `second`. */
@@ -277,11 +319,4 @@ function mergeKnown(
   if (second === null) return first;
   const known = Object.entries(first).filter(([, value]) => value !== null);
   return { ...second, ...(Object.fromEntries(known) as Partial<typeof nothingMeasured>) };
-}
-
-/** AdminServer's server_stats reports the last zxid as a 64-bit decimal. */
-async function adminZxid(target: ProbeTarget): Promise<string | null> {
-  const stats = await adminCommand(target, 'server_stats');
-  const text = stats?.get('server_stats.last_processed_zxid');
-  return text !== undefined && /^-?\d{1,20}$/.test(text) ? formatZxid(BigInt(text)) : null;
 }

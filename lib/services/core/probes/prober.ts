@@ -1,6 +1,7 @@
 import 'server-only';
 import type { ClusterEvent } from '@/lib/api/overview';
 import { memberName, type Member } from '@/lib/base/connection-string';
+import { memberUrlOf } from '@/lib/base/member-url';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
@@ -10,6 +11,7 @@ import { noteMemberVersion } from '../clusters/member-versions';
 import { ownTraffic } from '../clusters/own-traffic';
 import { clusterSession, type ClusterSession } from '../clusters/sessions';
 import { memberProbes, probeResultsOf } from '../latency/own-probes';
+import { isLargeFleet } from '../meter/large-fleet';
 import { Stopwatch } from '../meter/lateness';
 import { asPurpose, meter } from '../meter/meter';
 import { noteExhaustion } from '../meter/overload';
@@ -17,6 +19,7 @@ import { every, type Loop } from '../periodic/every';
 import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
 import { TermStore } from '../databases/terms';
+import { AddressWatch } from './address-watch';
 import { EnsembleHistory } from './ensemble-history';
 import { LastMinute } from './last-minute';
 import { listWatch } from './list-watch';
@@ -24,7 +27,8 @@ import { advanceMemberRow, firstRow, type MemberRow } from './member-row';
 import { latestMonitors, type Monitor } from './monitors';
 import { OwnShare } from './own-share';
 import { probeMember, type ProbeTarget } from './probe-member';
-import type { ProbeReading } from './reading';
+import { reportedConfigs } from './read-config';
+import { isShared, type ProbeReading } from './reading';
 import { readingListeners } from './reading-listeners';
 import { needsCloserLook } from './stalls';
 import { adminTarget } from './admin-server';
@@ -246,11 +250,14 @@ function makeProber(settings: ClusterSettings): Prober {
   const shares = new Map(
     settings.members.map((member) => [member, ownShareOf(settings, memberName(member))]),
   );
+  // A list of several addresses rarely has a load balancer, so a large fleet waits for a sign of one.
+  const checksFirst = settings.members.length === 1 || !isLargeFleet();
+  const addresses = new Map(settings.members.map((member) => [member, new AddressWatch(checksFirst)]));
   const target = (member: Member): ProbeTarget => {
     const view = session.view();
     const isConnected = view.state === 'connected' || view.state === 'readOnly';
     const holdsSession = isConnected && view.member === memberName(member);
-    const { metricsProvider } = settings;
+    const metricsProvider = memberUrlOf(settings.metricsProvider, settings.members, member);
     const onMonitor = (monitor: Monitor) => void monitors.set(memberName(member), monitor);
     const last = history.trailOf(memberName(member)).list().at(-1);
     const lastMs = last?.fault === null ? last.probeMs : undefined;
@@ -261,6 +268,7 @@ function makeProber(settings: ClusterSettings): Prober {
       onMonitor,
       lastMs,
       own: shares.get(member)!,
+      address: addresses.get(member)!,
       ...adminTarget(settings, member),
     };
   };
@@ -290,6 +298,9 @@ function makeProber(settings: ClusterSettings): Prober {
       history.add(member, reading);
       if (needsCloserLook(history.trailOf(member).list(), probeResultsOf(settings, member)))
         prober.probeEarly();
+      if (!isShared(reading)) return;
+      monitors.delete(member);
+      reportedConfigs(settings).delete(member);
     },
     onRead: (at) => readingListeners(settings.id).forEach((listener) => listener(at)),
   });

@@ -1,8 +1,6 @@
 import 'server-only';
-import type { Member } from '@/lib/base/connection-string';
 import type { Dialer } from '@/lib/client/dialer';
 import { withDefaultNames } from '../command-output/monitor-keys';
-import { adminUrl } from './admin-server';
 import { readUrl } from './read-url';
 
 /**
@@ -26,19 +24,10 @@ export function monitorOf(text: string): Map<string, string> {
   return withDefaultNames(values);
 }
 
-interface MetricsTarget {
-  readonly member: Member;
-  /** The URL with `{host}`, or null if the endpoint is disabled. */
-  readonly metricsProvider: string | null;
-  readonly dialer: Dialer;
-}
-
-/** Returns null if there is no reply, or if it does not come from ZooKeeper. */
-export async function prometheusMonitor(target: MetricsTarget): Promise<Map<string, string> | null> {
-  const url = adminUrl(target.metricsProvider, target.member, '')?.replace(/\/$/, '');
-  if (url === undefined) return null;
+/** Returns null if there is no reply, or if it does not come from ZooKeeper. Use it only through an `EndpointProof`. */
+export async function unprovenMetrics(url: string, dialer: Dialer): Promise<Map<string, string> | null> {
   try {
-    const { text } = await readUrl(new URL(url), target.dialer, { timeoutMs, bytesMax });
+    const { text } = await readUrl(new URL(url), dialer, { timeoutMs, bytesMax });
     const values = monitorOf(text);
     return values.has('num_alive_connections') || values.has('znode_count') ? values : null;
   } catch {

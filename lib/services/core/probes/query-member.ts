@@ -93,6 +93,6 @@ export async function queryMember<Answer>(
   const asked = query.words[0]!.word;
   if (refusal !== null) return result(null, { asked, fault: refusal });
   if (keeper !== null) return result(null, { asked, fault: keeper.message, enableWith: keeper.enableWith });
-  const fault = `${head.member} does not allow the word ${asked}, and its AdminServer does not answer either.`;
+  const fault = `${head.member} does not allow the word ${asked}, and no AdminServer of its own answers.`;
   return result(null, { asked, fault, enableWith: whitelistLine() });
 }

@@ -77,6 +77,10 @@ export interface ProbeReading extends Measured, EnsemblePart, ClientCounts, OwnP
   readonly lateMs?: number;
   /** The part of `answerBytes` that the console's own tree walks have read. Only its increase has a meaning. */
   readonly scannedBytes?: number;
+  /** When several members were last shown to answer at this address. If set, any of them may have given this reading. */
+  readonly sharedAt?: number | null;
+  /** The last recent reading that may be another process's than the one before. Counters do not continue across it. */
+  readonly switchedAt?: number | null;
   /** Set if the console caused the failure, or may have. Such a reading says nothing about the member. */
   readonly inconclusive?: 'late' | 'exhausted';
   readonly fault: string | null;
@@ -143,6 +147,8 @@ export const unread: ProbeReading = {
   probeMs: 0,
   lateMs: 0,
   scannedBytes: 0,
+  sharedAt: null,
+  switchedAt: null,
   blindSpots: [],
   fault: 'It is being read for the first time.',
 };
@@ -162,6 +168,29 @@ export function readingOf(
   measured = nothingMeasured,
 ): ProbeReading {
   return Object.assign({ ...unread }, measured, fields, time);
+}
+
+export const isShared = ({ sharedAt = null }: Pick<ProbeReading, 'sharedAt'>): boolean => sharedAt !== null;
+
+/** Whether the counters of two readings may be those of different members. */
+export const isSwitchBetween = (
+  before: Pick<ProbeReading, 'at'>,
+  after: Pick<ProbeReading, 'switchedAt'>,
+): boolean => (after.switchedAt ?? -Infinity) > before.at;
+
+/** Covers clock skew and probe duration. */
+export const uptimeSlackMs = 2_000;
+
+/**
+ * Returns when the member began to serve, on the console's clock. It is a range, because the uptime was taken at some
+ * point during the probe, which is long if the member pauses.
+ */
+export function startOf({
+  at,
+  probeMs,
+  uptimeMs,
+}: ProbeReading): { earliest: number; latest: number } | null {
+  return uptimeMs === null ? null : { earliest: at - uptimeMs, latest: at + probeMs - uptimeMs };
 }
 
 export function roleOf(mode: string | null | undefined): MemberRole {

@@ -1,4 +1,4 @@
-import type { ProbeReading } from './reading';
+import { isShared, type ProbeReading } from './reading';
 
 const keptMs = 900_000;
 /** Members are probed more often while a page is open. Readings closer together than this are thinned out. */
@@ -8,6 +8,8 @@ export class Trail {
   private readings: ProbeReading[] = [];
 
   add(reading: ProbeReading): void {
+    // Readings of different members must not be compared.
+    if (isShared(reading) || isShared(this.readings.at(-1) ?? reading)) this.readings = [];
     const before = this.readings.at(-2);
     // Always keep the newest reading. Drop the previous one if it is too close to its own predecessor.
     if (before !== undefined && this.readings.at(-1)!.at - before.at < apartMs) this.readings.pop();

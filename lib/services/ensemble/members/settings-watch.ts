@@ -41,7 +41,9 @@ export interface SettingsSeen {
 
 const nothingSeen: SettingsSeen = { members: [], rows: [], since: 0 };
 
-const serves = ({ reading }: MemberRow): boolean => reading !== null && servingRoles.has(reading.role);
+/** The settings and folder sizes at a shared address would be another member's each time. */
+const serves = ({ reading, sharedAt }: MemberRow): boolean =>
+  reading !== null && sharedAt === null && servingRoles.has(reading.role);
 
 function isSame(left: DriftRow, right: DriftRow): boolean {
   return left.name === right.name && left.values.every((value, index) => value === right.values[index]);

@@ -12,20 +12,25 @@ import {
 } from '@/lib/api/measures';
 import { findingsOf } from './findings';
 import type { ProbeFindings } from './probe-findings';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import { isShared, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { minuteMs } from '@/lib/base/duration';
 
 /**
  * Values by field. Unreported fields are absent. Counters are raw values, never rates. `countedAt` is when they were
- * read, in epoch milliseconds. Rates must use it, because a row's own time is rounded.
+ * read, in epoch milliseconds. Rates must use it, because a row's own time is rounded. Counters do not continue across
+ * `switchedAt`, when another member may have begun to answer at the address.
  */
-export type Sample = Partial<Record<LevelName | CounterName | OwnCounterName | 'countedAt', number>>;
+export type Sample = Partial<
+  Record<LevelName | CounterName | OwnCounterName | 'countedAt' | 'switchedAt', number>
+>;
 
 /** A metric with an instantaneous value, as opposed to a counter. */
 export type LevelName = GaugeName | FindingName;
 const levels = { ...gauges, ...findings };
 export const levelNames: readonly LevelName[] = [...gaugeNames, ...findingNames];
 const readNames = [...gaugeNames, ...counterNames, 'ownConnections', 'ownRequests'] as const;
+/** All members of an ensemble report the same. */
+const commonNames = ['znodes', 'ephemerals', 'dataBytes'] as const;
 
 export interface SampleRow {
   /** The scheduled time of the sampling round in epoch milliseconds, so that rows are evenly spaced. */
@@ -49,10 +54,12 @@ export function sampleOf(
   if (readNames.every((field) => reading[field] === null))
     return Object.keys(timed).length > 0 ? timed : null;
   const sample: Sample = {};
-  for (const field of readNames) {
+  for (const field of isShared(reading) ? commonNames : readNames) {
     const value = reading[field];
     if (value !== null) sample[field] = value;
   }
+  if (isShared(reading)) return Object.assign(sample, found, timed);
+  if (typeof reading.switchedAt === 'number') sample.switchedAt = reading.switchedAt;
   // While the console opens its sessions, an estimate would look like clients that leave.
   if (reading.ownRequests !== null && reading.ownConnections === null) delete sample.connections;
   return Object.assign(sample, found, timed, { countedAt: reading.countedAt ?? reading.at });
@@ -83,7 +90,7 @@ export function mergeRows(rows: readonly SampleRow[]): Sample {
     const value = merge(field, values);
     if (value !== null) merged[field] = value;
   }
-  for (const field of [...counterNames, 'ownRequests', 'countedAt'] as const) {
+  for (const field of [...counterNames, 'ownRequests', 'countedAt', 'switchedAt'] as const) {
     const last = rows.findLast((row) => row.sample[field] !== undefined)?.sample[field];
     if (last !== undefined) merged[field] = last;
   }

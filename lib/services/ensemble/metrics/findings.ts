@@ -1,5 +1,5 @@
 import { spanNames, spans, type CounterName, type FindingName } from '@/lib/api/measures';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import { isSwitchBetween, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { isRestart } from './restarts';
 
 /** Computes a member's metrics between readings, as opposed to totals since its start. */
@@ -9,6 +9,7 @@ const silentMs = 2_000;
 
 /** Whether the counters continued between two readings, as far as the uptime shows. */
 function isContinuous(before: ProbeReading, after: ProbeReading): boolean {
+  if (isSwitchBetween(before, after)) return false;
   if (before.uptimeMs === null || after.uptimeMs === null) return true;
   return !isRestart(before.uptimeMs, after.uptimeMs, after.at - before.at);
 }

@@ -10,6 +10,7 @@ import { currentPermissions } from '@/lib/services/core/access/decide';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { TermStore } from '@/lib/services/core/databases/terms';
+import { clusterProber } from '@/lib/services/core/probes/prober';
 import { groupBy } from '@/lib/base/group-by';
 import { minuteMs } from '@/lib/base/duration';
 import { folderSeriesOf } from './folder-series';
@@ -165,10 +166,13 @@ function ownMetrics(cluster: ClusterSettings, query: ChartsQuery): MetricsRespon
   const isShort = to - from <= sampledRangeMaxMs;
   const everyMs = isShort ? timing.sampleEveryMs : Math.max(minuteMs, timing.sampleEveryMs);
   const folders = folderStates(cluster);
+  const rows = clusterProber.made(cluster.id)?.list() ?? [];
+  const sharedAddresses = rows.flatMap(({ name, sharedAt }) => (sharedAt === null ? [] : [name]));
   const version = JSON.stringify([
     isShort && sampledAt(cluster.id),
     Math.floor(timing.now / everyMs),
     folders,
+    sharedAddresses,
   ]);
   const key = JSON.stringify([
     cluster.id,
@@ -182,6 +186,7 @@ function ownMetrics(cluster: ClusterSettings, query: ChartsQuery): MetricsRespon
   return answers.get(key, version, () => ({
     ...readMetrics(metricsDatabase(), cluster, query, timing),
     folders,
+    sharedAddresses,
   }));
 }
 

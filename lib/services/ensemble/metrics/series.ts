@@ -53,7 +53,7 @@ function deltasOf(all: readonly SampleRow[], field: CounterName | OwnCounterName
     const after = rows[index]!;
     const [start = 0, end = 0] = [before.sample[field], after.sample[field]];
     const elapsedMs = countedAt(after) - countedAt(before);
-    if (elapsedMs <= 0 || elapsedMs > gapMs) continue;
+    if (elapsedMs <= 0 || elapsedMs > gapMs || (after.sample.switchedAt ?? 0) > countedAt(before)) continue;
     const { uptimeMs: is = Infinity } = after.sample;
     if (end < start || isRestart(before.sample.uptimeMs ?? 0, is, elapsedMs)) continue;
     deltas.push({ at: after.at, value: end - start, elapsedMs });

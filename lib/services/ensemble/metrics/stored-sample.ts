@@ -12,6 +12,7 @@ const indexes: readonly (readonly [field: string, place: number])[] = [
     ([field, { place }]) => [field, place] as const,
   ),
   ['countedAt', 20],
+  ['switchedAt', 45],
 ];
 export const storedFields = [...indexes]
   .sort(([, left], [, right]) => left - right)

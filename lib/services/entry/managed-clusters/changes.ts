@@ -10,6 +10,7 @@ import type {
   ManagedClustersResponse,
 } from '@/lib/api/managed-clusters';
 import { formatConnectionString } from '@/lib/base/connection-string';
+import { portCountFault } from '@/lib/base/member-url';
 import { consoleHost } from '@/lib/config/host';
 import { bundledClusterId, connectedClusterId, connectionOf } from '@/lib/config/resolve';
 import { isSameSetting } from '@/lib/config/same-setting';
@@ -51,6 +52,10 @@ function noteAudit(details: Readonly<Record<string, unknown>>): void {
 export async function checkedRequest(request: ClusterInput, id: string): Promise<SplitEntry> {
   const connect = formatConnectionString(connectionOf(request.connect));
   noteAudit({ connect, ...(request.ssh !== undefined && { jump: request.ssh.jump }) });
+  for (const field of ['adminServer', 'metricsProvider'] as const) {
+    const fault = portCountFault(request[field], connect);
+    if (fault !== null) throw fieldError('BAD_REQUEST', field, `The URL ${fault}.`);
+  }
   const split = splitSecrets({ ...request, id, connect });
   await requireAllowedHosts(formClusterSettings(split));
   await requireUsableSshKey(request);

@@ -1,18 +1,20 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { ConnectionTestResponse } from '@/lib/api/managed-clusters';
-import { formatConnectionString, memberName } from '@/lib/base/connection-string';
+import { formatConnectionString, type Member, memberName } from '@/lib/base/connection-string';
+import type { LocalizedText } from '@/lib/base/localized-text';
 import { dialerOver } from '@/lib/client/dialer';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { fingerprintOf } from '@/lib/connect/tunnel/known-hosts';
 import { Tunnels } from '@/lib/connect/tunnel/tunnels';
+import { localize } from '@/lib/i18n/localize';
 import { currentAuditContext } from '@/lib/services/core/audit/context';
 import { allowedDirectly, allowedThrough } from '@/lib/services/core/clusters/allowed-hosts';
 import { tlsOf } from '@/lib/services/core/clusters/dialer';
 import { checkedRequest, type ClusterInput, withStoredSecrets } from './changes';
 import { formClusterSettings } from './cluster-settings';
-import { isHostAllowed } from './hosts';
+import { addressesOf, isHostAllowed } from './hosts';
 import { type TestedMember, testMember } from './member-test';
 import { mismatchesOf } from './mismatches';
 import { otherMembersOf } from './other-members';
@@ -47,6 +49,32 @@ async function testMembers(cluster: ClusterSettings): Promise<TestedMember[]> {
   }
 }
 
+/** Keeps the members whose hosts are allowed and resolve. A jump host resolves names itself. */
+async function usable<Found extends Member>(
+  { ssh }: ClusterSettings,
+  found: readonly Found[],
+): Promise<Found[]> {
+  const isUsable = async ({ host }: Member) =>
+    (await isHostAllowed(host, ssh === null)) && (ssh !== null || (await addressesOf(host)).length > 0);
+  const results = await Promise.all(found.map(isUsable));
+  return found.filter((_, index) => results[index]);
+}
+
+/** Names the members behind a shared address, if the console can use the addresses of all. */
+async function sharedWarning(
+  cluster: ClusterSettings,
+  { member, config }: TestedMember,
+): Promise<LocalizedText> {
+  // The address is not that of the member that issued the session.
+  const anyone = { member, config: config && { ...config, serverId: '' } };
+  const { found, count } = otherMembersOf({ ...cluster, members: [] }, [anyone]);
+  const members = await usable(cluster, found);
+  const address = memberName(member);
+  return members.length > 1 && members.length === count
+    ? localize('connectionTest.mismatch.sharedBy', { address, members: members.map(memberName).join(',') })
+    : localize('connectionTest.mismatch.shared', { address });
+}
+
 async function run(request: ClusterInput): Promise<ConnectionTestResponse> {
   const split = await checkedRequest(request, request.id ?? 'test');
   const stored = clusterStore().find(request.id);
@@ -54,11 +82,13 @@ async function run(request: ClusterInput): Promise<ConnectionTestResponse> {
   context.cluster = stored?.stored.entry.id ?? null;
   const cluster = formClusterSettings(withStoredSecrets(split, stored));
   const tested = await testMembers(cluster);
-  const warnings = mismatchesOf(tested);
+  const shared = await Promise.all(
+    tested.filter(({ isShared }) => isShared).map((one) => sharedWarning(cluster, one)),
+  );
+  const warnings = shared.length > 0 ? shared : mismatchesOf(tested);
   // Until the addresses belong together, it is unknown which ensemble is meant.
   const { found, count } = otherMembersOf(cluster, warnings.length === 0 ? tested : []);
-  const allowed = await Promise.all(found.map(({ host }) => isHostAllowed(host, cluster.ssh === null)));
-  const others = found.filter((_, index) => allowed[index]);
+  const others = await usable(cluster, found);
   const key = tested.find(({ hostKey }) => hostKey !== null)?.hostKey ?? null;
   const ok = tested.every(({ view }) => view.ok);
   context.details = { ...context.details, ok };

@@ -10,6 +10,9 @@ import { keeperRefusal, replyKind, whitelistLine } from '@/lib/services/core/com
 import { parseSrvr } from '@/lib/services/core/command-output/state';
 import { isClientCertificateError, WordError } from '@/lib/services/core/four-letter/send';
 import { sendVerifiedWord } from '@/lib/services/core/four-letter/verified';
+import { seriesAsker } from '@/lib/services/core/probes/ask-srvr';
+import { answerersAt, seriesLength } from '@/lib/services/core/probes/turns';
+import { withEndpoints } from './endpoint-test';
 import { addressesOf } from './hosts';
 import { type Outcome, type SessionTest, stepMs, type TestContext, testSession } from './session-test';
 
@@ -21,6 +24,8 @@ export interface TestedMember {
   readonly view: MemberTest;
   readonly member: Member;
   readonly config: SessionTest['config'];
+  /** Whether several members answer at this address. */
+  readonly isShared: boolean;
   /** The untrusted key that the jump host presented. */
   readonly hostKey: string | null;
 }
@@ -44,6 +49,7 @@ class MemberTester {
   private readonly outcomes: Partial<Record<ConnectionStepName, Outcome>> = {};
   private srvr: ReturnType<typeof parseSrvr> | null = null;
   private config: SessionTest['config'];
+  private isShared = false;
   private hostKey: string | null = null;
 
   constructor(
@@ -66,7 +72,12 @@ class MemberTester {
     outcomes.login = tested.login;
     this.config = tested.config;
     if (tested.session === null && srvr instanceof WordError) return;
-    [outcomes.mntr, outcomes.conf] = await Promise.all([this.testWord('mntr'), this.testWord('conf')]);
+    const words = await Promise.all([this.testWord('mntr'), this.testWord('conf')]);
+    if (this.srvr !== null && this.srvr.mode !== null) {
+      const ask = seriesAsker(member, context.dialer);
+      this.isShared = (await answerersAt(this.srvr, ask, seriesLength.thorough)) === 'several';
+    }
+    [outcomes.mntr, outcomes.conf] = this.isShared ? words : await withEndpoints(context, member, words);
   }
 
   skip(): void {
@@ -174,7 +185,7 @@ class MemberTester {
   }
 
   result(): TestedMember {
-    const { member, config, hostKey, srvr } = this;
+    const { member, config, hostKey, srvr, isShared } = this;
     const { ssh, tls } = this.context.cluster;
     const steps = connectionSteps
       .filter((step) => (step !== 'ssh' || ssh !== null) && (step !== 'tls' || tls !== null))
@@ -193,9 +204,9 @@ class MemberTester {
       ok: steps.every(({ status }) => status !== 'failed'),
       steps,
       version: /^v?\d+(?:\.\d+)+/.exec(srvr?.version ?? '')?.[0] ?? null,
-      role: /^[a-z-]{1,20}$/.exec(srvr?.mode ?? '')?.[0] ?? null,
+      role: isShared ? null : (/^[a-z-]{1,20}$/.exec(srvr?.mode ?? '')?.[0] ?? null),
     };
-    return { view, member, config, hostKey };
+    return { view, member, config, isShared, hostKey };
   }
 }
 

@@ -66,7 +66,10 @@ function clusterHealth(
       .filter(({ presence, isRemoved }) => presence !== 'serving' && !isRemoved)
       .map(({ name }) => name),
     leader:
-      rows.find(({ reading }) => reading?.role === 'leader' || reading?.role === 'standalone')?.name ?? null,
+      rows.find(
+        ({ reading, sharedAt }) =>
+          sharedAt === null && (reading?.role === 'leader' || reading?.role === 'standalone'),
+      )?.name ?? null,
     looking: readings.some(({ role }) => role === 'looking'),
     problem: problems[0] ?? null,
     problems: problems.slice(0, problemsMax),

@@ -6,6 +6,7 @@ import { currentViewer } from '@/lib/services/core/access/viewer';
 import { currentLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { meter } from '@/lib/services/core/meter/meter';
 import { clusterProber, ensembleHistoryOf } from '@/lib/services/core/probes/prober';
+import { isSwitchBetween } from '@/lib/services/core/probes/reading';
 import { noCluster } from '../alerts/rounds';
 import { activeTargets, seesTarget } from '../alerts/targets';
 import { backgroundProblemsOf } from '../diagnosis/background';
@@ -20,10 +21,10 @@ import { consoleReport } from './report';
 function memberFigures(cluster: ClusterSettings): MemberFigures[] {
   const { sampleEveryMs } = consoleHost().settings;
   const rows = clusterProber.made(cluster.id)?.list() ?? [];
-  return rows.flatMap(({ name, reading, sharedAt }) => {
+  return rows.flatMap(({ name, reading }) => {
     if (reading === null || reading.silence === 'hop' || isStaleReading(reading.at)) return [];
-    // The counters of several members at one address have no common rate.
-    const readings = sharedAt === null ? ensembleHistoryOf(cluster).trailOf(name).list() : [];
+    const trail = ensembleHistoryOf(cluster).trailOf(name).list();
+    const readings = trail.filter((one) => !isSwitchBetween(one, reading));
     return {
       cluster: cluster.id,
       member: name,

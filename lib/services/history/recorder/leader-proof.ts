@@ -5,7 +5,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { withDefaultNames } from '@/lib/services/core/command-output/monitor-keys';
-import { numberOf, parseMntr, parseSrvr } from '@/lib/services/core/command-output/state';
+import { numberOf, parseMntr } from '@/lib/services/core/command-output/state';
 import { flatten } from '@/lib/services/core/probes/admin-server';
 import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
 
@@ -21,29 +21,15 @@ const pausesMs = [20, 200, 800];
 /** A leader needs a moment to drop the connection of the last proof. */
 const settleMs = 200;
 
+/** An AdminServer may belong to the other ensemble too. `queryMember` uses only one that is proven to be the leader's. */
 const monitorQuery: MemberQuery<ReadonlyMap<string, string>> = {
   words: [{ word: 'mntr', read: (text) => parseMntr(text) }],
   admin: { command: 'monitor', read: (reply) => withDefaultNames(flatten(reply, '')) },
-};
-const receivedQuery: MemberQuery<number | null> = {
-  words: [{ word: 'srvr', read: (text) => parseSrvr(text).received }],
-  admin: { command: 'server_stats', read: () => null },
 };
 
 /** Before 3.6, the key is `followers`. Only a leader has either. */
 function learnersIn(figures: ReadonlyMap<string, string> | null): number | null {
   return numberOf(figures?.get('learners') ?? figures?.get('followers'));
-}
-
-/** An AdminServer may belong to the other ensemble too. The member's own has the packet count of its client port. */
-async function countsItsOwn(cluster: ClusterSettings, leader: Member): Promise<boolean> {
-  const before = (await queryMember(cluster, leader, receivedQuery)).answer;
-  const { answer, source } = await queryMember(cluster, leader, monitorQuery);
-  if (learnersIn(answer) === null) return false;
-  if (source.asked === 'mntr') return true;
-  const after = (await queryMember(cluster, leader, receivedQuery)).answer;
-  const received = numberOf(answer?.get('packets_received'));
-  return before !== null && after !== null && received !== null && before <= received && received <= after;
 }
 
 async function prove(cluster: ClusterSettings, leader: Member, address: Member): Promise<boolean> {
@@ -69,8 +55,7 @@ async function prove(cluster: ClusterSettings, leader: Member, address: Member):
 /** Proofs take turns, because two clusters may list the same leader, and one's connection would count for the other. */
 const turns = singleton('leaderProofs', () => ({ last: Promise.resolve(false) }));
 
-export async function leadsTo(cluster: ClusterSettings, leader: Member, address: Member): Promise<boolean> {
-  if (!(await countsItsOwn(cluster, leader))) return false;
+export function leadsTo(cluster: ClusterSettings, leader: Member, address: Member): Promise<boolean> {
   const next = () => prove(cluster, leader, address);
   return (turns().last = turns().last.then(next, next));
 }

@@ -24,27 +24,23 @@ describe('a member over time', () => {
   };
 
   test('does not report restarts or role changes for several members behind one address', () => {
-    const leader = (at: number) => reading({ at, uptimeMs: at + 500_000, role: 'leader' });
-    const follower = (at: number) => reading({ at, uptimeMs: at + 90_000, role: 'follower' });
+    const leader = (at: number) => reading({ at, uptimeMs: at + 500_000, role: 'leader', sharedAt: at });
+    const follower = (at: number) => reading({ at, uptimeMs: 900, role: 'follower', sharedAt: at });
     const told = steps(follower(10_000), leader(20_000), follower(30_000), leader(40_000), follower(50_000));
     expect(told.flatMap(({ events }) => events)).toEqual([]);
-    const { row } = advanceMemberRow(
-      advanceMemberRow(firstRow('zk:2181', 0), follower(10_000)).row,
-      leader(20_000),
-    );
+    const { row } = advanceMemberRow(firstRow('zk:2181', 0), leader(20_000));
     const { blindSpots } = memberView(row, 20_000, { serverId: null, lag: null });
     expect(blindSpots.map(({ what }) => what)).toEqual(['sharedAddress']);
   });
 
-  test('does not mistake a member that pauses during a probe for several members', () => {
+  test('does not mistake a member that pauses during a probe for one that restarts', () => {
     const at = (time: number, probeMs: number) =>
       reading({ at: time, probeMs, uptimeMs: time + probeMs - 500 });
     const { row } = advanceMemberRow(
       advanceMemberRow(firstRow('zk:2181', 0), at(10_000, 3)).row,
       at(20_000, 3_800),
     );
-    expect(row.sharedAt).toBe(null);
-    expect(advanceMemberRow(row, at(30_000, 3)).row).toMatchObject({ sharedAt: null, starts: [] });
+    expect(advanceMemberRow(row, at(30_000, 3)).row.starts).toEqual([]);
   });
 
   test('reports going down and returning in another role once each', () => {

@@ -6,13 +6,12 @@ import tls from 'node:tls';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { Member } from '@/lib/base/connection-string';
 import { dialerOf } from '@/lib/client/ways';
-import { adminCommand, adminTarget, adminUrl, flatten } from '@/lib/services/core/probes/admin-server';
+import { flatten, unprovenMonitor } from '@/lib/services/core/probes/admin-server';
 import { parseJsonExactly, quoteWideIntegers } from '@/lib/services/core/probes/json';
 import { monitorOf } from '@/lib/services/core/probes/prometheus';
 import { probeMember } from '@/lib/services/core/probes/probe-member';
 import { productOf, type ProbeReading, shortVersion } from '@/lib/services/core/probes/reading';
 import * as certificates from '../../../../support/tls-certificates';
-import { cluster } from '../../../../support/console-host';
 import { type FakeMember, startFakeMember } from '../../../../support/fake-member';
 
 const captured = (name: string) =>
@@ -31,15 +30,24 @@ async function fakeMember(answers: Record<string, string | null>): Promise<FakeM
   return fake;
 }
 
-/** A fake AdminServer that returns replies captured from Apache. */
-async function adminServer(replies: Record<string, string>): Promise<string> {
+/** A fake AdminServer. `replyTo` gets the last part of the path. */
+async function adminServer(replyTo: (command: string) => string | undefined): Promise<string> {
   const server = createServer((request, response) => {
-    const body = replies[(request.url ?? '').split('/').at(-1) ?? ''];
+    const body = replyTo((request.url ?? '').split('/').at(-1) ?? '');
     response.writeHead(body === undefined ? 404 : 200, { 'content-type': 'application/json' }).end(body);
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   stops.push(() => new Promise((resolve) => server.close(resolve)));
-  return `http://{host}:${(server.address() as AddressInfo).port}/commands`;
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}/commands`;
+}
+
+/** A member that allows only srvr, and counts each word as a packet. */
+async function stockMember(srvr: string): Promise<FakeMember> {
+  const fake = await startFakeMember((word) =>
+    word === 'srvr' ? srvr.replace(/Received: \d+/, `Received: ${fake.words.length}`) : refusal(word),
+  );
+  stops.push(fake.stop);
+  return fake;
 }
 
 function probe(
@@ -70,14 +78,13 @@ describe('probing a member', () => {
     expect(fake.words.sort()).toEqual(['mntr', 'srvr']);
   });
 
-  test('falls back to the AdminServer if mntr is rejected, and keeps the zxid exact', async () => {
-    const fake = await fakeMember({});
-    const stats = captured('admin-server-stats.txt').replace(
-      /("last_processed_zxid" : )\d+/,
-      '$1 144115218547277831',
+  test('falls back to the AdminServer if mntr is rejected, with the zxid from srvr', async () => {
+    const fake = await stockMember(
+      captured('standalone-srvr.txt').replace(/Zxid: \w+/, 'Zxid: 0x2000007183d0007'),
     );
-    const base = await adminServer({ monitor: captured('admin-monitor.txt'), server_stats: stats });
-    const reading = await probe(fake.member, base);
+    const monitor = () =>
+      captured('admin-monitor.txt').replace(/(?<="packets_received" : )\d+/, `${fake.words.length}`);
+    const reading = await probe(fake.member, await adminServer(monitor));
     expect(reading).toMatchObject({
       up: true,
       role: 'standalone',
@@ -87,9 +94,10 @@ describe('probing a member', () => {
     expect(reading.znodes).toBeGreaterThan(0);
   });
 
-  test('falls back to srvr and suggests the settings that enable mntr and the AdminServer', async () => {
+  test('falls back to srvr, suggests the setting that enables mntr, and says where no AdminServer answers', async () => {
     const fake = await fakeMember({ srvr: captured('leader-srvr.txt') });
-    const reading = await probe(fake.member, await adminServer({}));
+    const url = await adminServer(() => undefined);
+    const reading = await probe(fake.member, url);
     expect(reading).toMatchObject({
       up: true,
       role: 'leader',
@@ -97,28 +105,33 @@ describe('probing a member', () => {
       zxid: '0x100000000',
       watches: null,
     });
-    expect(reading.blindSpots.map((spot) => spot.enableWith)).toEqual([
-      '4lw.commands.whitelist=srvr, mntr, cons, dump, wchs, wchp, conf, envi, hash, ruok',
-      'admin.enableServer=true',
+    expect(reading.blindSpots).toMatchObject([
+      { enableWith: '4lw.commands.whitelist=srvr, mntr, cons, dump, wchs, wchp, conf, envi, hash, ruok' },
+      // It may be on and out of reach, so a restart may not help.
+      { what: 'adminServer', message: `No AdminServer answers at ${new URL(url).host}.`, enableWith: null },
     ]);
+    const old = await fakeMember({ srvr: captured('leader-srvr.txt').replace('3.8.0', '3.4.14') });
+    expect((await probe(old.member, url)).blindSpots.map(({ what }) => what)).toEqual(['mntr']);
   });
 
   test('falls back to the Prometheus endpoint, with the role and zxid from srvr', async () => {
-    const fake = await fakeMember({ srvr: captured('leader-srvr.txt') });
+    const fake = await stockMember(captured('leader-srvr.txt'));
     const text = '# TYPE watch_count gauge\nwatch_count 7.0\nnum_alive_connections 3.0\nznode_count 9.0\n';
-    const base = await adminServer({ metrics: text });
-    const metricsProvider = base.replace(/commands$/, 'metrics');
-    const target = { member: fake.member, dialer: direct, adminServer: null, holdsSession: false };
-    const reading = await probeMember({ ...target, metricsProvider });
+    const probeWith = async (metrics: () => string) =>
+      probeMember({
+        ...{ member: fake.member, dialer: direct, adminServer: null, holdsSession: false },
+        metricsProvider: await adminServer(metrics),
+      });
+    const reading = await probeWith(() => `${text}packets_received ${fake.words.length}.0\n`);
     expect(reading).toMatchObject({
       ...{ up: true, role: 'leader', source: 'prometheus', zxid: '0x100000000' },
       ...{ watches: 7, connections: 3, znodes: 9, version: '3.8.0' },
     });
     expect(reading.blindSpots.map(({ what }) => what)).toEqual(['mntr']);
-    // Another service on that port is not mistaken for the member's endpoint.
-    const other = await adminServer({ metrics: 'up 1\n' });
-    const told = await probeMember({ ...target, metricsProvider: other.replace(/commands$/, 'metrics') });
-    expect(told.source).toBe('srvr');
+    // Neither another service on that port nor another server with an equal count is mistaken for the member.
+    expect((await probeWith(() => 'up 1\n')).source).toBe('srvr');
+    const count = fake.words.length + 2;
+    expect((await probeWith(() => `${text}packets_received ${count}.0\n`)).source).toBe('srvr');
   });
 
   test('maps Prometheus summaries and quantiles to mntr keys', () => {
@@ -256,45 +269,30 @@ describe('over TLS', () => {
     });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     stops.push(() => new Promise((resolve) => server.close(resolve)));
-    const adminBase = `https://{host}:${(server.address() as AddressInfo).port}/commands`;
+    const adminBase = `https://127.0.0.1:${(server.address() as AddressInfo).port}/commands`;
     const target = { member: { host: '127.0.0.1', port: 1 }, adminServer: adminBase };
     const trusting = { ...target, dialer: dialerOf({ tls: settings }) };
-    expect((await adminCommand(trusting, 'monitor'))?.has('znode_count')).toBe(true);
-    expect(await adminCommand({ ...target, dialer: direct }, 'monitor')).toBeNull();
-  });
-
-  test('attributes a shared AdminServer only to the member whose client port it reports', async () => {
-    const server = createServer((request, response) => {
-      const command = request.url!.split('/').at(-1)!;
-      const port = command === 'configuration' ? { client_port: 2182 } : { znode_count: 5 };
-      response.end(JSON.stringify({ command, error: null, ...port }));
-    });
-    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-    stops.push(() => new Promise((resolve) => server.close(resolve)));
-    const adminBase = `http://{host}:${(server.address() as AddressInfo).port}/commands`;
-    const settings = cluster('one-host', [2181, 2182], { adminServer: adminBase });
-    const counts = settings.members.map(async (member) => {
-      const target = adminTarget(settings, member);
-      return (await adminCommand(target, 'monitor'))?.get('znode_count') ?? null;
-    });
-    expect(await Promise.all(counts)).toEqual([null, '5']);
+    expect((await unprovenMonitor(trusting))?.has('znode_count')).toBe(true);
+    expect(await unprovenMonitor({ ...target, dialer: direct })).toBeNull();
   });
 
   test('does not follow AdminServer redirects or read oversized responses', async () => {
     let followed = 0;
     const server = createServer((request, response) => {
       if (request.url === '/elsewhere') followed += 1;
-      if (request.url?.endsWith('/monitor') === true) response.writeHead(302, { location: '/elsewhere' });
+      if (request.url === '/commands/monitor') response.writeHead(302, { location: '/elsewhere' });
       response.end(
-        request.url?.endsWith('/server_stats') === true ? `{"a":"${'x'.repeat(2_000_000)}"}` : '{}',
+        request.url === '/large/monitor' ? `{"command":"monitor","a":"${'x'.repeat(2_000_000)}"}` : '{}',
       );
     });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     stops.push(() => new Promise((resolve) => server.close(resolve)));
-    const adminBase = `http://{host}:${(server.address() as AddressInfo).port}/commands`;
+    const adminBase = `http://127.0.0.1:${(server.address() as AddressInfo).port}/commands`;
     const target = { member: { host: '127.0.0.1', port: 1 }, adminServer: adminBase, dialer: direct };
-    expect(await adminCommand(target, 'monitor')).toBeNull();
-    expect(await adminCommand(target, 'server_stats')).toBeNull();
+    expect(await unprovenMonitor(target)).toBeNull();
+    expect(
+      await unprovenMonitor({ ...target, adminServer: adminBase.replace('commands', 'large') }),
+    ).toBeNull();
     expect(followed).toBe(0);
   });
 });
@@ -312,13 +310,6 @@ describe("AdminServer's numbers", () => {
   test('reads the exact session ID from Apache’s connections reply', () => {
     const fields = flatten(parseJsonExactly(captured('admin-connections-one.txt')), '');
     expect(BigInt(fields.get('connections.0.session_id')!).toString(16)).toBe('100002530e50002');
-  });
-
-  test('the URL takes the member’s host, bracketed where it is an IPv6 address', () => {
-    const base = 'http://{host}:8080/commands/';
-    expect(adminUrl(base, { host: 'zk1', port: 2181 }, 'monitor')).toBe('http://zk1:8080/commands/monitor');
-    expect(adminUrl(base, { host: '::1', port: 2181 }, 'monitor')).toBe('http://[::1]:8080/commands/monitor');
-    expect(adminUrl(null, { host: 'zk1', port: 2181 }, 'monitor')).toBeNull();
   });
 });
 

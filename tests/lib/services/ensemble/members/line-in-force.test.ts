@@ -1,26 +1,29 @@
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { settingInForce } from '@/lib/services/ensemble/members/line-in-force';
 import { cluster } from '../../../../support/console-host';
+import { startInProcess } from '../../../../support/in-process';
+import { freePort } from '../../../../support/ports';
+import { removeDir, tempDir } from '../../../../support/temp';
 
 test('reads a setting from the shared AdminServer of members on one host', async () => {
-  const server = createServer((request, response) => {
-    const command = request.url!.split('/').at(-1)!;
-    const reply = {
-      configuration: { client_port: 2182 },
-      initial_configuration: { initial_configuration: 'reconfigEnabled=false\nenforceQuota=true\n' },
-    }[command];
-    response.end(JSON.stringify({ command, error: null, ...reply }));
+  const dir = await tempDir('line-in-force');
+  const adminPort = await freePort();
+  const admin = {
+    'admin.enableServer': 'true',
+    'admin.serverAddress': '127.0.0.1',
+    'admin.serverPort': adminPort,
+  };
+  const servers = await Promise.all([
+    startInProcess(`${dir}/1`),
+    startInProcess(`${dir}/2`, admin, { 'zookeeper.enforceQuota': 'true' }),
+  ]);
+  onTestFinished(async () => {
+    for (const server of servers) await server.close();
+    await removeDir(dir);
   });
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const adminServer = `http://{host}:${(server.address() as AddressInfo).port}/commands`;
-  const pair = { ...cluster('pair', [2181, 2182]), adminServer };
-  try {
-    expect(await settingInForce(pair, 'reconfigEnabled')).toBe('off');
-    // The other member did not answer.
-    expect(await settingInForce(pair, 'enforceQuota')).toBe('unknown');
-  } finally {
-    await new Promise((resolve) => server.close(resolve));
-  }
+  const ports = servers.map(({ port }) => port);
+  const pair = cluster('pair', ports, { adminServer: `http://{host}:${adminPort}/commands` });
+  expect(await settingInForce(pair, 'reconfigEnabled')).toBe('off');
+  // The AdminServer says nothing about the other member.
+  expect(await settingInForce(pair, 'enforceQuota')).toBe('unknown');
 });

@@ -71,7 +71,7 @@ test('a sample round-trips through its compact form without field names', () => 
   expect(storedSample(storedText({ znodes: 1 / 3 }))).toEqual({ znodes: 0.333 });
   expect(storedText({ znodes: 5 }).length).toBeLessThan(110);
   expect([...storedFields].sort()).toEqual(
-    [...gaugeNames, ...findingNames, ...counterNames, 'ownRequests', 'countedAt'].sort(),
+    [...gaugeNames, ...findingNames, ...counterNames, 'ownRequests', 'countedAt', 'switchedAt'].sort(),
   );
 });
 

@@ -81,21 +81,25 @@ export async function listen(
 }
 
 /** Replaces DNS lookups with a table, which the test may change later. */
-export function resolveNames(table: Record<string, string>): void {
+export function resolveNames(table: Record<string, string | string[]>): void {
   const spy = vi.spyOn(dns, 'lookup').mockImplementation(((
     name: string,
     options: dns.LookupOptions,
     done: (...answer: unknown[]) => void,
   ) => {
-    const address = net.isIP(name) === 0 ? table[name] : name;
+    const addresses = [net.isIP(name) === 0 ? (table[name] ?? []) : name].flat();
     const error = Object.assign(new Error(`getaddrinfo ENOTFOUND ${name}`), {
       code: 'ENOTFOUND',
       syscall: 'getaddrinfo',
     });
     setImmediate(() => {
-      if (address === undefined) done(error);
-      else if (options.all === true) done(null, [{ address, family: 4 }]);
-      else done(null, address, 4);
+      if (addresses.length === 0) done(error);
+      else if (options.all === true)
+        done(
+          null,
+          addresses.map((address) => ({ address, family: 4 })),
+        );
+      else done(null, addresses[0], 4);
     });
   }) as never);
   onTestFinished(() => spy.mockRestore());

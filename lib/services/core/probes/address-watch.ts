@@ -1,0 +1,156 @@
+import { epochOf } from '@/lib/protocol/zxid';
+import type { SrvrAnswer } from '../command-output/state';
+import { type ProbeReading, roleOf, startOf, uptimeSlackMs } from './reading';
+import { answerersAt, type AskSrvr, isLower, isZxidLower, seriesLength } from './turns';
+
+/**
+ * Establishes who answered at one address, before a reading is used. A load balancer shows in a series of `srvr`, which
+ * is sent at the start and whenever a reading does not continue the last one. An address that has moved to another
+ * member shows only in a contradiction between two readings. Pure.
+ */
+
+/** An address counts as shared for this long after the last proof. */
+const sharedMs = 600_000;
+const recheckMs = 120_000;
+/** The coarsest samples are compared across 12.5 minutes. */
+const switchKeptMs = 900_000;
+/** Requests per second above twice the recent peak that are accepted without a check. */
+const rateSlack = 20;
+/** The share of the peak that remains after each reading. */
+const peakDecay = 0.95;
+
+/** What one probe has found at the address. */
+export interface Sighting {
+  readonly reading: ProbeReading;
+  /** The reply to `srvr`. The reading may come from another connection. */
+  readonly srvr: SrvrAnswer;
+  /** The numbers of the console's connections to the address that stayed open during the probe. */
+  readonly open: readonly number[];
+}
+
+export type Attribution = Required<Pick<ProbeReading, 'sharedAt' | 'switchedAt'>>;
+
+const keepsConnection = (before: Sighting, after: Sighting): boolean =>
+  before.open.some((one) => after.open.includes(one));
+
+/** The word's own connection counts too. */
+const lacksOwnConnections = ({ srvr, open }: Sighting): boolean => isLower(open.length + 1, srvr.connections);
+
+/** A restart or an election resets the uptime, but never to a time before the previous reading. */
+function hasOtherStart(before: ProbeReading, after: ProbeReading): boolean {
+  const [was, is] = [startOf(before), startOf(after)];
+  if (was === null || is === null || after.at < before.at) return false;
+  // The wait for an endpoint that does not answer is not part of the probe's time.
+  const latest = is.latest + uptimeSlackMs + ((after.countedAt ?? after.at) - after.at);
+  if (latest < was.earliest) return true;
+  return latest < before.at && after.uptimeMs! + uptimeSlackMs < before.uptimeMs!;
+}
+
+/** A new leader reports a new epoch. A former one reports the old epoch until a write, but has closed all connections. */
+function hasOtherRoleWithoutElection(before: Sighting, after: Sighting): boolean {
+  const [was, is] = [before.srvr, after.srvr];
+  if (was.zxid === null || is.zxid === null || isZxidLower(was.zxid, is.zxid)) return false;
+  const epoch = epochOf(BigInt(is.zxid));
+  // ClickHouse Keeper has no epochs.
+  if (epoch === 0 || epoch !== epochOf(BigInt(was.zxid))) return false;
+  if (was.mode === 'follower' && is.mode === 'leader') return true;
+  return was.mode === 'leader' && is.mode === 'follower' && keepsConnection(before, after);
+}
+
+/** Whether the two connections of one probe may have reached different members. */
+const isMixed = ({ reading, srvr }: Sighting): boolean =>
+  reading.role !== roleOf(srvr.mode) || isLower(srvr.received, reading.packetsReceived);
+
+function goesBack({ reading: before, srvr: was }: Sighting, { reading: after, srvr: is }: Sighting): boolean {
+  return (
+    was.mode !== is.mode ||
+    was.version !== is.version ||
+    isZxidLower(was.zxid, is.zxid) ||
+    isLower(was.received, is.received) ||
+    isLower(before.packetsReceived, after.packetsReceived)
+  );
+}
+
+function rateOf({ reading: before }: Sighting, { reading: after }: Sighting): number {
+  const requests = (after.packetsReceived ?? 0) - (before.packetsReceived ?? Infinity);
+  return Math.max(0, (requests * 1_000) / Math.max(1_000, after.at - before.at));
+}
+
+/** Whether a jump of the counters may come from a move of the address, rather than from load. */
+const mayHaveMoved = (before: Sighting, after: Sighting): boolean =>
+  isLower(before.reading.latencyMax, after.reading.latencyMax) ||
+  (lacksOwnConnections(after) && !lacksOwnConnections(before)) ||
+  (before.open.length > 0 && !keepsConnection(before, after));
+
+/** After `srst` or a move, but not after an election, which leaves most counters as they are. */
+const dropsWhileRunning = ({ reading: before }: Sighting, { reading: after }: Sighting): boolean =>
+  isLower(before.packetsReceived, after.packetsReceived) && isLower(after.uptimeMs, before.uptimeMs);
+
+export class AddressWatch {
+  /** The last probe that a serving member answered. */
+  private last: Sighting | null = null;
+  /** Whether the probe after `last` found no serving member. */
+  private wasInterrupted = false;
+  private peakRate = 0;
+  private checkedAt = -Infinity;
+  private sharedAt: number | null = null;
+  private switchedAt: number | null = null;
+
+  /** Without `checksFirst`, the first reading is trusted until another contradicts it. */
+  constructor(private readonly checksFirst: boolean) {}
+
+  get isShared(): boolean {
+    return this.sharedAt !== null;
+  }
+
+  /** Call it for each probe, in order. `sighting` is null if no serving member answered `srvr`. */
+  async attribute(at: number, sighting: Sighting | null, ask: AskSrvr): Promise<Attribution> {
+    if (sighting !== null) await this.judge(sighting, ask);
+    this.last = sighting ?? this.last;
+    this.wasInterrupted = sighting === null;
+    if (this.sharedAt !== null && Math.abs(at - this.sharedAt) > sharedMs) this.sharedAt = null;
+    else if (this.sharedAt !== null) this.switchedAt = at;
+    if (this.switchedAt !== null && Math.abs(at - this.switchedAt) > switchKeptMs) this.switchedAt = null;
+    return { sharedAt: this.sharedAt, switchedAt: this.switchedAt };
+  }
+
+  private async judge(next: Sighting, ask: AskSrvr): Promise<void> {
+    const { last } = this;
+    const { at } = next.reading;
+    if (last !== null && this.isOtherMember(last, next)) {
+      this.sharedAt = at;
+      return;
+    }
+    const rate = last === null || this.isShared ? 0 : rateOf(last, next);
+    const isJump = rate > 2 * this.peakRate + rateSlack;
+    this.peakRate = Math.max(rate, this.peakRate * peakDecay);
+    if (last !== null && (dropsWhileRunning(last, next) || (isJump && mayHaveMoved(last, next))))
+      this.switchedAt = at;
+    const length = this.seriesFor(next, isJump);
+    if (length === 0) return;
+    this.checkedAt = at;
+    const answerers = await answerersAt(next.srvr, ask, length);
+    if (answerers === 'several') this.sharedAt = at;
+    else if (answerers === 'unsure') this.switchedAt = at;
+  }
+
+  private isOtherMember(last: Sighting, next: Sighting): boolean {
+    return (
+      hasOtherStart(last.reading, next.reading) ||
+      (!this.wasInterrupted && hasOtherRoleWithoutElection(last, next))
+    );
+  }
+
+  /** Returns how many `srvr` to send now. */
+  private seriesFor(next: Sighting, isJump: boolean): number {
+    const { last } = this;
+    if (this.isShared) {
+      const isDue = Math.abs(next.reading.at - Math.max(this.checkedAt, this.sharedAt!)) >= recheckMs;
+      return isDue ? seriesLength.thorough : 0;
+    }
+    if (isJump || isMixed(next)) return seriesLength.thorough;
+    if (last === null) return this.checksFirst ? seriesLength.routine : 0;
+    const isOdd = goesBack(last, next) || (lacksOwnConnections(next) && !lacksOwnConnections(last));
+    return isOdd ? seriesLength.thorough : 0;
+  }
+}
