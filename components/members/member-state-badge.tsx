@@ -1,6 +1,6 @@
 'use client';
 
-import { CircleMinus, RefreshCw, Unplug, type LucideIcon } from 'lucide-react';
+import { CircleMinus, RefreshCw, Split, Unplug, type LucideIcon } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
@@ -12,6 +12,7 @@ export const stateStyles: Readonly<
 > = {
   ...roleStyles,
   restarting: { icon: RefreshCw, color: 'text-accent-text' },
+  several: { icon: Split, color: 'text-ink-2' },
   unreached: { icon: Unplug, color: 'text-warn-text' },
   removed: { icon: CircleMinus, color: 'text-ink-2' },
 };

@@ -1,18 +1,23 @@
+import { isSharedAddress } from '@/lib/api/blind-spots';
 import type { MemberRole, MemberView, OverviewResponse } from '@/lib/api/overview';
 
-/** A member's role, or the reason why it has none: a planned restart, its removal, or a fault on the way to it. */
-export type MemberState = MemberRole | 'restarting' | 'unreached' | 'removed';
+/** A member's role, or why it has none: a planned restart, its removal, a fault on the way to it, or a shared address. */
+export type MemberState = MemberRole | 'restarting' | 'unreached' | 'removed' | 'several';
 
 type Situation = Pick<OverviewResponse, 'problems' | 'restart'>;
 
 export const isServing = (state: MemberState): boolean =>
-  state === 'leader' || state === 'follower' || state === 'observer' || state === 'standalone';
+  state === 'leader' ||
+  state === 'follower' ||
+  state === 'observer' ||
+  state === 'standalone' ||
+  state === 'several';
 
 export function memberStateOf(
-  { name, role, presence }: MemberView,
+  { name, role, presence, blindSpots }: MemberView,
   { problems, restart }: Situation,
 ): MemberState {
-  if (isServing(role)) return role;
+  if (isServing(role)) return isSharedAddress({ blindSpots }) ? 'several' : role;
   if (problems.some(({ kind, member }) => kind === 'notInEnsemble' && member === name)) return 'removed';
   const isHidden = presence === 'serving' || problems.some(({ kind }) => kind === 'tunnel');
   const isSilent = role === 'down' || role === 'unknown';

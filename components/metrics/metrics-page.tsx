@@ -21,6 +21,7 @@ import { LoadDock } from './load/load-dock';
 import { MemberFilter } from './member-filter';
 import { MetricsToolbar, RangeEnd } from './metrics-toolbar';
 import { drawnRange, leaderAt, memberLineStyles, shownMembers } from './chart-data';
+import { SharedNote } from './shared-note';
 import { useMetricsState, views, type MetricsState } from './use-metrics-state';
 import type { WhatChangedProps } from './what-changed/period';
 import { ZoomControls } from './zoom-controls';
@@ -134,6 +135,7 @@ function MetricsBody({
   return (
     <>
       <SourceNote metrics={metrics} />
+      <SharedNote sharedAddresses={metrics.sharedAddresses} />
       <div className="flex flex-wrap items-start justify-between gap-2">
         <MemberFilter
           styles={styles}

@@ -37,7 +37,9 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots, whatCha
   const originLine = useOriginLine();
   const { problems, notes, backups } = overview;
   const election = recentElection(overview);
-  const blind = lastingBlindGroups(overview);
+  const groups = lastingBlindGroups(overview);
+  const shared = groups.find(({ what }) => what === 'sharedAddress');
+  const blind = groups.filter((group) => group !== shared);
   // Kept here, so that a problem that comes and goes does not close while somebody reads it.
   const [opened, setOpened] = useState<readonly string[]>([]);
   const disclosure = (id: string): Disclosure => ({
@@ -71,6 +73,16 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots, whatCha
       <ElectionRow key="election" {...disclosure('election')} cluster={cluster} {...election} />
     ),
     ...notes.map(rowOf),
+    shared !== undefined && (
+      <ProblemRow
+        key="shared"
+        {...disclosure('shared')}
+        tone="note"
+        title={t('problems.shared', { address: shared.members[0]! })}
+      >
+        <BlindSpots groups={[shared]} />
+      </ProblemRow>
+    ),
     blind.length > 0 && (
       <ProblemRow key="blind" {...disclosure('blind')} tone="note" title={t('problems.blind')}>
         <BlindSpots groups={blind} />

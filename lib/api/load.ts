@@ -14,10 +14,12 @@ export const loadGapReason = z
     'keeper',
     'reset',
     'chroot',
+    'shared',
   ])
   .describe(
     '`tooMany`: the lists of connections would exceed 1 MB. `release`: older than ZooKeeper 3.6. `keeper`: ClickHouse ' +
-      'Keeper. `reset`: the counters started again. `chroot`: the chroot is below a top-level znode.',
+      'Keeper. `reset`: the counters started again. `chroot`: the chroot is below a top-level znode. ' +
+      '`shared`: the address leads to several members.',
   );
 export type LoadGapReason = z.infer<typeof loadGapReason>;
 

@@ -6,6 +6,7 @@ import { useTranslations } from 'use-intl';
 import { Term } from '@/components/terms/term';
 import { cx } from '@/components/ui/cx';
 import { CopyId, Unknown } from '@/components/ui/values';
+import { isSharedAddress } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { epochOf, referenceZxid } from '../lag';
 import { useLagText } from '../member-lag';
@@ -55,7 +56,7 @@ export function EnsemblePicture({ cluster, overview }: EnsemblePictureProps) {
 function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonly newest: string | null }) {
   const lagTextOf = useLagText();
   const { members, restart } = overview;
-  const leaders = members.filter(({ role }) => role === 'leader');
+  const leaders = members.filter((one) => !isSharedAddress(one)).filter(({ role }) => role === 'leader');
   // With two leaders, the console cannot say who follows which.
   const head = leaders.length === 1 ? leaders[0] : undefined;
   const around = members.filter((member) => member !== head);

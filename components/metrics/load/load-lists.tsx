@@ -84,7 +84,7 @@ const isOneOf = <Reason extends string>(reasons: readonly Reason[], reason: stri
 const noticeablePerSecond = 5;
 
 const clientGaps = ['refused', 'keeperRefused', 'truncated', 'tooMany'] as const;
-const pathGaps = ['refused', 'release', 'keeper', 'truncated', 'reset', 'chroot'] as const;
+const pathGaps = ['refused', 'release', 'keeper', 'truncated', 'reset', 'chroot', 'shared'] as const;
 
 function Clients({ cluster, reply, clients }: ListProps & { readonly clients: ClientLoad }) {
   const t = useTranslations('load');

@@ -58,6 +58,7 @@ export const load = {
       keeper: '{members} ran ClickHouse Keeper, which does not count requests by path.',
       truncated: '{members} reported only some top-level znodes.',
       reset: '{members} restarted or reset its counters. Some of its reads are missing.',
+      shared: '{members} led to several members, whose counts cannot be compared.',
       chroot: 'Members count only by top-level znode, and the chroot of this cluster is below one.',
       other: '{members} did not answer for some of this time.',
     },

@@ -10,6 +10,8 @@ export const metrics = {
     '7d': '7 d',
     '30d': '30 d',
   },
+  sharedAddress:
+    '{address} leads to several members, as a load balancer does, so its rates, connections and averages are not charted. List each member’s own address in the connection string instead.',
   historyFault: 'Older values could not be loaded. The charts show the console’s own samples.',
   fromPrometheus:
     'Loaded from Prometheus, because this range begins before the console’s own samples. Its rates and means cover at least 5 minutes.',

@@ -100,6 +100,7 @@ export const overview = {
     tones: { danger: 'Critical', warn: 'Warning', note: 'Note' },
     elected: 'An election made {leader} the leader',
     blind: 'The console cannot read everything from the members',
+    shared: '{address} leads to several members',
     pages: {
       metrics: 'Open metrics',
       members: 'Open members',
@@ -205,7 +206,8 @@ export const overview = {
     mntrUnanswered:
       'It answers srvr but not mntr. Percentiles, watches, data size and open files are missing.',
     closes: 'It accepts connections and closes them without an answer.',
-    adminServer: 'The AdminServer does not answer.',
+    adminServer:
+      'The AdminServer cannot be reached. ZooKeeper starts it on port 8080 unless admin.enableServer is false. Open or forward its port, or set the cluster’s adminServer to its URL.',
     ruok: 'ruok is not allowed.',
     unreachable: 'The client port does not answer.',
     unlisted: 'These servers belong to the ensemble but are missing from the connection string.',
@@ -214,9 +216,9 @@ export const overview = {
     noIds:
       'The server ids are unknown, because the members do not answer conf and their server lines have no client address.',
     sharedAddress:
-      'Several members answer at this address. List the address of each member in the connection string.',
+      'This address leads to several members, as a load balancer does. Their roles, rates, restarts and elections cannot be shown. List each member’s own address in the connection string instead.',
     sharedAdminServer:
-      'Several members have the same AdminServer address. Set adminServer=false for this cluster, or allow mntr.',
+      'The AdminServer at the configured port is not used, because it seems to belong to another server. Correct the cluster’s adminServer. Members on one host each need their port in it, such as :8081,8082,8083.',
     notServing: 'It answers but does not serve requests, because it is not part of a quorum.',
     enable: 'Add this line to its zoo.cfg and restart it:',
   },

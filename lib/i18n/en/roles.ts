@@ -11,4 +11,5 @@ export const roles = {
   restarting: 'Restarting',
   unreached: 'Unreachable',
   removed: 'Not a member',
+  several: 'Several members',
 } as const;

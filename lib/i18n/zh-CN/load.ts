@@ -59,6 +59,7 @@ export const load: Translation<typeof source> = {
       keeper: '{members} 运行的是 ClickHouse Keeper，不按路径统计请求。',
       truncated: '{members} 只报告了部分顶层 znode。',
       reset: '{members} 已重启或重置计数器，缺少其部分读请求。',
+      shared: '{members} 指向多个成员，其计数无法比较。',
       chroot: '成员只按顶层 znode 统计，而此集群的 chroot 位于顶层 znode 之下。',
       other: '{members} 在部分时间内没有响应。',
     },

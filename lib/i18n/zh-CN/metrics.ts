@@ -13,6 +13,8 @@ export const metrics: Translation<typeof source> = {
     '7d': '7 天',
     '30d': '30 天',
   },
+  sharedAddress:
+    '{address} 指向多个成员（例如负载均衡器），因此不绘制其速率、连接数和平均值。请改为在连接字符串中列出每个成员各自的地址。',
   historyFault: '无法加载更早的数据，图表显示的是控制台自己的采样。',
   fromPrometheus: '此时间范围早于控制台的首次采样，数据来自 Prometheus，其速率和平均值至少涵盖 5 分钟。',
   viaPrometheus: '{source} · 经由 Prometheus',

@@ -98,6 +98,7 @@ export const overview: Translation<typeof source> = {
     tones: { danger: '严重', warn: '警告', note: '提示' },
     elected: '{leader} 在最近一次选举中当选 Leader',
     blind: '控制台无法读取成员的部分信息',
+    shared: '{address} 指向多个成员',
     pages: {
       metrics: '查看指标',
       members: '查看成员',
@@ -202,14 +203,17 @@ export const overview: Translation<typeof source> = {
     srvr: '未允许 srvr，因此缺少角色、请求数和连接数。',
     mntrUnanswered: '该成员应答 srvr 但不应答 mntr，因此缺少延迟分位数、监听数、数据量和打开的文件数。',
     closes: '该成员接受连接后未应答即关闭。',
-    adminServer: 'AdminServer 没有应答。',
+    adminServer:
+      '无法连接 AdminServer。除非 admin.enableServer 为 false，ZooKeeper 会在 8080 端口启动它。请开放或转发其端口，或将集群的 adminServer 设为其地址。',
     ruok: '未允许 ruok。',
     unreachable: '客户端端口没有应答。',
     unlisted: '这些服务器属于该集群，但连接字符串没有列出它们。',
     noConfig: '无法读取集群配置，控制台改为根据各成员报告的角色统计投票成员。',
     noIds: '成员不应答 conf，server 行中也没有客户端地址，因此无法确定其编号。',
-    sharedAddress: '有多个成员在此地址应答。请在连接字符串中列出每个成员各自的地址。',
-    sharedAdminServer: '多个成员的 AdminServer 地址相同。请为该集群设置 adminServer=false，或允许 mntr。',
+    sharedAddress:
+      '此地址指向多个成员（例如负载均衡器），无法显示它们的角色、速率、重启和选举。请改为在连接字符串中列出每个成员各自的地址。',
+    sharedAdminServer:
+      '所配置端口上的 AdminServer 似乎属于另一台服务器，因此未被使用。请更正集群的 adminServer。同一主机上的成员需要各自列出端口，例如 :8081,8082,8083。',
     notServing: '该成员有应答，但尚未加入多数派，因此不处理请求。',
     enable: '在其 zoo.cfg 中加入此行并重启：',
   },

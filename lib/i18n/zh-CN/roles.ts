@@ -13,4 +13,5 @@ export const roles: Translation<typeof source> = {
   restarting: '重启中',
   unreached: '无法连接',
   removed: '不是成员',
+  several: '多个成员',
 };

@@ -9,7 +9,7 @@ import { flatten } from '@/lib/services/core/probes/admin-server';
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import { latestMonitors, type Monitor } from '@/lib/services/core/probes/monitors';
 import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import { isShared, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { requestsByNamespace, type MemberNamespaces } from './attribution';
 import { OpenPeriod, type Step, type Waits, type WordBudget } from './pace';
 import { entriesMax, sumOf, type LoadPeriod, type MemberGap } from './periods';
@@ -35,6 +35,7 @@ export const hasDeepChroot = ({ chroot }: ClusterSettings): boolean => chroot.la
 /** Returns why a member's probe has no counters of top-level znodes, or null if it may have them. */
 function gapOf(reading: ProbeReading | null): LoadGapReason | null {
   if (reading === null || !reading.up || reading.role === 'looking') return 'unanswered';
+  if (isShared(reading)) return 'shared';
   const kind = kindOfVersion(reading.version);
   if (kind?.product === 'keeper') return 'keeper';
   if (kind !== null && !isAtLeast(kind.release!, [3, 6, 0])) return 'release';
