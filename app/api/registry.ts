@@ -98,6 +98,7 @@ declare module '@/lib/queries/routes' {
     'clusters/[cluster]/searches/[id]': typeof import('./clusters/[cluster]/searches/[id]/route');
     'clusters/[cluster]/sessions': typeof import('./clusters/[cluster]/sessions/route');
     'clusters/[cluster]/sessions/[id]': typeof import('./clusters/[cluster]/sessions/[id]/route');
+    'clusters/[cluster]/acknowledged-loss': typeof import('./clusters/[cluster]/acknowledged-loss/route');
     'clusters/[cluster]/silences': typeof import('./clusters/[cluster]/silences/route');
     'clusters/[cluster]/sizes': typeof import('./clusters/[cluster]/sizes/route');
     'clusters/[cluster]/sizes/[id]': typeof import('./clusters/[cluster]/sizes/[id]/route');

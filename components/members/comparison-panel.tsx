@@ -1,16 +1,14 @@
 'use client';
 
-import { CircleCheck, CircleQuestionMark, OctagonAlert, TriangleAlert } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { Panel } from '@/components/ui/panel';
 import { Switch } from '@/components/ui/switch';
 import { Time } from '@/components/ui/time';
-import { CopyId, CopyLine } from '@/components/ui/values';
-import type { DigestView, MembersView, PaceView } from '@/lib/api/members';
+import type { MembersView, PaceView } from '@/lib/api/members';
 import { formatDuration, formatMeasure } from '@/lib/base/format';
+import { Line } from './comparison-line';
+import { DataAgreement } from './data-agreement';
 import { DriftTable } from './drift-table';
 import type { MembersUrlState } from './use-members-url-state';
 
@@ -43,7 +41,7 @@ export function ComparisonPanel({ reading, url }: ComparisonPanelProps) {
       }
     >
       <ul className="py-1">
-        <Digests digests={reading.digests} />
+        <DataAgreement reading={reading} />
         <Findings reading={reading} />
         <Pace pace={reading.pace} />
         {differing.length > 0 ? (
@@ -59,69 +57,6 @@ export function ComparisonPanel({ reading, url }: ComparisonPanelProps) {
       </ul>
       {shown.length > 0 && <DriftTable members={members} rows={shown} />}
     </Panel>
-  );
-}
-
-const styles = {
-  good: { icon: CircleCheck, color: 'text-good-text' },
-  unknown: { icon: CircleQuestionMark, color: 'text-ink-3' },
-  warn: { icon: TriangleAlert, color: 'text-warn-text' },
-  danger: { icon: OctagonAlert, color: 'text-danger-text' },
-} as const;
-
-interface LineProps {
-  readonly tone: keyof typeof styles;
-  readonly title: string;
-  readonly note?: string;
-  readonly children?: ReactNode;
-}
-
-function Line({ tone, title, note, children }: LineProps) {
-  const { icon: Icon, color } = styles[tone];
-  return (
-    <li className={cx('flex gap-2.5 px-3 py-1 wrap-anywhere', tone === 'danger' && 'bg-danger-soft')}>
-      <Icon aria-hidden size={14} className={cx('mt-[3px] shrink-0', color)} />
-      <div className="flex min-w-0 flex-col items-start gap-1">
-        <p role={tone === 'danger' ? 'alert' : undefined} className="flex flex-wrap items-baseline gap-x-2.5">
-          <span className={cx((tone === 'warn' || tone === 'danger') && 'font-medium')}>{title}</span>{' '}
-          {note !== undefined && <span className="text-xs text-ink-2">{note}</span>}
-        </p>
-        {children}
-      </div>
-    </li>
-  );
-}
-
-const digestTones = { equal: 'good', diverged: 'danger', unknown: 'unknown' } as const;
-
-function Digests({ digests }: { readonly digests: DigestView }) {
-  const t = useTranslations('members.digests');
-  const common = useTranslations('common');
-  const { verdict, why, compared, zxid, refusing, enableWith } = digests;
-  const isDiverged = verdict === 'diverged';
-  const note = why === null ? t(isDiverged ? 'divergedNext' : 'equalNext', { count: compared }) : t(why);
-  return (
-    <Line tone={digestTones[verdict]} title={t(verdict)} note={note}>
-      {isDiverged && zxid !== null && (
-        <div className="text-xs">
-          <p className="flex flex-wrap items-center gap-x-1.5 text-ink-2">
-            {t('oldest')} <CopyId id={zxid} what={common('zxid')} />
-          </p>
-          {digests.digests.map(({ member, digest }) => (
-            <p key={member} className="font-mono">
-              {member}: {digest}
-            </p>
-          ))}
-        </div>
-      )}
-      {enableWith !== null && (
-        <>
-          <p className="text-xs text-ink-2">{t('refusing', { members: refusing.join(', ') })}</p>
-          <CopyLine line={enableWith} what={common('configLine')} />
-          <CopyLine line="digest.enabled=true" what={common('configLine')} />
-        </>
-      )}
-    </Line>
   );
 }
 

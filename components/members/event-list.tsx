@@ -2,11 +2,13 @@
 
 import {
   ArrowLeftRight,
+  CheckCheck,
   CircleArrowUp,
   CircleX,
   Plug,
   Replace,
   RotateCcw,
+  Undo2,
   Unplug,
   type LucideIcon,
 } from 'lucide-react';
@@ -27,6 +29,8 @@ const styles: Record<ClusterEvent['kind'], { readonly icon: LucideIcon; readonly
   sessionLost: { icon: Unplug, color: 'text-danger-text' },
   sessionBack: { icon: Plug, color: 'text-good-text' },
   setBack: { icon: Replace, color: 'text-danger-text' },
+  lossAcknowledged: { icon: CheckCheck, color: 'text-ink-2' },
+  lossReopened: { icon: Undo2, color: 'text-ink-2' },
   memberRestarted: { icon: RotateCcw, color: 'text-ink-2' },
 };
 

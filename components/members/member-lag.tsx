@@ -19,6 +19,7 @@ export function useLagText(): (member: MemberView, newest: string | null) => Lag
   const t = useTranslations('overview.lag');
   const { locale } = useDisplay();
   return (member, newest) => {
+    if (member.hasDifferentData === true) return { isBehind: true, short: t('differs'), long: t('differs') };
     const lag = lagOfMember(member, newest);
     if (lag?.kind === 'inStep') return { isBehind: false, short: t('inSync'), long: t('inSync') };
     const count = lag?.kind === 'behind' ? t('behind', { count: formatNumber(lag.by, locale) }) : null;

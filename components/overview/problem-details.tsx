@@ -20,6 +20,7 @@ import type { Problem } from '@/lib/api/problems';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { useRecorder } from '@/lib/queries/recorder';
+import { IntendedLossButton } from './intended-loss-button';
 import { SilenceButton } from './silence-button';
 
 /** Returns the link to the changes that caused a problem, from the time it began. */
@@ -74,19 +75,20 @@ function ProblemButtons({
   const t = useTranslations('problems');
   const pages = useTranslations('overview.problems.pages');
   const kerberos = useTranslations('members.kerberos');
-  const mayTest = usePermissions(cluster).hasAll('members');
+  const mayManage = usePermissions(cluster).hasAll('members');
   const { page, causedBy } = problemKinds[problem.kind];
   const isKerberos = problem.kind === 'loginFailed' && problem.words?.['method'] === 'kerberos';
   return (
     <div className="mt-0.5 flex flex-wrap gap-2">
       <Link href={problemPage(cluster, problem)} className={buttonClass()}>
-        {isKerberos && mayTest
+        {isKerberos && mayManage
           ? kerberos('test')
           : pages(page === 'members' && problem.member !== null ? 'member' : page)}
       </Link>
       <RecoveryLink cluster={cluster} problems={[problem]} />
       <WhatChanged cluster={cluster} subject={problem} />
       {causedBy !== undefined && <ChangesLink cluster={cluster} problem={problem} label={t('makers')} />}
+      {problem.kind === 'dataLost' && mayManage && <IntendedLossButton cluster={cluster} problem={problem} />}
       {silences !== null && problem.tone !== 'note' && (
         <SilenceButton cluster={cluster} problem={problem} silences={silences} />
       )}

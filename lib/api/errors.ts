@@ -62,6 +62,8 @@ export const errorStatus = {
   /** The time is outside the recorded history. details.oldest is the oldest available time, or null. */
   MOMENT_UNKNOWN: 410,
   CLUSTER_REPLACED: 409,
+  /** The cluster has no such loss of data, or a newer one. */
+  UNKNOWN_LOSS: 409,
   INVALID_ACL: 422,
   QUOTA_EXCEEDED: 422,
   NESTED_QUOTA: 409,

@@ -25,11 +25,18 @@ const progress = {
 } as const;
 
 const agreement = {
-  agreementUnknown: 'unchecked',
+  sameDigests: 'met',
+  sameCounts: 'met',
+  oneCopy: 'met',
+  noCommonZxid: 'unchecked',
+  oneMemberRead: 'unchecked',
 } as const;
 
 const stability = {
-  stabilityUnknown: 'unchecked',
+  steadyLeader: 'met',
+  noElections: 'met',
+  epochUnread: 'unchecked',
+  electionsUnclear: 'unchecked',
 } as const;
 
 const admission = {

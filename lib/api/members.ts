@@ -53,6 +53,33 @@ export const digestView = z.object({
 });
 export type DigestView = z.infer<typeof digestView>;
 
+/** A member whose data differs from that of the others. */
+const dataDifference = z.object({
+  member: z.string(),
+  /** The member that it was compared with. For `mismatches`, the member that counts them, if that is another one. */
+  other: z.string().nullable(),
+  /** A figure or the digest at `zxid`, or the digest mismatches that are counted for each transaction. */
+  by: z.enum(['znodes', 'ephemerals', 'dataBytes', 'digest', 'mismatches']),
+  value: z.number(),
+  /** The other member's figure. */
+  against: z.number().nullable(),
+  zxid: hexId.nullable(),
+  /** When the difference was first and last seen. */
+  since: epochMs,
+  at: epochMs,
+  /** False if no majority shows which side differs. */
+  isCertain: z.boolean(),
+});
+export type DataDifference = z.infer<typeof dataDifference>;
+
+/** The comparison of the members' data, on which the problem `dataDiffers` rests too. */
+const agreementView = z.object({
+  /** `pending`: there is no result at one zxid yet. `alone`: fewer than two members can be compared. */
+  result: z.enum(['sameDigests', 'sameCounts', 'different', 'pending', 'alone']),
+  differences: z.array(dataDifference),
+});
+export type AgreementView = z.infer<typeof agreementView>;
+
 const figure = z.number().nullable();
 export const paceRow = z.object({
   member: z.string(),
@@ -129,6 +156,7 @@ export const membersReading = readingHead.extend({
   findings: z.array(memberFinding),
   /** Members that could not be checked, because their id or their entry in the ensemble's configuration is unknown. */
   unjudged: z.array(z.string()),
+  agreement: agreementView,
   digests: digestView,
   pace: paceView,
   balance: balanceView,

@@ -81,6 +81,8 @@ export const memberView = z.object({
   zxid: hexId.nullable(),
   /** The lag behind the most current member, according to the probes. Null if in sync or unknown. */
   lag: z.object({ ms: z.number(), atLeast: z.boolean() }).nullable(),
+  /** Set while the problem `dataDiffers` names this member. */
+  hasDifferentData: z.boolean().optional(),
   latency: memberLatency.optional(),
   /** Since the member started, or its statistics were reset. */
   latencyMs: z.object({ min: z.number(), avg: z.number(), max: z.number() }).nullable(),
@@ -115,6 +117,9 @@ export const clusterEvent = z.object({
     'memberRestarted',
     /** The cluster's zxid went backwards. `from` and `to` are zxids. */
     'setBack',
+    /** A user acknowledged a loss of data as intended, or undid that. */
+    'lossAcknowledged',
+    'lossReopened',
   ]),
   member: z.string().nullable(),
   from: z.string().nullable(),

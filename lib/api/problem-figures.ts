@@ -56,6 +56,7 @@ export function problemFigures(problem: Problem, locale: string, as: 'page' | 'p
     leads: 'no',
     timed: 'write',
     start: 'start',
+    intended: 'no',
     ...words,
     finding: words?.[isChinese ? 'zh' : 'en'] ?? '',
     advice: step ?? words?.[isChinese ? 'nextZh' : 'nextEn'] ?? '',

@@ -107,6 +107,8 @@ const kinds = {
   },
   /** The cluster has older data than before, an empty tree, or another ensemble's data. */
   dataLost: { figure: 'count', page: 'members', verdict: 'members', offersRecovery: true },
+  /** The member's data differs from that of the others at the same zxid. `words.by` says how that was found. */
+  dataDiffers: { figure: 'count', page: 'members', verdict: 'members', fails: 'agreement' },
   /** Several members report the same id, so they have one vote. */
   duplicateId: { figure: 'count', page: 'members', verdict: 'members' },
   crashLoop: {
@@ -170,6 +172,14 @@ const kinds = {
   heavyReads: { figure: 'bytes', page: 'tree', verdict: 'none', place: null },
   /** One client keeps opening and closing sessions. The value is sessions per second. */
   passingSessions: { figure: 'count', page: 'hosts', verdict: 'none', place: null },
+  /** Elections that no restart and no reconfig explains. `against` is the time in which they happened. */
+  repeatedElections: {
+    figure: 'count',
+    against: 'duration',
+    page: 'members',
+    verdict: 'members',
+    fails: 'stability',
+  },
   slowDisk: { figure: 'millis', page: 'metrics', verdict: 'members' },
   /** Every response of the member has the same delay, although its own latency is low. */
   slowNetwork: { figure: 'millis', page: 'metrics', verdict: 'members' },
@@ -178,6 +188,8 @@ const kinds = {
   /** Writes or reads are slow, and no member's disk or pause explains it. */
   slowWrites: { figure: 'millis', page: 'metrics', verdict: 'members' },
   slowReads: { figure: 'millis', page: 'metrics', verdict: 'members' },
+  /** The member serves, but has lacked committed transactions for the time in `value`. */
+  memberBehind: { figure: 'duration', page: 'members', verdict: 'members', fails: 'agreement' },
   filesNearLimit: { figure: 'count', page: 'hosts', verdict: 'members', since: 'reading' },
   /** One change sends very many notifications, or many changes do. */
   watchStorm: { figure: 'count', page: 'watches', verdict: 'none', place: 'changes', causedBy: 'set' },

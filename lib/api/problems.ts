@@ -74,3 +74,7 @@ export type Difference = z.infer<typeof difference>;
 export const silence = z.strictObject({ kind: problemKind, member: z.string().nullable(), until: epochMs });
 export type Silence = z.infer<typeof silence>;
 export const silencesResponse = z.object({ silences: z.array(silence) });
+
+/** PUT /acknowledged-loss. `lossAt` is `words.lossAt` of the problem `dataLost`, as a number. */
+export const acknowledgeLossBody = z.strictObject({ lossAt: epochMs });
+export const acknowledgedLoss = z.object({ isAcknowledged: z.boolean() });

@@ -55,8 +55,8 @@ export const timelineEntry = z.discriminatedUnion('kind', [
   z.object({
     ...when,
     kind: z.literal('member'),
-    /** `setBack` applies to the whole cluster. */
-    what: z.enum(['away', 'back', 'restarted', 'role', 'setBack']),
+    /** The last three apply to the whole cluster. */
+    what: z.enum(['away', 'back', 'restarted', 'role', 'setBack', 'lossAcknowledged', 'lossReopened']),
     member: z.string().nullable(),
     role: z.string().nullable(),
   }),

@@ -53,3 +53,16 @@ export function useSilence(cluster: string) {
       invalidate(client, ['GET clusters/[cluster]/overview', 'GET clusters/[cluster]/alerts'], { cluster }),
   });
 }
+
+/** Acknowledges the loss of data at this time as intended. Null undoes that. */
+export function useAcknowledgeLoss(cluster: string) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: (lossAt: number | null) =>
+      lossAt === null
+        ? api('DELETE clusters/[cluster]/acknowledged-loss', { cluster })
+        : api('PUT clusters/[cluster]/acknowledged-loss', { cluster, body: { lossAt } }),
+    onSettled: () =>
+      invalidate(client, ['GET clusters/[cluster]/overview', 'GET clusters/[cluster]/alerts'], { cluster }),
+  });
+}

@@ -11,6 +11,7 @@ import { startLenses } from '@/lib/services/health/lenses/rounds';
 import { settleOnEachSession } from '@/lib/services/core/journal/unsettled';
 import { startRestoringSceneValue } from '@/lib/services/entry/sample/borrowed-value';
 import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
+import { startElectionWatches } from '@/lib/services/ensemble/elections/election-watch';
 import { startRecorders } from '@/lib/services/history/recorder/recorder';
 import { recoveryBuilds } from '@/lib/services/history/restore/builds';
 import { startLearningLimits } from '@/lib/services/core/probes/member-limits';
@@ -32,6 +33,7 @@ export function startBackgroundWork(): void {
   startSampler();
   startCollectingLoad();
   startRecoveryWatches();
+  startElectionWatches();
   backupScheduler();
   settleOnEachSession();
   startLearningLimits();

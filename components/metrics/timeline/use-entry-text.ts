@@ -122,6 +122,8 @@ const memberTones = {
   restarted: 'warn',
   role: 'neutral',
   setBack: 'danger',
+  lossAcknowledged: 'neutral',
+  lossReopened: 'neutral',
 } as const;
 
 function useMemberParts(): (entry: MemberEntry) => Parts {
@@ -133,7 +135,8 @@ function useMemberParts(): (entry: MemberEntry) => Parts {
       tone: memberTones[what],
       icon: timelineKindStyles.member.icon,
     };
-    if (what === 'setBack') return { action, subject: t('is.setBack') };
+    if (what === 'setBack' || what === 'lossAcknowledged' || what === 'lossReopened')
+      return { action, subject: t(`is.${what}`) };
     const named = role !== null && roles.has(role as MemberRole) ? roles(role as MemberRole) : (role ?? '');
     return { action, subject: member ?? '', detail: what === 'role' ? t('is.role', { role: named }) : null };
   };

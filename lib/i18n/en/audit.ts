@@ -142,6 +142,8 @@ export const audit = {
     'PUT client-labels': 'Changed client label',
     'POST alert-targets/[id]/test': 'Sent test alert',
     'POST silences': 'Changed silence',
+    'PUT acknowledged-loss': 'Acknowledged data loss',
+    'DELETE acknowledged-loss': 'Undid acknowledgement of data loss',
     'PUT recorder': 'Switched recorder',
     'PUT recovery-retention': 'Changed recorder retention',
     'POST restarts/[id]/close': 'Closed restart',

@@ -163,6 +163,10 @@ export const errors = {
     title: 'The recorded history does not include this point in time',
     next: 'Choose a later time. The recorder knows the tree only from when it started, and not during gaps.',
   },
+  UNKNOWN_LOSS: {
+    title: 'This is not the cluster’s current loss of data',
+    next: 'Nothing was changed. Review the problem on the Overview again.',
+  },
   CLUSTER_REPLACED: {
     title: 'This belongs to an earlier cluster at this address',
     next: 'Nothing was changed. Check the current data and plan the change again.',

@@ -174,9 +174,13 @@ export const members = {
   digests: {
     equal: 'All members have the same data',
     equalNext: 'Digests match at {count, plural, one {one zxid} other {# zxids}}.',
+    sameCounts: 'All members have the same number of znodes',
+    sameCountsNext: 'Values were not compared.',
+    pending: 'The members have no result at the same zxid yet.',
+    oneServes: 'Fewer than two members serve requests and report their zxid.',
     diverged: 'Members hold different data',
     divergedNext:
-      'Their digests differ at the same zxid. Stop all writes, keep every data directory, and find the correct copy before you restart a member.',
+      'Stop all writes, keep every data directory, and find the correct copy before you restart a member.',
     unknown: 'Data not compared',
     alone: 'There is only one member.',
     refused: 'Fewer than two members report digests.',

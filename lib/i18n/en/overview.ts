@@ -68,9 +68,20 @@ export const overview = {
         'Requests are waiting, and the zxid stands still. The latency probe shows whether they complete.',
       queueUnread: 'No member reports its outstanding requests. Allow srvr, or turn on the latency probe.',
       // Agreement
-      agreementUnknown: 'The console has no evidence yet.',
+      sameDigests: 'The members have the same digest at the same zxid.',
+      sameCounts:
+        'The members have the same number of znodes at the same zxid. Comparing values needs ZooKeeper 3.6 and the word hash.',
+      oneCopy: 'There is only one copy of the data.',
+      noCommonZxid:
+        'The members have not been compared at the same zxid yet. Under constant writes, allow the word hash (ZooKeeper 3.6 or later).',
+      oneMemberRead:
+        'Comparing needs two members that report their zxid. List each member’s own address, and allow the word srvr.',
       // Stability
-      stabilityUnknown: 'The console has no evidence yet.',
+      steadyLeader: 'The console has seen no repeated, unexplained elections.',
+      noElections: 'A standalone server has no elections.',
+      epochUnread: 'No member reports its epoch. List each member’s own address, and allow the word srvr.',
+      electionsUnclear:
+        'There were several elections, and restarts may have caused them. To find out, list every member, and allow the word mntr (ZooKeeper 3.6 or later).',
       // Admission
       admissionUnknown: 'The console has no evidence yet.',
       // Tolerance
@@ -130,6 +141,7 @@ export const overview = {
   },
   lag: {
     inSync: 'In sync',
+    differs: 'Different data',
     behind: '{count} writes behind',
     time: '{time} behind',
     overTime: 'Over {time} behind',
@@ -195,6 +207,8 @@ export const overview = {
     sessionLost: 'The console lost its session',
     sessionBack: 'The console opened a new session',
     setBack: 'The cluster was replaced, or restored from older data',
+    lossAcknowledged: 'A user acknowledged the loss of data as intended',
+    lossReopened: 'A user undid the acknowledgement of the loss of data',
     memberRestarted: '{member} restarted',
     inMetrics: 'Show in metrics',
     timeline: 'Open timeline',

@@ -34,6 +34,8 @@ export const problems = {
   },
   makers: 'Show changes',
   silence: 'Silence for {hours} h',
+  acknowledgeLoss: 'Acknowledge as intended',
+  reopenLoss: 'Undo acknowledgement',
   unsilence: 'Unsilence',
   is: {
     tunnel: '{finding}',
@@ -51,7 +53,11 @@ export const problems = {
     strangers:
       '{alone, select, yes {{members} runs standalone, and is not part of an ensemble with the other members} several {These members do not belong to one ensemble, because each runs standalone: {members}} other {These members do not belong to one ensemble: {members}}}',
     dataLost:
-      '{how, select, empty {The data is gone: the tree is now empty} older {Data was lost: the zxid went back} rebuilt {The ensemble was rebuilt: the oldest znodes are not the same as before} other {The data was replaced: the oldest znodes are not the same as before}}',
+      '{how, select, empty {The data is gone: the tree is now empty} older {Data was lost: the zxid went back} rebuilt {The ensemble was rebuilt: the oldest znodes are not the same as before} other {The data was replaced: the oldest znodes are not the same as before}}{intended, select, yes { (acknowledged as intended)} other {}}',
+    dataDiffers:
+      '{member} holds different data than the other members: {by, select, znodes {it has {value} znodes instead of {against}} ephemerals {it has {value} ephemeral znodes instead of {against}} dataBytes {it has {value} bytes instead of {against}} digest {its digest differs at the same zxid} other {each new transaction causes a digest mismatch}}',
+    memberBehind: '{member} is at least {value} behind the other members',
+    repeatedElections: 'The ensemble elected a leader {value} times in {against}',
     duplicateId: '{members} report the same id {own}, so they have only one vote',
     noneAnswers: `{how, select, closes {All members close the console’s connections} other {No member answers}}{how, select, refused {: their ports refuse connections} hangs {: they accept connections but do not respond} noAddress {: their host names do not resolve} noRoute {: there is no route to their addresses} moved {: their host names resolve to different addresses than before} certificate {: their TLS certificates are not trusted} ownCertificate {: they do not accept the console’s TLS certificate} foreign {: another program answers on their ports} other {}}`,
     noLeader:
@@ -164,7 +170,13 @@ export const problems = {
       'The console cannot read or change znodes until it can log in. {method, select, kerberos {Use Test Kerberos on the Members page to find the step that fails.} other {Check the credentials of this cluster in zoodeck.yaml.}}',
     strangers: 'A client that reconnects to another member may see different data.',
     dataLost:
-      '{refuses, select, yes {Members refuse clients that have seen a newer zxid, until these clients restart. } other {}}Keep any old data directory or volume. Earlier plans cannot run, and earlier changes cannot be undone.{how, select, rebuilt {} other { Do not start a stopped member: it may have the only copy. This stays a problem for 24 hours, and then a note for six days. A recovery with zkData recover build ends it earlier.}}',
+      '{refuses, select, yes {Members refuse clients that have seen a newer zxid, until these clients restart. } other {}}{intended, select, yes {} other {Keep any old data directory or volume. }}Earlier plans cannot run, and earlier changes cannot be undone.{how, select, rebuilt {} other {{intended, select, yes { A later loss is reported again.} other { Do not start a stopped member: it may have the only copy. This stays a problem for 24 hours, and then a note for six days. It ends earlier if you acknowledge it as intended, or recover with zkData recover build.}}}}',
+    dataDiffers:
+      'Clients get different answers, depending on their member. Copy every member’s data folders, and run zkData recover verify to see which znodes differ. If the others are correct, stop this member, move its version-2 folders aside and start it: it then loads the leader’s data. A restart alone does not repair it.{by, select, digest { Members with different locales also disagree on the digests of non-ASCII paths.} other {}}',
+    memberBehind:
+      'Its clients read old data and get their watch events late. Check its disk, its garbage collection and its network link to the leader.',
+    repeatedElections:
+      'Each election disconnects all clients and pauses writes. The console saw no restart or reconfig that explains them. Read the former leaders’ logs at these times.',
     duplicateId: 'The ensemble has fewer spare voters than its members suggest.',
     noneAnswers:
       'The console cannot determine whether ZooKeeper still serves other clients.{how, select, refused { Follow the guided recovery before you start a member.} other {}}',

@@ -124,6 +124,8 @@ export const routes = {
     'GET clusters/[cluster]/alerts': 'Lists current and past problems, silences and alert targets',
     'POST clusters/[cluster]/alert-targets/[id]/test': 'Sends a test alert to a target',
     'POST clusters/[cluster]/silences': 'Silences the alerts of a problem',
+    'PUT clusters/[cluster]/acknowledged-loss': 'Acknowledges a loss of data as intended',
+    'DELETE clusters/[cluster]/acknowledged-loss': 'Undoes the acknowledgement of a loss of data',
   },
   checks: {
     'GET clusters/[cluster]/checks': 'Lists checks with their latest results',

@@ -40,6 +40,8 @@ export const timeline = {
     restarted: 'Member restarted',
     role: 'Role changed',
     setBack: 'Data rolled back',
+    lossAcknowledged: 'Loss acknowledged',
+    lossReopened: 'Acknowledgement undone',
     danger: 'Problem',
     warn: 'Warning',
     restart: 'Rolling restart',
@@ -51,6 +53,8 @@ export const timeline = {
     elected: '{leader} became leader',
     role: 'Now {role}',
     setBack: 'The cluster’s zxid went backwards',
+    lossAcknowledged: 'A user acknowledged the loss of data as intended',
+    lossReopened: 'A user undid the acknowledgement of the loss of data',
     console: 'The console had no session',
   },
   restart: {

@@ -140,6 +140,8 @@ export const audit = {
     'PUT client-labels': '修改客户端标签',
     'POST alert-targets/[id]/test': '发送测试告警',
     'POST silences': '设置告警静默',
+    'PUT acknowledged-loss': '确认数据丢失',
+    'DELETE acknowledged-loss': '撤销数据丢失确认',
     'PUT recorder': '开关记录器',
     'PUT recovery-retention': '修改记录器保留设置',
     'POST restarts/[id]/close': '结束滚动重启',

@@ -144,6 +144,10 @@ export const errors: Translation<typeof source> = {
     title: '记录的历史中没有这一时间点',
     next: '请选择更晚的时间点。记录器只知道它启动之后的树，并且不包括中断期间。',
   },
+  UNKNOWN_LOSS: {
+    title: '这不是该集群当前的数据丢失',
+    next: '未做任何更改。请重新查看概览中的问题。',
+  },
   CLUSTER_REPLACED: {
     title: '这属于此前位于该地址的集群',
     next: '未做任何更改。请查看集群现在的内容，再重新生成计划或修改。',

@@ -173,8 +173,12 @@ export const members: Translation<typeof source> = {
   digests: {
     equal: '各成员的数据一致',
     equalNext: '比较了 {count, plural, other {#}} 个 zxid，摘要全部相同。',
+    sameCounts: '各成员的 znode 数量一致',
+    sameCountsNext: '未比较值。',
+    pending: '各成员还没有同一 zxid 的比较结果。',
+    oneServes: '提供服务并报告 zxid 的成员不足两个。',
     diverged: '各成员的数据不一致',
-    divergedNext: '同一 zxid 的摘要不同。请停止所有写入并保留每个数据目录，确认哪份数据正确之后再重启成员。',
+    divergedNext: '请停止所有写入并保留每个数据目录，确认哪份数据正确之后再重启成员。',
     unknown: '未比较数据',
     alone: '只有一个成员。',
     refused: '报告摘要的成员不足两个。',

@@ -68,9 +68,19 @@ export const overview: Translation<typeof source> = {
       requestsWait: '有请求在等待，且 zxid 没有增长。延迟探测可以确认这些请求能否完成。',
       queueUnread: '没有成员报告未完成的请求数。请允许 srvr，或开启延迟探测。',
       // Agreement
-      agreementUnknown: '控制台尚无相关证据。',
+      sameDigests: '各成员在同一 zxid 的摘要相同。',
+      sameCounts:
+        '各成员在同一 zxid 的 znode 数量相同。比较值需要 ZooKeeper 3.6 及以上版本，并允许四字命令 hash。',
+      oneCopy: '数据只有一份。',
+      noCommonZxid:
+        '尚未在同一 zxid 比较各成员。如果写入从不间断，请允许四字命令 hash（ZooKeeper 3.6 及以上）。',
+      oneMemberRead: '比较需要至少两个报告 zxid 的成员。请列出每个成员自己的地址，并允许四字命令 srvr。',
       // Stability
-      stabilityUnknown: '控制台尚无相关证据。',
+      steadyLeader: '控制台没有发现原因不明的反复选举。',
+      noElections: '单机服务器没有选举。',
+      epochUnread: '没有成员报告 epoch。请列出每个成员自己的地址，并允许四字命令 srvr。',
+      electionsUnclear:
+        '发生了多次选举，可能由重启引起。如需确认，请列出所有成员，并允许四字命令 mntr（ZooKeeper 3.6 及以上）。',
       // Admission
       admissionUnknown: '控制台尚无相关证据。',
       // Tolerance
@@ -128,6 +138,7 @@ export const overview: Translation<typeof source> = {
   },
   lag: {
     inSync: '已同步',
+    differs: '数据不一致',
     behind: '落后 {count} 次写入',
     time: '落后 {time}',
     overTime: '落后超过 {time}',
@@ -193,6 +204,8 @@ export const overview: Translation<typeof source> = {
     sessionLost: '控制台的会话已断开',
     sessionBack: '控制台重新建立了会话',
     setBack: '集群已被替换，或恢复为更早的数据',
+    lossAcknowledged: '用户已确认此次数据丢失是有意的',
+    lossReopened: '用户撤销了对数据丢失的确认',
     memberRestarted: '{member} 已重启',
     timeline: '打开时间线',
     inMetrics: '在指标中查看',

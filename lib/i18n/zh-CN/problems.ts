@@ -32,6 +32,8 @@ export const problems: Translation<typeof source> = {
   },
   makers: '查看变更',
   silence: '静默 {hours} 小时',
+  acknowledgeLoss: '确认为有意操作',
+  reopenLoss: '撤销确认',
   unsilence: '取消静默',
   is: {
     tunnel: '{finding}',
@@ -48,7 +50,11 @@ export const problems: Translation<typeof source> = {
     strangers:
       '{alone, select, yes {{members} 以单机模式运行，与其他成员不是同一个集群} several {这些成员各自以单机模式运行，不属于同一个集群：{members}} other {这些成员不属于同一个集群：{members}}}',
     dataLost:
-      '{how, select, empty {数据已丢失：数据树现在为空} older {部分数据已丢失：zxid 发生了回退} rebuilt {集群已重建：最早的几个 znode 与之前不同} other {数据已被替换：最早的几个 znode 与之前不同}}',
+      '{how, select, empty {数据已丢失：数据树现在为空} older {部分数据已丢失：zxid 发生了回退} rebuilt {集群已重建：最早的几个 znode 与之前不同} other {数据已被替换：最早的几个 znode 与之前不同}}{intended, select, yes {（已确认为有意操作）} other {}}',
+    dataDiffers:
+      '{member} 的数据与其他成员不一致：{by, select, znodes {它有 {value} 个 znode，其他成员有 {against} 个} ephemerals {它有 {value} 个临时 znode，其他成员有 {against} 个} dataBytes {它有 {value} 字节，其他成员有 {against} 字节} digest {同一 zxid 的摘要不同} other {每个新事务都出现摘要不匹配}}',
+    memberBehind: '{member} 落后其他成员至少 {value}',
+    repeatedElections: '集群在 {against}内选举了 {value} 次 Leader',
     duplicateId: '{members} 报告了相同的 ID {own}，因此只算一票',
     noneAnswers: `{how, select, closes {所有成员都关闭了控制台的连接} other {没有成员应答}}{how, select, refused {：它们的端口拒绝连接} hangs {：它们接受连接但不应答} noAddress {：它们的主机名无法解析} noRoute {：没有到它们地址的路由} moved {：它们的主机名解析到的地址已改变} certificate {：它们的 TLS 证书不受信任} ownCertificate {：它们不接受控制台的 TLS 证书} foreign {：在它们端口应答的是其他程序} other {}}`,
     noLeader:
@@ -156,7 +162,13 @@ export const problems: Translation<typeof source> = {
       '登录成功之前，控制台无法读写 znode。{method, select, kerberos {请在“成员”页测试 Kerberos，找出失败的步骤。} other {请检查 zoodeck.yaml 中该集群的凭据。}}',
     strangers: '客户端重连到其他成员时可能看到不同的数据。',
     dataLost:
-      '{refuses, select, yes {见过更新 zxid 的客户端在重启之前会被成员拒绝。} other {}}请保留所有旧的数据目录和存储卷。此前的计划无法再执行，此前的变更也无法撤销。{how, select, rebuilt {} other {不要启动已停止的成员：它可能保存着唯一的副本。此问题会显示 24 小时，之后作为提示再保留 6 天。用 zkData recover build 恢复后，它会提前结束。}}',
+      '{refuses, select, yes {见过更新 zxid 的客户端在重启之前会被成员拒绝。} other {}}{intended, select, yes {} other {请保留所有旧的数据目录和存储卷。}}此前的计划无法再执行，此前的变更也无法撤销。{how, select, rebuilt {} other {{intended, select, yes {之后再次丢失数据时会重新报告。} other {不要启动已停止的成员：它可能保存着唯一的副本。此问题会显示 24 小时，之后作为提示再保留 6 天。确认为有意操作或用 zkData recover build 恢复后，它会提前结束。}}}}',
+    dataDiffers:
+      '客户端连接的成员不同，得到的结果也不同。请复制每个成员的数据目录，并运行 zkData recover verify 查看哪些 znode 不同。如果其他成员的数据正确，请停止该成员，移走它的 version-2 目录后再启动，它会加载 Leader 的数据。仅重启无法修复。{by, select, digest {如果各成员的 locale 不同，非 ASCII 路径的摘要也会不同。} other {}}',
+    memberBehind:
+      '它的客户端会读到旧数据，Watch 事件也会延迟。请检查它的磁盘、垃圾回收以及到 Leader 的网络。',
+    repeatedElections:
+      '每次选举都会断开所有客户端并暂停写入。控制台没有发现可以解释这些选举的重启或 reconfig。请查看前任 Leader 在这些时间的日志。',
     duplicateId: '集群的实际冗余比成员数量显示的要少。',
     noneAnswers:
       '控制台无法判断 ZooKeeper 是否仍在为其他客户端提供服务。{how, select, refused {启动成员之前，请先按恢复向导操作。} other {}}',

@@ -113,6 +113,8 @@ export const routes: Translation<typeof source> = {
     'GET clusters/[cluster]/alerts': '列出当前和历史问题、静默及告警目标',
     'POST clusters/[cluster]/alert-targets/[id]/test': '向告警目标发送测试告警',
     'POST clusters/[cluster]/silences': '静默某个问题的告警',
+    'PUT clusters/[cluster]/acknowledged-loss': '确认某次数据丢失是有意的',
+    'DELETE clusters/[cluster]/acknowledged-loss': '撤销对数据丢失的确认',
   },
   checks: {
     'GET clusters/[cluster]/checks': '列出检查及其最新结果',

@@ -41,6 +41,8 @@ export const timeline: Translation<typeof source> = {
     restarted: '成员已重启',
     role: '角色变化',
     setBack: '数据回退',
+    lossAcknowledged: '已确认丢失',
+    lossReopened: '已撤销确认',
     danger: '问题',
     warn: '警告',
     restart: '滚动重启',
@@ -52,6 +54,8 @@ export const timeline: Translation<typeof source> = {
     elected: '{leader} 当选为 Leader',
     role: '现为 {role}',
     setBack: '集群的 zxid 发生回退',
+    lossAcknowledged: '用户已确认此次数据丢失是有意的',
+    lossReopened: '用户撤销了对数据丢失的确认',
     console: '控制台没有会话',
   },
   restart: {

@@ -175,4 +175,6 @@ export const journalMigrations: readonly string[] = [
      job TEXT NOT NULL, seq INTEGER NOT NULL, acl TEXT NOT NULL, counter INTEGER NOT NULL, data BLOB, PRIMARY KEY (job, seq)
    );
    CREATE TRIGGER dropSavedZnodes AFTER DELETE ON jobs BEGIN DELETE FROM savedZnodes WHERE job = old.id; END;`,
+  // The last loss of data that a user acknowledged as intended.
+  'CREATE TABLE acknowledgedLosses (cluster TEXT PRIMARY KEY, state TEXT NOT NULL);',
 ];

@@ -73,4 +73,6 @@ export const metricsMigrations: readonly string[] = [
    CREATE TABLE keyPoints (
      chart INTEGER NOT NULL, at INTEGER NOT NULL, readings TEXT NOT NULL, PRIMARY KEY (chart, at)
    ) WITHOUT ROWID;`,
+  // The recent elections, and what is needed to judge those that happen while the console is stopped.
+  'CREATE TABLE electionRecords (cluster TEXT PRIMARY KEY, record TEXT NOT NULL);',
 ];

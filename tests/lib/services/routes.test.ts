@@ -55,6 +55,8 @@ const harmless = [
   'POST clusters/[cluster]/logs',
   'POST clusters/[cluster]/alert-targets/[id]/test',
   'POST clusters/[cluster]/silences',
+  'PUT clusters/[cluster]/acknowledged-loss',
+  'DELETE clusters/[cluster]/acknowledged-loss',
   'POST clusters/[cluster]/restarts/[id]/close',
   'POST clusters/[cluster]/client-names',
   'PUT clusters/[cluster]/client-labels',

@@ -31,6 +31,11 @@ export const evidence = {
     noLogWrites: '{member} has applied writes for {seconds, number} s without completing an fsync',
     zxidBack: 'The zxid went back from {from} to {to}',
     emptied: 'The number of znodes fell from {from, number} to {to, number}, which is an empty tree',
+    differsAtZxid:
+      'At zxid {zxid}, {by, select, digest {{member} and {other} had different digests} other {{member} had {own, number} {by, select, znodes {znodes} ephemerals {ephemeral znodes} other {bytes}}, and {other} had {others, number}}}',
+    digestMismatches:
+      '{member} has counted {count, number} digest mismatches, and counts more with each transaction of the leader',
+    elected: '{count, plural, one {An election} other {# elections}} led to epoch {epoch}',
     otherZnodes: 'The oldest znodes have other creation times than before',
     servedAs:
       '{member} served as {role, select, leader {the leader} observer {an observer} other {a follower}} earlier',

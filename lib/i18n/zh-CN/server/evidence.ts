@@ -28,6 +28,10 @@ export const evidence: Translation<typeof source> = {
     noLogWrites: '{member} 在 {seconds, number} 秒内持续应用写入，但没有完成任何 fsync',
     zxidBack: 'zxid 从 {from} 回退到 {to}',
     emptied: 'znode 数从 {from, number} 降到 {to, number}，即数据树为空',
+    differsAtZxid:
+      '在 zxid {zxid}，{by, select, digest {{member} 与 {other} 的摘要不同} other {{member} 有 {own, number} {by, select, znodes {个 znode} ephemerals {个临时 znode} other {字节}}，而 {other} 为 {others, number}}}',
+    digestMismatches: '{member} 已记录 {count, number} 次摘要不匹配，且随 Leader 的每个事务继续增加',
+    elected: '经过 {count, plural, other {# 次选举}}后进入 epoch {epoch}',
     otherZnodes: '最早的几个 znode 的创建时间与之前不同',
     servedAs: '{member} 此前是 {role, select, leader {Leader} observer {Observer} other {Follower}}',
     neverAnswered: '控制台启动以来，{member} 从未应答',

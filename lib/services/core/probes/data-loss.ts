@@ -8,6 +8,8 @@ export interface DataLoss {
   readonly evidence: readonly Observation<'zxidBack' | 'emptied' | 'otherZnodes'>[];
   /** A deliberate recovery caused it. */
   readonly isExpected?: boolean;
+  /** A user has acknowledged it as intended. */
+  readonly isAcknowledged?: boolean;
 }
 
 /** ZooKeeper's own znodes: the root twice, /zookeeper and its two children. */

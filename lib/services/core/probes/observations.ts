@@ -40,6 +40,10 @@ interface ObservationValues {
   noLogWrites: { seconds: number };
   zxidBack: { from: string; to: string };
   emptied: { from: number; to: number };
+  differsAtZxid: { by: string; zxid: string; other: string; own: number; others: number };
+  digestMismatches: { count: number };
+  /** `count` elections led to this epoch. */
+  elected: { epoch: number; count: number };
   /** The oldest znodes are not the ones that the console saw before. */
   otherZnodes: None;
   servedAs: { role: string };

@@ -12,6 +12,7 @@ import { ensembleConfig } from '@/lib/services/core/probes/read-config';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
+import { agreementWatch } from '../agreement/agreement-watch';
 import { balanceView } from '../members/balance';
 import { compareDigests } from '../members/digests';
 import { driftRows } from '../members/drift';
@@ -50,6 +51,11 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
     };
   });
   const sessions = clusterSessions(cluster).current();
+  const agreement = agreementWatch(cluster).look(clock.now());
+  // The digests from an address that leads to several members belong to none of them.
+  const shared = clusterProber(cluster)
+    .list()
+    .filter(({ sharedAt }) => sharedAt !== null);
   return {
     at: reading.at,
     sources: [...reading.sources],
@@ -57,14 +63,18 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
     drift: driftRows(members.map(({ now, facts }) => ({ version: now?.version ?? null, facts }))),
     findings: findingsOf(members, config, quorum.unlisted),
     unjudged: uncheckedMembers(members, config),
+    agreement,
     digests: compareDigests(
-      members.map(({ name, digests, isUp, now }) => ({
-        member: name,
-        log: digests,
-        up: isUp,
-        isTooOld: releaseNeededFor('hash', now?.version ?? null) !== null,
-      })),
+      members
+        .filter(({ name }) => shared.every((row) => row.name !== name))
+        .map(({ name, digests, isUp, now }) => ({
+          member: name,
+          log: digests,
+          up: isUp,
+          isTooOld: releaseNeededFor('hash', now?.version ?? null) !== null,
+        })),
       healthLine,
+      agreement.result === 'sameDigests',
     ),
     pace: paceView(
       members.map(({ name, serverId, now, monitor, isUp }) => ({
@@ -106,7 +116,16 @@ export async function lastMembers(cluster: ClusterSettings): Promise<EnsembleVie
 }
 
 export async function readMembers(cluster: ClusterSettings): Promise<EnsembleView> {
-  return view(cluster, await clusterMembers(cluster).fresh(clock.now()));
+  const last = clusterMembers(cluster).current();
+  const [reading] = await Promise.all([
+    clusterMembers(cluster).fresh(clock.now()),
+    clusterProber(cluster).listForViewer(),
+  ]);
+  if (reading !== last)
+    await agreementWatch(cluster).compareWith(
+      new Map(reading.members.map(({ name, digests }) => [name, digests])),
+    );
+  return view(cluster, reading);
 }
 
 const eventsMax = 200;

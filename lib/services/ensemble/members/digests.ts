@@ -34,6 +34,26 @@ export function hashFromJson(reply: unknown): DigestLog {
   );
 }
 
+/** Returns the newest zxid that both members have logged, or null. */
+export function newestCommonZxid(left: DigestLog, right: DigestLog): string | null {
+  return [...left.keys()]
+    .filter((zxid) => right.has(zxid))
+    .reduce<string | null>(
+      (best, zxid) => (best === null || BigInt(zxid) > BigInt(best) ? zxid : best),
+      null,
+    );
+}
+
+/** Whether the newest common digests of some two members differ. */
+export function haveDifferentDigests(logs: readonly DigestLog[]): boolean {
+  return logs.some((left, index) =>
+    logs.slice(index + 1).some((right) => {
+      const zxid = newestCommonZxid(left, right);
+      return zxid !== null && left.get(zxid) !== right.get(zxid);
+    }),
+  );
+}
+
 export interface MemberDigests {
   readonly member: string;
   /** Null if the member does not report digests. */
@@ -44,8 +64,15 @@ export interface MemberDigests {
   readonly isTooOld?: boolean;
 }
 
-/** Compares every zxid that at least two members have. Reports the oldest divergence, or else the newest zxid. */
-export function compareDigests(members: readonly MemberDigests[], enableWith: string): DigestView {
+/**
+ * Describes the zxids that at least two members have: the oldest divergence, or else the newest zxid. A divergence is
+ * left out if it has ended, or if a later transaction has shown that the trees `areEqualNow`.
+ */
+export function compareDigests(
+  members: readonly MemberDigests[],
+  enableWith: string,
+  areEqualNow = false,
+): DigestView {
   const capable = members.filter(({ isTooOld }) => isTooOld !== true);
   const reporting = capable.filter((member) => member.log !== null);
   const refusing = capable.filter(({ log, up }) => log === null && up).map(({ member }) => member);
@@ -65,11 +92,14 @@ export function compareDigests(members: readonly MemberDigests[], enableWith: st
     .filter(({ at }) => at.length > 1)
     .sort((left, right) => (BigInt(left.zxid) < BigInt(right.zxid) ? -1 : 1));
   if (zxids.length === 0) return unknown(reporting.some(({ log }) => log!.size === 0) ? 'none' : 'noCommon');
-  const diverged = zxids.find(({ zxid, at }) => new Set(at.map(({ log }) => log!.get(zxid))).size > 1);
-  const shown = diverged ?? zxids.at(-1)!;
+  const differing = zxids.filter(({ zxid, at }) => new Set(at.map(({ log }) => log!.get(zxid))).size > 1);
+  const isCurrent = !areEqualNow && haveDifferentDigests(reporting.map(({ log }) => log!));
+  const diverged = isCurrent ? differing[0] : undefined;
+  const shown = diverged ?? zxids.findLast((one) => !differing.includes(one));
+  if (shown === undefined) return unknown('noCommon');
   return {
     ...view,
-    compared: zxids.length,
+    compared: zxids.length - (isCurrent ? 0 : differing.length),
     verdict: diverged === undefined ? 'equal' : 'diverged',
     why: null,
     zxid: shown.zxid,

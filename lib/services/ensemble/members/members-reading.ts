@@ -36,13 +36,13 @@ const environmentQuery: MemberQuery<ReadonlyMap<string, string>> = {
   words: [{ word: 'envi', read: environmentFromWord }],
   admin: { command: 'environment', read: environmentFromJson },
 };
-const hashQuery: MemberQuery<DigestLog> = {
+export const hashQuery: MemberQuery<DigestLog> = {
   words: [{ word: 'hash', read: parseHash }],
   admin: { command: 'hash', read: hashFromJson },
   // Apache's server closes the connection without data if it has logged no digest.
   silence: new Map(),
 };
-const monitorQuery: MemberQuery<Monitor> = {
+export const monitorQuery: MemberQuery<Monitor> = {
   words: [{ word: 'mntr', read: (text) => parseMntr(text) }],
   admin: { command: 'monitor', read: (reply) => withDefaultNames(flatten(reply, '')) },
 };

@@ -56,6 +56,10 @@ function markText({ kind, member, from, to }: ClusterEvent): string {
       return 'the console lost its session';
     case 'sessionBack':
       return 'the console has its session again';
+    case 'lossAcknowledged':
+      return 'the loss of data was acknowledged';
+    case 'lossReopened':
+      return 'the acknowledgement of the loss was undone';
     case 'setBack':
       return `zxid ${from ?? '?'} → ${to ?? '?'}`;
   }

@@ -7,7 +7,9 @@ import {
 } from '@/lib/api/health-criteria';
 import { problemKinds } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
+import { agreementCriterion } from './agreement';
 import type { Facts } from './facts';
+import { stabilityCriterion } from './stability';
 import { progressOf } from './stalled-requests';
 import { checkTolerance } from './tolerance';
 
@@ -18,9 +20,9 @@ const checks: Readonly<Record<CriterionName, (facts: Facts) => CriterionReason>>
   // Requests complete.
   progress: progressOf,
   // The members hold the same data.
-  agreement: () => 'agreementUnknown',
+  agreement: agreementCriterion,
   // There are no repeated, unexplained elections.
-  stability: () => 'stabilityUnknown',
+  stability: stabilityCriterion,
   // Clients get sessions.
   admission: () => 'admissionUnknown',
   // Each member's own server list allows a voter to fail.

@@ -11,6 +11,7 @@ const needs: Readonly<Partial<Record<ObservationKind, Evidence['needs']>>> = {
   zxidAdvanced: 'read',
   zxidStill: 'read',
   zxidBack: 'read',
+  differsAtZxid: 'read',
   logLine: 'members',
   sessionsEnded: 'clients',
   sameSession: 'clients',

@@ -5,16 +5,17 @@ import type { ClusterKind } from '@/lib/api/problem-kinds';
 import type { ProblemOf } from '@/lib/api/problems';
 import { kerberosFailed } from '@/lib/client/sasl-login';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { driftFacts } from '@/lib/services/core/databases/comparison-store';
 import { processFigures } from '@/lib/services/core/meter/process-figures';
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { clusterProber, ensembleHistoryOf } from '@/lib/services/core/probes/prober';
+import { clusterProber } from '@/lib/services/core/probes/prober';
 import type { Availability } from '@/lib/services/core/probes/quorum';
 import { availabilityNow, trailsOf } from '@/lib/services/core/probes/quorum-now';
+import { agreementWatch } from '@/lib/services/ensemble/agreement/agreement-watch';
+import { electionWatch } from '@/lib/services/ensemble/elections/election-watch';
 import { growingFolders } from '@/lib/services/ensemble/folders/folder-watch';
 import { stuckDeadlocks, waitedLocks } from '@/lib/services/ensemble/locks/lock-watch';
 import { logFindings } from '@/lib/services/ensemble/logs/member-logs';
@@ -28,8 +29,8 @@ import { baselinesOf } from './baselines';
 import type { LogFinding } from './candidates';
 import { clientFacts } from './client-facts';
 import { closedFacts } from './closed-facts';
+import { currentLoss } from './intended-loss';
 import { limitFacts } from './limit-facts';
-import { latestLoss, lossAfterRebuild } from './loss-facts';
 import { waitingProbes } from './probe-facts';
 import { growingQueues } from './queue-watch';
 import { recentRestarts } from './restart-facts';
@@ -111,14 +112,13 @@ const sources = {
     isDerived: true,
   }),
   dataLoss: fact({
-    read: (cluster) =>
-      lossAfterRebuild(
-        latestLoss(ensembleHistoryOf(cluster).data, lineageOf(cluster.id).lossIn(cluster.members)),
-        recoveryWatch.made(cluster.id)?.record.rebuilt ?? null,
-      ),
+    read: currentLoss,
     // `problemWithin` removes zxids from the evidence.
     within: everybody,
   }),
+  /** The comparison of the members' data. `problemWithin` removes zxids from the evidence. */
+  agreement: fact({ read: (cluster, now) => agreementWatch(cluster).look(now), within: everybody }),
+  elections: fact({ read: (cluster, now) => electionWatch(cluster).recent(now), within: everybody }),
   /** What must happen before each member that does not serve is started. */
   starts: fact({ read: (cluster, now) => recoveryWatch(cluster).startAdvice(now), within: everybody }),
   /** Recognised lines of the members' logs. They confirm or support the candidates of a problem. */

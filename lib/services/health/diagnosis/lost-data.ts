@@ -1,6 +1,6 @@
 import { dayMs } from '@/lib/base/duration';
 import { withReasoning } from './candidates';
-import type { ProblemDetector } from './facts';
+import type { Facts, ProblemDetector } from './facts';
 import { outageProblem } from './outages';
 
 /** Reports that the cluster has less or other data than before. Pure. */
@@ -9,7 +9,14 @@ import { outageProblem } from './outages';
 const firstLineMs = dayMs;
 const noteMs = 7 * dayMs;
 
-export const lostData: ProblemDetector<'dataLost'> = ({ dataLoss, now, logs }) => {
+/** Whether a member has yet to reach this zxid. Until then, it refuses the clients that have seen it. */
+function isBelow(rows: Facts['rows'], zxid: string): boolean {
+  const serving = rows.flatMap(({ reading }) => reading?.zxid ?? []);
+  const known = serving.length > 0 ? serving : rows.flatMap(({ lastZxid }) => lastZxid ?? []);
+  return known.length === 0 || known.some((own) => BigInt(own) < BigInt(zxid));
+}
+
+export const lostData: ProblemDetector<'dataLost'> = ({ dataLoss, rows, now, logs }) => {
   if (dataLoss === null || now - dataLoss.at >= noteMs) return [];
   const { at: since, evidence } = dataLoss;
   if (dataLoss.isExpected === true) {
@@ -19,8 +26,14 @@ export const lostData: ProblemDetector<'dataLost'> = ({ dataLoss, now, logs }) =
   }
   const find = (wanted: string) => evidence.find(({ kind }) => kind === wanted);
   const [back, emptied] = [find('zxidBack'), find('emptied')];
-  const words = { how: emptied ? 'empty' : back ? 'older' : 'other', refuses: back ? 'yes' : 'no' };
-  const tone = now - since < firstLineMs ? 'danger' : 'note';
+  const isAcknowledged = dataLoss.isAcknowledged === true;
+  const words = {
+    how: emptied ? 'empty' : back ? 'older' : 'other',
+    refuses: back?.kind === 'zxidBack' && isBelow(rows, back.values.from) ? 'yes' : 'no',
+    intended: isAcknowledged ? 'yes' : 'no',
+    lossAt: String(since),
+  };
+  const tone = now - since < firstLineMs && !isAcknowledged ? 'danger' : 'note';
   const hypotheses = [
     { cause: 'emptyStart', supporting: [emptied] },
     { cause: 'olderCopy', supporting: emptied ? [] : [back] },

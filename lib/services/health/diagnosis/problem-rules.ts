@@ -1,5 +1,6 @@
 import { isConsoleKind, type ClusterKind, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
+import { disagreements } from './agreement';
 import { clientProblems, withoutClient, withoutReadZnode } from './clients';
 import { closedSubtrees, withoutOtherSubtrees } from './closed-subtrees';
 import { differentSettings } from './different-settings';
@@ -20,6 +21,7 @@ import { overloadProblems } from './overload';
 import type { RestartEffect } from './planned-restart';
 import { crashLoops } from './restarts';
 import { slowness } from './slow-requests';
+import { repeatedElections } from './stability';
 import { stalledRequests } from './stalled-requests';
 import { stoppedRestart } from './stopped-restart';
 import { stuckLocks } from './stuck-locks';
@@ -85,6 +87,7 @@ const rules = {
     ],
   },
   dataLost: { detect: lostData, reveals: 'members' },
+  dataDiffers: { detect: disagreements, reveals: 'members' },
   duplicateId: { detect: identities, reveals: 'members' },
   crashLoop: {
     detect: crashLoops,
@@ -133,11 +136,13 @@ const rules = {
   largeSession: { detect: largeSessions, reveals: 'members' },
   heavyReads: { detect: clientProblems, reveals: 'members', redact: withoutReadZnode },
   passingSessions: { detect: clientProblems, reveals: 'members', redact: withoutClient },
+  repeatedElections: { detect: repeatedElections, reveals: 'members' },
   slowDisk: { detect: slowness, reveals: 'members', inRestart: 'delay' },
   slowNetwork: { detect: slowness, reveals: 'members', inRestart: 'delay', isTimed: true },
   hangs: { detect: slowness, reveals: 'members', inRestart: 'delay', isTimed: true },
   slowWrites: { detect: slowness, reveals: 'members', inRestart: 'writeDelay' },
   slowReads: { detect: slowness, reveals: 'members', inRestart: 'delay' },
+  memberBehind: { detect: disagreements, reveals: 'members', inRestart: 'delay' },
   filesNearLimit: { detect: overloadProblems, reveals: 'members' },
   watchStorm: { detect: overloadProblems, reveals: 'members', origin: 'storm' },
   refusesClients: { detect: overloadProblems, reveals: 'members', origin: 'connections' },

@@ -38,7 +38,14 @@ export async function visibleOverview(cluster: ClusterSettings): Promise<Overvie
   const offersSample = seesTree && reach.hasAll('members');
   // The zxids of different ensembles cannot be compared.
   const areUnrelated = findings.some(({ kind }) => kind === 'strangers');
-  const members = areUnrelated ? current.members.map((one) => ({ ...one, lag: null })) : current.members;
+  const differing = findings.filter(({ kind }) => kind === 'dataDiffers').map(({ member }) => member);
+  const members = current.members.map((one) =>
+    areUnrelated
+      ? { ...one, lag: null }
+      : differing.includes(one.name)
+        ? { ...one, hasDifferentData: true }
+        : one,
+  );
   const evidence = verdictEvidence(availabilityNow(cluster));
   const { candidates = [] } =
     findings.find((one) => one.tone !== 'note' && one.candidates !== undefined) ?? {};

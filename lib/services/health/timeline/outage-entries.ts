@@ -15,7 +15,7 @@ export function outageEntriesOf(events: readonly ClusterEvent[]): TimelineEntry[
   let sessionless: { readonly at: number; readonly fault: string | null } | null = null;
   for (const { at, kind, member, from, to } of events) {
     const key = member ?? '';
-    const entry = (what: 'back' | 'restarted' | 'role' | 'setBack', role: string | null) =>
+    const entry = (what: Extract<TimelineEntry, { kind: 'member' }>['what'], role: string | null) =>
       entries.push({ ...instant(at), kind: 'member', what, member, role });
     if (kind === 'memberDown') down.set(key, { at, role: from });
     else if (kind === 'memberUp') {
@@ -24,7 +24,7 @@ export function outageEntriesOf(events: readonly ClusterEvent[]): TimelineEntry[
       if (since === undefined) entry('back', to);
       else entries.push({ kind: 'member', what: 'away', member, ...since, until: at, lasts: false });
     } else if (kind === 'memberRestarted') entry('restarted', to);
-    else if (kind === 'setBack') entry('setBack', null);
+    else if (kind === 'setBack' || kind === 'lossAcknowledged' || kind === 'lossReopened') entry(kind, null);
     else if (kind === 'roleChanged') {
       if (!electionRoles.includes(from) || !electionRoles.includes(to)) entry('role', to);
     } else if (kind === 'sessionLost') sessionless = { at, fault: from };

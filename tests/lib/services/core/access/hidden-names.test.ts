@@ -55,6 +55,10 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
     ...['POST ./recovery-builds', 'GET ./recovery-builds/[id]', 'DELETE ./recovery-builds/[id]'],
     'GET ./recovery-builds/[id]/file',
   ],
+  'They need a loss of data, and return only whether it is acknowledged': [
+    'PUT ./acknowledged-loss',
+    'DELETE ./acknowledged-loss',
+  ],
   'They read no znode': [
     ...['POST login', 'GET login/oidc', 'GET login/oidc/back'],
     ...['PUT me/password', 'PUT settings/users/[name]', 'DELETE settings/users/[name]'],

@@ -162,6 +162,8 @@ GET    clusters/[cluster]/sessions                      login      no         ye
 POST   clusters/[cluster]/sessions                      login      no         yes        yes        yes
 GET    clusters/[cluster]/sessions/[id]                 login      no         yes        yes        yes
 POST   clusters/[cluster]/silences                      login      no         no         no         yes
+PUT    clusters/[cluster]/acknowledged-loss             login      no         no         no         yes
+DELETE clusters/[cluster]/acknowledged-loss             login      no         no         no         yes
 POST   clusters/[cluster]/sizes                         login      yes        no         yes        yes
 GET    clusters/[cluster]/sizes/[id]                    login      yes        yes        yes        yes
 DELETE clusters/[cluster]/sizes/[id]                    login      yes        yes        yes        yes

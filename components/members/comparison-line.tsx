@@ -1,0 +1,34 @@
+import { CircleCheck, CircleQuestionMark, OctagonAlert, TriangleAlert } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { cx } from '@/components/ui/cx';
+
+const styles = {
+  good: { icon: CircleCheck, color: 'text-good-text' },
+  unknown: { icon: CircleQuestionMark, color: 'text-ink-3' },
+  warn: { icon: TriangleAlert, color: 'text-warn-text' },
+  danger: { icon: OctagonAlert, color: 'text-danger-text' },
+} as const;
+
+interface LineProps {
+  readonly tone: keyof typeof styles;
+  readonly title: string;
+  readonly note?: string;
+  readonly children?: ReactNode;
+}
+
+/** One result of the comparison of the members. */
+export function Line({ tone, title, note, children }: LineProps) {
+  const { icon: Icon, color } = styles[tone];
+  return (
+    <li className={cx('flex gap-2.5 px-3 py-1 wrap-anywhere', tone === 'danger' && 'bg-danger-soft')}>
+      <Icon aria-hidden size={14} className={cx('mt-[3px] shrink-0', color)} />
+      <div className="flex min-w-0 flex-col items-start gap-1">
+        <p role={tone === 'danger' ? 'alert' : undefined} className="flex flex-wrap items-baseline gap-x-2.5">
+          <span className={cx((tone === 'warn' || tone === 'danger') && 'font-medium')}>{title}</span>{' '}
+          {note !== undefined && <span className="text-xs text-ink-2">{note}</span>}
+        </p>
+        {children}
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,73 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { useProblemText } from '@/components/ui/problem-text';
+import { CopyId, CopyLine } from '@/components/ui/values';
+import type { DigestView, MembersView } from '@/lib/api/members';
+import { differenceProblem } from '@/lib/api/data-difference';
+import { Line } from './comparison-line';
+
+/** Says whether the members hold the same data, in the words of the Overview's problem. */
+export function DataAgreement({ reading: { agreement, digests } }: { readonly reading: MembersView }) {
+  const t = useTranslations('members.digests');
+  const { is } = useProblemText();
+  const { result, differences } = agreement;
+  const why = digests.why === null ? '' : t(digests.why);
+  if (result === 'different')
+    return (
+      <Line tone="danger" title={t('diverged')} note={t('divergedNext')}>
+        {differences.map((difference) => (
+          <p key={difference.member}>{is(differenceProblem(difference))}</p>
+        ))}
+        <OldestDivergence digests={digests} />
+      </Line>
+    );
+  const { tone, title, note } = (
+    {
+      sameDigests: {
+        tone: 'good',
+        title: 'equal',
+        note: t('equalNext', { count: Math.max(1, digests.compared) }),
+      },
+      sameCounts: { tone: 'good', title: 'sameCounts', note: `${t('sameCountsNext')} ${why}` },
+      pending: { tone: 'unknown', title: 'unknown', note: `${t('pending')} ${why}` },
+      alone: { tone: 'unknown', title: 'unknown', note: t(digests.why === 'alone' ? 'alone' : 'oneServes') },
+    } as const
+  )[result];
+  return (
+    <Line tone={tone} title={t(title)} note={note}>
+      <Refusals digests={digests} />
+    </Line>
+  );
+}
+
+function OldestDivergence({ digests: { verdict, zxid, digests } }: { readonly digests: DigestView }) {
+  const t = useTranslations('members.digests');
+  const common = useTranslations('common');
+  if (verdict !== 'diverged' || zxid === null) return null;
+  return (
+    <div className="text-xs">
+      <p className="flex flex-wrap items-center gap-x-1.5 text-ink-2">
+        {t('oldest')} <CopyId id={zxid} what={common('zxid')} />
+      </p>
+      {digests.map(({ member, digest }) => (
+        <p key={member} className="font-mono">
+          {member}: {digest}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function Refusals({ digests: { refusing, enableWith } }: { readonly digests: DigestView }) {
+  const t = useTranslations('members.digests');
+  const common = useTranslations('common');
+  if (enableWith === null) return null;
+  return (
+    <>
+      <p className="text-xs text-ink-2">{t('refusing', { members: refusing.join(', ') })}</p>
+      <CopyLine line={enableWith} what={common('configLine')} />
+      <CopyLine line="digest.enabled=true" what={common('configLine')} />
+    </>
+  );
+}

@@ -1,0 +1,141 @@
+import 'server-only';
+import { memberName, type Member } from '@/lib/base/connection-string';
+import { parseStored } from '@/lib/base/stored-json';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import { forEachCluster } from '@/lib/config/live-settings';
+import { hasEnded, perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { clusterDialer } from '@/lib/services/core/clusters/dialer';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { metricsDatabase } from '@/lib/services/core/databases/database';
+import { writeLater } from '@/lib/services/core/databases/write-batch';
+import { sendFourLetterWord, WordError } from '@/lib/services/core/four-letter/send';
+import { asPurpose } from '@/lib/services/core/meter/meter';
+import { overload } from '@/lib/services/core/meter/overload';
+import { probeTimeoutMs } from '@/lib/services/core/probes/probe-member';
+import { clusterProber } from '@/lib/services/core/probes/prober';
+import { ensembleConfig, lastEnsembleConfig } from '@/lib/services/core/probes/read-config';
+import { readingListeners } from '@/lib/services/core/probes/reading-listeners';
+import {
+  advanceElections,
+  electionRecord,
+  type Elections,
+  nearMs,
+  noElections,
+  withChanges,
+} from './election-record';
+
+/** Keeps a cluster's recent elections across restarts of the console. At rest it sends no request. */
+
+const storeEveryMs = 60_000;
+/** A member that loses its quorum closes its connections once. A process that has ended keeps failing. */
+const askAgainMs = 150;
+const answerBytesMax = 16_384;
+
+class ElectionWatch {
+  private record = noElections;
+  private updatedAt = -Infinity;
+  private storedAt = 0;
+  private isConnected: boolean;
+  private readonly db = metricsDatabase();
+
+  constructor(private readonly cluster: ClusterSettings) {
+    this.safely(() => {
+      const row = this.db.prepare('SELECT record FROM electionRecords WHERE cluster = ?').get(cluster.id) as
+        | { record: string }
+        | undefined;
+      if (row !== undefined) this.record = parseStored(electionRecord, row.record, 'record of elections');
+    });
+    readingListeners(cluster.id).add((at) => this.update(at));
+    const session = clusterSession(cluster);
+    this.isConnected = session.view().state === 'connected';
+    session.onChange(({ state }) => {
+      if (this.isConnected && state === 'disconnected') void this.checkLeader();
+      this.isConnected = state === 'connected';
+    });
+  }
+
+  recent(now: number): readonly Elections[] {
+    // The listener is not called for readings from before it was added.
+    if (this.updatedAt === -Infinity) this.update(now);
+    return this.record.recent;
+  }
+
+  private update(now: number): void {
+    const { cluster, record: before } = this;
+    const rows = clusterProber(cluster).list();
+    if (rows.some(({ reading }) => reading === null)) return;
+    const gapMaxMs = Math.max(nearMs, 3 * consoleHost().settings.sampleEveryMs);
+    const isWatching =
+      now - this.updatedAt <= gapMaxMs &&
+      overload() === null &&
+      clusterSession(cluster).view().state !== 'idle';
+    const configVersion = lastEnsembleConfig(cluster)?.version ?? null;
+    this.record = advanceElections(before, { now, rows, configVersion, isWatching });
+    this.updatedAt = now;
+    const newest = this.record.recent.at(-1);
+    // Only an open page reads the configuration regularly.
+    if (newest !== undefined && newest.cause !== 'explained' && now - newest.at <= nearMs)
+      void ensembleConfig(cluster, 0);
+    if (this.record.zxid === null) return;
+    const summaryOf = ({ recent, counters }: typeof before): string =>
+      JSON.stringify([recent, Object.values(counters).map(({ elections }) => elections)]);
+    const isEvent = before.zxid === null || summaryOf(before) !== summaryOf(this.record);
+    if (!isEvent && Math.abs(now - this.storedAt) < storeEveryMs) return;
+    this.storedAt = now;
+    if (isEvent && this.record.recent.length > 0) this.write();
+    else writeLater(this.db, `elections ${cluster.id}`, () => this.write());
+  }
+
+  /**
+   * Without counters, a quick restart looks like any other election afterwards. But all clients lose their connection
+   * when the leader stops, and at that time its port is closed.
+   */
+  private async checkLeader(): Promise<void> {
+    const { leader, counters } = this.record;
+    const member = this.cluster.members.find((one) => memberName(one) === leader);
+    if (member === undefined || counters[leader!] !== undefined) return;
+    const at = clock.now();
+    if (!(await this.isGone(member))) return;
+    await new Promise((resolve) => setTimeout(resolve, askAgainMs).unref());
+    if (await this.isGone(member)) this.record = withChanges(this.record, [at]);
+  }
+
+  private isGone(member: Member): Promise<boolean> {
+    const limits = {
+      dialer: clusterDialer(this.cluster),
+      timeoutMs: probeTimeoutMs,
+      bytesMax: answerBytesMax,
+    };
+    return asPurpose(this.cluster.id, 'probe', () => sendFourLetterWord(member, 'srvr', limits)).then(
+      () => false,
+      (error: unknown) => error instanceof WordError && error.kind !== 'timeout',
+    );
+  }
+
+  private write(): void {
+    // Another ensemble may have the id by now.
+    if (hasEnded(this.cluster)) return;
+    const sql = 'INSERT OR REPLACE INTO electionRecords VALUES (?, ?)';
+    this.safely(() => this.db.prepare(sql).run(this.cluster.id, JSON.stringify(this.record)));
+  }
+
+  /** After a database error, such as a full disk, the record remains in memory. */
+  private safely(work: () => unknown): void {
+    try {
+      work();
+    } catch (err) {
+      const fields = { event: 'electionRecordFailed', cluster: this.cluster.id, err };
+      consoleHost().log.warn(fields, 'the recent elections could not be stored or read');
+    }
+  }
+}
+
+export const electionWatch = perCluster(
+  'electionWatches',
+  (cluster: ClusterSettings) => new ElectionWatch(cluster),
+  'forget',
+);
+
+export const startElectionWatches = (): void => forEachCluster(electionWatch);
