@@ -58,7 +58,7 @@ async function samplesOf(ports: RoundPorts, names: readonly string[]): Promise<M
   let asked = names;
   let areResting = false;
   for (let step = 0; step < stepsMax && asked.length > 1; step += 1) {
-    const withMonitor = areResting || step % monitorEvery === 0;
+    const withMonitor: boolean = areResting || step % monitorEvery === 0;
     const found = await fromEach(asked, (name) => sample(ports, name, withMonitor));
     for (const [name, samples] of found) all.set(name, [...(all.get(name) ?? []), ...samples]);
     asked = [...found.keys()];
