@@ -3,7 +3,6 @@ import type { CriterionReason } from '@/lib/api/health-criteria';
 import type { DataDifference } from '@/lib/api/members';
 import type { ProblemOf } from '@/lib/api/problems';
 import { zxidCounter } from '@/lib/protocol/zxid';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed, servesInEnsemble } from '@/lib/services/core/probes/observations';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { evidenceOf } from './evidence';
@@ -46,14 +45,15 @@ function lagOf({ at, zxid }: ProbeReading, ahead: readonly ProbeReading[]): numb
   return first === undefined ? 0 : at - first.at - first.probeMs;
 }
 
-function farBehind(trails: readonly MemberTrail[]): ProblemOf<'memberBehind'>[] {
+function farBehind({ trails, rows }: Facts): ProblemOf<'memberBehind'>[] {
   const serving = trails.flatMap(({ name, readings }) => {
     const last = readings.at(-1);
-    return last?.zxid && servesInEnsemble(last) ? [{ name, readings, last, zxid: BigInt(last.zxid) }] : [];
+    const isOneMember = rows.find((row) => row.name === name)?.sharedAt === null;
+    return isOneMember && last?.zxid && servesInEnsemble(last)
+      ? [{ name, readings, last, zxid: BigInt(last.zxid) }]
+      : [];
   });
-  const [newest] = serving.toSorted(
-    (left, right) => Number(right.zxid > left.zxid) - Number(right.zxid < left.zxid),
-  );
+  const newest = serving.find(({ zxid }) => serving.every((other) => other.zxid <= zxid));
   return serving.flatMap(({ name, readings, last, zxid }): ProblemOf<'memberBehind'>[] => {
     // This is enough for a healthy member, and spares the search through the trails.
     const earlier = newest!.readings.findLast(({ at }) => last.at - at >= behindMs)?.zxid;
@@ -67,7 +67,7 @@ function farBehind(trails: readonly MemberTrail[]): ProblemOf<'memberBehind'>[] 
 }
 
 export const disagreements: ProblemDetector<'dataDiffers' | 'memberBehind'> = (facts) => {
-  const found = [...facts.agreement.differences.map(withEvidence), ...farBehind(facts.trails)];
+  const found = [...facts.agreement.differences.map(withEvidence), ...farBehind(facts)];
   return found.length > 0 && areStrangers(facts) ? [] : found;
 };
 

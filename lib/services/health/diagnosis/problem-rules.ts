@@ -120,7 +120,7 @@ const rules = {
   memberStalled: {
     detect: stalledRequests,
     reveals: 'members',
-    explains: ['slowDisk', 'slowWrites', 'slowReads', 'passingSessions'],
+    explains: ['slowDisk', 'slowWrites', 'slowReads', 'passingSessions', 'memberBehind'],
   },
   outOfReach: { detect: outages, reveals: 'members', explains: ['hangs'], inRestart: 'absence' },
   twoQuorums: { detect: unsafeLists, reveals: 'members', inRestart: 'newSettings' },

@@ -48,9 +48,12 @@ export const repeatedElections: ProblemDetector<'repeatedElections'> = (facts) =
   const seen = series
     .slice(-evidenceMax)
     .map(({ at, epoch, count }) => observed('elected', null, 'srvr', at, { epoch, count }));
-  const causes = ['slowStorage', 'paused', 'peerLink', 'cpuStarved', 'largePacket'] as const;
+  const causes = ['slowStorage', 'diskHangs', 'paused', 'peerLink', 'cpuStarved', 'largePacket'] as const;
   const problem = { kind: 'repeatedElections', tone: 'warn', member: null, ...figures, isCertain } as const;
-  const hypotheses = causes.map((cause) => ({ cause, needsLog: cause === 'largePacket' }));
+  const hypotheses = causes.map((cause) => ({
+    cause,
+    needsLog: cause === 'diskHangs' || cause === 'largePacket',
+  }));
   return [withReasoning(problem, seen, hypotheses, logs)];
 };
 
