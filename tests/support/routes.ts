@@ -94,6 +94,7 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'POST clusters/[cluster]/alert-targets/[id]/test': null,
   'POST clusters/[cluster]/silences': { kind: 'slowDisk', member: null, until: 0 },
   'PUT clusters/[cluster]/acknowledged-loss': { lossAt: 1 },
+  'DELETE clusters/[cluster]/acknowledged-loss': null,
   'POST clusters/[cluster]/restarts': {},
   'POST clusters/[cluster]/restarts/[id]': {},
   'DELETE clusters/[cluster]/restarts/[id]': null,

@@ -59,10 +59,12 @@ async function samplesOf(ports: RoundPorts, names: readonly string[]): Promise<M
   let areResting = false;
   for (let step = 0; step < stepsMax && asked.length > 1; step += 1) {
     const withMonitor: boolean = areResting || step % monitorEvery === 0;
-    const found = await fromEach(asked, (name) => sample(ports, name, withMonitor));
+    const found: Map<string, FigureSample[]> = await fromEach(asked, (name) =>
+      sample(ports, name, withMonitor),
+    );
     for (const [name, samples] of found) all.set(name, [...(all.get(name) ?? []), ...samples]);
     asked = [...found.keys()];
-    const newest = [...found.values()].flat();
+    const newest: FigureSample[] = [...found.values()].flat();
     areResting = newest.every(({ isSettled, zxid }) => isSettled && zxid === newest[0]!.zxid);
     if (areResting && withMonitor) break;
   }
