@@ -1,6 +1,7 @@
 import 'server-only';
 import type { AgreementView } from '@/lib/api/members';
-import { memberName } from '@/lib/base/connection-string';
+import { memberName, type Member } from '@/lib/base/connection-string';
+import { memberUrlOf } from '@/lib/base/member-url';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -12,15 +13,18 @@ import { numberOf, parseSrvr } from '@/lib/services/core/command-output/state';
 import { sendFourLetterWord } from '@/lib/services/core/four-letter/send';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { every } from '@/lib/services/core/periodic/every';
+import { adminTarget, proofOf } from '@/lib/services/core/probes/admin-server';
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import { servesInEnsemble } from '@/lib/services/core/probes/observations';
 import { probeTimeoutMs } from '@/lib/services/core/probes/probe-member';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { prometheusMonitor } from '@/lib/services/core/probes/prometheus';
+import { unprovenMetrics } from '@/lib/services/core/probes/prometheus';
 import { queryMember } from '@/lib/services/core/probes/query-member';
 import { lastEnsembleConfig } from '@/lib/services/core/probes/read-config';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import type { DigestLog } from '../members/digests';
 import { hashQuery, monitorQuery } from '../members/members-reading';
+import type { Monitor } from '../members/pace';
 import { DataComparison, type ServingMembers } from './comparison';
 import { compareMembers, pauseAfter, type RoundPorts } from './round';
 
@@ -34,6 +38,19 @@ const stateBytesMax = 16_384;
 const isComparable = ({ reading, sharedAt }: MemberRow): boolean =>
   reading !== null && reading.zxid !== null && servesInEnsemble(reading) && sharedAt === null;
 
+/** Reads a member's metrics from the source of its last probe. */
+async function monitorOf(
+  cluster: ClusterSettings,
+  member: Member,
+  { source }: ProbeReading,
+): Promise<Monitor | null> {
+  if (source === 'srvr') return null;
+  if (source !== 'prometheus') return (await queryMember(cluster, member, monitorQuery)).answer;
+  const target = adminTarget(cluster, member);
+  const url = memberUrlOf(cluster.metricsProvider, cluster.members, member);
+  return url !== null && proofOf(target, url).isCurrent ? unprovenMetrics(url, target.dialer) : null;
+}
+
 function portsOf(cluster: ClusterSettings, serving: ServingMembers): RoundPorts {
   const memberOf = (name: string) => cluster.members.find((member) => memberName(member) === name)!;
   const limits = { dialer: clusterDialer(cluster), timeoutMs: probeTimeoutMs, bytesMax: stateBytesMax };
@@ -44,13 +61,7 @@ function portsOf(cluster: ClusterSettings, serving: ServingMembers): RoundPorts 
       return zxid === null ? null : { zxid, znodes: nodeCount };
     },
     async monitor(name) {
-      const { source } = serving.get(name)!;
-      if (source === 'srvr') return null;
-      const [member, { metricsProvider }] = [memberOf(name), cluster];
-      const answer =
-        source === 'prometheus'
-          ? await prometheusMonitor({ member, metricsProvider, dialer: limits.dialer })
-          : (await queryMember(cluster, member, monitorQuery)).answer;
+      const answer = await monitorOf(cluster, memberOf(name), serving.get(name)!);
       return {
         ephemerals: numberOf(answer?.get('ephemerals_count')),
         dataBytes: numberOf(answer?.get('approximate_data_size')),
