@@ -45,6 +45,11 @@ export function JobFacts({ view }: { readonly view: JobView }) {
   return (
     <div className="flex flex-col gap-3 text-sm">
       <Summary view={view} />
+      {view.lockout.length > 0 && (
+        <p className="rounded-base bg-danger-soft px-3 py-2 text-danger-text">
+          {t('lockout', { permissions: formatList(view.lockout, locale) })}
+        </p>
+      )}
       {view.aclChange !== undefined && <AclChangeFacts facts={view.aclChange} />}
       <Warning
         isNote
@@ -106,11 +111,6 @@ export function JobFacts({ view }: { readonly view: JobView }) {
         </p>
       )}
       {tenseOf(view) === 'ahead' && <Quotas quotas={view.quotas} />}
-      {view.lockout.length > 0 && (
-        <p className="rounded-base bg-danger-soft px-3 py-2 text-danger-text">
-          {t('lockout', { permissions: formatList(view.lockout, locale) })}
-        </p>
-      )}
     </div>
   );
 }

@@ -36,7 +36,7 @@ export const aclChangeFacts = z.object({
   /** The largest first. `ungrouped` counts the znodes of the others. */
   groups: z.array(aclGroup),
   ungrouped: z.int(),
-  /** Znodes where a revoked permission stays, because `world:anyone` has it. */
+  /** Znodes where a revoked permission stays, because everyone has it. */
   stillOpen: z.object({ count: z.int(), listed: z.array(z.string()) }),
   /** How many of the changed znodes are ephemeral. */
   ephemerals: z.int(),

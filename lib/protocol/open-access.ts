@@ -8,7 +8,7 @@ const { READ, WRITE, CREATE, DELETE, ADMIN } = permissions;
 export const changePermissions = WRITE | CREATE | DELETE | ADMIN;
 
 /** A prefix of length 0 matches every address, whatever precedes it. Java also parses `+0` and `00`. */
-const admitsEveryone = ({ scheme, id }: Acl): boolean =>
+export const admitsEveryone = ({ scheme, id }: Pick<Acl, 'scheme' | 'id'>): boolean =>
   scheme === 'world' ? id === 'anyone' : scheme === 'ip' && /\/[+-]?0+$/.test(id);
 
 /**

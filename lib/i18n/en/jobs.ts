@@ -455,7 +455,7 @@ export const jobs = {
     password: '(password {number})',
     noEntry: 'no entry',
     stillOpen: 'Everyone keeps a revoked permission on {count, plural, one {# znode} other {# znodes}}:',
-    stillOpenNext: 'To deny it there, also revoke it from world:anyone.',
+    stillOpenNext: 'To deny it there, also revoke it from world:anyone, or from a range such as 0.0.0.0/0.',
     ephemerals: 'This includes {count, plural, one {# ephemeral} other {# ephemerals}}.',
     newZnodes: 'Znodes that clients create later get the ACL that those clients set.',
     clients: {

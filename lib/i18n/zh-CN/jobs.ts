@@ -431,7 +431,7 @@ export const jobs: Translation<typeof source> = {
     password: '（密码 {number}）',
     noEntry: '无条目',
     stillOpen: '在 {count, plural, other {#}} 个 znode 上，所有人仍拥有要收回的权限：',
-    stillOpenNext: '要在这些 znode 上禁止该操作，还须收回 world:anyone 的权限。',
+    stillOpenNext: '要在这些 znode 上禁止该操作，还须收回 world:anyone 或 0.0.0.0/0 等网段的权限。',
     ephemerals: '其中包含 {count, plural, other {#}} 个临时 znode。',
     newZnodes: '客户端今后创建的 znode 使用客户端自己设置的 ACL。',
     clients: {

@@ -4,6 +4,7 @@ import type { AclEntry, PermissionName } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
 import type { JobRequestOf } from '@/lib/api/jobs';
 import { hiddenDigest } from '@/lib/protocol/acl';
+import { admitsEveryone } from '@/lib/protocol/open-access';
 
 /** How grants and revocations change one ACL. Pure. */
 
@@ -64,7 +65,7 @@ export function changedAcl(
 
 /** Whether everyone, and so also the identity, keeps a permission that was to be revoked from it. */
 export function isStillOpen(after: readonly AclEntry[], { revoke = [] }: Change): boolean {
-  const open = permissionsIn(after, { scheme: 'world', id: 'anyone' });
+  const open = after.filter(admitsEveryone).flatMap(({ permissions }) => permissions);
   return revoke.some(({ permissions }) => permissions.some((name) => open.includes(name)));
 }
 

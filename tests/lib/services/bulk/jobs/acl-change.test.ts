@@ -43,11 +43,15 @@ async function plant(acls: Record<string, AclEntry[]>): Promise<void> {
   for (const path of Object.keys(acls)) await scene.client.create(path, null, aclOf([world()]), 'persistent');
   for (const [path, acl] of Object.entries(acls)) await scene.client.setACL(path, aclOf(acl), -1);
 }
-async function aclsAt(...paths: string[]): Promise<AclEntry[][]> {
+function connectAsConsole() {
   const client = connectTo(scene.server.port, {
     credentials: [{ scheme: 'digest', auth: Buffer.from('console:secret') }],
   });
   onTestFinished(() => client.close());
+  return client;
+}
+async function aclsAt(...paths: string[]): Promise<AclEntry[][]> {
+  const client = connectAsConsole();
   return Promise.all(paths.map(async (path) => aclView((await client.getACL(path)).value.acl)));
 }
 type Change = Omit<JobRequestOf<'aclChange'>, 'kind' | 'paths'>;
@@ -168,6 +172,19 @@ test('the plan names the clients of the subtree, also in a chroot, with their id
       { session: watching, user: 'alice', watches: 1 },
     ],
   });
+});
+
+test('a subtree below a closed root is changed, and the root is listed as not readable', async () => {
+  await plant({ '/below': [world()] });
+  const owner = connectAsConsole();
+  await owner.setACL('/', aclOf([own()]), -1);
+  onTestFinished(async () => void (await owner.setACL('/', aclOf([world()]), -1)));
+  const grant = [app('READ')];
+  expect(await change('/', { grant }, 'anonymous')).toMatchObject({
+    items: 0,
+    left: [{ path: '/', why: 'unreadable' }],
+  });
+  expect(await run(await change('/below', { grant }, 'anonymous'))).toMatchObject({ state: 'done', done: 1 });
 });
 
 test('ZooKeeper’s own znodes are left out', async () => {
