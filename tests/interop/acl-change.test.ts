@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import * as scans from '@/app/api/clusters/[cluster]/acl-scans/route';
 import * as effects from '@/app/api/clusters/[cluster]/jobs/[id]/effects/route';
 import * as items from '@/app/api/clusters/[cluster]/jobs/[id]/items/route';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
@@ -12,7 +13,7 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { setRecorder } from '@/lib/services/history/recorder/recorder';
 import { Random } from '../sim/random';
-import { AclWorld, aclWorldFlags, digestOf, logins } from '../support/acl-world';
+import { AclWorld, aclWorldFlags, digestOf, isAllowed, logins } from '../support/acl-world';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { MixedEnsemble } from '../support/ensemble-members';
@@ -100,6 +101,14 @@ function expectApplied(change: Change, before: ZnodeState, after: ZnodeState, is
   }
 }
 
+/** Newer members hide even the Stat of a root that the console may not read, and the summary is then refused. */
+async function expectSummary(world: AclWorld): Promise<void> {
+  const [client, path] = [world.as(logins.console), world.root];
+  if ((await isAllowed(client.exists(path))) || (await isAllowed(client.getACL(path))))
+    return void (await world.expectSummary('c'));
+  expect((await callRoute(scans.POST, 'POST', 'c', { body: { path } })).body.error.code).toBe('NO_AUTH');
+}
+
 async function expectChangeAndUndo(world: AclWorld, change: Change): Promise<number> {
   const [id, login] = ['c', logins.console];
   const before = await stateOf(world);
@@ -137,12 +146,12 @@ async function expectChangeAndUndo(world: AclWorld, change: Change): Promise<num
     );
   expect(lockout).toEqual((['ADMIN', 'READ'] as const).filter((name) => losing(name).length > 0));
   expect(lost.map(({ path }) => path).toSorted()).toEqual(losing('ADMIN').toSorted());
-  await world.expectSummary(id, login);
+  await expectSummary(world);
 
   if (done.length > 0) await run(await plan({ kind: 'restore', job: planned.id }, id));
   const kept = Object.fromEntries(losing('ADMIN').map((path) => [path, after[path]]));
   expect(await stateOf(world)).toEqual({ ...before, ...kept });
-  await world.expectSummary(id, login);
+  await expectSummary(world);
   for (const path of Object.keys(kept)) await world.as(logins.superuser).setACL(path, before[path]!.acl, -1);
   return done.length;
 }
