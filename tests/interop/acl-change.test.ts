@@ -104,8 +104,7 @@ function expectApplied(change: Change, before: ZnodeState, after: ZnodeState, is
 /** Newer members hide even the Stat of a root that the console may not read, and the summary is then refused. */
 async function expectSummary(world: AclWorld): Promise<void> {
   const [client, path] = [world.as(logins.console), world.root];
-  if ((await isAllowed(client.exists(path))) || (await isAllowed(client.getACL(path))))
-    return void (await world.expectSummary('c'));
+  if (await isAllowed(client.exists(path))) return void (await world.expectSummary('c'));
   expect((await callRoute(scans.POST, 'POST', 'c', { body: { path } })).body.error.code).toBe('NO_AUTH');
 }
 

@@ -180,7 +180,8 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
       const op = opName(frame.readInt32BE(4));
       const reader = new JuteReader(frame.subarray(8));
       if (op === 'multi') for (const one of readMultiRequest(reader)) take(one.op, one);
-      else if (op !== null && ops[op].write) take(op, ops[op].request!.read(reader) as object);
+      // Closing the session is a write without a body.
+      else if (op !== null && ops[op].write) take(op, (ops[op].request?.read(reader) ?? {}) as object);
     });
     const post = (route: RouteHandler, method: string, body: object) =>
       callRoute(route, method, id, { body });
