@@ -20,7 +20,7 @@ export const logMessage = z.object({
   count: z.int(),
   /** Null if the lines have no timestamps. */
   lastAt: epochMs.nullable(),
-  /** The member joined a quorum after the last of these lines. */
+  /** The member served after the last of these lines, or started again after a fatal one. */
   isPast: z.boolean(),
   /** The newest ones, newest first. */
   lines: z.array(z.string()),

@@ -79,7 +79,7 @@ export const members = {
     nothing: 'No known warnings or errors in the last {lines, plural, one {line} other {# lines}}.',
     assumesZone: 'The log names no time zone, so the times may be wrong.',
     count: '{count, plural, one {once} other {# times}}',
-    past: 'before it last joined the quorum',
+    past: 'before it last started or joined the quorum',
     otherServer:
       'This log is from server.{id}. It belongs to another member, or this member has a wrong myid.',
     pasted: 'Pasted log',

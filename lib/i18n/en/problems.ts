@@ -67,7 +67,7 @@ export const problems = {
       '{of, select, disk {{member} has completed no write to its transaction log for {value}} other {Requests have been waiting on {member} for {value}}}',
     crashLoop: '{member} crashed or restarted {value} times in {against}',
     memberDown: `{known, select, no {${unreached}} other {{how, select, noAddress {${unreached}} noRoute {${unreached}} moved {${unreached}} certificate {${unreached}} ownCertificate {${unreached}} foreign {${unreached}} other {{member} is down}}}}${how}`,
-    outOfReach: `The console cannot reach {member}{known, select, no {} other {, although it is working}}${how}`,
+    outOfReach: `The console cannot reach {member}{known, select, no {} session {, although it is working} other {, although it is part of the quorum}}${how}`,
     heavyReads:
       '{what, select, value {{path} is {against}, and {who, select, client {{client} reads} console {this console reads} other {clients read}} it {times} times a second ({value}/s)} children {The child list of {path} is {against}, and {who, select, client {{client} reads} console {this console reads} other {clients read}} it {times} times a second ({value}/s)} below {Large responses: {who, select, client {{client} reads} console {this console reads} other {clients read}} {value}/s below {path}} other {Large responses: {who, select, client {{client} reads} console {this console reads} other {clients read}} {value}/s at {member}}}',
     passingSessions:
@@ -189,7 +189,7 @@ export const problems = {
     crashLoop: `Check its log just before each crash.${beforeStart}`,
     memberDown: `{known, select, no {The console cannot determine whether it still takes part in the ensemble.} other {It serves no clients at this address.}}${beforeStart}`,
     outOfReach:
-      '{known, select, session {The console’s existing session still works, but new connections fail.} no {It may still take part in the ensemble.} other {The other members report that it is part of the quorum.}}',
+      '{known, select, session {The console’s existing session still works, but new connections fail.} no {It may still take part in the ensemble.} other {The other members report that it is in sync. Clients may be unable to reach it, too.}}',
     heavyReads:
       'This uses bandwidth and memory that other clients need. Make the client set a watch and read only after a change. A smaller value or child list also helps.',
     passingSessions: 'Each session costs two writes. Make the client reuse its session.',

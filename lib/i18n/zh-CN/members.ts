@@ -79,7 +79,7 @@ export const members: Translation<typeof source> = {
     nothing: '最后 {lines, number} 行中没有已知的警告或错误。',
     assumesZone: '日志未注明时区，时间可能不准确。',
     count: '{count, number} 次',
-    past: '发生在最近一次加入多数派之前',
+    past: '发生在最近一次启动或加入多数派之前',
     otherServer: '此日志来自 server.{id}：它属于另一个成员，或该成员的 myid 有误。',
     pasted: '粘贴的日志',
     open: '分析日志',

@@ -64,7 +64,7 @@ export const problems: Translation<typeof source> = {
       '{of, select, disk {{member} 已有 {value} 未完成事务日志的写入} other {{member} 上的请求已等待 {value}}}',
     crashLoop: '{member} 在 {against}内退出并重新启动了 {value} 次',
     memberDown: `{known, select, no {${unreached}} other {{how, select, noAddress {${unreached}} noRoute {${unreached}} moved {${unreached}} certificate {${unreached}} ownCertificate {${unreached}} foreign {${unreached}} other {{member} 不可用}}}}${how}`,
-    outOfReach: `控制台无法连接 {member}{known, select, no {} other {，但它在正常工作}}${how}`,
+    outOfReach: `控制台无法连接 {member}{known, select, no {} session {，但它在正常工作} other {，但它仍在多数派中}}${how}`,
     heavyReads:
       '{what, select, value {{path} 大小为 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} children {{path} 的子 znode 列表大小为 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} below {响应过大：{who, select, client {{client} } console {本控制台} other {客户端}}在 {path} 下读取 {value}/s} other {响应过大：{who, select, client {{client} } console {本控制台} other {客户端}}在 {member} 读取 {value}/s}}',
     passingSessions:
@@ -180,7 +180,7 @@ export const problems: Translation<typeof source> = {
     crashLoop: `请查看每次退出前的日志。${beforeStart}`,
     memberDown: `{known, select, no {控制台无法判断它是否仍在参与集群。} other {它没有在该地址为客户端提供服务。}}${beforeStart}`,
     outOfReach:
-      '{known, select, session {控制台在该成员上的会话仍然有效，但无法新建连接。} no {它可能仍在参与集群。} other {其他成员有 Leader，并且认为该成员正常。}}',
+      '{known, select, session {控制台在该成员上的会话仍然有效，但无法新建连接。} no {它可能仍在参与集群。} other {其他成员报告它已同步。客户端可能同样无法连接它。}}',
     heavyReads:
       '这会占用所有其他客户端的网络和内存。请让该客户端设置监听，只在变化后重新读取。减小该值或列表也有帮助。',
     passingSessions: '每个会话都会产生两次写入。请让该客户端复用会话。',

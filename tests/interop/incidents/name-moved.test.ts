@@ -34,7 +34,7 @@ afterAll(async () => {
 });
 
 test.each([
-  ['members', 'The other members report that it is part of the quorum.'],
+  ['members', 'The other members report that it is in sync. Clients may be unable to reach it, too.'],
   ['session', 'The console’s existing session still works, but new connections fail.'],
 ])(
   'reports both addresses, blames DNS, and says that the member works (known from the %s)',
@@ -54,7 +54,7 @@ test.each([
       return line.problem.words?.['known'] === known ? line : undefined;
     });
     expect(english).toContain(
-      `The console cannot reach ${name}:${moved.port}, although it is working: ${name} now resolves to 127.0.0.99 instead of ` +
+      `The console cannot reach ${name}:${moved.port}, although it is ${known === 'session' ? 'working' : 'part of the quorum'}: ${name} now resolves to 127.0.0.99 instead of ` +
         `127.0.0.1, and nothing answers there. ${proof} Its host name does not resolve to a working address. Check DNS.`,
     );
     expect(chinese).toContain(`${name} 现在解析为 127.0.0.99（此前为 127.0.0.1）`);

@@ -224,6 +224,124 @@ export const evidence = {
       check: 'Look for “Address already in use” in its log.',
       fix: 'Free the port, or change it in zoo.cfg.',
     },
+    hostMemory: {
+      name: 'Its host or container has too little memory',
+      check:
+        'Compare its heap (-Xmx) with the free memory and the memory limit. Look for “Killed process” in dmesg.',
+      fix: 'Raise the memory limit, or lower the heap (-Xmx and -Xms) to about two thirds of the available memory.',
+    },
+    threadLimit: {
+      name: 'It reached its limit of threads',
+      check: 'Compare its number of threads with ulimit -u, TasksMax and the container’s PID limit.',
+      fix: 'Raise the limit on processes of its user, service or container.',
+    },
+    javaCrash: {
+      name: 'The Java runtime crashed',
+      check: 'Read the file hs_err_pid*.log in its working directory.',
+      fix: 'Keep the file hs_err_pid*.log, which names the failing code. Update Java, and check the host’s memory and disks.',
+    },
+    wrongJava: {
+      name: 'Java is missing or too old',
+      check: 'Run “java -version” as its user, and check JAVA_HOME in its service.',
+      fix: 'Install a Java version that this ZooKeeper release supports, and set JAVA_HOME for its service.',
+    },
+    javaOptions: {
+      name: 'Java rejects one of its options',
+      check: 'Check JVMFLAGS and SERVER_JVMFLAGS against the installed Java version.',
+      fix: 'Correct or remove the option that the log names, usually in JVMFLAGS or SERVER_JVMFLAGS.',
+    },
+    installation: {
+      name: 'Its installation is incomplete',
+      check: 'Check that the class path has ZooKeeper’s archives and all those of its lib folder.',
+      fix: 'Install the binary archive of ZooKeeper, whose name ends in -bin, or correct the class path.',
+    },
+    noAccess: {
+      name: 'A file or directory is missing or not writable',
+      check: 'Check the owner and the mounts of the path in the log, and of dataDir and dataLogDir.',
+      fix: 'Mount the path in the log as writable, and make the user of ZooKeeper its owner.',
+    },
+    diskError: {
+      name: 'Its disk fails',
+      check: 'Look for I/O errors in dmesg on its host.',
+      fix: 'Repair or replace the disk. Copy its folders first, and replace its data only as the guided recovery shows.',
+    },
+    invalidConfig: {
+      name: 'Its zoo.cfg is missing or invalid',
+      check: 'Read the exception after “Invalid config” in its log. It names the file or the setting.',
+      fix: 'Correct the setting that its log names.',
+    },
+    credentials: {
+      name: 'It cannot load its JAAS file or a key store',
+      check: 'Check the paths, permissions and passwords of its JAAS file, keytab and key stores.',
+      fix: 'Correct the file or the password that its log names.',
+    },
+    containerSettings: {
+      name: 'An environment variable of its container is missing or invalid',
+      check: 'Read the first lines of the container’s log.',
+      fix: 'Set the variable that the container’s log names.',
+    },
+    serviceUnit: {
+      name: 'Its systemd unit is wrong',
+      check: 'Check ExecStart, User, WorkingDirectory, EnvironmentFile and PIDFile with “systemctl cat”.',
+      fix: 'Correct the path or the user that the journal names, then run “systemctl daemon-reload”.',
+    },
+    alreadyRunning: {
+      name: 'Its PID file names a process that is still running',
+      check: 'Check whether the process in zookeeper_server.pid is ZooKeeper.',
+      fix: 'Stop that process, or delete the PID file if it is another program.',
+    },
+    stopRequested: {
+      name: 'It was stopped on request',
+      check: 'Check whether a person, a deployment or a shutdown of the host stopped it.',
+      fix: 'Find out why it was stopped before you start it.',
+    },
+    exitsWithError: {
+      name: 'It exited with an error',
+      check: 'Read the lines before the exit, in ZooKeeper’s own log and in its .out file.',
+      fix: 'Fix the error that its log shows before the exit.',
+    },
+    electionPort: {
+      name: 'It no longer listens on its election port',
+      check: 'Check that the address in its own server line resolves on its host, and that the port is free.',
+      fix: 'Correct the address or free the port, then restart the member.',
+    },
+    clientPort: {
+      name: 'It does not listen for clients at this address',
+      check:
+        'Check clientPort, clientPortAddress and the part after “;” of its server line in its own zoo.cfg. “ss -ltn” on its host lists the open ports.',
+      fix: 'Correct clientPort and clientPortAddress in its zoo.cfg, then restart the member.',
+    },
+    hostLimit: {
+      name: 'A client host reached maxClientCnxns',
+      check: 'Look for “Too many connections from” in its log. The line names the host.',
+      fix: 'Find the program on that host, or behind the same NAT, that keeps connections open. Or raise maxClientCnxns.',
+    },
+    totalLimit: {
+      name: 'It reached maxCnxns, its limit for all hosts together',
+      check: 'Compare its number of connections with zookeeper.maxCnxns.',
+      fix: 'Close connections, or raise zookeeper.maxCnxns.',
+    },
+    throttled: {
+      name: 'It throttles new sessions',
+      check: 'Look for “Connection throttle rejected” in its log.',
+      fix: 'Raise zookeeper.connection_throttle_tokens or its fill rate, or make clients reconnect less often.',
+    },
+    clientAhead: {
+      name: 'The clients have seen a newer zxid than the member has',
+      check: 'Look for “Refusing session” in its log. The line names the client and both zxids.',
+      fix: 'First check whether the ensemble lost data, and keep any old data directory. If the current data is right, restart these clients.',
+    },
+    loginRequired: {
+      name: 'Clients do not log in, and the member requires it',
+      check:
+        'Check sessionRequireClientSASLAuth and enforce.auth.schemes on the member, and the clients’ JAAS files.',
+      fix: 'Give these clients credentials, or stop requiring authentication until they have them.',
+    },
+    wrongCredentials: {
+      name: 'Clients use wrong or expired credentials',
+      check: 'Look for AuthFailed in the clients’ logs.',
+      fix: 'Correct the credentials of these clients.',
+    },
     cpuStarved: {
       name: 'Its host has too little CPU or memory',
       check: 'Check the load, swapping and CPU throttling on its host or container.',

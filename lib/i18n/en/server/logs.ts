@@ -157,6 +157,89 @@ export const logs = {
       title: 'A fatal error stopped a thread',
       meaning: 'The member exits or stops serving. The exception gives the reason.',
     },
+    oomKill: {
+      title: 'It was killed for lack of memory',
+      meaning:
+        'The host ran out of memory, or the process reached the memory limit of its container or service.',
+    },
+    nativeMemory: {
+      title: 'Java cannot get enough memory',
+      meaning: 'The heap that Java asks for is larger than the host or container can provide.',
+    },
+    noThreads: {
+      title: 'Java cannot start a thread',
+      meaning: 'It reached a limit on processes, or memory ran out.',
+    },
+    javaCrash: { title: 'Java crashed', meaning: 'The file hs_err_pid*.log has the details.' },
+    noJava: { title: 'Java was not found', meaning: 'Java is not installed, or JAVA_HOME or PATH is wrong.' },
+    oldJava: {
+      title: 'Java is too old',
+      meaning: 'This ZooKeeper release, or one of its libraries, needs a newer Java.',
+    },
+    missingClass: {
+      title: 'A Java class is missing',
+      meaning: 'The class path is incomplete, or the source archive was installed instead of the binary one.',
+    },
+    javaOptions: {
+      title: 'Java did not start with its options',
+      meaning: 'An option is wrong, or this Java version no longer has it.',
+    },
+    alreadyRunning: {
+      title: 'zkServer.sh found a running process',
+      meaning: 'It starts nothing while the process in its PID file exists.',
+    },
+    containerSettings: {
+      title: 'The container rejected its settings',
+      meaning: 'An environment variable is missing or invalid, so ZooKeeper was not started.',
+    },
+    serviceUnit: {
+      title: 'systemd could not run it',
+      meaning: 'The unit’s command, user, directory, environment file or PID file is wrong.',
+    },
+    serviceTimeout: {
+      title: 'systemd ended it after a timeout',
+      meaning: 'It did not report in time that it runs. The unit’s Type may not fit its command.',
+    },
+    stopRequested: {
+      title: 'It was asked to stop',
+      meaning: 'A person, a deployment or a shutdown of the host stopped it.',
+    },
+    killed: {
+      title: 'It was killed',
+      meaning: 'A person, a supervisor or the kernel ended the process with a signal.',
+    },
+    exited: {
+      title: 'It exited with an error',
+      meaning: 'The lines before this one, or ZooKeeper’s own log, give the reason.',
+    },
+    diskError: {
+      title: 'The disk reported an error',
+      meaning: 'The disk, its file system or the network storage fails.',
+    },
+    clientAddress: {
+      title: 'It cannot open its client port',
+      meaning: 'clientPortAddress is not an address of this host, or its user may not open clientPort.',
+    },
+    credentials: {
+      title: 'Its JAAS file or a key store cannot be loaded',
+      meaning: 'The file is missing, or its content or password is wrong.',
+    },
+    totalLimit: {
+      title: 'It has too many connections',
+      meaning: 'The member refuses further connections from all hosts (maxCnxns).',
+    },
+    throttled: {
+      title: 'It throttled a new session',
+      meaning: 'Clients connect faster than zookeeper.connection_throttle_tokens allows.',
+    },
+    loginRequired: {
+      title: 'A client did not log in',
+      meaning: 'The member requires authentication, and closed the session.',
+    },
+    loginRefused: {
+      title: 'A client’s login failed',
+      meaning: 'Its user name, password or ticket was not accepted.',
+    },
     otherError: { title: 'Other errors', meaning: 'The console does not recognise these.' },
   },
 } as const;

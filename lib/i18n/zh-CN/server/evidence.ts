@@ -212,6 +212,122 @@ export const evidence: Translation<typeof source> = {
       check: '请在其日志中查找“Address already in use”。',
       fix: '请释放该端口，或在 zoo.cfg 中更换端口。',
     },
+    hostMemory: {
+      name: '主机或容器内存不足',
+      check: '请将其堆内存（-Xmx）与空闲内存和内存限制比较，并在 dmesg 中查找“Killed process”。',
+      fix: '请提高内存限制，或将堆内存（-Xmx 和 -Xms）降到可用内存的三分之二左右。',
+    },
+    threadLimit: {
+      name: '线程数达到上限',
+      check: '请将其线程数与 ulimit -u、TasksMax 和容器的 PID 限制比较。',
+      fix: '请提高其用户、服务或容器的进程数限制。',
+    },
+    javaCrash: {
+      name: 'Java 运行时崩溃',
+      check: '请查看其工作目录中的 hs_err_pid*.log 文件。',
+      fix: '请保留 hs_err_pid*.log 文件，其中指出了出错的代码。请更新 Java，并检查主机的内存和磁盘。',
+    },
+    wrongJava: {
+      name: 'Java 缺失或版本过旧',
+      check: '请以其用户身份运行“java -version”，并检查其服务中的 JAVA_HOME。',
+      fix: '请安装此 ZooKeeper 版本支持的 Java，并为其服务设置 JAVA_HOME。',
+    },
+    javaOptions: {
+      name: 'Java 拒绝了某个选项',
+      check: '请对照已安装的 Java 版本检查 JVMFLAGS 和 SERVER_JVMFLAGS。',
+      fix: '请更正或删除日志中指出的选项，它通常在 JVMFLAGS 或 SERVER_JVMFLAGS 中。',
+    },
+    installation: {
+      name: '安装不完整',
+      check: '请检查类路径是否包含 ZooKeeper 的 jar 包及其 lib 目录中的全部 jar 包。',
+      fix: '请安装名称以 -bin 结尾的 ZooKeeper 二进制包，或更正类路径。',
+    },
+    noAccess: {
+      name: '文件或目录缺失或不可写',
+      check: '请检查日志中的路径以及 dataDir 和 dataLogDir 的属主和挂载情况。',
+      fix: '请以可写方式挂载日志中的路径，并将其属主设为 ZooKeeper 的用户。',
+    },
+    diskError: {
+      name: '磁盘故障',
+      check: '请在其主机的 dmesg 中查找 I/O 错误。',
+      fix: '请修复或更换磁盘。请先复制它的目录，并仅按恢复向导替换它的数据。',
+    },
+    invalidConfig: {
+      name: 'zoo.cfg 缺失或无效',
+      check: '请查看其日志中“Invalid config”之后的异常，其中指出了文件或配置项。',
+      fix: '请更正其日志中指出的配置项。',
+    },
+    credentials: {
+      name: '无法加载 JAAS 文件或密钥库',
+      check: '请检查其 JAAS 文件、keytab 和密钥库的路径、权限和密码。',
+      fix: '请更正其日志中指出的文件或密码。',
+    },
+    containerSettings: {
+      name: '容器的某个环境变量缺失或无效',
+      check: '请查看容器日志的开头几行。',
+      fix: '请设置容器日志中指出的变量。',
+    },
+    serviceUnit: {
+      name: 'systemd 单元有误',
+      check: '请用“systemctl cat”检查 ExecStart、User、WorkingDirectory、EnvironmentFile 和 PIDFile。',
+      fix: '请更正日志中指出的路径或用户，然后运行“systemctl daemon-reload”。',
+    },
+    alreadyRunning: {
+      name: 'PID 文件中的进程仍在运行',
+      check: '请检查 zookeeper_server.pid 中的进程是否为 ZooKeeper。',
+      fix: '请停止该进程；如果它是其他程序，请删除 PID 文件。',
+    },
+    stopRequested: {
+      name: '它按请求停止',
+      check: '请检查是否有用户、部署或主机关机停止了它。',
+      fix: '启动之前，请先查明它被停止的原因。',
+    },
+    exitsWithError: {
+      name: '它因错误而退出',
+      check: '请在 ZooKeeper 自己的日志及其 .out 文件中查看退出前的几行。',
+      fix: '请修复其日志在退出前显示的错误。',
+    },
+    electionPort: {
+      name: '它不再监听选举端口',
+      check: '请检查其 server 行中的地址能否在其主机上解析，以及端口是否空闲。',
+      fix: '请更正地址或释放端口，然后重启该成员。',
+    },
+    clientPort: {
+      name: '它未在此地址监听客户端',
+      check:
+        '请在它自己的 zoo.cfg 中检查 clientPort、clientPortAddress 及其 server 行中“;”之后的部分。在其主机上运行“ss -ltn”可列出已打开的端口。',
+      fix: '请更正其 zoo.cfg 中的 clientPort 和 clientPortAddress，然后重启该成员。',
+    },
+    hostLimit: {
+      name: '某台客户端主机达到了 maxClientCnxns',
+      check: '请在其日志中查找“Too many connections from”，该行指出了主机。',
+      fix: '请找出该主机上或同一 NAT 之后一直占用连接的程序，或提高 maxClientCnxns。',
+    },
+    totalLimit: {
+      name: '它达到了所有主机合计的上限 maxCnxns',
+      check: '请将其连接数与 zookeeper.maxCnxns 比较。',
+      fix: '请关闭一些连接，或提高 zookeeper.maxCnxns。',
+    },
+    throttled: {
+      name: '它对新会话限流',
+      check: '请在其日志中查找“Connection throttle rejected”。',
+      fix: '请提高 zookeeper.connection_throttle_tokens 或其补充速率，或降低客户端的重连频率。',
+    },
+    clientAhead: {
+      name: '客户端见过比该成员更新的 zxid',
+      check: '请在其日志中查找“Refusing session”，该行指出了客户端和两个 zxid。',
+      fix: '请先检查集群是否丢失了数据，并保留所有旧的数据目录。如果当前数据正确，请重启这些客户端。',
+    },
+    loginRequired: {
+      name: '客户端未登录，而该成员要求登录',
+      check: '请检查该成员的 sessionRequireClientSASLAuth 和 enforce.auth.schemes，以及客户端的 JAAS 文件。',
+      fix: '请为这些客户端配置凭据，或在配置完成前暂不要求身份验证。',
+    },
+    wrongCredentials: {
+      name: '客户端使用了错误或过期的凭据',
+      check: '请在客户端的日志中查找 AuthFailed。',
+      fix: '请更正这些客户端的凭据。',
+    },
     cpuStarved: {
       name: '其主机的 CPU 或内存不足',
       check: '请检查其主机或容器的负载、内存交换和 CPU 限流。',

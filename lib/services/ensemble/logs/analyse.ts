@@ -1,82 +1,179 @@
 import type { LogMessage, LogReport } from '@/lib/api/member-logs';
+import { groupBy } from '@/lib/base/group-by';
 import { localizeKey } from '@/lib/i18n/localize';
-import { entriesOf } from './entries';
+import { entriesOf, type LogEntry } from './entries';
+import type { KnownMessage, LogCause } from './known-message';
 import { logClock, type TimeHints } from './log-time';
-import { isJoin, type KnownMessage, type LogCause, recognise } from './messages';
+import { recognise } from './messages';
+import { isLater, isServing, isStart, newestOf } from './runs';
 
 /** Groups the well-known messages of a log, and says which causes they point to. Pure. */
 
-export interface LogClue {
+export interface LogClue extends Pick<KnownMessage, 'needs'> {
   readonly at: number;
   readonly cause: LogCause;
   readonly proves: boolean;
   readonly line: string;
+  readonly isFatal: boolean;
+  /** The member has started again or served since. */
+  readonly isPast: boolean;
+  /** It is fatal, and the log ends with it or soon after. */
+  readonly endsLog: boolean;
+  /** Set if a refusal was still being repeated when the log was read. */
+  readonly series: { readonly since: number; readonly count: number } | null;
 }
 
 export interface LogAnalysis extends Pick<LogReport, 'lines' | 'assumesZone'> {
   readonly messages: readonly (LogMessage & Pick<KnownMessage, 'needs'>)[];
+  /** Newest first. */
   readonly clues: readonly LogClue[];
   /** The id in the last line that names its writer. */
   readonly serverId: string | null;
 }
 
+interface Found {
+  readonly entry: LogEntry;
+  readonly known: KnownMessage;
+  readonly detail: string | undefined;
+}
+
+interface ReadLog extends ReturnType<typeof logClock> {
+  readonly readAt: number;
+  readonly modifiedAt: number | null;
+  readonly starts: readonly LogEntry[];
+  readonly lastStart: LogEntry | undefined;
+  readonly lastServing: LogEntry | undefined;
+  readonly lastDated: LogEntry | undefined;
+}
+
 const linesMax = 3;
 const lineMax = 600;
 const severity = { danger: 0, warn: 1, note: 2 } as const;
+/** The lines of one failure are at most this far apart. */
+const sameFailureMs = 120_000;
+/** A start that is younger may still fail as the earlier ones did. */
+const startingMs = 30_000;
+/** A longer pause ends a series of one message. */
+const seriesGapMs = 30_000;
 
 const shortened = (line: string): string => (line.length > lineMax ? `${line.slice(0, lineMax)}…` : line);
 
+const lineOf = ({ entry, detail }: Found): string =>
+  [entry.line, ...(detail === undefined ? [] : [detail])].map(shortened).join('\n');
+
+/** An exception that is only a warning elsewhere, such as an unknown host, is fatal below this message. */
+const endsProcess = ({ entry, known }: Found): boolean =>
+  known.tone === 'danger' || /^[\w ]+, exiting abnormally/.test(entry.message);
+
+/** `all` are the lines of one message, newest first. */
+function isOver(all: readonly Found[], log: ReadLog): boolean {
+  const [{ entry, known }, oldest] = [all[0]!, all.at(-1)!.entry];
+  const { lastStart, lastServing } = log;
+  if (known.whileServing !== true && lastServing !== undefined && isLater(lastServing, entry)) return true;
+  if (!endsProcess(all[0]!) || lastStart === undefined || !isLater(lastStart, entry)) return false;
+  const isYoung = Math.abs(log.readAt - (log.timeOf(lastStart) ?? 0)) < startingMs;
+  return !(isYoung && log.starts.some((start) => isLater(start, oldest) && isLater(entry, start)));
+}
+
+/** Output after the last timestamp may be much newer, as when a container fails at its next start. */
+function writtenAt(entry: LogEntry, log: ReadLog): { readonly at: number; readonly isDated: boolean } {
+  const { readAt, modifiedAt, lastDated } = log;
+  const at = log.timeOf(entry);
+  const isTrailing = entry.index > (lastDated?.index ?? -1);
+  if (at !== null && (!isTrailing || Math.abs(readAt - at) <= sameFailureMs))
+    return { at: Math.min(at, readAt), isDated: entry.time!.hasZone || !log.assumesZone };
+  return { at: Math.min(modifiedAt ?? readAt, readAt), isDated: modifiedAt !== null };
+}
+
+function seriesOf(all: readonly Found[], { readAt, timeOf }: ReadLog): LogClue['series'] {
+  let [since, count] = [readAt, 0];
+  for (const { entry } of all) {
+    const at = timeOf(entry);
+    if (at === null || Math.abs(since - at) > seriesGapMs) break;
+    [since, count] = [at, count + 1];
+  }
+  return count === 0 ? null : { since, count };
+}
+
+function clueOf(all: readonly Found[], log: ReadLog): LogClue | null {
+  const { entry, known } = all[0]!;
+  const cause = known.proves ?? known.suggests;
+  const [isFatal, isPast] = [endsProcess(all[0]!), isOver(all, log)];
+  if (cause === undefined || (isPast && !isFatal)) return null;
+  const { at, isDated } = writtenAt(entry, log);
+  const lastAt = (log.lastDated && log.timeOf(log.lastDated)) ?? at;
+  return {
+    at,
+    cause,
+    // A line of unknown age may belong to an earlier incident.
+    proves: known.proves !== undefined && isDated && !isPast,
+    line: lineOf(all[0]!),
+    ...(known.needs !== undefined && { needs: known.needs }),
+    isFatal,
+    isPast,
+    endsLog: isFatal && !isPast && lastAt - (log.timeOf(entry) ?? lastAt) <= sameFailureMs,
+    series: known.isRefusal === true ? seriesOf(all, log) : null,
+  };
+}
+
+/** Leaves out a general message if the same failure has a specific one, or an earlier one that is nearer to its cause. */
+function cluesOf(found: readonly Found[], log: ReadLog): LogClue[] {
+  const all = [...groupBy(found, ({ known }) => known).values()].flatMap((lines) => {
+    const clue = clueOf(lines, log);
+    return clue === null ? [] : [{ ...lines[0]!, clue }];
+  });
+  type Weighed = (typeof all)[number];
+  const explains = (other: Weighed, general: Weighed): boolean =>
+    other.clue.isFatal &&
+    (general.clue.isPast || !other.clue.isPast) &&
+    Math.abs(other.clue.at - general.clue.at) <= sameFailureMs &&
+    (other.known.isGeneral !== true || isLater(general.entry, other.entry));
+  return all
+    .filter((one) => one.known.isGeneral !== true || !all.some((other) => explains(other, one)))
+    .map(({ clue }) => clue);
+}
+
+function messageOf(all: readonly Found[], log: ReadLog): LogAnalysis['messages'][number] {
+  const { kind, tone } = all[0]!.known;
+  return {
+    kind,
+    tone,
+    needs: all.find(({ known }) => known.needs !== undefined)?.known.needs,
+    title: localizeKey(`logs.messages.${kind}.title`),
+    meaning: localizeKey(`logs.messages.${kind}.meaning`),
+    count: all.length,
+    lastAt: log.timeOf(all[0]!.entry),
+    isPast: isOver(all, log),
+    lines: all.slice(0, linesMax).map(lineOf),
+  };
+}
+
 /** `readAt` is used for lines without a timestamp. */
 export function analyseLog(text: string, readAt: number, hints: TimeHints = {}): LogAnalysis {
-  const entries = entriesOf(text);
-  const { assumesZone, timeOf } = logClock(entries, hints);
-  const joinedAt = entries.findLastIndex(isJoin);
-  const groups = new Map<string, LogAnalysis['messages'][number]>();
-  const clues: LogClue[] = [];
-  for (const [index, entry] of [...entries.entries()].reverse()) {
-    const found = recognise(entry);
-    if (found === null) continue;
-    const { kind, tone, needs, proves, suggests, whileServing } = found.known;
-    const line = [entry.line, ...(found.detail === undefined ? [] : [found.detail])]
-      .map(shortened)
-      .join('\n');
-    const group = groups.get(kind);
-    if (group !== undefined) {
-      group.count += 1;
-      if (group.lines.length < linesMax) group.lines.push(line);
-      continue;
-    }
-    const lastAt = timeOf(entry);
-    const isPast = index < joinedAt && whileServing !== true;
-    const [title, meaning] = (['title', 'meaning'] as const).map((part) =>
-      localizeKey(`logs.messages.${kind}.${part}`),
+  const entries = entriesOf(text, readAt);
+  const starts = entries.filter(isStart);
+  const log: ReadLog = {
+    ...logClock(entries, hints),
+    readAt,
+    modifiedAt: hints.modifiedAt ?? null,
+    starts,
+    lastStart: newestOf(starts),
+    lastServing: newestOf(entries.filter(isServing)),
+    lastDated: entries.findLast(({ hasOwnTime }) => hasOwnTime),
+  };
+  const found = entries
+    .flatMap((entry): Found[] => {
+      const match = recognise(entry);
+      return match === null ? [] : [{ entry, ...match }];
+    })
+    .sort((one, other) => (isLater(one.entry, other.entry) ? -1 : 1));
+  const messages = [...groupBy(found, ({ known }) => known.kind).values()]
+    .map((all) => messageOf(all, log))
+    .sort(
+      (one, other) => Number(one.isPast) - Number(other.isPast) || severity[one.tone] - severity[other.tone],
     );
-    groups.set(kind, {
-      kind,
-      tone,
-      needs,
-      title: title!,
-      meaning: meaning!,
-      count: 1,
-      lastAt,
-      isPast,
-      lines: [line],
-    });
-    const cause = proves ?? suggests;
-    // A line of unknown age may belong to an earlier incident.
-    const isDated = lastAt !== null && (entry.time?.hasZone === true || !assumesZone);
-    if (cause !== undefined && !isPast)
-      clues.push({
-        at: Math.min(lastAt ?? readAt, readAt),
-        cause,
-        proves: proves !== undefined && isDated,
-        line,
-      });
-  }
-  const messages = [...groups.values()].sort(
-    (one, other) => Number(one.isPast) - Number(other.isPast) || severity[one.tone] - severity[other.tone],
-  );
   const serverId =
     entries.map(({ line }) => /\[myid[:=](\d{1,19})\]/.exec(line)?.[1]).findLast(Boolean) ?? null;
-  return { lines: text.match(/[^\r\n]+/g)?.length ?? 0, assumesZone, messages, clues, serverId };
+  const lines = text.match(/[^\r\n]+/g)?.length ?? 0;
+  return { lines, assumesZone: log.assumesZone, messages, clues: cluesOf(found, log), serverId };
 }

@@ -1,24 +1,36 @@
 import 'server-only';
 import path from 'node:path';
 import type { LogReport, MemberLogResponse } from '@/lib/api/member-logs';
+import { ConcurrencyLimiter } from '@/lib/base/concurrency-limiter';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { LogSettings } from '@/lib/config/logs-schema';
-import { perCluster } from '@/lib/config/per-cluster';
+import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { findMember } from '@/lib/services/core/clusters/find';
+import { isLargeFleet } from '@/lib/services/core/meter/large-fleet';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { placeholdersOf } from '../restarts/command';
 import { analyseLog, type LogAnalysis, type LogClue } from './analyse';
 import { readTail } from './read-tail';
 
-/** The members' logs. They are read only while somebody looks, and only their recognised lines are kept, in memory. */
+/** The members' logs. Only their recognised lines are kept, in memory. */
 
 const pageEveryMs = 5_000;
 const problemEveryMs = 30_000;
 const pastedKeptMs = 1_800_000;
+/** A new problem is read for in each round of alerts, so that its alert has the cause without waiting for it. */
+const backgroundMs = { first: 8_000, refusals: 25_000, rest: 300_000 };
+/** After that, the time between two reads is this share of the problem's age. */
+const backoffShare = 0.15;
+/** An older read does not show that clients are still refused. */
+const seriesValidMs = 120_000;
+
+/** An outage of many clusters must not start a command for each member at once. */
+const backgroundReads = singleton('backgroundLogReads', () => new ConcurrencyLimiter(8, Infinity));
 
 type Report = LogAnalysis & Pick<LogReport, 'at' | 'fault' | 'otherServer'>;
 
@@ -26,6 +38,9 @@ interface MemberLog {
   read?: Report;
   reading?: Promise<void> | undefined;
   pasted?: Report | undefined;
+  isQueued?: boolean;
+  /** The problems that the log may explain, and since when they have been these. */
+  trouble?: { readonly kinds: string; readonly since: number };
 }
 
 const logsOf = perCluster('memberLogs', (_: ClusterSettings) => new Map<string, MemberLog>());
@@ -105,14 +120,55 @@ export function readLogsFor(cluster: ClusterSettings, name: string | null): void
     if (name === null || name === memberName(member)) void refresh(cluster, member, problemEveryMs);
 }
 
+function backgroundEveryMs(cluster: ClusterSettings, { read, trouble }: MemberLog): number {
+  const { first, refusals, rest } = backgroundMs;
+  const refuses = read?.clues.some(({ series }) => series !== null) === true;
+  if (trouble?.kinds)
+    return Math.min(refuses ? refusals : rest, Math.max(first, (clock.now() - trouble.since) * backoffShare));
+  if (refuses) return refusals;
+  // Some refusals of clients appear only in the log.
+  return cluster.logs === undefined || isLargeFleet() ? Infinity : rest;
+}
+
+/** Starts the reads that are due while no page is open. `problems` are those that a log may explain. */
+export function followLogs(
+  cluster: ClusterSettings,
+  problems: readonly { readonly kind: string; readonly member: string | null }[],
+): void {
+  if (cluster.logs === undefined && !cluster.bundled) return;
+  for (const member of cluster.members) {
+    const log = logOf(cluster, member);
+    const own = problems.filter((one) => one.member === null || one.member === memberName(member));
+    const kinds = own.map(({ kind }) => kind).join();
+    if (kinds !== log.trouble?.kinds) log.trouble = { kinds, since: clock.now() };
+    const everyMs = backgroundEveryMs(cluster, log);
+    const isDue = everyMs !== Infinity && Math.abs(clock.now() - (log.read?.at ?? 0)) >= everyMs;
+    if (!isDue || log.isQueued === true) continue;
+    log.isQueued = true;
+    void backgroundReads().run(async () => {
+      if (!hasEnded(cluster)) await refresh(cluster, member, everyMs);
+      log.isQueued = false;
+    });
+  }
+}
+
+type Finding = Omit<LogClue, 'endsLog'> & { readonly member: string; readonly isLastKnown: boolean };
+
 /** Reads nothing. */
-export function logFindings(cluster: ClusterSettings): (LogClue & { readonly member: string })[] {
+export function logFindings(cluster: ClusterSettings, now: number): Finding[] {
   if (logsOf.made(cluster.id) === undefined) return [];
   return cluster.members.flatMap((member) => {
     const { read, pasted } = logOf(cluster, member);
-    return [...(read?.clues ?? []), ...(pasted?.clues ?? [])].map((clue) => ({
-      ...clue,
-      member: memberName(member),
-    }));
+    const name = memberName(member);
+    const neverRan = (): boolean =>
+      availabilityNow(cluster).members.some(({ row }) => row.name === name && row.lastRole === null);
+    return [read, pasted].flatMap((report) =>
+      (report?.clues ?? []).map(({ endsLog, series, ...clue }) => ({
+        ...clue,
+        member: name,
+        series: now - report!.at <= seriesValidMs ? series : null,
+        isLastKnown: endsLog && neverRan(),
+      })),
+    );
   });
 }

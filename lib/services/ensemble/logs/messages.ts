@@ -1,38 +1,17 @@
-import type { LogMessage } from '@/lib/api/member-logs';
-import type { ServerTexts } from '@/lib/i18n/localize';
 import type { LogEntry } from './entries';
+import type { KnownMessage } from './known-message';
+import { processMessages } from './process-messages';
 
 /**
  * The well-known messages of ZooKeeper 3.4 to 3.9 and of our server. Each pattern is anchored at the start of a message
  * or an exception, because clients choose some of the text that follows, such as paths.
  */
 
-export type MessageKind = keyof ServerTexts['logs']['messages'];
-export type LogCause = keyof ServerTexts['evidence']['causes'];
-
-export interface KnownMessage {
-  readonly kind: MessageKind;
-  readonly tone: LogMessage['tone'];
-  readonly message?: RegExp;
-  /** Matches an exception's class and text, without its package. */
-  readonly thrown?: RegExp;
-  /** The exception counts only below such a message. */
-  readonly under?: RegExp;
-  /** The line names this cause outright. */
-  readonly proves?: LogCause;
-  /** The line fits this cause, and others too. */
-  readonly suggests?: LogCause;
-  /** It can be current although the member has joined a quorum since. */
-  readonly whileServing?: true;
-  /** The line names clients or znodes. */
-  readonly needs?: 'clients' | 'read';
-}
-
 const betweenMembers =
-  /^(Exception when (following|observing) the leader|Unexpected exception (causing shutdown|in LearnerHandler)|Unable to load database)/;
+  /^(Exception when (following|observing) the leader|Unexpected exception( causing shutdown| in LearnerHandler|, exiting abnormally)|Unable to load database)/;
 
 /** The first match wins, so specific causes come before the general messages that carry them. */
-const known: readonly KnownMessage[] = [
+export const knownMessages: readonly KnownMessage[] = [
   {
     kind: 'diskFull',
     tone: 'danger',
@@ -45,9 +24,21 @@ const known: readonly KnownMessage[] = [
     kind: 'outOfMemory',
     tone: 'danger',
     proves: 'outOfMemory',
-    thrown: /^OutOfMemoryError: (Java heap space|GC overhead)/,
+    thrown: /^OutOfMemoryError: (Java heap space|GC overhead|Requested array size)/,
     message:
       /^(Terminating due to java\.lang\.OutOfMemoryError|# java\.lang\.OutOfMemoryError|.{0,60}JavaScript heap out of memory)/,
+  },
+  {
+    kind: 'outOfMemory',
+    tone: 'danger',
+    suggests: 'outOfMemory',
+    thrown: /^OutOfMemoryError(: (Metaspace|Compressed class|Direct buffer|Cannot reserve)|$)/,
+  },
+  {
+    kind: 'diskError',
+    tone: 'danger',
+    proves: 'diskError',
+    thrown: /^\w+: (\S+ \(|\S+: )?(Input\/output error|Stale (NFS )?file handle)/,
   },
   {
     kind: 'openFiles',
@@ -64,6 +55,15 @@ const known: readonly KnownMessage[] = [
     suggests: 'portInUse',
     thrown: /^BindException: Address (already )?in use/,
     message: /^The client port is taken by another program/,
+  },
+  {
+    kind: 'clientAddress',
+    tone: 'danger',
+    suggests: 'clientPort',
+    thrown:
+      /^(Bind|Socket)Exception: (Cannot assign requested address|Address not available|Unresolved address|Permission denied)/,
+    under: /^Unexpected exception, exiting abnormally/,
+    output: /^(The client port may not be opened|clientPortAddress (is not an address|names a host))/,
   },
   {
     kind: 'foreignAddress',
@@ -119,17 +119,47 @@ const known: readonly KnownMessage[] = [
     message: /^\S+ holds no snapshot, but /,
   },
   {
+    kind: 'credentials',
+    tone: 'danger',
+    suggests: 'credentials',
+    message: /^(No JAAS configuration section named|Failed to create (key|trust) manager)/,
+    thrown:
+      /^(\w+: (No JAAS configuration section named|Could not configure server because SASL|Failed to (create|initialize) (Key|Trust)Manager)|(Key|Trust)ManagerException)/,
+  },
+  {
+    kind: 'invalidConfig',
+    tone: 'danger',
+    proves: 'invalidConfig',
+    thrown: /^(Log|Snap)DirContentCheckException/,
+  },
+  {
     kind: 'noAccess',
     tone: 'danger',
-    message: /^Unable to access datadir/,
-    thrown: /^(AccessDeniedException: |\w+: \S+ \((Permission denied|Read-only file system)\))/,
+    proves: 'noAccess',
+    thrown: /^\w+: (Unable to create|Cannot write to|Missing) (data|snap) directory/,
+  },
+  { kind: 'noAccess', tone: 'danger', proves: 'noAccess', isGeneral: true, message: /^Unable to access datadir/ },
+  // The file may be one that the member can do without, such as its own log.
+  {
+    kind: 'noAccess',
+    tone: 'danger',
+    suggests: 'noAccess',
+    thrown: /^(AccessDeniedException: |\w+: (\S+ \(|\S+: )?(Permission denied|Read-only file system))/,
+  },
+  {
+    kind: 'damagedData',
+    tone: 'danger',
+    proves: 'damagedData',
+    needs: 'read',
+    thrown: /^\w+: Failed to process transaction/,
+    under: /^(Unable to load database|Unexpected exception, exiting abnormally)/,
   },
   {
     kind: 'damagedData',
     tone: 'danger',
     proves: 'damagedData',
     thrown:
-      /^(EOFException|\w+: (CRC check failed|Transaction log: .* has invalid magic number|Not able to find valid snapshots|Failed to process transaction))/,
+      /^(EOFException|\w+: (CRC check failed|Transaction log: .* has invalid magic number|Not able to find valid snapshots))/,
     under: /^(Unable to load database|Unexpected exception, exiting abnormally)/,
   },
   {
@@ -138,8 +168,20 @@ const known: readonly KnownMessage[] = [
     proves: 'damagedData',
     message: /^(\S+ is damaged: the entry at offset|None of the \d+ snapshots in )/,
   },
-  { kind: 'notLoaded', tone: 'danger', suggests: 'damagedData', message: /^Unable to load database on disk/ },
-  { kind: 'invalidConfig', tone: 'danger', message: /^Invalid config, exiting abnormally/ },
+  {
+    kind: 'notLoaded',
+    tone: 'danger',
+    suggests: 'damagedData',
+    isGeneral: true,
+    message: /^Unable to load database on disk/,
+  },
+  {
+    kind: 'invalidConfig',
+    tone: 'danger',
+    proves: 'invalidConfig',
+    isGeneral: true,
+    message: /^Invalid (config|arguments), exiting abnormally/,
+  },
   { kind: 'adminPort', tone: 'danger', suggests: 'portInUse', message: /^Unable to start AdminServer/ },
   {
     kind: 'standalone',
@@ -148,7 +190,13 @@ const known: readonly KnownMessage[] = [
     whileServing: true,
     message: /^Either no config or no quorum defined in config/,
   },
-  { kind: 'listenerStopped', tone: 'danger', message: /^As I'm leaving the listener thread/ },
+  {
+    kind: 'listenerStopped',
+    tone: 'danger',
+    suggests: 'electionPort',
+    isGeneral: true,
+    message: /^As I'm leaving the listener thread/,
+  },
   {
     kind: 'peerAuth',
     tone: 'warn',
@@ -232,9 +280,37 @@ const known: readonly KnownMessage[] = [
     message: /^Detected pause in JVM or host machine/,
   },
   {
+    kind: 'openFiles',
+    tone: 'danger',
+    proves: 'openFiles',
+    whileServing: true,
+    needs: 'clients',
+    message: /^A connection was refused: too many are open.* limit="open files/,
+  },
+  {
+    kind: 'totalLimit',
+    tone: 'warn',
+    proves: 'totalLimit',
+    isRefusal: true,
+    whileServing: true,
+    needs: 'clients',
+    message:
+      /^((Error accepting new connection: )?Too many connections (\d|max allowed)|A connection was refused: too many are open.* limit=\W?maxCnxns)/,
+  },
+  {
+    kind: 'throttled',
+    tone: 'warn',
+    proves: 'throttled',
+    isRefusal: true,
+    whileServing: true,
+    needs: 'clients',
+    thrown: /^ClientCnxnLimitException/,
+  },
+  {
     kind: 'connectionLimit',
     tone: 'warn',
     suggests: 'connectionLimit',
+    isRefusal: true,
     whileServing: true,
     needs: 'clients',
     message:
@@ -253,9 +329,30 @@ const known: readonly KnownMessage[] = [
   {
     kind: 'clientAhead',
     tone: 'warn',
+    proves: 'clientAhead',
+    isRefusal: true,
     whileServing: true,
     needs: 'clients',
-    message: /^Refusing session request for client /,
+    message:
+      /^(Refusing session(\(0x\w+\))? request for client \S+ as it has seen zxid|A connection was closed: the client has seen a later zxid)/,
+  },
+  {
+    kind: 'loginRequired',
+    tone: 'warn',
+    proves: 'loginRequired',
+    isRefusal: true,
+    whileServing: true,
+    needs: 'clients',
+    message: /^Client authentication scheme\(s\) .* does not match with any of the expected/,
+  },
+  {
+    kind: 'loginRefused',
+    tone: 'warn',
+    suggests: 'wrongCredentials',
+    isRefusal: true,
+    whileServing: true,
+    needs: 'clients',
+    message: /^(Client (\S+ )?failed to SASL authenticate|Authentication failed for scheme: )/,
   },
   {
     kind: 'clientTls',
@@ -273,16 +370,17 @@ const known: readonly KnownMessage[] = [
     message: /^Expiring session 0x/,
   },
   { kind: 'quota', tone: 'note', whileServing: true, needs: 'read', message: /^Quota exceeded: / },
-  { kind: 'fatal', tone: 'danger', message: /^Severe unrecoverable error/ },
+  ...processMessages,
+  {
+    kind: 'fatal',
+    tone: 'danger',
+    suggests: 'exitsWithError',
+    isGeneral: true,
+    message: /^(Severe unrecoverable error|Unexpected exception, exiting abnormally)/,
+  },
 ];
 
 const otherError: KnownMessage = { kind: 'otherError', tone: 'warn', whileServing: true, needs: 'read' };
-
-const joined =
-  /^(Peer state changed: (leading|following|observing) - broadcast|Have quorum of supporters|Leading epoch \d|(Following|Observing) server \d)/;
-
-/** Whether the member says that it is in a working quorum. */
-export const isJoin = ({ message }: LogEntry): boolean => joined.test(message);
 
 const withoutPackage = (line: string): string =>
   line.replace(/^(Exception in thread "[^"]*" |Caused by: |Suppressed: )?([a-z]\w*\.)+(\w+\$)*/, '');
@@ -295,14 +393,15 @@ export function recognise(entry: LogEntry): { known: KnownMessage; detail: strin
   if (level === 'DEBUG') return null;
   const lines = level === null ? [message, ...details] : details;
   const exceptions = lines.map(withoutPackage);
-  for (const one of known) {
+  for (const one of knownMessages) {
     const { thrown, under } = one;
     const at =
       thrown === undefined || under?.test(message) === false
         ? -1
         : exceptions.findIndex((line) => thrown.test(line));
     if (at >= 0) return { known: one, detail: lines[at] === message ? undefined : lines[at] };
-    if (one.message?.test(message) === true) return { known: one, detail: details.at(-1) };
+    if (one.message?.test(message) === true || (level === null && one.output?.test(message) === true))
+      return { known: one, detail: details.at(-1) };
   }
   return level === 'ERROR' ? { known: otherError, detail: details.at(-1) } : null;
 }

@@ -10,7 +10,7 @@ import type { OnFound } from './ldap';
 import { qualifiedName } from './ldap-names';
 import { LoginThrottle, type LoginAttempter } from './login-throttle';
 import { passwordChecks, type PasswordCheck } from './password-checks';
-import { ConcurrencyLimiter } from './concurrency-limiter';
+import { ConcurrencyLimiter } from '@/lib/base/concurrency-limiter';
 
 const waitingMax = 50;
 

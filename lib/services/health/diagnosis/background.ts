@@ -7,6 +7,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { isLargeFleet } from '@/lib/services/core/meter/large-fleet';
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import { clusterProber } from '@/lib/services/core/probes/prober';
+import { followLogs } from '@/lib/services/ensemble/logs/member-logs';
 import { problemsOf } from './diagnosis';
 
 /**
@@ -56,7 +57,14 @@ const paces = perCluster(
   'forget',
 );
 
+/** Also starts to read the logs that may explain them. An alert fires later, and then has the cause. */
 export function backgroundProblemsOf(cluster: ClusterSettings): Problem[] {
-  if (!isLargeFleet()) return problemsOf(cluster);
-  return paces(cluster).read(clusterProber(cluster).list(), clock.now(), () => problemsOf(cluster));
+  const problems = isLargeFleet()
+    ? paces(cluster).read(clusterProber(cluster).list(), clock.now(), () => problemsOf(cluster))
+    : problemsOf(cluster);
+  followLogs(
+    cluster,
+    problems.filter(({ candidates = [] }) => candidates.length > 0),
+  );
+  return problems;
 }

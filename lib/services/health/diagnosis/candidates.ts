@@ -1,8 +1,10 @@
+import type { Viewer } from '@/lib/access/viewer';
 import type { Candidate } from '@/lib/api/evidence';
-import type { ProblemKind } from '@/lib/api/problem-kinds';
+import { isOutageKind, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { ProblemOf } from '@/lib/api/problems';
 import { localizeKey, type ServerTexts } from '@/lib/i18n/localize';
 import { type Observation, observed } from '@/lib/services/core/probes/observations';
+import type { LogClue } from '@/lib/services/ensemble/logs/analyse';
 import { evidenceOf } from './evidence';
 
 /** Weighs hypotheses against observations and log findings. Pure. */
@@ -11,15 +13,22 @@ import { evidenceOf } from './evidence';
 export type Cause = keyof ServerTexts['evidence']['causes'];
 
 /** A recognised line of a member's log. Pass these in `Facts.logs`. */
-export interface LogFinding {
+export interface LogFinding extends Partial<Pick<LogClue, 'needs' | 'isFatal' | 'isPast' | 'series'>> {
   readonly member: string;
   /** When the line was written. */
   readonly at: number;
   readonly cause: Cause;
   /** True if the line names the cause outright. False if it only points to it, as "Cannot open channel" does. */
   readonly proves: boolean;
-  readonly line: string;
+  /** Null if the viewer may not see it. */
+  readonly line: string | null;
+  /** The log ends with this failure, and the console has never seen the member run. So its age does not matter. */
+  readonly isLastKnown?: boolean;
 }
+
+/** Removes the lines that name clients or znodes. Their causes name neither. */
+export const logsWithin = (logs: readonly LogFinding[], { reach }: Viewer): LogFinding[] =>
+  logs.map((one) => (one.needs === undefined || reach.hasAll(one.needs) ? one : { ...one, line: null }));
 
 type Seen = readonly (Observation | null | undefined)[];
 
@@ -45,7 +54,7 @@ function candidateOf(hypothesis: Hypothesis, logs: readonly LogFinding[]): Candi
   const lines = found
     .sort((left, right) => Number(right.proves) - Number(left.proves) || right.at - left.at)
     .slice(0, linesMax)
-    .map(({ member, at, line }) => observed('logLine', member, 'log', at, { line }));
+    .map(({ member, at, line }) => (line === null ? null : observed('logLine', member, 'log', at, { line })));
   const excluding = evidenceOf(hypothesis.excluding ?? []);
   const isConfirmed = isProven || found.some(({ proves }) => proves);
   const status = excluding.length > 0 ? 'excluded' : isConfirmed ? 'confirmed' : 'possible';
@@ -64,6 +73,26 @@ function candidateOf(hypothesis: Hypothesis, logs: readonly LogFinding[]): Candi
 const weightOf = ({ supporting }: Candidate): number =>
   supporting.reduce((sum, { source }) => sum + (source === 'log' ? 10 : 1), 0);
 
+/** Returns the findings that may be about a problem. Only a crash loop includes failures that the member has recovered from. */
+function findingsFor(
+  { kind, member, since }: ProblemOf<ProblemKind>,
+  logs: readonly LogFinding[],
+): LogFinding[] {
+  return logs.flatMap((finding) => {
+    if ((member ?? finding.member) !== finding.member) return [];
+    if (finding.isPast === true && kind !== 'crashLoop') return [];
+    if (finding.at >= since - logLeadMs) return [finding];
+    return finding.isLastKnown === true ? [{ ...finding, proves: false }] : [];
+  });
+}
+
+/** Any fatal message can explain an outage, so no list of hypotheses has to name its cause. */
+function withFatalCauses(hypotheses: readonly Hypothesis[], logs: readonly LogFinding[]): Hypothesis[] {
+  const causes = new Set(logs.filter(({ isFatal }) => isFatal).map(({ cause }) => cause));
+  for (const { cause } of hypotheses) causes.delete(cause);
+  return [...[...causes].map((cause) => ({ cause })), ...hypotheses];
+}
+
 /** Adds the evidence for a problem and its candidates. List the more common hypotheses first: that order breaks ties. */
 export function withReasoning<Kind extends ProblemKind>(
   problem: ProblemOf<Kind>,
@@ -71,11 +100,8 @@ export function withReasoning<Kind extends ProblemKind>(
   hypotheses: readonly Hypothesis[],
   logs: readonly LogFinding[],
 ): ProblemOf<Kind> {
-  const { member, since } = problem;
-  const own = logs.filter(
-    (finding) => (member ?? finding.member) === finding.member && finding.at >= since - logLeadMs,
-  );
-  const candidates = hypotheses
+  const own = findingsFor(problem, logs);
+  const candidates = (isOutageKind(problem.kind) ? withFatalCauses(hypotheses, own) : hypotheses)
     .flatMap((hypothesis) => candidateOf(hypothesis, own))
     .sort((left, right) => order[left.status] - order[right.status] || weightOf(right) - weightOf(left));
   return { ...problem, evidence: evidenceOf(evidence), candidates };

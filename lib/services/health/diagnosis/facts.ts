@@ -26,7 +26,7 @@ import { seesCheck } from '../checks/sources';
 import { systemFindings } from '../lenses/problems';
 import { recoveryWatch } from '../recovery/watch';
 import { baselinesOf } from './baselines';
-import type { LogFinding } from './candidates';
+import { logsWithin, type LogFinding } from './candidates';
 import { clientFacts } from './client-facts';
 import { closedFacts } from './closed-facts';
 import { currentLoss } from './intended-loss';
@@ -124,8 +124,8 @@ const sources = {
   /** Recognised lines of the members' logs. They confirm or support the candidates of a problem. */
   logs: fact<readonly LogFinding[]>({
     read: logFindings,
-    // `problemWithin` removes the lines from the evidence.
-    within: everybody,
+    // `problemWithin` removes the other lines from the evidence.
+    within: logsWithin,
   }),
   limits: fact({
     read: limitFacts,

@@ -86,10 +86,18 @@ export function whyQuiet(one: JudgedMember, { members }: Availability): Hypothes
     supporting: near === null ? [] : [near, contact, ...works],
   };
   const address: Hypothesis = { cause: 'wrongAddress', supporting: [never] };
+  const port: Hypothesis = { cause: 'clientPort', needsLog: presence === 'down' };
   const exits = presence === 'serving' ? [] : exitCauses.map((cause) => ({ cause, needsLog: true }));
   switch (how) {
     case 'refused':
-      return [{ ...stopped, supporting: [contact, ...left] }, blocked, address, ...exits];
+      return [
+        { ...stopped, supporting: [contact, ...left] },
+        // A firewall usually drops packets, so a closed port of a running member is more often its own setting.
+        ...(works.length > 0 && one.session === null
+          ? [{ ...port, supporting: [contact, ...works] }, blocked, address]
+          : [blocked, address, port]),
+        ...exits,
+      ];
     case 'hangs':
       return [paused, blocked, files, hostOff, ...exits];
     case 'closes':
@@ -97,6 +105,7 @@ export function whyQuiet(one: JudgedMember, { members }: Availability): Hypothes
         { cause: 'connectionLimit', supporting: presence === 'down' ? [] : [connectionLimit(one), ...works] },
         { cause: 'cannotJoin', supporting: left, excluding: works },
         { cause: 'tlsPort', supporting: [never] },
+        { cause: 'totalLimit' },
         // A proxy accepts connections for a member that has stopped, and closes them.
         { ...blocked, supporting: [] },
         stopped,

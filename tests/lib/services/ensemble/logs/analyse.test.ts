@@ -154,7 +154,10 @@ test('marks a failure from before the member joined a quorum as past', () => {
     { kind: 'connectionLimit', isPast: false },
     { kind: 'diskFull', isPast: true },
   ]);
-  expect(clues.map(({ cause }) => cause)).toEqual(['connectionLimit']);
+  expect(clues).toMatchObject([
+    { cause: 'connectionLimit', isPast: false },
+    { cause: 'diskFull', isPast: true, proves: false },
+  ]);
 });
 
 test('any text is analysed without an error', () => {

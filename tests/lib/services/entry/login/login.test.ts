@@ -5,7 +5,7 @@ import { GET as me } from '@/app/api/me/route';
 import { GET as clusters } from '@/app/api/clusters/route';
 import { accounts } from '@/lib/services/core/access/accounts';
 import type { RouteHandler } from '@/lib/services/http';
-import { ConcurrencyLimiter } from '@/lib/services/entry/login/concurrency-limiter';
+import { ConcurrencyLimiter } from '@/lib/base/concurrency-limiter';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { loginWith } from '../../../../support/people';
 

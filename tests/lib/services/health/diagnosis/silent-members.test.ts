@@ -52,7 +52,13 @@ test.each<[Silence, string, string]>([
   expect(lost.chinese).toContain(inChinese);
   const hidden = lineOf({ ...down, silence }, true);
   expect(hidden.problem.kind).toBe('outOfReach');
-  expect(hidden.english).toContain('zk3.shop:2181, although it is working: ');
+  expect(hidden.english).toContain('zk3.shop:2181, although it is part of the quorum: ');
+});
+
+test('a closed port of a member in the quorum points to its own client port first', () => {
+  const { problem, english } = lineOf({ ...down, silence: 'refused' }, true);
+  expect(problem.candidates![0]).toMatchObject({ cause: 'clientPort', status: 'possible' });
+  expect(english).toContain('Check clientPort, clientPortAddress');
 });
 
 test('reports a changed DNS address with both addresses and the time of the change', () => {

@@ -1,4 +1,4 @@
-/** Limits concurrency, with a bounded queue. Each password check occupies a thread. */
+/** Limits concurrency, with a bounded queue. */
 export class ConcurrencyLimiter {
   private active = 0;
   private readonly waiting: (() => void)[] = [];
