@@ -40,7 +40,14 @@ const stability = {
 } as const;
 
 const admission = {
-  admissionUnknown: 'unchecked',
+  sessionOpened: 'met',
+  clientsConnected: 'met',
+  /** There are signs of refusals that are not, or not yet, a problem. */
+  someRefused: 'unchecked',
+  loginsRefused: 'unchecked',
+  consoleRefused: 'unchecked',
+  memberUnreached: 'unchecked',
+  noSessionTried: 'unchecked',
 } as const;
 
 const tolerance = {

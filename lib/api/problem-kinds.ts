@@ -154,6 +154,10 @@ const kinds = {
   },
   /** The console cannot reach a member that takes part in the ensemble, or seems to. */
   outOfReach: { figure: 'duration', page: 'members', verdict: 'members', isOutage: true, namesAbsent: true },
+  /** Members refuse clients that have seen a newer zxid. The value is the number of attempts. */
+  clientsAhead: { figure: 'count', page: 'members', verdict: 'members', fails: 'admission' },
+  /** The member serves according to its four-letter words, but the console gets no session there. */
+  noSessions: { figure: 'duration', page: 'members', verdict: 'members', fails: 'admission' },
   /** By their own server lists, two sets of members can each elect a leader. */
   twoQuorums: { figure: 'count', page: 'members', verdict: 'members', fails: 'tolerance' },
   /** The members' server lists differ, so that the failure of one member can stop writes. */
@@ -193,15 +197,15 @@ const kinds = {
   filesNearLimit: { figure: 'count', page: 'hosts', verdict: 'members', since: 'reading' },
   /** One change sends very many notifications, or many changes do. */
   watchStorm: { figure: 'count', page: 'watches', verdict: 'none', place: 'changes', causedBy: 'set' },
-  /** The member rejected clients with too many connections (maxClientCnxns). */
-  refusesClients: { figure: 'count', page: 'hosts', verdict: 'none' },
+  /** The member rejected connections because of maxClientCnxns, maxCnxns or throttling. */
+  refusesClients: { figure: 'count', page: 'hosts', verdict: 'members', fails: 'admission' },
   /** A client's session keeps reconnecting. */
   breakingConnections: { figure: 'count', page: 'hosts', verdict: 'harm', place: null, client: 'session' },
   /** Sessions expire again and again. The value is their number, and `against` the time in which they did. */
   expiringSessions: { figure: 'count', against: 'duration', page: 'hosts', verdict: 'harm', place: null },
   /** A client and a member do not agree on TLS. */
   failedHandshakes: { figure: 'count', page: 'members', verdict: 'members' },
-  refusedLogins: { figure: 'count', page: 'members', verdict: 'members' },
+  refusedLogins: { figure: 'count', page: 'members', verdict: 'members', fails: 'admission' },
   deadlock: { figure: 'count', page: 'locks', verdict: 'none', place: null },
   /** A persistent znode holds the lock, so it is never released. */
   ownerlessLock: { figure: 'count', page: 'locks', verdict: 'none', place: null },

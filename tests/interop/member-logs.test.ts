@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
@@ -6,6 +7,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { analyseLog } from '@/lib/services/ensemble/logs/analyse';
 import { startChild } from '../support/child';
 import { connectTo } from '../support/connect';
+import { HostClient } from '../support/host-client';
 import { apacheCommand, zooCfg } from '../support/member';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -35,8 +37,8 @@ async function stage(
     path.join(dir, 'zoo.cfg'),
     zooCfg({ ...config, 'admin.enableServer': false, ...lines(others) }),
   );
-  const start = () => {
-    const [java, ...args] = apacheCommand(path.join(dir, 'zoo.cfg'), { release: 'apache 3.9' });
+  const start = (flags: readonly string[] = []) => {
+    const [java, ...args] = apacheCommand(path.join(dir, 'zoo.cfg'), { release: 'apache 3.9', flags });
     const child = startChild(
       java,
       args.map((arg) => arg.replace('slf4j-nop', 'slf4j-simple')),
@@ -89,4 +91,43 @@ test('recognises failures of a standalone server and its clients', async () => {
   );
   writeFileSync(file, readFileSync(file, 'latin1').replace('/second', '/secont'), 'latin1');
   await start().shows('damagedData');
+});
+
+test('recognises why a server refuses a session', async () => {
+  const { port, start } = await stage();
+  const { child, shows } = start([
+    '-Dzookeeper.sessionRequireClientSASLAuth=true',
+    '-Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
+    '-Dzookeeper.connection_throttle_tokens=2',
+    '-Dzookeeper.connection_throttle_fill_time=1000000',
+  ]);
+  await until('it serves', () => child.output().includes('Using checkIntervalMs') || undefined);
+  await expect(HostClient.open(port, '127.0.0.1', 99n)).rejects.toThrow('ended the connection');
+  await shows('clientAhead');
+  await (await HostClient.open(port, '127.0.0.1')).read('/');
+  await shows('loginRequired');
+  await expect(HostClient.open(port, '127.0.0.1')).rejects.toThrow('ended the connection');
+  await shows('throttled');
+});
+
+test.each([
+  ['hostMemory', 'ulimit -v 900000; java -Xmx2g -XX:ErrorFile=/dev/null -version'],
+  ['javaOptions', 'java -XX:+NoSuchOption -version'],
+  ['javaOptions', 'java -Xms2g -Xmx1g -version'],
+  ['installation', 'java -cp none org.apache.zookeeper.server.quorum.QuorumPeerMain'],
+  ['wrongJava', 'exec /none/bin/java'],
+  ['wrongJava', 'nohup /none/bin/java'],
+  ['noAccess', 'touch myid; ./myid'],
+])('finds the cause %s in the output of: %s', async (cause, command) => {
+  const dir = await tempDir('member-logs');
+  onTestFinished(() => removeDir(dir));
+  const { stdout, stderr } = spawnSync('bash', ['-c', command], {
+    cwd: dir,
+    encoding: 'utf8',
+    env: { ...process.env, LC_ALL: 'C' },
+  });
+  expect(
+    analyseLog(stdout + stderr, Date.now()).clues.map((clue) => clue.cause),
+    stdout + stderr,
+  ).toContain(cause);
 });

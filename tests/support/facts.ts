@@ -41,6 +41,7 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
     drifts: [],
     restart: null,
     restarts: [],
+    ownSessions: { main: { state: 'connected', since: 0 }, probes: [] },
     failedLogin: null,
     checks: [],
     answerLimit: 1_048_576,

@@ -25,9 +25,9 @@ export class HostClient {
     private readonly from: string,
   ) {}
 
-  static async open(port: number, from: string): Promise<HostClient> {
+  static async open(port: number, from: string, lastZxidSeen = 0n): Promise<HostClient> {
     const client = new HostClient(port, from);
-    await client.connect({ sessionId: 0n, passwd: Buffer.alloc(16) });
+    await client.connect({ sessionId: 0n, passwd: Buffer.alloc(16) }, lastZxidSeen);
     return client;
   }
 
@@ -35,9 +35,9 @@ export class HostClient {
     return this.ticket.sessionId;
   }
 
-  private async connect(ticket: Ticket): Promise<void> {
+  private async connect(ticket: Ticket, lastZxidSeen = 0n): Promise<void> {
     this.connection = await RawConnection.open(this.port, '127.0.0.1', 10_000, null, this.from);
-    const hello = { protocolVersion: 0, lastZxidSeen: 0n, timeOut: 10_000, ...ticket };
+    const hello = { protocolVersion: 0, lastZxidSeen, timeOut: 10_000, ...ticket };
     this.connection.send(Buffer.concat([proto.connectRequest.encode(hello), Buffer.from([0])]));
     const answer = await this.connection.next();
     if (answer === null) throw new Error('the member ended the connection');

@@ -83,7 +83,17 @@ export const overview = {
       electionsUnclear:
         'There were several elections, and restarts may have caused them. To find out, list every member, and allow the word mntr (ZooKeeper 3.6 or later).',
       // Admission
-      admissionUnknown: 'The console has no evidence yet.',
+      sessionOpened: 'The console got a session, and no member shows a sign of refusing clients.',
+      clientsConnected: 'Clients are connected, and no member shows a sign of refusing others.',
+      someRefused: 'A member has recently refused some attempts to open a session. Its log has the reason.',
+      loginsRefused:
+        'A member keeps rejecting logins or TLS connections. Check whether these clients should get a session.',
+      consoleRefused:
+        'The console cannot log in, so it cannot test a session. Check this cluster’s credentials.',
+      memberUnreached:
+        'The console cannot connect to a member that is part of the quorum. Check its client port.',
+      noSessionTried:
+        'Neither the console nor a client has a session yet. With latencyProbe, the console opens one on each member.',
       // Tolerance
       listsAllow: 'By each member’s own server list, a voter may fail.',
       listsAssumed:

@@ -86,6 +86,9 @@ export const problems = {
       '{member} {after, select, start {restarted {value} ago and has not joined the other members} other {is running but has not joined the other members}}',
     notServing:
       '{member} {readOnly, select, yes {has left the quorum and serves only reads} other {is running but has stopped serving clients}}',
+    clientsAhead:
+      '{sure, select, yes {Clients are refused because they have seen a newer zxid: {value} attempts on {members}} other {Clients seem to be refused: {value} requests to {members} got no answer}}',
+    noSessions: '{member} answers four-letter words, but gives the console no session',
     refusesClients:
       '{member} refused {value} connections, because a client host reached maxClientCnxns or the member reached its own limit',
     breakingConnections:
@@ -95,7 +98,8 @@ export const problems = {
     expiringSessions:
       'Sessions keep expiring{hasClient, select, yes {, including those of {client}} probably {, probably those of {client}} other {}}{hasPath, select, yes { with ephemeral znodes below {path}} other {}}: {value} expired in {against}',
     growingWatches: 'Watches on {member} keep growing: from {against} to {value}',
-    refusedLogins: '{member} rejected {value} logins in the last minute',
+    refusedLogins:
+      '{why, select, required {{member} closed {value} sessions because their clients did not log in} other {{member} rejected {value} logins in the last minute}}',
     failedHandshakes: '{member} rejected {value} TLS connections in the last minute',
     filesNearLimit:
       '{member} {earlier, select, yes {was near its limit of open files when it last answered} other {is near its limit of open files}}: {value} of {against}',
@@ -205,6 +209,9 @@ export const problems = {
     slowReads: 'Check its CPU, and clients that read very large values or lists.',
     notJoined: `It has no vote until it joins. Its log usually names the cause.${beforeStart}`,
     notServing: `It has no vote until it joins again. Its log usually names the cause.${beforeStart}`,
+    clientsAhead:
+      '{sure, select, yes {This happens after a loss of data, or when clients come from another ensemble. } other {}}These clients keep retrying, and cannot work. New clients may get a session as usual.',
+    noSessions: 'Other clients probably get no session there either.',
     refusesClients: 'The Clients page shows which host has too many connections.',
     breakingConnections:
       '{why, select, answer {A response larger than the client’s jute.maxbuffer is the likely cause: the client then closes the connection.} other {A request larger than the members’ jute.maxbuffer is a common cause: the member then closes the connection and logs its length.}} Otherwise, check the network, and look for long pauses in the client.',
@@ -215,7 +222,7 @@ export const problems = {
     growingWatches:
       'This is normal while a client fills a cache. Otherwise, a client may keep watching znodes that never change or never appear. Each watch uses the member’s memory until it fires or is removed.',
     refusedLogins:
-      'A client keeps retrying with a wrong user name, password or certificate. Look for AuthFailed in the client logs.',
+      '{why, select, required {These clients cannot work.} other {A client keeps retrying with a wrong user name, password or certificate.}}',
     failedHandshakes:
       'A client connects without TLS, or with a certificate that the member does not accept. The member’s log has the reason. Health checks that only open a connection count as well.',
     filesNearLimit: 'Raise the limit of open files (ulimit -n), or close connections.',

@@ -82,7 +82,13 @@ export const overview: Translation<typeof source> = {
       electionsUnclear:
         '发生了多次选举，可能由重启引起。如需确认，请列出所有成员，并允许四字命令 mntr（ZooKeeper 3.6 及以上）。',
       // Admission
-      admissionUnknown: '控制台尚无相关证据。',
+      sessionOpened: '控制台已获得会话，且没有成员显示出拒绝客户端的迹象。',
+      clientsConnected: '已有客户端连接，且没有成员显示出拒绝其他客户端的迹象。',
+      someRefused: '有成员最近拒绝了一些建立会话的请求，原因见其日志。',
+      loginsRefused: '有成员持续拒绝登录或 TLS 连接。请检查这些客户端是否应当获得会话。',
+      consoleRefused: '控制台无法登录，因此无法测试会话。请检查此集群的凭据。',
+      memberUnreached: '控制台无法连接多数派中的某个成员。请检查其客户端端口。',
+      noSessionTried: '控制台和客户端都还没有会话。启用 latencyProbe 后，控制台会在每个成员上建立一个会话。',
       // Tolerance
       listsAllow: '按各成员自己的服务器列表，可容忍投票成员故障。',
       listsAssumed: '在线的投票成员足够。此版本不报告服务器列表，控制台假定各成员的列表相同。',

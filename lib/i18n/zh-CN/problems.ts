@@ -82,6 +82,9 @@ export const problems: Translation<typeof source> = {
       '{member} {after, select, start {在 {value}前重启，此后一直没有加入其他成员} other {正在运行，但没有加入其他成员}}',
     notServing:
       '{member} {readOnly, select, yes {已脱离法定人数，只提供读服务} other {不再为客户端提供服务，但仍在运行}}',
+    clientsAhead:
+      '{sure, select, yes {客户端因见过更新的 zxid 而被拒绝：在 {members} 上共 {value} 次} other {客户端似乎被拒绝：发往 {members} 的 {value} 个请求未得到应答}}',
+    noSessions: '{member} 应答四字命令，但不为控制台建立会话',
     refusesClients:
       '{member} 拒绝了 {value} 个连接，因为某台客户端主机达到 maxClientCnxns，或成员自身达到上限',
     breakingConnections:
@@ -91,7 +94,8 @@ export const problems: Translation<typeof source> = {
     expiringSessions:
       '会话反复过期{hasClient, select, yes {，其中包括 {client} 的会话} probably {，可能是 {client} 的会话} other {}}{hasPath, select, yes {（临时 znode 位于 {path} 下）} other {}}：{against}内过期 {value} 个',
     growingWatches: '{member} 上的监听数持续增长：从 {against} 增加到 {value}',
-    refusedLogins: '{member} 在最近一分钟内拒绝了 {value} 次登录',
+    refusedLogins:
+      '{why, select, required {{member} 因客户端未登录而关闭了 {value} 个会话} other {{member} 在最近一分钟内拒绝了 {value} 次登录}}',
     failedHandshakes: '{member} 在最近一分钟内拒绝了 {value} 个 TLS 连接',
     filesNearLimit:
       '{member} {earlier, select, yes {最后一次应答时} other {}}已打开 {value} 个文件和连接，上限为 {against}',
@@ -195,6 +199,9 @@ export const problems: Translation<typeof source> = {
     slowReads: '请检查其 CPU，以及读取超大值或超长列表的客户端。',
     notJoined: `加入之前它没有投票权。其日志通常会给出原因。${beforeStart}`,
     notServing: `重新加入之前它没有投票权。其日志通常会给出原因。${beforeStart}`,
+    clientsAhead:
+      '{sure, select, yes {这发生在数据丢失之后，或客户端来自其他集群时。} other {}}这些客户端会不断重试，无法工作。新的客户端可能照常获得会话。',
+    noSessions: '其他客户端很可能同样无法在该成员上获得会话。',
     refusesClients: '“客户端”页会显示哪台主机的连接过多。',
     breakingConnections:
       '{why, select, answer {可能的原因是响应超过了客户端的 jute.maxbuffer：客户端随后会关闭连接。} other {常见原因是请求超过了成员的 jute.maxbuffer：成员随后会关闭连接，并在日志中记录其长度。}}如果不是，请检查网络以及该客户端的长时间停顿。',
@@ -204,7 +211,8 @@ export const problems: Translation<typeof source> = {
       '每次过期，客户端都会失去其临时 znode、锁和监听。Leader 的日志中有“Expiring session”，其中包含会话 ID 和超时时间。',
     growingWatches:
       '客户端加载缓存时属于正常情况。否则，可能有客户端不断监听从不变化或从不出现的 znode。每个监听在触发或移除之前都会占用成员的内存。',
-    refusedLogins: '有客户端的用户名、密码或证书有误，并且不断重试。请在客户端的日志中查找 AuthFailed。',
+    refusedLogins:
+      '{why, select, required {这些客户端无法工作。} other {有客户端的用户名、密码或证书有误，并且不断重试。}}',
     failedHandshakes:
       '有客户端未使用 TLS 连接，或其证书不被该成员接受。该成员的日志中有原因。只打开连接的健康检查也会计入。',
     filesNearLimit: '请提高打开文件数上限（ulimit -n），或关闭一些连接。',

@@ -65,6 +65,9 @@ export const evidence = {
     sameSession:
       '{seen, select, yes {One session of {client} had several connections in turn} other {The session of {client} stays alive, but had no connection in any reading}}',
     largestResponse: 'A member has sent a response of {bytes, number} bytes',
+    unanswered:
+      'The counters of {member} show at least {count, number} requests without an answer in the last minute',
+    noSession: 'The console’s attempts to open a session on {member} fail',
     logLine: 'The log of {member} has this line',
   },
   figures,
@@ -341,6 +344,12 @@ export const evidence = {
       name: 'Clients use wrong or expired credentials',
       check: 'Look for AuthFailed in the clients’ logs.',
       fix: 'Correct the credentials of these clients.',
+    },
+    loginDiffers: {
+      name: 'Its authentication settings differ from those of the other members',
+      check:
+        'Compare its JAAS file, sessionRequireClientSASLAuth and enforce.auth.schemes with the other members.',
+      fix: 'Give all members the same authentication settings.',
     },
     cpuStarved: {
       name: 'Its host has too little CPU or memory',

@@ -58,6 +58,8 @@ export const evidence: Translation<typeof source> = {
     sameSession:
       '{seen, select, yes {{client} 的一个会话先后使用了多个连接} other {{client} 的会话一直存活，但每次读取时都没有连接}}',
     largestResponse: '有成员发送过 {bytes, number} 字节的响应',
+    unanswered: '{member} 的计数器显示，最近一分钟内至少有 {count, number} 个请求未得到应答',
+    noSession: '控制台在 {member} 上建立会话的尝试均告失败',
     logLine: '{member} 的日志中有这一行',
   },
   figures,
@@ -327,6 +329,11 @@ export const evidence: Translation<typeof source> = {
       name: '客户端使用了错误或过期的凭据',
       check: '请在客户端的日志中查找 AuthFailed。',
       fix: '请更正这些客户端的凭据。',
+    },
+    loginDiffers: {
+      name: '它的身份验证设置与其他成员不同',
+      check: '请将其 JAAS 文件、sessionRequireClientSASLAuth 和 enforce.auth.schemes 与其他成员比较。',
+      fix: '请让所有成员使用相同的身份验证设置。',
     },
     cpuStarved: {
       name: '其主机的 CPU 或内存不足',

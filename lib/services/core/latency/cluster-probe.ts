@@ -187,6 +187,6 @@ export function followProbeSettings(): void {
 }
 
 /** Returns the state of the probe's session on a member. */
-export function probeSessionOf(probe: MemberProbe): Pick<ProbeSession, 'fault' | 'open'> {
-  return holdings().get(probe)?.session ?? { fault: null, open: null };
+export function probeSessionOf(probe: MemberProbe): Pick<ProbeSession, 'fault' | 'open' | 'failed'> {
+  return holdings().get(probe)?.session ?? { fault: null, open: null, failed: null };
 }

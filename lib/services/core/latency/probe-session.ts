@@ -18,6 +18,9 @@ const resumeWithinMs = 2_000;
 const closeWaitMs = 1_000;
 /** Each refused login is in the member's log and counters, and may leave a session behind. */
 const pauseMs = { step: 10_000, most: 10 * minuteMs };
+/** Other failures are a problem until an attempt succeeds, so the next one must come soon. */
+const retryWithinMs = 30_000;
+const attemptsKept = 3;
 
 /** What is remembered about the sessions on one member. */
 export interface SessionLedger {
@@ -27,16 +30,25 @@ export interface SessionLedger {
   lapsed: number;
 }
 
+/** The attempts to open a session that have failed in a row. */
+export interface FailedAttempts {
+  readonly since: number;
+  /** The times of the last few, oldest first. */
+  readonly latest: readonly number[];
+  /** The member rejected the login, or requires one. */
+  readonly isLogin: boolean;
+}
+
 export class ProbeSession {
   /** Why there is no session, as a sentence. */
   fault: string | null = null;
+  failed: FailedAttempts | null = null;
   private connection: ProbeConnection | null = null;
   /** A session without a connection. */
   private stranded: SessionKey | null = null;
   private busy: Promise<void> | null = null;
   private timers: NodeJS.Timeout[] = [];
   private failures = 0;
-  private failedAt = 0;
   private isClosed = false;
 
   constructor(
@@ -55,8 +67,11 @@ export class ProbeSession {
   async connected(): Promise<ProbeConnection | null> {
     await this.busy;
     if (this.stranded !== null) await this.rescue();
-    const waitMs = Math.min(pauseMs.most, (2 ** (this.failures - 1) - 1) * pauseMs.step);
-    const isPaused = this.failures > 0 && Math.abs(clock.now() - this.failedAt) < waitMs;
+    const { failed } = this;
+    const waitMs = failed?.isLogin
+      ? pauseMs.most
+      : Math.min(retryWithinMs, (2 ** (this.failures - 1) - 1) * pauseMs.step);
+    const isPaused = failed !== null && Math.abs(clock.now() - failed.latest.at(-1)!) < waitMs;
     if (this.connection === null && this.stranded === null && !isPaused)
       await this.alone(() => this.openNew());
     return this.connection;
@@ -81,8 +96,10 @@ export class ProbeSession {
 
   private noteFailure({ kind, fault }: ConnectionEnd): void {
     this.fault = `${memberName(this.member)} ${fault}.`;
-    this.failures = kind === 'refused' ? Infinity : this.failures + 1;
-    this.failedAt = clock.now();
+    this.failures += 1;
+    const now = clock.now();
+    const { since = now, latest = [] } = this.failed ?? {};
+    this.failed = { since, latest: [...latest, now].slice(-attemptsKept), isLogin: kind === 'refused' };
   }
 
   private keep(connection: ProbeConnection): void {
@@ -93,6 +110,7 @@ export class ProbeSession {
     this.connection = connection;
     this.fault = null;
     this.failures = 0;
+    this.failed = null;
     const openedAt = performance.now();
     void connection.ended.then((end) => {
       this.connection = null;

@@ -72,6 +72,9 @@ interface ObservationValues {
   reconnects: { count: number };
   sameSession: { client: string; seen: 'yes' | 'no' };
   largestResponse: { bytes: number };
+  /** Requests for a session that the member did not answer in the last minute. */
+  unanswered: { count: number };
+  noSession: None;
   logLine: { line: string };
 }
 

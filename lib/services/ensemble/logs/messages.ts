@@ -138,7 +138,13 @@ export const knownMessages: readonly KnownMessage[] = [
     proves: 'noAccess',
     thrown: /^\w+: (Unable to create|Cannot write to|Missing) (data|snap) directory/,
   },
-  { kind: 'noAccess', tone: 'danger', proves: 'noAccess', isGeneral: true, message: /^Unable to access datadir/ },
+  {
+    kind: 'noAccess',
+    tone: 'danger',
+    proves: 'noAccess',
+    isGeneral: true,
+    message: /^Unable to access datadir/,
+  },
   // The file may be one that the member can do without, such as its own log.
   {
     kind: 'noAccess',
@@ -271,7 +277,13 @@ export const knownMessages: readonly KnownMessage[] = [
     needs: 'read',
     message: /^(First digest mismatch on txn|Digests are not matching|The tree does not match the digest)/,
   },
-  { kind: 'slowDisk', tone: 'warn', whileServing: true, message: /^fsync-ing the write ahead log in / },
+  {
+    kind: 'slowDisk',
+    tone: 'warn',
+    suggests: 'diskHangs',
+    whileServing: true,
+    message: /^fsync-ing the write ahead log in /,
+  },
   {
     kind: 'jvmPause',
     tone: 'warn',

@@ -2,6 +2,7 @@ import { minuteMs } from '@/lib/base/duration';
 import type { ClientCounts, ProbeReading } from '@/lib/services/core/probes/reading';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { intervalsBetween, type Interval, type OngoingCondition } from '@/lib/services/core/probes/intervals';
+import { refusedBetween } from './refusal-counts';
 
 /** Finds signs in the regular readings of a client that is expensive or cannot keep its connection. Pure. */
 
@@ -50,7 +51,8 @@ const shortLived = (readings: readonly ProbeReading[]): Interval[] =>
     const opened = rise(before, after, 'connects');
     if (opened === null) return null;
     const stay = Math.max(0, (after.connections ?? 0) - (before.connections ?? 0));
-    const brief = opened - (rise(before, after, 'reconnects') ?? 0) - stay;
+    const refused = Math.max(0, refusedBetween(before, after) ?? 0);
+    const brief = opened - (rise(before, after, 'reconnects') ?? 0) - stay - refused;
     return perSecond(before, after, Math.max(0, brief));
   });
 

@@ -21,7 +21,7 @@ import { averagesOf } from '@/lib/services/core/probes/intervals';
 
 /** Diagnoses clients that are expensive or cannot keep their connection: which host, how often, and where. Pure. */
 
-type Kind = 'heavyReads' | 'passingSessions' | 'breakingConnections' | 'failedHandshakes' | 'refusedLogins';
+type Kind = 'heavyReads' | 'passingSessions' | 'breakingConnections' | 'failedHandshakes';
 
 /** Other clients notice requests that take longer. */
 const slowMs = 100;
@@ -174,7 +174,7 @@ const breakingConnections: FromHints = ({ trails, clients, answerLimit, now, log
 };
 
 /** Per minute. Health checks that only open a connection fail less often. */
-const handshakesMin = 20;
+export const handshakesMin = 20;
 
 const failedHandshakes: FromHints = (_, { unencrypted }) =>
   unencrypted.flatMap(({ member, since, value }): ProblemOf<Kind>[] => {
@@ -183,15 +183,9 @@ const failedHandshakes: FromHints = (_, { unencrypted }) =>
     return [{ ...problem, against: null, isCertain: true }];
   });
 
-const refusedLogins: FromHints = (_, { refused }) =>
-  refused.map(({ member, since, value }) => {
-    const problem = { kind: 'refusedLogins', tone: 'note', member, since, value } as const;
-    return { ...problem, against: null, isCertain: true };
-  });
-
 export const clientProblems: ProblemDetector<Kind> = (facts) => {
   const hints = clientHints(facts.trails, facts.now);
-  const found = [heavyReads, passingSessions, breakingConnections, failedHandshakes, refusedLogins];
+  const found = [heavyReads, passingSessions, breakingConnections, failedHandshakes];
   return found.flatMap((detect) => detect(facts, hints));
 };
 

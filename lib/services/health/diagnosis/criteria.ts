@@ -7,6 +7,7 @@ import {
 } from '@/lib/api/health-criteria';
 import { problemKinds } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
+import { admissionOf } from './admission';
 import { agreementCriterion } from './agreement';
 import type { Facts } from './facts';
 import { stabilityCriterion } from './stability';
@@ -24,7 +25,7 @@ const checks: Readonly<Record<CriterionName, (facts: Facts) => CriterionReason>>
   // There are no repeated, unexplained elections.
   stability: stabilityCriterion,
   // Clients get sessions.
-  admission: () => 'admissionUnknown',
+  admission: admissionOf,
   // Each member's own server list allows a voter to fail.
   tolerance: checkTolerance,
 };

@@ -25,6 +25,7 @@ import { clusterChecks } from '../checks/rounds';
 import { seesCheck } from '../checks/sources';
 import { systemFindings } from '../lenses/problems';
 import { recoveryWatch } from '../recovery/watch';
+import { ownSessionsOf } from './admission-facts';
 import { baselinesOf } from './baselines';
 import { logsWithin, type LogFinding } from './candidates';
 import { clientFacts } from './client-facts';
@@ -159,6 +160,7 @@ const sources = {
   restart: fact({ read: (cluster) => clusterRestarts(cluster).plans[0] ?? null, within: everybody }),
   /** The running and recent rolling restarts of all configured clusters with these members. */
   restarts: fact({ read: recentRestarts, within: everybody }),
+  ownSessions: fact({ read: ownSessionsOf, within: everybody }),
   failedLogin: fact({ read: failedLoginOf, within: everybody }),
   checks: fact({
     read: ({ id }) => clusterChecks.made(id)?.checks ?? [],

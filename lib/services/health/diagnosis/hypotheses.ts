@@ -50,7 +50,7 @@ export function filesNearLimit({
   return observed('openFiles', name, sourceOf(last!), last!.at, { open, max });
 }
 
-function connectionLimit({ name, report }: JudgedMember): Observation | null {
+export function connectionLimit({ name, report }: JudgedMember): Observation | null {
   const limit = report?.maxClientCnxns ?? 0;
   return limit > 0 ? observed('connectionLimit', name, 'conf', report!.at, { limit }) : null;
 }

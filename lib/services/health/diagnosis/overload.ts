@@ -1,11 +1,11 @@
 import type { ProblemOf } from '@/lib/api/problems';
-import { growthOf, recurringCondition, sustainedCondition } from '@/lib/services/core/probes/intervals';
+import { growthOf, sustainedCondition } from '@/lib/services/core/probes/intervals';
 import type { ProblemDetector } from './facts';
 import { filesNearLimit } from './hypotheses';
 
-/** Finds members that have too many connections, open files or notifications. Pure. */
+/** Finds members that have too many open files or notifications. Pure. */
 
-type Kind = 'refusesClients' | 'filesNearLimit' | 'watchStorm';
+type Kind = 'filesNearLimit' | 'watchStorm';
 
 const notificationsPerSecond = 2_000;
 
@@ -14,18 +14,6 @@ export const overloadProblems: ProblemDetector<Kind> = ({ trails }) =>
     const out: ProblemOf<Kind>[] = [];
     const last = readings.at(-1);
     if (last === undefined) return out;
-    const refusals = growthOf(readings, 'rejectedConnections');
-    const refuses = recurringCondition(refusals, (value) => value > 0, last.at, 1);
-    if (refuses !== null)
-      out.push({
-        kind: 'refusesClients',
-        tone: 'warn',
-        member: name,
-        since: refuses.since,
-        isCertain: true,
-        value: refusals.reduce((sum, { from, value }) => sum + (from >= refuses.since ? value : 0), 0),
-        against: null,
-      });
     // A member that has used up its files accepts no more connections, so its last report remains the evidence.
     const isStuck = last.silence === 'hangs' || last.silence === 'unreachable';
     const files = isStuck || last.openFiles !== null ? filesNearLimit({ name, readings }) : null;

@@ -1,5 +1,6 @@
 import { isConsoleKind, type ClusterKind, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
+import { admissionProblems } from './admission';
 import { disagreements } from './agreement';
 import { clientProblems, withoutClient, withoutReadZnode } from './clients';
 import { closedSubtrees, withoutOtherSubtrees } from './closed-subtrees';
@@ -75,6 +76,7 @@ const rules = {
     detect: stalledRequests,
     reveals: 'members',
     explainsAll: [
+      'noSessions',
       'slowDisk',
       'slowWrites',
       'slowReads',
@@ -120,9 +122,11 @@ const rules = {
   memberStalled: {
     detect: stalledRequests,
     reveals: 'members',
-    explains: ['slowDisk', 'slowWrites', 'slowReads', 'passingSessions', 'memberBehind'],
+    explains: ['noSessions', 'slowDisk', 'slowWrites', 'slowReads', 'passingSessions', 'memberBehind'],
   },
   outOfReach: { detect: outages, reveals: 'members', explains: ['hangs'], inRestart: 'absence' },
+  clientsAhead: { detect: admissionProblems, reveals: 'members' },
+  noSessions: { detect: admissionProblems, reveals: 'members', inRestart: 'absence', isTimed: true },
   twoQuorums: { detect: unsafeLists, reveals: 'members', inRestart: 'newSettings' },
   neededVoter: { detect: unsafeLists, reveals: 'members' },
   notInEnsemble: {
@@ -145,11 +149,16 @@ const rules = {
   memberBehind: { detect: disagreements, reveals: 'members', inRestart: 'delay' },
   filesNearLimit: { detect: overloadProblems, reveals: 'members' },
   watchStorm: { detect: overloadProblems, reveals: 'members', origin: 'storm' },
-  refusesClients: { detect: overloadProblems, reveals: 'members', origin: 'connections' },
+  refusesClients: {
+    detect: admissionProblems,
+    reveals: 'members',
+    explains: ['noSessions'],
+    origin: 'connections',
+  },
   breakingConnections: { detect: clientProblems, reveals: 'members', inRestart: 'reconnects' },
   expiringSessions: { detect: expiringSessions, reveals: 'members' },
   failedHandshakes: { detect: clientProblems, reveals: 'members' },
-  refusedLogins: { detect: clientProblems, reveals: 'members' },
+  refusedLogins: { detect: admissionProblems, reveals: 'members' },
   deadlock: { detect: stuckLocks, reveals: 'clients' },
   ownerlessLock: { detect: stuckLocks, reveals: 'clients' },
   stuckLock: { detect: stuckLocks, reveals: 'clients' },

@@ -1,4 +1,6 @@
+import { writeFileSync } from 'node:fs';
 import net from 'node:net';
+import path from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { GET as getAudit } from '@/app/api/audit/route';
 import { POST as postTest } from '@/app/api/clusters/[cluster]/alert-targets/[id]/test/route';
@@ -13,13 +15,17 @@ import type { ConfigurationStatus } from '@/lib/api/configuration';
 import { alertEntry, alertTargetOf } from '@/lib/config/alert-targets';
 import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
+import { logSettingsOf, logsEntry } from '@/lib/config/logs-schema';
 import { installReloader } from '@/lib/config/reloader';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { noteExhaustion, overload } from '@/lib/services/core/meter/overload';
+import { clusterProber } from '@/lib/services/core/probes/prober';
+import { logFindings } from '@/lib/services/ensemble/logs/member-logs';
 import { runAlertRound } from '@/lib/services/health/alerts/alerts';
 import { callRoute, cluster, type ServicesHost, startServices } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 import { freePorts } from '../../../../support/ports';
+import { removeDir, tempDir } from '../../../../support/temp';
 import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
 import { startWebhook, webhookSecret, type Webhook } from '../../../../support/webhook';
 
@@ -27,6 +33,7 @@ const access = {
   ...loginWith([
     { name: 'admins', who: ['user:admin'], can: ['all'] },
     { name: 'readers', who: ['user:reader'], can: ['read'] },
+    { name: 'operators', who: ['user:operator'], can: ['members'] },
     { name: 'team', who: ['user:team'], on: { clusters: ['a'] }, can: ['all'] },
     { name: 'app', who: ['user:app'], on: { paths: ['/app/**'] }, can: ['all'] },
   ]),
@@ -135,6 +142,25 @@ test('a dead member whose proxy starts to accept connections is neither resolved
   expect(good.take()).toMatchObject([{ status: 'firing', kind: 'outOfReach', event: 'changed' }]);
   const list = await callRoute(getClusters, 'GET', '', as('admin'));
   expect(list.body.clusters[0].health.down).toHaveLength(1);
+});
+
+test('an alert has the cause from the log although no page is open, and none of its lines', async () => {
+  const dir = await tempDir('alert-logs');
+  onTestFinished(() => removeDir(dir));
+  const line = `${new Date().toISOString()} ERROR Unable to load database on disk`;
+  const thrown = 'java.io.IOException: Failed to process transaction type: 1 error: NoNode for /secret';
+  writeFileSync(path.join(dir, 'zk.log'), `${line}\n${thrown}\n`);
+  const logged = { ...a, id: 'logged', logs: logSettingsOf(logsEntry.parse('zk.log'), dir) };
+  await reload([hook(good)], [logged]);
+  await clusterProber(logged).refresh(0);
+  await rounds(0);
+  await expect.poll(() => logFindings(logged, Date.now()), { timeout: 60_000 }).toHaveLength(1);
+  await rounds(30);
+  const [alert] = good.take();
+  expect(alert!.text).toContain('A damaged snapshot, transaction log or epoch file. Copy its folders');
+  expect(JSON.stringify(alert)).not.toContain('/secret');
+  expect(JSON.stringify(await overviewOf('logged'))).toContain('/secret');
+  expect(JSON.stringify(await overviewOf('logged', 'operator'))).not.toContain('/secret');
 });
 
 test('a failing target is one problem, one alert and a metric, until it accepts a message', async () => {
