@@ -6,6 +6,7 @@ import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { useProblemText } from '@/components/ui/problem-text';
 import { RecoveryLink } from '@/components/ui/recovery-link';
+import { UncheckedCriteria } from '@/components/ui/unchecked-criteria';
 import { Since } from '@/components/ui/values';
 import type { ClusterHealth } from '@/lib/api/clusters';
 import { problemKinds } from '@/lib/api/problem-kinds';
@@ -78,14 +79,19 @@ function ProblemLine({ cluster, problem }: { readonly cluster: string; readonly 
 }
 
 /** The Overview's verdict, unless a problem of ZooKeeper or a note already says more. */
-function Verdict({ row: { state }, health }: { readonly row: FleetRow; readonly health: ClusterHealth }) {
+function Verdict({ row: { id, state }, health }: { readonly row: FleetRow; readonly health: ClusterHealth }) {
   const t = useTranslations();
-  const { title, votersDown, growth } = health.verdict;
+  const { title, votersDown, growth, unchecked = [] } = health.verdict;
   if (state === 'healthy') return <li className="text-ink-3">{t('fleet.states.healthy')}</li>;
   if (hasOwnProblem(health) || state === 'unknown' || state === 'restarting') return null;
   return (
     <li className={stateTextClass[state]}>
-      {t(`overview.verdict.${title}`, { down: votersDown, what: growth ?? '' })}
+      {t(`overview.verdict.${title}`, { down: votersDown, what: growth ?? '' })}{' '}
+      {state === 'partly' && unchecked.length > 0 && (
+        <Link href={pagePaths.overview(id)} className="link text-xs text-ink-2">
+          <UncheckedCriteria names={unchecked} />
+        </Link>
+      )}
     </li>
   );
 }

@@ -8,10 +8,12 @@ import { Term } from '@/components/terms/term';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { RecoveryLink } from '@/components/ui/recovery-link';
+import { UncheckedCriteria } from '@/components/ui/unchecked-criteria';
+import { criteriaIn } from '@/lib/api/health-criteria';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { ensembleStatusOf, growthOf, verdictOf } from '@/lib/api/verdict';
 
-const EvidenceList = dynamic(() => import('@/components/ui/evidence').then((module) => module.EvidenceList), {
+const VerdictEvidence = dynamic(() => import('./verdict-evidence').then((module) => module.VerdictEvidence), {
   ssr: false,
 });
 
@@ -44,6 +46,8 @@ export function VerdictLine({ cluster, overview }: VerdictLineProps) {
     assumes = [],
   } = overview.quorum;
   const evidence = overview.verdict?.evidence ?? [];
+  // During an outage, the criteria that it hides are of no interest.
+  const unchecked = tone === 'danger' || title === 'reading' ? [] : criteriaIn('unchecked', overview.criteria);
   const [isOpen, setOpen] = useState(false);
   const observers = (overview.quorum.observers ?? 0) - observersUnlisted;
   const { icon: Icon, box, mark } = styles[tone];
@@ -69,7 +73,12 @@ export function VerdictLine({ cluster, overview }: VerdictLineProps) {
         </span>
         <p className="flex min-w-0 flex-wrap items-baseline gap-x-3">
           <span className="text-md font-semibold">{t(title, counts)}</span>{' '}
-          <span className="text-ink-2">{t(`detail.${detail}`, counts)}</span>
+          <span className="text-ink-2">{t(`detail.${detail}`, counts)}</span>{' '}
+          {unchecked.length > 0 && (
+            <span className="text-ink-2">
+              <UncheckedCriteria names={unchecked} />
+            </span>
+          )}
         </p>
       </div>
       {hasCounts && (
@@ -98,11 +107,7 @@ export function VerdictLine({ cluster, overview }: VerdictLineProps) {
         </button>
       )}
       <RecoveryLink cluster={cluster} problems={overview.problems} />
-      {isOpen && (
-        <div className="basis-full sm:pl-11">
-          <EvidenceList evidence={evidence} />
-        </div>
-      )}
+      {isOpen && <VerdictEvidence overview={overview} />}
     </section>
   );
 }

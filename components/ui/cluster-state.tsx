@@ -27,7 +27,7 @@ export function clusterStateOf(
   if (isOutdated || health.isStale) return 'unknown';
   if (restart !== null) return 'restarting';
   if (tone === 'good') return 'healthy';
-  return title === 'partly' ? 'partly' : 'unknown';
+  return title === 'partly' || title === 'unchecked' ? 'partly' : 'unknown';
 }
 
 export const stateTextClass: Readonly<Record<ClusterState, string>> = {

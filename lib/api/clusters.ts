@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { rolePermissions } from '@/lib/access/permissions';
 import { epochMs, hexId } from './common';
+import { criterionNames } from './health-criteria';
 import { currentLatency, probeMode } from './latency';
 import { problem } from './problems';
 import { redundancies } from './redundancy';
@@ -58,6 +59,8 @@ export const clusterHealth = z.object({
     tone: z.enum(verdictTones),
     votersDown: z.int(),
     growth: z.enum(['znodes', 'watches']).nullable(),
+    /** The criteria of health for which the console has no evidence. The Overview's `criteria` say why. */
+    unchecked: z.array(z.enum(criterionNames)).optional(),
   }),
   /** Several probes in a row are overdue, so the other fields may be outdated. */
   isStale: z.boolean(),

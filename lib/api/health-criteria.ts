@@ -76,3 +76,6 @@ export type CriterionReason = keyof typeof criterionReasons;
 export type Criteria = Readonly<
   Record<CriterionName, { readonly state: CriterionState; readonly because: CriterionReason }>
 >;
+
+export const criteriaIn = (state: CriterionState, criteria: Criteria | undefined): CriterionName[] =>
+  criterionNames.filter((name) => criteria?.[name].state === state);

@@ -216,7 +216,7 @@ export const zxidRegression = z.object({ at: epochMs, from: hexId, to: hexId });
 export type ZxidRegression = z.infer<typeof zxidRegression>;
 
 /** For each criterion of health, whether it is met, and the evidence or why there is none. */
-export const healthCriteria = z.record(
+const healthCriteria = z.record(
   z.enum(criterionNames),
   z.object({
     state: z.enum(criterionStates),

@@ -1,3 +1,4 @@
+import { criteriaIn, type Criteria } from './health-criteria';
 import type { MemberView, OverviewResponse } from './overview';
 import { problemKinds, type ProblemKind } from './problem-kinds';
 import type { Problem } from './problems';
@@ -30,6 +31,8 @@ interface EnsembleStatus {
 interface Health extends Pick<OverviewResponse, 'quorum' | 'problems'> {
   readonly members: readonly Pick<MemberView, 'name' | 'role' | 'up'>[];
   readonly notes?: OverviewResponse['notes'];
+  /** Absent for a snapshot, in which nothing runs. */
+  readonly criteria?: Criteria | undefined;
 }
 
 const servingRoles: ReadonlySet<string> = new Set(['leader', 'follower', 'observer']);
@@ -72,6 +75,7 @@ export const verdictTitles = [
   'strangers',
   'dataLost',
   'stalled',
+  'unchecked',
 ] as const;
 
 interface Verdict {
@@ -155,11 +159,12 @@ export function verdictOf(health: Health & Pick<OverviewResponse, 'restart'>): V
   const isAway = members.some(({ name, role }) => name === restart?.member && !servingRoles.has(role));
   if (isExpected && isAway && own.length === 0 && kind !== 'unknown')
     return { title: 'restarting', detail, tone: 'planned' };
-  if (own.length > 0) return { title: kind === 'safe' ? 'troubled' : kind, detail, tone: 'warn' };
   if (kind !== 'safe' && kind !== 'standaloneUp') return { title: kind, detail, tone: 'warn' };
-  if (health.problems.some((problem) => problemKinds[problem.kind].verdict === 'harm'))
+  const isHarmed = health.problems.some((problem) => problemKinds[problem.kind].verdict === 'harm');
+  if (own.length > 0 || isHarmed || criteriaIn('failed', health.criteria).length > 0)
     return { title: 'troubled', detail, tone: 'warn' };
-  return growthOf(health) === null
-    ? { title: kind, detail, tone: 'good' }
-    : { title: 'growing', detail, tone: 'warn' };
+  if (growthOf(health) !== null) return { title: 'growing', detail, tone: 'warn' };
+  return criteriaIn('unchecked', health.criteria).length > 0
+    ? { title: 'unchecked', detail, tone: 'neutral' }
+    : { title: kind, detail, tone: 'good' };
 }

@@ -54,6 +54,8 @@ test('a cluster without recent evidence is never shown as healthy', () => {
     view('mute', healthOf(['unknown'], unknown)),
   ];
   expect(worstFirst(unproven, false).map(({ state }) => state)).toEqual(['unknown', 'unknown', 'unknown']);
+  const verdict = { title: 'unchecked', tone: 'neutral', votersDown: 0, growth: null } as const;
+  expect(worstFirst([view('unchecked', { verdict })], false)[0]!.state).toBe('partly');
   const whileOffline = worstFirst([view('well', {}), view('slow', having('slowDisk', 'warn'))], true);
   expect(whileOffline.map(({ state }) => state)).toEqual(['warn', 'unknown']);
 });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { ensembleStatusOf, verdictOf } from '@/lib/api/verdict';
+import { criterionNames, criterionReasons, type Criteria, type CriterionReason } from '@/lib/api/health-criteria';
 import type { MemberRole } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
 import type { RestartProgress } from '@/lib/api/restarts';
@@ -63,6 +64,21 @@ describe('the verdict', () => {
   test('is not healthy while a member has a problem', () => {
     expect(verdict(allUp, ensemble(3, 3), [problem('slowDisk')])).toBe('troubled safe warn');
     expect(verdict(oneDown, ensemble(3, 2), [problem('memberDown')])).toBe('noSpare noSpare warn');
+  });
+
+  test.each(criterionNames)('is good only if %s is met', (name) => {
+    const alone: Quorum = { ...unknown, mode: 'standalone', voters: 1, votersUp: 1, writes: 'yes' };
+    const titles = (because: CriterionReason) => {
+      const all = criterionNames.map((one) => [one, { state: one === name ? criterionReasons[because] : 'met', because }]);
+      const rest = { problems: [], restart: null, criteria: Object.fromEntries(all) as Criteria };
+      return [
+        verdictOf({ members: membersOf(allUp), quorum: ensemble(3, 3), ...rest }),
+        verdictOf({ members: membersOf(['standalone']), quorum: alone, ...rest }),
+      ].map(({ title, tone }) => `${title} ${tone}`);
+    };
+    expect(titles('writesCommit')).toEqual(['safe good', 'standaloneUp good']);
+    expect(titles('notRead')).toEqual(['unchecked neutral', 'unchecked neutral']);
+    expect(titles('problem')).toEqual(['troubled warn', 'troubled warn']);
   });
 
   test('is not healthy with a harmful client or a fast-growing tree', () => {

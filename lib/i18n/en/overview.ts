@@ -5,6 +5,7 @@ export const overview = {
     reading: 'Checking the members',
     standaloneUp: 'The server is up',
     safe: 'Healthy',
+    unchecked: 'No fault found',
     troubled: 'Working, with problems',
     growing: 'Working, but {what, select, watches {watches keep growing} other {the tree grew quickly}}',
     noSpare: 'Working, but no spare voter',
@@ -56,6 +57,10 @@ export const overview = {
     },
   },
   criteria: {
+    label: 'Health criteria',
+    notChecked: 'Not checked: {names}.',
+    names: { progress: 'Progress', agreement: 'Agreement', stability: 'Stability', admission: 'Admission', tolerance: 'Tolerance' },
+    states: { met: 'met', failed: 'failed', unchecked: 'not checked' },
     because: {
       problem: 'See the problems below.',
       notRead: 'Some members have not answered yet.',

@@ -8,6 +8,7 @@ export const overview: Translation<typeof source> = {
     reading: '正在检查各成员',
     standaloneUp: '服务器运行正常',
     safe: '运行正常',
+    unchecked: '未发现故障',
     troubled: '仍在服务，但存在问题',
     growing: '仍在服务，但{what, select, watches {监听数持续增长} other {数据树增长过快}}',
     noSpare: '仍在服务，但已无冗余',
@@ -57,6 +58,10 @@ export const overview: Translation<typeof source> = {
     },
   },
   criteria: {
+    label: '健康标准',
+    notChecked: '未检查：{names}。',
+    names: { progress: '请求处理', agreement: '数据一致', stability: '选举稳定', admission: '会话接入', tolerance: '容错能力' },
+    states: { met: '满足', failed: '不满足', unchecked: '未检查' },
     because: {
       problem: '详见下方的问题。',
       notRead: '部分成员尚未应答。',

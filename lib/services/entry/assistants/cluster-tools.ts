@@ -1,7 +1,10 @@
 import 'server-only';
 import { z } from 'zod';
 import type { Problem } from '@/lib/api/problems';
+import { criterionNames, type Criteria } from '@/lib/api/health-criteria';
 import { overviewResponse } from '@/lib/api/overview';
+import { verdictOf } from '@/lib/api/verdict';
+import { overview as texts } from '@/lib/i18n/en/overview';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { lensReportOf, listLenses } from '@/lib/services/health/lenses/views';
@@ -23,12 +26,22 @@ function explained(problem: Problem): object {
   };
 }
 
+const withReasons = (criteria: Criteria): object[] =>
+  criterionNames.map((name) => ({
+    name,
+    state: criteria[name].state,
+    because: texts.criteria.because[criteria[name].because],
+  }));
+
+const aboutVerdict =
+  'A cluster is healthy only if the tone of its "verdict" is "good". The title "unchecked" means that no fault was found, but some criteria have no evidence.';
+
 /** An assistant would otherwise take the figure with the plainest name for the current one. */
 const aboutLatency =
   '"latency" is current: each figure has its source and period, "atLeast" marks a lower bound, null is unmeasured, and a sync is not a write. "latencyMs" covers the time since a member started, and hides a recent slowdown.';
 
 const clusters: Tool = {
-  description: `Lists the ZooKeeper clusters with their worst problem, the slowest member's latency and your permissions there. Start here. ${aboutLatency}`,
+  description: `Lists the ZooKeeper clusters with their worst problem, the slowest member's latency and your permissions there. Start here. ${aboutVerdict} ${aboutLatency}`,
   input: z.strictObject({}),
   async run() {
     const all = listClusters().clusters.map(
@@ -57,17 +70,19 @@ const clusters: Tool = {
 const health = clusterTool(
   {
     description:
-      'Reports what is wrong with a cluster: since when, its cause and what to do. Also the quorum, the current latency and recent events.',
+      `Reports what is wrong with a cluster: since when, its cause and what to do. Also the criteria of health, the quorum, the current latency and recent events. ${aboutVerdict}`,
     input: {},
     permission: 'read',
     purpose: 'browse',
   },
   async (cluster) => {
-    const { problems, notes, quorum, members, events, backups, refreshedAt } = overviewResponse.parse(
-      await visibleOverview(cluster),
-    );
+    const overview = overviewResponse.parse(await visibleOverview(cluster));
+    const { criteria, problems, notes, quorum, members, events, backups, refreshedAt } = overview;
+    const { title, tone } = verdictOf(overview);
     return {
       data: {
+        verdict: { title, tone },
+        criteria: criteria && withReasons(criteria),
         problems: problems.map(explained),
         notes: notes.map(explained),
         members: members.map(({ name, role, up, presence, since, fault, latency }) => ({

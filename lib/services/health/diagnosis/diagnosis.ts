@@ -48,8 +48,14 @@ function factsFor(cluster: ClusterSettings, viewer: Viewer, now: number): Facts 
   return factsWithin(currentFacts(cluster, now, derived), viewer);
 }
 
-const diagnosisFor = (cluster: ClusterSettings, viewer: Viewer, now: number): readonly Problem[] =>
-  caches(cluster).diagnosis(factsFor(cluster, viewer, now), diagnose);
+function findingsFrom(cluster: ClusterSettings, viewer: Viewer, facts: Facts): Problem[] {
+  const found = caches(cluster)
+    .diagnosis(facts, diagnose)
+    .map((problem) => ({ ...problem, since: trackedSince(cluster.id, problem) }));
+  const known = originsOf(cluster);
+  const explained = seesAllProblems(viewer.reach) ? known.explain(found, facts.now) : known.explainCached(found);
+  return explained.flatMap((problem) => problemWithin(problem, viewer) ?? []);
+}
 
 /**
  * Returns all problems and notes of a cluster that a viewer may see, sorted. Pages, alerts and the timeline each show a
@@ -57,25 +63,18 @@ const diagnosisFor = (cluster: ClusterSettings, viewer: Viewer, now: number): re
  */
 export function findingsOf(cluster: ClusterSettings, viewer: Viewer = consoleViewer): Problem[] {
   // Nothing runs in a snapshot, so nothing there is slow, stuck or down.
-  if (isFrozen(cluster)) return [];
-  const now = clock.now();
-  const found = diagnosisFor(cluster, viewer, now).map((problem) => ({
-    ...problem,
-    since: trackedSince(cluster.id, problem),
-  }));
-  const known = originsOf(cluster);
-  const explained = seesAllProblems(viewer.reach) ? known.explain(found, now) : known.explainCached(found);
-  return explained.flatMap((problem) => problemWithin(problem, viewer) ?? []);
+  return isFrozen(cluster) ? [] : findingsFrom(cluster, viewer, factsFor(cluster, viewer, clock.now()));
 }
 
 export const problemsOf = (cluster: ClusterSettings, viewer?: Viewer): Problem[] =>
   findingsOf(cluster, viewer).filter(({ tone }) => tone !== 'note');
 
-/** Returns undefined for a snapshot, in which nothing runs. */
-export function criteriaOf(cluster: ClusterSettings, viewer: Viewer = consoleViewer): Criteria | undefined {
-  if (isFrozen(cluster)) return undefined;
+/** Returns the findings, and the criteria of health from the same facts. A snapshot has neither. */
+export function healthOf(cluster: ClusterSettings, viewer: Viewer): { findings: Problem[]; criteria?: Criteria } {
+  if (isFrozen(cluster)) return { findings: [] };
   const facts = factsFor(cluster, viewer, clock.now());
-  return judgeCriteria(facts, caches(cluster).diagnosis(facts, diagnose));
+  const findings = findingsFrom(cluster, viewer, facts);
+  return { findings, criteria: judgeCriteria(facts, findings) };
 }
 
 export function differencesOf(cluster: ClusterSettings): Difference[] {

@@ -8,6 +8,7 @@ import type {
   SessionView,
 } from '@/lib/api/clusters';
 import { withoutReasoning } from '@/lib/api/causes';
+import { criteriaIn } from '@/lib/api/health-criteria';
 import { redundancyOf } from '@/lib/api/redundancy';
 import { affectsVerdict, ensembleStatusOf, growthOf, verdictOf } from '@/lib/api/verdict';
 import { memberName } from '@/lib/base/connection-string';
@@ -17,7 +18,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { changeRefusal, currentPermissions } from '@/lib/services/core/access/decide';
 import { currentGrants } from '@/lib/services/core/access/grants';
 import { currentViewer } from '@/lib/services/core/access/viewer';
-import { findingsOf } from '../diagnosis/diagnosis';
+import { healthOf } from '../diagnosis/diagnosis';
 import { jobsUnderWay } from '@/lib/services/bulk/jobs/read-jobs';
 import { clusterLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { clusterProber } from '@/lib/services/core/probes/prober';
@@ -37,7 +38,8 @@ const problemsMax = 5;
 function verdictView(health: Parameters<typeof verdictOf>[0]): ClusterHealth['verdict'] {
   const { title, tone } = verdictOf(health);
   const { voters, votersUp } = ensembleStatusOf(health);
-  return { title, tone, votersDown: voters - votersUp, growth: growthOf(health) };
+  const unchecked = criteriaIn('unchecked', health.criteria);
+  return { title, tone, votersDown: voters - votersUp, growth: growthOf(health), unchecked };
 }
 
 function clusterHealth(
@@ -54,7 +56,7 @@ function clusterHealth(
   };
   const at = Math.min(...readings.map((reading) => reading.at));
   const versions = rows.flatMap(({ reading, lastUp }) => reading?.version ?? lastUp?.reading.version ?? []);
-  const findings = findingsOf(settings, viewer);
+  const { findings, criteria } = healthOf(settings, viewer);
   const problems = findings.filter(({ tone }) => tone !== 'note').map(withoutReasoning);
   const { members, quorum } = availabilityNow(settings);
   return {
@@ -83,6 +85,7 @@ function clusterHealth(
       })),
       notes: findings.filter(({ tone }) => tone === 'note'),
       quorum,
+      criteria,
       problems,
       restart,
     }),

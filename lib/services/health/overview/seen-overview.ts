@@ -7,7 +7,7 @@ import { sendsAlerts } from '../alerts/alerts';
 import { visibleSilences } from '../alerts/silences';
 import { withConsoleProblems } from '../alerts/console-problems';
 import { backupProblems } from '@/lib/services/bulk/backups/views';
-import { criteriaOf, differencesOf, findingsOf } from '../diagnosis/diagnosis';
+import { differencesOf, healthOf } from '../diagnosis/diagnosis';
 import { reasoningWithin, verdictEvidence } from '../diagnosis/evidence';
 import { watchNearLimits } from '../diagnosis/limit-facts';
 import { consoleCost } from '@/lib/services/tree/live/feeds';
@@ -31,7 +31,7 @@ export async function visibleOverview(cluster: ClusterSettings): Promise<Overvie
   watchNearLimits(cluster);
   const viewer = currentViewer(cluster.id);
   const { reach } = viewer;
-  const findings = findingsOf(cluster, viewer);
+  const { findings, criteria } = healthOf(cluster, viewer);
   for (const { candidates: causes, member } of findings)
     if (causes?.some(({ status }) => status === 'possible')) readLogsFor(cluster, member);
   const seesTree = reach.hasAll('read');
@@ -53,7 +53,7 @@ export async function visibleOverview(cluster: ClusterSettings): Promise<Overvie
     ...current,
     members: seesTree ? members : members.map(withoutZxid),
     verdict: reasoningWithin({ evidence, candidates }, reach),
-    criteria: criteriaOf(cluster, viewer),
+    criteria,
     restart: runningRestart(cluster),
     emptyTree: offersSample ? current.emptyTree : null,
     sampleLoaded: offersSample ? current.sampleLoaded : null,
