@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { ensembleStatusOf, verdictOf } from '@/lib/api/verdict';
-import { criterionNames, criterionReasons, type Criteria, type CriterionReason } from '@/lib/api/health-criteria';
+import {
+  criterionNames,
+  criterionReasons,
+  type Criteria,
+  type CriterionReason,
+} from '@/lib/api/health-criteria';
 import type { MemberRole } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
 import type { RestartProgress } from '@/lib/api/restarts';
@@ -69,7 +74,10 @@ describe('the verdict', () => {
   test.each(criterionNames)('is good only if %s is met', (name) => {
     const alone: Quorum = { ...unknown, mode: 'standalone', voters: 1, votersUp: 1, writes: 'yes' };
     const titles = (because: CriterionReason) => {
-      const all = criterionNames.map((one) => [one, { state: one === name ? criterionReasons[because] : 'met', because }]);
+      const all = criterionNames.map((one) => [
+        one,
+        { state: one === name ? criterionReasons[because] : 'met', because },
+      ]);
       const rest = { problems: [], restart: null, criteria: Object.fromEntries(all) as Criteria };
       return [
         verdictOf({ members: membersOf(allUp), quorum: ensemble(3, 3), ...rest }),

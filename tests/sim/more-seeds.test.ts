@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { failuresOf } from '../lib/services/health/diagnosis/generated/clients/experience';
 import { simulate, simulateAdvice, simulateClients } from './simulate';
 
 test('340 more seeds lose no acknowledged write, keep one history, and recover after the faults', async () => {
@@ -17,4 +18,8 @@ test('following the advice in every order loses no write in 235 more accidents',
   const { code, output } = await simulateAdvice(['--seeds', '16..250'], { hasLowPriority: true });
   expect(output).toContain('235 seeds, 0 failed');
   expect(code).toBe(0);
+});
+
+test('in 3,000 more incidents, the verdict matches what the clients experience', async () => {
+  expect(await failuresOf(61, 3_000)).toEqual([]);
 });

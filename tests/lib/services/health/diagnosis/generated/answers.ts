@@ -1,5 +1,5 @@
 import type { Failure, Word } from './recording';
-import type { Member, Product, World } from './world';
+import { type Member, memberOf, type Product, type World } from './world';
 
 /** The text responses of a member in a simulated world. recordings.test.ts compares them with those of real members. */
 
@@ -16,7 +16,7 @@ const versions: Readonly<Record<Product, string>> = {
 const filesMax = 4_096;
 
 function modeOf(world: World, member: Member): string | null {
-  if (member.isStandalone) return 'standalone';
+  if (member.isStandalone || (world.members.length === 1 && world.joined.has(member))) return 'standalone';
   if (world.joined.has(member))
     return member === world.leader ? 'leader' : member.isObserver ? 'observer' : 'follower';
   // A member that keeps reaching the leader and failing never waits long enough to become read-only.
@@ -27,15 +27,17 @@ function modeOf(world: World, member: Member): string | null {
 function srvr(world: World, member: Member, mode: string): string[] {
   const { product } = world.setup;
   const isCurrent = world.joined.has(member);
+  const { counter, znodes, received, sent, connections, outstanding } = world.figuresOf(member);
   // Keeper's zxid has no epoch.
   const high = BigInt(isCurrent ? world.epoch : 1) << (product === 'keeper' ? 16n : 32n);
   return [
     `${product === 'keeper' ? 'ClickHouse Keeper' : 'Zookeeper'} version: ${versions[product]}`,
     ...(mode === 'read-only' ? ['READ-ONLY mode; serving only read-only clients'] : []),
-    ...['Latency min/avg/max: 0/0/0', 'Received: 2', 'Sent: 1', 'Connections: 1', 'Outstanding: 0'],
-    `Zxid: 0x${(high + BigInt(isCurrent ? world.counter : 0)).toString(16)}`,
+    ...['Latency min/avg/max: 0/0/0', `Received: ${received}`, `Sent: ${sent}`],
+    ...[`Connections: ${connections}`, `Outstanding: ${outstanding}`],
+    `Zxid: 0x${(high + BigInt(isCurrent ? counter : 0)).toString(16)}`,
     `Mode: ${mode}`,
-    `Node count: ${world.znodes}`,
+    `Node count: ${znodes}`,
   ];
 }
 
@@ -60,23 +62,33 @@ function leaderFigures(world: World): Record<string, number> {
 function mntr(world: World, member: Member, mode: string): string[] {
   const { product } = world.setup;
   const isRecent = product !== '3.4' && product !== '3.5' && product !== 'keeper';
+  const own = world.figuresOf(member);
   const figures = {
-    ...{ version: versions[product], server_state: mode, znode_count: world.znodes, ephemerals_count: 0 },
+    ...{ version: versions[product], server_state: mode, znode_count: own.znodes, ephemerals_count: 0 },
+    ...{ packets_received: own.received, packets_sent: own.sent },
+    ...{ num_alive_connections: own.connections, outstanding_requests: own.outstanding },
+    ...(isRecent && own.recent),
     ...{
       open_file_descriptor_count: member.isCrowded ? filesMax - 90 : 70,
       max_file_descriptor_count: filesMax,
     },
     ...(isRecent && { uptime: (world.now - member.since) * 1_000, cnt_election_time: member.elections }),
-    ...(isRecent && mode !== 'standalone' && mode !== 'read-only' && { quorum_size: world.voterIds.length }),
+    ...(isRecent &&
+      mode !== 'standalone' &&
+      mode !== 'read-only' && { quorum_size: world.voterIds.length + own.extraVoters }),
     ...(mode === 'leader' && leaderFigures(world)),
   };
   return Object.entries(figures).map(([key, value]) => `zk_${key}\t${value}`);
 }
 
 /** The text of /zookeeper/config, which is also the end of `conf`. */
-export function membership({ members, setup }: World): string[] {
+export function membership(world: World, member: Member): string[] {
+  const { members, setup } = world;
+  const added = Array.from({ length: world.figuresOf(member).extraVoters }, (_, index) =>
+    memberOf(members.length + index + 1),
+  );
   return [
-    ...members.map(
+    ...[...members, ...added].map(
       ({ line, isObserver }) =>
         `server.${line}=zk${line}:2888:3888:${isObserver ? 'observer' : 'participant'}`,
     ),
@@ -99,7 +111,7 @@ function conf(world: World, member: Member, mode: string): string[] {
   const voting = [...own, `serverId=${member.myid}`, `syncLimit=${syncLimit}`];
   return product === '3.4' || mode === 'read-only'
     ? voting
-    : [...voting, 'membership: ', ...membership(world)];
+    : [...voting, 'membership: ', ...membership(world, member)];
 }
 
 /** Returns why a new connection from the console gets no answer, if so. */

@@ -19,6 +19,7 @@ import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsFromConf } from '@/lib/services/ensemble/members/member-facts';
 import { reportOf } from '@/lib/services/ensemble/members/reported-config';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
+import type { Facts } from '@/lib/services/health/diagnosis/facts';
 import { factsWith } from '../../../../../support/facts';
 import { failureOf, membership, type Reply, replyOf } from './answers';
 import type { Member, World } from './world';
@@ -75,7 +76,7 @@ async function readingOf(
 }
 
 export const nameOf = ({ line }: Member): string => `zk${line}:2181`;
-const timeOf = ({ now }: World): number => 1_700_000_000_000 + now * 1_000;
+export const timeOf = ({ now }: World): number => 1_700_000_000_000 + now * 1_000;
 
 const sessionTimeoutSeconds = 30;
 /** A client drops a connection that has been silent for two thirds of its timeout. */
@@ -98,7 +99,7 @@ export type Statements = Pick<
 >;
 
 export class Observer {
-  private readonly watched: Watched[];
+  protected readonly watched: Watched[];
   private readonly data = new DataLossWatch();
   private config: EnsembleConfig | null = null;
   private session: { readonly member: Member; readonly joinedAt: number; heardAt: number } | null = null;
@@ -133,7 +134,7 @@ export class Observer {
     )?.member;
     this.session = next === undefined ? null : { member: next, joinedAt: next.since, heardAt: world.now };
     if (next !== undefined && this.readsConfig)
-      this.config ??= parseEnsembleConfig(membership(world).join('\n'));
+      this.config ??= parseEnsembleConfig(membership(world, next).join('\n'));
   }
 
   /**
@@ -175,6 +176,11 @@ export class Observer {
     return Math.min(read, this.session?.heardAt ?? Infinity);
   }
 
+  /** Adds what other parts of the console know. */
+  protected complete(facts: Facts): Facts {
+    return facts;
+  }
+
   statements(isOverloaded: boolean): Statements {
     const now = timeOf(this.world);
     const sources = this.watched.map((one) => ({
@@ -192,11 +198,12 @@ export class Observer {
     });
     const trails = this.watched.map(({ row, readings }) => ({ name: row.name, readings }));
     const rows = this.watched.map(({ row }) => row);
-    const problems = diagnose(factsWith({ now, trails, rows, availability, dataLoss: this.data.loss }));
+    const facts = this.complete(factsWith({ now, trails, rows, availability, dataLoss: this.data.loss }));
+    const problems = diagnose(facts);
     const members = availability.members.map(({ row, id, presence }): MemberView => ({
       ...memberView(row, now, { serverId: id, lag: null }),
       presence,
     }));
-    return { members, quorum: availability.quorum, problems, restart: null, refreshedAt: now };
+    return { members, quorum: facts.availability.quorum, problems, restart: null, refreshedAt: now };
   }
 }

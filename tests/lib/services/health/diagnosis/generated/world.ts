@@ -4,7 +4,7 @@
  */
 
 export type Product = '3.4' | '3.5' | '3.8' | '3.9' | 'keeper' | 'zoodeck';
-export type Blocker = 'diskFull' | 'foreignData' | 'serverLines' | 'peerAuth' | 'slowSync';
+export type Blocker = 'diskFull' | 'foreignData' | 'serverLines' | 'peerAuth' | 'slowSync' | 'diskHangs';
 
 export interface Member {
   /** The number of its server line. Its host is `zk<line>`. */
@@ -47,6 +47,21 @@ export interface State {
   readonly canLose: number;
 }
 
+/** The figures in a member's replies. */
+export interface Figures {
+  /** The lower half of its zxid. */
+  readonly counter: number;
+  readonly znodes: number;
+  readonly received: number;
+  readonly sent: number;
+  readonly connections: number;
+  readonly outstanding: number;
+  /** The voters that only its own zoo.cfg has. */
+  readonly extraVoters: number;
+  /** More keys of mntr, which exist since 3.6. */
+  readonly recent: Readonly<Record<string, number>>;
+}
+
 export const memberOf = (line: number, isObserver = false, isListed = true): Member => ({
   ...{ line, isObserver, isListed, myid: line, process: 'running', blocker: null, isStandalone: false },
   ...{ link: 'open', limit: null, isCrowded: false, since: -3_600 - 60 * line, elections: 1 },
@@ -78,6 +93,20 @@ export class World {
 
   get voterIds(): number[] {
     return this.members.filter(({ isObserver }) => !isObserver).map(({ line }) => line);
+  }
+
+  figuresOf(_member: Member): Figures {
+    const { counter, znodes } = this;
+    return {
+      counter,
+      znodes,
+      received: 2,
+      sent: 1,
+      connections: 1,
+      outstanding: 0,
+      extraVoters: 0,
+      recent: {},
+    };
   }
 
   /** Implemented independently of the console's rule, so that each checks the other. */

@@ -1,0 +1,125 @@
+import type { Random } from '../../../../../../sim/random';
+import { faults } from '../faults';
+import type { Member } from '../world';
+import type { ServiceWorld } from './service-world';
+
+/** The faults of the five criteria, and the harmless events that resemble them. */
+
+/** Each step has its second, counted from the start of the event. */
+type Steps = readonly (readonly [second: number, run: () => void])[];
+
+export interface Event {
+  /** Returns null if the event cannot happen in this world. */
+  readonly steps: (world: ServiceWorld, random: Random) => Steps | null;
+  /** Whether the installation gives the console a way to see the fault. docs/diagnosis.md states these limits. */
+  readonly isVisible?: (world: ServiceWorld) => boolean;
+  /** The console and all members stand still for this long. */
+  readonly pauseSeconds?: number;
+}
+
+const followersOf = ({ members, leader }: ServiceWorld): Member[] => members.filter((one) => one !== leader);
+
+const ofEnsemble =
+  (steps: Event['steps']): Event['steps'] =>
+  (world, random) =>
+    world.members.length > 1 ? steps(world, random) : null;
+
+const hasCounters = ({ setup }: ServiceWorld): boolean =>
+  setup.whitelist === null && setup.product !== '3.4' && setup.product !== '3.5';
+
+const hanging = (world: ServiceWorld, members: readonly Member[], part: 'disk' | 'pipeline'): Steps =>
+  members.map((member) => [0, () => world.hang(member, part)]);
+
+function restart(world: ServiceWorld, member: Member, second: number, change?: () => void): Steps {
+  const start = () => {
+    Object.assign(member, { process: 'running', since: world.now, elections: 0 });
+    world.resetCounters(member);
+    change?.();
+  };
+  return [
+    [second, () => faults.stopped(world, member)],
+    [second + 6, start],
+  ];
+}
+
+export const serviceFaults = {
+  leaderDiskHangs: {
+    steps: (world) => hanging(world, [world.leader!], 'disk'),
+    isVisible: (world) => world.members.length === 1 || hasCounters(world),
+  },
+  followerDiskHangs: {
+    steps: ofEnsemble((world, random) => hanging(world, [random.pick(followersOf(world))], 'disk')),
+  },
+  followersDisksHang: { steps: ofEnsemble((world) => hanging(world, followersOf(world), 'disk')) },
+  majorityWithLeaderHangs: {
+    steps: ofEnsemble((world) =>
+      hanging(world, [world.leader!, ...followersOf(world).slice(0, world.members.length >> 1)], 'disk'),
+    ),
+  },
+  leaderStuck: { steps: (world) => hanging(world, [world.leader!], 'pipeline') },
+  followerStuck: {
+    steps: ofEnsemble((world, random) => hanging(world, [random.pick(followersOf(world))], 'pipeline')),
+  },
+  /** A member exits when it cannot write its log. */
+  disksFull: {
+    steps: (world) => world.members.map((one, index) => [index, () => faults.stopped(world, one)]),
+  },
+  lacksZnodes: {
+    steps: ofEnsemble((world, random) => {
+      const member = random.pick(followersOf(world));
+      return restart(world, member, 0, () => (world.serverOf(member).missingZnodes = random.pick([1, 400])));
+    }),
+  },
+  repeatedElections: {
+    steps: ofEnsemble((world, random) => {
+      const everySeconds = random.int(15, 25);
+      return [0, 1, 2, 3].map((index) => [index * everySeconds, () => world.leave(world.leader!)]);
+    }),
+  },
+  clientsAhead: { steps: (world) => [[0, () => (world.refusal = 'clientsAhead')]] },
+  connectionLimit: {
+    steps: (world) => [[0, () => (world.refusal = 'connectionLimit')]],
+    isVisible: hasCounters,
+  },
+  /** The followers already have the server lines of two members that do not run yet. */
+  halfResized: {
+    steps: (world) =>
+      world.members.length !== 3
+        ? null
+        : followersOf(world).flatMap((member, index) =>
+            restart(world, member, 20 * index, () => (world.serverOf(member).extraVoters = 2)),
+          ),
+    isVisible: ({ setup }) => setup.product !== '3.4',
+  },
+} satisfies Record<string, Event>;
+
+export const harmlessEvents = {
+  nothing: { steps: () => [] },
+  twoRollingRestarts: {
+    steps: ofEnsemble((world) =>
+      [...world.members, ...world.members].flatMap((member, index) => restart(world, member, 11 * index)),
+    ),
+  },
+  diskReplaced: { steps: ofEnsemble((world, random) => restart(world, random.pick(followersOf(world)), 0)) },
+  srst: {
+    steps: (world) =>
+      [0, 10, 20, 30, 40].map((second) => [
+        second,
+        () => world.members.forEach((one) => world.resetCounters(one)),
+      ]),
+  },
+  bulkDelete: {
+    steps: (world) => [[0, () => Object.assign(world, { znodes: 100, counter: world.counter + 1_900 })]],
+  },
+  briefStall: {
+    steps: (world) =>
+      world.members.flatMap((member): Steps => [
+        [0, () => world.hang(member, 'disk')],
+        [6, () => world.hang(member, null)],
+      ]),
+  },
+  heavyReads: {
+    steps: (world) => [[0, () => (world.load = { writeEverySeconds: 60, readsPerSecond: 20_000 })]],
+  },
+  allPaused: { steps: () => [], pauseSeconds: 45 },
+} satisfies Record<string, Event>;

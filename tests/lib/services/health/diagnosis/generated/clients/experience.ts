@@ -1,0 +1,125 @@
+import { criteriaIn } from '@/lib/api/health-criteria';
+import { subjectOf } from '@/lib/api/problem-kinds';
+import type { Problem } from '@/lib/api/problems';
+import { verdictOf } from '@/lib/api/verdict';
+import { Random } from '../../../../../../sim/random';
+import { plainSetup } from '../faults';
+import { memberOf } from '../world';
+import { type Event, harmlessEvents, serviceFaults } from './events';
+import { ServiceObserver } from './service-observer';
+import { ServiceWorld } from './service-world';
+
+/** Runs one fault or one harmless event on one installation, and judges the verdict by what the clients experience. */
+
+const events: Readonly<Record<string, Event>> = { ...serviceFaults, ...harmlessEvents };
+export const eventNames = Object.keys(events);
+
+const lastSecond = 170;
+/** Neither "Healthy" may outlast an outage of this length, nor a problem a harmless event: it would send an alert. */
+const limitSeconds = 30;
+const sampleSeconds = 10;
+const blamesClients: ReadonlySet<string> = new Set([
+  'breakingConnections',
+  'expiringSessions',
+  'passingSessions',
+]);
+
+function installationOf(random: Random): ServiceWorld {
+  const size = random.pick([1, 3, 3, 3, 5]);
+  const listed = size > 1 && random.chance(0.2) ? random.int(1, size) : null;
+  const members = Array.from({ length: size }, (_, index) =>
+    memberOf(index + 1, false, (listed ?? index + 1) === index + 1),
+  );
+  const product = random.pick(['3.4', '3.5', '3.8', '3.9', '3.9'] as const);
+  const whitelist = product !== '3.4' && random.chance(0.4) ? ['srvr'] : null;
+  const load = { writeEverySeconds: random.pick([1, 1, 3]), readsPerSecond: random.pick([0, 0, 5]) };
+  const draw = (below: number) => Math.floor(random.int(0, 999) * Math.floor(below) * 0.001);
+  return new ServiceWorld({ ...plainSetup, product, whitelist }, members, random.pick(members), load, draw);
+}
+
+function stage(seed: number) {
+  const random = new Random(seed);
+  const name = eventNames[seed % eventNames.length]!;
+  for (;;) {
+    const world = installationOf(random);
+    const steps = events[name]!.steps(world, random);
+    if (steps !== null) return { random, name, world, steps };
+  }
+}
+
+/** Returns the problems that have lasted for long enough to send an alert. */
+function alerting(firstSeen: Map<string, number>, problems: readonly Problem[], now: number): string[] {
+  const keys = problems.map((problem) => `${problem.kind} ${subjectOf(problem) ?? ''}`);
+  for (const key of firstSeen.keys()) if (!keys.includes(key)) firstSeen.delete(key);
+  for (const key of keys) if (!firstSeen.has(key)) firstSeen.set(key, now);
+  return keys.filter((key) => now - firstSeen.get(key)! >= limitSeconds);
+}
+
+/** Returns the first thing that the console got wrong, with the story, or null. */
+async function judgeByClients(seed: number): Promise<string | null> {
+  const { random, name, world, steps } = stage(seed);
+  const { isVisible = () => true, pauseSeconds = 0 } = events[name]!;
+  const [isFault, hasProbe, beginsAt] = [name in serviceFaults, random.chance(0.5), random.int(21, 40)];
+  const startsAt = name !== 'repeatedElections' && random.chance(0.2) ? 50 : 0;
+  const isWhole = world.members.every(({ isListed }) => isListed);
+  const listed = world.members
+    .map((one) => (one.isListed ? (one === world.leader ? 'L' : 'f') : '-'))
+    .join('');
+  const { product, whitelist } = world.setup;
+  const story = JSON.stringify({
+    seed,
+    name,
+    product,
+    whitelist,
+    listed,
+    hasProbe,
+    beginsAt,
+    startsAt,
+    ...world.load,
+  });
+  const firstSeen = new Map<string, number>();
+  let observer: ServiceObserver | undefined;
+  let said = { tone: 'neutral', text: '', problems: [] as Problem[] };
+  const wrong = (what: string) => `${what} at ${world.now} s: ${said.text} ${story}`;
+  for (; world.now <= lastSecond; world.step()) {
+    for (const [second, run] of steps) if (beginsAt + second === world.now) run();
+    if (world.now === beginsAt) world.wroteAt = world.now += pauseSeconds;
+    const { now } = world;
+    if (now < startsAt) continue;
+    const isSample = observer === undefined || now % sampleSeconds === 0;
+    observer ??= new ServiceObserver(world, hasProbe);
+    observer.keepSession();
+    if (isSample || observer.needsCloserLook) {
+      await observer.probe(
+        () => true,
+        () => false,
+      );
+      await observer.follow();
+      const statements = observer.statements(false);
+      const criteria = observer.criteria(statements.problems);
+      const problems = statements.problems.filter(({ tone }) => tone !== 'note');
+      const { title, tone } = verdictOf({ ...statements, problems, criteria });
+      const open = criteriaIn('unchecked', criteria).map((one) => criteria[one].because);
+      said = { tone, problems, text: [title, ...problems.map(({ kind }) => kind), ...open].join() };
+      if (!isFault && alerting(firstSeen, problems, now).length > 0) return wrong('a false alert');
+      if (problems.some(({ kind }) => blamesClients.has(kind))) return wrong('a client is blamed');
+    }
+    observer.timeSyncs(isSample);
+    const isOutage = isFault && now - Math.max(world.wroteAt, startsAt) >= limitSeconds;
+    if (isOutage && said.tone === 'good' && isVisible(world))
+      return wrong('healthy while clients cannot work');
+  }
+  // The members that the connection string omits cannot be verified.
+  if (!isWhole) return said.tone === 'good' ? wrong('healthy with one member listed') : null;
+  if (isFault) return isVisible(world) && said.problems.length === 0 ? wrong('no problem') : null;
+  // Without writes, only the probe of a follower or a standalone server shows that a full queue is being served.
+  const isProvable = name !== 'heavyReads' || hasProbe;
+  return said.tone !== 'good' && isProvable ? wrong('not healthy') : null;
+}
+
+export async function failuresOf(first: number, count: number): Promise<string[]> {
+  const failures: string[] = [];
+  for (let seed = first; seed < first + count; seed += 1)
+    failures.push(...[(await judgeByClients(seed)) ?? []].flat());
+  return failures;
+}
