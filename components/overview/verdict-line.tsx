@@ -47,7 +47,8 @@ export function VerdictLine({ cluster, overview }: VerdictLineProps) {
   } = overview.quorum;
   const evidence = overview.verdict?.evidence ?? [];
   // During an outage, the criteria that it hides are of no interest.
-  const unchecked = tone === 'danger' || title === 'reading' ? [] : criteriaIn('unchecked', overview.criteria);
+  const unchecked =
+    tone === 'danger' || title === 'reading' ? [] : criteriaIn('unchecked', overview.criteria);
   const [isOpen, setOpen] = useState(false);
   const observers = (overview.quorum.observers ?? 0) - observersUnlisted;
   const { icon: Icon, box, mark } = styles[tone];

@@ -59,7 +59,13 @@ export const overview = {
   criteria: {
     label: 'Health criteria',
     notChecked: 'Not checked: {names}.',
-    names: { progress: 'Progress', agreement: 'Agreement', stability: 'Stability', admission: 'Admission', tolerance: 'Tolerance' },
+    names: {
+      progress: 'Progress',
+      agreement: 'Agreement',
+      stability: 'Stability',
+      admission: 'Admission',
+      tolerance: 'Tolerance',
+    },
     states: { met: 'met', failed: 'failed', unchecked: 'not checked' },
     because: {
       problem: 'See the problems below.',

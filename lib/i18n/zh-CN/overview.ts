@@ -60,7 +60,13 @@ export const overview: Translation<typeof source> = {
   criteria: {
     label: '健康标准',
     notChecked: '未检查：{names}。',
-    names: { progress: '请求处理', agreement: '数据一致', stability: '选举稳定', admission: '会话接入', tolerance: '容错能力' },
+    names: {
+      progress: '请求处理',
+      agreement: '数据一致',
+      stability: '选举稳定',
+      admission: '会话接入',
+      tolerance: '容错能力',
+    },
     states: { met: '满足', failed: '不满足', unchecked: '未检查' },
     because: {
       problem: '详见下方的问题。',

@@ -4,6 +4,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { waitAtMost } from '@/lib/config/wait-at-most';
 import { PaceControl, type Pace } from '@/lib/data/subtree/pace-control';
 import type { LoadGauge } from '@/lib/data/subtree/walk';
 import { parseSrvr } from '../command-output/state';
@@ -70,11 +71,7 @@ class LoadWatch implements LoadGauge {
   }
 
   private async askAll(): Promise<void> {
-    let timer: NodeJS.Timeout | undefined;
-    await Promise.race([
-      Promise.all(this.cluster.members.map((member) => this.ask(member))),
-      new Promise((resolve) => (timer = setTimeout(resolve, waitMaxMs))),
-    ]).finally(() => clearTimeout(timer));
+    await waitAtMost(waitMaxMs, Promise.all(this.cluster.members.map((member) => this.ask(member))));
     const now = performance.now();
     this.control.decide(now);
     this.dueAt = now + (this.control.needsReport ? secondAfterMs : everyMs);

@@ -7,6 +7,7 @@ import { perCluster } from '@/lib/config/per-cluster';
 import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
+import { waitAtMost } from '@/lib/config/wait-at-most';
 import { clusterSession } from '../clusters/sessions';
 import { isLargeFleet } from '../meter/large-fleet';
 import { meter } from '../meter/meter';
@@ -63,12 +64,6 @@ export interface Turn {
   readonly everyMs: number;
 }
 
-async function within(ms: number, work: Promise<unknown>): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  await Promise.race([work, new Promise((resolve) => (timer = setTimeout(resolve, ms).unref()))]);
-  clearTimeout(timer);
-}
-
 async function connect(target: Target): Promise<void> {
   target.holding.isOpening = true;
   target.connection = await target.holding.session.connected();
@@ -92,7 +87,7 @@ class ClusterProbe {
     const zxids = [...readings.values()].map(({ zxid }) => zxid).join();
     const spreads = zxids !== this.zxids && probeModeOf(this.cluster) === 'reads' && !isLargeFleet();
     this.zxids = zxids;
-    await within(Math.min(turn.everyMs / 2, 5 * stepWaitMs), this.timeAll(targets, turn, spreads));
+    await waitAtMost(Math.min(turn.everyMs / 2, 5 * stepWaitMs), this.timeAll(targets, turn, spreads));
   }
 
   private targetOf(member: Member, readings: ReadonlyMap<string, MemberState>): Target | null {
@@ -120,7 +115,7 @@ class ClusterProbe {
     const stepMs = Math.min(stepWaitMs, turn.everyMs / (2 * targets.length + 2));
     const closed = targets.filter(({ connection }) => connection === null);
     const opening = new Map(closed.map((target) => [target, connect(target)]));
-    if (opening.size > 0) await within(stepMs, Promise.all(opening.values()));
+    if (opening.size > 0) await waitAtMost(stepMs, Promise.all(opening.values()));
     const gapMs = Math.min(syncGapMs, stepMs / 3);
     const timed = targets.map(async (target, index) => {
       if (opening.has(target)) await opening.get(target);
@@ -135,9 +130,9 @@ class ClusterProbe {
       if (second !== false) await second.then(() => this.time('sync', target, turn));
     });
     if (probeModeOf(this.cluster) !== 'writes') return void (await Promise.all(timed));
-    await within(stepMs, Promise.all(timed));
+    await waitAtMost(stepMs, Promise.all(timed));
     for (const [index, target] of targets.entries())
-      await within(
+      await waitAtMost(
         stepMs,
         timed[index]!.then(() => this.time('write', target, turn)),
       );

@@ -1,6 +1,7 @@
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
+import { waitAtMost } from '@/lib/config/wait-at-most';
 import { ops } from '@/lib/protocol/ops';
 import type { SessionRoute } from '../clusters/sessions';
 import { ProbeConnection, type ConnectionEnd, type SessionKey } from './probe-connection';
@@ -154,7 +155,7 @@ export class ProbeSession {
   async close(): Promise<void> {
     this.isClosed = true;
     const pending = this.busy?.then(() => this.closeOpen());
-    await Promise.race([pending ?? this.closeOpen(), after(closeWaitMs)]);
+    await waitAtMost(closeWaitMs, pending ?? this.closeOpen());
   }
 
   private async closeOpen(): Promise<void> {
@@ -163,10 +164,8 @@ export class ProbeSession {
   }
 }
 
-const after = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms).unref());
-
 /** The member ends the session once it has the request, even if it cannot reply soon. */
 async function closeSession(connection: ProbeConnection): Promise<void> {
-  await Promise.race([connection.request(ops.closeSession.code, null), after(closeWaitMs)]);
+  await waitAtMost(closeWaitMs, connection.request(ops.closeSession.code, null));
   connection.end('lost', 'closed the session');
 }

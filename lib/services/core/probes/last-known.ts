@@ -1,4 +1,5 @@
 import { clock } from '@/lib/config/clock';
+import { waitAtMost } from '@/lib/config/wait-at-most';
 
 /** A stale-while-revalidate cache: returns the last known value, and starts a refresh if it is old. */
 interface Known<T> {
@@ -41,7 +42,7 @@ export class LastKnown<T> {
       this.reading.set(key, round);
     }
     const longest = last === undefined ? waitMs : Math.min(refreshWaitMs, waitMs);
-    await Promise.race([round, new Promise((resolve) => setTimeout(resolve, longest))]);
+    await waitAtMost(longest, round);
     return this.known.get(key)?.value ?? null;
   }
 }

@@ -1,8 +1,8 @@
 import 'server-only';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { waitAtMost } from '@/lib/config/wait-at-most';
 import { asPurpose } from '../meter/meter';
 import { isReconfigured, lacksServer } from './ensemble-config';
 import type { MemberRow } from './member-row';
@@ -35,7 +35,7 @@ class ListWatch {
       if (last === undefined || last.isPending || mayHaveRejoined(row.reading, reading))
         this.lists.set(name, { ...(last ?? unreadList(reading.at)), isPending: true });
       else if (!isListDue(last, reading.at, this.missingSince(row, last, rows))) return;
-      await Promise.race([this.read(member, reading), sleep(waitMs, undefined, { ref: false })]);
+      await waitAtMost(waitMs, this.read(member, reading));
     }
   }
 

@@ -69,8 +69,7 @@ const clusters: Tool = {
 
 const health = clusterTool(
   {
-    description:
-      `Reports what is wrong with a cluster: since when, its cause and what to do. Also the criteria of health, the quorum, the current latency and recent events. ${aboutVerdict}`,
+    description: `Reports what is wrong with a cluster: since when, its cause and what to do. Also the criteria of health, the quorum, the current latency and recent events. ${aboutVerdict}`,
     input: {},
     permission: 'read',
     purpose: 'browse',

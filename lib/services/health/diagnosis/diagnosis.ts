@@ -53,7 +53,9 @@ function findingsFrom(cluster: ClusterSettings, viewer: Viewer, facts: Facts): P
     .diagnosis(facts, diagnose)
     .map((problem) => ({ ...problem, since: trackedSince(cluster.id, problem) }));
   const known = originsOf(cluster);
-  const explained = seesAllProblems(viewer.reach) ? known.explain(found, facts.now) : known.explainCached(found);
+  const explained = seesAllProblems(viewer.reach)
+    ? known.explain(found, facts.now)
+    : known.explainCached(found);
   return explained.flatMap((problem) => problemWithin(problem, viewer) ?? []);
 }
 
@@ -70,7 +72,10 @@ export const problemsOf = (cluster: ClusterSettings, viewer?: Viewer): Problem[]
   findingsOf(cluster, viewer).filter(({ tone }) => tone !== 'note');
 
 /** Returns the findings, and the criteria of health from the same facts. A snapshot has neither. */
-export function healthOf(cluster: ClusterSettings, viewer: Viewer): { findings: Problem[]; criteria?: Criteria } {
+export function healthOf(
+  cluster: ClusterSettings,
+  viewer: Viewer,
+): { findings: Problem[]; criteria?: Criteria } {
   if (isFrozen(cluster)) return { findings: [] };
   const facts = factsFor(cluster, viewer, clock.now());
   const findings = findingsFrom(cluster, viewer, facts);
