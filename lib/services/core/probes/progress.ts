@@ -10,7 +10,7 @@ const roundMs = 3_000;
 
 function quorumWhileStalled({ quorum, members }: Availability, stalled: readonly JudgedMember[]): QuorumView {
   // Without a queue on the member, only the probe's connection may be broken.
-  const queued = stalled.filter(({ row }) => row.reading!.outstanding);
+  const queued = stalled.filter(({ row }) => row.reading!.outstanding && row.reading!.zxid !== null);
   const leads = (one: JudgedMember) => servingRole(one) === 'leader';
   const followers = members.filter((one) => servingRole(one) === 'follower');
   const isEverywhere =
@@ -34,7 +34,7 @@ function quorumWithout(quorum: QuorumView, voters: number): QuorumView {
 }
 
 export function withProgress(found: Availability, resultsOf: (member: string) => ProbeResults): Availability {
-  const serving = found.members.filter((one) => servingRole(one) !== null);
+  const serving = found.members.filter((one) => servingRole(one) !== null && !one.isRemoved);
   const stalls = new Map<string, Stall>();
   for (const { name, readings } of serving) {
     const stall = stallOf(readings, resultsOf(name));

@@ -143,9 +143,19 @@ function idleDisk(readings: readonly ProbeReading[]): Stall | null {
   return { of: 'disk', since: run[from]!.at, isConfirmed, waitedMs: null };
 }
 
+/** Behind a load balancer no zxid can be compared, so only the probe is left. It is sent again after a reconnect. */
+function waitingProbe({ at }: ProbeReading, results: ProbeResults): Stall | null {
+  const waiting = unanswered(results);
+  const waitedMs = Math.max(0, ...waiting.map(({ ms }) => ms));
+  if (waitedMs < suspectedMs || !waiting.some(({ to }) => at - to <= 2 * stallMs)) return null;
+  const since = Math.min(...waiting.map(({ from }) => from));
+  return { of: 'requests', since, isConfirmed: waitedMs >= stallMs, waitedMs };
+}
+
 export function stallOf(readings: readonly ProbeReading[], results: ProbeResults): Stall | null {
   const last = readings.at(-1);
-  if (last === undefined || !servingRoles.has(last.role) || last.zxid === null) return null;
+  if (last === undefined || !servingRoles.has(last.role)) return null;
+  if (last.zxid === null) return waitingProbe(last, results);
   const requests = waitingRequests(readings, results);
   if (requests?.isConfirmed === true) return requests;
   const disk = idleDisk(readings);

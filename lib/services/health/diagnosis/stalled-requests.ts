@@ -17,11 +17,11 @@ interface StalledMember extends Stall {
 
 function evidenceFor({ member: { name, row }, of, since, waitedMs }: StalledMember): (Observation | null)[] {
   const reading = row.reading!;
-  const { at, outstanding } = reading;
+  const { at, outstanding, zxid } = reading;
   const seconds = Math.round((at - since) / 1_000);
   if (of === 'disk') return [observed('noLogWrites', name, sourceOf(reading), at, { seconds })];
   return [
-    observed('zxidStill', name, 'srvr', at, { seconds }),
+    zxid === null ? null : observed('zxidStill', name, 'srvr', at, { seconds }),
     outstanding ? observed('outstanding', name, sourceOf(reading), at, { count: outstanding }) : null,
     waitedMs === null
       ? null
@@ -68,7 +68,10 @@ export const stalledRequests: ProblemDetector<Kind> = (facts) => {
     const stall = progress?.stalls.get(member.name);
     return stall?.isConfirmed === true ? [{ ...stall, member }] : [];
   });
-  if (progress?.isStalled !== true) return stalls.map((stall) => ofMember(stall, facts));
+  // A single follower, or an unknown member behind a load balancer, does not show what the others do.
+  const witnesses = members.filter((one) => servingRole(one) !== null && one.row.reading!.zxid !== null);
+  const isSeen = witnesses.length > 1 || witnesses.some((one) => servingRole(one) !== 'follower');
+  if (progress?.isStalled !== true || !isSeen) return stalls.map((stall) => ofMember(stall, facts));
   const disks = stalls.filter(({ of }) => of === 'disk');
   return [ofCluster(stalls, facts), ...disks.map((stall) => ofMember(stall, facts))];
 };
@@ -91,7 +94,7 @@ function drains(one: JudgedMember): boolean {
 }
 
 export function progressOf({ availability: { members, progress } }: Facts): CriterionReason {
-  const serving = members.filter((one) => servingRole(one) !== null);
+  const serving = members.filter((one) => servingRole(one) !== null && !one.isRemoved);
   const suspected = [...(progress?.stalls.values() ?? [])];
   if (suspected.some(({ of }) => of === 'requests')) return 'requestsWait';
   if (serving.some(hasCommitted)) return 'writesCommit';

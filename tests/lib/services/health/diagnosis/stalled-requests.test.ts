@@ -76,6 +76,16 @@ test('a probe without a reply shows a stall that the members do not count', () =
   });
 });
 
+test('one follower, or an address without a zxid, cannot show that all writes have stopped', () => {
+  const [, follower] = trailsAt(probeTimes(60_000), backlog);
+  expect(judge([follower!])).toMatchObject({ problems: ['memberStalled zk1'], writes: 'unknown' });
+  const [balancer] = trailsAt([60_000], () => ({ outstanding: 3 }));
+  expect(judge([balancer!], { zk0: [sync(45_000, 15_000)] })).toMatchObject({
+    problems: ['memberStalled zk0'],
+    writes: 'unknown',
+  });
+});
+
 test('a leader that applies writes without logging them is named', () => {
   const disks = (fsyncs: (at: number, member: number) => number) =>
     trailsAt(probeTimes(60_000), (at, member) => ({
