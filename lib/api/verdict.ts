@@ -1,4 +1,4 @@
-import { criteriaIn, type Criteria } from './health-criteria';
+import { criteriaIn, type Criteria, type CriterionName } from './health-criteria';
 import type { MemberView, OverviewResponse } from './overview';
 import { problemKinds, type ProblemKind } from './problem-kinds';
 import type { Problem } from './problems';
@@ -75,6 +75,8 @@ export const verdictTitles = [
   'strangers',
   'dataLost',
   'stalled',
+  'diverged',
+  'refusing',
   'unchecked',
 ] as const;
 
@@ -89,6 +91,7 @@ interface Verdict {
     | 'strangers'
     | 'dataLost'
     | 'stalled'
+    | 'refusing'
     | 'zxidBack'
     | 'assumed'
     | 'weighted';
@@ -155,14 +158,19 @@ export function verdictOf(health: Health & Pick<OverviewResponse, 'restart'>): V
       detail: loss.words?.['refuses'] === 'yes' ? 'zxidBack' : 'dataLost',
       tone: 'danger',
     };
+  const failsBadly = (name: CriterionName) =>
+    own.some((one) => one.tone === 'danger' && problemKinds[one.kind].fails === name);
+  if (failsBadly('agreement')) return { title: 'diverged', detail: 'strangers', tone: 'danger' };
+  if (failsBadly('admission')) return { title: 'refusing', detail: 'refusing', tone: 'danger' };
   const detail = detailOf(kind, health);
   const isAway = members.some(({ name, role }) => name === restart?.member && !servingRoles.has(role));
   if (isExpected && isAway && own.length === 0 && kind !== 'unknown')
     return { title: 'restarting', detail, tone: 'planned' };
   if (kind !== 'safe' && kind !== 'standaloneUp') return { title: kind, detail, tone: 'warn' };
   const isHarmed = health.problems.some((problem) => problemKinds[problem.kind].verdict === 'harm');
-  if (own.length > 0 || isHarmed || criteriaIn('failed', health.criteria).length > 0)
+  if (isHarmed || criteriaIn('failed', health.criteria).length > 0)
     return { title: 'troubled', detail, tone: 'warn' };
+  if (own.length > 0) return { title: kind === 'safe' ? 'troubled' : kind, detail, tone: 'warn' };
   if (growthOf(health) !== null) return { title: 'growing', detail, tone: 'warn' };
   return criteriaIn('unchecked', health.criteria).length > 0
     ? { title: 'unchecked', detail, tone: 'neutral' }

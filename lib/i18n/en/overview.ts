@@ -22,6 +22,8 @@ export const overview = {
     leaderless: 'No leader found',
     dataLost: 'Data was lost or replaced',
     stalled: 'Writes do not complete',
+    diverged: 'Members hold different data',
+    refusing: 'Clients are refused',
     showEvidence: 'Show evidence',
     hideEvidence: 'Hide evidence',
     assumes: {
@@ -47,6 +49,7 @@ export const overview = {
         'The members that answer accept no writes. The console cannot rule out a quorum among other voters.',
       dataLost: 'The cluster no longer has the data that it had before.',
       stalled: 'ZooKeeper is running, but its clients wait or lose their connections.',
+      refusing: 'ZooKeeper is running, but its clients get no sessions.',
       zxidBack: 'Members refuse clients that have seen the newer data, until these clients restart.',
       electing: 'Writes pause briefly while the leader restarts.',
       unknown: 'The console cannot determine whether the ensemble accepts writes.',

@@ -25,6 +25,8 @@ export const overview: Translation<typeof source> = {
     leaderless: '未发现 Leader',
     dataLost: '数据已丢失或被替换',
     stalled: '写入无法完成',
+    diverged: '各成员的数据不一致',
+    refusing: '客户端被拒绝',
     showEvidence: '查看证据',
     hideEvidence: '收起证据',
     assumes: {
@@ -48,6 +50,7 @@ export const overview: Translation<typeof source> = {
       leaderless: '有应答的成员不接受写入。控制台无法排除其他投票成员仍达到法定人数的可能。',
       dataLost: '集群中已不是之前的数据。',
       stalled: 'ZooKeeper 仍在运行，但客户端在等待或连接中断。',
+      refusing: 'ZooKeeper 仍在运行，但客户端无法建立会话。',
       zxidBack: '见过较新数据的客户端在重启之前会被成员拒绝。',
       electing: 'Leader 重启期间，写入会短暂停顿。',
       unknown: '控制台无法判断集群是否接受写入。',

@@ -158,7 +158,7 @@ export class Observer {
       this.data.add(one.row.name, reading);
       // The list comes from `conf`, or else from the znode and the id of a session.
       if (world.joined.has(member) && reportsList(reading) && this.readsConfig)
-        one.list = listFromConf([`serverId=${member.myid}`, ...membership(world)].join('\n'), at);
+        one.list = listFromConf([`serverId=${member.myid}`, ...membership(world, member)].join('\n'), at);
       // The settings watch queries a member when it starts serving. In this model it never misses a restart.
       const isNew = one.report === undefined || one.report.at < at - (world.now - member.since) * 1_000;
       const conf = isNew && world.joined.has(member) ? replyOf(world, member, 'conf', false) : null;
