@@ -3,6 +3,7 @@ import type { BlindSpot } from '@/lib/api/overview';
 import { memberName } from '@/lib/base/connection-string';
 import { isAtLeast, kindOfVersion } from '@/lib/client/capabilities';
 import { clock } from '@/lib/config/clock';
+import { waitAtMost } from '@/lib/config/wait-at-most';
 import { WordError, sendFourLetterWord, type WordAnswer } from '../four-letter/send';
 import type { CountedTraffic, OwnTraffic } from '../clusters/own-traffic';
 import { notZooKeeperError } from '../four-letter/verified';
@@ -116,12 +117,7 @@ async function asked<Result>(
 
 async function askBoth(target: ProbeTarget): Promise<[mntr: Asked<WordResult>, srvr: Asked<WordResult>]> {
   const srvr = asked(target, 1, () => ask(target, 'srvr'));
-  let timer: NodeJS.Timeout | undefined;
-  await Promise.race([
-    srvr,
-    new Promise((resolve) => (timer = setTimeout(resolve, staggerMs(target.lastMs)))),
-  ]);
-  clearTimeout(timer);
+  await waitAtMost(staggerMs(target.lastMs), srvr);
   return Promise.all([asked(target, 1, () => ask(target, 'mntr')), srvr]);
 }
 

@@ -6,6 +6,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { waitAtMost } from '@/lib/config/wait-at-most';
 import { loadWatchOf } from '../clusters/load-watch';
 import { noteMemberVersion } from '../clusters/member-versions';
 import { ownTraffic } from '../clusters/own-traffic';
@@ -102,7 +103,7 @@ export class Prober {
       () => probeEveryMs + unevenMs[this.ticks++ % unevenMs.length]!,
       () => this.tick(),
     );
-    if (unread) await Promise.race([round ?? this.refresh(probeEveryMs), delay(firstWaitMs)]);
+    if (unread) await waitAtMost(firstWaitMs, round ?? this.refresh(probeEveryMs));
     return this.list();
   }
 
@@ -209,10 +210,6 @@ export class Prober {
   probesPerMinute(): number {
     return this.probes.total(clock.now());
   }
-}
-
-function delay(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
 function logEvent(cluster: string, event: ClusterEvent): void {

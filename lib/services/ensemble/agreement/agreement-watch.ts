@@ -5,6 +5,7 @@ import { memberUrlOf } from '@/lib/base/member-url';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { waitAtMost } from '@/lib/config/wait-at-most';
 import { epochOf } from '@/lib/protocol/zxid';
 import { isKeeper, releaseNeededFor } from '@/lib/services/core/clusters/member-versions';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -112,7 +113,7 @@ class AgreementWatch {
   /** Runs a round with the digests that the Members page has just read, unless one is running. */
   async compareWith(logs: ReadonlyMap<string, DigestLog | null>): Promise<void> {
     const round = this.compare(logs).then(() => this.loop.runIn(this.pauseMs!));
-    await Promise.race([round, new Promise((resolve) => setTimeout(resolve, pageWaitMs).unref())]);
+    await waitAtMost(pageWaitMs, round);
   }
 
   /** Returns a text that changes with each restart and election, because members get different data in those. */
