@@ -115,6 +115,11 @@ test('the overview shows the roles, a member that hangs, and the quorum after a 
     await expect.poll(() => members.filter({ hasText: 'Leader' }).count(), patiently).toBe(1);
     await expect.poll(() => members.filter({ hasText: 'Follower' }).count(), patiently).toBe(2);
   }
+  await health.getByText('Healthy', { exact: true }).waitFor();
+  await health.getByRole('button', { name: 'Show evidence' }).click();
+  const criteria = health.getByRole('list', { name: 'Health criteria' }).getByRole('listitem');
+  await expect.poll(() => criteria.filter({ hasText: /^\w+ met / }).count(), patiently).toBe(5);
+  expect(await axeFaults(page)).toEqual([]);
   const lost = ensemble.members[0]!;
   const problem = problemsOn(page).filter({ hasText: `${lost.address} is down` });
   process.kill(lost.child.pid, 'SIGSTOP');

@@ -194,6 +194,10 @@ test('the tools report members, systems, problems with advice, znodes, sessions 
         causeAndAdvice: expect.stringMatching(/\w/),
       }),
     );
+  expect((await main('health')).data).toMatchObject({
+    verdict: { title: expect.any(String) },
+    criteria: expect.arrayContaining([{ name: 'agreement', state: 'met', because: expect.stringMatching(/ /) }]),
+  });
   expect(await main('tree', { path: '/app', limit: 1 })).toMatchObject({
     data: { children: [{ name: 'key', bytes: 7 }] },
     next: 'Pass offset 1 for more.',
