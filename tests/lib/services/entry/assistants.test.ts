@@ -196,7 +196,9 @@ test('the tools report members, systems, problems with advice, znodes, sessions 
     );
   expect((await main('health')).data).toMatchObject({
     verdict: { title: expect.any(String) },
-    criteria: expect.arrayContaining([{ name: 'agreement', state: 'met', because: expect.stringMatching(/ /) }]),
+    criteria: expect.arrayContaining([
+      { name: 'agreement', state: 'met', because: expect.stringMatching(/ /) },
+    ]),
   });
   expect(await main('tree', { path: '/app', limit: 1 })).toMatchObject({
     data: { children: [{ name: 'key', bytes: 7 }] },

@@ -9,6 +9,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost, encodingHeader } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
 import { findCluster, knownClusters } from '@/lib/services/core/clusters/find';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { isLargeFleet } from '@/lib/services/core/meter/large-fleet';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
@@ -54,10 +55,12 @@ const listed = async (headers: Record<string, string>, query = {}): Promise<Clus
 const idsOf = async (...args: Parameters<typeof listed>) => (await listed(...args)).map(({ id }) => id);
 
 test('filters the list by id, name and limit, and never returns a hidden cluster', async () => {
+  // The console's own session is the evidence for Admission.
+  await clusterSession(findCluster('c3')).use().exists('/');
   const [view] = await listed(ops, { id: 'c3' });
   expect(view?.health).toMatchObject({
     ...{ serving: 1, isStale: false, leader: view?.members[0], versions: [expect.stringMatching(/^3\./)] },
-    verdict: { title: 'standaloneUp', tone: 'good' },
+    verdict: { title: 'standaloneUp', tone: 'good', unchecked: [] },
     ...{ znodes: expect.any(Number), dataBytes: expect.any(Number), latencyMs: expect.any(Number) },
   });
   expect(await idsOf(ops, { limit: 2 })).toEqual(['c0', 'c1']);
