@@ -5,6 +5,10 @@ import type { AclEntry, PermissionName } from '@/lib/api/common';
 export const hasMaskedHash = ({ scheme, id }: AclEntry): boolean =>
   scheme === 'digest' && /^[^:]+:x$/.test(id);
 
+/** An address range of length 0 matches every client. */
+export const isEveryone = ({ scheme, id }: AclEntry): boolean =>
+  scheme === 'world' || (scheme === 'ip' && id.endsWith('/0'));
+
 export interface AclAccess {
   /** What each identity can do. ZooKeeper adds up entries, so this includes the permissions of `world`. */
   readonly grants: readonly AclEntry[];
@@ -23,7 +27,7 @@ export function accessOf(entries: readonly AclEntry[], isDraft: boolean): AclAcc
     allPermissions.filter((name) =>
       complete.some(
         (entry) =>
-          (entry.scheme === 'world' || (entry.scheme === scheme && entry.id === id)) &&
+          (isEveryone(entry) || (entry.scheme === scheme && entry.id === id)) &&
           entry.permissions.includes(name),
       ),
     );

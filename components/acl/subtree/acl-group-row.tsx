@@ -6,7 +6,7 @@ import { Badge } from '@/components/ui/badge';
 import { IconButton } from '@/components/ui/button';
 import type { AclIdentity } from '@/lib/api/acl-change';
 import type { AclGroup } from '@/lib/api/acl-scans';
-import { hasMaskedHash } from '../acl-access';
+import { hasMaskedHash, isEveryone } from '../acl-access';
 import { useAccessWords } from '../acl-summary';
 import type { AclChangeForm } from '../change-form';
 import { accessOfGroup, isOpenGroup } from './group-access';
@@ -29,7 +29,7 @@ export function AclGroupRow({ cluster, group, markOf, onChange }: AclGroupRowPro
   const { nameOf, sentence } = useAccessWords();
   const { acl, everyone } = group;
   const grants = accessOfGroup(group);
-  const forAll = acl.filter(({ scheme, id }) => scheme === 'world' || (scheme === 'ip' && id.endsWith('/0')));
+  const forAll = acl.filter(isEveryone);
   const isByAddress = forAll.some(({ scheme }) => scheme === 'ip');
   const isByAdmin =
     forAll.length > 0 &&

@@ -25,7 +25,7 @@ export function AclScope({ children, ...subtree }: SubtreeAclsProps & { readonly
   if (usePointInTime() !== null) return children;
   return (
     <div className="flex h-full min-h-0 flex-col">
-      <div className="px-3 pt-2">
+      <div className="px-3 pt-2 pb-1">
         <Segmented
           label={t('label')}
           value={scope}

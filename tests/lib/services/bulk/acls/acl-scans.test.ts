@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import * as oneScan from '@/app/api/clusters/[cluster]/acl-scans/[id]/route';
 import * as scans from '@/app/api/clusters/[cluster]/acl-scans/route';
+import { accessOf } from '@/components/acl/acl-access';
 import { aclScanCsv } from '@/components/acl/subtree/acl-csv';
 import { groupsOfIdentity } from '@/components/acl/subtree/group-access';
 import { verdictOf } from '@/components/acl/subtree/verdict';
@@ -65,6 +66,11 @@ test('hashes that members hide from the console stay hidden', async () => {
   const ids = acls.flatMap(({ acl }) => acl.map(({ id }) => id));
   expect(new Set(ids)).toEqual(new Set(['anyone', 'app:x', 'app2:x']));
   expect(enforcement).toBe('enforced');
+});
+
+test('the editor, like the summary, treats a range of length 0 as everyone', () => {
+  const othersWith = (id: string) => accessOf([{ scheme: 'ip', id, permissions: ['WRITE'] }], false).others;
+  expect([othersWith('0.0.0.0/0'), othersWith('10.0.0.0/20')]).toEqual([['WRITE'], []]);
 });
 
 test('system znodes and the root of a chroot are not reported as deletable', async () => {
