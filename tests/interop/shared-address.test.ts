@@ -86,6 +86,8 @@ testMatrix(Object.keys(installations) as (keyof typeof installations)[], {
         'sharedAddress',
       ]);
       expect([...own.events, ...listed.events].filter(({ member }) => member !== null)).toEqual([]);
+      expect(listed.quorum).toMatchObject({ voters: 3, votersUp: 3, canLose: 1 });
+      expect(listed.problems).toEqual([]);
     }
     expect((await callRoute(getMetrics, 'GET', 'alone')).body.sharedAddresses).toEqual([balancer.address]);
     const tested = await testConnection(balancer.address);

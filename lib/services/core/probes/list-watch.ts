@@ -9,7 +9,7 @@ import type { MemberRow } from './member-row';
 import { servesInEnsemble } from './observations';
 import { isListDue, mayHaveRejoined, type OwnList, reportsList, unreadList } from './own-list';
 import { readOwnList } from './read-list';
-import type { ProbeReading } from './reading';
+import { isShared, type ProbeReading } from './reading';
 
 /** Keeps each member's own server list. A probe waits for it, so that no conclusion rests on the list of an earlier process. */
 
@@ -29,7 +29,7 @@ class ListWatch {
     const name = memberName(member);
     const row = rows.find((one) => one.name === name)!;
     const last = this.lists.get(name);
-    const isUseless = row.sharedAt !== null || reading.role === 'standalone';
+    const isUseless = isShared(reading) || reading.role === 'standalone';
     if (isUseless || (servesInEnsemble(reading) && !reportsList(reading))) this.lists.delete(name);
     else if (servesInEnsemble(reading) && !this.reading.has(name)) {
       if (last === undefined || last.isPending || mayHaveRejoined(row.reading, reading))

@@ -1,0 +1,34 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { pagePaths } from '@/lib/queries/paths';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
+import { startConsole } from '../support/console';
+import { startForwarder } from '../support/relay';
+import { startEnsemble } from '../support/test-ensemble';
+import { axeFaults } from './axe';
+
+test('the Overview, Members and Metrics say that an address leads to several members', async () => {
+  const ensemble = await startEnsemble({ kinds: ['zoodeck', 'zoodeck', 'zoodeck'], isSteady: true });
+  const balancer = await startForwarder(ensemble.members);
+  onTestFinished(balancer.stop);
+  const address = `127.0.0.1:${balancer.port}`;
+  const config = `clusters:\n  - { id: lb, connect: "${address}", adminServer: false, metricsProvider: false }\n`;
+  const console = await startConsole({ config, env: { ZOODECK_SAMPLE_SECONDS: '2' } });
+  onTestFinished(async () => {
+    await closePages();
+    await console.stop();
+  });
+  const { page, faults } = await openPage(await sharedBrowser());
+  const advice = page.getByText(/List each member’s own address in the connection string instead/);
+
+  await page.goto(console.url + pagePaths.overview('lb'));
+  await page.getByRole('button', { name: `${address} leads to several members` }).click();
+  await advice.waitFor();
+
+  await page.goto(console.url + pagePaths.members('lb'));
+  await page.getByText('Several members', { exact: true }).waitFor();
+  await advice.waitFor();
+
+  await page.goto(console.url + pagePaths.metrics('lb'));
+  await advice.filter({ hasText: address }).waitFor();
+  expect([...(await axeFaults(page)), ...faults]).toEqual([]);
+});
