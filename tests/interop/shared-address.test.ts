@@ -86,6 +86,8 @@ testMatrix(Object.keys(installations) as (keyof typeof installations)[], {
         'sharedAddress',
       ]);
       expect([...own.events, ...listed.events].filter(({ member }) => member !== null)).toEqual([]);
+      // Only the leader could prove a spare voter, and it answers by chance.
+      expect(own.quorum).toMatchObject({ writes: 'yes', canLose: null });
       expect(listed.quorum).toMatchObject({ voters: 3, votersUp: 3, canLose: 1 });
       expect(listed.problems).toEqual([]);
     }

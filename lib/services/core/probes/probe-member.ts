@@ -121,6 +121,12 @@ async function askBoth(target: ProbeTarget): Promise<[mntr: Asked<WordResult>, s
   return Promise.all([asked(target, 1, () => ask(target, 'mntr')), srvr]);
 }
 
+/**
+ * At a shared address, the zxid may be another member's than the figures. A leader's counts would change the verdict
+ * whenever it happens to answer.
+ */
+const unattributable = { zxid: null, syncedFollowers: null, syncedObservers: null, learners: null } as const;
+
 /** A reading's content. `from` is the question that its figures answer, if that was not a word. */
 type Interpreted = readonly [parts: ReadingParts, measured?: typeof nothingMeasured, from?: Asked<unknown>];
 
@@ -145,8 +151,8 @@ export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
     const askAgain = seriesAsker(target.member, target.dialer);
     Object.assign(reading, await target.address.attribute(at, sighting, askAgain));
   }
-  // The zxid may be another member's than the figures, and the console's sessions may be on any of the members.
-  if (isShared(reading)) return Object.assign(reading, { zxid: null });
+  // The console's sessions may be on any of the members, so its share is not subtracted.
+  if (isShared(reading)) return Object.assign(reading, unattributable);
   return own === undefined ? reading : Object.assign(reading, target.own!.correct(reading, own));
 }
 
