@@ -69,6 +69,7 @@ export class Pulse {
     const now = Date.now();
     const silentMs = now - this.receivedAt;
     if (silentMs >= thirdMs * 2) return this.onSilent(silentMs);
-    if (silentMs >= thirdMs || now - this.sentAt >= thirdMs) this.ping();
+    // Replies come in order, so more pings would only lengthen the queue of a member that hangs.
+    if ((silentMs >= thirdMs && this.allAnswered) || now - this.sentAt >= thirdMs) this.ping();
   }
 }
