@@ -69,16 +69,28 @@ function keepWriting(client: ZooKeeperClient): () => Promise<unknown> {
   return () => ((isStopped = true), writers);
 }
 
+const orders = Array.from({ length: 300 }, (_, index) => `/order-${index}`);
+
 async function fill(client: ZooKeeperClient, loses: Scene['loses']): Promise<void> {
-  const paths = Array.from({ length: 300 }, (_, index) => `/order-${index}`);
   const data = Buffer.from('new');
   if (loses === 'values')
-    await client.multi(paths.map((one) => ({ op: 'create', path: one, data, acl: [...openAcl], flags: 0 })));
-  for (const one of paths)
+    await client.multi(orders.map((one) => ({ op: 'create', path: one, data, acl: [...openAcl], flags: 0 })));
+  for (const one of orders)
     await (loses === 'values'
       ? client.setData(one, Buffer.from('paid'), -1)
       : client.create(one, data, openAcl, 'persistent'));
 }
+
+/** Returns each order's version, or null if it is missing. */
+const ordersOn = (client: ZooKeeperClient): Promise<(number | null)[]> =>
+  Promise.all(
+    orders.map((one) =>
+      client.getData(one).then(
+        ({ value }) => value.stat.version,
+        () => null,
+      ),
+    ),
+  );
 
 /** Deletes the second log of the writes of `fill`, and every snapshot that could replace it. */
 async function damage(member: EnsembleMember): Promise<void> {
@@ -120,7 +132,8 @@ testMatrix(scenes, { long: scenes.slice(1).map(([name]) => name) })(
     );
     const host = startServices([settings]);
     onTestFinished(() => host.stop());
-    const stopWriting = isBusy ? keepWriting(client) : async () => undefined;
+    const startWriting = () => (isBusy ? keepWriting(client) : async () => undefined);
+    let stopWriting = startWriting();
     onTestFinished(async () => void (await stopWriting()));
 
     await overviewWhen('the members agree', ({ criteria }) => criteria?.agreement.state === 'met');
@@ -131,7 +144,11 @@ testMatrix(scenes, { long: scenes.slice(1).map(([name]) => name) })(
       expect(agreementWatch(settings).look(Date.now()).differences).toEqual([]);
     }
 
+    // A follower that misses many writes gets a snapshot, which would repair it.
+    await stopWriting();
     await damage(victim);
+    stopWriting = startWriting();
+    expect(await ordersOn(ensemble.client([victim.id], 30_000))).not.toEqual(await ordersOn(client));
     const seen = await overviewWhen('it is named', ({ problems }) =>
       problems.some(({ kind }) => kind === 'dataDiffers'),
     );
