@@ -78,8 +78,8 @@ function syslogTimeIn(text: string, readAt: number): Timestamp | null {
 }
 
 /** Returns the time as a container runtime writes it before each line. */
-const runtimeTime = (time: string): string =>
-  time.replace(/(\.\d+)?(Z|[+-]\d\d:\d\d)$/, (_, part = '.', zone) => `${part.padEnd(10, '0')}${zone}`);
+const runtimeTime = (ms: number | undefined): string =>
+  ms === undefined ? '' : new Date(ms).toISOString().replace('Z', '000000Z ');
 
 /** Rewrites a line of a JSON logger, of journalctl, or of Docker's log files, as plain lines. */
 function fromJson(line: string): string[] | null {
@@ -94,12 +94,12 @@ function fromJson(line: string): string[] | null {
       .map((name): unknown => Reflect.get(Object(record), name))
       .find((value) => typeof value === 'string') ?? '';
   const time = field('@timestamp', 'timestamp', 'time');
-  if (field('log') !== '') return [`${runtimeTime(time)} ${field('log').trimEnd()}`];
+  if (field('log') !== '') return [runtimeTime(timeIn(time)?.ms) + field('log').trimEnd()];
   const journalAt = new Date(Number(field('__REALTIME_TIMESTAMP').slice(0, -3)));
   if (journalAt.getTime() > 0)
     return field('MESSAGE')
       .split('\n')
-      .map((part) => `${runtimeTime(journalAt.toISOString())} ${part}`);
+      .map((part) => runtimeTime(journalAt.getTime()) + part);
   const first = [time, field('level', 'log.level', 'severity').toUpperCase(), field('message', 'msg')];
   return [first.join(' '), ...field('stack_trace', 'error.stack_trace', 'exception').split('\n')];
 }

@@ -5,7 +5,7 @@ import type { KnownMessage } from './known-message';
 const anyOf = (...patterns: readonly string[]): RegExp => new RegExp(`^(?:${patterns.join('|')})`);
 
 /** A host's journal also has the messages of other services. */
-const unit = String.raw`[\w@.-]*(?:[Zz]oo|zk)[\w@.-]*\.service`;
+const unit = String.raw`[\w@.-]{0,60}(?:[Zz]oo|zk)[\w@.-]{0,60}\.service`;
 const ofUnit = (text: string): string => `${unit}: (?:${text})`;
 const exited = (status: string): string =>
   ofUnit(String.raw`(?:[Mm]ain|[Cc]ontrol) process exited, code=\w+,? status=(?:${status})\b`);
@@ -202,7 +202,7 @@ export const processMessages: readonly KnownMessage[] = [
       exited('137|9/KILL'),
       failedWith('signal|timeout'),
       String.raw`\S+: line \d+: +\d+ Killed `,
-      String.raw`\S*(?:zoo|zk)\S* exited with code 137`,
+      String.raw`\S{0,60}(?:zoo|zk)\S{0,60} exited with code 137`,
     ),
   },
   {
@@ -234,7 +234,7 @@ export const processMessages: readonly KnownMessage[] = [
       `Failed to start ${jobOfUnit}`,
       String.raw`(?:Starting zookeeper \.\.\. )?(?:FAILED TO START|SERVER DID NOT START)`,
       String.raw`Command \[\S*ub .*\] FAILED`,
-      String.raw`\S*(?:zoo|zk)\S* exited with code [1-9]`,
+      String.raw`\S{0,60}(?:zoo|zk)\S{0,60} exited with code [1-9]`,
       'Exception in thread "main" ',
     ),
   },
