@@ -84,9 +84,13 @@ test.each([
     watches: [1, 1],
     disconnected: 1,
   });
-  for (const settings of [voters, one])
+  // A member of an ensemble has peers, even if it does not report them.
+  for (const [settings, why] of [
+    [voters, gap],
+    [one, 'unlisted'],
+  ] as const)
     expect(await seenBy(settings, session)).toEqual({
-      coverage: [gap, gap, gap],
+      coverage: [why, why, why],
       lens: null,
       isWhole: false,
       state: ['unknown', 'unknown'],

@@ -16,6 +16,7 @@ import { isShared, type ProbeReading } from './reading';
 const waitMs = 1_000;
 /** After this many failures in a row, the list counts as unreadable. */
 const failuresMax = 2;
+const retryMs = 60_000;
 
 class ListWatch {
   readonly lists = new Map<string, OwnList>();
@@ -29,14 +30,20 @@ class ListWatch {
     const name = memberName(member);
     const row = rows.find((one) => one.name === name)!;
     const last = this.lists.get(name);
-    const isUseless = isShared(reading) || reading.role === 'standalone';
-    if (isUseless || (servesInEnsemble(reading) && !reportsList(reading))) this.lists.delete(name);
-    else if (servesInEnsemble(reading) && !this.reading.has(name)) {
-      if (last === undefined || last.isPending || mayHaveRejoined(row.reading, reading))
-        this.lists.set(name, { ...(last ?? unreadList(reading.at)), isPending: true });
-      else if (!isListDue(last, reading.at, this.missingSince(row, last, rows))) return;
-      await waitAtMost(waitMs, this.read(member, reading));
+    const isInEnsemble = servesInEnsemble(reading);
+    if (isShared(reading) || reading.role === 'standalone' || (isInEnsemble && !reportsList(reading)))
+      return void this.lists.delete(name);
+    if (!isInEnsemble) return;
+    if (last === undefined || mayHaveRejoined(row.reading, reading)) {
+      this.failures.delete(name);
+      this.lists.set(name, { ...(last ?? unreadList(reading.at)), isPending: true });
+    } else {
+      const isRetryDue = this.failures.has(name) && Math.abs(reading.at - last.at) >= retryMs;
+      if (!last.isPending && !isRetryDue && !isListDue(last, reading.at, this.missingSince(row, last, rows)))
+        return;
     }
+    if (this.reading.has(name)) return;
+    await waitAtMost(waitMs, this.read(member, reading));
   }
 
   /** Only the first member that serves is asked whether an absent one was removed. */
