@@ -6,6 +6,7 @@ import { setConfiguredSettings } from '@/lib/config/live-settings';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { clusterProber } from '@/lib/services/core/probes/prober';
 import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
 import { clusterSessions } from '@/lib/services/ensemble/sessions/session-reading';
 import { startCollectingLoad } from '@/lib/services/health/load/collector';
@@ -185,6 +186,9 @@ test('members that refuse a word or lack the counters are named, and the AdminSe
     cluster('admin', [admin!.port], { adminServer: `http://{host}:${admin!.adminPort}/commands` }),
     cluster('mixed', [stock!.port, old!.port]),
   ]);
+  // On a busy machine, a new AdminServer's first replies take longer than a probe waits.
+  const source = () => clusterProber.made('admin')?.list()[0]!.reading?.source;
+  await until('the AdminServer answers', () => source() === 'adminServer' || undefined);
   await Promise.all(['admin', 'mixed'].map(summarizedNow));
   const from = Date.now();
   const [byAdmin, unlisted, listed] = await Promise.all(
