@@ -14,8 +14,8 @@ export const versions = {
 /** What the console cannot do on some installations. It must then say so. Everything else must work. */
 export const limits = {
   closedRoot: 'the root cannot be listed',
-  partlyMonitored: 'the other members are not monitored',
-  sharedAddress: 'no roles or rates by member',
+  partlyMonitored: 'the other members are not monitored, so agreement and tolerance are unchecked',
+  sharedAddress: 'no roles or rates by member, so agreement, stability and tolerance are unchecked',
   subtreeWatch: 'subtree watches need the recorder',
   noIpRange: 'no `ip` ranges in ACLs',
   noWatchList: 'no list of watches',

@@ -1,4 +1,5 @@
 import { expect, onTestFinished } from 'vitest';
+import { criterionNames, type CriterionName } from '@/lib/api/health-criteria';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import type { RecorderView } from '@/lib/api/recorder';
 import { verdictOf } from '@/lib/api/verdict';
@@ -16,6 +17,13 @@ const untilAddressIsShared = () =>
   expect
     .poll(async () => (await overview()).members[0]!.blindSpots.map(({ what }) => what))
     .toContain('sharedAddress');
+
+/** No criterion may fail. Some need the answers of several members, or of the same member twice. */
+function stateOf(scene: Scene, name: CriterionName): 'met' | 'unchecked' {
+  if (scene.has('sharedAddress') && name === 'stability') return 'unchecked';
+  const isPartial = scene.has('sharedAddress') || scene.has('partlyMonitored');
+  return isPartial && (name === 'agreement' || name === 'tolerance') ? 'unchecked' : 'met';
+}
 
 const readVerdict: Task = async (scene) => {
   const { addresses, ensemble, version } = scene;
@@ -35,7 +43,8 @@ const readVerdict: Task = async (scene) => {
   };
   await expect.poll(seen).toMatchObject({
     members: await Promise.all(members),
-    quorum: { mode: 'ensemble', writes: 'yes', voters: 3, canLose: isWhole ? 1 : null },
+    quorum: { mode: 'ensemble', writes: 'yes', ...(isWhole ? { voters: 3, canLose: 1 } : { canLose: null }) },
+    criteria: Object.fromEntries(criterionNames.map((name) => [name, { state: stateOf(scene, name) }])),
     title: isWhole ? 'safe' : 'partly',
     problems: [],
   });
