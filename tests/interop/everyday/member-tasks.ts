@@ -1,10 +1,12 @@
 import { expect, onTestFinished } from 'vitest';
 import { criterionNames, type CriterionName } from '@/lib/api/health-criteria';
 import type { MetricsResponse } from '@/lib/api/metrics';
+import type { ClientsHead } from '@/lib/api/reading';
 import type { RecorderView } from '@/lib/api/recorder';
 import { verdictOf } from '@/lib/api/verdict';
 import { steadyPoints, valuesOf } from '../../support/charts/compare';
 import { until } from '../../support/wait';
+import type { Limit } from './installations';
 import { api, plantTree, type Task } from './requests';
 import { lockPath, sampleEveryMs, type Scene } from './scene';
 import { watch } from './tree-tasks';
@@ -89,8 +91,23 @@ const holderStates = (scene: Scene) =>
     ? ['connected', 'unknown']
     : [scene.has('someSessions') ? 'unknown' : 'connected'];
 
+/** Right after the start, the members may be unverified, and an AdminServer's first answer can come too late. */
+const readVerified = <Reading extends ClientsHead>(
+  scene: Scene,
+  lack: Limit,
+  read: () => Promise<{ reading: Reading | null }>,
+) =>
+  until('a reading of verified members', async () => {
+    const { reading } = await read();
+    return reading!.coverage === 'complete' || scene.has('someSessions') || scene.has(lack)
+      ? reading!
+      : undefined;
+  });
+const readSessions = (scene: Scene) =>
+  readVerified(scene, 'noSessions', () => api('POST clusters/[cluster]/sessions'));
+
 const listSessions: Task = async (scene) => {
-  const { coverage, sessions, sources } = (await api('POST clusters/[cluster]/sessions')).reading!;
+  const { coverage, sessions, sources } = await readSessions(scene);
   if (scene.has('noSessions')) {
     expect([coverage, sessions]).toEqual(['none', []]);
     expect(sources[0]!.enableWith).toContain('4lw.commands.whitelist');
@@ -113,7 +130,7 @@ const listSessions: Task = async (scene) => {
 };
 
 const listWatches: Task = async (scene) => {
-  await api('POST clusters/[cluster]/watches');
+  await readVerified(scene, 'noWatchList', () => api('POST clusters/[cluster]/watches'));
   const { coverage, watchers } = await api('GET clusters/[cluster]/watchers', { query: { path: lockPath } });
   if (scene.has('noWatchList')) expect(coverage).toBe('none');
   else if (scene.has('someSessions')) expect(['unlisted', 'unverified']).toContain(coverage);
@@ -125,7 +142,7 @@ const listWatches: Task = async (scene) => {
 };
 
 const findHolder: Task = async (scene) => {
-  await api('POST clusters/[cluster]/sessions');
+  await readSessions(scene);
   const { queues } = await api('GET clusters/[cluster]/locks', { query: { path: lockPath } });
   const { session, znode } = scene.holder;
   expect(queues).toMatchObject([
