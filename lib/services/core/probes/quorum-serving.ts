@@ -267,8 +267,10 @@ export function whileServing(voters: Voters): Conclusion {
   // Without a reported number of voters, two addresses with one id may be one voter or two.
   const isSized = reported !== null || votesOf(listed) === listed.length;
   const hasFigure = writes === 'yes' && leaders.length < 2 && isSized && !voters.isPartial;
-  // A member that serves has a leader, even if the connection string omits it.
-  const isLeaderOmitted = voters.isPartial && leaders.length === 0 && tally.open === 0 && tally.isCoherent;
+  // A member that serves has a leader, even if the connection string omits it. One without a known role may be that leader.
+  const areRolesKnown = members.every((one) => servingRole(one) !== null || hasNoLeader(one));
+  const isLeaderOmitted =
+    voters.isPartial && leaders.length === 0 && areRolesKnown && tally.open === 0 && tally.isCoherent;
   return {
     writes,
     holds: writes === 'yes' ? true : null,

@@ -244,6 +244,12 @@ describe('a part of an ensemble that does not report its servers', () => {
     expect(view.canLoseAtLeast).toBeUndefined();
   });
 
+  test('a member that only holds the console’s session may be the leader', () => {
+    const session = { member: 'zk1:2181', at: 61_000, timeoutMs: 30_000 };
+    const sources = members([follows, { ...timedOut, up: true, role: 'unknown' }], follows);
+    expect(availabilityOf(sources, null, { session }).quorum).toMatchObject({ voters: null, votersUp: 2 });
+  });
+
   test('three members with a leader are assumed to be all', () => {
     expect(quorumView(members(leads, follows, follows), null)).toMatchObject({
       ...{ voters: 3, canLose: 1, assumes: ['allListed', 'equalVotes', 'distinctIds', 'sameLists'] },
