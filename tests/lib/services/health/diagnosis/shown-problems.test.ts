@@ -42,7 +42,7 @@ const wordsFor = (path: string): Record<string, string> => ({
     reason: 'r',
   },
   ...{ atLine: '3', target: 'slack', partly: 'no', code: '500', cause: 'eventLoop' },
-  ...{ affected: 'yes', exceeds: 'no', fastest: 'm' },
+  ...{ affected: 'yes', exceeds: 'no', fastest: 'm', of: 'disk', by: 'znodes' },
   ...{ system: 'Kafka', finding: 'a broker is missing', missing: 'm', unread: 'no', check: path },
 });
 const at = (kind: Problem['kind'], path: string): Problem => ({
