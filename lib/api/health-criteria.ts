@@ -40,6 +40,7 @@ const stability = {
 } as const;
 
 const admission = {
+  sessionsWait: 'failed',
   sessionOpened: 'met',
   clientsConnected: 'met',
   /** There are signs of refusals that are not, or not yet, a problem. */

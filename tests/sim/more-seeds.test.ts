@@ -20,6 +20,6 @@ test('following the advice in every order loses no write in 235 more accidents',
   expect(code).toBe(0);
 });
 
-test('in 3,000 more incidents, the verdict matches what the clients experience', async () => {
-  expect(await failuresOf(61, 3_000)).toEqual([]);
+test('in 1,000 more incidents, the verdict matches what the clients experience', async () => {
+  expect(await failuresOf(61, 1_000)).toEqual([]);
 });

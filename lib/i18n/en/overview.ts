@@ -97,6 +97,7 @@ export const overview = {
       electionsUnclear:
         'There were several elections, and restarts may have caused them. To find out, list every member, and allow the word mntr (ZooKeeper 3.6 or later).',
       // Admission
+      sessionsWait: 'Opening a session is a write, and writes do not complete.',
       sessionOpened: 'The console got a session, and no member shows a sign of refusing clients.',
       clientsConnected: 'Clients are connected, and no member shows a sign of refusing others.',
       someRefused: 'A member has recently refused some attempts to open a session. Its log has the reason.',

@@ -96,6 +96,7 @@ export const overview: Translation<typeof source> = {
       electionsUnclear:
         '发生了多次选举，可能由重启引起。如需确认，请列出所有成员，并允许四字命令 mntr（ZooKeeper 3.6 及以上）。',
       // Admission
+      sessionsWait: '建立会话也是一次写入，而写入目前无法完成。',
       sessionOpened: '控制台已获得会话，且没有成员显示出拒绝客户端的迹象。',
       clientsConnected: '已有客户端连接，且没有成员显示出拒绝其他客户端的迹象。',
       someRefused: '有成员最近拒绝了一些建立会话的请求，原因见其日志。',

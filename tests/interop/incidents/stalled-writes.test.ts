@@ -88,7 +88,7 @@ testMatrix<[string, ServerKind, isStock: boolean, latencyProbe: boolean]>(
   await disk.setDelay(Infinity);
   const stalled = await untilShown('the stall is reported', settings, writer, has('writesStalled'));
   expect(stalled.quorum.writes).toBe('no');
-  expect(stalled.criteria!.progress.state).toBe('failed');
+  expect(stalled.criteria).toMatchObject({ progress: { state: 'failed' }, admission: { state: 'failed' } });
   expect(verdictOf(stalled)).toMatchObject({ title: 'stalled', tone: 'danger' });
   expect(stalled.problems[0]).toMatchObject({ kind: 'writesStalled', tone: 'danger' });
   expect(stalled.problems[0]!.candidates![0]!.cause).toBe('diskHangs');

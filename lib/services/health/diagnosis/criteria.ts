@@ -35,6 +35,7 @@ function reasonOf(name: CriterionName, facts: Facts, problems: readonly Problem[
     return 'problem';
   if (facts.rows.some(({ reading }) => reading === null)) return 'notRead';
   if (!facts.availability.members.some(({ presence }) => presence === 'serving')) return 'noService';
+  if (name === 'admission' && problems.some(({ kind }) => kind === 'writesStalled')) return 'sessionsWait';
   return checks[name](facts);
 }
 
