@@ -116,6 +116,7 @@ test('members whose server lines have no address in common are not one ensemble'
 });
 
 test('wildcard addresses and host aliases do not make members look like different ensembles', () => {
-  expect(kindsWith([1, '0.0.0.0 b', '0x9'], [2, 'a 0.0.0.0', '0x5'])).toEqual([]);
+  // Within one ensemble, the lower zxid is a lag.
+  expect(kindsWith([1, '0.0.0.0 b', '0x9'], [2, 'a 0.0.0.0', '0x5'])).toEqual(['memberBehind']);
   expect(kindsWith([1, 'a b c', '0x5'], [2, 'x y z', '0x5'])).toEqual([]);
 });
