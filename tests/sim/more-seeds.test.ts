@@ -21,5 +21,5 @@ test('following the advice in every order loses no write in 235 more accidents',
 });
 
 test('in 1,000 more incidents, the verdict matches what the clients experience', async () => {
-  expect(await failuresOf(61, 1_000)).toEqual([]);
+  expect(await failuresOf(21, 1_000)).toEqual([]);
 });

@@ -18,6 +18,8 @@ type Figures = Pick<ProblemOf<Kind>, 'member' | 'since' | 'value' | 'tone'>;
 
 /** Fewer refusals in a log, or a shorter series, may be one client's retries while it starts. */
 const seriesMin = { count: 5, ms: 10_000 };
+/** A refused client tries each member in turn, so in a large ensemble each one sees few attempts. */
+const spreadMin = { each: 2, all: 10 };
 const attemptsMin = { count: 3, ms: 20_000 };
 /** After a loss of data, the console's session is refused for one and a half timeouts, and then starts over. */
 const mainSessionMs = 120_000;
@@ -220,7 +222,11 @@ export function admissionOf(facts: Facts): CriterionReason {
     probes.some(
       ({ member, failed }) => member === name && (failed?.latest.length ?? 0) > 1 && !failed!.isLogin,
     );
-  if (serving.some(isRefusing)) return 'someRefused';
+  const spread = serving.reduce(
+    (sum, { readings }) => sum + (countedRefusals(readings, from, spreadMin.each)?.count ?? 0),
+    0,
+  );
+  if (serving.some(isRefusing) || spread >= spreadMin.all) return 'someRefused';
   if (availability.members.some(({ presence, quietSince }) => presence === 'serving' && quietSince !== null))
     return 'memberUnreached';
   if (main.state === 'connected' || probes.some(({ isOpen }) => isOpen)) return 'sessionOpened';

@@ -64,7 +64,11 @@ export interface CountedRefusals {
 }
 
 /** Returns the refusals in the readings after `from`, or null if there is no sign of any. */
-export function countedRefusals(readings: readonly ProbeReading[], from: number): CountedRefusals | null {
+export function countedRefusals(
+  readings: readonly ProbeReading[],
+  from: number,
+  least = countMin,
+): CountedRefusals | null {
   const last = readings.at(-1);
   if (last === undefined) return null;
   const after = (at: number): Interval[] =>
@@ -73,7 +77,7 @@ export function countedRefusals(readings: readonly ProbeReading[], from: number)
   const first = recent.findIndex(({ value }) => value > 0);
   // The counters are not read at one instant, so the next interval may take a surplus back.
   const count = recent.slice(first).reduce((sum, { value }) => sum + value, 0);
-  if (first < 0 || count < countMin) return null;
+  if (first < 0 || count < least) return null;
   const all = after(from);
   const ongoing = recurringCondition(all, (value) => value > 0, last.at, 1);
   if (ongoing === null) return null;

@@ -7,7 +7,11 @@ import { withProgress } from '@/lib/services/core/probes/progress';
 import { needsCloserLook } from '@/lib/services/core/probes/stalls';
 import { DataComparison } from '@/lib/services/ensemble/agreement/comparison';
 import { compareMembers, pauseAfter, type RoundPorts } from '@/lib/services/ensemble/agreement/round';
-import { advanceElections, noElections } from '@/lib/services/ensemble/elections/election-record';
+import {
+  advanceElections,
+  noElections,
+  withChanges,
+} from '@/lib/services/ensemble/elections/election-record';
 import { judgeCriteria } from '@/lib/services/health/diagnosis/criteria';
 import type { Facts } from '@/lib/services/health/diagnosis/facts';
 import { replyOf } from '../answers';
@@ -33,6 +37,15 @@ export class ServiceObserver extends Observer {
   ) {
     super(service, service.setup.product !== '3.4' && service.members.length > 1);
     this.startedAt = timeOf(service);
+  }
+
+  /** The console looks at the leader's port when it loses its connection, so it sees even a brief restart. */
+  override keepSession(): void {
+    super.keepSession();
+    const { service, elections } = this;
+    const leader = elections.leader === null ? undefined : this.memberOf(elections.leader);
+    if (leader?.process === 'stopped' && leader.since === service.now)
+      this.elections = withChanges(elections, [timeOf(service)]);
   }
 
   /** Call it every second. A sample sends one sync to each member whose last one has been answered. */
@@ -79,6 +92,11 @@ export class ServiceObserver extends Observer {
     const { comparison } = this;
     const now = timeOf(this.service);
     const rows = this.watched.map(({ row }) => row);
+    // Members count the two words of a probe as packets.
+    for (const { counters } of this.watched.map(({ member }) => this.service.serverOf(member))) {
+      counters.received += 2;
+      counters.sent += 2;
+    }
     this.elections = advanceElections(this.elections, { now, rows, configVersion: null, isWatching: true });
     const comparable = rows.filter(({ reading }) => reading?.zxid && servesInEnsemble(reading));
     const serving = new Map(comparable.map(({ name, reading }) => [name, reading!]));
