@@ -5,7 +5,8 @@ import { keyOf, type Notice } from './rounds';
 const firstRetryMs = 10_000;
 const retryMaxMs = 10 * 60_000;
 
-const nameOf = ({ status, condition }: Notice): string => `${status} ${condition.tone} ${keyOf(condition)}`;
+const nameOf = ({ status, condition }: Notice): string =>
+  `${status} ${condition.tone} ${condition.cannotRun === true} ${keyOf(condition)}`;
 
 export class Attempts {
   private failures = 0;

@@ -25,6 +25,7 @@ export function conditionOf(
     member,
     ...(check !== undefined && { check }),
     ...(target !== undefined && { target }),
+    ...(kind === 'check' && problem.words?.['unread'] === 'yes' && { cannotRun: true }),
     since,
     text: `${sentenceOf(problem)}. ${nextStepOf(problem)}`,
     ...linkTo(page),

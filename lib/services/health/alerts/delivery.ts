@@ -114,7 +114,8 @@ export class Delivery {
       if (isInOutage?.(condition) === true) return 'outage';
       return lacksEvidence?.(condition) === true ? 'noEvidence' : 'ended';
     };
-    for (const { rounds } of channels) rounds.update(wanted, now, isHeldBack, absenceOf);
+    for (const channel of channels)
+      if (channel.rounds.update(wanted, now, isHeldBack, absenceOf)) this.save(channel);
     this.silences = silences;
     if (target.type === 'alertmanager') return this.updateAlertmanagers(channels[0]!, now);
     if (this.isSending) return;

@@ -5,7 +5,8 @@ import { groupBy } from '@/lib/base/group-by';
 
 /**
  * The alert state of one receiver. Each problem is sent once when it fires, once more if it becomes critical, and once
- * when it is resolved. The outages of a cluster form one incident, and every other alert is an incident by itself. Pure.
+ * when it is resolved. A check that could not run is sent again when it fails. The outages of a cluster form one
+ * incident, and every other alert is an incident by itself. Pure.
  */
 
 /** The `cluster` of the console's own problems. */
@@ -17,6 +18,8 @@ export type Condition = Pick<Problem, 'tone' | 'member' | 'check' | 'target' | '
   readonly text: string;
   /** The page with the evidence. */
   readonly link?: string;
+  /** A check that found no failure, but could not read everything. */
+  readonly cannotRun?: boolean | undefined;
 };
 
 export interface Notice {
@@ -39,6 +42,8 @@ interface Sent {
   /** The highest severity that it accepted. */
   readonly tone: Condition['tone'];
   readonly incident: string;
+  /** It knows of no current failure of this check, so the next one is sent. */
+  readonly cannotRun?: boolean | undefined;
 }
 
 /** Earlier releases stored no `sent`. */
@@ -55,6 +60,9 @@ interface AlertState {
   readonly due: Condition | null;
   readonly sent: Sent | null;
   readonly isResolved: boolean;
+  /** When the check began to fail. Short periods in which it cannot run do not interrupt a failure. */
+  readonly failsSince: number | null;
+  readonly cannotRunSince: number | null;
 }
 
 type DueAlert = AlertState & { readonly due: Condition };
@@ -82,16 +90,54 @@ function dueOf(before: Condition | null, condition: Condition, mayFire: boolean)
   return mayFire && !isCritical(before) ? condition : before;
 }
 
+const sentOf = ({ tone, cannotRun }: Condition, incident: string): Sent => ({
+  tone,
+  incident,
+  ...(cannotRun && { cannotRun }),
+});
+
+const isUnsent = (due: Condition, sent: Sent | null): boolean =>
+  sent === null || (isCritical(due) && !isCritical(sent)) || (sent.cannotRun === true && !due.cannotRun);
+
+/** Returns the state after a round that reported the condition. */
+function observed(
+  one: AlertState | undefined,
+  condition: Condition,
+  now: number,
+  isHeld: boolean,
+): AlertState {
+  const { firstAt = now, due: before = null, sent = null } = one ?? {};
+  const cannotRunSince = condition.cannotRun ? (one?.cannotRunSince ?? now) : null;
+  const isFailureOver = cannotRunSince !== null && now - cannotRunSince >= endsAfterMs;
+  const failsSince = isFailureOver ? null : (one?.failsSince ?? (condition.cannotRun ? null : now));
+  const state = { condition, firstAt, lastAt: now, sent, isResolved: false, failsSince, cannotRunSince };
+  if (before !== null && condition.cannotRun) {
+    const due = { ...condition, tone: before.tone };
+    if (before.cannotRun) return { ...state, due };
+    // Nothing proves that the check passes, so the alert stays open. But its next failure is a new one.
+    if (isFailureOver && sent !== null && !isUnsent(before, sent))
+      return { ...state, due, sent: { ...sent, cannotRun: true } };
+    return { ...state, due: before };
+  }
+  if (before?.cannotRun) {
+    const isDue = now - failsSince! >= firesAfterMs || (isCritical(condition) && !isCritical(before));
+    return { ...state, due: isDue && !isHeld ? condition : before };
+  }
+  const mayFire = (before !== null || now - firstAt >= firesAfterMs) && !isHeld;
+  return { ...state, due: dueOf(before, condition, mayFire) };
+}
+
 /** Firing notices come first, so that the incident never seems to be over in between. */
 function noticesOf(alerts: readonly DueAlert[]): Notice[] {
   const first = alerts[0]!;
   const known = alerts.flatMap(({ sent }) => sent ?? []);
   const incident = known[0]?.incident ?? incidentId(keyOf(first.condition), first.firstAt);
   const firing = alerts
-    .filter(({ due, sent }) => sent === null || (isCritical(due) && !isCritical(sent)))
+    .filter(({ due, sent }) => isUnsent(due, sent))
     .sort((one, other) => Number(isCritical(other.due)) - Number(isCritical(one.due)))
     .map(({ due, sent }, index): Notice => {
-      const escalates = sent !== null || (index === 0 && isCritical(due) && !known.some(isCritical));
+      const escalates =
+        isCritical(due) && (sent === null ? index === 0 && !known.some(isCritical) : !isCritical(sent));
       const event = index === 0 && known.length === 0 ? 'opened' : escalates ? 'escalated' : 'changed';
       return { status: 'firing', condition: due, incident, event };
     });
@@ -110,8 +156,8 @@ export class AlertRounds {
   /** `stored` are the alerts that the receiver accepted before the console restarted. */
   constructor(stored: readonly SentAlert[], now: number) {
     for (const { sent: kept, ...condition } of stored) {
-      const sent = kept ?? { tone: condition.tone, incident: incidentId(groupOf(condition), now) };
-      const due = { ...condition, tone: sent.tone };
+      const sent = kept ?? sentOf(condition, incidentId(groupOf(condition), now));
+      const due = { ...condition, tone: sent.tone, cannotRun: sent.cannotRun };
       this.known.set(keyOf(condition), {
         condition,
         firstAt: now,
@@ -119,25 +165,31 @@ export class AlertRounds {
         due,
         sent,
         isResolved: false,
+        failsSince: null,
+        cannotRunSince: null,
       });
     }
   }
 
-  /** Updates the state from the current conditions. A condition that is held back becomes due when the hold ends. */
+  /**
+   * Updates the state from the current conditions. A condition that is held back becomes due when the hold ends. Returns
+   * whether the sent alerts must be stored again.
+   */
   update(
     conditions: readonly Condition[],
     now: number,
     isHeldBack: (condition: Condition) => boolean,
     absenceOf: (condition: Condition) => Absence = () => 'ended',
-  ): void {
+  ): boolean {
     const absent = new Map(this.known);
+    let hasChanged = false;
     for (const condition of conditions) {
       const key = keyOf(condition);
       absent.delete(key);
-      const { firstAt = now, due: before = null, sent = null } = this.known.get(key) ?? {};
-      const mayFire = (before !== null || now - firstAt >= firesAfterMs) && !isHeldBack(condition);
-      const due = dueOf(before, condition, mayFire);
-      this.known.set(key, { condition, firstAt, lastAt: now, due, sent, isResolved: false });
+      const before = this.known.get(key);
+      const after = observed(before, condition, now, isHeldBack(condition));
+      hasChanged ||= after.sent !== (before?.sent ?? null);
+      this.known.set(key, after);
     }
     for (const [key, one] of absent) {
       const absence = absenceOf(one.condition);
@@ -150,6 +202,7 @@ export class AlertRounds {
       else if (absence === 'noEvidence') this.known.set(key, { ...one, lastAt: now });
       else this.known.set(key, { ...one, isResolved: true });
     }
+    return hasChanged;
   }
 
   /** The notices of an incident must be sent in this order. */
@@ -163,7 +216,7 @@ export class AlertRounds {
       const key = keyOf(condition);
       const one = this.known.get(key);
       if (one === undefined) continue;
-      if (status === 'firing') this.known.set(key, { ...one, sent: { tone: condition.tone, incident } });
+      if (status === 'firing') this.known.set(key, { ...one, sent: sentOf(condition, incident) });
       else if (one.isResolved) this.known.delete(key);
       // It came back while its resolution was being sent, so it starts over.
       else this.known.set(key, { ...one, firstAt: one.lastAt, due: null, sent: null });

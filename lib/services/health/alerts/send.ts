@@ -64,6 +64,7 @@ function bodyFor(type: 'webhook' | 'slack', notices: readonly Addressed[]): unkn
   const alerts = notices.map(({ status, label, condition, incident, event }) => ({
     status,
     ...condition,
+    cannotRun: undefined,
     text: withLink(condition.text, condition),
     label,
     since: new Date(condition.since).toISOString(),

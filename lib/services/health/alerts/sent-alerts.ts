@@ -49,7 +49,10 @@ const storedCondition = problem
     kind: z.string(),
     text: z.string(),
     link: z.string().optional(),
-    sent: z.object({ tone: problem.shape.tone, incident: z.string() }).optional(),
+    cannotRun: z.boolean().optional(),
+    sent: z
+      .object({ tone: problem.shape.tone, incident: z.string(), cannotRun: z.boolean().optional() })
+      .optional(),
   })
   .loose();
 
@@ -58,14 +61,20 @@ interface Row {
   readonly condition: string;
 }
 
+/** Earlier releases said only in the text that a check cannot run. */
+function withCannotRun(alert: SentAlert): SentAlert {
+  const { check, text, cannotRun, sent } = alert;
+  if (cannotRun !== undefined || !text.startsWith(`The check “${check}” cannot run`)) return alert;
+  return { ...alert, cannotRun: true, ...(sent && { sent: { ...sent, cannotRun: true } }) };
+}
+
 export function loadSentAlerts(target: string): SentAlert[] {
   const rows = journalDatabase()
     .prepare('SELECT cluster, condition FROM alertsTold WHERE target = ?')
     .all(target) as Row[];
-  return rows.map(({ cluster, condition }) => ({
-    ...parseStored(storedCondition, condition, 'alert'),
-    cluster,
-  }));
+  return rows.map(({ cluster, condition }) =>
+    withCannotRun({ ...parseStored(storedCondition, condition, 'alert'), cluster }),
+  );
 }
 
 export function saveSentAlerts(target: string, sent: readonly SentAlert[]): void {

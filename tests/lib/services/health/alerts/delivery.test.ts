@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { Secret } from '@/lib/config/secret';
 import { Delivery } from '@/lib/services/health/alerts/delivery';
+import { conditionOf } from '@/lib/services/health/alerts/conditions';
 import type { Condition } from '@/lib/services/health/alerts/rounds';
 import { receiversOf, migrateSentAlerts } from '@/lib/services/health/alerts/sent-alerts';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
@@ -209,4 +210,30 @@ test('Slack gets every alert within its limit, and every cluster is named in the
   expect(sites.filter(({ id }) => !texts[0]!.includes(`${id}: `))).toEqual([]);
   expect(texts.join('\n').split('\n')).toHaveLength(conditions.length);
   expect(texts.join()).not.toMatch(/\p{Surrogate}/u);
+});
+
+test('a check that could not run alerts when it fails, also after an upgrade or a restart', async () => {
+  const checkWith = (unread: string): Condition[] => [
+    conditionOf('a', {
+      ...{ kind: 'check', tone: 'warn', member: null, check: 'q', since: 0, value: 1, against: null },
+      ...{ isCertain: true, words: { check: 'q', en: '/q', zh: '/q', unread } },
+    }),
+  ];
+  const [cannotRun, fails] = [checkWith('yes'), checkWith('no')];
+  await started(0, cannotRun);
+  // Earlier releases stored neither flag.
+  journalDatabase().exec(
+    "UPDATE alertsTold SET condition = json_remove(condition, '$.cannotRun', '$.sent.cannotRun')",
+  );
+  const upgraded = await started(100_000, fails);
+  for (const now of [140_000, 200_000]) await upgraded.deliver(cannotRun, now, never);
+  for (const at of [300_000, 400_000]) await started(at, fails);
+  const alerts = bodies.flatMap((body) => body.alerts);
+  const failed = { status: 'firing', event: 'changed', text: expect.stringContaining('“q” fails') };
+  expect(alerts).toMatchObject([
+    { event: 'opened', text: expect.stringContaining('cannot run') },
+    failed,
+    failed,
+  ]);
+  expect(JSON.stringify(alerts)).not.toContain('cannotRun');
 });

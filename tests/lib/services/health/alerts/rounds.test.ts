@@ -104,3 +104,55 @@ test('time without evidence neither resolves an alert nor counts towards one', (
   expect(look(rounds, 240, [young])).toEqual(['firing']);
   expect(look(rounds, 260, [young])).toEqual(['resolved']);
 });
+
+const fails: Condition = { ...slow, kind: 'check', member: null, check: 'closed', text: 'fails' };
+const cannotRun: Condition = { ...fails, text: 'cannot run', cannotRun: true };
+
+/** Each letter is a round of 10 s in which the check is unread, fails or passes. `!` restarts the console. */
+function noticesFor(letters: string, tone: Condition['tone'] = 'warn', least = 'warn'): string[] {
+  const readings: Record<string, Condition[]> = { u: [cannotRun], f: [{ ...fails, tone }], p: [] };
+  let rounds = new AlertRounds([], 0);
+  let stored = '[]';
+  return letters.split('').flatMap((letter, index) => {
+    const now = index * 10_000;
+    if (letter === '!') {
+      rounds = new AlertRounds(JSON.parse(stored), now);
+      return [];
+    }
+    const hasChanged = rounds.update(
+      readings[letter]!,
+      now,
+      (one) => least === 'danger' && one.tone !== least,
+    );
+    const notices = rounds.waiting();
+    rounds.markSent(notices);
+    if (hasChanged || notices.length > 0) stored = JSON.stringify(rounds.sentAlerts());
+    return notices.map(({ event, condition }) => (event === 'ended' ? event : `${event} ${condition.text}`));
+  });
+}
+
+test.each([
+  ['uuuuffffpppppp', 'warn', ['opened cannot run', 'changed fails', 'ended']],
+  ['uuuu!ffff!ffff', 'warn', ['opened cannot run', 'changed fails']],
+  ['uuuuffuuuuuuuff', 'warn', ['opened cannot run']],
+  [`uuuu${'fu'.repeat(20)}f`, 'warn', ['opened cannot run', 'changed fails']],
+  ['ffffuuuuuuu!ffff', 'warn', ['opened fails', 'changed fails']],
+  ['uuuufuuuuuuuffff', 'danger', ['opened cannot run', 'escalated fails', 'changed fails']],
+] as const)('a check that could not run alerts when it fails: %s, %s', (letters, tone, notices) => {
+  expect(noticesFor(letters, tone)).toEqual(notices);
+});
+
+test('each lasting failure of a check is sent once, and a check that cannot run is never resolved', () => {
+  const spell = fc.tuple(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 4, max: 9 }), fc.boolean());
+  const target = fc.constantFrom(['warn', 'warn'], ['danger', 'warn'], ['danger', 'danger']);
+  fc.assert(
+    fc.property(fc.array(spell, { minLength: 1 }), target, (spells, [tone, least]) => {
+      const letters = spells.map(([u, f, restarts]) => 'u'.repeat(u) + (restarts ? '!' : '') + 'f'.repeat(f));
+      const notices = noticesFor(`uuuu${letters.join('')}`, tone, least);
+      const failures = spells.filter(([unread], index) => index === 0 || unread > 6);
+      expect(notices.filter((one) => one.endsWith('fails'))).toHaveLength(failures.length);
+      expect(notices).toHaveLength(failures.length + Number(least === 'warn'));
+    }),
+    { seed: 73, numRuns: 60 },
+  );
+});
