@@ -13,7 +13,7 @@ import { isValueRecord } from './value/value-record';
 
 export interface ShownNode {
   readonly query: UseQueryResult<NodeResponse>;
-  /** The last successful read. It stays on screen after a deletion or an error. */
+  /** The last successful read. It stays on screen after a deletion or an error, unless the ACL now denies access. */
   readonly node: NodeResponse | undefined;
   readonly gone: boolean;
   readonly hasDrafts: boolean;
@@ -40,12 +40,17 @@ export function useShownNode(cluster: string, path: string): ShownNode {
   // A merge needs the current value, however large it is.
   if (draft !== undefined && full !== path && query.data?.dataOmitted === 'tooLarge') setFull(path);
   const [last, setLast] = useState(query.data);
-  if (query.data !== undefined && query.data !== last) setLast(query.data);
+  const isDenied = isApiError(query.error, 'NO_AUTH');
+  const current = isDenied ? undefined : query.data;
+  if (current !== undefined && current !== last) setLast(current);
+  // The refusal proves that the ACL has changed. Only a draft keeps the editors open, and then without that ACL.
+  if (isDenied && last?.path === path && (keys.length === 0 || last.acl !== null))
+    setLast(keys.length === 0 ? undefined : { ...last, acl: null });
   const drafted = useMemo(() => {
     const record = gone && draft !== undefined ? drafts.read(draft) : null;
     return isValueRecord(record) ? { ...record.znode, data: record.base.content } : undefined;
   }, [gone, draft]);
-  const read = query.data ?? (last?.path === path ? last : undefined);
+  const read = current ?? (last?.path === path ? last : undefined);
   // The value of a deleted znode can no longer be revealed or loaded.
   const node = read?.dataOmitted === null ? read : (drafted ?? read);
   const reread = async (): Promise<NodeResponse | null> => {

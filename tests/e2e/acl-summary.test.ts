@@ -11,6 +11,8 @@ import { setStage, type Stage } from './scene';
 
 let stage: Stage;
 let client: ZooKeeperClient;
+/** Its member refuses even the Stat without READ, as current Apache releases do. */
+let strict: ZooKeeperClient;
 const local: Acl = { scheme: 'ip', id: '127.0.0.1', perms: 31 };
 const user = (name: string, perms: number): Acl => ({
   scheme: 'digest',
@@ -19,13 +21,23 @@ const user = (name: string, perms: number): Acl => ({
 });
 
 beforeAll(async () => {
-  const member = await startMember('apache', { config: { forceSync: 'no' } });
-  const config = JSON.stringify({ clusters: [{ id: 'main', connect: member.address, adminServer: false }] });
-  stage = await setStage([member], { config });
+  const [member, own] = await Promise.all([
+    startMember('apache', { config: { forceSync: 'no' } }),
+    startMember('zoodeck'),
+  ]);
+  const config = JSON.stringify({
+    clusters: [
+      { id: 'main', connect: member.address, adminServer: false },
+      { id: 'strict', connect: own.address, adminServer: false },
+    ],
+  });
+  stage = await setStage([member, own], { config });
   client = connectTo(member.port);
+  strict = connectTo(own.port);
 });
 afterAll(async () => {
   client?.close();
+  strict?.close();
   await stage?.stop();
 });
 
@@ -100,6 +112,20 @@ test('a large subtree is scanned on request, and a check reports its open znodes
   await dialog.waitFor({ state: 'detached' });
   await page.getByText('1 check is failing').waitFor();
   await page.getByRole('main').getByText('Anonymous clients may only read').waitFor();
+  expect(faults).toEqual([]);
+  await close();
+});
+
+test('after a lockout, the page says that the console cannot read the znode, and drops the old ACL', async () => {
+  await strict.create('/shut', null, openAcl, 'persistent');
+  const { page, faults, close } = await stage.open({}, [/status of 40[13]/]);
+  await page.goto(`${pageUrl(stage.console.url, 'strict', 'tree', '/shut')}&tab=acl`);
+  for (const name of ['Read', 'Admin'])
+    await page.getByRole('group', { name: 'Permissions' }).getByText(name).click();
+  await page.getByRole('button', { name: 'Review and save' }).click();
+  await page.getByRole('button', { name: 'Save anyway' }).click();
+  await page.getByText('The ACL of this znode does not let the console read it.').waitFor();
+  expect(await page.getByText(/Who can do what|The ACL does not allow this/).count()).toBe(0);
   expect(faults).toEqual([]);
   await close();
 });
