@@ -46,7 +46,7 @@ export const checks = {
   result: {
     passing: '{total, plural, =0 {No znode matches the path} one {# znode passes} other {All # znodes pass}}',
     failing:
-      '{wrong, plural, one {# of {total, plural, one {# znode} other {# znodes}} fails} other {# of {total, number} znodes fail}}',
+      '{wrong, plural, one {# of {total, plural, one {# znode} other {# znodes}} fails} other {# of {total, number} znodes fail}}{unread, plural, =0 {} other {, and # cannot be read}}',
     unread: '{unread, number} of {total, plural, one {# znode} other {# znodes}} cannot be read',
     more: 'and {count, number} more',
   },

@@ -44,7 +44,8 @@ export const checks: Translation<typeof source> = {
   },
   result: {
     passing: '{total, plural, =0 {没有 znode 匹配该路径} =1 {1 个 znode 通过} other {# 个 znode 全部通过}}',
-    failing: '{total, plural, other {# 个 znode}} 中有 {wrong, number} 个未通过',
+    failing:
+      '{total, plural, other {# 个 znode}} 中有 {wrong, number} 个未通过{unread, plural, =0 {} other {，另有 # 个无法读取}}',
     unread: '{total, plural, other {# 个 znode}} 中有 {unread, number} 个无法读取',
     more: '另有 {count, number} 个',
   },
