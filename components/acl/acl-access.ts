@@ -5,9 +5,15 @@ import type { AclEntry, PermissionName } from '@/lib/api/common';
 export const hasMaskedHash = ({ scheme, id }: AclEntry): boolean =>
   scheme === 'digest' && /^[^:]+:x$/.test(id);
 
-/** An address range of length 0 matches every client. */
+/** An address range of length 0 matches every client of its IP version, which needs no credentials. */
 export const isEveryone = ({ scheme, id }: AclEntry): boolean =>
   scheme === 'world' || (scheme === 'ip' && id.endsWith('/0'));
+
+/** Returns the keys of the notes that say which clients the ranges of length 0 admit. */
+export function rangeNotesOf(acl: readonly AclEntry[]): ('onlyIpv4' | 'onlyIpv6')[] {
+  const ranges = acl.filter((entry) => entry.scheme === 'ip' && isEveryone(entry));
+  return [...new Set(ranges.map(({ id }) => (id.includes(':') ? 'onlyIpv6' : 'onlyIpv4')))];
+}
 
 export interface AclAccess {
   /** What each identity can do. ZooKeeper adds up entries, so this includes the permissions of `world`. */

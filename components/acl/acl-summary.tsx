@@ -8,7 +8,7 @@ import { useDisplay } from '@/components/ui/display';
 import { VisibleText } from '@/components/ui/visible-text';
 import { allPermissions } from '@/lib/api/acl-rules';
 import type { AclEntry, PermissionName } from '@/lib/api/common';
-import { accessOf } from './acl-access';
+import { accessOf, rangeNotesOf } from './acl-access';
 
 export interface AclSummaryProps {
   readonly entries: readonly AclEntry[];
@@ -66,6 +66,11 @@ export function AclSummary({ entries, isDraft, className }: AclSummaryProps) {
         <Line icon={others.length === 0 ? Ban : Globe}>
           {sentence(t(grants.length === 0 ? 'who.everyone' : 'who.others'), others)}
         </Line>
+        {rangeNotesOf(entries).map((key) => (
+          <Line key={key} icon={Network}>
+            {t(key)}
+          </Line>
+        ))}
         {hasNoAdmin && (
           <Line icon={TriangleAlert} isWarning>
             {t('noAdmin')}

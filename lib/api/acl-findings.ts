@@ -1,3 +1,4 @@
+import { narrowestMatch, parseIp, parseIpRange } from '@/lib/base/ip-range';
 import type { AclIdentity } from './acl-change';
 
 /** The parts of an ACL scan that browsers share with the server. */
@@ -11,6 +12,7 @@ export const aclFindingKinds = [
   'deletableOnceEmpty',
   'aclUnread',
   'childrenUnread',
+  'parentUnread',
 ] as const;
 export type AclFindingKind = (typeof aclFindingKinds)[number];
 
@@ -18,8 +20,16 @@ export type AclFindingKind = (typeof aclFindingKinds)[number];
 export const identityText = ({ scheme, id }: AclIdentity): string =>
   `${scheme}:${scheme === 'digest' ? id.split(':')[0] : id}`;
 
+/** Whether a filter's text is an IP address within the identity's range. */
+export function coversAddress({ scheme, id }: AclIdentity, text: string): boolean {
+  const address = scheme === 'ip' ? parseIp(text.replace(/^ip:/i, '')) : null;
+  const range = address && parseIpRange(id);
+  return address !== null && range !== null && narrowestMatch([[range, true]])(address) !== null;
+}
+
 /** Whether a filter's text is part of the identity, in any case. A digest also matches its whole id. */
 export const matchesIdentity = (identity: AclIdentity, text: string): boolean =>
   identityText(identity).toLowerCase().includes(text.toLowerCase()) ||
+  coversAddress(identity, text) ||
   text === identity.id ||
   text === `${identity.scheme}:${identity.id}`;

@@ -15,7 +15,9 @@ export const aclScanRequest = z.object({
     .min(1)
     .max(10_000)
     .optional()
-    .describe('Lists only ACLs with an entry whose scheme:id contains this text. Findings are not filtered'),
+    .describe(
+      'Lists only ACLs with an entry whose scheme:id contains this text, or whose range contains this IP address. Findings are not filtered',
+    ),
 });
 export type AclScanRequest = z.infer<typeof aclScanRequest>;
 
@@ -40,6 +42,7 @@ const findings = z.object({
   deletableOnceEmpty: places.describe('Like deletable, but they have children, or may have some'),
   aclUnread: places.describe('The console may not read their ACLs'),
   childrenUnread: places.describe('The console could not list their children, which are in no count'),
+  parentUnread: places.describe('The ACL of their parent was not read, so anyone may be able to delete them'),
 });
 
 export const aclScanView = z.object({

@@ -203,6 +203,7 @@ export class AclWorld {
       credentials: all(read.filter((path) => path.includes('/users/') && everyone(path).includes('READ'))),
       aclUnread: all(aclUnread),
       childrenUnread: all(childrenUnread),
+      parentUnread: all(reached.filter((path) => aclUnread.includes(parentPath(path)))),
     });
 
     // A znode has the ACL that starts nearest above it.

@@ -15,6 +15,7 @@ const looks: Readonly<Record<AclFindingKind, readonly [icon: LucideIcon, colour:
   deletableOnceEmpty: [Info, 'text-ink-3'],
   aclUnread: [EyeOff, 'text-ink-3'],
   childrenUnread: [EyeOff, 'text-ink-3'],
+  parentUnread: [EyeOff, 'text-ink-3'],
 };
 
 /** Lists what anyone can do in the subtree, and what could not be read. */

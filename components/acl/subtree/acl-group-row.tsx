@@ -4,12 +4,13 @@ import { Pencil } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { IconButton } from '@/components/ui/button';
+import { VisibleText } from '@/components/ui/visible-text';
 import type { AclIdentity } from '@/lib/api/acl-change';
 import type { AclGroup } from '@/lib/api/acl-scans';
-import { hasMaskedHash, isEveryone } from '../acl-access';
+import { hasMaskedHash, isEveryone, rangeNotesOf } from '../acl-access';
 import { useAccessWords } from '../acl-summary';
 import type { AclChangeForm } from '../change-form';
-import { accessOfGroup, isOpenGroup } from './group-access';
+import { accessOfGroup, entriesText, isOpenGroup, isSimplified } from './group-access';
 import { PathList } from './path-list';
 
 /** Opens the dialog that grants and revokes. Null if the user cannot change the subtree. */
@@ -25,12 +26,12 @@ interface AclGroupRowProps {
 /** One distinct ACL in plain words, with its number of znodes and the paths where it starts. */
 export function AclGroupRow({ cluster, group, markOf, onChange }: AclGroupRowProps) {
   const t = useTranslations('aclScan.groups');
-  const who = useTranslations('acl.summary.who');
+  const summary = useTranslations('acl.summary');
   const { nameOf, sentence } = useAccessWords();
   const { acl, everyone } = group;
   const grants = accessOfGroup(group);
   const forAll = acl.filter(isEveryone);
-  const isByAddress = forAll.some(({ scheme }) => scheme === 'ip');
+  const rangeNotes = rangeNotesOf(acl).map((key) => summary(key));
   const isByAdmin =
     forAll.length > 0 &&
     everyone.some((name) => !forAll.some(({ permissions }) => permissions.includes(name)));
@@ -64,9 +65,14 @@ export function AclGroupRow({ cluster, group, markOf, onChange }: AclGroupRowPro
           );
         })}
         <p>
-          {sentence(who(grants.length === 0 ? 'everyone' : 'others'), everyone)}{' '}
-          {isByAddress && t('byAddress')} {isByAdmin && t('byAdmin')}
+          {sentence(summary(grants.length === 0 ? 'who.everyone' : 'who.others'), everyone)}{' '}
+          {rangeNotes.join(' ')} {isByAdmin && t('byAdmin')}
         </p>
+        {isSimplified(group) && (
+          <p className="text-xs">
+            <VisibleText text={t('entries', { entries: entriesText(group, markOf) })} />
+          </p>
+        )}
         <PathList cluster={cluster} places={group} label={t('starts')} />
       </div>
     </li>

@@ -1,8 +1,8 @@
 import type { AclIdentity } from '@/lib/api/acl-change';
-import { identityText, matchesIdentity } from '@/lib/api/acl-findings';
-import { allPermissions } from '@/lib/api/acl-rules';
+import { coversAddress, identityText, matchesIdentity } from '@/lib/api/acl-findings';
+import { allPermissions, permissionLetters } from '@/lib/api/acl-rules';
 import type { AclGroup } from '@/lib/api/acl-scans';
-import type { AclEntry } from '@/lib/api/common';
+import type { AclEntry, PermissionName } from '@/lib/api/common';
 
 /** Returns the entries that give an identity more than everyone has. ZooKeeper adds up entries, and so does this. */
 export function accessOfGroup({ acl, everyone }: AclGroup): AclEntry[] {
@@ -16,12 +16,32 @@ export function accessOfGroup({ acl, everyone }: AclGroup): AclEntry[] {
     }));
 }
 
+/** Whether the plain words leave out an entry or add to one, so that another ACL could have the same words. */
+export const isSimplified = ({ acl, everyone }: AclGroup): boolean =>
+  acl.some(
+    ({ scheme, permissions }) =>
+      everyone.some((name) => !permissions.includes(name)) ||
+      permissions.length === 0 ||
+      (scheme !== 'world' && permissions.every((name) => everyone.includes(name))),
+  );
+
+export const lettersOf = (permissions: readonly PermissionName[]): string =>
+  permissionLetters(permissions).replaceAll('-', '');
+
+/** Returns the entries in ZooKeeper's notation, without the hashes of digests. */
+export const entriesText = ({ acl }: AclGroup, markOf: (identity: AclIdentity) => string | null): string =>
+  acl
+    .map((entry) => [identityText(entry), markOf(entry) ?? [], lettersOf(entry.permissions)].flat().join(':'))
+    .join(', ');
+
 export const isOpenGroup = ({ everyone }: AclGroup): boolean => everyone.some((name) => name !== 'READ');
 
 /** Returns the ACLs that name an identity. A whole identity does not match longer ones, as `app` would match `app2`. */
 export function groupsOfIdentity(groups: readonly AclGroup[], text: string): readonly AclGroup[] {
   if (text === '') return groups;
-  const exact = groups.filter(({ acl }) => acl.some((entry) => identityText(entry) === text));
+  const exact = groups.filter(({ acl }) =>
+    acl.some((entry) => identityText(entry) === text || coversAddress(entry, text)),
+  );
   return exact.length > 0
     ? exact
     : groups.filter(({ acl }) => acl.some((entry) => matchesIdentity(entry, text)));

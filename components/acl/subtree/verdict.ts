@@ -8,6 +8,7 @@ export type AclVerdict =
   | 'openSoFar'
   | 'exposed'
   | 'unread'
+  | 'parentUnread'
   | 'protected';
 
 /** Returns the summary's conclusion. Only a scan that has read every ACL can conclude that nothing is open. */
@@ -18,5 +19,6 @@ export function verdictOf({ state, znodes, enforcement, findings }: AclScanView)
   const isComplete = state === 'done' && findings.aclUnread.znodes + findings.childrenUnread.znodes === 0;
   if (findings.open.znodes > 0) return isComplete ? 'open' : 'openSoFar';
   if (findings.deletable.znodes + findings.credentials.znodes > 0) return 'exposed';
-  return isComplete ? 'protected' : 'unread';
+  if (!isComplete) return 'unread';
+  return findings.parentUnread.znodes > 0 ? 'parentUnread' : 'protected';
 }

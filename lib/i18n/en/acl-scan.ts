@@ -9,6 +9,7 @@ export const aclScan = {
     openSoFar: 'Anyone can change at least {open, plural, one {# znode} other {# znodes}}.',
     exposed: 'Some protected znodes are at risk.',
     unread: 'No open znode was found, but some were not read.',
+    parentUnread: 'No open znode was found, but deletion through a parent was not checked.',
     protected: '{znodes, plural, one {This znode is} other {All # znodes are}} protected from changes.',
   },
   overLimit:
@@ -57,6 +58,10 @@ export const aclScan = {
       title: 'The console cannot list the children of {count, plural, one {# znode} other {# znodes}}.',
       help: 'Znodes below them are not counted, and may be open.',
     },
+    parentUnread: {
+      title: 'The {count, plural, one {parent of # znode was} other {parents of # znodes were}} not checked.',
+      help: 'A parent’s ACL may let anyone delete its children. Your roles, the ACL itself or the chroot hide it.',
+    },
   },
   paths: {
     more: 'and {count, number} more',
@@ -70,7 +75,7 @@ export const aclScan = {
     soFar: 'The first ACLs so far',
     filter: 'Filter by identity',
     filterHelp:
-      'The filter shows ACLs that name the identity. It also has the permissions of everyone on other znodes.',
+      'The filter shows ACLs that name the identity, or a range with its address. It also has the permissions of everyone on other znodes.',
     only: 'This scan lists only ACLs that match “{identity}”.',
     unlisted:
       'There are too many different ACLs to list those of {count, plural, one {# more znode} other {# more znodes}}. The findings include them. Enter an identity to scan for its ACLs.',
@@ -82,7 +87,7 @@ export const aclScan = {
     starts: 'Starts at',
     withHash: '{name} (hash {mark})',
     change: 'Grant or revoke for {name}…',
-    byAddress: 'An address range with /0 matches every client.',
+    entries: 'Entries: {entries}',
     byAdmin: 'With the Admin permission, a client can grant itself all others.',
   },
   notes: {

@@ -15,6 +15,8 @@ export const acl = {
     all: '<who></who> can do everything.',
     some: '<who></who> can {what}.',
     none: '<who></who> is denied access.',
+    onlyIpv4: 'An IPv4 range with /0 admits every IPv4 client, but no IPv6 client.',
+    onlyIpv6: 'An IPv6 range with /0 admits every IPv6 client (since ZooKeeper 3.9.5), but no IPv4 client.',
     noAdmin: 'Nobody has the Admin permission, so only a superuser can change this ACL.',
     READ: 'read',
     WRITE: 'change the value',

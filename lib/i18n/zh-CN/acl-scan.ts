@@ -12,6 +12,7 @@ export const aclScan: Translation<typeof source> = {
     openSoFar: '至少有 {open, plural, other {# 个 znode}} 可被任何人修改。',
     exposed: '部分受保护的 znode 存在风险。',
     unread: '未发现开放的 znode，但有些 znode 未被读取。',
+    parentUnread: '未发现开放的 znode，但未检查能否通过父 znode 删除。',
     protected: '{znodes, plural, other {# 个 znode}} 均受保护，不会被随意修改。',
   },
   overLimit: '此子树的 znode 超过 {max, number} 个。完整扫描会为每个 znode 向成员发送一次请求。',
@@ -58,6 +59,10 @@ export const aclScan: Translation<typeof source> = {
       title: '控制台无法列出 {count, plural, other {# 个 znode}} 的子 znode。',
       help: '其下的 znode 未被计入，也可能是开放的。',
     },
+    parentUnread: {
+      title: '{count, plural, other {# 个 znode}} 的父 znode 未经检查。',
+      help: '父 znode 的 ACL 可能允许任何人删除其子 znode。受您的角色、该 ACL 本身或 chroot 所限，无法读取它。',
+    },
   },
   paths: { more: '另有 {count, number} 个', fewer: '收起', notListed: '另有 {count, number} 个未列出' },
   groups: {
@@ -66,7 +71,7 @@ export const aclScan: Translation<typeof source> = {
       '{all, plural, other {# 种 ACL}} 中的 {count, number} 种，涉及 {znodes, plural, other {# 个 znode}}',
     soFar: '目前读到的前几种 ACL',
     filter: '按身份筛选',
-    filterHelp: '筛选结果是列有该身份的 ACL。在其他 znode 上，该身份同样拥有授予所有人的权限。',
+    filterHelp: '筛选结果是列有该身份或其所在网段的 ACL。在其他 znode 上，该身份同样拥有授予所有人的权限。',
     only: '本次扫描只列出与“{identity}”匹配的 ACL。',
     unlisted:
       'ACL 种类过多，另有 {count, plural, other {# 个 znode}} 的 ACL 未列出，但已计入上方的问题。输入一个身份即可扫描它的 ACL。',
@@ -78,7 +83,7 @@ export const aclScan: Translation<typeof source> = {
     starts: '始于',
     withHash: '{name}（哈希 {mark}）',
     change: '授予或收回权限：{name}…',
-    byAddress: '前缀为 /0 的网段匹配所有客户端。',
+    entries: '条目：{entries}',
     byAdmin: '拥有管理权限的客户端可以授予自己其他所有权限。',
   },
   notes: {

@@ -18,6 +18,8 @@ export const acl: Translation<typeof source> = {
     all: '<who></who>：可以执行所有操作。',
     some: '<who></who>：可以{what}。',
     none: '<who></who>：无权访问。',
+    onlyIpv4: '前缀为 /0 的 IPv4 网段允许所有 IPv4 客户端，但不包括 IPv6 客户端。',
+    onlyIpv6: '前缀为 /0 的 IPv6 网段允许所有 IPv6 客户端（自 ZooKeeper 3.9.5 起），但不包括 IPv4 客户端。',
     noAdmin: '没有人拥有管理权限，只有超级用户才能修改此 ACL。',
     READ: '读取',
     WRITE: '修改值',

@@ -19,7 +19,7 @@ const pathsPerFindingMax = 1_000;
 /** The paths of one finding, and those of all ACLs together. */
 const pathCharsMax = 250_000;
 /** Members refuse to delete these, whatever the ACL of their parent. */
-const undeletable = new Set(['/zookeeper', '/zookeeper/config', '/zookeeper/quota']);
+const undeletable = new Set(['/', '/zookeeper', '/zookeeper/config', '/zookeeper/quota']);
 
 class Budget {
   constructor(private left: number) {}
@@ -157,15 +157,21 @@ export class AclFold {
     const { path } = node;
     if (own === null) found.aclUnread.add(path);
     if (!node.readable) found.childrenUnread.add(path);
+    if (above === null && this.mayBeDeleted(path)) found.parentUnread.add(path);
     if (own !== null && isOpen(own)) {
       const isParentOpen = above !== null && (above & changePermissions) !== 0;
       found.open.add(path, !isParentOpen || node.place.parent === null);
       if (above !== null && !isParentOpen) found.openBelowProtected.add(path);
     } else if (above !== null && (above & DELETE) !== 0) {
-      if (undeletable.has(this.options.chroot + path)) return;
+      if (!this.mayBeDeleted(path)) return;
       // Only a znode without children can be deleted, and its own ACL protects those.
       found[isLeaf ? 'deletable' : 'deletableOnceEmpty'].add(path);
     }
+  }
+
+  private mayBeDeleted(path: string): boolean {
+    const { chroot } = this.options;
+    return !undeletable.has(path === '/' ? chroot || '/' : chroot + path);
   }
 
   private lookUp(acl: readonly Acl[], path: string): KnownAcl {

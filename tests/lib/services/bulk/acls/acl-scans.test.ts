@@ -1,9 +1,9 @@
 import { beforeAll, expect, test } from 'vitest';
 import * as oneScan from '@/app/api/clusters/[cluster]/acl-scans/[id]/route';
 import * as scans from '@/app/api/clusters/[cluster]/acl-scans/route';
-import { accessOf } from '@/components/acl/acl-access';
+import { accessOf, rangeNotesOf } from '@/components/acl/acl-access';
 import { aclScanCsv } from '@/components/acl/subtree/acl-csv';
-import { groupsOfIdentity } from '@/components/acl/subtree/group-access';
+import { entriesText, groupsOfIdentity, isSimplified } from '@/components/acl/subtree/group-access';
 import { verdictOf } from '@/components/acl/subtree/verdict';
 import { csvRecords } from '@/lib/base/csv';
 import { openAcl, type Acl } from '@/lib/protocol/data';
@@ -18,10 +18,12 @@ const scene = serviceScene(
   (port) => [
     cluster('owner', [port], { digest: 'app:old', readOnly: true }),
     cluster('anonymous', [port]),
+    cluster('mine', [port], { digest: 'app:old', chroot: '/shut/mine' }),
     cluster('inner', [port], { digest: 'app:old', chroot: '/app' }),
   ],
   loginWith([
     { name: 'ops', who: ['user:ops'], can: ['all'] },
+    { name: 'leaf', who: ['user:leaf'], on: { paths: ['/app/open/leaf/**'] }, can: ['read'] },
     { name: 'team', who: ['user:team'], on: { paths: ['/app/open', '/app/open/leaf/**'] }, can: ['read'] },
   ]),
 );
@@ -37,6 +39,14 @@ beforeAll(async () => {
     ['/app/open/=other', [world(1), user('app:new'), user('app:old'), user('app2:x')]],
     ['/app/open/closed', [user('stranger:x')]],
   ];
+  tree.push(
+    ['/shut', [user('stranger:x')]],
+    ['/shut/mine', [user('app:old')]],
+    ['/net', openAcl],
+    ['/net/named', [world(31), user('app:old')]],
+    ['/net/range', [user('app:old'), { scheme: 'ip', id: '10.0.0.0/8', perms: 1 }]],
+    ['/net/host', [user('app:old'), { scheme: 'ip', id: '10.2.3.4', perms: 1 }]],
+  );
   for (const [path] of tree) await scene.client.create(path, null, openAcl, 'persistent');
   for (const [path, acl] of tree) await scene.client.setACL(path, acl, -1);
 });
@@ -141,4 +151,42 @@ test('with an ACL per znode, the lists are bounded, the counts are exact, and op
     0,
     [['/t/4999']],
   ]);
+});
+
+test.each([
+  ['a role', 'owner', '/app/open/leaf', 'leaf', '/app/open/leaf'],
+  ['a role, below the start of the scan,', 'owner', '/', 'leaf', '/app/open/leaf'],
+  ['its ACL', 'owner', '/shut/mine', 'ops', '/shut/mine'],
+  ['the chroot', 'mine', '/', 'ops', '/'],
+])('if %s hides the parent, the summary does not say protected', async (_, id, path, name, root) => {
+  const view = await scanAcls(id, { path }, asUser(name));
+  expect([verdictOf(view), view.findings.parentUnread.paths]).toEqual(['parentUnread', [root]]);
+});
+
+test('the root has no parent to check', async () => {
+  expect((await scanAcls('owner', { path: '/' }, ops)).findings.parentUnread.znodes).toBe(0);
+});
+
+test('an address finds the ranges that contain it, and ACLs with the same words show their entries', async () => {
+  const { acls } = await scanAcls('owner', { path: '/net' }, ops);
+  const found = (text: string) =>
+    groupsOfIdentity(acls, text)
+      .flatMap(({ paths }) => paths)
+      .sort();
+  const both = ['/net/host', '/net/range'];
+  expect(['10.2.3.4', 'ip:10.2.3.4', '10.9.9.9', '11.2.3.4'].map(found)).toEqual([
+    both,
+    both,
+    ['/net/range'],
+    [],
+  ]);
+  expect((await scanAcls('owner', { path: '/net', identity: '10.2.3.4' }, ops)).acls).toHaveLength(2);
+  expect(acls.filter(isSimplified).map((group) => entriesText(group, () => null))).toEqual([
+    'digest:app:cdrwa, world:anyone:cdrwa',
+  ]);
+});
+
+test('a range of length 0 names the IP version that it admits', () => {
+  const notes = (id: string) => rangeNotesOf([{ scheme: 'ip', id, permissions: ['READ'] }]);
+  expect(['::/0', '0.0.0.0/0', '::/10'].map(notes)).toEqual([['onlyIpv6'], ['onlyIpv4'], []]);
 });
