@@ -140,8 +140,12 @@ async function expectOnlyClientsChanges(scene: ChartScene): Promise<void> {
 }
 
 async function expectNoExpiry(scene: ChartScene, { writeProbe }: SceneOptions): Promise<void> {
-  const hasWritten = scene.probeSessions().map(({ writes }) => writes > 0);
-  expect(hasWritten).toEqual(scene.members.map(() => writeProbe));
+  // Before the probe has begun, a member that refuses conf gets a short session to read its server list.
+  const [open, short] = [true, false].map((isOpen) =>
+    scene.probeSessions().filter(({ state }) => (state === 'open') === isOpen),
+  );
+  expect(open!.map(({ writes }) => writes > 0)).toEqual(scene.members.map(() => writeProbe));
+  expect(short!.filter(({ writes }) => writes > 0)).toEqual([]);
   await scene.console.child.stop(60_000);
   // A session that the console leaves open would expire later.
   const sessions = await until("the probe's sessions have ended", () => {
