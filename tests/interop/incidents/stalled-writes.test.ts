@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import * as overviewRoute from '@/app/api/clusters/[cluster]/overview/route';
+import { isSharedAddress } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import { verdictOf } from '@/lib/api/verdict';
@@ -12,6 +13,7 @@ import { connectTo } from '../../support/connect';
 import { callRoute, cluster, startServices } from '../../support/console-host';
 import { inLongTier, testMatrix } from '../../support/matrix';
 import { startMember, type ServerKind } from '../../support/member';
+import { startForwarder } from '../../support/relay';
 import { createSlowDisk, type SlowDisk } from '../../support/slow-disk';
 import { startEnsemble } from '../../support/test-ensemble';
 import { until } from '../../support/wait';
@@ -126,4 +128,37 @@ test('the leader’s disk hangs, and then a follower’s', inLongTier, async () 
 
   for (const disk of disks) await disk.setDelay(0);
   await untilShown('requests complete again', settings, writer, progresses);
+});
+
+test('behind a load balancer, the leader’s disk hangs and a follower stops', inLongTier, async () => {
+  const disks = [await newDisk(), await newDisk(), await newDisk()];
+  const ensemble = await startEnsemble({
+    kinds: ['apache', 'apache', 'apache'],
+    isStock: true,
+    isSteady: true,
+    tickMs: 2_000,
+    wrap: (id) => ['env', ...Object.entries(disks[id - 1]!.env).map((pair) => pair.join('='))],
+  });
+  const leader = await ensemble.leader();
+  const [first, second] = ensemble.members.filter((member) => member !== leader);
+  const writer = await writerAt(first!.port);
+  const balancer = await startForwarder(ensemble.members);
+  onTestFinished(balancer.stop);
+  const settings = watch([balancer.port], false);
+  await untilShown('the balancer is noticed', settings, writer, ({ members }) =>
+    isSharedAddress(members[0]!),
+  );
+
+  await second!.kill();
+  await disks[leader.id - 1]!.setDelay(Infinity);
+  await untilShown('the stall is reported', settings, writer, has('memberStalled'));
+  // The connections reach each member in turn.
+  for (let round = 0; round < 6; round += 1) {
+    await clusterProber(settings).refresh(0);
+    const { problems, quorum } = await untilShown('the next reading', settings, writer, () => true);
+    expect([problems.map(({ kind }) => kind), quorum.writes]).toEqual([['memberStalled'], 'unknown']);
+  }
+
+  await disks[leader.id - 1]!.setDelay(0);
+  await untilShown('writes work again', settings, writer, ({ quorum }) => quorum.writes === 'yes');
 });

@@ -85,12 +85,16 @@ export class ClusterSession {
     if (wasOpen) this.open();
   }
 
-  /** Opens and closes another session, which creates two transactions that change no znode. Never rejects. */
-  async causeTransactions(): Promise<void> {
+  /** Opens and closes another session, which creates two transactions that change no znode. Resolves with whether it opened. */
+  async causeTransactions(): Promise<boolean> {
     const client = new ZooKeeperClient(this.clientOptions());
     client.connect();
-    await client.sync('/').catch(() => undefined);
+    const hasOpened = await client.sync('/').then(
+      () => true,
+      () => false,
+    );
     await client.close();
+    return hasOpened;
   }
 
   private clientOptions(): ClientOptions {

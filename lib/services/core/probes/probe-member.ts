@@ -28,6 +28,7 @@ import {
   roleOf,
   type ReadingParts,
 } from './reading';
+import type { SharedStall } from './shared-stall';
 import { silenceOf } from './silence';
 
 /**
@@ -52,6 +53,7 @@ export interface ProbeTarget extends AdminTarget {
   /** The time of the previous probe, if the member answered it. */
   readonly lastMs?: number | undefined;
   readonly address?: AddressWatch;
+  readonly sharedStall?: SharedStall;
   readonly own?: {
     readonly traffic: OwnTraffic;
     /** Returns the fields that change when the console's share is left out. */
@@ -139,8 +141,11 @@ export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
   const openBefore = target.own?.traffic.openNumbers() ?? [];
   const [mntr, srvr] = await askBoth(target);
   const open = target.own?.traffic.openNumbers().filter((one) => openBefore.includes(one)) ?? [];
-  const lines = isAnswer(srvr.result) ? parseSrvr(srvr.result.text) : null;
-  const [parts, measured, from] = await interpret(target, mntr.result, srvr.result, lines, at);
+  const first = isAnswer(srvr.result) ? parseSrvr(srvr.result.text) : null;
+  const found = await interpret(target, mntr.result, srvr.result, first, at);
+  const other = await otherServingMember(target, found[0]);
+  const lines = other ?? first;
+  const [parts, measured, from] = other === null ? found : fromOtherMember(other);
   const reading = readingOf({ at, probeMs: Math.max(mntr.ms, srvr.ms) + (from?.ms ?? 0) }, parts, measured);
   const wordMs = srvr.result instanceof WordError ? null : (srvr.result.firstByteMs ?? null);
   const { own, startedAt, ms } = from ?? (reading.source === 'mntr' ? mntr : srvr);
@@ -152,9 +157,36 @@ export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
     Object.assign(reading, await target.address.attribute(at, sighting, askAgain));
   }
   // The console's sessions may be on any of the members, so its share is not subtracted.
-  if (isShared(reading)) return Object.assign(reading, unattributable);
+  if (isShared(reading)) {
+    const stalledSince = target.sharedStall?.add(at, lines ?? reading) ?? null;
+    return Object.assign(reading, unattributable, { stalledSince });
+  }
   return own === undefined ? reading : Object.assign(reading, target.own!.correct(reading, own));
 }
+
+/** Enough for a round-robin over five members, of which two have failed, while other clients take turns too. */
+const otherMemberTries = 6;
+
+/** One member that fails behind a load balancer says nothing about the others, so they are asked. */
+async function otherServingMember(target: ProbeTarget, parts: ReadingParts): Promise<SrvrAnswer | null> {
+  const { address, member, dialer } = target;
+  if (address?.isShared !== true || !['down', 'looking', 'unknown'].includes(parts.role)) return null;
+  const [ask, startedAt] = [seriesAsker(member, dialer), performance.now()];
+  for (
+    let tries = 0;
+    tries < otherMemberTries && performance.now() - startedAt < probeTimeoutMs;
+    tries += 1
+  ) {
+    const answer = await ask();
+    if (answer !== null) return answer;
+  }
+  return null;
+}
+
+const fromOtherMember = (srvr: SrvrAnswer): Interpreted => [
+  { up: true, role: roleOf(srvr.mode), zxid: srvr.zxid, source: 'srvr', fault: null, blindSpots: [] },
+  fromSrvr(srvr),
+];
 
 async function interpret(
   target: ProbeTarget,

@@ -31,6 +31,7 @@ import { probeMember, type ProbeTarget } from './probe-member';
 import { reportedConfigs } from './read-config';
 import { isShared, type ProbeReading } from './reading';
 import { readingListeners } from './reading-listeners';
+import { SharedStall } from './shared-stall';
 import { needsCloserLook } from './stalls';
 import { adminTarget } from './admin-server';
 
@@ -250,6 +251,9 @@ function makeProber(settings: ClusterSettings): Prober {
   // A list of several addresses rarely has a load balancer, so a large fleet waits for a sign of one.
   const checksFirst = settings.members.length === 1 || !isLargeFleet();
   const addresses = new Map(settings.members.map((member) => [member, new AddressWatch(checksFirst)]));
+  const stalls = new Map(
+    settings.members.map((one) => [one, new SharedStall(() => session.causeTransactions())]),
+  );
   const target = (member: Member): ProbeTarget => {
     const view = session.view();
     const isConnected = view.state === 'connected' || view.state === 'readOnly';
@@ -266,6 +270,7 @@ function makeProber(settings: ClusterSettings): Prober {
       lastMs,
       own: shares.get(member)!,
       address: addresses.get(member)!,
+      sharedStall: stalls.get(member)!,
       ...adminTarget(settings, member),
     };
   };

@@ -81,6 +81,8 @@ export interface ProbeReading extends Measured, EnsemblePart, ClientCounts, OwnP
   readonly sharedAt?: number | null;
   /** The last recent reading that may be another process's than the one before. Counters do not continue across it. */
   readonly switchedAt?: number | null;
+  /** Only for a shared address: since when its members have completed no write, although requests wait. */
+  readonly stalledSince?: number | null;
   /** Set if the console caused the failure, or may have. Such a reading says nothing about the member. */
   readonly inconclusive?: 'late' | 'exhausted';
   readonly fault: string | null;
@@ -149,6 +151,7 @@ export const unread: ProbeReading = {
   scannedBytes: 0,
   sharedAt: null,
   switchedAt: null,
+  stalledSince: null,
   blindSpots: [],
   fault: 'It is being read for the first time.',
 };

@@ -30,7 +30,7 @@ export interface Progress {
 }
 
 /** Longer than a slow disk or a usual garbage collection takes, and short enough to report a stall within 30 s. */
-const stallMs = 12_000;
+export const stallMs = 12_000;
 /** The console may have been paused together with the member, so a gap between two readings counts as at most this. */
 const gapMaxMs = stallMs / 2;
 /** A slow disk holds the zxid for less than this, and is no reason for more probes. */
@@ -143,8 +143,10 @@ function idleDisk(readings: readonly ProbeReading[]): Stall | null {
   return { of: 'disk', since: run[from]!.at, isConfirmed, waitedMs: null };
 }
 
-/** Behind a load balancer no zxid can be compared, so only the probe is left. It is sent again after a reconnect. */
-function waitingProbe({ at }: ProbeReading, results: ProbeResults): Stall | null {
+/** Behind a load balancer no two readings can be compared. The probe is sent again after a reconnect. */
+function stallBehindBalancer({ at, stalledSince = null }: ProbeReading, results: ProbeResults): Stall | null {
+  if (stalledSince !== null)
+    return { of: 'requests', since: stalledSince, isConfirmed: true, waitedMs: null };
   const waiting = unanswered(results);
   const waitedMs = Math.max(0, ...waiting.map(({ ms }) => ms));
   if (waitedMs < suspectedMs || !waiting.some(({ to }) => at - to <= 2 * stallMs)) return null;
@@ -155,7 +157,7 @@ function waitingProbe({ at }: ProbeReading, results: ProbeResults): Stall | null
 export function stallOf(readings: readonly ProbeReading[], results: ProbeResults): Stall | null {
   const last = readings.at(-1);
   if (last === undefined || !servingRoles.has(last.role)) return null;
-  if (last.zxid === null) return waitingProbe(last, results);
+  if (last.zxid === null) return stallBehindBalancer(last, results);
   const requests = waitingRequests(readings, results);
   if (requests?.isConfirmed === true) return requests;
   const disk = idleDisk(readings);

@@ -14,7 +14,7 @@ export interface RoundPorts {
   } | null>;
   digests(member: string): Promise<DigestLog | null>;
   /** Causes transactions that change no znode. */
-  transact(): Promise<void>;
+  transact(): Promise<unknown>;
 }
 
 /** Busy members report the same zxid only now and then, so a round asks them up to this often. */

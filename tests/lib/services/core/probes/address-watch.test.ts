@@ -45,7 +45,7 @@ function observe(seed: number) {
     });
     const { row, events } = advanceMemberRow(seen.row, reading);
     trail.add(reading);
-    const sample = storedSample(storedText(sampleOf(reading, trail.list(), reading.at - 1)!));
+    const sample = storedSample(storedText(sampleOf(reading, trail.list(), reading.at - 1) ?? {}));
     seen.row = row;
     seen.events.push(...events);
     seen.samples.push({ at: reading.at, member: row.name, sample });
@@ -103,6 +103,22 @@ test.each(['in turn', 'at random'])('nothing is derived from members that answer
     expect([seen.events, seen.row.starts], `seed ${seed}`).toEqual([[], []]);
     // The members have no clients.
     expect(Math.max(0, ...rates().map(Number)), `seed ${seed}`).toBeLessThan(2);
+  }
+});
+
+test('a load balancer serves while one of its members is in an election', async () => {
+  for (const seed of seeds) {
+    const { world, seen, read } = observe(seed);
+    const { members } = world;
+    let turn = 0;
+    world.route = () => members[turn++ % members.length]!;
+    await read();
+    world.looking = members.find(({ isLeader }) => !isLeader)!;
+    for (let round = 0; round < 6; round += 1)
+      expect((await read()).reading!.role, `seed ${seed}`).toMatch(/leader|follower/);
+    expect(seen.events, `seed ${seed}`).toEqual([]);
+    world.route = () => world.looking!;
+    expect((await read()).reading!.role).toBe('looking');
   }
 });
 

@@ -23,6 +23,8 @@ export class AddressWorld {
   readonly traffic = new OwnTraffic();
   /** The four-letter words that the console has sent. */
   asked = 0;
+  /** A member that is in an election. */
+  looking: ModelMember | null = null;
   route: () => ModelMember = () => this.members[0]!;
   private epoch = 1n;
 
@@ -97,6 +99,7 @@ export class AddressWorld {
 
   private replyOf(member: ModelMember, word: string): string {
     this.asked += 1;
+    if (member === this.looking) return 'This ZooKeeper instance is not currently serving requests\n';
     member.received += 1;
     const version = this.words === 'old' ? '3.4.14-abc' : '3.9.5-abc';
     const mode = member.isLeader ? 'leader' : 'follower';

@@ -1,0 +1,47 @@
+import type { SrvrAnswer } from '../command-output/state';
+import { stallMs } from './stalls';
+
+/**
+ * Finds a stall behind an address that leads to several members. Their queues cannot be compared, but they have one zxid.
+ * Heavy reads also leave requests waiting while it stands still, so the console then opens a session, which is a write. Pure.
+ */
+
+/** Some of the members may have no clients, and so no queue. */
+const waitingKeptMs = 60_000;
+const attemptEveryMs = 30_000;
+
+export class SharedStall {
+  private highest = -1n;
+  private waiting: { readonly since: number; lastAt: number; triedAt: number | null; looks: number } | null =
+    null;
+  private attemptedAt = -Infinity;
+  private isTrying = false;
+
+  /** `opensSession` resolves with whether it succeeded. */
+  constructor(private readonly opensSession: () => Promise<boolean>) {}
+
+  /** Takes each answer in order. Returns since when writes are known to be stalled, or null. */
+  add(at: number, { zxid, outstanding }: Pick<SrvrAnswer, 'zxid' | 'outstanding'>): number | null {
+    const hasAdvanced = zxid !== null && BigInt(zxid) > this.highest;
+    if (hasAdvanced) this.highest = BigInt(zxid);
+    if (hasAdvanced || at - (this.waiting?.lastAt ?? at) > waitingKeptMs) this.waiting = null;
+    if (outstanding) (this.waiting ??= { since: at, lastAt: at, triedAt: null, looks: 0 }).lastAt = at;
+    const { waiting } = this;
+    if (waiting === null || waiting.since === waiting.lastAt) return null;
+    // The console may have been paused, so the first answer after an attempt does not decide.
+    if (waiting.triedAt !== null) waiting.looks += 1;
+    if (!this.isTrying && Math.abs(at - this.attemptedAt) >= attemptEveryMs) {
+      waiting.triedAt ??= at;
+      this.attemptedAt = at;
+      void this.attempt();
+    }
+    return waiting.looks > 1 && at - waiting.triedAt! >= stallMs ? waiting.since : null;
+  }
+
+  private async attempt(): Promise<void> {
+    this.isTrying = true;
+    // After a loss of data, the zxid would otherwise never pass the highest one.
+    if (await this.opensSession()) [this.waiting, this.highest] = [null, -1n];
+    this.isTrying = false;
+  }
+}
