@@ -48,11 +48,14 @@ const admission = {
   loginsRefused: 'unchecked',
   consoleRefused: 'unchecked',
   memberUnreached: 'unchecked',
+  limitUnseen: 'unchecked',
   noSessionTried: 'unchecked',
 } as const;
 
 const tolerance = {
   listsAllow: 'met',
+  /** Without a count of fsyncs, a leader whose disk hangs looks like any other. */
+  disksAssumed: 'met',
   /** The release reports no server lists, so nothing could show more. */
   listsAssumed: 'met',
   singleServer: 'met',

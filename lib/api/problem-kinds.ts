@@ -158,6 +158,8 @@ const kinds = {
   clientsAhead: { figure: 'count', page: 'members', verdict: 'members', fails: 'admission' },
   /** The member serves according to its four-letter words, but the console gets no session there. */
   noSessions: { figure: 'duration', page: 'members', verdict: 'members', fails: 'admission' },
+  /** The leader lacks voters that the connection string omits. `against` is the number of all voters. */
+  unlistedDown: { figure: 'count', page: 'members', verdict: 'members' },
   /** By their own server lists, two sets of members can each elect a leader. */
   twoQuorums: { figure: 'count', page: 'members', verdict: 'members', fails: 'tolerance' },
   /** The members' server lists differ, so that the failure of one member can stop writes. */

@@ -88,12 +88,11 @@ export const overview = {
       oneCopy: 'There is only one copy of the data.',
       noCommonZxid:
         'The members have not been compared at the same zxid yet. Under constant writes, allow the word hash (ZooKeeper 3.6 or later).',
-      oneMemberRead:
-        'Comparing needs two members that report their zxid. List each member’s own address, and allow the word srvr.',
+      oneMemberRead: 'Comparing needs two members that report their zxid. List each member’s own address.',
       // Stability
       steadyLeader: 'The console has seen no repeated, unexplained elections.',
       noElections: 'A standalone server has no elections.',
-      epochUnread: 'No member reports its epoch. List each member’s own address, and allow the word srvr.',
+      epochUnread: 'No member reports its epoch. List each member’s own address.',
       electionsUnclear:
         'There were several elections, and restarts may have caused them. To find out, list every member, and allow the word mntr (ZooKeeper 3.6 or later).',
       // Admission
@@ -107,12 +106,16 @@ export const overview = {
         'The console cannot log in, so it cannot test a session. Check this cluster’s credentials.',
       memberUnreached:
         'The console cannot connect to a member that is part of the quorum. Check its client port.',
+      limitUnseen:
+        'One host may have reached maxClientCnxns, and the member does not report rejected connections. Allow the word mntr (ZooKeeper 3.6 or later), or conf if the limit is higher than 60.',
       noSessionTried:
         'Neither the console nor a client has a session yet. With latencyProbe, the console opens one on each member.',
       // Tolerance
       listsAllow: 'By each member’s own server list, a voter may fail.',
+      disksAssumed:
+        'By each member’s own server list, a voter may fail. The console assumes that the leader’s disk works, which only mntr shows (ZooKeeper 3.6 or later).',
       listsAssumed:
-        'Enough voters are up. This release does not report its server lists, so the console assumes that they are the same.',
+        'Enough voters are up. This release reports neither server lists nor disks, so the console assumes that the lists are the same and that the leader’s disk works.',
       singleServer: 'A standalone server has no spare by design.',
       noSpareByDesign: 'All voters are up. This ensemble has no spare voter by design.',
       noSpareVoter: 'Writes can stop if one more voter fails.',

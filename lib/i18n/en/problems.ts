@@ -41,6 +41,8 @@ export const problems = {
     tunnel: '{finding}',
     check:
       'The check {unread, select, yes {“{check}” cannot run} other {“{check}” fails}}{compared, select, yes { for {value} of {against} znodes} other {}}: {finding}',
+    unlistedDown:
+      'Voters that the connection string omits are not in sync with the leader: {value} of {against} voters',
     twoQuorums:
       'The members’ server lists allow two separate quorums: {own} on one side, and {others} on the other',
     neededVoter:
@@ -163,6 +165,8 @@ export const problems = {
     tunnel: '{advice}',
     check:
       '{unread, select, yes {Give the console access to these znodes} other {Fix the znodes}}, or edit the check.',
+    unlistedDown:
+      'Add every voter to the connection string. The console can then name the missing ones and find the cause.',
     twoQuorums:
       'If the network separates them, each side can elect a leader and accept different writes. Give all members the same server lines. Add or remove one voter at a time, or use reconfig.',
     neededVoter:

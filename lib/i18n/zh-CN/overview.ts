@@ -88,11 +88,11 @@ export const overview: Translation<typeof source> = {
       oneCopy: '数据只有一份。',
       noCommonZxid:
         '尚未在同一 zxid 比较各成员。如果写入从不间断，请允许四字命令 hash（ZooKeeper 3.6 及以上）。',
-      oneMemberRead: '比较需要至少两个报告 zxid 的成员。请列出每个成员自己的地址，并允许四字命令 srvr。',
+      oneMemberRead: '比较需要至少两个报告 zxid 的成员。请列出每个成员自己的地址。',
       // Stability
       steadyLeader: '控制台没有发现原因不明的反复选举。',
       noElections: '单机服务器没有选举。',
-      epochUnread: '没有成员报告 epoch。请列出每个成员自己的地址，并允许四字命令 srvr。',
+      epochUnread: '没有成员报告 epoch。请列出每个成员自己的地址。',
       electionsUnclear:
         '发生了多次选举，可能由重启引起。如需确认，请列出所有成员，并允许四字命令 mntr（ZooKeeper 3.6 及以上）。',
       // Admission
@@ -103,10 +103,15 @@ export const overview: Translation<typeof source> = {
       loginsRefused: '有成员持续拒绝登录或 TLS 连接。请检查这些客户端是否应当获得会话。',
       consoleRefused: '控制台无法登录，因此无法测试会话。请检查此集群的凭据。',
       memberUnreached: '控制台无法连接多数派中的某个成员。请检查其客户端端口。',
+      limitUnseen:
+        '可能有主机已达到 maxClientCnxns，而该成员不报告被拒绝的连接。请允许四字命令 mntr（ZooKeeper 3.6 及以上）；若上限高于 60，请允许 conf。',
       noSessionTried: '控制台和客户端都还没有会话。启用 latencyProbe 后，控制台会在每个成员上建立一个会话。',
       // Tolerance
       listsAllow: '按各成员自己的服务器列表，可容忍投票成员故障。',
-      listsAssumed: '在线的投票成员足够。此版本不报告服务器列表，控制台假定各成员的列表相同。',
+      disksAssumed:
+        '按各成员自己的服务器列表，可容忍投票成员故障。控制台假定 Leader 的磁盘正常，这只有 mntr 才能显示（ZooKeeper 3.6 及以上）。',
+      listsAssumed:
+        '在线的投票成员足够。此版本不报告服务器列表和磁盘状态，控制台假定各成员的列表相同，且 Leader 的磁盘正常。',
       singleServer: '单机服务器本身没有冗余。',
       noSpareByDesign: '所有投票成员都在线。该集群本身没有冗余的投票成员。',
       noSpareVoter: '再有一个投票成员故障，写入就可能停止。',

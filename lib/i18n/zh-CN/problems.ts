@@ -39,6 +39,7 @@ export const problems: Translation<typeof source> = {
     tunnel: '{finding}',
     check:
       '检查“{check}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{value}/{against} 个 znode）} other {}}：{finding}',
+    unlistedDown: '连接字符串未列出的投票成员没有与 Leader 同步：{against} 个投票成员中的 {value} 个',
     twoQuorums: '各成员的服务器列表允许两组成员分别达到法定人数：一组是 {own}，另一组是 {others}',
     neededVoter:
       '各成员的服务器列表不同，{whose, select, member {{members} } other {{members} 中任意一个}}故障时写入{known, select, yes {就可能} other {或许会}}停止',
@@ -155,6 +156,7 @@ export const problems: Translation<typeof source> = {
   next: {
     tunnel: '{advice}',
     check: '{unread, select, yes {请让控制台能够读取这些 znode} other {请修正这些 znode}}，或修改该检查。',
+    unlistedDown: '请在连接字符串中列出所有投票成员，控制台才能指出缺少哪些成员并查找原因。',
     twoQuorums:
       '如果网络把两组隔开，它们会各自选出 Leader 并接受不同的写入。请让所有成员的 server 行保持一致。每次只增减一个投票成员，或使用 reconfig。',
     neededVoter:

@@ -207,6 +207,15 @@ export const admissionProblems: ProblemDetector<Kind> = (facts) => {
   ];
 };
 
+/** ZooKeeper's default for maxClientCnxns. */
+const usualHostLimit = 60;
+
+/** Whether one host may have all the connections that it is allowed, on a member that does not count the next ones. */
+function mayRefuseUnseen({ row: { reading }, report }: JudgedMember): boolean {
+  const limit = report?.maxClientCnxns ?? usualHostLimit;
+  return limit > 0 && reading!.rejectedConnections === null && (reading!.connections ?? 0) >= limit;
+}
+
 /** The console's own session is evidence, but not against a sign that others are refused. */
 export function admissionOf(facts: Facts): CriterionReason {
   const { ownSessions, logs, failedLogin, availability } = facts;
@@ -229,6 +238,7 @@ export function admissionOf(facts: Facts): CriterionReason {
   if (serving.some(isRefusing) || spread >= spreadMin.all) return 'someRefused';
   if (availability.members.some(({ presence, quietSince }) => presence === 'serving' && quietSince !== null))
     return 'memberUnreached';
+  if (serving.some(mayRefuseUnseen)) return 'limitUnseen';
   if (main.state === 'connected' || probes.some(({ isOpen }) => isOpen)) return 'sessionOpened';
   return serving.some(({ row }) => (row.reading?.connections ?? 0) > 0)
     ? 'clientsConnected'

@@ -28,7 +28,7 @@ import { stoppedRestart } from './stopped-restart';
 import { stuckLocks } from './stuck-locks';
 import { stuckQueues } from './stuck-queues';
 import { systemProblems } from './systems';
-import { formerMembers, unsafeLists } from './tolerance';
+import { formerMembers, unlistedVotersDown, unsafeLists } from './tolerance';
 
 /** The server's half of the descriptors in lib/api/problem-kinds.ts, for the problems of a cluster. Pure. */
 
@@ -127,6 +127,7 @@ const rules = {
   outOfReach: { detect: outages, reveals: 'members', explains: ['hangs'], inRestart: 'absence' },
   clientsAhead: { detect: admissionProblems, reveals: 'members' },
   noSessions: { detect: admissionProblems, reveals: 'members', inRestart: 'absence', isTimed: true },
+  unlistedDown: { detect: unlistedVotersDown, reveals: 'members' },
   twoQuorums: { detect: unsafeLists, reveals: 'members', inRestart: 'newSettings' },
   neededVoter: { detect: unsafeLists, reveals: 'members' },
   notInEnsemble: {

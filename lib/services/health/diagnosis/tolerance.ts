@@ -1,7 +1,7 @@
 import type { CriterionReason } from '@/lib/api/health-criteria';
 import type { ProblemOf } from '@/lib/api/problems';
 import { participantIds } from '@/lib/services/core/probes/ensemble-config';
-import { observed, servingRole } from '@/lib/services/core/probes/observations';
+import { observed, servingRole, votingFollowers } from '@/lib/services/core/probes/observations';
 import { reportsList } from '@/lib/services/core/probes/own-list';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
 import { evidenceOf } from './evidence';
@@ -64,13 +64,39 @@ export const formerMembers: ProblemDetector<'notInEnsemble'> = ({ availability, 
     });
 };
 
+/** An election or a restart takes less. */
+const missingForMs = 20_000;
+
+/** Only the leader's count shows that a voter is missing which the connection string omits. */
+export const unlistedVotersDown: ProblemDetector<'unlistedDown'> = ({ availability, now }) => {
+  const { quorum, members, leaders, evidence } = availability;
+  const leader = members.find((one) => servingRole(one) === 'leader' && one.row.sharedAt === null);
+  if (leader === undefined || leaders.length > 1 || quorum.voters === null || quorum.writes !== 'yes')
+    return [];
+  const absent = members.filter(
+    ({ presence, isRemoved, served }) => presence !== 'serving' && !isRemoved && served?.role !== 'observer',
+  );
+  const value = quorum.voters - (quorum.votersUp ?? 0) - (quorum.votersUnknown ?? 0) - absent.length;
+  const count = votingFollowers(leader.row.reading!);
+  if (value <= 0 || count === null) return [];
+  const { readings } = leader;
+  const before = readings.findLastIndex((one) => (votingFollowers(one) ?? Infinity) > count);
+  const since = readings[before + 1]?.at ?? now;
+  if (leader.contact.at - since < missingForMs) return [];
+  const figures = { since, value, against: quorum.voters };
+  return [
+    outageProblem(now, { kind: 'unlistedDown', tone: 'warn', ...figures, evidence: evidenceOf(evidence) }),
+  ];
+};
+
 export function checkTolerance({ availability: { quorum, members, lists } }: Facts): CriterionReason {
   const { mode, canLose, canLoseAtLeast = 0, voters, votersUp } = quorum;
   if (mode === 'standalone') return 'singleServer';
   if (canLose === 0) return votersUp === voters && lists.risk === null ? 'noSpareByDesign' : 'noSpareVoter';
   if (lists.state === 'pending') return 'listsPending';
   if (canLose === null && canLoseAtLeast === 0) return 'votersUnverified';
-  if (lists.state !== 'unread') return 'listsAllow';
+  const seesDisks = members.every(({ served }) => served === null || served.fsyncCount !== null);
+  if (lists.state !== 'unread') return seesDisks ? 'listsAllow' : 'disksAssumed';
   const couldRead = members.some(({ served }) => served !== null && reportsList(served));
   return couldRead ? 'listsUnread' : 'listsAssumed';
 }

@@ -59,9 +59,10 @@ function clusterHealth(
   const { findings, criteria } = healthOf(settings, viewer);
   const problems = findings.filter(({ tone }) => tone !== 'note').map(withoutReasoning);
   const { members, quorum } = availabilityNow(settings);
+  const listed = members.filter(({ isRemoved }) => !isRemoved).length;
   return {
     at,
-    members: rows.length,
+    members: listed,
     // A proxy accepts connections and closes them when its member is gone.
     down: members
       .filter(({ row, contact }) => row.reading?.up === false || contact.kind === 'closes')
@@ -94,7 +95,7 @@ function clusterHealth(
     redundancy: quorum.mode === 'ensemble' && quorum.writes === 'yes' ? redundancyOf(quorum) : null,
     unlistedVoters: Math.max(
       0,
-      (quorum.voters ?? quorum.votersUp ?? 0) - rows.length,
+      (quorum.voters ?? quorum.votersUp ?? 0) - listed,
       quorum.unlisted.length - (quorum.observersUnlisted ?? 0),
     ),
     versions: [...new Set(versions)].sort(),

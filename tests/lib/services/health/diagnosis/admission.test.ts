@@ -110,6 +110,13 @@ test('refusals are a doubt at first, then a problem, and end with the last one',
   expect(after(60, 60, 60, 0, 0)).toEqual({ problems: [], because: 'sessionOpened' });
 });
 
+test('a member that counts no rejected connections leaves admission unchecked once a host may be at its limit', () => {
+  const because = (more: Partial<ProbeReading>) => judged({}, [reading(now, more)]).because;
+  expect(because({ connections: 59 })).toBe('sessionOpened');
+  expect(because({ connections: 60 })).toBe('limitUnseen');
+  expect(because({ connections: 60, rejectedConnections: 0 })).toBe('sessionOpened');
+});
+
 test('the console’s own refused session is not reported as that of a client', () => {
   const readings = readingsOf([{ refused: 9 }, { refused: 9 }, { refused: 9 }], true);
   for (const main of [

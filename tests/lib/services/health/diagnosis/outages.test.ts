@@ -55,6 +55,22 @@ test('a leader that only the console cannot reach is not an outage', () => {
   expect(found(...others, trail('zk3', leads, refused, 5_000))).toEqual([['memberDown', 'zk3', 'refused']]);
 });
 
+test('a voter that the connection string omits is missed by the leader’s count', () => {
+  const five = { quorumSize: 5 };
+  const listed = (syncedFollowers: number, forMs?: number) => [
+    trail('zk1', { ...leads, ...five, syncedFollowers: 4 }, { ...leads, ...five, syncedFollowers }, forMs),
+    trail('zk2', five),
+  ];
+  const kinds = (...trails: MemberTrail[]) =>
+    diagnose(factsWith({ now, trails })).map(({ kind, value }) => (kind === 'unlistedDown' ? value : kind));
+  expect(kinds(...listed(4))).toEqual([]);
+  expect(kinds(...listed(3, 10_000))).toEqual([]);
+  expect(kinds(...listed(3))).toEqual([1]);
+  const stopped = trail('zk3', five, refused);
+  expect(kinds(...listed(3), stopped)).not.toContain(1);
+  expect(kinds(...listed(2), stopped)).toContain(1);
+});
+
 test('an unreachable follower is down only if the leader does not count it', () => {
   const follower = trail('zk2', {}, refused);
   expect(found(trail('zk1', leads), follower, trail('zk3', {}))).toEqual([['outOfReach', 'zk2', 'refused']]);
