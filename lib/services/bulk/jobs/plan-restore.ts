@@ -16,7 +16,7 @@ import type { ItemArgs, NewItem } from './job-items';
 import { NewKinds } from './new-kinds';
 import type { PlanBuilder } from './plan';
 import { finishCreates } from './plan-finish';
-import { RestoreForecast } from './restore-forecast';
+import { RestoreForecast, type ItemToCheck } from './restore-forecast';
 import { undoesEntry } from './job-origin';
 import type { Planner } from './planner';
 import { jobs } from './registry';
@@ -24,8 +24,8 @@ import { requireExists } from './request-checks';
 import { isSingle, seesJob, touchedBy, type Needed } from './touched';
 
 /**
- * Plans the undo of a job: its changes in reverse order, each conditional on the version that the job left. Changes
- * that cannot be undone are skipped with a reason.
+ * Plans the undo of a job: its changes in reverse order, each conditional on the version or the ACL that the job left.
+ * Changes that cannot be undone are skipped with a reason.
  */
 
 const pageRows = 500;
@@ -104,8 +104,8 @@ async function planJobUndo(job: string, plan: PlanBuilder): Promise<void> {
 }
 
 /** Returns the item that undoes a change. If that is impossible, records the reason in the plan and returns null. */
-function itemOf(change: JournalEntry, plan: PlanBuilder): NewItem | null {
-  const { row, before } = change;
+function itemOf(change: JournalEntry, plan: PlanBuilder): ItemToCheck | null {
+  const { row, before, after } = change;
   // A counter cannot go back, and it ends with its znode.
   if (row.kind === 'counter') return null;
   plan.facts.read += 1;
@@ -115,7 +115,8 @@ function itemOf(change: JournalEntry, plan: PlanBuilder): NewItem | null {
   const item = wasEphemeral ? null : inverseOf(change);
   if (item === null) plan.skip(row.path, wasEphemeral ? 'ephemeral' : 'notKept');
   if (item === null && row.kind === 'delete') plan.parents.counters.noteOmitted(row.path);
-  return item && { ...item, args: { ...item.args, undoes: row.id } };
+  const leftAcl = row.kind === 'acl' ? after?.acl : null;
+  return item && { ...item, args: { ...item.args, undoes: row.id }, ...(leftAcl && { leftAcl }) };
 }
 
 interface Target {
@@ -132,12 +133,11 @@ export async function targetOf(cluster: ClusterSettings, plan: PlanBuilder): Pro
 
 /** Checks items against the current tree and adds them to the plan. They must be in execution order. */
 export async function addCheckedItems(
-  items: readonly NewItem[],
+  items: readonly ItemToCheck[],
   { forecast, kinds }: Target,
   plan: PlanBuilder,
 ): Promise<void> {
-  for (const [index, { outlook, held, loss }] of (await forecast.forecast(items)).entries()) {
-    const item = items[index]!;
+  for (const { item, outlook, held, loss } of await forecast.forecast(items)) {
     // The steps run before the next cluster's changes, and before a new ACL of their parent can prevent them.
     const { cluster, counters } = plan.parents;
     if ((cluster ?? item.cluster) !== item.cluster || (item.op === 'acl' && counters.isBehind(item.path)))

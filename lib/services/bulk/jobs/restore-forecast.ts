@@ -1,10 +1,12 @@
 import 'server-only';
+import { diffAcl } from '@/lib/api/acl-rules';
+import type { AclEntry } from '@/lib/api/common';
 import type { PlanSkipReason, IrreversibleReason } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { parentPath } from '@/lib/protocol/path';
-import { aclOf } from '@/lib/protocol/acl';
+import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
 import { partsOf } from '@/lib/services/core/journal/image';
 import { changedFailure, checkItem, type ItemFailure, type Verdict } from './apply';
 import type { NewItem } from './job-items';
@@ -12,6 +14,7 @@ import { aclLoss, valueLoss } from './losses';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { readZnodes, readZnodeStats } from '@/lib/data/subtree/read-znodes';
 import type { TreeSource } from '@/lib/data/subtree/source';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
 
 /**
  * Predicts the outcome of items before they run. Each is checked against the current znode, as it will be again when it
@@ -23,8 +26,15 @@ const batchItems = 200;
 /** `go`: will be applied. `refused`: planned, but an ACL will reject it. `stands`: already applied. Others: skipped. */
 type Outlook = 'go' | 'refused' | 'stands' | PlanSkipReason;
 
+export interface ItemToCheck extends NewItem {
+  /** For the undo of an ACL change: the ACL that the change left. It is not stored with the plan. */
+  readonly leftAcl?: readonly AclEntry[];
+}
+
 /** The predicted outcome of an item, and the current size of its znode's data. */
 interface ItemForecast {
+  /** The item to plan. */
+  readonly item: NewItem;
   readonly outlook: Outlook;
   readonly held: number;
   /** Why a later undo would not restore the znode's current state. */
@@ -63,7 +73,7 @@ export class RestoreForecast {
   }
 
   /** The items must be in execution order. */
-  async forecast(items: readonly NewItem[]): Promise<ItemForecast[]> {
+  async forecast(items: readonly ItemToCheck[]): Promise<ItemForecast[]> {
     const forecasts: ItemForecast[] = [];
     for (let at = 0; at < items.length && !this.cancelled(); at += batchItems) {
       const batch = items.slice(at, at + batchItems);
@@ -72,13 +82,15 @@ export class RestoreForecast {
         batch.map(({ path }) => path),
         { acl: true },
       );
-      for (const [index, item] of batch.entries()) {
+      for (const [index, given] of batch.entries()) {
         const node = found[index] ?? null;
+        const item = this.withCurrentVersion(given, node);
         const stat = node && (node.stat ?? 'hidden');
         if (node !== null) this.acls.noteExisting(node.path, node.acl);
         // Do this first, because `outlook` records the ACL that the znode will have.
         const loss = stat === null ? null : await this.lossOf(item, stat);
         forecasts.push({
+          item,
           outlook: await this.outlook(item, stat),
           held: statOf(stat)?.dataLength ?? 0,
           loss,
@@ -86,6 +98,17 @@ export class RestoreForecast {
       }
     }
     return forecasts;
+  }
+
+  /**
+   * A later change and its undo raise the ACL's version, but leave the same ACL. The item then expects the present
+   * version, so that a change after the plan is still a conflict. Hidden digests may differ although they look the same.
+   */
+  private withCurrentVersion({ leftAcl, ...item }: ItemToCheck, node: WalkedZnode | null): NewItem {
+    if (leftAcl === undefined || item.args.czxid === undefined || !node?.stat || !node.acl) return item;
+    const changes = diffAcl(this.acls.asStored(leftAcl), aclView(node.acl));
+    if (hiddenDigest(node.acl) !== null || changes.some(({ kind }) => kind !== 'same')) return item;
+    return { ...item, args: { ...item.args, version: node.stat.aversion } };
   }
 
   private async outlook(item: NewItem, stat: Found): Promise<Outlook> {

@@ -1,5 +1,6 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
+import type { AclEntry } from '@/lib/api/common';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Acl, PermissionName } from '@/lib/protocol/data';
 import { parentPath } from '@/lib/protocol/path';
@@ -8,7 +9,7 @@ import type { TreeSource } from '@/lib/data/subtree/source';
 import { clusterSession } from '../clusters/sessions';
 import type { Identity } from './lockout';
 import { identitiesOf } from './identities';
-import { aclMayGrant } from './lockout';
+import { aclMayGrant, authenticating } from './lockout';
 
 /** The size of the ACL cache. A tree walk needs the same few ACLs repeatedly. */
 const cacheMax = 50_000;
@@ -43,6 +44,14 @@ export class PlannedAcls {
   /** False only if the ACL is known and does not grant the console this permission. */
   grants(acl: readonly Acl[] | null, permission: PermissionName): boolean {
     return aclMayGrant(acl, permission, this.identities);
+  }
+
+  /** Returns an ACL as members store it if the console sets it: `auth` becomes the console's identities. */
+  asStored(acl: readonly AclEntry[]): AclEntry[] {
+    const logins = this.identities.filter(({ scheme }) => authenticating.includes(scheme));
+    return acl.flatMap((entry) =>
+      entry.scheme === 'auth' ? logins.map(({ scheme, id }) => ({ ...entry, scheme, id })) : [entry],
+    );
   }
 
   /** Whether the console may read the value. If the known ACL does not allow it, the member decides. */
