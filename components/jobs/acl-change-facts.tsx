@@ -1,6 +1,6 @@
 'use client';
 
-import { Globe } from 'lucide-react';
+import { CircleHelp, Globe, Lock } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useReadablePath } from '@/components/ui/readable-path';
@@ -13,7 +13,7 @@ import { Warning } from './warning';
 /** Shows what a grant or revocation does to each distinct ACL. */
 export function AclChangeFacts({ facts }: { readonly facts: Facts }) {
   const t = useTranslations('jobs.aclChange');
-  const { groups, ungrouped, stillOpen, ephemerals } = facts;
+  const { groups, ungrouped, stillOpen, unheld, unknownSchemes = [], ephemerals } = facts;
   return (
     <>
       {groups.length > 0 && (
@@ -34,15 +34,59 @@ export function AclChangeFacts({ facts }: { readonly facts: Facts }) {
           </p>
         </div>
       )}
-      <Warning
-        icon={Globe}
-        count={stillOpen.count}
-        words={t('stillOpen', { count: stillOpen.count })}
-        next={t('stillOpenNext')}
-      >
-        {stillOpen.listed.map((path) => ({ path, note: null }))}
-      </Warning>
+      {groups.length > 0 && (
+        <Warning
+          icon={CircleHelp}
+          count={unknownSchemes.length}
+          words={t('unknownSchemes', { count: unknownSchemes.length })}
+          next={t('unknownSchemesNext')}
+        >
+          {unknownSchemes.map((scheme) => ({ path: scheme, note: null }))}
+        </Warning>
+      )}
+      {unheld !== undefined && <Unheld unheld={unheld} />}
+      <StillOpen stillOpen={stillOpen} />
     </>
+  );
+}
+
+function StillOpen({ stillOpen: { count, listed, holders = [], admins = [] } }: Pick<Facts, 'stillOpen'>) {
+  const t = useTranslations('jobs.aclChange');
+  const advice = [
+    ...(holders.length > 0 ? [t('stillOpenHolders', { identities: holders.join(', ') })] : []),
+    ...(admins.length > 0 ? [t('stillOpenAdmins', { identities: admins.join(', ') })] : []),
+  ];
+  return (
+    <Warning
+      icon={Globe}
+      count={count}
+      words={t('stillOpen', { count })}
+      next={advice.join(' ') || t('stillOpenNext')}
+    >
+      {listed.map((path) => ({ path, note: null }))}
+    </Warning>
+  );
+}
+
+function Unheld({
+  unheld: { count, admin, write, listed },
+}: {
+  readonly unheld: NonNullable<Facts['unheld']>;
+}) {
+  const t = useTranslations('jobs.aclChange.unheld');
+  const acl = useTranslations('acl');
+  return (
+    <Warning
+      icon={Lock}
+      count={count}
+      words={t(write === 0 ? 'admin' : admin === 0 ? 'write' : 'both', { admin, write })}
+      next={admin === 0 ? t('next') : `${t('next')} ${t('superuser')}`}
+    >
+      {listed.map(({ path, permissions }) => ({
+        path,
+        note: permissions.map((name) => acl(`permissionNames.${name}`)).join(', '),
+      }))}
+    </Warning>
   );
 }
 
@@ -67,7 +111,8 @@ function Group({ group: { count, paths, entries, moreEntries } }: { readonly gro
   );
 }
 
-function Entry({ entry: { scheme, id, password, before, after } }: { readonly entry: AclGroupEntry }) {
+function Entry({ entry }: { readonly entry: AclGroupEntry }) {
+  const { scheme, id, hashMark, password, before, after } = entry;
   const t = useTranslations('jobs.aclChange');
   const acl = useTranslations('acl');
   const isSame = samePermissions(before, after);
@@ -87,7 +132,9 @@ function Entry({ entry: { scheme, id, password, before, after } }: { readonly en
             <VisibleText text={`${scheme}:${id}`} />
           </span>
         )}{' '}
-        {password !== undefined && t('password', { number: String(password) })}
+        {hashMark === undefined
+          ? password !== undefined && t('password', { number: String(password) })
+          : t('hash', { mark: hashMark })}
       </span>
       <span>
         {textOf(before)}

@@ -16,6 +16,8 @@ const groupEntry = z.object({
   id: z.string(),
   /** Numbers the digests of a user who has several in this plan. */
   password: z.int().optional(),
+  /** The start of the hash, as in a summary, if the entry changes or the user has several digests in this plan. */
+  hashMark: z.string().optional(),
   before: aclEntry.shape.permissions,
   after: aclEntry.shape.permissions,
 });
@@ -30,14 +32,31 @@ const aclGroup = z.object({
 });
 export type AclGroup = z.infer<typeof aclGroup>;
 
-/** The facts of an `aclChange` plan. They contain no digest hashes. */
+/** The facts of an `aclChange` plan. They contain no whole digest hashes. Older plans lack the optional fields. */
 export const aclChangeFacts = z.object({
   paths: z.array(z.string()),
   /** The largest first. `ungrouped` counts the znodes of the others. */
   groups: z.array(aclGroup),
   ungrouped: z.int(),
-  /** Znodes where a revoked permission stays, because everyone has it. */
-  stillOpen: z.object({ count: z.int(), listed: z.array(z.string()) }),
+  /** Znodes where a revoked permission stays, because everyone has it, or has ADMIN and can grant it. */
+  stillOpen: z.object({
+    count: z.int(),
+    listed: z.array(z.string()),
+    /** The first identities that give everyone such a permission, and those that give everyone ADMIN. */
+    holders: z.array(z.string()).optional(),
+    admins: z.array(z.string()).optional(),
+  }),
+  /** Znodes where the change takes ADMIN or WRITE from the last identity that has it: in all, and for each. */
+  unheld: z
+    .object({
+      count: z.int(),
+      admin: z.int(),
+      write: z.int(),
+      listed: z.array(z.object({ path: z.string(), permissions: aclEntry.shape.permissions })),
+    })
+    .optional(),
+  /** Granted schemes that need an authentication provider, with no sign that the members have one. */
+  unknownSchemes: z.array(z.string()).optional(),
   /** How many of the changed znodes are ephemeral. */
   ephemerals: z.int(),
   /** The first sessions that own ephemerals in the subtrees, changed or not. */

@@ -27,6 +27,13 @@ export function coversAddress({ scheme, id }: AclIdentity, text: string): boolea
   return address !== null && range !== null && narrowestMatch([[range, true]])(address) !== null;
 }
 
+/** Enough to distinguish two passwords of a user. Whole hashes do not belong in a file that is passed around. */
+const hashMarkLength = 3;
+
+/** Returns the label of a digest's password, which is the same in summaries and plans. */
+export const hashMarkOf = (digest: string): string =>
+  `${(digest.split(':')[1] ?? '').slice(0, hashMarkLength)}…`;
+
 /** Whether a filter's text is part of the identity, in any case. A digest also matches its whole id. */
 export const matchesIdentity = (identity: AclIdentity, text: string): boolean =>
   identityText(identity).toLowerCase().includes(text.toLowerCase()) ||

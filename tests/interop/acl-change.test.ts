@@ -97,7 +97,7 @@ function expectApplied(change: Change, before: ZnodeState, after: ZnodeState, is
   else {
     expect(has.filter((name) => !isNamed(name))).toEqual(had.filter((name) => !isNamed(name)));
     expect(has.filter(isNamed)).toEqual(after.can[anonymous]!.filter(isNamed));
-    expect(isStillOpen).toBe(has.some(isNamed));
+    expect(isStillOpen).toBe(has.some(isNamed) || after.can[anonymous]!.includes('ADMIN'));
   }
 }
 
@@ -177,6 +177,24 @@ describeMatrix(['apache', 'apache 3.4', 'apache 3.9'] as const, { long: ['apache
       expect(changed).toBeGreaterThan(0);
     },
   );
+
+  test('a rotation and the revocation after it are undone in reverse order', async () => {
+    const client = connectTo(member.port, {
+      credentials: [{ scheme: 'digest', auth: Buffer.from(logins.console) }],
+    });
+    onTestFinished(() => client.close());
+    const acl = [logins.console, logins.alice].map((login) => ({ ...identityOf(login), perms: 31 }));
+    await client.create('/rotated', null, acl, 'persistent');
+    const permissions = [...allPermissions];
+    const changes: Change[] = [
+      { step: 'grant', login: newAlice, like: logins.alice, permissions },
+      { step: 'revoke', login: logins.alice, permissions },
+    ];
+    const ids: string[] = [];
+    for (const change of changes) ids.unshift((await run(await plan(requestOf('/rotated', change)))).id);
+    for (const id of ids) await run(await plan({ kind: 'restore', job: id }));
+    expect((await client.getACL('/rotated')).value).toMatchObject({ acl, stat: { aversion: 4 } });
+  });
 
   test('a job that locks the console out is stopped, and resumes to its end', async () => {
     const client = connectTo(member.port, {

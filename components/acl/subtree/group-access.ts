@@ -1,5 +1,5 @@
 import type { AclIdentity } from '@/lib/api/acl-change';
-import { coversAddress, identityText, matchesIdentity } from '@/lib/api/acl-findings';
+import { coversAddress, hashMarkOf, identityText, matchesIdentity } from '@/lib/api/acl-findings';
 import { allPermissions, permissionLetters } from '@/lib/api/acl-rules';
 import type { AclGroup } from '@/lib/api/acl-scans';
 import type { AclEntry, PermissionName } from '@/lib/api/common';
@@ -47,9 +47,6 @@ export function groupsOfIdentity(groups: readonly AclGroup[], text: string): rea
     : groups.filter(({ acl }) => acl.some((entry) => matchesIdentity(entry, text)));
 }
 
-/** Enough to distinguish two passwords of a user. Whole hashes do not belong in a file that is passed around. */
-const hashMarkLength = 3;
-
 /** Returns a function that gives the start of a digest's hash if the user has several, and otherwise null. */
 export function hashMarks(groups: readonly AclGroup[]): (identity: AclIdentity) => string | null {
   const hashes = new Map<string, Set<string>>();
@@ -61,6 +58,6 @@ export function hashMarks(groups: readonly AclGroup[]): (identity: AclIdentity) 
   return ({ scheme, id }) => {
     const [user = '', hash = 'x'] = id.split(':');
     const hasSeveral = scheme === 'digest' && hash !== 'x' && hashes.get(user)!.size > 1;
-    return hasSeveral ? `${hash.slice(0, hashMarkLength)}…` : null;
+    return hasSeveral ? hashMarkOf(id) : null;
   };
 }

@@ -453,9 +453,24 @@ export const jobs = {
     moreEntries: '{count, plural, one {# more entry} other {# more entries}}',
     ungrouped: '{count, plural, one {# more znode has} other {# more znodes have}} other ACLs.',
     password: '(password {number})',
+    hash: '(hash {mark})',
     noEntry: 'no entry',
-    stillOpen: 'Everyone keeps a revoked permission on {count, plural, one {# znode} other {# znodes}}:',
-    stillOpenNext: 'To deny it there, also revoke it from world:anyone, or from a range such as 0.0.0.0/0.',
+    stillOpen:
+      'Everyone keeps or can regain a revoked permission on {count, plural, one {# znode} other {# znodes}}:',
+    stillOpenNext: 'To deny it there, no entry that matches everyone may have it, or Admin.',
+    stillOpenHolders: 'To deny it there, also revoke it from {identities}.',
+    stillOpenAdmins:
+      'With Admin, a client can grant itself any permission, so revoke Admin from {identities}.',
+    unheld: {
+      admin: 'No identity keeps Admin on {admin, plural, one {# znode} other {# znodes}}:',
+      write: 'No identity keeps Write on {write, plural, one {# znode} other {# znodes}}:',
+      both: 'No identity keeps Admin on {admin, plural, one {# znode} other {# znodes}}, and none keeps Write on {write, plural, one {# znode} other {# znodes}}:',
+      next: 'First grant the application’s identity the permissions that it needs.',
+      superuser: 'Without Admin, only a superuser can change these ACLs again.',
+    },
+    unknownSchemes: 'The members may not know {count, plural, one {this scheme} other {these schemes}}:',
+    unknownSchemesNext:
+      'Members reject an ACL if they have no authentication provider for one of its schemes. Check the spelling and their configuration.',
     ephemerals: 'This includes {count, plural, one {# ephemeral} other {# ephemerals}}.',
     newZnodes: 'Znodes that clients create later get the ACL that those clients set.',
     clients: {

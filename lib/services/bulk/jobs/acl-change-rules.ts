@@ -4,7 +4,6 @@ import type { AclEntry, PermissionName } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
 import type { JobRequestOf } from '@/lib/api/jobs';
 import { hiddenDigest } from '@/lib/protocol/acl';
-import { admitsEveryone } from '@/lib/protocol/open-access';
 
 /** How grants and revocations change one ACL. Pure. */
 
@@ -61,12 +60,6 @@ export function changedAcl(
     for (const identity of isConfirmed ? expand(entry) : [entry]) acl = adjusted(acl, identity, names, true);
   }
   return acl;
-}
-
-/** Whether everyone, and so also the identity, keeps a permission that was to be revoked from it. */
-export function isStillOpen(after: readonly AclEntry[], { revoke = [] }: Change): boolean {
-  const open = after.filter(admitsEveryone).flatMap(({ permissions }) => permissions);
-  return revoke.some(({ permissions }) => permissions.some((name) => open.includes(name)));
 }
 
 /** A digest is named without its hash, which may be a password that was entered by mistake. */

@@ -1,4 +1,5 @@
 import type { AclChangeFacts, AclGroup, AclGroupEntry } from '@/lib/api/acl-change';
+import { hashMarkOf } from '@/lib/api/acl-findings';
 import { diffAcl, type AclChange } from '@/lib/api/acl-rules';
 import type { AclEntry } from '@/lib/api/common';
 import { aclHash } from '@/lib/services/core/journal/image';
@@ -44,12 +45,14 @@ export class AclGroups {
     // Passwords that are in use get lower numbers than a new one.
     const inUse = named.filter(({ kind }) => kind !== 'added');
     const digests = [...new Set([...inUse, ...named].map(({ id }) => id))];
-    const entryOf = ({ scheme, id, before, after }: AclChange): AclGroupEntry => {
+    const entryOf = ({ kind, scheme, id, before, after }: AclChange): AclGroupEntry => {
       const own = scheme === 'digest' ? digests.filter((digest) => userOf(digest) === userOf(id)) : [];
       return {
         scheme,
         id: (scheme === 'digest' ? userOf(id) : id).slice(0, idLengthMax),
         ...(own.length > 1 && { password: own.indexOf(id) + 1 }),
+        // The user may have other passwords outside this plan.
+        ...(scheme === 'digest' && (kind !== 'same' || own.length > 1) && { hashMark: hashMarkOf(id) }),
         before: [...before],
         after: [...after],
       };

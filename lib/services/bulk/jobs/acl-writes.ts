@@ -1,5 +1,6 @@
 import 'server-only';
 import type { AclEntry } from '@/lib/api/common';
+import { ApiError } from '@/lib/api/errors';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { topmost } from '@/lib/data/subtree/roots';
 import { aclOf } from '@/lib/protocol/acl';
@@ -11,7 +12,7 @@ import { expectedReads } from './expected-reads';
 import { aclLoss } from './losses';
 import { zxidsOf, type PlanBuilder } from './plan';
 import type { Planner } from './planner';
-import { isSystem, requireExists, requireNotSystem } from './request-checks';
+import { isSystem, requireExists } from './request-checks';
 
 /** The parts that all jobs share which set the ACLs of subtrees. */
 
@@ -30,8 +31,11 @@ export const aclSubtrees: Pick<
     const roots = topmost(paths);
     roots.forEach(requirePath);
     // Unlike a deletion, this job may begin at /.
-    if (roots.some((path) => isSystem(cluster, path)))
-      for (const path of roots) requireNotSystem(cluster, path);
+    const path = roots.find((root) => isSystem(cluster, root));
+    if (path !== undefined)
+      throw new ApiError('BAD_PATH', `${path} belongs to ZooKeeper, so jobs do not change its ACL.`, {
+        path,
+      });
     return requireExists(cluster, roots[0]!);
   },
   roots: ({ paths }) => topmost(paths),

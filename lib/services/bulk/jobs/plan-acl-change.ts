@@ -1,5 +1,4 @@
 import 'server-only';
-import type { AclChangeFacts } from '@/lib/api/acl-change';
 import { sameAcl } from '@/lib/api/acl-rules';
 import type { AclEntry } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
@@ -18,8 +17,9 @@ import {
 } from '@/lib/services/core/acls/lockout';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { changedAcl, isStillOpen, permissionsIn, requireValidChange } from './acl-change-rules';
+import { changedAcl, permissionsIn, requireValidChange } from './acl-change-rules';
 import { AclGroups } from './acl-groups';
+import { AclWarnings } from './acl-warnings';
 import { aclSubtrees, AclWrites } from './acl-writes';
 import type { PlanBuilder } from './plan';
 import type { Planner } from './planner';
@@ -74,20 +74,22 @@ async function planAclChange(cluster: ClusterSettings, request: Request, plan: P
   const groups = new AclGroups();
   const owners = new Map<bigint, number>();
   const lockout = new Set<EssentialPermission>();
-  const stillOpen: AclChangeFacts['stillOpen'] = { count: 0, listed: [] };
+  const warnings = new AclWarnings(request);
+  warnings.noteAccepted(logins);
   let ephemerals = 0;
   await writes.visit(request.paths, (node) => {
     const { path, stat } = node;
     const owner = isEphemeral(stat.ephemeralOwner) ? stat.ephemeralOwner : null;
     if (owner !== null && (owners.has(owner) || owners.size < jobListedMax))
       owners.set(owner, (owners.get(owner) ?? 0) + 1);
+    warnings.noteAccepted(node.acl);
     if (hiddenDigest(node.acl) !== null) return plan.skip(path, 'aclHidden');
     const before = aclView(node.acl);
     const after = changedAcl(before, request, logins);
     const isUnchanged = after === before || sameAcl(before, after);
     if (!isUnchanged && after.every(({ permissions }) => permissions.length === 0))
       return plan.skip(path, 'aclEmpty');
-    if (isStillOpen(after, request) && ++stillOpen.count <= jobListedMax) stillOpen.listed.push(path);
+    warnings.add(path, before, after);
     if (isUnchanged) return void (plan.facts.unchanged += 1);
     for (const name of permissionsLost([before, after], identities, logins)) lockout.add(name);
     if (owner !== null) ephemerals += 1;
@@ -98,7 +100,7 @@ async function planAclChange(cluster: ClusterSettings, request: Request, plan: P
   plan.facts.aclChange = {
     paths: topmost(request.paths),
     ...groups.facts(),
-    stillOpen,
+    ...warnings.facts(),
     ephemerals,
     owners: [...owners].map(([id, count]) => ({ id: formatSessionId(id), ephemerals: count })),
   };

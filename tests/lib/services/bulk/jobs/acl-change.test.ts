@@ -6,6 +6,7 @@ import * as items from '@/app/api/clusters/[cluster]/jobs/[id]/items/route';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import { changeBetween } from '@/components/acl/change-form';
+import { aclChangeFacts } from '@/lib/api/acl-change';
 import { allPermissions } from '@/lib/api/acl-rules';
 import type { AclEntry, PermissionName } from '@/lib/api/common';
 import type { JobRequestOf } from '@/lib/api/jobs';
@@ -33,6 +34,7 @@ const entryOf =
   });
 const [world, auth, app] = [entryOf('world', 'anyone'), entryOf('auth', ''), entryOf('ip', '10.0.0.1')];
 const own = entryOf('digest', digestId('console', 'secret'));
+const markOf = ({ id }: AclEntry): string => `${id.slice(-28, -25)}…`;
 const [alice, newAlice] = [
   entryOf('digest', digestId('alice', '1')),
   entryOf('digest', digestId('alice', '2')),
@@ -89,14 +91,28 @@ test('a revocation covers duplicate entries, keeps all others, and skips what it
   expect(await aclsAt('/r')).toEqual([twice]);
 });
 
-test('a rotation copies the permissions of the old identity, and the plan shows no hash', async () => {
+test('a rotation copies the permissions of the old identity, and the plan shows no whole hash', async () => {
   await plant({ '/p': [own(), alice('READ'), alice('WRITE')], '/p/other': [own()] });
   const { scheme, id } = alice();
   const planned = await change('/p', { grant: [newAlice()], sameAs: { scheme, id } });
   expect(planned.aclChange?.groups[0]?.entries).toEqual(
     expect.arrayContaining([
-      { scheme, id: 'alice', password: 2, before: [], after: ['READ', 'WRITE'] },
-      { scheme, id: 'alice', password: 1, before: ['READ', 'WRITE'], after: ['READ', 'WRITE'] },
+      {
+        scheme,
+        id: 'alice',
+        password: 2,
+        hashMark: markOf(newAlice()),
+        before: [],
+        after: ['READ', 'WRITE'],
+      },
+      {
+        scheme,
+        id: 'alice',
+        password: 1,
+        hashMark: markOf(alice()),
+        before: ['READ', 'WRITE'],
+        after: ['READ', 'WRITE'],
+      },
     ]),
   );
   for (const one of [own(), alice(), newAlice()])
@@ -104,6 +120,93 @@ test('a rotation copies the permissions of the old identity, and the plan shows 
   await run(planned);
   await run(await change('/p', { revoke: [alice()] }));
   expect(await aclsAt('/p', '/p/other')).toEqual([[own(), newAlice('READ', 'WRITE')], [own()]]);
+});
+
+test('plans label a password by the start of its hash, also if it is the only one there', async () => {
+  await plant({ '/two': [own(), alice(), newAlice()], '/one': [own(), alice()] });
+  for (const [path, entry] of [
+    ['/two', alice()],
+    ['/two', newAlice()],
+    ['/one', alice()],
+  ] as const) {
+    const { entries } = (await change(path, { revoke: [entry] })).aclChange!.groups[0]!;
+    expect(entries[0]).toMatchObject({ id: 'alice', hashMark: markOf(entry), after: [] });
+    expect(entries.find(({ id }) => id === 'console')).not.toHaveProperty('hashMark');
+  }
+});
+
+test('an undo needs the same znode with the ACL that the job left, and no change after its plan', async () => {
+  const paths = ['/u', '/u/other', '/u/recreated', '/u/late'];
+  await plant(Object.fromEntries(paths.map((path) => [path, [world(), alice()]])));
+  const first = await run(await change('/u', { grant: [newAlice(), auth('READ')] }));
+  const second = await run(await change('/u', { revoke: [alice()] }));
+  await run(await plan({ kind: 'restore', job: second.id }));
+  const [left = []] = await aclsAt('/u');
+  await scene.client.setACL('/u/other', aclOf([...left, app()]), -1);
+  await scene.client.delete('/u/recreated', -1);
+  await plant({ '/u/recreated': left });
+  const undo = await plan({ kind: 'restore', job: first.id });
+  expect(Object.fromEntries(undo.left.map(({ path, why }) => [path, why]))).toEqual({
+    '/u/other': 'changed',
+    '/u/recreated': 'changed',
+  });
+  await scene.client.setACL('/u/late', aclOf(left), -1);
+  expect((await run(undo)).faults).toMatchObject([{ path: '/u/late', code: 'CHANGED' }]);
+  expect(await aclsAt(...paths)).toEqual([[world(), alice()], [...left, app()], left, left]);
+});
+
+test('an undo skips an ACL that was written since, if its hashes are hidden', async () => {
+  await plant({ '/h': [world(), alice()] });
+  const first = await run(await change('/h', { grant: [app()] }));
+  await scene.client.setACL('/h', aclOf([world('READ'), newAlice(), app()]), -1);
+  expect(await plan({ kind: 'restore', job: first.id })).toMatchObject({
+    items: 0,
+    left: [{ why: 'changed' }],
+  });
+});
+
+test('a revocation names the entries through which everyone keeps or can regain the permission', async () => {
+  await plant({
+    '/o': [own(), world('READ', 'WRITE')],
+    '/o/admin': [own(), world()],
+    '/o/range': [own(), world('WRITE'), entryOf('ip', '0.0.0.0/0')('WRITE')],
+  });
+  const { stillOpen } = (await change('/o', { revoke: [world('WRITE')] })).aclChange!;
+  expect({ ...stillOpen, listed: stillOpen.listed.toSorted() }).toEqual({
+    count: 2,
+    listed: ['/o/admin', '/o/range'],
+    holders: ['ip:0.0.0.0/0'],
+    admins: ['world:anyone'],
+  });
+});
+
+test('a plan counts the znodes where no identity keeps ADMIN or WRITE', async () => {
+  await plant({ '/n': [world()], '/n/admin': [world(), own('ADMIN')], '/n/kept': [world(), app()] });
+  const revoke = [world('WRITE', 'CREATE', 'DELETE', 'ADMIN')];
+  expect((await change('/n', { revoke })).aclChange?.unheld).toEqual({
+    count: 2,
+    admin: 1,
+    write: 2,
+    listed: [
+      { path: '/n', permissions: ['ADMIN', 'WRITE'] },
+      { path: '/n/admin', permissions: ['WRITE'] },
+    ],
+  });
+  expect((await change('/n', { revoke, grant: [app()] })).aclChange?.unheld?.count).toBe(0);
+});
+
+test('a grant to a scheme that needs a provider is planned with a warning', async () => {
+  await plant({ '/f': [world()] });
+  const planned = await change('/f', { grant: [entryOf('foo', 'x')(), app(), alice()] });
+  expect(planned).toMatchObject({ items: 1, aclChange: { unknownSchemes: ['foo'] } });
+});
+
+test('the stored facts of an older plan are still valid', () => {
+  const entries = [{ scheme: 'digest', id: 'alice', password: 1, before: ['READ'], after: [] }];
+  const groups = [{ count: 1, paths: ['/a'], entries, moreEntries: 0 }];
+  const stillOpen = { count: 1, listed: ['/a'] };
+  const stored = { paths: ['/a'], groups, ungrouped: 0, stillOpen, ephemerals: 0, owners: [] };
+  expect(aclChangeFacts.parse(stored)).toEqual(stored);
 });
 
 test('a lockout needs consent, and its writes run last, children first', async () => {
@@ -189,7 +292,7 @@ test('a subtree below a closed root is changed, and the root is listed as not re
 
 test('ZooKeeper’s own znodes are left out', async () => {
   expect((await change('/', { grant: [app()] })).left).toContainEqual({ path: '/zookeeper', why: 'system' });
-  await expect(change('/zookeeper/config', { grant: [app()] })).rejects.toThrow('does not allow');
+  await expect(change('/zookeeper/config', { grant: [app()] })).rejects.toThrow('do not change its ACL');
 });
 
 test.each<[object, string]>([
