@@ -94,8 +94,10 @@ test('a stock member shows its sync until the write probe is switched on, and th
     .filter({ hasText: new RegExp(`^stock.*probe (≥ )?${slow}`) })
     .waitFor();
   await page.getByRole('link', { name: 'stock' }).click();
+  // The list has such a cell too, and a problem's link that names the member.
+  await tile.waitFor();
   await page.getByRole('cell', { name: new RegExp(`^probe (≥ )?${slow}`) }).waitFor();
-  await page.getByRole('link', { name: stock.address }).click();
+  await page.getByRole('link', { name: stock.address, exact: true }).click();
   await page.getByText(/^The console’s write probe at/).waitFor();
   await page.getByText('Since start, avg / max').waitFor();
   expect(await axeFaults(page)).toEqual([]);
