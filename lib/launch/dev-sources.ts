@@ -11,7 +11,8 @@ const rootFiles = ['instrumentation.ts', 'next.config.js', 'postcss.config.mjs',
 /** Leaves out the swap and backup files of editors. */
 const sourceFile = /\/[^./][^/]*\.(ts|tsx|mjs|json)$/;
 /** Only pages use these. A test checks that no bundle or service imports them. */
-const pageCode = /^lib\/(queries\/|i18n\/terms\/|i18n\/(en|zh-CN)\/(?!server\/|problems|routes|start-page))/;
+const pageCode =
+  /^lib\/(queries\/|i18n\/terms\/|i18n\/(en|zh-CN)\/(?!server\/|overview|problems|routes|start-page))/;
 
 /** `file` is relative to the checkout, with forward slashes. */
 export function needsRestart(file: string): boolean {
