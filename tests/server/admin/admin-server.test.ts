@@ -286,7 +286,7 @@ test('the console reads a member through the AdminServer if four-letter words ar
   const adminPort = await start({ '4lw.commands.whitelist': 'ruok' });
   const member = { host: '127.0.0.1', port: server!.port };
   const target = { member, dialer: dialerOf({}), metricsProvider: null, holdsSession: false };
-  const adminServer = `http://{host}:${adminPort}/commands`;
+  const adminServer = `http://${member.host}:${adminPort}/commands`;
   const told = await probeMember({ ...target, adminServer });
   expect(told).toMatchObject({ up: true, source: 'adminServer', role: 'standalone', znodes: 5 });
   expect((await probeMember({ ...target, adminServer: null })).source).toBe('srvr');
