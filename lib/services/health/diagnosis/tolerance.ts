@@ -73,10 +73,11 @@ export const unlistedVotersDown: ProblemDetector<'unlistedDown'> = ({ availabili
   const leader = members.find((one) => servingRole(one) === 'leader' && one.row.sharedAt === null);
   if (leader === undefined || leaders.length > 1 || quorum.voters === null || quorum.writes !== 'yes')
     return [];
-  const absent = members.filter(
-    ({ presence, isRemoved, served }) => presence !== 'serving' && !isRemoved && served?.role !== 'observer',
-  );
-  const value = quorum.voters - (quorum.votersUp ?? 0) - (quorum.votersUnknown ?? 0) - absent.length;
+  const listed = members.filter(({ isRemoved, served }) => !isRemoved && served?.role !== 'observer');
+  const absent = listed.filter(({ presence }) => presence !== 'serving');
+  const missing = quorum.voters - (quorum.votersUp ?? 0) - (quorum.votersUnknown ?? 0);
+  // A listed member may answer and still be missing from the count.
+  const value = Math.min(missing - absent.length, quorum.voters - listed.length);
   const count = votingFollowers(leader.row.reading!);
   if (value <= 0 || count === null) return [];
   const { readings } = leader;
