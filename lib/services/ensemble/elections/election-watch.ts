@@ -40,9 +40,13 @@ class ElectionWatch {
   private isConnected: boolean;
   private readonly db = metricsDatabase();
 
+  /** The id may be given to another ensemble, whose higher epoch would then count as elections. */
+  private readonly key: string;
+
   constructor(private readonly cluster: ClusterSettings) {
+    this.key = `${cluster.id} ${cluster.members.map(memberName).sort().join()}`;
     this.safely(() => {
-      const row = this.db.prepare('SELECT record FROM electionRecords WHERE cluster = ?').get(cluster.id) as
+      const row = this.db.prepare('SELECT record FROM electionRecords WHERE cluster = ?').get(this.key) as
         | { record: string }
         | undefined;
       if (row !== undefined) this.record = parseStored(electionRecord, row.record, 'record of elections');
@@ -118,7 +122,7 @@ class ElectionWatch {
     // Another ensemble may have the id by now.
     if (hasEnded(this.cluster)) return;
     const sql = 'INSERT OR REPLACE INTO electionRecords VALUES (?, ?)';
-    this.safely(() => this.db.prepare(sql).run(this.cluster.id, JSON.stringify(this.record)));
+    this.safely(() => this.db.prepare(sql).run(this.key, JSON.stringify(this.record)));
   }
 
   /** After a database error, such as a full disk, the record remains in memory. */
