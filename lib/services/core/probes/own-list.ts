@@ -2,6 +2,7 @@ import { minuteMs } from '@/lib/base/duration';
 import { isAtLeast, kindOfVersion } from '@/lib/client/capabilities';
 import { type EnsembleConfig, isDynamic, parseEnsembleConfig } from './ensemble-config';
 import type { ProbeReading } from './reading';
+import { isLower } from './turns';
 
 /** A member's own server list, and when it must be read again. Pure. */
 
@@ -40,7 +41,6 @@ export function reportsList({ version }: ProbeReading): boolean {
 }
 
 const epochOf = ({ zxid }: ProbeReading): bigint => BigInt(zxid ?? 0) >> 32n;
-const isLower = (now: number | null, before: number | null): boolean => (now ?? Infinity) < (before ?? 0);
 
 /** Whether it may have restarted with another list. With only `srvr`, a quick restart shows only in its counters. */
 export const mayHaveRejoined = (before: ProbeReading | null, reading: ProbeReading): boolean =>
@@ -48,8 +48,8 @@ export const mayHaveRejoined = (before: ProbeReading | null, reading: ProbeReadi
   before.role !== reading.role ||
   before.quorumSize !== reading.quorumSize ||
   epochOf(before) !== epochOf(reading) ||
-  isLower(reading.uptimeMs, before.uptimeMs) ||
-  isLower(reading.packetsReceived, before.packetsReceived);
+  isLower(before.uptimeMs, reading.uptimeMs) ||
+  isLower(before.packetsReceived, reading.packetsReceived);
 
 const everyMs = 10 * minuteMs;
 /** Shorter than the delay of an alert, so that none fires for a member that was removed. */
