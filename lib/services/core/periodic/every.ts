@@ -1,8 +1,7 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
-import { singleton } from '@/lib/config/singleton';
 import { asActor, backgroundActor } from '../access/actor';
+import { Task, type TaskOptions } from './tasks';
 
 /** The pause after each run in milliseconds, or a function that chooses it after each run. Null pauses until `runIn`. */
 export type Interval = number | (() => number | null);
@@ -18,9 +17,15 @@ export interface Loop {
 
 /**
  * Runs background work again and again, first after one interval. Runs never overlap. They have the console's own permissions, even if a
- * request started the loop. An error is logged as the event `<name>Failed`, and the loop continues.
+ * request started the loop. Each run is reported as a `Task`, and the loop continues after an error.
  */
-export function every(name: string, interval: Interval, work: () => Promise<void> | void): Loop {
+export function every(
+  name: string,
+  interval: Interval,
+  work: () => Promise<void> | void,
+  options?: TaskOptions,
+): Loop {
+  const task = new Task(name, options);
   let cancel: (() => void) | null = null;
   let isRunning = false;
   let isStopped = false;
@@ -35,11 +40,7 @@ export function every(name: string, interval: Interval, work: () => Promise<void
 
   async function run(): Promise<void> {
     isRunning = true;
-    try {
-      await work();
-    } catch (error) {
-      if (!isStopped) logFailure(name, error);
-    }
+    await task.run(work);
     isRunning = false;
     schedule(isStopped ? null : (requestedMs ?? pauseMs()));
     requestedMs = null;
@@ -56,19 +57,8 @@ export function every(name: string, interval: Interval, work: () => Promise<void
     },
     stop() {
       isStopped = true;
+      task.stop();
       schedule(null);
     },
   };
-}
-
-const logAgainMs = 3_600_000;
-const lastFailures = singleton('loopFailures', () => new Map<string, { text: string; at: number }>());
-
-/** A full disk fails every run for every cluster, so the same error is logged once an hour. */
-function logFailure(name: string, error: unknown): void {
-  const failure = { text: String(error), at: clock.now() };
-  const last = lastFailures().get(name);
-  if (last?.text === failure.text && Math.abs(failure.at - last.at) < logAgainMs) return;
-  lastFailures().set(name, failure);
-  consoleHost().log.error({ event: `${name}Failed`, err: error }, 'background work failed');
 }

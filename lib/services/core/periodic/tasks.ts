@@ -1,0 +1,140 @@
+import 'server-only';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
+
+/** The registry to which all background work reports. Health, metrics and the console's problems read it. */
+
+export interface TaskOptions {
+  /** The id of the cluster, if each cluster has its own task of this name. */
+  readonly cluster?: string;
+  /** A run that takes longer hangs. The default is 15 minutes. */
+  readonly hangsAfterMs?: number;
+  /** Its failures are reported by a problem of their own kind, so they are only counted here. */
+  readonly hasOwnProblem?: boolean;
+}
+
+export interface TaskTrouble {
+  readonly state: 'failing' | 'hanging';
+  readonly since: number;
+  readonly cluster: string | null;
+  /** The last error of a failing task. */
+  readonly error: unknown;
+  readonly hasOwnProblem: boolean;
+}
+
+/** The state of all tasks of one name. */
+export interface TaskState {
+  readonly name: string;
+  readonly lastSuccessAt: number | null;
+  /** Failed runs since the console started. */
+  readonly failures: number;
+  readonly troubles: readonly TaskTrouble[];
+}
+
+interface Entry {
+  readonly tasks: Set<Task>;
+  lastSuccessAt: number | null;
+  failures: number;
+  logged: { readonly text: string; readonly at: number } | null;
+}
+
+const entries = singleton('backgroundTasks', () => new Map<string, Entry>());
+
+const minuteMs = 60_000;
+const logAgainMs = 60 * minuteMs;
+
+/** A task that runs rarely would need hours for a third failure. */
+const keepsFailing = (count: number, forMs: number): boolean =>
+  (count >= 3 && forMs >= minuteMs) || (count >= 2 && forMs >= 30 * minuteMs);
+
+/** One piece of background work. Its name becomes a Prometheus label, so it is a constant. It must be stopped. */
+export class Task {
+  private readonly entry: Entry;
+  private failing: { since: number; count: number; error: unknown; isLasting: boolean } | null = null;
+  private hangsSince: number | null = null;
+
+  constructor(
+    private readonly name: string,
+    private readonly options: TaskOptions = {},
+  ) {
+    this.entry = entries().get(name) ?? { tasks: new Set(), lastSuccessAt: null, failures: 0, logged: null };
+    entries().set(name, this.entry);
+    this.entry.tasks.add(this);
+  }
+
+  /** Runs the work and reports its outcome. Never rejects. */
+  async run(work: () => Promise<void> | void): Promise<void> {
+    let stopWatching: (() => void) | undefined;
+    try {
+      const running = work();
+      if (running !== undefined) stopWatching = this.watchForHang();
+      await running;
+      this.succeeded();
+    } catch (error) {
+      this.failed(error);
+    }
+    stopWatching?.();
+  }
+
+  succeeded(): void {
+    this.entry.lastSuccessAt = clock.now();
+    this.failing = null;
+  }
+
+  /** Logs the event `<name>Failed`. A full disk fails every run for every cluster, so the same error is logged once an hour. */
+  failed(error: unknown): void {
+    if (!this.entry.tasks.has(this)) return;
+    const now = clock.now();
+    const { since = now, count = 0, isLasting = false } = this.failing ?? {};
+    this.failing = {
+      since: Math.min(since, now),
+      count: count + 1,
+      error,
+      isLasting: isLasting || keepsFailing(count + 1, now - since),
+    };
+    this.entry.failures += 1;
+    const { logged } = this.entry;
+    if (logged?.text === String(error) && Math.abs(now - logged.at) < logAgainMs) return;
+    this.entry.logged = { text: String(error), at: now };
+    const { cluster } = this.options;
+    consoleHost().log.error({ event: `${this.name}Failed`, cluster, err: error }, 'background work failed');
+  }
+
+  /** Ends its problem. A run that fails afterwards is not reported. */
+  stop(): void {
+    this.entry.tasks.delete(this);
+  }
+
+  get trouble(): TaskTrouble | null {
+    if (this.hangsSince === null && !this.failing?.isLasting) return null;
+    const { cluster = null, hasOwnProblem = false } = this.options;
+    return this.hangsSince === null
+      ? { state: 'failing', since: this.failing!.since, cluster, error: this.failing!.error, hasOwnProblem }
+      : { state: 'hanging', since: this.hangsSince, cluster, error: null, hasOwnProblem: false };
+  }
+
+  /** Timers ignore a wrong time of day. The second one gives a run time to end after the machine has slept. */
+  private watchForHang(): () => void {
+    const startedAt = clock.now();
+    let cancel = clock.after((this.options.hangsAfterMs ?? 15 * minuteMs) - minuteMs, () => {
+      cancel = clock.after(minuteMs, () => void (this.hangsSince = startedAt));
+    });
+    return () => {
+      cancel();
+      this.hangsSince = null;
+    };
+  }
+}
+
+/** Returns the tasks that have not been stopped, by name. */
+export function taskStates(): TaskState[] {
+  return [...entries()]
+    .filter(([, { tasks }]) => tasks.size > 0)
+    .map(([name, { tasks, lastSuccessAt, failures }]) => ({
+      name,
+      lastSuccessAt,
+      failures,
+      troubles: [...tasks].flatMap(({ trouble }) => trouble ?? []),
+    }));
+}
