@@ -1,4 +1,10 @@
-import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
+import {
+  chromium,
+  type Browser,
+  type BrowserContext,
+  type BrowserContextOptions,
+  type Page,
+} from 'playwright-core';
 
 /**
  * Launches the system's Chromium with all outgoing background traffic disabled. Uses the headless shell, because the
@@ -37,8 +43,14 @@ export async function openPages(): Promise<Page[]> {
   return (await shared)?.contexts().flatMap((context) => context.pages()) ?? [];
 }
 
+/** A page may still be loading, and a route handler that outlives its context would throw outside of any test. */
+async function closeContext(context: BrowserContext): Promise<void> {
+  await Promise.allSettled(context.pages().map((page) => page.unrouteAll({ behavior: 'ignoreErrors' })));
+  await context.close();
+}
+
 export async function closePages(): Promise<void> {
-  await Promise.all((await shared)?.contexts().map((context) => context.close()) ?? []);
+  await Promise.all((await shared)?.contexts().map(closeContext) ?? []);
 }
 
 /** A page that records the errors that a user would never see: CSP violations, console errors and uncaught exceptions. */
@@ -87,5 +99,5 @@ export async function openPage(
       report(`${event.violatedDirective} ${event.blockedURI}`);
     });
   });
-  return { page, faults, close: () => context.close() };
+  return { page, faults, close: () => closeContext(context) };
 }
