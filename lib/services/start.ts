@@ -1,4 +1,5 @@
 import 'server-only';
+import { retentionNow } from '@/lib/config/retention-clock';
 import { startAlerts } from '@/lib/services/health/alerts/alerts';
 import { startForwarding } from '@/lib/services/core/audit/forward';
 import { backupScheduler } from '@/lib/services/bulk/backups/scheduler';
@@ -26,6 +27,8 @@ import { scanSnapshotsDirectly } from '@/lib/services/core/trees/snapshot-scans'
 
 /** Starts all background tasks; add new ones here. instrumentation.ts calls this once, when the process listens. */
 export function startBackgroundWork(): void {
+  // The first call starts counting the running time.
+  retentionNow();
   followConnectionSettings();
   followProbeSettings();
   followSchemaFiles();
