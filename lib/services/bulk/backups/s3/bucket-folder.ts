@@ -9,11 +9,11 @@ import { perCluster } from '@/lib/config/per-cluster';
 import { parseBackupName, type StoredBackup } from '@/lib/data/backup/folder';
 import type { BackupHead } from '@/lib/data/backup/format';
 import { backupHeadOf } from '@/lib/data/backup/read';
-import type { BucketAccess } from './client';
+import type { BucketAccess } from '@/lib/connect/s3/client';
 import { findDestination, keyPrefixOf } from './destinations';
-import { storageError } from './errors';
-import { deleteObject, listObjects, readObject } from './objects';
-import { uploadObject, type UploadWork } from './upload-object';
+import { storageError } from '@/lib/connect/s3/errors';
+import { deleteObject, listObjects, readObject } from '@/lib/connect/s3/objects';
+import { uploadObject, type UploadWork } from '@/lib/connect/s3/upload-object';
 
 /** The backups of one cluster at one destination. The bucket is listed only for a page or a backup, and never at rest. */
 

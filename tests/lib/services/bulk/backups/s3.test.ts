@@ -3,8 +3,8 @@ import type { AddressInfo } from 'node:net';
 import { inspect } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { BackupDestination } from '@/lib/config/backup-destinations';
-import { listObjects } from '@/lib/services/bulk/backups/s3/objects';
-import { uploadObject } from '@/lib/services/bulk/backups/s3/upload-object';
+import { listObjects } from '@/lib/connect/s3/objects';
+import { uploadObject } from '@/lib/connect/s3/upload-object';
 import { destinationWith, keylessDestination } from '../../../../support/backup-destination';
 import { freePort } from '../../../../support/ports';
 

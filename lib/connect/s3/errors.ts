@@ -1,4 +1,3 @@
-import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import { minuteMs } from '@/lib/base/duration';
 import type { BackupDestination, StorageServer } from '@/lib/config/backup-destinations';

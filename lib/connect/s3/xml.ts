@@ -1,5 +1,3 @@
-import 'server-only';
-
 /** Reads the flat documents of S3 and STS, in linear time. Their inner elements have no attributes. */
 
 const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };

@@ -1,4 +1,3 @@
-import 'server-only';
 import { EnvHttpProxyAgent, fetch } from 'undici';
 import { trustOptions } from '@/lib/client/authorities';
 import type { BackupDestination, StorageServer } from '@/lib/config/backup-destinations';

@@ -1,4 +1,3 @@
-import 'server-only';
 import { Readable } from 'node:stream';
 import { endsDocument, send, type BucketAccess } from './client';
 import { notLikeS3, storageError } from './errors';

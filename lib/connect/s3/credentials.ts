@@ -1,4 +1,3 @@
-import 'server-only';
 import { readFile, stat } from 'node:fs/promises';
 import { minuteMs } from '@/lib/base/duration';
 import type { AccessKeys, BackupDestination, WebIdentity } from '@/lib/config/backup-destinations';

@@ -1,4 +1,3 @@
-import 'server-only';
 import { setTimeout as delay } from 'node:timers/promises';
 import { AwsV4Signer } from 'aws4fetch';
 import type { AccessKeys, BackupDestination } from '@/lib/config/backup-destinations';
