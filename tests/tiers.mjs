@@ -22,7 +22,7 @@ const installedInBrowser = 'tests/install/installed.test.ts';
 const moreSeeds = 'tests/sim/more-seeds.test.ts';
 const otherReleases = 'tests/process/releases.test.ts';
 const buildsImage = 'tests/install/image.test.ts';
-const buildsFromGit = 'tests/install/project.test.ts';
+const buildsFromGit = ['tests/install/project.test.ts', 'tests/install/release.test.ts'];
 
 /** A limit only ends a test that hangs. Beside the others, a system test can take several times as long as alone. */
 const hangMs = 480_000;
@@ -73,7 +73,7 @@ export const projects = [
     name: 'install',
     step: 'servers',
     include: ['tests/install/**/*.test.ts'],
-    exclude: [installedInBrowser, buildsImage, buildsFromGit],
+    exclude: [installedInBrowser, buildsImage, ...buildsFromGit],
     timeoutMs: hangMs,
   },
   { name: 'lenses', step: 'servers', include: ['tests/lenses/*.test.ts'], timeoutMs: hangMs },
@@ -101,7 +101,7 @@ export const projects = [
   { name: 'sim-more', step: 'seeds', include: [moreSeeds], timeoutMs: 5_400_000 },
   { name: 'process-releases', step: 'releases', include: [otherReleases], timeoutMs: hangMs },
   { name: 'install-image', step: 'image', include: [buildsImage], timeoutMs: hangMs },
-  { name: 'install-git', step: 'background', include: [buildsFromGit], timeoutMs: hangMs },
+  { name: 'install-git', step: 'background', include: buildsFromGit, timeoutMs: hangMs },
   { name: 'lenses-long', step: 'lenses', include: ['tests/lenses/long/*.test.ts'], timeoutMs: 400_000 },
 ];
 

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import type { OverviewResponse } from '@/lib/api/overview';
+import manifest from '@/package.json';
 import { type Child, runToEnd, startChild } from '../support/child';
 import { consoleEnv } from '../support/console-env';
 import { fourLetter } from '../support/four-letter';
@@ -91,7 +92,7 @@ describe('from start to stop', () => {
     expect(started.child.output()).toContain(`Console:           ${started.url}\n`);
     expect(started.child.output()).toContain(`ZooKeeper server:  127.0.0.1:${started.serverPort} `);
     expect(await get(`${started.url}/api/health`)).toMatchObject({
-      version: '0.5.0',
+      version: manifest.version,
       databases: { answers: true },
     });
     const { members } = await get<OverviewResponse>(`${started.url}/api/clusters/local/overview`);
@@ -421,5 +422,5 @@ test('server/bin/zoodeck runs from another folder and prints the version', async
   let said = '';
   script.stdout.on('data', (text) => (said += text));
   expect(await new Promise((resolve) => script.once('exit', resolve))).toBe(0);
-  expect(said.trim()).toBe('0.5.0');
+  expect(said.trim()).toBe(manifest.version);
 });

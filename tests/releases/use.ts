@@ -22,10 +22,13 @@ import { consoleEnv } from '../support/console-env';
 import { root } from '../support/member';
 import { until } from '../support/wait';
 
+const readFixture = (release: string): Fixture =>
+  JSON.parse(readFileSync(path.join(fixtureFolder, `${release}.json`), 'utf8'));
 const releases = readdirSync(fixtureFolder).flatMap((name) => /^(.+)\.json$/.exec(name)?.[1] ?? []);
+const newest = releases.toSorted((one, other) => readFixture(one).at - readFixture(other).at).at(-1)!;
 
 /** The fast tier tests only these, so that its time does not grow with each release. */
-export const oldestAndNewest = ['d1fa8ee', '03d1e143'];
+export const oldestAndNewest = ['d1fa8ee', newest];
 export const otherReleases = releases.filter((release) => !oldestAndNewest.includes(release));
 
 // State of the release under test.
@@ -201,7 +204,7 @@ function testBackgroundWork(fixture: Fixture): void {
 /** Defines the tests in which the current console uses each item that a release stored (fill.ts). */
 export function testDataOf(release: string): void {
   const file = path.join(fixtureFolder, release);
-  const fixture = JSON.parse(readFileSync(`${file}.json`, 'utf8')) as Fixture;
+  const fixture = readFixture(release);
   const has = (feature: Feature): boolean => fixture.features.includes(feature);
 
   beforeAll(async () => {
