@@ -142,6 +142,11 @@ export const needs = [
     sign: /bin\/weed/,
     conda: { seaweedfs: path.join(cacheFolder, 'seaweedfs/bin/weed') },
   },
+  {
+    name: 'actionlint',
+    sign: /bin\/actionlint/,
+    conda: { actionlint: path.join(cacheFolder, 'actionlint/bin/actionlint') },
+  },
   { name: 'systemd', sign: /systemd-analyze/, debian: { systemd: '/usr/bin/systemd-analyze' } },
   {
     name: 'LibreOffice',

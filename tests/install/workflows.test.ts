@@ -1,0 +1,23 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import manifest from '@/package.json';
+import { runToEnd } from '../support/child';
+import { root } from '../support/member';
+import { cacheFolder } from '../support/releases.mjs';
+
+const folder = path.join(root, '.github/workflows');
+const files = readdirSync(folder).map((name) => path.join(folder, name));
+
+test('actionlint accepts the workflows', async () => {
+  expect(await runToEnd(path.join(cacheFolder, 'actionlint/bin/actionlint'), files, { cwd: root })).toBe('');
+});
+
+test('the workflows run only npm ci and scripts of package.json', () => {
+  const text = files.map((file) => readFileSync(file, 'utf8')).join('\n');
+  const commands = [...text.matchAll(/\brun: (.*)/g)].map(([, command]) => command!);
+  expect(commands.filter((command) => !/^npm (ci$|test$|run [^;&|]+$)/.test(command))).toEqual([]);
+  const scripts = [...text.matchAll(/(?:npm run|script:) ([\w:]+)/g)].map(([, name]) => name);
+  expect(new Set(scripts)).toEqual(new Set(['test:system', 'test:long', 'release']));
+  expect(Object.keys(manifest.scripts)).toEqual(expect.arrayContaining(scripts));
+});
