@@ -4,7 +4,7 @@ import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase as openAny } from '@/lib/store/sqlite/open';
-import { keepClusterRowsAssigned } from './ensembles';
+import { openConsoleDatabase } from './console-database';
 import { flushWrites } from './write-batch';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 
@@ -17,6 +17,8 @@ export function openDatabase(file: string, migrations = metricsMigrations): Db {
   return openAny(file, migrations);
 }
 
+const largeTables = ['samples', 'minutes', 'keyPoints', 'loadPeriods', 'usageSummaries', 'folderSizes'];
+
 const durability = singleton('databaseKept', () => ({ kept: true }));
 
 /** Opens the database, and returns whether it is on disk. */
@@ -26,7 +28,7 @@ export function metricsAreDurable(): boolean {
 }
 
 /**
- * Opens the database on first use. If that fails (a full disk, a damaged file), it logs the error and uses an in-memory database,
+ * Opens the database on first use. If that fails (a damaged file), it logs the error and uses an in-memory database,
  * so that the console still shows members and recent metrics.
  */
 export const metricsDatabase = singleton<Db>('database', () => {
@@ -34,8 +36,7 @@ export const metricsDatabase = singleton<Db>('database', () => {
   const file = path.join(settings.dataDir, 'console', 'metrics.db');
   let db: Db;
   try {
-    db = openDatabase(file);
-    keepClusterRowsAssigned(db);
+    db = openConsoleDatabase(file, { migrations: metricsMigrations, largeTables });
   } catch (error) {
     durability().kept = false;
     log.error({ event: 'metricsNotKept', file, err: error }, 'metrics are kept in memory only');

@@ -6,6 +6,7 @@ import { onSettingsChange } from '@/lib/config/live-settings';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { storedStrings } from './stored-values';
+import { isSameSetting } from '@/lib/config/same-setting';
 
 /**
  * Stored rows belong to an ensemble, but refer to it by its cluster id, and an id can be reused: `--connect` calls every cluster "main".
@@ -78,19 +79,21 @@ interface Stored {
   readonly chroot: string;
 }
 
+const sorted = (all: readonly Ensemble[]): Ensemble[] =>
+  all.toSorted((one, other) => (one.key < other.key ? -1 : 1));
+
 const tablesByCluster = `SELECT tables.name FROM sqlite_schema AS tables, pragma_table_info(tables.name) AS columns
   WHERE tables.type = 'table' AND columns.name = 'cluster'`;
 
-/** Assigns the rows now, and again whenever a cluster is added. */
+/** Assigns the rows again whenever a cluster is added. */
 export function keepClusterRowsAssigned(db: Db): void {
-  reassignClusterRows(db);
   onSettingsChange(({ added }) => {
     if (added.length > 0) reassignClusterRows(db);
   }, 'first');
 }
 
 /** Moves rows to the ids of the current configuration, in every table that has a column `cluster`. */
-function reassignClusterRows(db: Db): void {
+export function reassignClusterRows(db: Db): void {
   const { settings, log } = consoleHost();
   const tables = db.prepare(tablesByCluster).all() as { name: string }[];
   const known = (db.prepare('SELECT * FROM ensembles').all() as Stored[]).map(
@@ -101,6 +104,7 @@ function reassignClusterRows(db: Db): void {
     }),
   );
   const plan = planRowMoves(known, settings.clusters.map(ensembleOf));
+  if (plan.moves.length === 0 && isSameSetting(sorted(known), sorted(plan.known))) return;
   db.transaction(() => {
     for (const { from, to } of plan.moves)
       for (const { name } of tables)
