@@ -4,6 +4,8 @@ export async function register(): Promise<void> {
   const { consoleHost } = await import('@/lib/config/host');
   const { startBackgroundWork } = await import('@/lib/services/start');
   const { loadFormClusters } = await import('@/lib/services/entry/managed-clusters/activation');
+  const { startRecognizing } = await import('@/lib/services/core/identity/recognize');
   await loadFormClusters();
+  await startRecognizing();
   consoleHost().onStart(startBackgroundWork);
 }

@@ -125,6 +125,7 @@ declare module '@/lib/queries/routes' {
     'openapi.json': typeof import('./openapi.json/route');
     'settings/clusters': typeof import('./settings/clusters/route');
     'settings/clusters/[id]': typeof import('./settings/clusters/[id]/route');
+    'settings/clusters/[id]/identity': typeof import('./settings/clusters/[id]/identity/route');
     'settings/connection-test': typeof import('./settings/connection-test/route');
     'settings/reload': typeof import('./settings/reload/route');
     'settings/roles': typeof import('./settings/roles/route');

@@ -24,6 +24,8 @@ export const errorStatus = {
   CLUSTER_NOT_EDITABLE: 409,
   /** The id is taken, or a configured cluster with access rules has the same members. */
   CLUSTER_EXISTS: 409,
+  /** The question about a cluster's identity has been settled. */
+  UNKNOWN_QUESTION: 404,
   /** A job or a rolling restart is running. */
   CLUSTER_BUSY: 409,
   /** details.fields lists the secrets that must be entered, as in `storedSecrets`. */

@@ -191,9 +191,33 @@ export const managedCluster = z.object({
 });
 export type ManagedCluster = z.infer<typeof managedCluster>;
 
+/** The console cannot tell whether `cluster` is an ensemble that it knows under another address or id. */
+const identityQuestion = z.object({
+  cluster: z.string(),
+  /** Names that ensemble in the answer. */
+  ensemble: z.string(),
+  /** Its present or last id and address. */
+  id: z.string(),
+  connect: z.string(),
+  isInUse: z.boolean(),
+  /** Its schedules, history and undo wait for the answer. Its masks and approval rules apply in any case. */
+  pausesWork: z.boolean(),
+  /** `noAnswer`: no member has answered yet. `mayBeCopy`: they resemble each other. `noEvidence`: an empty or closed root. */
+  reason: z.enum(['noAnswer', 'mayBeCopy', 'noEvidence']),
+});
+export type IdentityQuestion = z.infer<typeof identityQuestion>;
+
+/** PUT /api/settings/clusters/{id}/identity */
+export const identityAnswer = z.strictObject({
+  ensemble: z.string().max(100),
+  answer: z.enum(['same', 'different']),
+});
+export type IdentityAnswer = z.infer<typeof identityAnswer>;
+
 /** GET /api/settings/clusters, and the response of DELETE. POST and PUT return a `managedCluster`. */
 export const managedClustersResponse = z.object({
   clusters: z.array(managedCluster),
+  questions: z.array(identityQuestion),
   /**
    * Why clusters cannot be added, edited or removed, or null. `turnedOff`: the file says `manage: false`. `notPersonal`:
    * the file says nothing, and the console has a login, a trusted proxy or a public address.

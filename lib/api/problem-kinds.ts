@@ -20,7 +20,6 @@ type Page =
   | 'checks'
   | 'console'
   | 'settings'
-  | 'storage'
   | 'targets';
 /** A catalogue key below `problems.origin`. */
 export type OriginMessageKey = 'changes' | 'newZnodes' | 'newData' | 'at' | 'has';
@@ -171,6 +170,8 @@ const kinds = {
   restartStopped: { figure: 'count', page: 'members', verdict: 'none' },
   /** The console's own login fails. */
   loginFailed: { figure: 'count', page: 'members', verdict: 'none' },
+  /** The console cannot tell whether the cluster is an ensemble that it knows. */
+  identityUnknown: { figure: 'count', page: 'settings', verdict: 'none' },
   /** All members respond slowly to the console at the same time. */
   slowConsole: { figure: 'millis', page: 'metrics', verdict: 'none' },
   /** The paths of one session's ephemerals are nearly too large for the transaction that ends it. */
@@ -286,9 +287,6 @@ const kinds = {
     since: 'baseline',
     causedBy: 'create',
   },
-  /** The value is the free space of the console's volume, against its size. */
-  consoleDiskFull: { figure: 'bytes', page: 'storage', verdict: 'none', isOfConsole: true },
-  consoleDiskFilling: { figure: 'bytes', page: 'storage', verdict: 'none', isOfConsole: true },
   /** The console's event loop is late, or it lacks resources such as open files. */
   consoleOverloaded: { figure: 'millis', page: 'console', verdict: 'none', isOfConsole: true },
   /** The value is the number of errors in the file. */

@@ -12,9 +12,9 @@ export interface ClusterUpdate {
   readonly fields: ReadonlySet<keyof ClusterSettings>;
 }
 
-/** A cluster that got another address is both `removed` and `added`. */
+/** A cluster that got another address, or that turned out to be another stored ensemble, is both `removed` and `added`. */
 export interface SettingsChange {
-  readonly origin: 'file' | 'form' | 'snapshot';
+  readonly origin: 'file' | 'form' | 'snapshot' | 'identity';
   readonly before: ConsoleSettings;
   readonly added: readonly ClusterSettings[];
   readonly removed: readonly ClusterSettings[];
@@ -23,7 +23,11 @@ export interface SettingsChange {
 
 type Listener = (change: SettingsChange) => void;
 
+/** Runs before a change, and returns the ids of the clusters that must end and start again with it. */
+type Preparation = (next: ConsoleSettings) => Promise<readonly string[]> | readonly string[];
+
 interface LiveSettings {
+  preparation: Preparation;
   readonly first: Set<Listener>;
   readonly listeners: Set<Listener>;
   /** Includes those that the file overrides, which return when the file drops their id. */
@@ -39,6 +43,7 @@ const endWaitMs = 5_000;
 const live = singleton<LiveSettings>('liveSettings', () => {
   onStop('caches', live.drop);
   return {
+    preparation: () => [],
     first: new Set(),
     listeners: new Set(),
     formClusters: [],
@@ -55,6 +60,10 @@ export function onSettingsChange(listener: Listener, order?: 'first'): () => voi
   const listeners = order === 'first' ? live().first : live().listeners;
   listeners.add(listener);
   return () => void listeners.delete(listener);
+}
+
+export function prepareSettingsChanges(preparation: Preparation): void {
+  live().preparation = preparation;
 }
 
 /** Calls `start` for each cluster now, and for each that is added later. */
@@ -115,6 +124,10 @@ export const setSnapshotCluster = (cluster: ClusterSettings | null): Promise<Set
     return apply('snapshot', withOtherClusters(consoleHost().settings));
   });
 
+/** Applies the current settings again, after something was learned about the clusters' ensembles. */
+export const reapplySettings = (preparation: Preparation = () => []): Promise<SettingsChange> =>
+  enqueue(() => apply('identity', withOtherClusters(consoleHost().settings), preparation));
+
 const hasSameAddress = (one: ClusterSettings, other: ClusterSettings): boolean =>
   one.chroot === other.chroot && isSameSetting(one.members, other.members);
 
@@ -133,13 +146,18 @@ async function endAll(clusters: readonly ClusterSettings[]): Promise<void> {
   for (const { id } of clusters) forgetCluster(id);
 }
 
-async function apply(origin: SettingsChange['origin'], next: ConsoleSettings): Promise<SettingsChange> {
+async function apply(
+  origin: SettingsChange['origin'],
+  next: ConsoleSettings,
+  preparation = live().preparation,
+): Promise<SettingsChange> {
+  const restarting = await preparation(next);
   const host = consoleHost();
   const before = host.settings;
   const entries = new Map(next.clusters.map((entry) => [entry.id, entry]));
   const stays = (cluster: ClusterSettings): boolean => {
     const entry = entries.get(cluster.id);
-    return entry !== undefined && hasSameAddress(cluster, entry);
+    return entry !== undefined && hasSameAddress(cluster, entry) && !restarting.includes(cluster.id);
   };
   const kept = new Map(before.clusters.filter(stays).map((cluster) => [cluster.id, cluster]));
   const removed = before.clusters.filter(({ id }) => !kept.has(id));

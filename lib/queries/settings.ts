@@ -1,5 +1,5 @@
 import { useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
-import type { ClusterRequest } from '@/lib/api/managed-clusters';
+import type { ClusterRequest, IdentityAnswer } from '@/lib/api/managed-clusters';
 import { api, apiKey, apiQuery, invalidate } from './api';
 import { clusterQuery } from './clusters';
 
@@ -43,6 +43,17 @@ export function useClusterRemoval() {
   return useMutation({
     mutationFn: (id: string) => api('DELETE settings/clusters/[id]', { id }),
     onSuccess: () => refetchClusters(client),
+  });
+}
+
+export function useIdentityAnswer(id: string) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: (body: IdentityAnswer) => api('PUT settings/clusters/[id]/identity', { id, body }),
+    onSuccess: () => {
+      forgetReads(client, id);
+      return refetchClusters(client);
+    },
   });
 }
 

@@ -27,6 +27,7 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
     availability:
       known.availability ?? withProgress(availabilityOf(members, null, { session }), () => noProbe),
     dataLoss: null,
+    openIdentity: null,
     agreement: { result: 'sameCounts', differences: [] },
     elections: [],
     starts: {},

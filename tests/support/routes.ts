@@ -85,6 +85,7 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'POST settings/clusters': formCluster,
   'PUT settings/clusters/[id]': formCluster,
   'DELETE settings/clusters/[id]': null,
+  'PUT settings/clusters/[id]/identity': { ensemble: 'unknown', answer: 'same' },
   'PUT settings/snapshot': null,
   'DELETE settings/snapshot': null,
   'POST settings/connection-test': formCluster,

@@ -15,6 +15,7 @@ import { useManagedClusters } from '@/lib/queries/settings';
 import { SettingsPage } from '../settings-page';
 import { ClusterTable } from './cluster-table';
 import { ConfigurationPanel } from './configuration-panel';
+import { IdentityQuestions } from './identity-questions';
 import { SnapshotPanel } from './snapshot-panel';
 
 const filterThreshold = 8;
@@ -33,6 +34,7 @@ export function ClustersPage() {
     <SettingsPage title={t('title')} query={query} actions={query.isError ? undefined : add}>
       {(data) => (
         <>
+          <IdentityQuestions {...data} />
           <ConfigurationPanel />
           <SnapshotPanel {...data} />
           <ClusterList {...data} />

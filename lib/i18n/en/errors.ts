@@ -89,6 +89,10 @@ export const errors = {
     title: 'This cluster cannot be changed here',
     next: 'Change it in the configuration file or on the command line.',
   },
+  UNKNOWN_QUESTION: {
+    title: 'This question is no longer open',
+    next: 'Someone has answered it, or the console has recognized the ensemble.',
+  },
   CLUSTER_EXISTS: {
     title: 'This cluster already exists',
     next: 'Use the existing cluster, or change the ID or the address.',
@@ -205,8 +209,8 @@ export const errors = {
     next: 'It needs a newer release, a setting that is turned off, or ZooKeeper instead of ClickHouse Keeper.',
   },
   NOT_KEPT: {
-    title: 'The console cannot write to its disk',
-    next: 'Free some space where the console keeps its data, then try again.',
+    title: 'The console cannot write its history',
+    next: 'Nothing was changed. Free some space where the console keeps its data, then try again.',
   },
   DISK_FULL: {
     title: 'The console’s disk is full',

@@ -207,6 +207,7 @@ export const routes = {
     'POST settings/clusters': 'Adds a cluster',
     'PUT settings/clusters/[id]': 'Replaces the settings of an added cluster',
     'DELETE settings/clusters/[id]': 'Removes an added cluster',
+    'PUT settings/clusters/[id]/identity': 'Answers whether a cluster is the same as a known ensemble',
     'PUT settings/snapshot': 'Uploads a snapshot or a backup, and opens it as a read-only cluster',
     'DELETE settings/snapshot': 'Closes the snapshot, and deletes the uploaded copy',
     'POST settings/connection-test': 'Tests the connection to each member, without saving',

@@ -29,6 +29,23 @@ export const settings = {
       duplicate:
         'Not in use: it would bypass the access rules of a configured cluster with the same members.',
     },
+    identity: {
+      title: 'Is {name} the same ensemble as {other}?',
+      titleMoved: 'Is {name} still the same ensemble?',
+      now: 'Address now',
+      before: 'Earlier address',
+      other: 'Address of {other}',
+      noAnswer: 'No member has answered at the new address yet. If one does, the console may recognize it.',
+      mayBeCopy: 'They resemble each other, but so does a restored copy.',
+      noEvidence: 'The root is empty or closed, so the console has nothing to compare.',
+      paused:
+        'Until you answer, the earlier schedules, history and undo are set aside, and their masks and approval rules apply. If it is the same ensemble, they return. This cannot be reversed.',
+      guarded:
+        'Until you answer, the masks and approval rules of each apply to both. If it is the same ensemble, they go on applying.',
+      same: 'Same ensemble',
+      different: 'Different ensemble',
+      saved: 'Saved the answer for {name}',
+    },
     editOne: 'Edit {name}',
     yamlOne: 'Copy {name} as YAML',
     yaml: 'Copy as YAML',

@@ -82,6 +82,7 @@ export const errors: Translation<typeof source> = {
   MANAGE_OFF: { title: '无法在浏览器中修改集群', next: '请在配置文件中设置 manage: true。' },
   HOST_NOT_ALLOWED: { title: '不允许连接此主机', next: '请换一个主机，或将它加入配置文件的 manage.hosts。' },
   CLUSTER_NOT_EDITABLE: { title: '无法在此修改该集群', next: '请在配置文件或命令行中修改。' },
+  UNKNOWN_QUESTION: { title: '该问题已无需回答', next: '已有人回答，或控制台已识别出该集群。' },
   CLUSTER_EXISTS: { title: '该集群已存在', next: '请使用已有的集群，或更改 ID 或地址。' },
   CLUSTER_BUSY: { title: '集群正忙', next: '请等待其任务和滚动重启结束，或先停止它们。' },
   SECRET_REQUIRED: { title: '缺少密码或密钥', next: '请输入。已保存的密码和密钥不会发送到新地址。' },
@@ -186,8 +187,8 @@ export const errors: Translation<typeof source> = {
     next: '需要更高的版本、开启相应的配置项，或使用 ZooKeeper 而不是 ClickHouse Keeper。',
   },
   NOT_KEPT: {
-    title: '控制台无法写入磁盘',
-    next: '请在控制台的数据所在磁盘上释放空间，然后重试。',
+    title: '控制台无法写入变更历史',
+    next: '未做任何更改。请在控制台的数据所在磁盘上释放空间，然后重试。',
   },
   DISK_FULL: {
     title: '控制台的磁盘已满',

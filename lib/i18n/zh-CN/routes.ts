@@ -192,6 +192,7 @@ export const routes: Translation<typeof source> = {
     'POST settings/clusters': '添加集群',
     'PUT settings/clusters/[id]': '替换已添加集群的设置',
     'DELETE settings/clusters/[id]': '移除已添加的集群',
+    'PUT settings/clusters/[id]/identity': '回答某个集群是否就是已知的集群',
     'PUT settings/snapshot': '上传快照或备份，并作为只读集群打开',
     'DELETE settings/snapshot': '关闭快照并删除上传的副本',
     'POST settings/connection-test': '测试与每个成员的连接，但不保存',

@@ -1,4 +1,4 @@
-import { ensemblesMigration } from './ensembles-schema';
+import { ensemblesMigration, identitiesMigration } from './ensembles-schema';
 
 /** The end time decides which jobs are retained. */
 const jobEndMigration = 'ALTER TABLE jobs ADD COLUMN ended INTEGER;';
@@ -177,4 +177,5 @@ export const journalMigrations: readonly string[] = [
    CREATE TRIGGER dropSavedZnodes AFTER DELETE ON jobs BEGIN DELETE FROM savedZnodes WHERE job = old.id; END;`,
   // The last loss of data that a user acknowledged as intended.
   'CREATE TABLE acknowledgedLosses (cluster TEXT PRIMARY KEY, state TEXT NOT NULL);',
+  identitiesMigration,
 ];

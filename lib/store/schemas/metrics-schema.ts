@@ -1,4 +1,4 @@
-import { ensemblesMigration } from './ensembles-schema';
+import { ensemblesMigration, identitiesMigration } from './ensembles-schema';
 
 const inTimeOrder = (table: string, periodMs: number): string =>
   `ALTER TABLE ${table} RENAME TO old;
@@ -75,4 +75,5 @@ export const metricsMigrations: readonly string[] = [
    ) WITHOUT ROWID;`,
   // The recent elections, and what is needed to judge those that happen while the console is stopped.
   'CREATE TABLE electionRecords (cluster TEXT PRIMARY KEY, record TEXT NOT NULL);',
+  identitiesMigration,
 ];

@@ -17,6 +17,7 @@ const harmless = [
   'POST settings/clusters',
   'PUT settings/clusters/[id]',
   'DELETE settings/clusters/[id]',
+  'PUT settings/clusters/[id]/identity',
   'PUT settings/snapshot',
   'DELETE settings/snapshot',
   'POST settings/connection-test',

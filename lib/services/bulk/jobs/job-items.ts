@@ -6,6 +6,7 @@ import { parseStored } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
 import type { NodeKind } from '@/lib/protocol/owners';
 
+import { clusterOfKey, journalKey } from '@/lib/services/core/databases/journal-keys';
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { storedItemArgs } from './stored-job';
@@ -134,7 +135,16 @@ export class JobItems {
     this.db.transaction(() => {
       for (const item of items) {
         const { seq, cluster, op, path, args } = item;
-        insert.run(job, seq, cluster, op, path, JSON.stringify(args), ('data' in item && item.data) || null);
+        const stored = JSON.stringify(withSource(args, (id) => journalKey(this.db, id)));
+        insert.run(
+          job,
+          seq,
+          journalKey(this.db, cluster),
+          op,
+          path,
+          stored,
+          ('data' in item && item.data) || null,
+        );
       }
       this.db.prepare('UPDATE jobs SET items = items + ? WHERE id = ?').run(items.length, job);
     })();
@@ -163,7 +173,7 @@ export class JobItems {
       )
       .all(job, limit) as StoredItem<ItemOp>[];
     const end = rows.findIndex(({ op }) => op !== rows[0]!.op);
-    return (end < 0 ? rows : rows.slice(0, end)).filter(isStep).map(itemOf);
+    return (end < 0 ? rows : rows.slice(0, end)).filter(isStep).map((row) => itemOf(this.db, row));
   }
 
   *pendingSteps(job: string): Generator<FinishStep> {
@@ -173,7 +183,7 @@ export class JobItems {
     );
     for (let after = -1; ;) {
       const rows = query.all(job, after) as StoredItem<FinishOp>[];
-      yield* rows.map(itemOf);
+      yield* rows.map((row) => itemOf(this.db, row));
       if (rows.length < pageRows) return;
       after = rows.at(-1)!.seq;
     }
@@ -190,7 +200,7 @@ export class JobItems {
     const sizes = first('length(data) AS bytes', limit) as { bytes: number | null }[];
     const rows = first('seq, cluster, op, path, args, data', countWithin(sizes, bytes)) as StoredItem[];
     const end = rows.findIndex(isStep);
-    return (end < 0 ? rows : rows.slice(0, end)).map(itemOf);
+    return (end < 0 ? rows : rows.slice(0, end)).map((row) => itemOf(this.db, row));
   }
 
   /** Stores the results. Each item must be settled only once. */
@@ -215,7 +225,7 @@ export class JobItems {
     const row = this.db
       .prepare('SELECT seq, cluster, op, path, args, data FROM jobItems WHERE job = ? AND seq = ?')
       .get(job, seq) as StoredItem | undefined;
-    return row === undefined || isStep(row) ? null : itemOf(row);
+    return row === undefined || isStep(row) ? null : itemOf(this.db, row);
   }
 
   page(job: string, { after = -1, op, limit }: ItemsQuery): JobItemRow[] {
@@ -257,7 +267,7 @@ export class JobItems {
 
   has(job: string, cluster: string, path: string): boolean {
     const one = this.db.prepare('SELECT 1 FROM jobItems WHERE job = ? AND cluster = ? AND path = ? LIMIT 1');
-    return one.get(job, cluster, path) !== undefined;
+    return one.get(job, journalKey(this.db, cluster), path) !== undefined;
   }
 
   /** Yields the paths that pending items create, set or delete. ACL changes fire no watches, so they are optional. */
@@ -269,7 +279,8 @@ export class JobItems {
     for (let after = -1; ;) {
       const rows = query.all(job, after) as { seq: number; cluster: string; op: JobOp; path: string }[];
       for (const { cluster, op, path } of rows)
-        if (withAcls || (op !== 'acl' && !isStep({ op }))) yield { cluster, path };
+        if (withAcls || (op !== 'acl' && !isStep({ op })))
+          yield { cluster: clusterOfKey(this.db, cluster), path };
       if (rows.length < pageRows) return;
       after = rows.at(-1)!.seq;
     }
@@ -280,7 +291,9 @@ export class JobItems {
     const end = (order: 'ASC' | 'DESC') =>
       this.db.prepare(`SELECT cluster FROM jobItems WHERE job = ? ORDER BY seq ${order} LIMIT 1`).get(job);
     const ends = [end('ASC'), end('DESC')] as ({ cluster: string } | undefined)[];
-    return [...new Set(ends.flatMap((one) => (one === undefined ? [] : [one.cluster])))];
+    return [
+      ...new Set(ends.flatMap((one) => (one === undefined ? [] : [clusterOfKey(this.db, one.cluster)]))),
+    ];
   }
 
   faults(job: string, limit: number): { path: string; code: string; message: string }[] {
@@ -337,10 +350,19 @@ export class JobItems {
   }
 }
 
-function itemOf<Op>({ args, data, ...row }: StoredItem<Op>): Omit<JobItem, 'op'> & { readonly op: Op } {
+const withSource = (args: ItemArgs, clusterOf: (cluster: string) => string): ItemArgs =>
+  args.source === undefined
+    ? args
+    : { ...args, source: { ...args.source, cluster: clusterOf(args.source.cluster) } };
+
+function itemOf<Op>(
+  db: Db,
+  { args, data, ...row }: StoredItem<Op>,
+): Omit<JobItem, 'op'> & { readonly op: Op } {
   return {
     ...row,
-    args: parseStored(storedItemArgs, args, 'job item'),
+    cluster: clusterOfKey(db, row.cluster),
+    args: withSource(parseStored(storedItemArgs, args, 'job item'), (key) => clusterOfKey(db, key)),
     data: data === null ? null : Buffer.from(data),
   };
 }

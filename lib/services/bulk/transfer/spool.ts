@@ -3,8 +3,7 @@ import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import { clock } from '@/lib/config/clock';
 import { ScratchFile } from '@/lib/data/backup/scratch-file';
-import { diskFull, uploads } from './uploads';
-import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
+import { diskFull, isDiskFull, uploads } from './uploads';
 
 /** Emits one part of an export file, with backpressure. */
 export type Emit = (part: string | Uint8Array) => Promise<void>;
@@ -35,7 +34,7 @@ class Spool {
     const { file } = this;
     const bytes = typeof part === 'string' ? Buffer.from(part) : part;
     const position = await file.append(bytes).catch((error: unknown) => {
-      throw isDiskFailure(error) ? diskFull(error) : error;
+      throw isDiskFull(error) ? diskFull(error) : error;
     });
     this.sendLater(file, position, bytes.length);
   };

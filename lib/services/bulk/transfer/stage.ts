@@ -11,8 +11,7 @@ import type { ParseOptions } from '@/lib/data/imports/parse';
 import { parseFile } from '@/lib/services/core/parser-pool/parse';
 import { FileSubtree } from './file-subtree';
 import { Staging } from './staging';
-import { diskFull, uploads } from './uploads';
-import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
+import { diskFull, isDiskFull, uploads } from './uploads';
 
 /** Reads a whole import file before anything is planned, because its last line may show that it is invalid. */
 
@@ -88,7 +87,7 @@ export async function withStaged<Result>(
     });
     return await work({ staging, ...(await withFileNameInErrors(options.name, staged)) });
   } catch (error) {
-    throw isDiskFailure(error) ? diskFull(error) : error;
+    throw isDiskFull(error) ? diskFull(error) : error;
   } finally {
     staging.close();
   }

@@ -3,10 +3,11 @@ import type { AuditEntry, AuditResult } from '@/lib/access/accounts/audit';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
+import { accounts } from '../access/accounts';
 import { currentActor, type Actor, type Author } from '../access/actor';
 import { nameOf } from '../access/person';
 import { currentAuditContext } from './context';
-import { storeOrHold } from './held-lines';
+import { forwardLines } from './forward';
 
 /** Adds lines to the audit log. The caller, address and reason come from the request. */
 
@@ -40,7 +41,8 @@ function tokenOf({ person }: Actor): { readonly token?: string } {
 /** A failure is logged and does not fail the request. */
 export function writeAuditLine(entry: AuditEntry): void {
   try {
-    storeOrHold(entry);
+    accounts().audit.note(entry);
+    forwardLines();
   } catch (error) {
     consoleHost().log.error(
       { event: 'auditFailed', act: entry.act, err: error },

@@ -33,14 +33,49 @@ async function visibleStat(client: ZooKeeperClient, path: string): Promise<Stat 
 }
 
 /** Returns null if the console may not list the root. */
-async function topLevelNames(client: ZooKeeperClient): Promise<string[] | null> {
+async function topLevelNames(client: ZooKeeperClient): Promise<string[] | 'tooMany' | null> {
   try {
-    if (((await client.exists('/')).value?.numChildren ?? 0) > childrenMax) return [];
+    if (((await client.exists('/')).value?.numChildren ?? 0) > childrenMax) return 'tooMany';
     return (await client.getChildren('/')).value.children.filter((name) => name !== 'zookeeper');
   } catch (error) {
     if (isKeeperError(error, 'NOAUTH')) return null;
     throw error;
   }
+}
+
+interface Found {
+  readonly path: string;
+  readonly stat: Stat;
+}
+
+async function oldestOf(
+  client: ZooKeeperClient,
+  paths: readonly string[],
+): Promise<{ oldest: Found[]; hasHidden: boolean }> {
+  const found = await Promise.all(paths.map(async (path) => ({ path, stat: await shownStat(client, path) })));
+  const oldest = found
+    .flatMap(({ path, stat }) =>
+      stat === null || stat === 'hidden' || isEphemeral(stat.ephemeralOwner) ? [] : [{ path, stat }],
+    )
+    .sort((a, b) => (a.stat.czxid < b.stat.czxid ? -1 : 1))
+    .slice(0, landmarksMax);
+  return { oldest, hasHidden: found.some(({ stat }) => stat === 'hidden') };
+}
+
+/** `zxid` is the member's last one. `completeTo` is the zxid up to which no top-level znode is missing, if that is known. */
+export async function oldestTopLevel(
+  client: ZooKeeperClient,
+  zxid: bigint,
+): Promise<{ oldest: Found[]; completeTo: bigint | null }> {
+  const names = await topLevelNames(client);
+  if (names === null || names === 'tooMany') return { oldest: [], completeTo: null };
+  const { oldest, hasHidden } = await oldestOf(
+    client,
+    names.map((name) => `/${name}`),
+  );
+  if (hasHidden) return { oldest, completeTo: null };
+  // One transaction can create several znodes.
+  return { oldest, completeTo: oldest.length < landmarksMax ? zxid : oldest.at(-1)!.stat.czxid - 1n };
 }
 
 export class Landmarks {
@@ -62,23 +97,11 @@ export class Landmarks {
     if (isSame) return false;
     const names = await topLevelNames(client);
     // Below a closed root, only the known paths can be found.
-    this.remember(
-      await this.oldest(client, names?.map((name) => `/${name}`) ?? known.map(({ path }) => path)),
-    );
+    const paths =
+      names === 'tooMany' ? [] : (names?.map((name) => `/${name}`) ?? known.map(({ path }) => path));
+    const { oldest } = await oldestOf(client, paths);
+    this.remember(oldest.map(({ path, stat }) => ({ path, made: creationOf(stat) })));
     return now.filter((stat) => stat !== null).length >= replacedMin;
-  }
-
-  private async oldest(client: ZooKeeperClient, paths: readonly string[]): Promise<Landmark[]> {
-    const found = await Promise.all(
-      paths.map(async (path) => ({ path, stat: await visibleStat(client, path) })),
-    );
-    return found
-      .flatMap(({ path, stat }) =>
-        stat === null || isEphemeral(stat.ephemeralOwner) ? [] : [{ path, stat }],
-      )
-      .sort((a, b) => (a.stat.czxid < b.stat.czxid ? -1 : 1))
-      .slice(0, landmarksMax)
-      .map(({ path, stat }) => ({ path, made: creationOf(stat) }));
   }
 
   private remember(landmarks: readonly Landmark[]): void {

@@ -10,6 +10,7 @@ import { perCluster } from '@/lib/config/per-cluster';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
+import { quorumAddressesIn } from '../identity/evidence';
 import { Landmarks } from './landmarks';
 import { journalDatabase } from '../databases/journal-database';
 import { writeLater } from '../databases/write-batch';
@@ -35,11 +36,7 @@ export interface Origin {
 
 const listOf = (members: readonly Member[]): string => members.map(memberName).sort().join(',');
 
-/** Returns the quorum address of each server line, without the wildcard with which a member may list itself. */
-const peersOf = ({ config }: Origin): string[] =>
-  [...(config ?? '').matchAll(/^server\.-?\d+=(?!0\.0\.0\.0:|\[[0:]+\])([^;|\n]+?:\d+):\d/gm)].map(
-    ([, peer]) => peer!,
-  );
+const peersOf = ({ config }: Origin): string[] => quorumAddressesIn(config ?? '');
 
 function isSameEnsemble(before: Origin, after: Origin): boolean {
   if (before.member === after.member) return true;

@@ -4,7 +4,8 @@ import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase as openAny } from '@/lib/store/sqlite/open';
-import { openConsoleDatabase } from './console-database';
+import { keepClusterRowsAssigned } from './ensembles';
+import { journalDatabase } from './journal-database';
 import { flushWrites } from './write-batch';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 
@@ -17,8 +18,6 @@ export function openDatabase(file: string, migrations = metricsMigrations): Db {
   return openAny(file, migrations);
 }
 
-const largeTables = ['samples', 'minutes', 'keyPoints', 'loadPeriods', 'usageSummaries', 'folderSizes'];
-
 const durability = singleton('databaseKept', () => ({ kept: true }));
 
 /** Opens the database, and returns whether it is on disk. */
@@ -28,20 +27,23 @@ export function metricsAreDurable(): boolean {
 }
 
 /**
- * Opens the database on first use. If that fails (a damaged file), it logs the error and uses an in-memory database,
+ * Opens the database on first use. If that fails (a full disk, a damaged file), it logs the error and uses an in-memory database,
  * so that the console still shows members and recent metrics.
  */
 export const metricsDatabase = singleton<Db>('database', () => {
   const { settings, log } = consoleHost();
   const file = path.join(settings.dataDir, 'console', 'metrics.db');
+  // It knows which ensemble each cluster is.
+  journalDatabase();
   let db: Db;
   try {
-    db = openConsoleDatabase(file, { migrations: metricsMigrations, largeTables });
+    db = openDatabase(file);
   } catch (error) {
     durability().kept = false;
     log.error({ event: 'metricsNotKept', file, err: error }, 'metrics are kept in memory only');
     db = openDatabase(':memory:');
   }
+  keepClusterRowsAssigned(db);
   onStop('databases', () => {
     flushWrites(db);
     db.close();

@@ -1,118 +1,158 @@
 import 'server-only';
-import { memberName } from '@/lib/base/connection-string';
-import { parseStored } from '@/lib/base/stored-json';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { onSettingsChange } from '@/lib/config/live-settings';
-import type { ClusterSettings } from '@/lib/config/settings';
+import type { ConsoleSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import type { Db } from '@/lib/store/sqlite/driver';
-import { storedStrings } from './stored-values';
-import { isSameSetting } from '@/lib/config/same-setting';
+import { assign, type Assignment, type Findings, type Merge } from '../identity/assignment';
+import { entryOf, hasAddressOf, type Ensemble } from '../identity/ensemble';
+import { protectionsOf } from '../identity/inherited-rules';
+import { every } from '../periodic/every';
+import { isJournal, readEnsembles, withLineage, writeAssignment, writeStates } from './ensemble-rows';
+import { setJournalKeys } from './journal-keys';
 
 /**
- * Stored rows belong to an ensemble, but refer to it by its cluster id, and an id can be reused: `--connect` calls every cluster "main".
- * So each database records the members of each id. When an id points to other members, its rows move to a key that is not a valid id.
- * They move back when the old members are configured again.
+ * Stored rows belong to an ensemble, but callers know only its cluster id, which can change or be reused: `--connect`
+ * calls every cluster "main". This keeps the rows of both databases under the ids of the current configuration.
  */
 
-export interface Ensemble {
-  readonly key: string;
-  /** `host:port` */
-  readonly members: readonly string[];
-  readonly chroot: string;
-}
+const retryMs = 30_000;
 
-export interface Move {
-  readonly from: string;
-  readonly to: string;
-}
-
-/** Members are replaced one at a time, so one common member is enough. */
-function isSame(one: Ensemble, other: Ensemble): boolean {
-  return one.chroot === other.chroot && one.members.some((member) => other.members.includes(member));
-}
-
-/** Returns the moves to apply, in order, and the ensembles to record afterwards. */
-export function planRowMoves(
-  known: readonly Ensemble[],
-  configured: readonly Ensemble[],
-): { moves: Move[]; known: Ensemble[] } {
-  const byKey = new Map(known.map((one) => [one.key, one]));
-  const unchanged = configured.filter((one) => {
-    const before = byKey.get(one.key);
-    return before !== undefined && isSame(before, one);
-  });
-  const unchangedKeys = new Set(unchanged.map(({ key }) => key));
-  const free = known.filter(({ key }) => !unchangedKeys.has(key));
-  const moves: Move[] = [];
-  const after = new Map<string, Ensemble>(unchanged.map((one) => [one.key, one]));
-  // A reused id must lose its old rows before it gets new ones.
-  const parked = free.map((one) => {
-    if (!configured.some(({ key }) => key === one.key)) return one;
-    const key = freeKey(one.key, [...byKey.keys(), ...moves.map(({ to }) => to)]);
-    moves.push({ from: one.key, to: key });
-    return { ...one, key };
-  });
-  for (const one of configured) {
-    if (after.has(one.key)) continue;
-    const index = parked.findIndex((other) => isSame(other, one));
-    const [found] = index < 0 ? [] : parked.splice(index, 1);
-    if (found !== undefined) moves.push({ from: found.key, to: one.key });
-    after.set(one.key, one);
-  }
-  return { moves, known: [...after.values(), ...parked] };
-}
-
-function freeKey(id: string, taken: readonly string[]): string {
-  for (let count = 1; ; count += 1) if (!taken.includes(`${id}#${count}`)) return `${id}#${count}`;
-}
-
-function ensembleOf({ id, members, chroot, bundled, snapshot }: ClusterSettings): Ensemble {
-  // No two snapshots share a history, whatever their ports.
-  if (snapshot !== undefined) return { key: id, members: [snapshot.folder], chroot };
-  // The bundled ensemble stores its data beside this database, so its ports do not identify it.
-  return { key: id, members: bundled ? ['bundled'] : members.map(memberName), chroot };
-}
-
-interface Stored {
-  readonly key: string;
-  readonly members: string;
-  readonly chroot: string;
-}
-
-const sorted = (all: readonly Ensemble[]): Ensemble[] =>
-  all.toSorted((one, other) => (one.key < other.key ? -1 : 1));
-
-const tablesByCluster = `SELECT tables.name FROM sqlite_schema AS tables, pragma_table_info(tables.name) AS columns
-  WHERE tables.type = 'table' AND columns.name = 'cluster'`;
-
-/** Assigns the rows again whenever a cluster is added. */
-export function keepClusterRowsAssigned(db: Db): void {
-  onSettingsChange(({ added }) => {
-    if (added.length > 0) reassignClusterRows(db);
-  }, 'first');
-}
-
-/** Moves rows to the ids of the current configuration, in every table that has a column `cluster`. */
-export function reassignClusterRows(db: Db): void {
-  const { settings, log } = consoleHost();
-  const tables = db.prepare(tablesByCluster).all() as { name: string }[];
-  const known = (db.prepare('SELECT * FROM ensembles').all() as Stored[]).map(
-    ({ key, members, chroot }): Ensemble => ({
-      key,
-      members: parseStored(storedStrings, members, 'list of members'),
-      chroot,
-    }),
+class Registry {
+  ensembles: readonly Ensemble[] = [];
+  /** For the next change of the settings. */
+  findings: Findings = {};
+  /** At the start, the first assignment waits for what the members say, so that no rows move there and back. */
+  isWaiting = false;
+  private journal: Db | null = null;
+  private metrics: Db | null = null;
+  /** The records at the start, by which the rows of an earlier release are found. */
+  private asRead: readonly Ensemble[] = [];
+  /** Null if the databases are up to date, and otherwise the merges that they have missed, as on a full disk. */
+  private unwritten: readonly Merge[] | null = null;
+  private readonly retries = every(
+    'ensembleStoring',
+    () => (this.unwritten === null ? null : retryMs),
+    () => this.write(),
   );
-  const plan = planRowMoves(known, settings.clusters.map(ensembleOf));
-  if (plan.moves.length === 0 && isSameSetting(sorted(known), sorted(plan.known))) return;
-  db.transaction(() => {
-    for (const { from, to } of plan.moves)
-      for (const { name } of tables)
-        db.prepare(`UPDATE OR REPLACE ${name} SET cluster = ? WHERE cluster = ?`).run(to, from);
-    db.prepare('DELETE FROM ensembles').run();
-    const insert = db.prepare('INSERT INTO ensembles (key, members, chroot) VALUES (?, ?, ?)');
-    for (const { key, members, chroot } of plan.known) insert.run(key, JSON.stringify(members), chroot);
-  })();
-  for (const { from, to } of plan.moves)
-    log.warn({ event: 'ensembleMoved', from, to }, 'a cluster id now refers to other members');
+
+  constructor() {
+    onStop('work', this.retries.stop);
+    onSettingsChange(({ added }) => {
+      const ids = new Set(added.map(({ id }) => id));
+      this.isWaiting = false;
+      this.reassign((id) => ids.has(id));
+    }, 'first');
+  }
+
+  open(db: Db): void {
+    if (isJournal(db)) {
+      this.ensembles = this.asRead = readEnsembles(db);
+      this.journal = db;
+    } else this.metrics = db;
+    this.unwritten ??= [];
+    if (!this.isWaiting) this.reassign(() => false);
+  }
+
+  plan(settings: ConsoleSettings, findings: Findings, mayMerge: (id: string) => boolean): Assignment {
+    const entries = settings.clusters.map(entryOf);
+    const byId = new Map(entries.map((entry) => [entry.id, entry]));
+    const known = this.ensembles.map((one) => {
+      const stays = byId.has(one.key) && hasAddressOf(one, byId.get(one.key)!);
+      return stays || one.key.includes('#') ? one : withLineage(this.journal!, one);
+    });
+    const rules = settings.access.login === null ? null : protectionsOf(settings.access);
+    return assign(known, { ...findings, entries, rules, mayMerge });
+  }
+
+  private reassign(mayMerge: (id: string) => boolean): void {
+    const { findings } = this;
+    this.findings = {};
+    if (this.journal !== null) this.adopt(this.plan(consoleHost().settings, findings, mayMerge));
+  }
+
+  /** The assignment is in force even if it cannot be stored. */
+  adopt({ ensembles, merges }: Assignment): void {
+    const old = new Map(this.ensembles.map((one) => [one.identity, one]));
+    const changed = ensembles.filter((one) => old.get(one.identity) !== one);
+    const isInPlace = ({ identity, key, members }: Ensemble): boolean =>
+      old.get(identity)?.key === key && String(old.get(identity)?.members) === String(members);
+    this.ensembles = ensembles;
+    setJournalKeys(this.journal!, ensembles);
+    for (const { identity, key } of changed) {
+      const from = old.get(identity)?.key ?? key;
+      if (from !== key)
+        consoleHost().log.warn(
+          { event: 'ensembleMoved', from, to: key },
+          'stored data has another cluster id',
+        );
+    }
+    if (this.unwritten === null && merges.length === 0 && changed.every(isInPlace) && this.tryStates(changed))
+      return;
+    this.unwritten = [...(this.unwritten ?? []), ...merges];
+    this.tryWriting();
+  }
+
+  private tryStates(changed: readonly Ensemble[]): boolean {
+    try {
+      if (changed.length > 0) writeStates(this.journal!, changed);
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  /** The retry reports the error. */
+  private tryWriting(): void {
+    try {
+      this.write();
+    } catch {
+      if (this.retries.isIdle) this.retries.runIn(0);
+    }
+  }
+
+  private write(): void {
+    if (this.unwritten === null) return;
+    try {
+      if (this.journal !== null) this.writeTo(this.journal);
+    } finally {
+      if (this.metrics !== null) this.writeTo(this.metrics);
+    }
+    this.unwritten = null;
+  }
+
+  writeTo(db: Db): void {
+    writeAssignment(db, { ensembles: this.ensembles, merges: this.unwritten ?? [] }, this.asRead);
+  }
+
+  forget(key: string): void {
+    for (const db of [this.metrics, this.journal])
+      db?.prepare('DELETE FROM ensembles WHERE key = ?').run(key);
+    this.ensembles = this.ensembles.filter((one) => one.key !== key);
+    setJournalKeys(this.journal!, this.ensembles);
+  }
 }
+
+/** It is empty until the journal's database has been opened. */
+export const ensembleRegistry = singleton<Registry>('ensembles', () => {
+  onStop('caches', ensembleRegistry.drop);
+  return new Registry();
+});
+
+/** Assigns the rows now, and after each change of the settings. Open the journal's database first. */
+export const keepClusterRowsAssigned = (db: Db): void => ensembleRegistry().open(db);
+
+/** Returns the name of the cluster's folder in buckets. */
+export const bucketFolderName = (cluster: string): string =>
+  ensembleRegistry().ensembles.find(({ key }) => key === cluster)?.folder ?? cluster;
+
+/** Returns the stored ensembles that no cluster uses, and that no cluster may turn out to be. */
+export function unusedEnsembles(): Ensemble[] {
+  const ids = new Set(consoleHost().settings.clusters.map(({ id }) => id));
+  const { ensembles } = ensembleRegistry();
+  const doubted = new Set(ensembles.flatMap(({ key, doubts }) => (ids.has(key) ? doubts : [])));
+  return ensembles.filter(({ key, identity }) => !ids.has(key) && !doubted.has(identity));
+}
+
+/** Call this after deleting the rows of an unused ensemble. */
+export const forgetEnsemble = (key: string): void => ensembleRegistry().forget(key);

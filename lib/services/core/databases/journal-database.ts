@@ -2,16 +2,15 @@ import 'server-only';
 import path from 'node:path';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
-import { openDatabase } from './database';
-import { openConsoleDatabase } from './console-database';
+import { openDatabase } from '@/lib/store/sqlite/open';
+import { keepClusterRowsAssigned } from './ensembles';
 import { flushWrites } from './write-batch';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import type { Db } from '@/lib/store/sqlite/driver';
-import { accessOf, type Access } from '@/lib/store/sqlite/open-or-wait';
 
 /**
- * The database of changes and jobs, `<data>/console/changes.db`. If the file is damaged, the database is in memory and the
- * Changes page says so, because that must not prevent repairs during an incident.
+ * The database of changes and jobs, `<data>/console/changes.db`. If the file cannot be opened, the database is in memory and the
+ * Changes page says so. A full disk must not prevent repairs during an incident.
  */
 
 interface Opened {
@@ -19,21 +18,24 @@ interface Opened {
   readonly durable: boolean;
 }
 
-const largeTables = ['changes', 'jobItems', 'savedZnodes', 'sessionClients', 'seenClients'];
-
-/** An entry must be durable before its change is sent, even if the power fails. */
-const setUp = (db: Db): void => db.exec('PRAGMA synchronous = FULL');
-
 function open(): Opened {
   const { settings, log } = consoleHost();
   const file = path.join(settings.dataDir, 'console', 'changes.db');
+  const openFile = (name: string) => {
+    const opened = openDatabase(name, journalMigrations);
+    // An entry must be durable before its change is sent, even if the power fails.
+    opened.exec('PRAGMA synchronous = FULL');
+    return opened;
+  };
   let db: Db;
   let durable = true;
   try {
-    db = openConsoleDatabase(file, { migrations: journalMigrations, setUp, largeTables });
+    db = openFile(file);
+    keepClusterRowsAssigned(db);
   } catch (error) {
     log.error({ event: 'journalNotKept', file, err: error }, 'changes are journalled in memory only');
-    db = openDatabase(':memory:', journalMigrations);
+    db = openFile(':memory:');
+    keepClusterRowsAssigned(db);
     durable = false;
   }
   onStop('databases', () => {
@@ -52,7 +54,5 @@ export function journalDatabase(): Db {
 
 /** Opens the database, and returns whether it is on disk. */
 export function journalIsDurable(): boolean {
-  return opened().durable && journalAccess() !== 'partial';
+  return opened().durable;
 }
-
-export const journalAccess = (): Access => accessOf(opened().db);

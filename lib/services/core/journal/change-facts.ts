@@ -3,6 +3,7 @@ import type { ChangeRow } from '@/lib/api/changes';
 import { findJobKind } from '@/lib/api/job-kinds';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { journalDatabase } from '../databases/journal-database';
+import { journalKey } from '../databases/journal-keys';
 import { columns, rowOf, type StoredRow } from './journal-store';
 
 /** Reads facts about journal entries without loading their values. */
@@ -14,7 +15,7 @@ function rowWhere(where: string, ...values: readonly (string | number)[]): Chang
 }
 
 export const journalRow = (cluster: string, id: number): ChangeRow | null =>
-  rowWhere('c.cluster = ? AND c.id = ?', cluster, id);
+  rowWhere('c.cluster = ? AND c.id = ?', journalKey(journalDatabase(), cluster), id);
 
 /** Only large images are compressed, and stored as blobs. */
 export function hasLargeImage(id: number): boolean {
@@ -55,7 +56,7 @@ export function coveringUndo(cluster: string, { id, path, kind }: ChangeRow): Ch
   const other = kind === 'acl' ? 'set' : 'acl';
   const undo = rowWhere(
     `c.id IN (${later}) AND ${covers} ORDER BY c.id LIMIT 1`,
-    cluster,
+    journalKey(journalDatabase(), cluster),
     path,
     id,
     id,

@@ -16,6 +16,7 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { Author } from '../access/actor';
 import type { JournaledWrite } from '../clusters/journaled-writes';
+import { journalKey, withClusterId } from '../databases/journal-keys';
 import { countWithin } from '../databases/within-bytes';
 import { imageFingerprint, type IntendedResult, type SentChange } from './outcome-of';
 import { imageFrom, storedImage, type StoredImage } from './stored-image';
@@ -178,7 +179,17 @@ export class JournalStore {
         const { address, name, reason } = change.actor;
         this.lastId = nextChangeId(this.lastId, change.at, 'console');
         insert.run(
-          ...[this.lastId, change.cluster, change.at, change.path, change.kind, head, address, name, reason],
+          ...[
+            this.lastId,
+            journalKey(this.db, change.cluster),
+            change.at,
+            change.path,
+            change.kind,
+            head,
+            address,
+            name,
+            reason,
+          ],
           ...[change.outcome ?? 'unknown', change.code ?? null, change.message ?? null, change.job ?? null],
           ...[change.items ?? null, change.undoes ?? null, before, after, bytes],
           change.intended === undefined ? null : JSON.stringify(change.intended),
@@ -204,7 +215,7 @@ export class JournalStore {
          FROM changes WHERE id = ?`,
       )
       .get(id) as Omit<JournalEvent, 'isStart'> | undefined;
-    if (row !== undefined) this.onEvent({ ...row, isStart });
+    if (row !== undefined) this.onEvent({ ...withClusterId(this.db, row), isStart });
   }
 
   settle(id: number, settlement: Settlement): void {
@@ -219,7 +230,6 @@ export class JournalStore {
          zxid = coalesce(?, zxid) WHERE id = ? RETURNING head`,
     );
     const heads: number[] = [];
-    const grown: [head: 0 | 1, bytes: number][] = [];
     this.db.transaction(() => {
       for (const one of settled) {
         const { id, outcome, code = null, message = null, path = null, items = null, sent } = one;
@@ -232,32 +242,34 @@ export class JournalStore {
         const row = update.get(outcome, code, message, path, stored, items, length, ...txn, id) as
           | { head: 0 | 1 }
           | undefined;
-        if (row !== undefined) grown.push([row.head, length]);
+        if (row !== undefined) this.count(row.head, length, 0);
         if (row?.head === 1) heads.push(id);
       }
     })();
-    // Counted after the commit, which fails on a full disk.
-    for (const [head, bytes] of grown) this.count(head, bytes, 0);
     for (const id of heads) this.emitEvent(id, false);
   }
 
   drop(ids: readonly number[]): void {
     const remove = this.db.prepare('DELETE FROM changes WHERE id = ? RETURNING head, bytes');
-    const rows = this.db.transaction(() => ids.flatMap((id) => remove.get(id) ?? []))();
-    for (const { head, bytes } of rows as { head: 0 | 1; bytes: number }[]) this.count(head, -bytes, -1);
+    this.db.transaction(() => {
+      for (const id of ids) {
+        const row = remove.get(id) as { head: 0 | 1; bytes: number } | undefined;
+        if (row !== undefined) this.count(row.head, -row.bytes, -1);
+      }
+    })();
   }
 
   get(cluster: string, id: number): JournalEntry | null {
     const row = this.db
       .prepare(`SELECT ${columns}, c.before, c.after FROM changes c WHERE c.id = ? AND c.cluster = ?`)
-      .get(id, cluster) as (StoredRow & StoredImages) | undefined;
-    return row === undefined ? null : entryOf(row);
+      .get(id, journalKey(this.db, cluster)) as (StoredRow & StoredImages) | undefined;
+    return row === undefined ? null : entryOf(this.db, row);
   }
 
   /** Newest first. Reads one extra row to detect a next page. */
   list(cluster: string, query: ChangesQuery): { changes: ChangeRow[]; more: boolean } {
     const where = ['c.cluster = ?'];
-    const values: (string | number)[] = [cluster];
+    const values: (string | number)[] = [journalKey(this.db, cluster)];
     if (query.job !== undefined) {
       where.push('c.job = ? AND c.head = 0');
       values.push(query.job);
@@ -284,7 +296,7 @@ export class JournalStore {
   undoneBy(cluster: string, id: number): number | null {
     const row = this.db
       .prepare(`SELECT max(id) AS id FROM changes WHERE undoes = ? AND cluster = ? AND outcome = 'done'`)
-      .get(id, cluster) as { id: number | null };
+      .get(id, journalKey(this.db, cluster)) as { id: number | null };
     return row.id;
   }
 
@@ -299,7 +311,7 @@ export class JournalStore {
     const row = this.db
       .prepare(`SELECT ${columns}, c.before, c.after FROM changes c WHERE c.job = ? AND c.head = 1`)
       .get(job) as (StoredRow & StoredImages) | undefined;
-    return row === undefined ? null : entryOf(row);
+    return row === undefined ? null : entryOf(this.db, row);
   }
 
   /** Returns a job's entries with ids below `before`, newest first, up to `limit` and the batch size limit. */
@@ -310,7 +322,7 @@ export class JournalStore {
     const rows = this.db
       .prepare(`SELECT ${columns}, c.before, c.after FROM changes c ${where}`)
       .all(job, before, count) as (StoredRow & StoredImages)[];
-    return rows.map(entryOf);
+    return rows.map((row) => entryOf(this.db, row));
   }
 
   findItem(
@@ -322,8 +334,8 @@ export class JournalStore {
         `SELECT ${columns}, c.before, c.after FROM changes c
          WHERE c.cluster = ? AND c.path = ? AND c.job = ? AND c.kind = ? AND c.head = 0 ORDER BY c.id DESC LIMIT 1`,
       )
-      .get(cluster, path, job, op) as (StoredRow & StoredImages) | undefined;
-    return row === undefined ? null : entryOf(row);
+      .get(journalKey(this.db, cluster), path, job, op) as (StoredRow & StoredImages) | undefined;
+    return row === undefined ? null : entryOf(this.db, row);
   }
 
   /** Returns the single changes whose outcome is unknown, newest first. */
@@ -333,9 +345,9 @@ export class JournalStore {
         `SELECT ${columns}, c.before, c.after, c.intended FROM changes c
          WHERE c.cluster = ? AND c.outcome = 'unknown' AND c.intended IS NOT NULL ORDER BY c.id DESC LIMIT ?`,
       )
-      .all(cluster, unsettledMax) as (StoredRow & StoredImages & { intended: string })[];
+      .all(journalKey(this.db, cluster), unsettledMax) as (StoredRow & StoredImages & { intended: string })[];
     return rows.map(({ intended, ...row }) => ({
-      ...entryOf(row),
+      ...entryOf(this.db, row),
       intended: intendedFrom(intended),
     }));
   }
@@ -351,7 +363,7 @@ export class JournalStore {
     const image = this.db.prepare('SELECT before FROM changes WHERE id = ?');
     return rows.map((row) => {
       const { before } = image.get(row.id) as Pick<StoredImages, 'before'>;
-      return { ...row, before: imageFingerprint(imageFrom(before)) };
+      return { ...withClusterId(this.db, row), before: imageFingerprint(imageFrom(before)) };
     });
   }
 
@@ -429,6 +441,11 @@ export function rowOf({ cluster: _cluster, copy, restoredTo, ...row }: StoredRow
   return { ...row, copy: copyFrom(copy), ...(restoredTo !== null && { restoredTo }) };
 }
 
-function entryOf({ before, after, ...row }: StoredRow & StoredImages): JournalEntry {
-  return { cluster: row.cluster, row: rowOf(row), before: imageFrom(before), after: imageFrom(after) };
+function entryOf(db: Db, { before, after, ...row }: StoredRow & StoredImages): JournalEntry {
+  return {
+    cluster: withClusterId(db, row).cluster,
+    row: rowOf(row),
+    before: imageFrom(before),
+    after: imageFrom(after),
+  };
 }

@@ -2,6 +2,7 @@ import 'server-only';
 import type { ChangeRow } from '@/lib/api/changes';
 import { firstIdAt } from '@/lib/data/history/change-ids';
 import { journalDatabase } from '../databases/journal-database';
+import { journalKey } from '../databases/journal-keys';
 import { journalSafely } from './journal';
 import { columns, rowOf, type StoredRow } from './journal-store';
 
@@ -15,10 +16,11 @@ export interface MatchedChange {
 
 type StoredMatch = StoredRow & { readonly head: 0 | 1 };
 
-function select(where: string, ...values: readonly (string | number)[]): MatchedChange[] {
+/** The first parameter of `where` is the cluster. */
+function select(where: string, cluster: string, ...values: readonly (string | number)[]): MatchedChange[] {
   const rows = journalDatabase()
     .prepare(`SELECT ${columns}, c.session, c.zxid, c.head FROM changes c WHERE ${where}`)
-    .all(...values) as StoredMatch[];
+    .all(journalKey(journalDatabase(), cluster), ...values) as StoredMatch[];
   return rows.map(({ head, ...row }) => ({ row: rowOf(row), isHead: head === 1 }));
 }
 

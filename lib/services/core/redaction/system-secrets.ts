@@ -10,7 +10,7 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { recordedHistoryOf } from '../journal/recorded-history';
 import { fromChroot } from '../clusters/chroot';
 import { journalDatabase } from '../databases/journal-database';
-import { writeOrCatchUp } from '../disk/disk-state';
+import { journalKey } from '../databases/journal-keys';
 
 /**
  * Detects the credentials of systems such as Kafka on demand, without depending on a lens scan. A root is never
@@ -41,10 +41,9 @@ export function rememberSecretRoots(cluster: ClusterSettings, roots: readonly Le
   try {
     const db = journalDatabase();
     const insert = db.prepare('INSERT OR IGNORE INTO secretRoots (cluster, system, path) VALUES (?, ?, ?)');
-    const store = db.transaction(() => {
+    db.transaction(() => {
       for (const { lens, path } of added) insert.run(cluster.id, lens.system, path);
-    });
-    writeOrCatchUp(`secretRoots ${cluster.id} ${keyOf(added[0]!)}`, store);
+    })();
   } catch (error) {
     const fields = { event: 'secretRootsNotStored', cluster: cluster.id, err: error };
     consoleHost().log.warn(fields, 'the roots of systems with credentials could not be stored');
@@ -60,7 +59,7 @@ async function everExisted(cluster: ClusterSettings, path: string): Promise<bool
   const deleted = journalDatabase().prepare(
     "SELECT 1 FROM changes WHERE cluster = ? AND path = ? AND kind = 'delete' AND outcome = 'done'",
   );
-  if (deleted.get(cluster.id, path) !== undefined) return true;
+  if (deleted.get(journalKey(journalDatabase(), cluster.id), path) !== undefined) return true;
   const slice = new TimeSlice();
   for (const batch of recordedHistoryOf(cluster).find({ path: fromChroot(cluster, path) })) {
     if (batch.some(({ kind }) => kind !== 'gap')) return true;

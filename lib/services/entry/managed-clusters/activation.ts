@@ -51,7 +51,7 @@ async function activateAndLog(): Promise<void> {
 /** Call this before any service starts, because they resume stored work only for clusters that exist. */
 export function loadFormClusters(): Promise<void> {
   onSettingsChange(({ origin }) => {
-    if (origin !== 'file') return;
+    if (origin !== 'file' && origin !== 'identity') return;
     closeForbiddenConnections();
     activateAndLog().catch((error: unknown) =>
       consoleHost().log.error(

@@ -43,7 +43,7 @@ const configuredCluster = (id: string): ClusterSettings | undefined =>
 
 const isTaken = (id: string): boolean => (configuredCluster(id) ?? clusterStore().find(id)) !== undefined;
 
-function noteAudit(details: Readonly<Record<string, unknown>>): void {
+export function noteAudit(details: Readonly<Record<string, unknown>>): void {
   const context = currentAuditContext();
   context.details = { ...context.details, ...details };
 }
@@ -76,7 +76,10 @@ async function checkedForSaving(request: ClusterInput, id: string): Promise<Spli
       'The host key of the jump host is missing. Test the connection to get it, or use ssh-keyscan.';
     throw fieldError('BAD_REQUEST', 'ssh.hostKey', message);
   }
-  const bypassed = await findBypassed(formClusterSettings(split));
+  const bypassed = await findBypassed(
+    formClusterSettings(split),
+    clusterStore().find(id)?.stored.entry.connect !== split.entry.connect,
+  );
   if (bypassed !== null) {
     const message =
       `The cluster ${bypassed.id} has the same members, and this entry would bypass its roles, masks, approval rules ` +

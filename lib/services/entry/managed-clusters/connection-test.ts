@@ -14,7 +14,8 @@ import { allowedDirectly, allowedThrough } from '@/lib/services/core/clusters/al
 import { tlsOf } from '@/lib/services/core/clusters/dialer';
 import { checkedRequest, type ClusterInput, withStoredSecrets } from './changes';
 import { formClusterSettings } from './cluster-settings';
-import { addressesOf, isHostAllowed } from './hosts';
+import { addressesOf } from '@/lib/services/core/clusters/addresses';
+import { isHostAllowed } from './hosts';
 import { type TestedMember, testMember } from './member-test';
 import { mismatchesOf } from './mismatches';
 import { otherMembersOf } from './other-members';

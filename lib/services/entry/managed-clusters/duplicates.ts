@@ -4,12 +4,17 @@ import type { Member } from '@/lib/base/connection-string';
 import { isLoopback } from '@/lib/base/loopback';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { ensembleRegistry } from '@/lib/services/core/databases/ensembles';
+import { entryOf, hasAddressOf } from '@/lib/services/core/identity/ensemble';
+import { protectionsOf } from '@/lib/services/core/identity/inherited-rules';
+import { findSame } from '@/lib/services/core/identity/recognize';
 import { lastEnsembleConfig } from '@/lib/services/core/probes/read-config';
-import { addressesOf } from './hosts';
+import { addressesOf } from '@/lib/services/core/clusters/addresses';
 
 /**
- * Access rules name a cluster's id and paths below its chroot. A second entry for the same members, with another id or
- * chroot, would be a way around them. So the form accepts one only if it is at least as restricted.
+ * Access rules name a cluster's id and paths below its chroot. A second entry for the same members inherits masks and
+ * approval rules, but would be a way around roles and write protection. So the form accepts one only if it is at least
+ * as restricted.
  */
 
 /** The lookups for a large fleet stop after this time. Names are always compared. */
@@ -17,8 +22,9 @@ const lookupsMs = 3_000;
 
 /** Whether the form's cluster would allow something on the same znodes that the configured one does not. */
 function bypasses(form: ClusterSettings, configured: ClusterSettings): boolean {
-  const { login, roles, masked, approval } = consoleHost().settings.access;
-  if (login === null || configured.source === 'form' || configured.id === form.id) return false;
+  const { access } = consoleHost().settings;
+  const { login, roles } = access;
+  if (login === null || configured.id === form.id) return false;
   const [one, other] = [`${form.chroot}/`, `${configured.chroot}/`];
   if (!one.startsWith(other) && !other.startsWith(one)) return false;
   const differs = (rule: RuleScope, from: ClusterSettings, to: ClusterSettings): boolean =>
@@ -27,8 +33,7 @@ function bypasses(form: ClusterSettings, configured: ClusterSettings): boolean {
   return (
     (configured.readOnly && !form.readOnly) ||
     (configured.requireReason && !form.requireReason && !form.readOnly) ||
-    masked.some((rule) => differs(rule, configured, form)) ||
-    approval.some((rule) => differs(rule, configured, form)) ||
+    protectionsOf(access).some((rule) => differs(rule, configured, form)) ||
     roles.some((role) => differs(role, form, configured))
   );
 }
@@ -51,11 +56,23 @@ export function configuredMembers(): ReadonlyMap<string, readonly ClusterSetting
   return clusters;
 }
 
-/** Compares the members as they are written. */
-export function bypassesByName(form: ClusterSettings, configured = configuredMembers()): boolean {
-  return form.members.some((member) =>
-    configured.get(keyOf(form, member))?.some((one) => bypasses(form, one)),
+/** An entry whose members did not answer when it was saved is recognized later. */
+function knownRelatives(form: ClusterSettings): ClusterSettings[] {
+  const { ensembles } = ensembleRegistry();
+  const own = ensembles.find((one) => one.key === form.id && hasAddressOf(one, entryOf(form)));
+  const ids = ensembles.flatMap(({ key, family }) =>
+    family === own?.family && key !== form.id ? [key] : [],
   );
+  return ids.length === 0
+    ? []
+    : consoleHost().settings.clusters.filter(({ id, source }) => source !== 'form' && ids.includes(id));
+}
+
+/** Asks no member and no name server. */
+export function bypassesByName(form: ClusterSettings, configured = configuredMembers()): boolean {
+  if (consoleHost().settings.access.login === null) return false;
+  const byName = form.members.flatMap((member) => configured.get(keyOf(form, member)) ?? []);
+  return [...byName, ...knownRelatives(form)].some((one) => bypasses(form, one));
 }
 
 async function keysOf(cluster: ClusterSettings, member: Member, until: number): Promise<string[]> {
@@ -64,9 +81,17 @@ async function keysOf(cluster: ClusterSettings, member: Member, until: number): 
   return hosts.map((host) => keyOf(cluster, { host, port: member.port }));
 }
 
-/** Also compares addresses, and members that the configured entry omits. Returns the cluster that would be bypassed. */
-export async function findBypassed(form: ClusterSettings): Promise<ClusterSettings | null> {
-  const candidates = consoleHost().settings.clusters.filter((one) => bypasses(form, one));
+/**
+ * Also compares addresses, members that the other entry omits, and what the members say. Returns the cluster that would
+ * be bypassed. Other entries from the form count only for a new address, so that both of two stay editable.
+ */
+export async function findBypassed(
+  form: ClusterSettings,
+  isNewAddress: boolean,
+): Promise<ClusterSettings | null> {
+  const candidates = consoleHost().settings.clusters.filter(
+    (one) => one.source !== 'snapshot' && (isNewAddress || one.source !== 'form') && bypasses(form, one),
+  );
   if (candidates.length === 0) return null;
   const until = performance.now() + lookupsMs;
   const own = new Set<string>();
@@ -78,5 +103,5 @@ export async function findBypassed(form: ClusterSettings): Promise<ClusterSettin
       if ((await keysOf(cluster, member, until)).some((key) => own.has(key))) return cluster;
     }
   }
-  return null;
+  return isNewAddress ? findSame(form, candidates) : null;
 }

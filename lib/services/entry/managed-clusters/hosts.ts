@@ -1,18 +1,14 @@
 import 'server-only';
-import type { LookupAddress } from 'node:dns';
 import { isIP } from 'node:net';
 import { ApiError } from '@/lib/api/errors';
-import { lookup } from '@/lib/client/lookup';
-import { runAfter } from '@/lib/client/run-after';
 import { consoleHost } from '@/lib/config/host';
 import { manageBlock } from '@/lib/config/manage';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { addressesOf } from '@/lib/services/core/clusters/addresses';
 import { hostRules } from '@/lib/services/core/clusters/allowed-hosts';
 import { fieldError } from './secrets';
 
 /** Checks `manage` before a cluster is saved or tested. core/clusters/allowed-hosts.ts checks each connection again. */
-
-const lookupMs = 4_000;
 
 export type Targets = Pick<ClusterSettings, 'members' | 'ssh'>;
 
@@ -24,18 +20,6 @@ export function requireManageOn(): void {
       ? 'the configuration file has manage: false'
       : 'a console with a login, a trusted proxy or a public address needs manage: true in its configuration file';
   throw new ApiError('MANAGE_OFF', `Clusters cannot be changed in the browser: ${reason}.`, { block });
-}
-
-/** Returns no addresses if the name does not resolve in time. */
-export function addressesOf(host: string): Promise<readonly string[]> {
-  if (isIP(host) !== 0) return Promise.resolve([host]);
-  return new Promise<readonly string[]>((resolve) => {
-    const cancel = runAfter(lookupMs, () => resolve([]));
-    lookup(host, { all: true }, (error, answer) => {
-      cancel();
-      resolve(error === null ? (answer as LookupAddress[]).map(({ address }) => address) : []);
-    });
-  }).catch(() => []);
 }
 
 /** A jump host resolves the members' names itself, so only the names of direct targets can be allowed by address. */

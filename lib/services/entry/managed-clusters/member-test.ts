@@ -13,7 +13,7 @@ import { sendVerifiedWord } from '@/lib/services/core/four-letter/verified';
 import { seriesAsker } from '@/lib/services/core/probes/ask-srvr';
 import { answerersAt, seriesLength } from '@/lib/services/core/probes/turns';
 import { withEndpoints } from './endpoint-test';
-import { addressesOf } from './hosts';
+import { addressesOf } from '@/lib/services/core/clusters/addresses';
 import { type Outcome, type SessionTest, stepMs, type TestContext, testSession } from './session-test';
 
 /** Tests one member, step by step. All messages are the console's own; only ZooKeeper's version and role are quoted. */

@@ -5,11 +5,10 @@ import type { LocalizedText } from '@/lib/base/localized-text';
 import { ZooKeeperClient } from '@/lib/client/client';
 import type { Dialer } from '@/lib/client/dialer';
 import { loginRequired } from '@/lib/client/faults';
-import { runAfter } from '@/lib/client/run-after';
-import type { SessionStatus } from '@/lib/client/session-status';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { localize } from '@/lib/i18n/localize';
 import { isKeeperError } from '@/lib/protocol/errors';
+import { firstOutcome } from '@/lib/services/core/clusters/first-outcome';
 import { findLoginEvidence, type LoginEvidence } from './login-evidence';
 
 /** The steps `session` and `login` of the connection test. */
@@ -38,19 +37,6 @@ export interface TestContext {
   readonly dialer: Dialer;
   /** The members have the same ACLs, so one of them is asked. */
   evidence?: Promise<LoginEvidence>;
-}
-
-/** Returns the status after the first attempt. */
-function firstOutcome(client: ZooKeeperClient): Promise<SessionStatus> {
-  return new Promise((resolve) => {
-    const cancel = runAfter(stepMs, () => resolve(client.status));
-    client.onStatus((status) => {
-      if (status.state === 'connecting' && status.fault === null) return;
-      cancel();
-      resolve(status);
-    });
-    client.connect();
-  });
 }
 
 /** Returns null if the fault is not about the login. */
@@ -139,7 +125,7 @@ export async function testSession(context: TestContext, member: Member): Promise
   });
   const startedAt = performance.now();
   try {
-    const { state, fault } = await firstOutcome(client);
+    const { state, fault } = await firstOutcome(client, stepMs);
     const ms = performance.now() - startedAt;
     if (state === 'connected') return await testOpenSession(context, client, ms);
     const login = refusedLogin(fault);

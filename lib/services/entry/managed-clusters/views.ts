@@ -5,6 +5,7 @@ import { consoleHost } from '@/lib/config/host';
 import { manageBlock, manageHosts } from '@/lib/config/manage';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { StoredCluster } from '@/lib/config/stored-clusters';
+import { identityQuestions } from '@/lib/services/core/identity/questions';
 import { formClusterStates, type FormClusterState } from './activation';
 import { yamlOf } from './yaml';
 
@@ -54,6 +55,7 @@ export function listManagedClusters(): ManagedClustersResponse {
   const configured = settings.clusters.filter(({ source }) => source !== 'form');
   return {
     clusters: [...configured.map(configuredView), ...formClusterStates().map(formView)],
+    questions: identityQuestions(),
     block: manageBlock(settings),
     hosts: manageHosts(settings)?.slice() ?? null,
   };

@@ -6,6 +6,7 @@ import type { ProblemOf } from '@/lib/api/problems';
 import { kerberosFailed } from '@/lib/client/sasl-login';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
+import { openIdentityOf } from '@/lib/services/core/identity/questions';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { driftFacts } from '@/lib/services/core/databases/comparison-store';
 import { processFigures } from '@/lib/services/core/meter/process-figures';
@@ -117,6 +118,7 @@ const sources = {
     // `problemWithin` removes zxids from the evidence.
     within: everybody,
   }),
+  openIdentity: fact({ read: openIdentityOf, within: everybody }),
   /** The comparison of the members' data. `problemWithin` removes zxids from the evidence. */
   agreement: fact({ read: (cluster, now) => agreementWatch(cluster).look(now), within: everybody }),
   elections: fact({ read: (cluster, now) => electionWatch(cluster).recent(now), within: everybody }),

@@ -10,6 +10,7 @@ import { expiringSessions } from './expiring-sessions';
 import type { ProblemDetector } from './facts';
 import { failedChecks } from './failed-checks';
 import { failedLogin } from './failed-login';
+import { unknownIdentity } from './unknown-identity';
 import type { originFinders } from './find-origin';
 import { growingFolderProblems } from './growing-folders';
 import { growth } from './growth';
@@ -137,6 +138,7 @@ const rules = {
   },
   restartStopped: { detect: stoppedRestart, reveals: 'members' },
   loginFailed: { detect: failedLogin, reveals: 'members' },
+  identityUnknown: { detect: unknownIdentity, reveals: 'members' },
   slowConsole: { detect: slowness, reveals: 'members', isTimed: true },
   largeSession: { detect: largeSessions, reveals: 'members' },
   heavyReads: { detect: clientProblems, reveals: 'members', redact: withoutReadZnode },

@@ -15,6 +15,7 @@ import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { copyFrom } from '@/lib/services/core/journal/stored-change';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
+import { journalKey } from '@/lib/services/core/databases/journal-keys';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { TermStore } from '@/lib/services/core/databases/terms';
 import type { Plan } from '@/lib/services/ensemble/restarts/plan';
@@ -67,7 +68,7 @@ function changesIn(db: Db, cluster: string, { from, to }: Range, reach: ClusterP
   const isWhole = reach.hasAll('read');
   const seen: ChangeRow[] = [];
   for (let read = 0; read < changesReadMax && seen.length <= perKindMax; read += perKindMax + 1) {
-    const rows = page.all(cluster, from, to, perKindMax + 1, read) as StoredChange[];
+    const rows = page.all(journalKey(db, cluster), from, to, perKindMax + 1, read) as StoredChange[];
     seen.push(...rows.map(changeOf).flatMap((row) => (isWhole ? row : (visibleChange(cluster, row) ?? []))));
     if (rows.length <= perKindMax) break;
   }

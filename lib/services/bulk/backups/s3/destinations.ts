@@ -4,6 +4,7 @@ import type { BackupDestination } from '@/lib/config/backup-destinations';
 import { consoleHost } from '@/lib/config/host';
 import { isSameSetting } from '@/lib/config/same-setting';
 import { singleton } from '@/lib/config/singleton';
+import { bucketFolderName } from '@/lib/services/core/databases/ensembles';
 
 /** The destinations of the running configuration. */
 
@@ -28,7 +29,8 @@ export function findDestination(name: string): KnownDestination | null {
 }
 
 /** Each cluster has a folder, so that a listing never has to page through the others. */
-export const keyPrefixOf = ({ prefix }: BackupDestination, cluster: string): string => `${prefix}${cluster}/`;
+export const keyPrefixOf = ({ prefix }: BackupDestination, cluster: string): string =>
+  `${prefix}${bucketFolderName(cluster)}/`;
 
 export const locationOf = (destination: BackupDestination, cluster: string): string =>
   `s3://${destination.bucket}/${keyPrefixOf(destination, cluster)}`;

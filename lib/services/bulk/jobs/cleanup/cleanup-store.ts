@@ -5,6 +5,7 @@ import { childSkipReason, jobListedMax, skippedChildren, type SkippedChild } fro
 import { parseStored } from '@/lib/base/stored-json';
 import { storedAcl } from '@/lib/services/core/databases/stored-values';
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
+import { withClusterId } from '@/lib/services/core/databases/journal-keys';
 import type { Db } from '@/lib/store/sqlite/driver';
 import type { ItemFailure } from '../apply';
 import { itemStates, type JobItem } from '../job-items';
@@ -104,7 +105,7 @@ export class CleanupStore {
     const bySeq = new Map(rows.map((row) => [row.seq, row]));
     return seqs.map((seq) => {
       const row = bySeq.get(seq)!;
-      return { ...row, args: parseStored(storedItemArgs, row.args, 'job item') };
+      return { ...withClusterId(this.db, row), args: parseStored(storedItemArgs, row.args, 'job item') };
     });
   }
 

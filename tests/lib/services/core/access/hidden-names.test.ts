@@ -45,6 +45,7 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
   ],
   'They need `manage`, and return no names or values of znodes': [
     ...['POST settings/clusters', 'PUT settings/clusters/[id]', 'DELETE settings/clusters/[id]'],
+    'PUT settings/clusters/[id]/identity',
     'POST settings/connection-test',
   ],
   'They need a snapshot, and tests/lib/services/entry/snapshots checks what it reveals': [

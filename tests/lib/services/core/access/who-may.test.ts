@@ -201,6 +201,7 @@ GET    settings/clusters                                login      no         no
 POST   settings/clusters                                login      no         no         no         yes
 PUT    settings/clusters/[id]                           login      no         no         no         yes
 DELETE settings/clusters/[id]                           login      no         no         no         yes
+PUT    settings/clusters/[id]/identity                  login      no         no         no         yes
 PUT    settings/snapshot                                login      no         no         no         yes
 DELETE settings/snapshot                                login      no         no         no         yes
 POST   settings/connection-test                         login      no         no         no         yes

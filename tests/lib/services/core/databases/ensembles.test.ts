@@ -1,42 +1,192 @@
-import { expect, test } from 'vitest';
-import { planRowMoves, type Ensemble } from '@/lib/services/core/databases/ensembles';
+import { afterEach, expect, test } from 'vitest';
+import { setConfiguredSettings } from '@/lib/config/live-settings';
+import { consoleHost } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { lineageOf } from '@/lib/services/core/clusters/lineage';
+import { metricsDatabase } from '@/lib/services/core/databases/database';
+import { ensembleRegistry, forgetEnsemble, unusedEnsembles } from '@/lib/services/core/databases/ensembles';
+import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { JournalStore } from '@/lib/services/core/journal/journal-store';
+import { journalMigrations } from '@/lib/store/schemas/journal-schema';
+import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
+import { identitiesMigration } from '@/lib/store/schemas/ensembles-schema';
+import type { Db } from '@/lib/store/sqlite/driver';
+import { openDatabase } from '@/lib/store/sqlite/open';
+import { cluster, startServices, type ServicesHost } from '@/tests/support/console-host';
+import { mkdtempSync, rmSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
 
-/** Which stored rows belong to which ensemble when a configured cluster ID points to different members. */
+/** Stored rows stay with their ensemble when ids and addresses change. No member is needed for that. */
 
-const of = (key: string, members: string, chroot = ''): Ensemble => ({
-  ...{ key, members: members.split(' '), chroot },
+let host: ServicesHost;
+afterEach(() => host.stop());
+
+const configure = (...clusters: ClusterSettings[]) =>
+  setConfiguredSettings({ ...consoleHost().settings, clusters });
+
+async function restart(
+  clusters: ClusterSettings[],
+  between: (dataDir: string) => void = () => undefined,
+): Promise<void> {
+  const keptAs = `${host.dataDir}-next`;
+  await host.stop({ keptAs });
+  between(keptAs);
+  host = startServices(clusters, keptAs);
+}
+
+const actor = { address: null, name: null, reason: null };
+
+/** Writes to a large table, a small one and the other database, as if a session had been open. */
+function use(id: string, text: string): void {
+  new JournalStore(journalDatabase()).add({
+    cluster: id,
+    at: 1,
+    path: `/${text}`,
+    kind: 'set',
+    actor,
+    before: null,
+    after: null,
+  });
+  journalDatabase().prepare('INSERT INTO notes (cluster, at, text) VALUES (?, 1, ?)').run(id, text);
+  metricsDatabase().prepare('INSERT INTO events (cluster, at, kind) VALUES (?, 1, ?)').run(id, text);
+  lineageOf(id).observe(5n);
+  lineageOf(id).keep();
+}
+
+function stored(id: string): string[] {
+  const texts = (db: Db, sql: string) => db.prepare(sql).raw().all(id).flat() as string[];
+  const { changes } = new JournalStore(journalDatabase()).list(id, { limit: 10, below: '1' });
+  return [
+    ...changes.map(({ path: changed }) => changed.slice(1)),
+    ...texts(journalDatabase(), 'SELECT text FROM notes WHERE cluster = ?'),
+    ...texts(metricsDatabase(), 'SELECT kind FROM events WHERE cluster = ?'),
+  ];
+}
+
+const all = (text: string): string[] => [text, text, text];
+const rowsWritten = (db: Db): number => (db.prepare('SELECT total_changes() AS n').get() as { n: number }).n;
+
+test('a different ensemble under the same ID starts empty, and the original gets its rows back', async () => {
+  host = startServices([cluster('main', [1])]);
+  use('main', 'first');
+  await restart([cluster('main', [2])]);
+  expect(stored('main')).toEqual([]);
+  use('main', 'second');
+  await configure(cluster('main', [1]));
+  expect(stored('main')).toEqual(all('first'));
+  await restart([cluster('main', [3, 2])]);
+  expect(stored('main')).toEqual(all('second'));
 });
-const moves = (known: readonly Ensemble[], configured: readonly Ensemble[]) =>
-  planRowMoves(known, configured).moves.map(({ from, to }) => `${from} > ${to}`);
 
-test('rows stay with their ID if one member is unchanged or no ensemble was recorded yet', () => {
-  expect(moves([], [of('main', 'a b')])).toEqual([]);
-  expect(moves([of('main', 'a b c')], [of('main', 'c d')])).toEqual([]);
-  expect(planRowMoves([of('main', 'a b c')], [of('main', 'c d')]).known).toEqual([of('main', 'c d')]);
+test('an ensemble keeps its rows under a new id, and two that swap their ids swap their rows', async () => {
+  host = startServices([cluster('x', [1]), cluster('y', [2])]);
+  use('x', 'first');
+  use('y', 'second');
+  await configure(cluster('x', [2]), cluster('y', [1]));
+  expect([stored('x'), stored('y')]).toEqual([all('second'), all('first')]);
+  await restart([cluster('z', [2]), cluster('x', [1])]);
+  expect([stored('z'), stored('x')]).toEqual([all('second'), all('first')]);
 });
 
-test('a different ensemble under the same ID starts empty, and the original gets its rows back', () => {
-  const first = planRowMoves([of('main', 'a')], [of('main', 'b')]);
-  expect(first.moves).toEqual([{ from: 'main', to: 'main#1' }]);
-  const second = planRowMoves(first.known, [of('main', 'c')]);
-  expect(second.moves).toEqual([{ from: 'main', to: 'main#2' }]);
-  const back = planRowMoves(second.known, [of('main', 'a')]);
-  expect(back.moves).toEqual([
-    { from: 'main', to: 'main#3' },
-    { from: 'main#1', to: 'main' },
-  ]);
+test('a different chroot has rows of its own, and so have two IDs with the same members', async () => {
+  host = startServices([cluster('read', [1]), cluster('write', [1])]);
+  use('read', 'first');
+  use('write', 'second');
+  await configure(cluster('write', [1]), cluster('read', [1], { chroot: '/app' }));
+  expect([stored('read'), stored('write')]).toEqual([[], all('second')]);
 });
 
-test('an ensemble keeps its rows under a new id, and two that swap their ids swap their rows', () => {
-  expect(moves([of('main', 'a')], [of('orders', 'a')])).toEqual(['main > orders']);
-  expect(moves([of('x', 'a'), of('y', 'b')], [of('x', 'b'), of('y', 'a')])).toEqual([
-    ...['x > x#1', 'y > y#1', 'y#1 > x', 'x#1 > y'],
-  ]);
+test('correcting an address that never answered keeps the rows', async () => {
+  host = startServices([cluster('main', [1])]);
+  journalDatabase().exec("INSERT INTO notes (cluster, at, text) VALUES ('main', 1, 'typed')");
+  await configure(cluster('main', [2]));
+  expect(stored('main')).toEqual(['typed']);
+  expect(ensembleRegistry().ensembles.map(({ doubts }) => doubts)).toEqual([[]]);
 });
 
-test('a different chroot is a different ensemble, and two IDs with the same members stay separate', () => {
-  expect(moves([of('main', 'a', '/one')], [of('main', 'a', '/two')])).toEqual(['main > main#1']);
-  const known = [of('read', 'a'), of('write', 'a')];
-  expect(moves(known, known.toReversed())).toEqual([]);
-  expect(moves([of('read', 'a')], known)).toEqual([]);
+test('the number of rows that another address or id writes does not depend on the journal', async () => {
+  host = startServices([cluster('main', [1])]);
+  use('main', 'first');
+  const change = {
+    cluster: 'main',
+    at: 1,
+    path: '/a',
+    kind: 'set',
+    actor,
+    before: null,
+    after: null,
+  } as const;
+  new JournalStore(journalDatabase()).addAll(Array.from({ length: 500 }, () => change));
+  const written = async (...clusters: ClusterSettings[]): Promise<number> => {
+    const before = rowsWritten(journalDatabase());
+    await configure(...clusters);
+    return rowsWritten(journalDatabase()) - before;
+  };
+  expect(await written(cluster('main', [1]))).toBe(0);
+  expect(await written(cluster('main', [1, 2]))).toBe(1);
+  expect(await written(cluster('other', [2]))).toBeLessThan(10);
+  expect(await written(cluster('other', [3]))).toBeLessThan(10);
+});
+
+test('the rows of an earlier release return to their ensembles, also from a parked key', async () => {
+  const dataDir = mkdtempSync(path.join(os.tmpdir(), 'zoodeck-services-'));
+  const [journal, metrics] = Object.entries({ changes: journalMigrations, metrics: metricsMigrations }).map(
+    ([name, list]) =>
+      openDatabase(
+        path.join(dataDir, 'console', `${name}.db`),
+        list.slice(0, list.indexOf(identitiesMigration)),
+      ),
+  ) as [Db, Db];
+  const note = (db: Db, key: string, port: number) =>
+    db.prepare("INSERT INTO ensembles VALUES (?, ?, '')").run(key, JSON.stringify([`127.0.0.1:${port}`]));
+  for (const [key, port, text] of [
+    ['main#1', 1, 'first'],
+    ['main', 2, 'second'],
+  ] as const) {
+    note(journal, key, port);
+    journal
+      .prepare(
+        "INSERT INTO changes (cluster, at, path, kind, head, outcome, bytes) VALUES (?, 1, ?, 'set', 1, 'done', 1)",
+      )
+      .run(key, `/${text}`);
+    journal.prepare('INSERT INTO notes (cluster, at, text) VALUES (?, 1, ?)').run(key, text);
+  }
+  // This database missed the last change of the address.
+  for (const [key, port, text] of [
+    ['main', 1, 'first'],
+    ['main#1', 2, 'second'],
+  ] as const) {
+    note(metrics, key, port);
+    metrics.prepare('INSERT INTO events (cluster, at, kind) VALUES (?, 1, ?)').run(key, text);
+  }
+  for (const db of [journal, metrics]) db.close();
+  host = startServices([cluster('main', [2])], dataDir);
+  expect(stored('main')).toEqual(all('second'));
+  await restart([cluster('main', [1]), cluster('other', [2])]);
+  expect([stored('main'), stored('other')]).toEqual([all('first'), all('second')]);
+});
+
+test('metrics stay with their ensembles when the journal is lost', async () => {
+  host = startServices([cluster('main', [1])]);
+  use('main', 'first');
+  await restart([cluster('main', [2])], (dataDir) => {
+    for (const end of ['', '-wal', '-shm'])
+      rmSync(path.join(dataDir, 'console', `changes.db${end}`), { force: true });
+  });
+  expect(stored('main')).toEqual([]);
+  use('main', 'second');
+  await configure(cluster('main', [1]));
+  expect(stored('main')).toEqual(['first']);
+});
+
+test('a removed cluster is listed as unused, unless another one may be the same', async () => {
+  host = startServices([cluster('main', [1]), cluster('old', [2])]);
+  use('main', 'first');
+  await configure(cluster('main', [3]));
+  expect(unusedEnsembles().map(({ key }) => key)).toEqual(['old']);
+  forgetEnsemble('old');
+  await restart([cluster('main', [3])]);
+  journalDatabase();
+  expect(ensembleRegistry().ensembles.map(({ key }) => key)).toEqual(['main', 'main#1']);
 });

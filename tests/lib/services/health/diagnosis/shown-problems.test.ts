@@ -35,6 +35,7 @@ const wordsFor = (path: string): Record<string, string> => ({
   ...{
     how: 'other',
     alone: 'yes',
+    paused: 'yes',
     leads: 'no',
     comparison: 'daily',
     fault: 'f',

@@ -82,7 +82,7 @@ test('any selection has the true total of the period that it names, and no clien
 test('an older database gets the table, old periods are joined without loss, and expire after a week', async () => {
   const db = openDatabase(':memory:', metricsMigrations.slice(0, 10));
   db.exec(
-    "INSERT INTO recoveryStates VALUES ('main', '{}'); INSERT INTO ensembles VALUES ('removed', '[]', '')",
+    "INSERT INTO recoveryStates VALUES ('main', '{}'); INSERT INTO ensembles (key, members, chroot) VALUES ('removed', '[]', '')",
   );
   for (const statements of metricsMigrations.slice(10)) db.exec(statements);
   expect(db.prepare('SELECT state FROM recoveryStates').get()).toMatchObject({ state: '{}' });

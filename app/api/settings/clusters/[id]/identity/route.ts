@@ -1,0 +1,8 @@
+import { settingsRoute } from '@/lib/services/http';
+import { identityAnswer, managedClustersResponse } from '@/lib/api/managed-clusters';
+import { answerIdentity } from '@/lib/services/entry/managed-clusters/identity-answers';
+
+export const PUT = settingsRoute(
+  { act: 'clusterIdentify', body: identityAnswer, reply: managedClustersResponse },
+  ({ params, body }) => answerIdentity(params.id ?? '', body),
+);

@@ -1,0 +1,325 @@
+import { randomUUID } from 'node:crypto';
+import type { RuleScope } from '@/lib/access/roles';
+import { isSameSetting } from '@/lib/config/same-setting';
+import { freeKey, hasAddressOf, type Ensemble, type Entry } from './ensemble';
+import { areRelated, compareEvidence, isProvenSame, type Evidence, type Timing } from './evidence';
+import { differInRules } from './inherited-rules';
+
+/**
+ * Decides which stored ensemble each configured cluster is. A cluster that is not recognized gets an empty record, with
+ * doubts about those that it may be. So nothing of theirs runs, is undone or is pruned until that is settled.
+ */
+
+export interface Answer {
+  readonly id: string;
+  readonly identity: string;
+  readonly isSame: boolean;
+}
+
+export interface Findings {
+  /** What the members have just said, by cluster id. */
+  readonly evidence?: ReadonlyMap<string, Evidence>;
+  /** The same for clusters that leave, read just before. */
+  readonly parting?: ReadonlyMap<string, Evidence>;
+  readonly answer?: Answer;
+}
+
+export interface Situation extends Findings {
+  readonly entries: readonly Entry[];
+  /** The masks and approval rules. Null without a login, which has none. */
+  readonly rules: readonly RuleScope[] | null;
+  /** Whether a cluster may change to another record now, which it may not while its work runs. */
+  readonly mayMerge: (id: string) => boolean;
+}
+
+/** The rows of a temporary record go to the ensemble that it turned out to be. */
+export interface Merge {
+  readonly from: Ensemble;
+  readonly into: string;
+}
+
+export interface Assignment {
+  readonly ensembles: readonly Ensemble[];
+  readonly merges: readonly Merge[];
+}
+
+type Draft = { -readonly [Field in keyof Ensemble]: Ensemble[Field] };
+
+const doubtsMax = 10;
+const distinctMax = 100;
+
+const without = (list: readonly string[], item: string): string[] => list.filter((one) => one !== item);
+const including = (list: readonly string[], item: string): string[] => [...without(list, item), item];
+const isOnRoute = ({ route }: Ensemble, entry: Pick<Ensemble, 'route'>): boolean =>
+  route === null || route === entry.route;
+
+class Planner {
+  private records: Draft[];
+  /** By cluster id. */
+  private readonly chosen = new Map<string, Draft>();
+  private readonly created = new Set<Draft>();
+  private readonly merges: Merge[] = [];
+
+  constructor(
+    private readonly known: readonly Ensemble[],
+    private readonly situation: Situation,
+  ) {
+    this.records = known.map((one) => ({
+      ...one,
+      evidence: situation.parting?.get(one.key) ?? one.evidence,
+    }));
+  }
+
+  plan(): Assignment {
+    const { entries, evidence = new Map<string, Evidence>(), answer } = this.situation;
+    const byKey = new Map(this.records.map((one) => [one.key, one]));
+    const choose = (find: (entry: Entry) => Draft | undefined): void => {
+      for (const entry of entries) {
+        const found = this.chosen.has(entry.id) ? undefined : find(entry);
+        if (found !== undefined) this.use(entry, found);
+      }
+    };
+    choose((entry) => [byKey.get(entry.id)].find((one) => one !== undefined && hasAddressOf(one, entry)));
+    choose((entry) => this.returning(entry, byKey.get(entry.id)));
+    choose((entry) => this.corrected(entry, byKey.get(entry.id)));
+    choose((entry) => this.create(entry, byKey.get(entry.id)));
+    this.joinByAddress();
+    for (const [id, found] of evidence) this.note(id, found);
+    for (const id of evidence.keys()) this.weigh(id);
+    if (answer !== undefined) this.accept(answer);
+    return { ensembles: this.finish(), merges: this.merges };
+  }
+
+  private isUsed(one: Draft): boolean {
+    return this.chosen.get(one.id) === one;
+  }
+
+  private use({ id, members, route }: Entry, record: Draft): void {
+    this.rename(record, id);
+    Object.assign(record, { members, route });
+    if (!record.names.includes(id)) record.names = [...record.names, id];
+    this.chosen.set(id, record);
+  }
+
+  /** Two clusters must not list each other's backups, because their masks may differ. */
+  private rename(record: Draft, id: string): void {
+    if (record.id === id) return;
+    if (this.records.some((one) => one !== record && one.folder === record.folder))
+      record.folder = this.folderFor(id);
+    record.id = id;
+  }
+
+  /** An ensemble that replaces another under its id gets its folder, so that it can be restored from those backups. */
+  private folderFor(id: string): string {
+    const isTaken = (folder: string): boolean => this.records.some((one) => one.folder === folder);
+    const previous = this.records.find((one) => one.id === id);
+    return previous?.folder ?? (isTaken(id) ? freeKey(id, isTaken, '_') : id);
+  }
+
+  /** A port-forward can lead to another ensemble each time. */
+  private isRefuted(one: Ensemble, { id }: Entry): boolean {
+    const now = this.situation.evidence?.get(id);
+    return (
+      now !== undefined &&
+      one.evidence !== null &&
+      compareEvidence(one.evidence, now, 'later') === 'different'
+    );
+  }
+
+  /** Finds the unused record with this address. */
+  private returning(entry: Entry, previous: Draft | undefined): Draft | undefined {
+    const candidates = this.records.filter(
+      (one) =>
+        !this.isUsed(one) && hasAddressOf(one, entry) && isOnRoute(one, entry) && !this.isRefuted(one, entry),
+    );
+    const found = candidates.find(({ id }) => id === entry.id) ?? candidates[0];
+    if (found === undefined || previous === undefined || this.isUsed(previous)) return found;
+    // The address in between was a mistake.
+    if (previous.evidence === null && previous.doubts.includes(found.identity)) this.absorb(previous, found);
+    return found;
+  }
+
+  /** No member has ever answered at the previous address, so the stored rows cannot be about another ensemble. */
+  private corrected(entry: Entry, previous: Draft | undefined): Draft | undefined {
+    if (previous === undefined || entry.isLocal || !this.isReplaceable(previous, entry)) return undefined;
+    return previous.evidence === null && !previous.isChecked ? previous : undefined;
+  }
+
+  private isReplaceable(previous: Draft, entry: Entry): boolean {
+    const hasAddresses = previous.members.some((member) => /:\d+$/.test(member));
+    return hasAddresses && previous.chroot === entry.chroot && !this.isUsed(previous);
+  }
+
+  private create(entry: Entry, previous: Draft | undefined): Draft {
+    const { id, members, chroot, route, isLocal } = entry;
+    const keys = new Set([...this.known, ...this.created].map(({ journalKey }) => journalKey));
+    const identity = randomUUID();
+    const mayBePrevious = previous !== undefined && !isLocal && this.isReplaceable(previous, entry);
+    const record: Draft = {
+      identity,
+      key: id,
+      id,
+      members,
+      chroot,
+      route,
+      family: identity,
+      names: [],
+      evidence: null,
+      journalKey: keys.has(id) ? freeKey(id, (key) => keys.has(key)) : id,
+      folder: this.folderFor(id),
+      isChecked: isLocal,
+      doubts: mayBePrevious ? [previous.identity, ...previous.doubts].slice(0, doubtsMax) : [],
+      distinct: [],
+    };
+    for (const one of this.records) {
+      const isThere = isOnRoute(one, entry) && one.members.some((member) => members.includes(member));
+      if (isThere && !this.isUsed(one) && !this.isRefuted(one, entry)) this.join(record, one);
+    }
+    this.records.push(record);
+    this.created.add(record);
+    return record;
+  }
+
+  private joinByAddress(): void {
+    const first = new Map<string, Draft>();
+    for (const record of this.chosen.values())
+      for (const address of record.members.map((member) => `${record.route} ${member}`)) {
+        if (first.has(address)) this.join(record, first.get(address)!);
+        else first.set(address, record);
+      }
+  }
+
+  private join(one: Draft, { family }: Draft): void {
+    const left = one.family;
+    if (left === family) return;
+    for (const record of [one, ...this.records]) if (record.family === left) record.family = family;
+  }
+
+  /** Another ensemble behind an unchanged address keeps the rows (see `lineage.ts`), but not the ties to other entries. */
+  private note(id: string, now: Evidence): void {
+    const record = this.chosen.get(id);
+    if (record === undefined) return;
+    const { evidence, family } = record;
+    record.evidence = now;
+    if (evidence === null || compareEvidence(evidence, now, 'unknown') !== 'different') return;
+    const own = randomUUID();
+    for (const one of this.records)
+      if (one.family === family && (one === record || !this.isUsed(one))) one.family = own;
+    this.joinByAddress();
+  }
+
+  private weigh(id: string): void {
+    const record = this.chosen.get(id);
+    if (record === undefined) return;
+    const isNew = !record.isChecked;
+    record.isChecked = true;
+    const same = this.records.filter((other) => other !== record && this.compare(record, other, isNew));
+    for (const other of same) this.join(record, other);
+    const mayBe = (other: Draft) => isNew || record.doubts.includes(other.identity);
+    const homes = same.filter((other) => mayBe(other) && this.canTakeOver(record, other));
+    const home = homes.find((other) => other.id === id) ?? homes[0];
+    for (const other of same) if (other !== home) this.settle(record, other);
+    if (home === undefined) return;
+    if (this.created.has(record) || this.situation.mayMerge(id)) this.takeOver(record, home);
+    else record.doubts = including(record.doubts, home.identity);
+  }
+
+  /** Returns whether they are the same ensemble, and otherwise updates the doubts. */
+  private compare(record: Draft, other: Draft, isNew: boolean): boolean {
+    const [now, before, isUsed] = [record.evidence!, other.evidence, this.isUsed(other)];
+    if (before === null) return false;
+    if (record.distinct.includes(other.identity) || other.distinct.includes(record.identity))
+      return isProvenSame(before, now);
+    const isConcurrent = this.situation.evidence?.has(other.id) === true;
+    const timing: Timing = !isUsed ? 'later' : isConcurrent ? 'concurrent' : 'unknown';
+    const verdict = compareEvidence(before, now, timing);
+    if (verdict === 'same') return true;
+    const isRelated = areRelated(before, now);
+    if (verdict === 'different') {
+      if (isRelated && timing === 'concurrent') this.separate(record, other);
+      else this.settle(record, other);
+      return false;
+    }
+    const isSuspect = isNew
+      ? isRelated || differInRules(this.situation.rules ?? [], record, other)
+      : isRelated && isUsed && other.family !== record.family;
+    const isOpen = record.doubts.includes(other.identity) || other.doubts.includes(record.identity);
+    const isOfFamily = other.family === record.family && !this.canTakeOver(record, other);
+    if (isSuspect && !isOpen && !isOfFamily && record.doubts.length < doubtsMax)
+      record.doubts = [...record.doubts, other.identity];
+    return false;
+  }
+
+  private canTakeOver(record: Draft, other: Draft): boolean {
+    return !this.isUsed(other) && other.chroot === record.chroot;
+  }
+
+  private settle(one: Draft, other: Draft): void {
+    if (one.doubts.length > 0) one.doubts = without(one.doubts, other.identity);
+    if (other.doubts.length > 0) other.doubts = without(other.doubts, one.identity);
+  }
+
+  private separate(one: Draft, other: Draft): void {
+    this.settle(one, other);
+    one.distinct = including(one.distinct, other.identity).slice(-distinctMax);
+  }
+
+  private takeOver(record: Draft, home: Draft): void {
+    const { id, members, route, evidence, isChecked } = record;
+    this.absorb(record, home);
+    this.rename(home, id);
+    Object.assign(home, { members, route, evidence: evidence ?? home.evidence, isChecked });
+    this.chosen.set(id, home);
+  }
+
+  private absorb(record: Draft, home: Draft): void {
+    this.join(record, home);
+    home.names = [...new Set([...home.names, ...record.names])];
+    // Only the doubts about other entries remain, because the stored rows have been found.
+    const isOfEntry = (identity: string) =>
+      [...this.chosen.values()].some((one) => one.identity === identity);
+    home.doubts = without([...new Set([...home.doubts, ...record.doubts.filter(isOfEntry)])], home.identity);
+    this.records = this.records.filter((one) => one !== record);
+    if (!this.created.has(record)) this.merges.push({ from: record, into: home.identity });
+  }
+
+  private accept({ id, identity, isSame }: Answer): void {
+    const [record, other] = [this.chosen.get(id), this.records.find((one) => one.identity === identity)];
+    if (record === undefined || other === undefined) return;
+    if (!isSame) return this.separate(record, other);
+    this.settle(record, other);
+    if (this.canTakeOver(record, other)) this.takeOver(record, other);
+    else this.join(record, other);
+  }
+
+  /** Returns the objects of `known` for the records that have not changed. */
+  private finish(): Ensemble[] {
+    const { rules } = this.situation;
+    const named = new Set(rules?.flatMap(({ clusters }) => clusters ?? []));
+    const keys = new Set([...this.known.map(({ key }) => key), ...this.chosen.keys()]);
+    const before = new Map(this.known.map((one) => [one.identity, one]));
+    const identities = new Set(this.records.map(({ identity }) => identity));
+    return this.records.map((record) => {
+      if (this.isUsed(record)) record.key = record.id;
+      else if (this.chosen.has(record.key))
+        keys.add((record.key = freeKey(record.id, (key) => keys.has(key))));
+      const former = record.names.filter((name) => name === record.key || named.has(name));
+      // Without a login the rules are unknown, and they may return with the next start.
+      record.names = rules === null ? record.names : former;
+      record.doubts = record.doubts.filter((identity) => identities.has(identity));
+      const old = before.get(record.identity);
+      return old !== undefined && isUnchanged(old, record) ? old : record;
+    });
+  }
+}
+
+function isUnchanged(one: Ensemble, other: Ensemble): boolean {
+  const fields = Object.keys(one) as (keyof Ensemble)[];
+  return fields.every(
+    (field) =>
+      one[field] === other[field] || (field !== 'evidence' && isSameSetting(one[field], other[field])),
+  );
+}
+
+export const assign = (known: readonly Ensemble[], situation: Situation): Assignment =>
+  new Planner(known, situation).plan();

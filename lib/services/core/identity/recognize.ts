@@ -1,0 +1,244 @@
+import 'server-only';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { consoleHost, onStop } from '@/lib/config/host';
+import { onSettingsChange, prepareSettingsChanges, reapplySettings } from '@/lib/config/live-settings';
+import { hasEnded, perCluster } from '@/lib/config/per-cluster';
+import { isSameSetting } from '@/lib/config/same-setting';
+import type { ClusterSettings, ConsoleSettings } from '@/lib/config/settings';
+import { waitAtMost } from '@/lib/config/wait-at-most';
+import { clusterSession, sessionAttachHooks } from '../clusters/sessions';
+import { ensembleRegistry } from '../databases/ensembles';
+import { journalDatabase } from '../databases/journal-database';
+import { noteOwnSession } from '../databases/own-sessions';
+import { every } from '../periodic/every';
+import type { Assignment, Findings } from './assignment';
+import { entryOf, hasAddressOf, type Ensemble } from './ensemble';
+import { areOfOneProcess, areRelated, compareEvidence, type Evidence } from './evidence';
+import { differInRules, protectionsOf, withInheritedRules } from './inherited-rules';
+import { readEvidence, visit } from './read-evidence';
+
+/** Collects the evidence for the assignment: before a new address comes into use, and with each new session. */
+
+/** How long a change of the settings waits for each round of visits. Members that answer later are recognized then. */
+const roundMs = 3_000;
+const visitsAtOnce = 16;
+const comparedMax = 16;
+const retryMs = 10_000;
+
+const byKey = (): Map<string, Ensemble> => new Map(ensembleRegistry().ensembles.map((one) => [one.key, one]));
+
+const familyCount = (): number => new Set(ensembleRegistry().ensembles.map(({ family }) => family)).size;
+
+function recordOf(cluster: ClusterSettings, records: ReadonlyMap<string, Ensemble>): Ensemble | undefined {
+  const record = records.get(cluster.id);
+  return record !== undefined && hasAddressOf(record, entryOf(cluster)) ? record : undefined;
+}
+
+/** Returns what those said that answered in time, by id. */
+async function visitAll(clusters: readonly ClusterSettings[]): Promise<Map<string, Evidence>> {
+  const found = new Map<string, Evidence>();
+  const waiting = clusters.filter(({ snapshot }) => snapshot === undefined);
+  const work = async (): Promise<void> => {
+    for (let cluster = waiting.shift(); cluster !== undefined; cluster = waiting.shift()) {
+      const evidence = await visit(cluster);
+      if (evidence === null) continue;
+      found.set(cluster.id, evidence);
+      if (clusterSession.made(cluster.id)?.settings === cluster)
+        for (const session of evidence.sessions) noteOwnSession(cluster.id, session);
+    }
+  };
+  await waitAtMost(roundMs, Promise.all(Array.from({ length: visitsAtOnce }, work)));
+  waiting.length = 0;
+  return new Map(found);
+}
+
+/** Returns the one of `clusters` that has the same members as an entry that is not configured yet. */
+export async function findSame(
+  entry: ClusterSettings,
+  clusters: readonly ClusterSettings[],
+): Promise<ClusterSettings | null> {
+  const now = (await visitAll([entry])).get(entry.id);
+  if (now === undefined) return null;
+  const records = byKey();
+  const possible = clusters.filter(({ id }) => {
+    const known = records.get(id)?.evidence ?? null;
+    return known === null || compareEvidence(known, now, 'unknown') !== 'different';
+  });
+  const found = await visitAll(possible.slice(0, comparedMax));
+  return (
+    possible.find(
+      ({ id }) => found.has(id) && compareEvidence(found.get(id)!, now, 'concurrent') === 'same',
+    ) ?? null
+  );
+}
+
+/** Old evidence cannot tell fresh ensembles or copies apart, so those whose rules are at stake are asked again. */
+async function withLookalikes(
+  settings: ConsoleSettings,
+  found: Map<string, Evidence>,
+): Promise<Map<string, Evidence>> {
+  const rules = protectionsOf(settings.access);
+  if (rules.length === 0) return found;
+  const records = byKey();
+  const asked = settings.clusters.filter(({ id }) => found.has(id));
+  const isLookalike = (cluster: ClusterSettings): boolean => {
+    const other = found.has(cluster.id) ? undefined : recordOf(cluster, records);
+    if (other === undefined || other.evidence === null) return false;
+    return asked.some((one) => {
+      const own = recordOf(one, records);
+      if (
+        own?.family === other.family ||
+        own?.distinct.includes(other.identity) ||
+        other.distinct.includes(own?.identity ?? '')
+      )
+        return false;
+      if (!differInRules(rules, own ?? { names: [one.id], chroot: one.chroot }, other)) return false;
+      const now = found.get(one.id)!;
+      const isOpen =
+        own?.isChecked !== true || areRelated(other.evidence!, now) || own.doubts.includes(other.identity);
+      return isOpen && compareEvidence(other.evidence!, now, 'unknown') === 'unsure';
+    });
+  };
+  const lookalikes = settings.clusters.filter(isLookalike).slice(0, comparedMax);
+  return lookalikes.length === 0 ? found : new Map([...found, ...(await visitAll(lookalikes))]);
+}
+
+/** Returns the ids of the clusters that change to another record, so that their work must start again. */
+function switching({ ensembles }: Assignment, { clusters }: ConsoleSettings): string[] {
+  const [before, after] = [byKey(), new Map(ensembles.map((one) => [one.key, one.identity]))];
+  return clusters.flatMap((cluster) => {
+    const record = recordOf(cluster, before);
+    return record === undefined || record.identity === after.get(cluster.id) ? [] : [cluster.id];
+  });
+}
+
+/** Leaves the findings for the change of the settings that follows. */
+export function submit(findings: Findings, next: ConsoleSettings): string[] {
+  const registry = ensembleRegistry();
+  registry.findings = findings;
+  return switching(
+    registry.plan(next, findings, () => true),
+    next,
+  );
+}
+
+async function prepare(next: ConsoleSettings, isStart = false): Promise<string[]> {
+  const records = byKey();
+  const kept = new Set(next.clusters.flatMap((cluster) => recordOf(cluster, records) ?? []));
+  const hasRules = protectionsOf(next.access).length > 0;
+  const arriving = next.clusters.filter(
+    (cluster) => !cluster.bundled && recordOf(cluster, records) === undefined,
+  );
+  const leaving = consoleHost().settings.clusters.filter((cluster) => {
+    const record = recordOf(cluster, records);
+    return (
+      record !== undefined &&
+      !kept.has(record) &&
+      clusterSession.made(cluster.id)?.view().state === 'connected'
+    );
+  });
+  const gotRules = !isSameSetting(protectionsOf(next.access), protectionsOf(consoleHost().settings.access));
+  const isOpen = ({ isChecked, doubts, evidence }: Ensemble): boolean =>
+    !isChecked || doubts.length > 0 || (evidence?.sessions.length ?? 0) === 0;
+  const doubtful = next.clusters.filter((cluster) => {
+    const record = recordOf(cluster, records);
+    return (gotRules || (isStart && hasRules)) && !cluster.bundled && record !== undefined && isOpen(record);
+  });
+  // The old address is read first, so that the new one is never behind it.
+  const parting = await visitAll(leaving);
+  const hasCandidates = hasRules || kept.size < records.size;
+  const evidence = await withLookalikes(
+    next,
+    await visitAll([...(hasCandidates ? arriving : []), ...doubtful]),
+  );
+  return submit({ evidence, parting }, next);
+}
+
+/** Returns the settings' rules with those that clusters inherit, as the same object if they are in force already. */
+function inheritedAccess({ access, clusters }: ConsoleSettings, inForce = access): ConsoleSettings['access'] {
+  const extended = withInheritedRules(
+    access,
+    ensembleRegistry().ensembles,
+    new Set(clusters.map(({ id }) => id)),
+  );
+  return extended === inForce || isSameSetting(extended, inForce) ? inForce : extended;
+}
+
+/** A session with a chroot cannot read the root. Returns null if a second one would find nothing new. */
+async function evidenceOfSession(
+  cluster: ClusterSettings,
+  client: ZooKeeperClient,
+): Promise<Evidence | null> {
+  if (cluster.chroot === '') return readEvidence(cluster, client);
+  const known = byKey().get(cluster.id)?.evidence ?? null;
+  const session = client.status.sessionId ?? 0n;
+  if (known?.sessions.some((one) => areOfOneProcess(one, session)) === true) return null;
+  return visit(cluster, (id) => noteOwnSession(cluster.id, id));
+}
+
+async function recognize(cluster: ClusterSettings, now: Evidence | null): Promise<void> {
+  if (now === null || hasEnded(cluster)) return;
+  const evidence = await withLookalikes(consoleHost().settings, new Map([[cluster.id, now]]));
+  const { settings } = consoleHost();
+  if (hasEnded(cluster)) return;
+  const registry = ensembleRegistry();
+  const plan = registry.plan(settings, { evidence }, () => true);
+  if (switching(plan, settings).length > 0) {
+    await reapplySettings((next) => (hasEnded(cluster) ? [] : submit({ evidence }, next)));
+    return;
+  }
+  const families = familyCount();
+  registry.adopt(plan);
+  // An entry from the form may have turned out to be a second one.
+  const hasJoined = familyCount() < families && settings.access.login !== null;
+  if (hasJoined || inheritedAccess(settings) !== settings.access) await reapplySettings();
+}
+
+/** The session whose evidence has been read. */
+const readSessions = perCluster(
+  'recognizedSessions',
+  (_: ClusterSettings) => ({ id: null as bigint | null }),
+  'forget',
+);
+
+async function recognizeSession(id: string, client: ZooKeeperClient): Promise<void> {
+  const cluster = clusterSession.made(id)?.settings;
+  if (cluster === undefined || cluster.snapshot !== undefined || hasEnded(cluster)) return;
+  const [last, { sessionId }] = [readSessions(cluster), client.status];
+  if (last.id === sessionId) return;
+  await recognize(cluster, await evidenceOfSession(cluster, client));
+  last.id = sessionId;
+}
+
+/** Returns the clusters that have not answered yet, if that pauses something or gives them the rules of all others. */
+function awaited(): ClusterSettings[] {
+  const { clusters, access } = consoleHost().settings;
+  const [records, hasRules] = [byKey(), protectionsOf(access).length > 0];
+  return clusters.filter(
+    ({ id }) => records.get(id)?.isChecked === false && (hasRules || records.get(id)!.doubts.length > 0),
+  );
+}
+
+/** A session keeps trying to connect, and is then recognized by its hook. If that has failed, a visit makes up for it. */
+async function reachAwaited(): Promise<void> {
+  for (const cluster of awaited()) {
+    if (hasEnded(cluster) || clusterSession(cluster).use().status.state !== 'connected') continue;
+    if (awaited().includes(cluster)) await recognize(cluster, await visit(cluster));
+  }
+}
+
+/** Call this after the clusters from the form have been loaded, and before the console serves or starts any work. */
+export async function startRecognizing(): Promise<void> {
+  ensembleRegistry().isWaiting = true;
+  journalDatabase();
+  const loop = every('ensembleRecognition', () => (awaited().length > 0 ? retryMs : null), reachAwaited);
+  onStop('work', loop.stop);
+  prepareSettingsChanges(prepare);
+  onSettingsChange(({ before }) => {
+    const host = consoleHost();
+    host.settings = { ...host.settings, access: inheritedAccess(host.settings, before.access) };
+    if (loop.isIdle && awaited().length > 0) loop.runIn(0);
+  }, 'first');
+  sessionAttachHooks().set('identity', recognizeSession);
+  await reapplySettings((next) => prepare(next, true));
+}
