@@ -258,7 +258,7 @@ export const overview: Translation<typeof source> = {
   },
   guide: {
     title: '看看 ZooKeeper 如何工作',
-    open: '打开向导',
+    open: '打开引导',
   },
   sample: {
     title: '此集群还没有数据',
