@@ -11,7 +11,7 @@ import { passwordOf, startWithLogin } from './people';
 /**
  * Takes screenshots of every page with the bundled ensemble and its sample clients: first healthy, then with a hung
  * member and a failing check. Files are named `PAGE-VARIANT.png` and `PAGE-VARIANT-trouble.png`; a second argument is a
- * regular expression that selects among these names. public/tour has those that the documentation shows.
+ * regular expression that selects among these names.
  */
 const desktop = { width: 1440, height: 900 };
 const variants: Readonly<Record<string, BrowserContextOptions>> = {

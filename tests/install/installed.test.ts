@@ -14,6 +14,7 @@ import { ensemblePorts, freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 import { compileLibraryProgram } from './library-program';
+import { followTutorialAs } from './tutorial';
 
 // Tests the package from `npm pack`, installed by one user and run by another who cannot write to the installation.
 let folder: string;
@@ -73,6 +74,8 @@ test('Chromium opens every page of the installed console', async () => {
     await browser.close();
   }
 });
+
+test('the tutorial works with the package', () => followTutorialAs(user, members.join(',')));
 
 test('zoodeck mcp connects an assistant to the installed console', async () => {
   const command = path.join(folder, 'bin/zoodeck');

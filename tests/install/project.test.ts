@@ -12,6 +12,7 @@ import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 import { compileLibraryProgram } from './library-program';
+import { followTutorialAs } from './tutorial';
 
 // A project that depends on Zoodeck by its git URL, so npm clones, builds and packs it.
 let folder: string;
@@ -77,6 +78,8 @@ test('npx runs the commands of a package that came from a git URL', async () => 
   expect(page.status).toBe(200);
   expect(await page.text()).toContain('Zoodeck');
 });
+
+test('the tutorial works with a package from a git URL', () => followTutorialAs(user, member));
 
 test('a program uses the client and the recipes with their types', async () => {
   expect(await compileLibraryProgram(folder)).toBe('');

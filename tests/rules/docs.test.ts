@@ -8,7 +8,7 @@ import { sources } from '../support/sources';
 
 /** Everything that the docs refer to exists, and their code samples type-check. */
 
-const pages = sources(/^([A-Z]+|docs\/.*)\.md$/);
+const pages = sources(/^([A-Z]+(\.zh-CN)?|docs\/.*)\.md$/);
 
 /** Returns the anchors that GitHub generates for a page's headings. */
 function anchors(text: string): string[] {
