@@ -20,6 +20,7 @@ type Page =
   | 'checks'
   | 'console'
   | 'settings'
+  | 'storage'
   | 'targets';
 /** A catalogue key below `problems.origin`. */
 export type OriginMessageKey = 'changes' | 'newZnodes' | 'newData' | 'at' | 'has';
@@ -287,6 +288,9 @@ const kinds = {
     since: 'baseline',
     causedBy: 'create',
   },
+  /** The value is the free space of the console's volume, against its size. */
+  consoleDiskFull: { figure: 'bytes', page: 'storage', verdict: 'none', isOfConsole: true },
+  consoleDiskFilling: { figure: 'bytes', page: 'storage', verdict: 'none', isOfConsole: true },
   /** The console's event loop is late, or it lacks resources such as open files. */
   consoleOverloaded: { figure: 'millis', page: 'console', verdict: 'none', isOfConsole: true },
   /** The value is the number of errors in the file. */

@@ -34,6 +34,8 @@ export function problemPage(cluster: string, { kind, member, origin, words }: Pr
       return link(page, { system: kind, root: path });
     case 'settings':
       return '/settings/clusters';
+    case 'storage':
+      return '/settings/storage';
     case 'targets':
       return targetsPage(cluster);
     case 'console':

@@ -7,6 +7,7 @@ import { memberControl } from './member-control';
 import { serverCommand, ServerProcess } from './server-process';
 import { migrateStandaloneData } from './upgrade-data';
 import { memberZooCfg } from './zoo-cfg';
+import { updateFile } from '@/lib/store/files/durable-file';
 
 /**
  * Supervises the ensemble of `npm start`: three voters and an observer, each in its own process, with data, myid,
@@ -65,7 +66,7 @@ function prepare({ dataDir, members }: EnsembleOptions, member: BundledMember): 
     mkdirSync(folder, { recursive: true });
     if (!existsSync(myid)) writeFileSync(myid, `${member.serverId}\n`);
     text = memberZooCfg(existingConfig(configFile, dataDir), folder, member, members);
-    writeFileSync(configFile, text);
+    updateFile(configFile, text);
   } catch (cause) {
     throw unusableFolderError(`The folder of ${member.name}`, folder, cause);
   }

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { bundledHost } from '@/lib/config/bundled';
 import type { BundledControl } from '@/lib/config/bundled-control';
@@ -6,6 +6,7 @@ import { StartupError } from './startup-error';
 import { memberControl } from './member-control';
 import { serverCommand, ServerProcess } from './server-process';
 import { zooCfg } from './zoo-cfg';
+import { updateFile } from '@/lib/store/files/durable-file';
 
 /** `npm start -- --single`: one standalone server. Its data, zoo.cfg and server.log are under `<data>/server`. */
 
@@ -40,7 +41,7 @@ export async function startBundledServer(options: BundledOptions): Promise<Bundl
   try {
     mkdirSync(folder, { recursive: true });
     const before = existsSync(configFile) ? readFileSync(configFile, 'utf8') : null;
-    writeFileSync(configFile, zooCfg(before, address));
+    updateFile(configFile, zooCfg(before, address));
   } catch (cause) {
     throw unusableFolderError("The bundled server's folder", folder, cause);
   }

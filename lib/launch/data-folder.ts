@@ -1,7 +1,12 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { probeWrite, releaseReserve } from '@/lib/store/files/reserve';
+import { isDiskFailure, tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { connectDatabase, type Db } from '@/lib/store/sqlite/driver';
 import { StartupError } from './startup-error';
+
+const lockAgainMs = 500;
+const openingBytes = 256 * 1024;
 
 /**
  * Locks the data folder for this console, and returns the unlock function. It uses SQLite's file lock, which the
@@ -14,8 +19,11 @@ export function lockDataFolder(dataDir: string): () => void {
   try {
     makeFolder(folder);
     database = connectDatabase(path.join(folder, 'hold.db'), { timeout: 0 });
-    database.exec('PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE');
-    writeFileSync(holderFile, String(process.pid));
+    // A journal on the disk would need room.
+    database.exec('PRAGMA journal_mode = MEMORY; PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE');
+    // On a full disk the databases need the reserve to open.
+    if (!tryWrite(() => probeWrite(folder, openingBytes))) tryWrite(() => releaseReserve(folder));
+    tryWrite(() => writeFileSync(holderFile, String(process.pid)));
   } catch (cause) {
     database?.close();
     const { code, message } = cause as NodeJS.ErrnoException;
@@ -32,6 +40,36 @@ export function lockDataFolder(dataDir: string): () => void {
   }
   const held = database;
   return () => held.close();
+}
+
+function isReadOnly(dataDir: string): boolean {
+  try {
+    accessSync(path.join(dataDir, 'console'), constants.W_OK);
+    return false;
+  } catch (error) {
+    return isDiskFailure(error);
+  }
+}
+
+/** On a read-only volume the lock excludes nobody, so it is taken again when the volume accepts writes. */
+export function holdDataFolder(dataDir: string, onLost: (error: Error) => void): () => void {
+  let release = lockDataFolder(dataDir);
+  if (!isReadOnly(dataDir)) return release;
+  const timer = setInterval(() => {
+    if (isReadOnly(dataDir)) return;
+    clearInterval(timer);
+    release();
+    release = () => undefined;
+    try {
+      release = lockDataFolder(dataDir);
+    } catch (error) {
+      onLost(error as Error);
+    }
+  }, lockAgainMs).unref();
+  return () => {
+    clearInterval(timer);
+    release();
+  };
 }
 
 /** This file exists while `zoodeck restore` swaps the data. */
@@ -55,7 +93,7 @@ function makeFolder(folder: string): void {
 
 function readHolder(file: string): string {
   try {
-    return readFileSync(file, 'utf8').trim();
+    return readFileSync(file, 'utf8').trim() || 'unknown';
   } catch {
     return 'unknown';
   }

@@ -13,7 +13,7 @@ import { startBundledEnsemble } from './bundled-ensemble';
 import { type BundledServers, startBundledServer } from './bundled-server';
 import { isCommand, runCommand } from './cli/commands';
 import { ConsoleServer } from './console-server';
-import { lockDataFolder, refuseInterruptedRestore } from './data-folder';
+import { holdDataFolder, refuseInterruptedRestore } from './data-folder';
 import { followWatcher, runAndRestart } from './dev-restart';
 import { type ConsoleLog, createLog } from './log';
 import { OpenCommand } from './open/command';
@@ -26,6 +26,7 @@ import { StartProgress } from './start-progress';
 import { stopSignal } from './stop-signal';
 import { refuseEnsembleData } from './upgrade-data';
 import { userDataDir } from './user-data';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 
 /**
  * The launcher behind `npm start`. It checks the options, the configuration, the data folder and the ports first, so
@@ -84,9 +85,15 @@ async function run(
   const { signal } = stopping;
   // Writes fail once the terminal is closed. That must not break the shutdown.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
-  const release = lockDataFolder(settings.dataDir);
+  const release = holdDataFolder(settings.dataDir, (error) => {
+    log.error(
+      { event: 'dataFolderLost', err: error },
+      'the console stops, because it cannot lock its data folder',
+    );
+    process.kill(process.pid, 'SIGTERM');
+  });
   refuseInterruptedRestore(settings.dataDir, builder.start);
-  rmSync(snapshotsFolder(settings.dataDir), { recursive: true, force: true });
+  tryWrite(() => rmSync(snapshotsFolder(settings.dataDir), { recursive: true, force: true }));
   const hooks = new StartHooks();
   const server = new ConsoleServer(hostOf(version, builder.root, settings, log, hooks), options.dev);
   if (reloader !== null) installReloader(reloader);

@@ -13,6 +13,7 @@ import { connect } from 'node:net';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { failureInjectionVariable, type InjectedFailureMessage } from '@/lib/base/injected-failures';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 
 /**
  * Supervises one server process, whose output goes to a file. A crash is reported with the last log line, and the
@@ -89,7 +90,7 @@ export class ServerProcess {
     child.on('error', () => undefined);
     const pidFile = path.join(dataDir, pidName);
     mkdirSync(dataDir, { recursive: true });
-    if (child.pid !== undefined) writeFileSync(pidFile, `${child.pid}\n`);
+    if (child.pid !== undefined) tryWrite(() => writeFileSync(pidFile, `${child.pid}\n`));
     child.once('exit', () => {
       rmSync(pidFile, { force: true });
       if (this.isSupervised && !this.stopping) this.onExit();

@@ -36,6 +36,8 @@ import { findCluster } from '@/lib/services/core/clusters/find';
 import { asPurpose, purposeOf } from '@/lib/services/core/meter/meter';
 import { clusterChanged } from '@/lib/services/core/probes/changed';
 import { readBody, releaseBody } from '@/lib/services/core/http/request-body';
+import { checkDiskIfInDoubt } from '@/lib/services/core/disk/disk-state';
+import { asDiskRefusal } from '@/lib/services/core/disk/refusal';
 
 /**
  * The wrapper of every JSON route. It validates input and output, rejects other origins and changes to read-only
@@ -95,7 +97,8 @@ function errorResponse(code: ApiErrorCode, message: string, details: Readonly<Re
 }
 
 /** Converts any error to the standard error body. Errors other than `ApiError` are logged and hidden. */
-export function toErrorResponse(error: unknown, request: Request): Response {
+export function toErrorResponse(thrown: unknown, request: Request): Response {
+  const error = asDiskRefusal(thrown);
   if (error instanceof ApiError) return errorResponse(error.code, error.message, error.details);
   // Route bundles have their own copies of this module, so `instanceof` can fail.
   const foreign = error as Partial<ApiError> | null;
@@ -202,6 +205,8 @@ async function handleRequest(
   let actor: Actor | null = null;
   try {
     requireSameOrigin(request);
+    // On a full disk this releases the reserve, which a revocation needs.
+    if (request.method !== 'GET') checkDiskIfInDoubt();
     actor = actorAt(auth, request);
     if (auth === 'people') requireLogin(actor);
     return await asActor(actor, () => withAuditContext(auditContext, work));

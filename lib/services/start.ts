@@ -24,11 +24,13 @@ import { followConnectionSettings } from '@/lib/services/core/clusters/follow-se
 import { followProbeSettings } from '@/lib/services/core/latency/cluster-probe';
 import { followSchemaFiles } from '@/lib/services/tree/protobuf/schemas';
 import { scanSnapshotsDirectly } from '@/lib/services/core/trees/snapshot-scans';
+import { startDiskWatch } from '@/lib/services/health/storage/disk-watch';
 
 /** Starts all background tasks; add new ones here. instrumentation.ts calls this once, when the process listens. */
 export function startBackgroundWork(): void {
   // The first call starts counting the running time.
   retentionNow();
+  startDiskWatch();
   followConnectionSettings();
   followProbeSettings();
   followSchemaFiles();

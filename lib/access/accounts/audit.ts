@@ -2,6 +2,7 @@ import { parseStoredOrNull } from '@/lib/base/stored-json';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { hashOf } from './hashes';
 import { storedAuditDetails } from './stored';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 
 /**
  * The audit log: logins, denied requests, revealed values, downloads and changes. It is append-only, and each line's
@@ -133,6 +134,8 @@ function conditionsOf(filter: AuditFilter): { readonly sql: string; readonly val
 
 export class Audit {
   private sincePrune = 0;
+  /** Positions that the disk did not accept. Without them, a target would get the same lines again and again. */
+  private readonly unstoredSent = new Map<string, number>();
 
   constructor(
     private readonly db: Db,
@@ -165,7 +168,7 @@ export class Audit {
       })
       .immediate() as Row;
     this.sincePrune += 1;
-    if (this.sincePrune >= pruneEvery) this.prune(entry.at);
+    if (this.sincePrune >= pruneEvery) tryWrite(() => this.prune(entry.at));
     return lineOf(row);
   }
 
@@ -230,13 +233,15 @@ export class Audit {
     const row = this.db.prepare('SELECT seq FROM auditSent WHERE target = ?').get(target) as
       | Pick<ChainLink, 'seq'>
       | undefined;
-    return row?.seq ?? this.markSent(target, this.last().seq);
+    return this.unstoredSent.get(target) ?? row?.seq ?? this.markSent(target, this.last().seq);
   }
 
   markSent(target: string, seq: number): number {
-    this.db
-      .prepare('INSERT INTO auditSent VALUES (?, ?) ON CONFLICT (target) DO UPDATE SET seq = excluded.seq')
-      .run(target, seq);
+    const mark = this.db.prepare(
+      'INSERT INTO auditSent VALUES (?, ?) ON CONFLICT (target) DO UPDATE SET seq = excluded.seq',
+    );
+    if (tryWrite(() => mark.run(target, seq))) this.unstoredSent.delete(target);
+    else this.unstoredSent.set(target, seq);
     return seq;
   }
 

@@ -1,7 +1,7 @@
-import { closeSync, mkdirSync, openSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync } from 'node:fs';
 import path from 'node:path';
 import type { Db } from '@/lib/store/sqlite/driver';
-import { openDatabase } from '@/lib/store/sqlite/open';
+import { openOrWait } from '@/lib/store/sqlite/open-or-wait';
 import { disableAutoCheckpoints } from '@/lib/store/sqlite/shared-wal';
 
 /**
@@ -40,10 +40,15 @@ export const accountsFile = (dataDir: string): string => path.join(dataDir, 'con
 
 export function openAccounts(dataDir: string): Db {
   const file = accountsFile(dataDir);
-  mkdirSync(path.dirname(file), { recursive: true });
-  // SQLite gives the WAL and shared-memory files the same mode.
-  closeSync(openSync(file, 'a', 0o600));
-  const db = openDatabase(file, accountMigrations);
-  disableAutoCheckpoints(db);
-  return db;
+  const create = (): void => {
+    mkdirSync(path.dirname(file), { recursive: true });
+    // SQLite gives the WAL and shared-memory files the same mode. Closing an existing file would release its locks.
+    if (!existsSync(file)) closeSync(openSync(file, 'a', 0o600));
+  };
+  return openOrWait(file, {
+    migrations: accountMigrations,
+    create,
+    setUp: disableAutoCheckpoints,
+    largeTables: ['audit'],
+  });
 }

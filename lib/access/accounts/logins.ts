@@ -2,6 +2,7 @@ import { parseStored } from '@/lib/base/stored-json';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { hashOf, newLoginId, encryptWithSecret, decryptWithSecret } from './hashes';
 import { storedGroups, storedLoginFacts } from './stored';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 
 /** Login sessions. The browser holds only a random id. Groups are stored here, so cookie size does not limit them. */
 
@@ -51,53 +52,124 @@ const loginOf = ({ name, groups, way, facts, began, seen, address }: Row): Login
   facts: parseStored(storedLoginFacts, facts, 'login'),
 });
 
+/** A login that the disk did not accept. */
+interface Unstored {
+  readonly row: Row;
+  readonly idToken: Buffer | null;
+  /** A local user's password hash and groups at the login. A change of either ends it. */
+  readonly account: string | null;
+}
+
+/** Beyond this number, the oldest login in memory ends. */
+const unstoredMax = 10_000;
+
+/** While the disk is full, new logins, their last use and their end are kept in memory. */
 export class Logins {
-  constructor(private readonly db: Db) {}
+  private readonly unstored = new Map<string, Unstored>();
+  private readonly unstoredSeen = new Map<string, number>();
+  private readonly unstoredEnds = new Set<string>();
+
+  /** `onUnstored` is called when something waits for `storePending`. */
+  constructor(
+    private readonly db: Db,
+    private readonly onUnstored: () => void = () => undefined,
+  ) {}
 
   /** Returns the id for the browser's cookie. */
-  begin(login: NewLogin, now = Date.now()): string {
+  begin({ name, groups, way, facts, address, idToken }: NewLogin, now = Date.now()): string {
     const id = newLoginId();
-    this.db.prepare('DELETE FROM logins WHERE seen < ?').run(now - knownMs);
+    const texts = { groups: JSON.stringify(groups), facts: JSON.stringify(facts) };
+    const row: Row = { name, way, address, began: now, seen: now, ...texts };
+    const encrypted = idToken === undefined ? null : encryptWithSecret(idToken, id);
+    const isStored = tryWrite(() => {
+      this.db.prepare('DELETE FROM logins WHERE seen < ?').run(now - knownMs);
+      this.insert(hashOf(id), row, encrypted);
+    });
+    if (isStored) return id;
+    if (this.unstored.size >= unstoredMax) this.unstored.delete(this.unstored.keys().next().value!);
+    this.unstored.set(hashOf(id), { row, idToken: encrypted, account: this.accountOf(row) });
+    this.onUnstored();
+    return id;
+  }
+
+  private insert(hash: string, row: Row, idToken: Buffer | null): void {
     this.db
       .prepare(
         `INSERT INTO logins (hash, name, groups, way, facts, began, seen, address, idToken)
          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)`,
       )
-      .run(
-        hashOf(id),
-        login.name,
-        JSON.stringify(login.groups),
-        login.way,
-        JSON.stringify(login.facts),
-        now,
-        now,
-        login.address,
-        login.idToken === undefined ? null : encryptWithSecret(login.idToken, id),
-      );
-    return id;
+      .run(hash, row.name, row.groups, row.way, row.facts, row.began, row.seen, row.address, idToken);
+  }
+
+  private accountOf({ name, way }: Row): string | null {
+    if (way !== 'password') return null;
+    const user = this.db.prepare('SELECT password || groups AS account FROM users WHERE name = ?').get(name);
+    return (user as { readonly account: string } | undefined)?.account ?? null;
+  }
+
+  private inMemory(hash: string): Unstored | undefined {
+    const login = this.unstored.get(hash);
+    return login !== undefined && login.account === this.accountOf(login.row) ? login : undefined;
+  }
+
+  /** Throws if the disk still does not accept it. */
+  storePending(): void {
+    for (const hash of this.unstoredEnds) {
+      this.db.prepare('DELETE FROM logins WHERE hash = ?').run(hash);
+      this.unstoredEnds.delete(hash);
+    }
+    for (const hash of this.unstored.keys()) {
+      const store = (): void => {
+        const login = this.inMemory(hash);
+        if (login !== undefined) this.insert(hash, login.row, login.idToken);
+      };
+      // The command line must not change the password in between.
+      this.db.transaction(store).immediate();
+      this.unstored.delete(hash);
+    }
+    for (const [hash, seen] of this.unstoredSeen) this.storeSeen(hash, seen);
+  }
+
+  private storeSeen(hash: string, seen: number): void {
+    this.db.prepare('UPDATE logins SET seen = ? WHERE hash = ?').run(seen, hash);
+    this.unstoredSeen.delete(hash);
+  }
+
+  private active(hash: string, now: number): Row | null {
+    const found =
+      this.inMemory(hash)?.row ??
+      (this.db.prepare('SELECT * FROM logins WHERE hash = ? AND ended IS NULL').get(hash) as Row | undefined);
+    if (found === undefined || this.unstoredEnds.has(hash)) return null;
+    const seen = this.unstoredSeen.get(hash) ?? found.seen;
+    return seen >= now - idleMs && found.began >= now - lifetimeMs ? { ...found, seen } : null;
   }
 
   /** Returns null if the id is unknown or the login has ended. */
   find(id: string, now = Date.now()): Login | null {
     const hash = hashOf(id);
-    const row = this.db
-      .prepare('SELECT * FROM logins WHERE hash = ? AND ended IS NULL AND seen >= ? AND began >= ?')
-      .get(hash, now - idleMs, now - lifetimeMs) as Row | undefined;
-    if (row === undefined) return null;
-    if (now - row.seen > seenEveryMs)
-      this.db.prepare('UPDATE logins SET seen = ? WHERE hash = ?').run(now, hash);
+    const row = this.active(hash, now);
+    if (row === null) return null;
+    if (
+      now - row.seen > seenEveryMs &&
+      (this.unstored.has(hash) || !tryWrite(() => this.storeSeen(hash, now)))
+    ) {
+      this.unstoredSeen.set(hash, now);
+      this.onUnstored();
+    }
     return loginOf(row);
   }
 
   /** Returns the user's newest active login. */
   latestOf(name: string, now = Date.now()): Login | null {
-    const row = this.db
-      .prepare(
-        `SELECT * FROM logins WHERE name = ? AND ended IS NULL AND seen >= ? AND began >= ?
-         ORDER BY began DESC LIMIT 1`,
-      )
-      .get(name, now - idleMs, now - lifetimeMs) as Row | undefined;
-    return row === undefined ? null : loginOf(row);
+    const stored = this.db
+      .prepare('SELECT hash FROM logins WHERE name = ? AND ended IS NULL AND began >= ? ORDER BY began DESC')
+      .all(name, now - lifetimeMs) as { readonly hash: string }[];
+    const unstored = [...this.unstored].flatMap(([hash, { row }]) => (row.name === name ? [{ hash }] : []));
+    for (const { hash } of [...unstored.reverse(), ...stored]) {
+      const row = this.active(hash, now);
+      if (row !== null) return loginOf(row);
+    }
+    return null;
   }
 
   /** Returns when each user last used a login of this method. */
@@ -109,34 +181,45 @@ export class Logins {
   }
 
   idToken(id: string): string | null {
-    const row = this.db.prepare('SELECT idToken FROM logins WHERE hash = ?').get(hashOf(id)) as
-      | { readonly idToken: Buffer | null }
-      | undefined;
+    const stored = this.db.prepare('SELECT idToken FROM logins WHERE hash = ?');
+    const row =
+      this.inMemory(hashOf(id)) ?? (stored.get(hashOf(id)) as Pick<Unstored, 'idToken'> | undefined);
     return row === undefined || row.idToken === null ? null : decryptWithSecret(row.idToken, id);
   }
 
   /** Returns a new id that grants no access. It only marks the browser as known. */
   end(id: string, now = Date.now()): string {
     const next = newLoginId();
-    this.db
-      .prepare(
-        `UPDATE logins SET hash = ?, ended = ?, groups = '[]', facts = '{}', address = NULL, idToken = NULL
-         WHERE hash = ?`,
-      )
-      .run(hashOf(next), now, hashOf(id));
+    const update = this.db.prepare(
+      `UPDATE logins SET hash = ?, ended = ?, groups = '[]', facts = '{}', address = NULL, idToken = NULL
+       WHERE hash = ?`,
+    );
+    this.endWith(hashOf(id), () => update.run(hashOf(next), now, hashOf(id)));
     return next;
   }
 
   /** Deletes the login of a browser that gets a new id. */
   forget(id: string): void {
-    this.db.prepare('DELETE FROM logins WHERE hash = ?').run(hashOf(id));
+    this.endWith(hashOf(id), () => this.db.prepare('DELETE FROM logins WHERE hash = ?').run(hashOf(id)));
+  }
+
+  private endWith(hash: string, write: () => unknown): void {
+    if (this.unstored.delete(hash) || tryWrite(write)) return;
+    if (this.db.prepare('SELECT 1 FROM logins WHERE hash = ?').get(hash) === undefined) return;
+    this.unstoredEnds.add(hash);
+    this.onUnstored();
+  }
+
+  /** Whether the login has ended only in memory, so that a restart would make it valid again. */
+  isEndUnstored(id: string): boolean {
+    return this.unstoredEnds.has(hashOf(id));
   }
 
   /** Returns a key for the browser with this id if this user has logged in there, otherwise null. */
   browserOf(id: string, name: string): string | null {
-    const row = this.db.prepare('SELECT name FROM logins WHERE hash = ?').get(hashOf(id)) as
-      | { readonly name: string }
-      | undefined;
+    const stored = this.db.prepare('SELECT name FROM logins WHERE hash = ?');
+    const row =
+      this.unstored.get(hashOf(id))?.row ?? (stored.get(hashOf(id)) as Pick<Row, 'name'> | undefined);
     return row?.name === name ? hashOf(id) : null;
   }
 }

@@ -4,6 +4,7 @@ import type { Db } from '@/lib/store/sqlite/driver';
 import { hashOf, newToken } from './hashes';
 import type { LoginMethod } from './logins';
 import { storedGroups, storedTokenLimits } from './stored';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 
 /** API tokens. A personal token belongs to a user. A service token has no owner, and roles refer to it by name. */
 
@@ -71,10 +72,23 @@ export class Tokens {
   /** The login method and groups last written for each owner. Avoids a write for every request through a proxy. */
   private readonly syncedGroups = new Map<string, string>();
 
-  constructor(private readonly db: Db) {}
+  /** Groups that the disk did not accept. They apply at once, because they may take permissions away. */
+  private readonly unstoredGroups = new Map<string, Pick<Row, 'way' | 'groups'>>();
+
+  /** `onUnstored` is called when something waits for `storePending`. */
+  constructor(
+    private readonly db: Db,
+    private readonly onUnstored: () => void = () => undefined,
+  ) {}
+
+  private recordOf(row: Row): TokenRecord {
+    return tokenOf({ ...row, ...(row.owner !== null && this.unstoredGroups.get(row.owner)) });
+  }
 
   list(): TokenRecord[] {
-    return (this.db.prepare('SELECT * FROM tokens ORDER BY owner, name').all() as Row[]).map(tokenOf);
+    return (this.db.prepare('SELECT * FROM tokens ORDER BY owner, name').all() as Row[]).map((row) =>
+      this.recordOf(row),
+    );
   }
 
   /** Returns the token's text, which is available only now, or null if the owner already has a token of this name. */
@@ -115,8 +129,12 @@ export class Tokens {
     const row = this.db.prepare('SELECT * FROM tokens WHERE hash = ?').get(hashOf(text)) as Row | undefined;
     if (row === undefined) return null;
     if (now - (row.used ?? 0) > usedEveryMs || row.usedFrom !== address)
-      this.db.prepare('UPDATE tokens SET used = ?, usedFrom = ? WHERE hash = ?').run(now, address, row.hash);
-    return tokenOf(row);
+      tryWrite(() =>
+        this.db
+          .prepare('UPDATE tokens SET used = ?, usedFrom = ? WHERE hash = ?')
+          .run(now, address, row.hash),
+      );
+    return this.recordOf(row);
   }
 
   /** Updates the groups of a user's tokens after a login. */
@@ -125,6 +143,16 @@ export class Tokens {
     if (this.syncedGroups.get(owner) === way + text) return;
     if (this.syncedGroups.size >= 1_000) this.syncedGroups.clear();
     this.syncedGroups.set(owner, way + text);
-    this.db.prepare('UPDATE tokens SET groups = ?, way = ? WHERE owner = ?').run(text, way, owner);
+    if (this.db.prepare('SELECT 1 FROM tokens WHERE owner = ?').get(owner) === undefined) return;
+    this.unstoredGroups.set(owner, { way, groups: text });
+    if (!tryWrite(() => this.storePending())) this.onUnstored();
+  }
+
+  /** Throws if the disk still does not accept it. */
+  storePending(): void {
+    for (const [owner, { way, groups }] of this.unstoredGroups) {
+      this.db.prepare('UPDATE tokens SET groups = ?, way = ? WHERE owner = ?').run(groups, way, owner);
+      this.unstoredGroups.delete(owner);
+    }
   }
 }

@@ -60,18 +60,23 @@ export class Users {
   async update(name: string, update: UserUpdate, keptLogin: string | null = null): Promise<boolean> {
     const hash = update.password === undefined ? null : await hashPassword(update.password);
     const groups = update.groups === undefined ? null : JSON.stringify(update.groups);
-    const { changes } = this.db
-      .prepare(
-        'UPDATE users SET password = coalesce(?, password), groups = coalesce(?, groups) WHERE name = ?',
-      )
-      .run(hash, groups, name);
-    this.db
-      .prepare(
-        `UPDATE logins SET ended = iif(hash IS ?, NULL, ?), groups = coalesce(?, groups)
+    // Both or neither: a new password must not leave the old logins valid.
+    return this.db
+      .transaction(() => {
+        const { changes } = this.db
+          .prepare(
+            'UPDATE users SET password = coalesce(?, password), groups = coalesce(?, groups) WHERE name = ?',
+          )
+          .run(hash, groups, name);
+        this.db
+          .prepare(
+            `UPDATE logins SET ended = iif(hash IS ?, NULL, ?), groups = coalesce(?, groups)
          WHERE name = ? AND way = 'password' AND ended IS NULL`,
-      )
-      .run(keptLogin === null ? null : hashOf(keptLogin), Date.now(), groups, name);
-    return changes > 0;
+          )
+          .run(keptLogin === null ? null : hashOf(keptLogin), Date.now(), groups, name);
+        return changes > 0;
+      })
+      .immediate();
   }
 
   /** Adds or updates a user. */
@@ -82,8 +87,12 @@ export class Users {
 
   /** Also ends the user's logins. */
   remove(name: string): boolean {
-    this.db.prepare("DELETE FROM logins WHERE name = ? AND way = 'password'").run(name);
-    return this.db.prepare('DELETE FROM users WHERE name = ?').run(name).changes > 0;
+    return this.db
+      .transaction(() => {
+        this.db.prepare("DELETE FROM logins WHERE name = ? AND way = 'password'").run(name);
+        return this.db.prepare('DELETE FROM users WHERE name = ?').run(name).changes > 0;
+      })
+      .immediate();
   }
 
   /** The user with this name and password, or null. */

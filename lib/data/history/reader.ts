@@ -101,7 +101,7 @@ export class HistoryReader {
     const known = this.segments.get(file);
     if (known !== undefined) return known;
     if (!existsSync(file)) return null;
-    const segment = new Segment(file);
+    const segment = new Segment(file, true);
     this.segments.set(file, segment);
     return segment;
   }

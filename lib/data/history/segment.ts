@@ -1,6 +1,7 @@
 import { renameSync, statSync } from 'node:fs';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase } from '@/lib/store/sqlite/open';
+import { openOrWait } from '@/lib/store/sqlite/open-or-wait';
 import { DamagedBlockError, readBody, readHead, writeBlock, type BlockBody } from './block';
 import { chaptersTable, ChapterWriter, spansToRead, type ChangeIdRange } from './chapters';
 import { recordedKinds, type DraftWithId, type RecordedKind, type StoredChange } from './changes';
@@ -87,8 +88,14 @@ export class Segment {
   private readonly chapters: ChapterWriter;
   private isClosed = false;
 
-  constructor(readonly file: string) {
-    this.db = openDatabase(file, segmentMigrations);
+  /** A reader also opens the file on a full disk. */
+  constructor(
+    readonly file: string,
+    isReader = false,
+  ) {
+    this.db = isReader
+      ? openOrWait(file, { migrations: segmentMigrations })
+      : openDatabase(file, segmentMigrations);
     this.chapters = new ChapterWriter(this.db);
   }
 

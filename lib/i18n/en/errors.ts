@@ -209,8 +209,8 @@ export const errors = {
     next: 'It needs a newer release, a setting that is turned off, or ZooKeeper instead of ClickHouse Keeper.',
   },
   NOT_KEPT: {
-    title: 'The console cannot write its history',
-    next: 'Nothing was changed. Free some space where the console keeps its data, then try again.',
+    title: 'The console cannot write to its disk',
+    next: 'Free some space where the console keeps its data, then try again.',
   },
   DISK_FULL: {
     title: 'The console’s disk is full',

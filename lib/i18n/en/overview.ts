@@ -155,6 +155,7 @@ export const overview = {
       checks: 'Open checks',
       console: 'Open console status',
       settings: 'Open settings',
+      storage: 'Open storage',
       targets: 'Open alert targets',
     },
   },

@@ -142,6 +142,10 @@ export const problems = {
     newZnodes: 'Znodes grew quickly from {against} to {value}',
     moreData: 'Data grew from {against} to {value}',
     moreEphemerals: 'Ephemeral znodes grew from {against} to {value}',
+    consoleDiskFull:
+      'The console’s disk {cause, select, inodes {is full and has no inodes left} quota {is full up to its quota} readOnly {is read-only or failing} other {is full}}, so changes are refused and metrics are not stored',
+    consoleDiskFilling:
+      'The console’s disk {cause, select, inodes {is running out of inodes} trend {will be full in about {hours} h: {value} of {against} is free} other {is nearly full: {value} of {against} is free}}',
     consoleOverloaded: 'The console is overloaded, so its data may be out of date',
     configurationInvalid:
       'The configuration file is invalid{atLine, select, no {} other { at line {atLine}}}, so the previous settings still apply',
@@ -268,6 +272,10 @@ export const problems = {
       'This is normal during an import. Otherwise, a client may be creating znodes without deleting them.',
     moreData: 'Look for large values on the Tree page. ZooKeeper keeps all data in memory.',
     moreEphemerals: 'A client may be registering itself repeatedly. The Clients page shows who owns them.',
+    consoleDiskFull:
+      '{cause, select, inodes {Delete files on the volume} quota {Free space or raise the quota on the volume} readOnly {Repair and remount the volume} other {Free space on the volume, or enlarge it}}{folder, select, no {} other { ({folder})}}. The console then resumes without a restart. Logins, reading and alerts still work.{heldLines, select, 0 {} other { Audit log lines that wait in memory, and that a restart would lose: {heldLines}.}}',
+    consoleDiskFilling:
+      '{cause, select, inodes {Delete files on the volume} other {Free space on the volume, enlarge it, or lower diskBudgetMegabytes}}{folder, select, no {} other { ({folder})}}. When it is full, the console refuses changes.',
     consoleOverloaded:
       'Members may be healthy even if the console cannot read them. Until it recovers, missing readings neither raise nor resolve alerts. {cause, select, resources {Raise the console’s limit of open files} other {Give the console more CPU}}, or split the clusters between several consoles.',
     configurationInvalid:

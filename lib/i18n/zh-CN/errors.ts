@@ -187,8 +187,8 @@ export const errors: Translation<typeof source> = {
     next: '需要更高的版本、开启相应的配置项，或使用 ZooKeeper 而不是 ClickHouse Keeper。',
   },
   NOT_KEPT: {
-    title: '控制台无法写入变更历史',
-    next: '未做任何更改。请在控制台的数据所在磁盘上释放空间，然后重试。',
+    title: '控制台无法写入磁盘',
+    next: '请在控制台的数据所在磁盘上释放空间，然后重试。',
   },
   DISK_FULL: {
     title: '控制台的磁盘已满',

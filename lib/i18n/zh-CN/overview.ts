@@ -150,6 +150,7 @@ export const overview: Translation<typeof source> = {
       checks: '查看检查',
       console: '查看控制台状态',
       settings: '打开设置',
+      storage: '查看存储',
       targets: '查看告警目标',
     },
   },

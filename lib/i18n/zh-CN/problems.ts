@@ -137,6 +137,10 @@ export const problems: Translation<typeof source> = {
     newZnodes: 'znode 数快速增长：从 {against} 个增加到 {value} 个',
     moreData: '数据量从 {against} 增加到 {value}',
     moreEphemerals: '临时 znode 数从 {against} 增加到 {value}',
+    consoleDiskFull:
+      '控制台的磁盘{cause, select, inodes {已满，inode 已用尽} quota {已达到配额} readOnly {只读或出现故障} other {已满}}，因此变更会被拒绝，指标也无法保存',
+    consoleDiskFilling:
+      '控制台的磁盘{cause, select, inodes {的 inode 即将用尽} trend {约 {hours} 小时后将写满：剩余 {value}，共 {against}} other {即将写满：剩余 {value}，共 {against}}}',
     consoleOverloaded: '控制台过载，显示的数据可能已过时',
     configurationInvalid: '配置文件{atLine, select, no {} other {第 {atLine} 行}}有误，仍在使用之前的设置',
     alertTargetFailing: `告警目标“{target}”{partly, select, yes {的 {against} 个地址中有 {value} 个} other {}}发送失败：${targetFailure}`,
@@ -250,6 +254,10 @@ export const problems: Translation<typeof source> = {
     newZnodes: '批量导入时属于正常情况。如果没有导入，可能有客户端只创建 znode 而不删除。',
     moreData: '请在“数据树”页查找较大的值。ZooKeeper 把所有数据都保存在内存中。',
     moreEphemerals: '可能有客户端反复注册。“客户端”页会显示它们属于哪个会话。',
+    consoleDiskFull:
+      '{cause, select, inodes {请删除该卷上的一些文件} quota {请释放该卷的空间或提高配额} readOnly {请修复并重新挂载该卷} other {请释放该卷的空间或为其扩容}}{folder, select, no {} other {（{folder}）}}。之后控制台无需重启即可恢复。登录、读取和告警仍然可用。{heldLines, select, 0 {} other {有 {heldLines} 条审计日志暂存在内存中，重启会使其丢失。}}',
+    consoleDiskFilling:
+      '{cause, select, inodes {请删除该卷上的一些文件} other {请释放该卷的空间、为其扩容，或调低 diskBudgetMegabytes}}{folder, select, no {} other {（{folder}）}}。磁盘写满后，控制台会拒绝变更。',
     consoleOverloaded:
       '控制台读不到成员时，成员仍可能是正常的。恢复之前，缺失的读数既不会触发告警，也不会解除告警。{cause, select, resources {请提高控制台的打开文件数上限} other {请为控制台增加 CPU}}，或将集群分给多个控制台。',
     configurationInvalid:

@@ -12,6 +12,7 @@ import { bundledClusterId, connectedClusterId, dataDirOf } from '@/lib/config/re
 import { readStoredClusters } from '@/lib/config/stored-clusters';
 import { StartupError } from '../startup-error';
 import { configInputs, withoutStack } from '../read-config';
+import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 
 export interface CliContext {
   /** The command prefix that users type, such as `zoodeck`. */
@@ -122,6 +123,12 @@ export async function withAccounts<T>(
   };
   try {
     return await work({ users: new Users(db), tokens: new Tokens(db), note });
+  } catch (cause) {
+    if (!isDiskFailure(cause)) throw cause;
+    throw new StartupError(
+      `The console's disk is full or read-only (${dataDir}), so the command did not finish. Free some space there, and run it again.`,
+      { cause },
+    );
   } finally {
     db.close();
   }

@@ -90,3 +90,11 @@ export function replaceFile(file: string, text: string, unfinished = `${file}.tm
   moveFileNow(unfinished, file);
   syncFolderNow(path.dirname(path.resolve(file)));
 }
+
+/** Writes a text only if it differs. On a full disk, writing in place would leave the file empty. */
+export function updateFile(file: string, text: string): void {
+  if (!fs.existsSync(/*turbopackIgnore: true*/ file)) return replaceFile(file, text);
+  const real = fs.realpathSync(/*turbopackIgnore: true*/ file);
+  if (fs.readFileSync(real, 'utf8') !== text)
+    replaceFile(real, text, undefined, fs.statSync(real).mode & 0o777);
+}

@@ -7,6 +7,7 @@ import Database from 'libsql';
 
 export interface Statement {
   run(...parameters: unknown[]): { readonly changes: number };
+  /** Outside a transaction it hides a failed commit, so use `all` for a write with `RETURNING`. */
   get(...parameters: unknown[]): unknown;
   all(...parameters: unknown[]): unknown[];
   iterate(...parameters: unknown[]): IterableIterator<unknown>;
@@ -23,6 +24,7 @@ export interface Transaction<Result> {
 
 export interface Db {
   readonly open: boolean;
+  readonly inTransaction: boolean;
   prepare(sql: string): Statement;
   exec(sql: string): void;
   transaction<Result>(work: () => Result): Transaction<Result>;
@@ -34,5 +36,38 @@ export interface Db {
  * a statement waits for a lock.
  */
 export function connectDatabase(file: string, options?: { readonly timeout: number }): Db {
-  return new Database(file, options);
+  const db = connect(file, options);
+  db.transaction = (work) =>
+    Object.assign(() => transact(db, 'BEGIN', work), {
+      immediate: () => transact(db, 'BEGIN IMMEDIATE', work),
+    });
+  return db;
+}
+
+function connect(file: string, options?: { readonly timeout: number }): Db {
+  try {
+    return new Database(file, options);
+  } catch (error) {
+    // The driver names this result only by its number, in the message.
+    throw String(error).endsWith(': 14")')
+      ? Object.assign(error as Error, { code: 'SQLITE_CANTOPEN' })
+      : error;
+  }
+}
+
+/** After a full disk or an I/O error, SQLite has already rolled back. The driver would try again, and hide the cause. */
+function transact<Result>(db: Db, begin: string, work: () => Result): Result {
+  db.exec(begin);
+  try {
+    const result = work();
+    db.exec('COMMIT');
+    return result;
+  } catch (error) {
+    try {
+      db.exec('ROLLBACK');
+    } catch {
+      // The first error is the cause.
+    }
+    throw error;
+  }
 }

@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import { connectDatabase, type Db } from './driver';
+import { accessOf } from './open-or-wait';
 
 /**
  * The write-ahead log of a database that several processes write. In SQLite before 3.51.3, a commit during another connection's checkpoint
@@ -15,21 +16,22 @@ export function disableAutoCheckpoints(db: Db): void {
 }
 
 export class SharedWal {
-  private readonly lock: Db;
+  /** Opened on first use, because the file may not exist on a full disk. */
+  private lock: Db | null = null;
   private checkpointedBytes = 0;
 
   constructor(
     private readonly db: Db,
     private readonly file: string,
-  ) {
-    this.lock = connectDatabase(file, { timeout: 0 });
-  }
+  ) {}
 
   /** Checkpoints the log, unless it is small or another process is writing. Call it between transactions. */
   limit(): void {
     const bytes = statSync(`${this.file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
     if (bytes <= walBytesMax) this.checkpointedBytes = 0;
     if (bytes <= walBytesMax || bytes === this.checkpointedBytes) return;
+    if (accessOf(this.db) !== 'writable') return;
+    this.lock ??= connectDatabase(this.file, { timeout: 0 });
     try {
       this.lock.exec('BEGIN IMMEDIATE');
     } catch (error) {
@@ -45,6 +47,6 @@ export class SharedWal {
   }
 
   close(): void {
-    this.lock.close();
+    this.lock?.close();
   }
 }

@@ -10,12 +10,13 @@ import { toFolderError, type StoredBackup } from '@/lib/data/backup/folder';
 import { backupHeadOf } from '@/lib/data/backup/read';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { setAuditPaths } from '@/lib/services/core/audit/context';
-import { diskFull, isDiskFull, makePrivateFolder, uploads } from '../transfer/uploads';
+import { diskFull, makePrivateFolder, uploads } from '../transfer/uploads';
 import { mayAccessBackup } from './access';
 import { folderErrorText, readFolder, type FolderListing, type ListedBackup } from './listings';
 import { headBytes, requireBucketFolder } from './s3/bucket-folder';
 import { contentsOf, type BackupSet } from './schedules';
 import { requireRevealed } from './secrets';
+import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 
 /** Reads and deletes backup files for a caller, on a disk or in a bucket. */
 
@@ -120,7 +121,7 @@ export async function withLocalCopy(
     await pipeline(chunks, createWriteStream(copy, { mode: 0o600 }));
     if (!cancelled()) await use(copy);
   } catch (error) {
-    throw isDiskFull(error) ? diskFull(error) : error;
+    throw isDiskFailure(error) ? diskFull(error) : error;
   } finally {
     await rm(copy, { force: true });
   }

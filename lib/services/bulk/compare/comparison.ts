@@ -7,12 +7,13 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { limitHeapGrowth } from '@/lib/services/core/meter/large-fleet';
 import { Run } from '@/lib/services/core/running/run';
 import { openTree } from '@/lib/services/core/trees/source';
-import { diskFull, isDiskFull } from '../transfer/uploads';
+import { diskFull } from '../transfer/uploads';
 import { classifyPairs, Tally } from './classify';
 import type { ComparisonStore, SideName } from './pairs';
 import { isOneTreeAtTwoTimes, SideWriter, type Side, type SideState } from './side';
+import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 
-const readableErrorOf = (error: unknown): unknown => (isDiskFull(error) ? diskFull(error) : error);
+const readableErrorOf = (error: unknown): unknown => (isDiskFailure(error) ? diskFull(error) : error);
 
 /** The result reflects a zxid only if no side was read from members. */
 function originOf(sides: readonly SideState[]): Pick<ComparisonView, 'source' | 'zxid'> {

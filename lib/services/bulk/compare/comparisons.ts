@@ -13,6 +13,7 @@ import { Runner } from '@/lib/services/core/running/runner';
 import { Comparison } from './comparison';
 import { ComparisonStore } from './pairs';
 import { openSide } from './sides';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 
 /** Comparisons that users started. Their data stays on disk until it has been unused for an hour. */
 
@@ -30,7 +31,7 @@ const comparisons = new Runner<Comparison>(
 /** Returns the folder for comparison data. The first call deletes what an earlier process left there. */
 export const comparisonFolder = singleton<string>('comparisonFolder', () => {
   const folder = path.join(consoleHost().settings.dataDir, 'console', 'comparisons');
-  rmSync(folder, { recursive: true, force: true });
+  tryWrite(() => rmSync(folder, { recursive: true, force: true }));
   return folder;
 });
 

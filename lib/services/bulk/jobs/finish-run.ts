@@ -13,7 +13,7 @@ import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import { aclHash } from '@/lib/services/core/journal/image';
-import { journalFirst, journalSafely } from '@/lib/services/core/journal/journal';
+import { journalFirst, journalOutcome } from '@/lib/services/core/journal/journal';
 import { meter } from '@/lib/services/core/meter/meter';
 import { changedFailure, failureForCode, sessionErrors, type ItemFailure } from './apply';
 import type { FinishStep } from './job-items';
@@ -117,7 +117,7 @@ export class FinishRun {
       fault = { code, message: `${message} ${lowCounter}` };
     }
     const outcome = fault === null ? 'done' : 'failed';
-    if (entry !== null) journalSafely((journal) => journal.settle(entry, { outcome, ...fault }));
+    if (entry !== null) journalOutcome((journal) => journal.settle(entry, { outcome, ...fault }));
     return fault;
   }
 
@@ -157,7 +157,7 @@ export class FinishRun {
     });
     if (!isSet) return changedFailure;
     // The step is part of the create. Undo compares the znode with that entry, and must not see a conflict.
-    journalSafely((journal) => {
+    journalOutcome((journal) => {
       const created = journal.findItem(job.id, { ...step, op: 'create' });
       if (!wasSent || created?.row.outcome !== 'done' || created.after === null) return;
       const after = { ...created.after, acl: [...acl], aclHash: aclHash(acl), aversion: 1 };

@@ -3,7 +3,7 @@ import { keptJobBytesMax, type NodeImage } from '@/lib/api/changes';
 import type { JobView } from '@/lib/api/jobs';
 import { clock } from '@/lib/config/clock';
 import { aclOf } from '@/lib/protocol/acl';
-import { journal, journalFirst, journalSafely } from '@/lib/services/core/journal/journal';
+import { journal, journalFirst, journalOutcome, journalSafely } from '@/lib/services/core/journal/journal';
 import { intendedOf } from '@/lib/services/core/journal/image';
 import {
   imageFingerprint,
@@ -111,7 +111,7 @@ export class JobJournal {
         added.push(this.entryOf(result.item, { ...result, ...this.settlementOf(result, null) }));
     }
     this.sent.clear();
-    journalSafely((journal: JournalStore) => {
+    journalOutcome((journal: JournalStore) => {
       journal.settleAll(settled);
       journal.drop(dropped);
       journal.addAll(added);

@@ -10,6 +10,8 @@ import { CleanupStore } from './cleanup/cleanup-store';
 import { JobItems } from './job-items';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { storedError, storedFacts } from './stored-job';
+import { catchUpLater } from '@/lib/services/core/disk/disk-state';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 
 /**
  * Stores jobs and their plans in the journal's database, so that they can be resumed after a restart. Each item
@@ -98,12 +100,18 @@ interface Counts {
 
 export class JobStore {
   readonly items: JobItems;
+  /** False while a full disk keeps the states of the last process in the database. */
+  private isRecovered = false;
 
   constructor(private readonly db: Db) {
     this.items = new JobItems(db);
     // Jobs that were running when the console stopped are interrupted. Unfinished plans are lost.
-    db.exec(`UPDATE jobs SET state = 'interrupted' WHERE state = 'running';
-             DELETE FROM jobs WHERE state = 'planning';`);
+    const recover = (): void => {
+      db.exec(`UPDATE jobs SET state = 'interrupted' WHERE state = 'running';
+               DELETE FROM jobs WHERE state = 'planning';`);
+      this.isRecovered = true;
+    };
+    if (!tryWrite(recover)) catchUpLater('interruptedJobs', recover);
     void this.items.sweep();
   }
 
@@ -119,14 +127,19 @@ export class JobStore {
         ...[job.id, job.cluster, job.kind, job.path, job.state, job.at, JSON.stringify(job.facts)],
         ...[text(job.actor), job.head, text(job.error), underWay.includes(job.state) ? null : clock.now()],
       );
-    this.prune();
+    tryWrite(() => this.prune());
   }
 
   get(id: string): JobRecord | null {
     const row = this.db.prepare(`SELECT ${jobColumns} FROM jobs WHERE id = ?`).get(id) as
       | StoredJob
       | undefined;
-    return row === undefined ? null : jobOf(row);
+    return row === undefined ? null : this.recordOf(row);
+  }
+
+  private recordOf(row: StoredJob): JobRecord {
+    if (this.isRecovered || (row.state !== 'running' && row.state !== 'planning')) return jobOf(row);
+    return jobOf({ ...row, state: row.state === 'running' ? 'interrupted' : 'cancelled' });
   }
 
   /** Lists jobs newest first, without those that were cancelled before they ran. */
@@ -137,7 +150,7 @@ export class JobStore {
          ORDER BY at DESC LIMIT ?`,
       )
       .all(cluster, limit) as StoredJob[];
-    return rows.map(jobOf);
+    return rows.map((row) => this.recordOf(row));
   }
 
   /** Lists the jobs that have an approval request, newest first. */

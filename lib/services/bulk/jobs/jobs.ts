@@ -10,7 +10,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { asActor, currentActor, type Actor } from '@/lib/services/core/access/actor';
 import { currentAuditContext, type AuditContext } from '@/lib/services/core/audit/context';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
-import { journalFirst, journalSafely } from '@/lib/services/core/journal/journal';
+import { journalFirst, journalOutcome } from '@/lib/services/core/journal/journal';
 import type { Settlement } from '@/lib/services/core/journal/journal-store';
 import { lostRace } from '@/lib/services/core/journal/recreated';
 import { asApiError } from '@/lib/services/core/clusters/failures';
@@ -47,6 +47,8 @@ import { otherSourceOf, isSingle, permitsItem, requireItems, requireJobs, requir
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { snapshotClusterId } from '@/lib/api/snapshots';
 import { openedSnapshot } from '@/lib/snapshot/opened-snapshot';
+import { catchUpLater } from '@/lib/services/core/disk/disk-state';
+import { requireDiskRoom } from '@/lib/services/core/disk/refusal';
 
 /** Bulk jobs: plans them in the background, runs and stops them, and resumes them after an interruption. */
 
@@ -61,11 +63,11 @@ function requireFreeSlot(): void {
   );
 }
 
-function takeSlot(id: string): ActiveJob {
+/** Call it before the job is stored, and take the slot afterwards, so that a failed write takes none. */
+function admitJob(): ActiveJob {
   requireFreeSlot();
-  const active: ActiveJob = { stopAsked: false };
-  jobs().busy.set(id, active);
-  return active;
+  requireDiskRoom();
+  return { stopAsked: false };
 }
 
 /** Starts planning a job. This changes no znodes. */
@@ -82,7 +84,7 @@ export async function planJob(
   const id = randomUUID();
   const requestFacts = planner.facts?.(cluster, request);
   const ruleKind = ruleKindOf(request.kind, requestFacts ?? {});
-  const active = takeSlot(id);
+  const active = admitJob();
   const roots = planner.roots(request);
   const plan = new PlanBuilder(
     {
@@ -114,6 +116,7 @@ export async function planJob(
     error: null,
   };
   store.put(job);
+  busy.set(id, active);
   // The facts are shown while they are collected.
   planning().set(id, plan);
   const planned = planner
@@ -155,6 +158,11 @@ function saveJob(store: JobStore, job: JobRecord): void {
     store.put(job);
   } catch (error) {
     unsavedJobs().set(job.id, job);
+    catchUpLater(`job ${job.id}`, () => {
+      if (unsavedJobs().get(job.id) !== job) return;
+      store.put(job);
+      unsavedJobs().delete(job.id);
+    });
     consoleHost().log.error(
       { event: 'jobNotKept', job: job.id, err: error },
       'the result of a job could not be stored',
@@ -229,7 +237,7 @@ export async function decideJob(
   if (!('job' in decided)) return decided;
   const { job, actor } = decided;
   requireChanges(job, actor);
-  requireFreeSlot();
+  admitJob();
   noteApproval('approve', job);
   return begin(cluster, job, actor);
 }
@@ -244,11 +252,12 @@ function begin(cluster: ClusterSettings, job: JobRecord, actor: Actor): JobView 
   const { id } = job;
   const { store } = jobs();
   const clusters = store.items.clustersOf(id).map(findCluster);
-  const active = takeSlot(id);
+  const active = admitJob();
   // After an approval, the request is the approver's and the work is the requester's.
   const head = job.head ?? asActor(actor, () => openHead(job, actor));
   const running: JobRecord = { ...job, state: 'running', actor, head, error: null };
   store.put(running);
+  jobs().busy.set(id, active);
   unsavedJobs().delete(id);
   trackJobWork(
     clusters,
@@ -347,7 +356,7 @@ function settleHead(store: JobStore, { id, head, state }: JobRecord, sent?: Jour
   const { children } = store.cleanupOf(id).progress.skipped;
   const skips = { code: 'CHILDREN_SKIPPED', message: `Skipped children: ${children}.` };
   const note = raced > 0 ? { code: lostRace.code } : children > 0 && state === 'done' && skips;
-  journalSafely((journal) => journal.settle(head, { ...result, ...note, items: applied, sent }));
+  journalOutcome((journal) => journal.settle(head, { ...result, ...note, items: applied, sent }));
 }
 
 /**

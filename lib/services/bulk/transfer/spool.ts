@@ -3,7 +3,8 @@ import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import { clock } from '@/lib/config/clock';
 import { ScratchFile } from '@/lib/data/backup/scratch-file';
-import { diskFull, isDiskFull, uploads } from './uploads';
+import { diskFull, uploads } from './uploads';
+import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 
 /** Emits one part of an export file, with backpressure. */
 export type Emit = (part: string | Uint8Array) => Promise<void>;
@@ -34,7 +35,7 @@ class Spool {
     const { file } = this;
     const bytes = typeof part === 'string' ? Buffer.from(part) : part;
     const position = await file.append(bytes).catch((error: unknown) => {
-      throw isDiskFull(error) ? diskFull(error) : error;
+      throw isDiskFailure(error) ? diskFull(error) : error;
     });
     this.sendLater(file, position, bytes.length);
   };

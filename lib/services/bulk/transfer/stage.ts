@@ -11,7 +11,8 @@ import type { ParseOptions } from '@/lib/data/imports/parse';
 import { parseFile } from '@/lib/services/core/parser-pool/parse';
 import { FileSubtree } from './file-subtree';
 import { Staging } from './staging';
-import { diskFull, isDiskFull, uploads } from './uploads';
+import { diskFull, uploads } from './uploads';
+import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 
 /** Reads a whole import file before anything is planned, because its last line may show that it is invalid. */
 
@@ -87,7 +88,7 @@ export async function withStaged<Result>(
     });
     return await work({ staging, ...(await withFileNameInErrors(options.name, staged)) });
   } catch (error) {
-    throw isDiskFull(error) ? diskFull(error) : error;
+    throw isDiskFailure(error) ? diskFull(error) : error;
   } finally {
     staging.close();
   }

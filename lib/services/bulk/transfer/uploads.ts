@@ -13,6 +13,9 @@ import { singleton } from '@/lib/config/singleton';
 import { callerKey } from '@/lib/services/core/access/caller';
 import type { ImportFile } from '@/lib/data/imports/file-parts';
 import { parseOne, requireParsed, type Result } from '@/lib/services/core/parser-pool/parse';
+import { checkDisk } from '@/lib/services/core/disk/disk-state';
+import { diskRefusal } from '@/lib/services/core/disk/refusal';
+import { isDiskFailure, tryWrite } from '@/lib/store/sqlite/disk-failure';
 
 /**
  * Uploaded files, stored in `<data>/console/uploads`. They arrive in parts of any size, which are streamed to disk. A
@@ -48,7 +51,7 @@ class Uploads {
   private readonly all = new Map<string, Upload>();
 
   constructor(readonly folder: string) {
-    rmSync(folder, { recursive: true, force: true });
+    tryWrite(() => rmSync(folder, { recursive: true, force: true }));
   }
 
   add(cluster: string): string {
@@ -94,7 +97,7 @@ class Uploads {
   clear(): void {
     for (const { timer } of this.all.values()) clearTimeout(timer);
     this.all.clear();
-    rmSync(this.folder, { recursive: true, force: true });
+    tryWrite(() => rmSync(this.folder, { recursive: true, force: true }));
   }
 
   private timerOf(id: string): NodeJS.Timeout {
@@ -114,13 +117,9 @@ export const uploads = singleton<Uploads>('uploads', () => {
 });
 
 export function diskFull(cause?: unknown): ApiError {
-  const { dataDir } = consoleHost().settings;
-  return new ApiError('DISK_FULL', `There is no space left for the file in ${dataDir}.`, {}, { cause });
-}
-
-export function isDiskFull(error: unknown): boolean {
-  const { code } = (error ?? {}) as { code?: unknown };
-  return code === 'ENOSPC' || code === 'EDQUOT' || code === 'SQLITE_FULL';
+  const why = checkDisk()?.cause ?? 'space';
+  const { message, details } = diskRefusal('There is no space left for the file', why);
+  return new ApiError('DISK_FULL', message, details, { cause });
 }
 
 async function* whileThereIsSpace(body: AsyncIterable<Uint8Array>, folder: string) {
@@ -149,7 +148,7 @@ async function write(upload: Upload, at: number, body: AsyncIterable<Uint8Array>
     await pipeline(Readable.from(whileThereIsSpace(body, path.dirname(file))), out);
   } catch (error) {
     if (isApiError(error)) throw error;
-    if (isDiskFull(error)) throw diskFull(error);
+    if (isDiskFailure(error)) throw diskFull(error);
     const isOurs = typeof (error as NodeJS.ErrnoException).syscall === 'string';
     if (isOurs) throw error;
     throw new ApiError('BAD_REQUEST', 'The upload was cut off; send the part again.', {}, { cause: error });

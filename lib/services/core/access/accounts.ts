@@ -7,6 +7,7 @@ import { Users } from '@/lib/access/accounts/users';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import { SharedWal } from '@/lib/store/sqlite/shared-wal';
+import { catchUpLater, watchDatabase } from '../disk/disk-state';
 
 const opened = singleton('accounts', () => {
   const { settings } = consoleHost();
@@ -17,11 +18,14 @@ const opened = singleton('accounts', () => {
     wal.close();
     db.close();
   });
+  const logins: Logins = new Logins(db, () => catchUpLater('logins', () => logins.storePending()));
+  const tokens: Tokens = new Tokens(db, () => catchUpLater('tokenGroups', () => tokens.storePending()));
+  watchDatabase(db);
   return {
     wal,
     users: new Users(db),
-    logins: new Logins(db),
-    tokens: new Tokens(db),
+    logins,
+    tokens,
     audit: new Audit(db, settings.audit),
   };
 });

@@ -3,11 +3,10 @@ import type { AuditEntry, AuditResult } from '@/lib/access/accounts/audit';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
-import { accounts } from '../access/accounts';
 import { currentActor, type Actor, type Author } from '../access/actor';
 import { nameOf } from '../access/person';
 import { currentAuditContext } from './context';
-import { forwardLines } from './forward';
+import { storeOrHold } from './held-lines';
 
 /** Adds lines to the audit log. The caller, address and reason come from the request. */
 
@@ -41,8 +40,7 @@ function tokenOf({ person }: Actor): { readonly token?: string } {
 /** A failure is logged and does not fail the request. */
 export function writeAuditLine(entry: AuditEntry): void {
   try {
-    accounts().audit.note(entry);
-    forwardLines();
+    storeOrHold(entry);
   } catch (error) {
     consoleHost().log.error(
       { event: 'auditFailed', act: entry.act, err: error },

@@ -6,10 +6,12 @@ import type { ClusterAction } from '../access/decide';
 import type { AuditContext } from './context';
 import { recordAuditEvent } from './note';
 import { deniedRequestLog } from './refusals';
+import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 
 /** Audits requests. The route wrapper calls these functions, so every new route is audited automatically. */
 
-const codeOf = (error: unknown): string => (isApiError(error) ? error.code : 'INTERNAL');
+const codeOf = (error: unknown): string =>
+  isApiError(error) ? error.code : isDiskFailure(error) ? 'NOT_KEPT' : 'INTERNAL';
 
 export function noteRefusal({ act, cluster, paths }: AuditContext, error: unknown, actor: Actor): void {
   const isHidden =

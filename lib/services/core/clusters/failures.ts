@@ -4,6 +4,7 @@ import { isConnectionFault, type ConnectionFault } from '@/lib/client/faults';
 import { isKeeperError, type ErrorName, type KeeperError } from '@/lib/protocol/errors';
 import { isTooLongList } from './long-lists';
 import type { ClusterSession } from './sessions';
+import { asDiskRefusal } from '../disk/refusal';
 
 /** Maps ZooKeeper error codes to API errors. Any other code indicates a bug. */
 const mappings: Partial<Record<ErrorName, readonly [ApiErrorCode, (path: string) => string]>> = {
@@ -73,7 +74,7 @@ export function asApiError(error: unknown, session: ClusterSession, path: string
   if (isApiError(error)) return error;
   if (isConnectionFault(error)) return fromConnectionError(error, session, path);
   if (isKeeperError(error)) return fromKeeperError(error, path) ?? error;
-  return error;
+  return asDiskRefusal(error);
 }
 
 export async function withApiErrors<T>(

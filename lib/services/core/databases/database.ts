@@ -4,6 +4,8 @@ import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase as openAny } from '@/lib/store/sqlite/open';
+import { openOrWait } from '@/lib/store/sqlite/open-or-wait';
+import { watchDatabase } from '../disk/disk-state';
 import { keepClusterRowsAssigned } from './ensembles';
 import { journalDatabase } from './journal-database';
 import { flushWrites } from './write-batch';
@@ -18,6 +20,8 @@ export function openDatabase(file: string, migrations = metricsMigrations): Db {
   return openAny(file, migrations);
 }
 
+const largeTables = ['samples', 'minutes', 'keyPoints', 'loadPeriods', 'usageSummaries', 'folderSizes'];
+
 const durability = singleton('databaseKept', () => ({ kept: true }));
 
 /** Opens the database, and returns whether it is on disk. */
@@ -27,7 +31,7 @@ export function metricsAreDurable(): boolean {
 }
 
 /**
- * Opens the database on first use. If that fails (a full disk, a damaged file), it logs the error and uses an in-memory database,
+ * Opens the database on first use. If that fails (a damaged file), it logs the error and uses an in-memory database,
  * so that the console still shows members and recent metrics.
  */
 export const metricsDatabase = singleton<Db>('database', () => {
@@ -37,7 +41,8 @@ export const metricsDatabase = singleton<Db>('database', () => {
   journalDatabase();
   let db: Db;
   try {
-    db = openDatabase(file);
+    db = openOrWait(file, { migrations: metricsMigrations, largeTables, canShrink: true });
+    watchDatabase(db);
   } catch (error) {
     durability().kept = false;
     log.error({ event: 'metricsNotKept', file, err: error }, 'metrics are kept in memory only');

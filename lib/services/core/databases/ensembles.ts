@@ -4,6 +4,7 @@ import { onSettingsChange } from '@/lib/config/live-settings';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import type { Db } from '@/lib/store/sqlite/driver';
+import { catchUpLater } from '../disk/disk-state';
 import { assign, type Assignment, type Findings, type Merge } from '../identity/assignment';
 import { entryOf, hasAddressOf, type Ensemble } from '../identity/ensemble';
 import { protectionsOf } from '../identity/inherited-rules';
@@ -107,6 +108,8 @@ class Registry {
     try {
       this.write();
     } catch {
+      // After a full disk, the rows must move before the first change is accepted.
+      catchUpLater('ensembles', () => this.write());
       if (this.retries.isIdle) this.retries.runIn(0);
     }
   }

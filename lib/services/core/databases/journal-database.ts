@@ -3,14 +3,16 @@ import path from 'node:path';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import { openDatabase } from '@/lib/store/sqlite/open';
+import { accessOf, openOrWait, type Access } from '@/lib/store/sqlite/open-or-wait';
+import { watchDatabase } from '../disk/disk-state';
 import { keepClusterRowsAssigned } from './ensembles';
 import { flushWrites } from './write-batch';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import type { Db } from '@/lib/store/sqlite/driver';
 
 /**
- * The database of changes and jobs, `<data>/console/changes.db`. If the file cannot be opened, the database is in memory and the
- * Changes page says so. A full disk must not prevent repairs during an incident.
+ * The database of changes and jobs, `<data>/console/changes.db`. If the file is damaged, the database is in memory and the
+ * Changes page says so, because that must not prevent repairs during an incident.
  */
 
 interface Opened {
@@ -18,23 +20,23 @@ interface Opened {
   readonly durable: boolean;
 }
 
+const largeTables = ['changes', 'jobItems', 'savedZnodes', 'sessionClients', 'seenClients'];
+
+/** An entry must be durable before its change is sent, even if the power fails. */
+const setUp = (db: Db): void => db.exec('PRAGMA synchronous = FULL');
+
 function open(): Opened {
   const { settings, log } = consoleHost();
   const file = path.join(settings.dataDir, 'console', 'changes.db');
-  const openFile = (name: string) => {
-    const opened = openDatabase(name, journalMigrations);
-    // An entry must be durable before its change is sent, even if the power fails.
-    opened.exec('PRAGMA synchronous = FULL');
-    return opened;
-  };
   let db: Db;
   let durable = true;
   try {
-    db = openFile(file);
+    db = openOrWait(file, { migrations: journalMigrations, setUp, largeTables, canShrink: true });
+    watchDatabase(db);
     keepClusterRowsAssigned(db);
   } catch (error) {
     log.error({ event: 'journalNotKept', file, err: error }, 'changes are journalled in memory only');
-    db = openFile(':memory:');
+    db = openDatabase(':memory:', journalMigrations);
     keepClusterRowsAssigned(db);
     durable = false;
   }
@@ -54,5 +56,7 @@ export function journalDatabase(): Db {
 
 /** Opens the database, and returns whether it is on disk. */
 export function journalIsDurable(): boolean {
-  return opened().durable;
+  return opened().durable && journalAccess() !== 'partial';
 }
+
+export const journalAccess = (): Access => accessOf(opened().db);

@@ -2,7 +2,8 @@ import 'server-only';
 import { clock } from '@/lib/config/clock';
 import { singleton } from '@/lib/config/singleton';
 import type { Db } from '@/lib/store/sqlite/driver';
-import { every } from '../periodic/every';
+import { every, type Loop } from '../periodic/every';
+import { fullDisk } from '../disk/disk-state';
 
 /**
  * Collects the routine writes of all clusters into one transaction, because each transaction writes whole pages. A
@@ -12,13 +13,16 @@ import { every } from '../periodic/every';
 const everyMs = 10_000;
 /** Lets the probes that began just before a multiple of `everyMs` finish. */
 const graceMs = 500;
+/** While the disk is full, the oldest writes beyond this number are dropped. */
+const waitingMax = 20_000;
 
 class WriteBatch {
   private readonly writes = new Map<string, () => void>();
-  private readonly loop = every(
+  private readonly loop: Loop = every(
     'storing',
     () => null,
-    () => this.flush(),
+    // The reserve of a full disk is not for routine writes.
+    () => (fullDisk() === null ? this.flush() : this.loop.runIn(everyMs)),
   );
 
   constructor(private readonly db: Db) {}
@@ -26,6 +30,7 @@ class WriteBatch {
   add(key: string, write: () => void): void {
     if (this.writes.size === 0) this.loop.runIn(everyMs - ((clock.now() - graceMs) % everyMs));
     this.writes.set(key, write);
+    if (this.writes.size > waitingMax) this.writes.delete(this.writes.keys().next().value!);
   }
 
   flush(): void {

@@ -230,6 +230,7 @@ export class JournalStore {
          zxid = coalesce(?, zxid) WHERE id = ? RETURNING head`,
     );
     const heads: number[] = [];
+    const grown: [head: 0 | 1, bytes: number][] = [];
     this.db.transaction(() => {
       for (const one of settled) {
         const { id, outcome, code = null, message = null, path = null, items = null, sent } = one;
@@ -242,21 +243,19 @@ export class JournalStore {
         const row = update.get(outcome, code, message, path, stored, items, length, ...txn, id) as
           | { head: 0 | 1 }
           | undefined;
-        if (row !== undefined) this.count(row.head, length, 0);
+        if (row !== undefined) grown.push([row.head, length]);
         if (row?.head === 1) heads.push(id);
       }
     })();
+    // Counted after the commit, which fails on a full disk.
+    for (const [head, bytes] of grown) this.count(head, bytes, 0);
     for (const id of heads) this.emitEvent(id, false);
   }
 
   drop(ids: readonly number[]): void {
     const remove = this.db.prepare('DELETE FROM changes WHERE id = ? RETURNING head, bytes');
-    this.db.transaction(() => {
-      for (const id of ids) {
-        const row = remove.get(id) as { head: 0 | 1; bytes: number } | undefined;
-        if (row !== undefined) this.count(row.head, -row.bytes, -1);
-      }
-    })();
+    const rows = this.db.transaction(() => ids.flatMap((id) => remove.get(id) ?? []))();
+    for (const { head, bytes } of rows as { head: 0 | 1; bytes: number }[]) this.count(head, -bytes, -1);
   }
 
   get(cluster: string, id: number): JournalEntry | null {

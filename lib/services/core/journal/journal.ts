@@ -1,4 +1,5 @@
 import 'server-only';
+import { randomUUID } from 'node:crypto';
 import type { ChangeKind, ChangeOutcome, NodeImage } from '@/lib/api/changes';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import { outcomeCheckOf } from '@/lib/api/outcome-check';
@@ -17,6 +18,9 @@ import { recordAuditEvent } from '../audit/note';
 import { asJournaled, type JournaledWrite } from '../clusters/journaled-writes';
 import { JournalStore, type Settlement, type JournalEvent } from './journal-store';
 import type { IntendedResult } from './outcome-of';
+import { isDiskFailure, tryWrite } from '@/lib/store/sqlite/disk-failure';
+import { catchUpLater, checkDisk } from '../disk/disk-state';
+import { asDiskRefusal, requireDiskRoom } from '../disk/refusal';
 
 /** Returns this process's journal, which is written before and after each change. */
 
@@ -48,6 +52,7 @@ function noteChange({ isStart, cluster, path, kind, outcome, ...change }: Journa
 
 /** Writes to the journal before a change is sent. If that fails (a full disk), the change is refused. */
 export function journalFirst<T>(write: (store: JournalStore) => T): T {
+  requireDiskRoom();
   try {
     return write(journal());
   } catch (cause) {
@@ -56,6 +61,7 @@ export function journalFirst<T>(write: (store: JournalStore) => T): T {
       { event: 'journalFailed', err: cause },
       'a change was refused, because it could not be journalled',
     );
+    if (isDiskFailure(cause)) throw asDiskRefusal(cause, 'Nothing was changed');
     throw new ApiError(
       'NOT_KEPT',
       `Nothing was changed, because the console cannot write its history in ${settings.dataDir}: ${(cause as Error).message}. ` +
@@ -74,6 +80,13 @@ export function journalSafely<T>(write: (store: JournalStore) => T): T | null {
     consoleHost().log.error({ event: 'journalFailed', err: error }, 'a change could not be journalled');
     return null;
   }
+}
+
+/** Stores the outcome of a change. If the disk has filled since the change began, the outcome waits in memory. */
+export function journalOutcome(write: (store: JournalStore) => void): void {
+  if (journalSafely((store) => tryWrite(() => write(store))) !== false) return;
+  catchUpLater(`outcome ${randomUUID()}`, () => write(journal()));
+  checkDisk();
 }
 
 /** Returns the znode that resulted from a change with a lost reply. Only now is a sequential znode's name known. */
@@ -127,7 +140,7 @@ export async function withJournalEntry<T>(
   const id = journalFirst((store) => store.add(entry));
   const sent: JournaledWrite = { session: null, zxid: null };
   const settle = (settlement: Settlement) =>
-    journalSafely((store) => store.settle(id, { ...settlement, sent }));
+    journalOutcome((store) => store.settle(id, { ...settlement, sent }));
   pendingChangeIds().add(id);
   try {
     const result = await asJournaled(sent, () => work(id));

@@ -11,6 +11,7 @@ import { recordedHistoryOf } from '../journal/recorded-history';
 import { fromChroot } from '../clusters/chroot';
 import { journalDatabase } from '../databases/journal-database';
 import { journalKey } from '../databases/journal-keys';
+import { writeOrCatchUp } from '../disk/disk-state';
 
 /**
  * Detects the credentials of systems such as Kafka on demand, without depending on a lens scan. A root is never
@@ -41,9 +42,10 @@ export function rememberSecretRoots(cluster: ClusterSettings, roots: readonly Le
   try {
     const db = journalDatabase();
     const insert = db.prepare('INSERT OR IGNORE INTO secretRoots (cluster, system, path) VALUES (?, ?, ?)');
-    db.transaction(() => {
+    const store = db.transaction(() => {
       for (const { lens, path } of added) insert.run(cluster.id, lens.system, path);
-    })();
+    });
+    writeOrCatchUp(`secretRoots ${cluster.id} ${keyOf(added[0]!)}`, store);
   } catch (error) {
     const fields = { event: 'secretRootsNotStored', cluster: cluster.id, err: error };
     consoleHost().log.warn(fields, 'the roots of systems with credentials could not be stored');

@@ -56,6 +56,8 @@ const storedRow = (source: number, { at, member, sample }: SampleRow): StoredRow
 
 /** A row that waits for the next transaction. Its source is filled in then. */
 type Queue = Map<string, StoredRow[]>;
+/** While the disk is full, charts show the newest samples from memory, up to this number for all clusters. */
+const queuedRowsMax = 30_000;
 const queues = singleton('queuedSamples', () => new WeakMap<Db, Queue>());
 
 export class SampleStore {
@@ -74,7 +76,11 @@ export class SampleStore {
     if (rows.length === 0) return;
     const queue: Queue = queues().get(this.db) ?? new Map();
     queues().set(this.db, queue);
-    queue.set(cluster, [...(queue.get(cluster) ?? []), ...rows.map((row) => storedRow(0, row))]);
+    const rowsMax = Math.max(Math.ceil(queuedRowsMax / (queue.size + 1)), 10 * rows.length);
+    queue.set(
+      cluster,
+      [...(queue.get(cluster) ?? []), ...rows.map((row) => storedRow(0, row))].slice(-rowsMax),
+    );
     writeLater(this.db, 'samples', () => {
       queues().delete(this.db);
       this.makeRoom(rows[0]!.at);

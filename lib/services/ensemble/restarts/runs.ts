@@ -8,7 +8,7 @@ import { currentActor, type Actor } from '@/lib/services/core/access/actor';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { isAccountValid } from '@/lib/services/core/access/still-valid';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { journalFirst, journalSafely } from '@/lib/services/core/journal/journal';
+import { journalFirst, journalOutcome, journalSafely } from '@/lib/services/core/journal/journal';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { takeEnsembleSnapshot, settingsOf, type Targets } from './ensemble-snapshot';
 import { restartMember } from './restart-method';
@@ -86,7 +86,7 @@ class ClusterRestarts {
             : 'unknown';
         // The reason may quote the command's output, which readers of the history have no permission to see.
         const message = stopped === null ? undefined : `The rolling restart stopped here (${stopped.cause}).`;
-        journalSafely((store) => store.settle(attempt.change, { outcome, message }));
+        journalOutcome((store) => store.settle(attempt.change, { outcome, message }));
       },
       save: () => (hasEnded(cluster) ? undefined : putPlan(cluster.id, plan)),
     };

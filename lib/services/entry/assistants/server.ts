@@ -20,6 +20,7 @@ import { isRecord, lenient } from './lenient';
 import { proposeChange } from './propose';
 import type { Call, Tool } from './tool';
 import { treeTools } from './tree-tools';
+import { asDiskRefusal } from '@/lib/services/core/disk/refusal';
 
 /** Each request gets its own MCP server, so no session outlives a token or keeps revoked permissions. */
 
@@ -35,7 +36,8 @@ const instructions = `Zoodeck is a console for ZooKeeper. Call "clusters" first,
 /** The limit of concurrent calls, across all assistants. */
 const callsMax = 16;
 
-function knownError(error: unknown): ApiError {
+function knownError(thrown: unknown): ApiError {
+  const error = asDiskRefusal(thrown);
   if (isApiError(error)) return error;
   consoleHost().log.error({ event: 'toolFailed', err: error }, 'a tool of an assistant failed');
   return new ApiError('INTERNAL', 'An internal error occurred. See the console log for details.');

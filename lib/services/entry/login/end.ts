@@ -1,9 +1,12 @@
 import 'server-only';
+import type { ApiError } from '@/lib/api/errors';
 import { clock } from '@/lib/config/clock';
 import { remoteAddressHeader } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
 import { writeAuditLine } from '@/lib/services/core/audit/note';
+import { checkDisk } from '@/lib/services/core/disk/disk-state';
+import { diskRefusal } from '@/lib/services/core/disk/refusal';
 import { cookieLine } from './begin';
 import { logoutAddress } from './logout-address';
 
@@ -11,6 +14,8 @@ export interface LogoutResult {
   /** The provider's logout address, or null if the login method has none. */
   readonly next: string | null;
   readonly cookie: string;
+  /** The error to report if the login has ended only in memory. */
+  readonly failure: ApiError | null;
 }
 
 /**
@@ -35,5 +40,8 @@ export async function endLogin(request: Request): Promise<LogoutResult | null> {
     result: 'done',
     details: { way: login.way },
   });
-  return { next, cookie };
+  const full = logins.isEndUnstored(id) ? checkDisk() : null;
+  const outcome = 'This login has ended, but a restart of the console could make it valid again';
+  const failure = logins.isEndUnstored(id) ? diskRefusal(outcome, full?.cause ?? 'space') : null;
+  return { next, cookie, failure };
 }

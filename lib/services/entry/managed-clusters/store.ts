@@ -11,6 +11,8 @@ import { singleton } from '@/lib/config/singleton';
 import { readStoredClusters, type StoredCluster, storedClustersFile } from '@/lib/config/stored-clusters';
 import { replaceFile } from '@/lib/store/files/durable-file';
 import { addressOf, type Secrets, type SplitEntry } from './secrets';
+import { asDiskRefusal } from '@/lib/services/core/disk/refusal';
+import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 
 /** Stores the clusters from the form. Their secrets are encrypted with AES-256-GCM, and the key has its own file. */
 
@@ -129,6 +131,7 @@ class ClusterStore {
       mkdirSync(folder, { recursive: true, mode: 0o700 });
       return work();
     } catch (cause) {
+      if (isDiskFailure(cause)) throw asDiskRefusal(cause, 'The change was not saved');
       const { code = 'unknown error' } = cause as NodeJS.ErrnoException;
       const message = `The change was not saved, because the console cannot write in ${folder} (${code}).`;
       throw new ApiError('NOT_KEPT', message, {}, { cause });

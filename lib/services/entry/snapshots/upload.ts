@@ -11,7 +11,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
-import { diskFull, isDiskFull } from '@/lib/services/bulk/transfer/uploads';
+import { diskFull } from '@/lib/services/bulk/transfer/uploads';
 import { callerKey } from '@/lib/services/core/access/caller';
 import { currentAuditContext } from '@/lib/services/core/audit/context';
 import { requireBytes } from '@/lib/services/core/http/request-body';
@@ -19,6 +19,7 @@ import { snapshotView } from '@/lib/services/health/overview/snapshot-view';
 import { OpenedSnapshot, openedSnapshot } from '@/lib/snapshot/opened-snapshot';
 import { SnapshotRefused } from '@/lib/snapshot/task';
 import { requireNoWork } from '../managed-clusters/changes';
+import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 
 /**
  * Opens an uploaded file as the cluster `snapshot`. One upload is under way at a time, and a new one cancels it. The
@@ -114,7 +115,7 @@ class Upload {
         await pipeline(Readable.from(this.checked(body, at, size)), out, { signal: this.cancelled.signal });
       } catch (error) {
         if (isApiError(error)) throw error;
-        if (isDiskFull(error)) throw diskFull(error);
+        if (isDiskFailure(error)) throw diskFull(error);
         throw new ApiError('BAD_REQUEST', 'The upload was cut off. Send it again.', {}, { cause: error });
       }
       this.bytes = at + out.bytesWritten;

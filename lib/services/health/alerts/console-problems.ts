@@ -11,6 +11,7 @@ import { currentPermissions } from '@/lib/services/core/access/decide';
 import { mayChangeSettings } from '@/lib/services/core/access/person';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { overload } from '@/lib/services/core/meter/overload';
+import { diskProblemWithin, fillingDiskProblems, fullDiskProblems } from './disk-problems';
 import { noCluster } from './rounds';
 import { activeTargets, seesTarget } from './targets';
 import { PeriodStore } from '../periods/period-store';
@@ -77,6 +78,8 @@ interface ConsoleRule<Kind extends ConsoleKind> {
 
 /** The server's half of the descriptors in lib/api/problem-kinds.ts, for the console's own problems. */
 const consoleRules: { readonly [Kind in ConsoleKind]: ConsoleRule<Kind> } = {
+  consoleDiskFull: { detect: fullDiskProblems, within: diskProblemWithin },
+  consoleDiskFilling: { detect: fillingDiskProblems, within: diskProblemWithin },
   consoleOverloaded: { detect: overloadProblems, within: (problem) => problem },
   configurationInvalid: {
     detect: configurationProblems,

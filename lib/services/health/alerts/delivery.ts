@@ -16,6 +16,7 @@ import { AlertRounds, noCluster, type Absence, type Condition, type Notice } fro
 import { countThatFits, firstOfEachCluster, send, type Addressed, type MessageTarget } from './send';
 import { saveSentAlerts, type Receiver, receiversOf, loadSentAlerts } from './sent-alerts';
 import type { ClusterSilence } from './silences';
+import { writeOrCatchUp } from '@/lib/services/core/disk/disk-state';
 
 /** Sends notices to one target until it accepts them. Each recipient of an e-mail is tracked separately. */
 
@@ -266,7 +267,7 @@ export class Delivery {
 
   private save({ receiver, rounds }: Channel): void {
     try {
-      saveSentAlerts(receiver.key, rounds.sentAlerts());
+      writeOrCatchUp(`alerts ${receiver.key}`, () => saveSentAlerts(receiver.key, rounds.sentAlerts()));
     } catch (error) {
       const text = 'sent alerts could not be kept, and may be sent again after a restart';
       consoleHost().log.error({ event: 'alertsNotKept', err: error }, text);

@@ -8,6 +8,7 @@ import { singleton } from '@/lib/config/singleton';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { Delivery } from './delivery';
 import { migrateSentAlerts, receiversOf, urlsOf } from './sent-alerts';
+import { writeOrCatchUp } from '@/lib/services/core/disk/disk-state';
 
 /** The alert targets of the settings in force. A target that survives a reload keeps its state. */
 
@@ -42,7 +43,8 @@ const hasSameRecipients = (one: AlertTarget, other: AlertTarget): boolean =>
 function follow(before: readonly ActiveTarget[], { alerts, clusters }: ConsoleSettings): ActiveTarget[] {
   const now = clock.now();
   const earlier = before.map(({ target }) => target);
-  if (!isSameSetting(earlier, alerts)) migrateSentAlerts(alerts.flatMap(receiversOf));
+  if (!isSameSetting(earlier, alerts))
+    writeOrCatchUp('alertReceivers', () => migrateSentAlerts(alerts.flatMap(receiversOf)));
   const unmatched = new Set(before);
   const kept = new Map<number, Delivery>();
   // Several targets may share a URL, so the closest matches are made first.

@@ -13,6 +13,7 @@ import { backgroundProblemsOf } from '../diagnosis/background';
 import { problemsOf } from '../diagnosis/diagnosis';
 import { visibleConsoleProblems } from '../alerts/console-problems';
 import { isStaleReading } from '../overview/stale-reading';
+import { diskMetricsText } from './disk-metrics';
 import { memberMetricsText, requestRates, type MemberFigures } from './member-metrics';
 import { prometheusText } from './prometheus';
 import { consoleReport } from './report';
@@ -65,5 +66,5 @@ export function metricsText(clusters: readonly ClusterSettings[]): string {
     problems,
     targets,
   );
-  return own + memberMetricsText(clusters.flatMap(memberFigures));
+  return own + diskMetricsText() + memberMetricsText(clusters.flatMap(memberFigures));
 }

@@ -15,7 +15,7 @@ export class NoteStore {
       .prepare(
         `INSERT INTO notes (cluster, at, text, name, address) VALUES (?, ?, ?, ?, ?) RETURNING ${columns}`,
       )
-      .get(cluster, at, text, name, address) as Note;
+      .all(cluster, at, text, name, address)[0] as Note;
   }
 
   change(cluster: string, id: number, { at, text }: NoteInput, now: number): Note | null {
@@ -23,7 +23,7 @@ export class NoteStore {
       .prepare(
         `UPDATE notes SET at = ?, text = ?, changed = ? WHERE cluster = ? AND id = ? AND removed IS NULL RETURNING ${columns}`,
       )
-      .get(at, text, now, cluster, id) as Note | undefined;
+      .all(at, text, now, cluster, id)[0] as Note | undefined;
     return row ?? null;
   }
 
@@ -31,7 +31,7 @@ export class NoteStore {
   mark(cluster: string, id: number, removed: number | null): Note | null {
     const row = this.db
       .prepare(`UPDATE notes SET removed = ? WHERE cluster = ? AND id = ? RETURNING ${columns}`)
-      .get(removed, cluster, id) as Note | undefined;
+      .all(removed, cluster, id)[0] as Note | undefined;
     return row ?? null;
   }
 

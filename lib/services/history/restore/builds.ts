@@ -21,6 +21,7 @@ import { downloadOf, isDownloadCheck } from '@/lib/services/core/http/download';
 import { recordedHistoryOf, recorderFolder } from '@/lib/services/core/journal/recorded-history';
 import { ArchiveBuild } from './archive-build';
 import { newestZxidOf, recordedSpans, serverIdsOf } from './span';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 
 /** The console's archives of data folders. Only one is built at a time, because each needs a whole tree in memory. */
 
@@ -41,7 +42,7 @@ const parentFolder = (): string => path.join(consoleHost().settings.dataDir, 'co
 /** The first call removes the files of a console that crashed. */
 export const recoveryBuilds = singleton<Map<string, Retained>>('recoveryBuilds', () => {
   const all = new Map<string, Retained>();
-  rmSync(parentFolder(), { recursive: true, force: true });
+  tryWrite(() => rmSync(parentFolder(), { recursive: true, force: true }));
   onStop('work', async () => {
     recoveryBuilds.drop();
     await Promise.all([...all.values()].map((one) => remove(one, all)));

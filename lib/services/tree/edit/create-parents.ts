@@ -17,7 +17,7 @@ import { requireNoApprovalNeeded } from '@/lib/services/core/access/second-perso
 import { imageOf, intendedOf, readParts } from '@/lib/services/core/journal/image';
 import {
   journalFirst,
-  journalSafely,
+  journalOutcome,
   settlementOf,
   pendingChangeIds,
 } from '@/lib/services/core/journal/journal';
@@ -138,7 +138,7 @@ async function parentsToMake(cluster: ClusterSettings, path: string): Promise<st
 }
 
 function settleAll(ids: readonly number[], settlements: readonly Settlement[], sent: JournaledWrite): void {
-  ids.forEach((id, index) => journalSafely((store) => store.settle(id, { ...settlements[index]!, sent })));
+  ids.forEach((id, index) => journalOutcome((store) => store.settle(id, { ...settlements[index]!, sent })));
 }
 
 export async function createNodeWithParents(

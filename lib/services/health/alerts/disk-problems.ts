@@ -1,0 +1,40 @@
+import 'server-only';
+import type { Problem, ProblemOf } from '@/lib/api/problems';
+import { consoleHost } from '@/lib/config/host';
+import { heldAuditLines } from '@/lib/services/core/audit/held-lines';
+import { fullDisk } from '@/lib/services/core/disk/disk-state';
+import { diskReading } from '@/lib/services/health/storage/disk-watch';
+
+/** The problems of the console's own disk. The value is the free space, against the volume's size. */
+
+function figures() {
+  const { volume } = diskReading();
+  return {
+    member: null,
+    isCertain: true,
+    value: volume?.freeBytes ?? 0,
+    against: volume?.totalBytes ?? null,
+  };
+}
+
+const folder = (): string => consoleHost().settings.dataDir;
+
+export function fullDiskProblems(): ProblemOf<'consoleDiskFull'>[] {
+  const full = fullDisk();
+  if (full === null) return [];
+  const words = { cause: full.cause, folder: folder(), heldLines: String(heldAuditLines()) };
+  return [{ ...figures(), kind: 'consoleDiskFull', tone: 'danger', since: full.since, words }];
+}
+
+export function fillingDiskProblems(): ProblemOf<'consoleDiskFilling'>[] {
+  const { filling } = diskReading();
+  if (filling === null || fullDisk() !== null) return [];
+  const words = { cause: filling.cause, folder: folder(), hours: String(filling.hours ?? 0) };
+  return [{ ...figures(), kind: 'consoleDiskFilling', tone: 'warn', since: filling.since, words }];
+}
+
+/** Everybody learns why changes are refused, but not how much the audit log grows. */
+export const diskProblemWithin = (problem: Problem): Problem => ({
+  ...problem,
+  words: { ...problem.words, folder: 'no', heldLines: '0' },
+});
