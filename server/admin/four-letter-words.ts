@@ -46,6 +46,9 @@ function* answerTo(word: FourLetterWord, view: ServerView, rest: Buffer, port: P
   if (!view.isServing()) {
     if (word === 'isro') return yield 'null';
     if (word === 'hash') return yield notServing;
+    // A readiness probe prints this line, so it appears in the pod's events.
+    const refusal = word === 'srvr' ? view.ensemble()?.refusal : null;
+    if (refusal) return yield `${notServing}\n${refusal}\n`;
     if (!['ruok', 'gtmk', 'stmk', 'envi'].includes(word)) return yield `${notServing}\n`;
   }
   if (word === 'stmk') yield setTraceMask(view, rest);

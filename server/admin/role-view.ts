@@ -10,6 +10,8 @@ export interface EnsembleView {
   readonly phase: string;
   /** The leader's id, which may be this member's own. Null during an election. */
   readonly leaderId: ServerId | null;
+  /** With safeResizeEnabled, why no leader can be elected. Otherwise null. */
+  readonly refusal: string | null;
   readonly config: QuorumConfig;
   /** Null unless this member is the leader. */
   readonly leader: LeaderView | null;

@@ -16,6 +16,8 @@ export interface EnsembleConfig {
   /** This member's type in the server list, which overrides the `peerType` key. */
   readonly peerType: LearnerType;
   readonly standaloneEnabled: boolean;
+  /** Whether a leader also needs the voters of the server lists before its own. */
+  readonly safeResizeEnabled: boolean;
 
   readonly initLimitMs: number;
   readonly syncLimitMs: number;

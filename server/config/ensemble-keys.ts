@@ -8,6 +8,7 @@ export interface EnsembleDraft {
   dynamicConfigFile: string | null;
   peerType: LearnerType;
   standaloneEnabled: boolean;
+  safeResizeEnabled: boolean;
   /** 0 if not set, as for the next two. */
   initLimit: number;
   syncLimit: number;
@@ -39,6 +40,7 @@ export function ensembleDefaults(): EnsembleDraft {
     dynamicConfigFile: null,
     peerType: 'participant',
     standaloneEnabled: true,
+    safeResizeEnabled: false,
     initLimit: 0,
     syncLimit: 0,
     connectToLearnerMasterLimit: 0,
@@ -99,6 +101,7 @@ export const ensembleFileKeys: Record<string, KeyReader<EnsembleDraft>> = {
   dynamicConfigFile: text('dynamicConfigFile'),
   peerType: readPeerType,
   standaloneEnabled: flag('standaloneEnabled'),
+  safeResizeEnabled: flag('safeResizeEnabled'),
   initLimit: number('initLimit', 0, 1_000_000),
   syncLimit: number('syncLimit', 0, 1_000_000),
   connectToLearnerMasterLimit: number('connectToLearnerMasterLimit', 0, 1_000_000),

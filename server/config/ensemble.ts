@@ -1,7 +1,12 @@
 import path from 'node:path';
 import { addressesShared, addressesUsedTwice } from '@/server/quorum/addresses';
 import type { HostPort, QuorumConfig, ServerId } from '@/server/quorum/contract';
-import { isQuorumKey, parseQuorumConfig, QuorumConfigError } from '@/server/quorum/quorum-config';
+import {
+  isHierarchical,
+  isQuorumKey,
+  parseQuorumConfig,
+  QuorumConfigError,
+} from '@/server/quorum/quorum-config';
 import type { EnsembleConfig } from './ensemble-config';
 import type { EnsembleDraft } from './ensemble-keys';
 import type { ConfigErrors } from './errors';
@@ -44,7 +49,8 @@ export function makeEnsemble(source: EnsembleSource, faults: ConfigErrors): Ense
   const initial = initialConfig(source, faults);
   if (initial === null) return noParts;
   checkMembers(initial, draft, faults);
-  const isEnsemble = initial.voters.size > 1 || !draft.standaloneEnabled;
+  // A standalone server would serve its data without asking the earlier voters.
+  const isEnsemble = initial.voters.size > 1 || !draft.standaloneEnabled || draft.safeResizeEnabled;
   const serverId = readMyId(source.dataDir, isEnsemble, faults);
   if (serverId === null) return noParts;
   const server = initial.servers.get(serverId);
@@ -53,8 +59,11 @@ export function makeEnsemble(source: EnsembleSource, faults: ConfigErrors): Ense
   if (!isEnsemble) return { ensemble: null, clientAddress, secureClientAddress };
   if (server === undefined) {
     const known = [...initial.servers.keys()].join(', ');
+    const inKubernetes = draft.safeResizeEnabled
+      ? ' "kubectl scale" does not change the list: scale back, and see docs/kubernetes.md.'
+      : '';
     faults.add(
-      `${path.join(source.dataDir, 'myid')} says ${serverId}, but the server list has only ${known}: add a line server.${serverId}, or correct myid.`,
+      `${path.join(source.dataDir, 'myid')} says ${serverId}, but the server list has only ${known}: add a line server.${serverId}, or correct myid.${inKubernetes}`,
     );
     return noParts;
   }
@@ -181,6 +190,8 @@ function checkMembers(config: QuorumConfig, draft: EnsembleDraft, faults: Config
         );
     }
   }
+  if (draft.safeResizeEnabled && isHierarchical(config))
+    faults.add('safeResizeEnabled=true needs majority quorums: remove it, or the group and weight lines.');
   const { voters, observers } = config;
   if (voters.size === 0) faults.add('The server list has no participant; at least one is needed.');
   else if (voters.size === 1 && draft.standaloneEnabled && observers.size > 0)

@@ -281,6 +281,8 @@ export function parseConfig(source: ConfigSource): ParsedConfig {
   server.clientTls = makeClientTls(drafts.clientTls, drafts.clientStores, faults);
   completeClientPort(server, isClientPortKnown, clientAddress, faults);
   server.ensemble = ensemble;
+  if (draft.safeResizeEnabled && server.reconfigEnabled)
+    faults.add('safeResizeEnabled=true is for static server lists: remove it, or reconfigEnabled=true.');
   // A standalone server has no other voter to ask.
   if (ensemble === null && server.dbInitializeWhenAllEmpty) server.dbAutocreate = true;
   server.auth = makeAuth(drafts.auth, server.clientTls !== null, faults);

@@ -31,7 +31,23 @@ export interface Candidacy {
   readonly currentEpoch: number;
 }
 
+/** With `safeResizeEnabled`, replaces this server's own list in deciding who votes and who has won. */
+export interface Electorate {
+  readonly voters: ReadonlySet<ServerId>;
+  /** The text for notifications. */
+  readonly configText: string;
+  /** How long a vote may stay without a result before that is reported. A new round begins after twice this time. */
+  readonly patienceMs: number;
+  /** Takes the text of a notification. Returns true if it added voters. */
+  heard(from: ServerId, configText: string): boolean;
+  /** `empty` are the servers that look for a leader, but have no data and so no vote. */
+  canLead(leader: ServerId, supporters: ReadonlySet<ServerId>, empty: ReadonlySet<ServerId>): boolean;
+  /** The votes have settled, and elect no leader. */
+  stalled(leader: ServerId, supporters: ReadonlySet<ServerId>, empty: ReadonlySet<ServerId>): void;
+}
+
 export interface ElectionHost {
+  readonly electorate?: Electorate | null;
   readonly config: QuorumConfig;
   /** The last proposed config. If it is newer than `config`, its quorum must also agree. */
   readonly lastSeen: QuorumConfig | null;
@@ -59,10 +75,12 @@ export class FastLeaderElection {
   private readonly received = new Map<ServerId, Received>();
   /** Votes of servers that are already FOLLOWING or LEADING. */
   private readonly settled = new Map<ServerId, Received>();
+  private readonly empty = new Set<ServerId>();
   /** The time of the last reply to each non-voter. */
   private readonly answeredMs = new Map<ServerId, number>();
   private resend: { cancel(): void } | null = null;
   private finalize: { cancel(): void } | null = null;
+  private patience: { cancel(): void } | null = null;
   private intervalMs: number;
 
   constructor(
@@ -90,6 +108,8 @@ export class FastLeaderElection {
     this.electionEpoch += 1n;
     this.received.clear();
     this.settled.clear();
+    this.empty.clear();
+    if (candidacy.lastLogged === zxidNone) this.empty.add(this.settings.serverId);
     this.intervalMs = this.settings.minNotificationIntervalMs;
     this.propose(this.ownVote(candidacy));
     this.ports.connectAll();
@@ -103,7 +123,8 @@ export class FastLeaderElection {
   stop(): void {
     this.resend?.cancel();
     this.finalize?.cancel();
-    this.resend = this.finalize = null;
+    this.patience?.cancel();
+    this.resend = this.finalize = this.patience = null;
     this.candidacy = null;
   }
 
@@ -132,6 +153,7 @@ export class FastLeaderElection {
 
   private propose(vote: Vote): void {
     this.vote = vote;
+    this.scheduleNewRound();
     // A server without data does not vote for itself, even if it is the only server.
     if (this.candidacy?.lastLogged === zxidNone) return;
     // Others also count a voter of the proposed config, so it must count its own vote in case they need it.
@@ -140,9 +162,25 @@ export class FastLeaderElection {
       this.received.set(this.settings.serverId, { ...vote, state: 'LOOKING', version: 2 });
   }
 
+  /** A vote is never withdrawn within a round. Its candidate may be gone, together with the voters that it needs. */
+  private scheduleNewRound(): void {
+    const { electorate } = this.host;
+    if (!electorate) return;
+    this.patience?.cancel();
+    this.patience = this.ports.after(electorate.patienceMs, () => {
+      const { candidacy } = this;
+      if (candidacy === null || this.finalize !== null) return;
+      if (candidacy.lastLogged !== zxidNone && this.settled.size === 0)
+        electorate.stalled(this.vote.leader, this.agreeing(), this.empty);
+      this.patience = this.ports.after(electorate.patienceMs, () => {
+        if (this.finalize === null) this.lookForLeader(candidacy);
+      });
+    });
+  }
+
   private recipients(): Set<ServerId> {
-    const { config, lastSeen } = this.host;
-    const ids = new Set([...config.voters, ...(lastSeen?.voters ?? [])]);
+    const { config, lastSeen, electorate } = this.host;
+    const ids = new Set([...(electorate ?? config).voters, ...(lastSeen?.voters ?? [])]);
     ids.delete(this.settings.serverId);
     return ids;
   }
@@ -152,7 +190,11 @@ export class FastLeaderElection {
   }
 
   private sendTo(serverId: ServerId): void {
-    this.ports.send(serverId, writeNotification(this.state, this.vote, this.host.config.toText()));
+    const { config, electorate } = this.host;
+    this.ports.send(
+      serverId,
+      writeNotification(this.state, this.vote, electorate?.configText ?? config.toText()),
+    );
   }
 
   /**
@@ -171,7 +213,9 @@ export class FastLeaderElection {
 
   receive(from: ServerId, notification: Notification, nowMs: number): void {
     const { host, candidacy } = this;
-    const isVoter = host.config.voters.has(from) || (host.lastSeen?.voters.has(from) ?? false);
+    if (host.electorate?.heard(from, notification.config) && candidacy !== null) this.sendAll();
+    const isVoter =
+      (host.electorate ?? host.config).voters.has(from) || (host.lastSeen?.voters.has(from) ?? false);
     if (candidacy !== null && notification.config !== '' && host.newerConfig(notification.config)) return;
     // Observers and servers that are in no config yet get a reply, but their votes do not count.
     if (!isVoter) return this.answerNonVoter(from, nowMs);
@@ -181,13 +225,17 @@ export class FastLeaderElection {
     }
     if (notification.state === 'LOOKING' && notification.electionEpoch < this.electionEpoch)
       this.sendTo(from);
+    if (notification.state === 'LOOKING' && notification.zxid === zxidNone) this.empty.add(from);
+    else this.empty.delete(from);
+    if (notification.state === 'LOOKING' && host.electorate) this.settled.delete(from);
     if (notification.state === 'LOOKING') this.onLookingVote(from, notification, candidacy);
     else if (notification.state !== 'OBSERVING') this.onSettledVote(from, notification, nowMs);
   }
 
   private onLookingVote(from: ServerId, theirs: Notification, candidacy: Candidacy): void {
     // A server without data can neither lead nor vote.
-    if (candidacy.lastLogged === zxidNone || theirs.zxid === zxidNone) return;
+    if (candidacy.lastLogged === zxidNone) return;
+    if (theirs.zxid === zxidNone) return this.host.electorate ? this.checkQuorum() : undefined;
     if (theirs.electionEpoch < this.electionEpoch) return;
     if (theirs.electionEpoch > this.electionEpoch) {
       this.electionEpoch = theirs.electionEpoch;
@@ -220,20 +268,29 @@ export class FastLeaderElection {
   }
 
   private isBetter(a: Vote, b: Vote): boolean {
-    return isBetterVote(a, b, (server) => this.host.config.weight(server));
+    return isBetterVote(a, b, (server) => (this.host.electorate ? 1 : this.host.config.weight(server)));
+  }
+
+  private canLead(leader: ServerId, supporters: ReadonlySet<ServerId>): boolean {
+    const { config, electorate } = this.host;
+    return electorate ? electorate.canLead(leader, supporters, this.empty) : config.hasQuorum(supporters);
+  }
+
+  private agreeing(): ReadonlySet<ServerId> {
+    const agreeing = new Set<ServerId>();
+    for (const [serverId, vote] of this.received) if (this.isSame(vote, this.vote)) agreeing.add(serverId);
+    return agreeing;
   }
 
   private isQuorum(serverIds: ReadonlySet<ServerId>): boolean {
     const { config, lastSeen } = this.host;
-    if (!config.hasQuorum(serverIds)) return false;
+    if (!this.canLead(this.vote.leader, serverIds)) return false;
     return lastSeen === null || lastSeen.version <= config.version || lastSeen.hasQuorum(serverIds);
   }
 
   /** If a quorum agrees with this server's vote, decides after `finalizeWaitMs`, unless a better vote arrives. */
   private checkQuorum(): void {
-    const agreeing = new Set<ServerId>();
-    for (const [serverId, vote] of this.received) if (this.isSame(vote, this.vote)) agreeing.add(serverId);
-    if (!this.isQuorum(agreeing)) return;
+    if (!this.isQuorum(this.agreeing())) return;
     this.finalize ??= this.ports.after(finalizeWaitMs, (nowMs) => this.decide(this.vote, nowMs));
   }
 
@@ -252,15 +309,14 @@ export class FastLeaderElection {
    * knows which.
    */
   private onSettledVote(from: ServerId, theirs: Notification, nowMs: number): void {
-    const { config } = this.host;
+    const isChosen = (votes: ReadonlyMap<ServerId, Received>): boolean =>
+      this.canLead(theirs.leader, this.supporters(votes, theirs)) && this.isLeading(votes, theirs);
     if (theirs.electionEpoch === this.electionEpoch) {
       this.received.set(from, theirs);
-      if (config.hasQuorum(this.supporters(this.received, theirs)) && this.isLeading(this.received, theirs))
-        return this.decide(theirs, nowMs);
+      if (isChosen(this.received)) return this.decide(theirs, nowMs);
     }
     this.settled.set(from, theirs);
-    if (!config.hasQuorum(this.supporters(this.settled, theirs)) || !this.isLeading(this.settled, theirs))
-      return;
+    if (!isChosen(this.settled)) return;
     this.electionEpoch = theirs.electionEpoch;
     this.decide(theirs, nowMs);
   }

@@ -173,6 +173,7 @@ export class EnsembleNode extends ServerNode {
         configs: new DynamicConfigStore(this.config.file, ensemble.serverId, lastSeen, (sentence) =>
           log.error(sentence),
         ),
+        voters: ensemble.safeResizeEnabled ? storage.voters() : null,
       },
       history,
       database,
@@ -235,6 +236,7 @@ export class EnsembleNode extends ServerNode {
       peerState: `${peer.state.toLowerCase()} - ${peer.phase}`,
       phase: peer.phase,
       leaderId: peer.leaderId,
+      refusal: peer.electorate?.refusal ?? null,
       config: peer.config,
       masterId: peer.masterId,
       observerMaster: observerMaster === null ? null : this.masterView(observerMaster),

@@ -1,4 +1,5 @@
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
+import type { VoterLists } from '@/server/quorum/voter-lists';
 import { LearnerPath } from '@/server/processors/learner-path';
 import type { LearnerHost, PeerLink } from '@/server/zab/contract';
 import { Learner, type LearnerOptions } from '@/server/zab/learner';
@@ -29,6 +30,7 @@ export class Following implements LearnerHost {
     private readonly target: Target,
     private readonly events: {
       config(): QuorumConfig;
+      synchronizing(epoch: number, lists: VoterLists | null): void;
       serving(epoch: number): void;
       configProposed(text: string): void;
       reconfigCommitted(text: string, designatedLeader: ServerId): void;
@@ -58,6 +60,10 @@ export class Following implements LearnerHost {
   private get targetName(): string {
     const ids = [...new Set(this.target.endpoints.map(({ serverId }) => serverId))];
     return ids.length > 1 ? `an observer master at servers ${ids.join(', ')}` : 'the leader';
+  }
+
+  synchronizing(epoch: number, lists: VoterLists | null): void {
+    this.events.synchronizing(epoch, lists);
   }
 
   configProposed(text: string): void {

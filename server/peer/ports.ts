@@ -1,4 +1,4 @@
-import type { LinkHandler, PeerLink, ZabStorage } from '@/server/zab/contract';
+import type { LinkHandler, PeerLink, VoterStore, ZabStorage } from '@/server/zab/contract';
 import type { HostPort, QuorumConfig, ServerId } from '@/server/quorum/contract';
 
 /**
@@ -67,4 +67,6 @@ export interface PeerPorts {
   readonly quorum: QuorumNetwork;
   readonly storage: ZabStorage;
   readonly configs: ConfigStore;
+  /** Null without `safeResizeEnabled`. */
+  readonly voters: VoterStore | null;
 }

@@ -1,4 +1,4 @@
-import { formatZxid } from '@/lib/protocol/zxid';
+import { formatZxid, zxidNone } from '@/lib/protocol/zxid';
 import { FastLeaderElection, type ElectionHost } from '@/server/election/fast-leader-election';
 import type { Notification, ServerState, Vote } from '@/server/election/notification';
 import { ReadOnlyPath } from '@/server/processors/read-only-path';
@@ -11,6 +11,7 @@ import { Leading } from './leading';
 import { losesLeader, Membership } from './membership';
 import { leaderEndpoints, ObserverMasters } from './observer-masters';
 import type { PeerOptions } from './options';
+import { ResizeGuard } from './resize-guard';
 
 /** The minimum time in LOOKING before read-only mode starts, or one tick if that is longer. */
 const readOnlyGraceMs = 2_000;
@@ -29,6 +30,8 @@ export class QuorumPeer implements ElectionHost {
   private lookingSinceMs: number | null = null;
   private role: Leading | Following | null = null;
   private readonly membership: Membership;
+  /** Null without `safeResizeEnabled`. */
+  readonly electorate: ResizeGuard | null;
   private readonly election: FastLeaderElection;
   /** The next leader, as designated by the reconfig that this server committed last. */
   private successor: ServerId | null = null;
@@ -41,6 +44,7 @@ export class QuorumPeer implements ElectionHost {
   constructor(private readonly options: PeerOptions) {
     const { settings, ports } = options;
     this.membership = new Membership(options, settings.serverId);
+    this.electorate = ports.voters && new ResizeGuard(options, this.membership, ports.voters);
     const { election, timers } = ports;
     this.masters = new ObserverMasters(settings.observerMasterPort, ports.random);
     this.election = new FastLeaderElection(
@@ -57,6 +61,7 @@ export class QuorumPeer implements ElectionHost {
   start(nowMs: number): void {
     this.stateSinceMs = nowMs;
     this.membership.start();
+    this.electorate?.start(this.options.history.lastLogged !== zxidNone);
     this.elect();
   }
 
@@ -165,6 +170,7 @@ export class QuorumPeer implements ElectionHost {
   }
 
   elected(vote: Vote, nowMs: number): void {
+    if (this.electorate !== null) this.electorate.refusal = null;
     this.electionMs = nowMs - this.stateSinceMs;
     if (this.membership.isVoter) this.options.meter?.elected(this.electionMs);
     this.assumeRole(vote, nowMs);
@@ -200,7 +206,7 @@ export class QuorumPeer implements ElectionHost {
     const warn = (sentence: string): void => limitedLog.warn(sentence);
     const leading = new Leading(
       this.options,
-      { ...this.zabParts, config, lastSeen, warn, info, nowMs },
+      { ...this.zabParts, config, lastSeen, succession: this.electorate, warn, info, nowMs },
       {
         established: (epoch) => {
           this.election.setState('LEADING', epoch);
@@ -224,6 +230,7 @@ export class QuorumPeer implements ElectionHost {
     const configVersion = this.config.version;
     this.role = new Following(this.options, { ...this.zabParts, isObserver, configVersion }, target, {
       config: () => this.config,
+      synchronizing: (epoch, lists) => this.electorate?.adopt(epoch, lists, vote.leader),
       serving: (epoch) => this.startedFollowing(state, epoch),
       configProposed: (text) => this.configProposed(text),
       reconfigCommitted: (text, designated) => this.reconfigured(text, designated),
@@ -236,8 +243,9 @@ export class QuorumPeer implements ElectionHost {
     const { config, lastSeen, masters } = this;
     const { observerMasterPort, observerReconnectDelayMs } = this.options.settings;
     const delayMs = isObserver ? this.randomMs(observerReconnectDelayMs) : 0;
+    const leadersOwn = this.electorate?.candidate(leader)?.config ?? null;
     if (!isObserver || observerMasterPort === 0)
-      return { endpoints: leaderEndpoints(leader, config, lastSeen), delayMs, reached() {} };
+      return { endpoints: leaderEndpoints(leader, config, lastSeen, leadersOwn), delayMs, reached() {} };
     return {
       delayMs: masters.isExhausted ? delayMs : 0,
       endpoints: masters.nextEndpoints(config),
@@ -257,6 +265,7 @@ export class QuorumPeer implements ElectionHost {
   }
 
   private startedFollowing(state: ServerState, epoch: number): void {
+    this.electorate?.established(epoch, false);
     this.election.setState(state, epoch);
     this.recordAvailable();
     const syncMode = this.role instanceof Following ? this.role.learner?.syncMode : null;

@@ -63,32 +63,46 @@ export class EpochFiles {
   }
 
   private write(name: string, epoch: number): number {
-    const file = path.join(this.folder, name);
-    const unfinished = `${file}.writing`;
-    try {
-      withFile(this.disk, unfinished, 'replace', (open) => {
-        open.writeNow(Buffer.from(String(epoch)));
-        open.syncNow();
-      });
-      this.disk.renameNow(unfinished, file);
-      this.disk.syncFolderNow(this.folder);
-    } catch (error) {
-      const failure = diskError('Writing', file, error);
-      this.onFailure(failure);
-      throw failure;
-    }
+    replaceSmallFile(this.disk, path.join(this.folder, name), String(epoch), this.onFailure);
     return epoch;
   }
 }
 
-function readEpoch(disk: Disk, file: string): number | null {
-  let text: string;
+/** The text and the file's name are on disk when this returns. */
+export function replaceSmallFile(
+  disk: Disk,
+  file: string,
+  text: string,
+  onFailure: (error: Error) => void,
+): void {
+  const unfinished = `${file}.writing`;
   try {
-    text = readFrom(disk, file, 0).toString('utf8').trim();
+    withFile(disk, unfinished, 'replace', (open) => {
+      open.writeNow(Buffer.from(text));
+      open.syncNow();
+    });
+    disk.renameNow(unfinished, file);
+    disk.syncFolderNow(path.dirname(file));
+  } catch (error) {
+    const failure = diskError('Writing', file, error);
+    onFailure(failure);
+    throw failure;
+  }
+}
+
+/** Returns null if the file does not exist. */
+export function readSmallFile(disk: Disk, file: string): string | null {
+  try {
+    return readFrom(disk, file, 0).toString('utf8').trim();
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
     throw diskError('Reading', file, error);
   }
+}
+
+function readEpoch(disk: Disk, file: string): number | null {
+  const text = readSmallFile(disk, file);
+  if (text === null) return null;
   if (/^-1$|^\d{1,10}$/.test(text) && Number(text) <= epochMax) return Number(text);
   throw new StorageError(
     `${file} holds "${text.slice(0, 40).replace(/[^\x20-\x7e]/g, '?')}", not an epoch (0 to ${epochMax}). ${recoveryAdvice}`,

@@ -3,6 +3,7 @@ import { zxidNone } from '@/lib/protocol/zxid';
 import type { Replayable, Snapshotable } from './contract';
 import { systemDisk, type Disk } from './disk';
 import { EpochFiles } from './epochs';
+import { VoterFile } from './voter-file';
 import {
   listSnapshots,
   openFolders,
@@ -169,6 +170,10 @@ export class Storage {
     return EpochFiles.open(this.disk, this.folders.snapDir, this.baseZxid, (error) =>
       this.log.onFailure(error),
     );
+  }
+
+  voters(): VoterFile {
+    return new VoterFile(this.disk, this.folders.snapDir, (error) => this.log.onFailure(error));
   }
 
   /** Cancels the current snapshot, because the state is about to be changed by something other than transactions. */

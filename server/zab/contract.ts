@@ -2,6 +2,7 @@ import type { JuteReader } from '@/lib/jute/reader';
 import type { JuteWriter } from '@/lib/jute/writer';
 import type { Acl, Id } from '@/lib/protocol/data';
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
+import type { VoterLists } from '@/server/quorum/voter-lists';
 import type { SnapshotPreamble } from '@/lib/protocol/snapshot';
 
 /**
@@ -84,6 +85,27 @@ export interface EpochStore {
   setCurrentEpoch(epoch: number): void;
 }
 
+export interface VoterRecord {
+  /** The latest epoch that the lists cover. */
+  readonly epoch: number;
+  readonly lists: VoterLists;
+}
+
+/** A record is on disk when `save` returns. */
+export interface VoterStore {
+  readonly record: VoterRecord | null;
+  save(record: VoterRecord): void;
+}
+
+/** What a leader needs with `safeResizeEnabled`. */
+export interface Succession {
+  /** A decisive part of each list must accept the new epoch and history. */
+  readonly lists: VoterLists;
+  /** Called before currentEpoch is set. */
+  beginsEpoch(epoch: number): void;
+  established(epoch: number, isLeader: boolean): void;
+}
+
 /** The in-memory state, as the source or target of a SNAP (server/processors/database). */
 export interface ZabState {
   /** The last applied zxid. Uncommitted transactions are never applied, except those that recovery found in the log. */
@@ -146,6 +168,8 @@ export interface LeaderHost {
 }
 
 export interface LearnerHost {
+  /** The leader's history is about to replace this server's. `lists` is null unless it has `safeResizeEnabled`. */
+  synchronizing?(epoch: number, lists: VoterLists | null): void;
   /** UPTODATE arrived: the state matches the leader's, so clients may be served. */
   serving(epoch: number, nowMs: number): void;
   /** Applies `payload`, and replies to the local client that sent the request, if any. */

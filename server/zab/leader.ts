@@ -1,8 +1,9 @@
 import { assert } from '@/lib/base/assert';
 import type { JuteWriter } from '@/lib/jute/writer';
-import { formatZxid, makeZxid, zxidCounter } from '@/lib/protocol/zxid';
+import { formatZxid, makeZxid, zxidCounter, zxidNone } from '@/lib/protocol/zxid';
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
 import { parseQuorumText } from '@/server/quorum/quorum-config';
+import { formatVoterLists, isDecisive } from '@/server/quorum/voter-lists';
 import type { SyncOffer } from './learner-sync';
 import { Broadcast } from './broadcast';
 import { countLearners } from './census';
@@ -155,12 +156,24 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     this.options.host.configProposed(this.lastSeen);
   }
 
+  /** Learners that do not know the voter lists read only the protocol version before them. */
+  protected override leaderInfo(): Buffer {
+    const { succession } = this.options;
+    if (!succession) return super.leaderInfo();
+    return Buffer.concat([super.leaderInfo(), Buffer.from(formatVoterLists(succession.lists))]);
+  }
+
   private isQuorum(serverIds: ReadonlySet<ServerId>): boolean {
+    if (this.options.succession?.lists.some((list) => !isDecisive(list, serverIds))) return false;
     return this.commits.hasQuorum(serverIds) && (this.lastSeen?.hasQuorum(serverIds) ?? true);
   }
 
   protected override onAckEpoch(handler: LearnerHandler, currentEpoch: number): void {
-    if (!handler.isObserver && currentEpoch !== -1 && this.phase === 'DISCOVERY') {
+    // An empty server reports −1 too. It counts only if it is being added, and so cannot have lost any data.
+    const isNewcomer =
+      handler.peerZxid === zxidNone &&
+      this.options.succession?.lists[0]!.includes(handler.serverId) === false;
+    if (!handler.isObserver && (currentEpoch !== -1 || isNewcomer) && this.phase === 'DISCOVERY') {
       if (this.isAhead(currentEpoch, handler.peerZxid)) {
         return this.refuse(
           handler,
@@ -182,6 +195,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
 
   private tryBeginSync(): void {
     if (this.phase !== 'DISCOVERY' || !this.isQuorum(this.discovery.following)) return;
+    this.options.succession?.beginsEpoch(this.epoch!);
     this.options.storage.epochs.setCurrentEpoch(this.epoch!);
     this.phase = 'SYNCHRONIZATION';
     this.discovery.newLeaderAcknowledged(this.options.serverId);
@@ -213,6 +227,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
 
   private tryEstablish(): void {
     if (this.phase !== 'SYNCHRONIZATION' || !this.isQuorum(this.discovery.syncedServers)) return;
+    this.options.succession?.established(this.epoch!, true);
     this.phase = 'BROADCAST';
     const { history, host, serverId } = this.options;
     // The learners already received these commits during synchronization.

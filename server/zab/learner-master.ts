@@ -151,8 +151,12 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
 
   protected offerEpoch(handler: LearnerHandler): void {
     handler.phase = 'discovery';
-    const bytes = packetBytes(packetTypes.LEADERINFO, this.epochStart, intBytes(protocolVersion));
+    const bytes = packetBytes(packetTypes.LEADERINFO, this.epochStart, this.leaderInfo());
     handler.send(bytes, this.nowMs);
+  }
+
+  protected leaderInfo(): Buffer {
+    return intBytes(protocolVersion);
   }
 
   private get epochStart(): bigint {

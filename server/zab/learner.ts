@@ -1,6 +1,7 @@
 import { assert } from '@/lib/base/assert';
 import { epochOf, formatZxid, makeZxid } from '@/lib/protocol/zxid';
 import type { ServerId } from '@/server/quorum/contract';
+import { findVoterLists, type VoterLists } from '@/server/quorum/voter-lists';
 import type {
   ForwardedRequest,
   LearnerHost,
@@ -77,6 +78,7 @@ export class Learner implements LinkHandler {
   /** NEWLEADER was acknowledged. */
   private isSynced = false;
   private readonly out = new Outbox();
+  private voterLists: VoterLists | null = null;
   private syncBeganMs = 0;
   private lastSeenMs: number;
   private nowMs: number;
@@ -146,6 +148,7 @@ export class Learner implements LinkHandler {
     const current = offered > accepted ? epochs.currentEpoch : -1;
     if (offered > accepted) epochs.setAcceptedEpoch(offered);
     this.epoch = offered;
+    this.voterLists = findVoterLists(packet.data?.toString('latin1', 4) ?? '');
     this.phase = 'SYNCHRONIZATION';
     writePacket(this.out.next(), packetTypes.ACKEPOCH, this.options.history.lastLogged, intBytes(current));
   }
@@ -182,6 +185,7 @@ export class Learner implements LinkHandler {
 
   private beginSync(packet: QuorumPacket): void {
     this.syncBeganMs = this.nowMs;
+    this.options.host.synchronizing?.(this.epoch, this.voterLists);
     const { zxid } = packet;
     if (packet.type === packetTypes.DIFF) {
       this.syncMode = 'DIFF';

@@ -1,5 +1,5 @@
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
-import type { LeaderHost, ZabState, ZabStorage } from './contract';
+import type { LeaderHost, Succession, ZabState, ZabStorage } from './contract';
 import type { History } from './history';
 
 export interface ZabSettings {
@@ -68,5 +68,6 @@ export interface LeaderOptions extends MasterOptions {
   /** The committed config, and the last seen one if it is newer. */
   readonly config: QuorumConfig;
   readonly lastSeen: QuorumConfig | null;
+  readonly succession?: Succession | null;
   readonly host: LeaderHost;
 }

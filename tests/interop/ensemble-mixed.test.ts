@@ -187,6 +187,17 @@ const moreSplits: typeof splits = [
   ['apache 3.8.0', 'apache 3.8', 'zoodeck'],
 ];
 
+test('Apache follows and leads members that have safeResizeEnabled', async () => {
+  const ensemble = await startEnsemble({
+    kinds: ['zoodeck', 'apache', 'zoodeck'],
+    configOf: (id): Record<string, boolean> => (id === 2 ? {} : { safeResizeEnabled: true }),
+  });
+  expect((await ensemble.leader()).id).toBe(3);
+  await changeLeader(ensemble);
+  await writeEverywhere(ensemble);
+  await expectSameTrees(ensemble);
+});
+
 const namedSplits = [...splits, ...moreSplits].map((kinds) => [short(kinds), kinds] as const);
 
 testMatrix(namedSplits, { long: moreSplits.map(short) })(

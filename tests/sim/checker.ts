@@ -104,8 +104,13 @@ export class Checker {
       this.world.fail(`${member.name} applies ${what}, but others have gone on to ${last.what} without it`);
     if (last !== undefined && before < last.zxid)
       this.world.fail(`${member.name} applies ${what} without having applied ${last.what}`);
-    this.checkQuorum(member, this.config, txn.zxid);
+    this.checkQuorum(member, this.configOf(member), txn.zxid);
     this.append(txn, what);
+  }
+
+  /** The config with which this member commits. */
+  protected configOf(_member: SimMember): QuorumConfig {
+    return this.config;
   }
 
   /** A member may commit `zxid` only if a quorum has it on disk. */

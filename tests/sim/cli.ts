@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { Command, InvalidArgumentError } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { bugNames, type BugName } from './faults';
-import { runSeed, type Outcome } from './scenario';
+import { runSeed, type Outcome, type ScenarioOptions } from './scenario';
 
 /**
  * `npm run sim`: runs many seeds on several cores, or one seed with its trace. Each failure prints what went wrong and
@@ -14,11 +14,15 @@ interface Range {
   readonly to: number;
 }
 
-interface Options {
+/** What to run for each seed. */
+interface Variant extends Pick<ScenarioOptions, 'resize'> {
+  readonly bug: readonly BugName[];
+}
+
+interface Options extends Variant {
   readonly seeds: Range;
   readonly seed?: number;
   readonly jobs: number;
-  readonly bug: readonly BugName[];
   readonly first: boolean;
 }
 
@@ -72,15 +76,23 @@ class Totals {
   }
 }
 
-const bugsOf = (names: readonly BugName[]) => Object.fromEntries(names.map((name) => [name, true]));
-const replayOf = (seed: number, bugs: readonly BugName[]): string =>
-  ['npm run sim --', `--seed ${seed}`, ...bugs.map((name) => `--bug ${name}`)].join(' ');
+const scenarioOf = ({ bug: names, resize }: Variant): ScenarioOptions => ({
+  bugs: Object.fromEntries(names.map((name) => [name, true])),
+  resize,
+});
+const replayOf = (seed: number, { bug: bugs, resize }: Variant): string =>
+  [
+    'npm run sim --',
+    `--seed ${seed}`,
+    ...bugs.map((name) => `--bug ${name}`),
+    ...(resize ? ['--resize', resize] : []),
+  ].join(' ');
 
 /** A worker runs the batches that it receives, and reports each seed's outcome without its trace. */
-function work(bugs: readonly BugName[]): void {
+function work(variant: Variant): void {
   const run = async ({ from, to }: Range): Promise<void> => {
     for (let seed = from; seed <= to; seed += 1) {
-      const { trace: _, ...outcome } = await runSeed(seed, { bugs: bugsOf(bugs) });
+      const { trace: _, ...outcome } = await runSeed(seed, scenarioOf(variant));
       parentPort!.postMessage(outcome);
     }
     parentPort!.postMessage('done');
@@ -89,14 +101,14 @@ function work(bugs: readonly BugName[]): void {
 }
 
 async function runMany(options: Options): Promise<Totals> {
-  const { seeds, jobs, bug: bugs, first } = options;
+  const { seeds, jobs, first } = options;
   const portion = portionOf(options);
   const totals = new Totals();
   let next = seeds.from;
   const progress = setInterval(() => console.error(totals.line()), 30_000);
   const job = (): Promise<void> =>
     new Promise((resolve, reject) => {
-      const worker = new Worker(new URL(process.argv[1]!, 'file:'), { workerData: bugs });
+      const worker = new Worker(new URL(process.argv[1]!, 'file:'), { workerData: options });
       const give = (): void => {
         if (next > seeds.to || (first && totals.failed > 0))
           return void worker.terminate().then(() => resolve(), reject);
@@ -106,7 +118,7 @@ async function runMany(options: Options): Promise<Totals> {
       worker.on('error', reject);
       worker.on('message', (message: Outcome | 'done') => {
         if (message === 'done') give();
-        else totals.add(message, replayOf(message.seed, bugs));
+        else totals.add(message, replayOf(message.seed, options));
       });
       give();
     });
@@ -115,11 +127,11 @@ async function runMany(options: Options): Promise<Totals> {
   return totals;
 }
 
-async function runOne(seed: number, bugs: readonly BugName[]): Promise<Totals> {
+async function runOne(seed: number, variant: Variant): Promise<Totals> {
   const totals = new Totals();
-  const outcome = await runSeed(seed, { bugs: bugsOf(bugs), trace: true });
+  const outcome = await runSeed(seed, { ...scenarioOf(variant), trace: true });
   for (const line of outcome.trace) console.log(line);
-  totals.add(outcome, replayOf(seed, bugs));
+  totals.add(outcome, replayOf(seed, variant));
   return totals;
 }
 
@@ -130,14 +142,19 @@ async function main(): Promise<void> {
     .option('--seed <number>', 'one seed, with its story', whole)
     .option('--jobs <number>', 'seeds at a time', whole, availableParallelism())
     .option('--bug <name>', 'a bug to put in, to see that it is found; may be repeated', bug, [])
+    .addOption(
+      new Option('--resize <mode>', 'resize a StatefulSet, with or without safeResizeEnabled').choices([
+        'safe',
+        'unsafe',
+      ]),
+    )
     .option('--first', 'stop soon after the first failure', false)
     .parse()
     .opts<Options>();
-  const totals =
-    options.seed === undefined ? await runMany(options) : await runOne(options.seed, options.bug);
+  const totals = options.seed === undefined ? await runMany(options) : await runOne(options.seed, options);
   console.log(totals.line());
   process.exitCode = totals.failed === 0 ? 0 : 1;
 }
 
 if (isMainThread) await main();
-else work(workerData as readonly BugName[]);
+else work(workerData as Variant);

@@ -30,6 +30,7 @@ const syncLimitTicks = 5;
 export interface EnsembleSettings {
   readonly reconfigEnabled: boolean;
   readonly standaloneEnabled: boolean;
+  readonly safeResizeEnabled?: boolean;
   readonly readOnlyModeEnabled: boolean;
   /** A closeSession transaction lists the session's ephemerals. */
   readonly closeSessionTxnEnabled: boolean;
@@ -75,6 +76,8 @@ export class SimMember {
   nowMs = 0;
   /** Called when the process crashed during a disk operation. */
   onDiskFault: () => void = () => {};
+  /** Called before the member looks for a leader. */
+  onRecovered: (storage: ZabStorage) => void = () => {};
   private wallOffsetMs = 0;
   /** The speed of this member's clock relative to the simulation's. */
   private readonly rate: number;
@@ -203,6 +206,7 @@ export class SimMember {
   private join(storage: ZabStorage, history: History, database: Database, pipeline: Pipeline): void {
     const { world, faults } = this;
     this.checker.watch(this, database);
+    this.onRecovered(storage);
     const log = {
       info: (message: string) => {
         world.log(() => `${this.name} ${message}`);
@@ -223,6 +227,7 @@ export class SimMember {
         election: this.election,
         quorum: this.quorum,
         storage,
+        voters: this.ensemble.safeResizeEnabled ? this.storage!.voters() : null,
         configs: new SimConfigStore(this.platter, faults, (config) => this.checker.configured(this, config)),
       },
       history,

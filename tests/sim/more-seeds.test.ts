@@ -8,6 +8,14 @@ test('340 more seeds lose no acknowledged write, keep one history, and recover a
   expect(code).toBe(0);
 });
 
+test('every pair of sizes with every leader loses no write, and ends or is refused', async () => {
+  const { code, output } = await simulate(['--resize', 'safe', '--seeds', '1..196'], {
+    hasLowPriority: true,
+  });
+  expect(output).toContain('196 seeds, 0 failed');
+  expect(code).toBe(0);
+});
+
 test('90 more seeds of the client and the recipes pass', async () => {
   const { code, output } = await simulateClients(['--seeds', '41..130'], { hasLowPriority: true });
   expect(output).toContain('90 seeds, 0 failed');

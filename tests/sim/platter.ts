@@ -22,6 +22,8 @@ export class Platter {
   /** The text of the dynamic file and of `.dynamic.next`; null if no operator has written one yet. */
   config: string | null = null;
   nextConfig: string | null = null;
+  /** `db.autocreate`: whether a start without data begins with an empty tree. */
+  dbAutocreate = true;
 
   constructor(private readonly random: Random) {
     this.files = new FileSystem(random);

@@ -5,6 +5,7 @@ import { firstConfig, operatorsConfig } from './configs';
 import { Faults, type Bugs } from './faults';
 import { SimMember, type EnsembleSettings } from './member';
 import { observerMasterPort, SimNetwork } from './network';
+import { ResizeScenario } from './resize/scenario';
 import { withVariants } from './variants';
 import { Violation, World } from './world';
 
@@ -27,6 +28,8 @@ export interface Outcome {
 export interface ScenarioOptions {
   readonly bugs?: Bugs;
   readonly trace?: boolean;
+  /** Runs the scenario of resize/scenario.ts instead, with or without `safeResizeEnabled`. */
+  readonly resize?: 'safe' | 'unsafe';
 }
 
 const faultyMs = 12_000;
@@ -37,7 +40,10 @@ const recoveryMs = 20_000;
 
 export async function runSeed(seed: number, options: ScenarioOptions = {}): Promise<Outcome> {
   const world = new World(seed, options.trace ?? false);
-  const scenario = new Scenario(world, options.bugs ?? {});
+  const { resize } = options;
+  const scenario = resize
+    ? new ResizeScenario(world, resize === 'safe')
+    : new Scenario(world, options.bugs ?? {});
   let fault: string | null = null;
   try {
     await withBugs(options.bugs ?? {}, () => withVariants(world.random, () => scenario.run()));

@@ -1,10 +1,11 @@
 import type { JuteWriter } from '@/lib/jute/writer';
+import { zxidNone } from '@/lib/protocol/zxid';
 import { PeerStorage } from '@/server/peer/peer-storage';
 import type { Database } from '@/server/processors/database';
 import type { Replayable, Snapshotable } from '@/server/storage/contract';
 import { purge } from '@/server/storage/purge';
 import { Storage, type StorageEvents, type StorageSettings } from '@/server/storage/storage';
-import type { EpochStore, LoggedTxn, ZabStorage } from '@/server/zab/contract';
+import type { EpochStore, LoggedTxn, VoterStore, ZabStorage } from '@/server/zab/contract';
 import { History } from '@/server/zab/history';
 import type { Checker } from './checker';
 import { SimDisk } from './disk';
@@ -39,7 +40,7 @@ export class SimStorage {
       dataLogDir: '/logs',
       dataDirAutocreate: true,
       snapshotTrustEmpty: false,
-      dbAutocreate: true,
+      dbAutocreate: this.member.platter.dbAutocreate,
       ensemble: {},
       forceSync: true,
       preAllocSizeBytes: random.pick([0, 1024, 16_384]),
@@ -121,12 +122,13 @@ export class SimStorage {
   private recovered(zxid: bigint): History {
     const { world, member } = this;
     const { atLeast, atMost } = member.platter;
-    if (zxid < atLeast || zxid > atMost)
+    const found = zxid === zxidNone ? 0n : zxid;
+    if (found < atLeast || found > atMost)
       world.fail(
         `${member.name} starts at ${zxid.toString(16)}, outside ${atLeast.toString(16)} to ${atMost.toString(16)}`,
       );
     if (this.disk.readers > 0) world.fail(`${member.name} leaves files open that it has read`);
-    this.endsAt(zxid);
+    this.endsAt(found);
     this.database.recovered();
     this.history = new History(this.log(), zxid, world.random.pick([3, 10, 500]));
     for (const txn of this.recent) this.history.remember(txn);
@@ -190,6 +192,10 @@ export class SimStorage {
     };
   }
 
+  voters(): VoterStore {
+    return this.storage.voters();
+  }
+
   /** Call it after `recover`. */
   forPeer(): ZabStorage {
     const { world, disk, database } = this;
@@ -214,7 +220,7 @@ export class SimStorage {
       truncate: (zxid, reload, done) => {
         changeTo(zxid);
         real.truncate(zxid, reload, (reached) => {
-          this.endsAt(reached);
+          this.endsAt(reached === zxidNone ? 0n : reached);
           done(reached);
         });
       },

@@ -23,6 +23,7 @@ export const settings = {
     connectToLearnerMasterLimit: '0',
     peerType: 'participant',
     standaloneEnabled: 'true',
+    safeResizeEnabled: 'false',
     reconfigEnabled: 'false',
     dynamicConfigFile: null,
     leaderServes: 'yes',

@@ -27,6 +27,7 @@ function member(changes: Partial<EnsembleView>): ServerView {
     config,
     leader: null,
     masterId: null,
+    refusal: null,
     observerMaster: null,
     ...changes,
   };

@@ -81,6 +81,7 @@ test('a read-only member reports read-only mode and omits the membership', () =>
       config,
       leader: null,
       masterId: null,
+      refusal: null,
       observerMaster: null,
     }),
     localSessionCount: () => 1,

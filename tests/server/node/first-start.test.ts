@@ -3,6 +3,7 @@ import { zxidNone } from '@/lib/protocol/zxid';
 import type { Notification } from '@/server/election/notification';
 import { judgeFirstStart } from '@/server/node/first-start';
 import type { QuorumConfig } from '@/server/quorum/contract';
+import { parseQuorumText } from '@/server/quorum/quorum-config';
 
 const vote = (zxid: bigint, peerEpoch: bigint, state: Notification['state'] = 'LOOKING'): Notification => ({
   ...{ state, zxid, peerEpoch },
@@ -52,6 +53,15 @@ test.each([1, 3, 4, 5])(
 test('with two voters, the empty one also gets a vote if the other can lead', () => {
   const allowed = combinations(1).filter((others) => judge(others)?.mayInitialize);
   expect(allowed.flat()).toEqual(['empty', 'initialized', 'wasStandalone', 'servedWithoutWrites', 'hasData']);
+});
+
+test('after a resize, an empty member neither votes for a member that may lack writes, nor warns while it is being added', () => {
+  const config = parseQuorumText('server.1=a:1:2\nserver.2=b:1:2');
+  const judgeAfter = (lists: string) =>
+    judgeFirstStart(2, config, new Map([[1, { ...states.hasData, config: `# voters=${lists}` }]]));
+  expect(judgeAfter('1,2')?.mayInitialize).toBe(true);
+  expect(judgeAfter('1,2,3 1,2')?.mayInitialize).toBe(false);
+  expect(judgeAfter('1 1,2')).toBeNull();
 });
 
 test('the log names the relevant members, and says nothing if the others can elect a leader', () => {

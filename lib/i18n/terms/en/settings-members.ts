@@ -40,6 +40,10 @@ export const members: SettingTexts['members'] = {
       'Says whether this member votes (`participant`) or not (`observer`).',
       'The role in the server line wins if the two differ.',
     ],
+    safeResizeEnabled: [
+      'Prevents lost writes when the list of members in zoo.cfg changes.',
+      'A new leader also needs the votes of enough members of the previous list. Only the bundled server has this setting.',
+    ],
     standaloneEnabled: [
       'Says whether a server with only one server line may run as a standalone server.',
       'With `false` it runs as an ensemble of one, to which members can be added later without a restart.',

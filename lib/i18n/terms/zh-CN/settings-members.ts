@@ -35,6 +35,10 @@ export const members: SettingTexts['members'] = {
       '规定该成员是否投票：`participant` 投票，`observer` 不投票。',
       '如果与服务器行中的角色不同，以服务器行为准。',
     ],
+    safeResizeEnabled: [
+      '在 zoo.cfg 中的成员列表变化时防止写入丢失。',
+      '新的 Leader 还需要获得上一个列表中足够多成员的投票。只有内置服务器有此设置。',
+    ],
     standaloneEnabled: [
       '规定只有一行服务器配置时是否可以作为单机服务器运行。',
       '设为 `false` 时，它作为只有一个成员的集群运行，以后无需重启就能加入成员。',
