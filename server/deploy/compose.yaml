@@ -21,7 +21,7 @@ x-ensemble: &ensemble
     server.3=zk3:2888:3888;2181
   # zookeeper.db.autocreate=false: a member that lost its volumes has no vote. A new ensemble starts once all are empty.
   ZOO_CFG_EXTRA: db.autocreate=false db.initializeWhenAllEmpty=true
-  ZOO_4LW_COMMANDS_WHITELIST: mntr,conf,envi,hash,cons,dump
+  ZOO_4LW_COMMANDS_WHITELIST: mntr,conf,envi,hash,cons,dump,ruok
   ZOO_AUTOPURGE_PURGEINTERVAL: 24
 
 services:

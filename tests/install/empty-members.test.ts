@@ -167,6 +167,32 @@ test('one replica starts, and grows to two and to three members with its data', 
   expect([await hasData(2), await hasData(3)]).toEqual([true, true]);
 });
 
+test('old volumes of removed members elect no leader, and a member refuses to go on without the others', async () => {
+  const three = await install(3);
+  three(1, 2, 3);
+  await serve(1, 2, 3);
+  await stop(1, 2, 3);
+  const one = await install(1);
+  one(1);
+  await expect.poll(() => srvr(1), long).toContain('only on servers 2, 3. Go back to 3 members');
+  await stop(1);
+  (await install(2))(1, 2);
+  await serve(1, 2);
+  await stop(1, 2);
+  one(1);
+  await serve(1);
+  await write(1);
+  await stop(1);
+
+  three(2, 3);
+  await logs(3, 'acknowledged writes may be only on server 1. Start the missing members');
+  await wait(2, 3);
+  three(1);
+  await serve(1, 2, 3);
+  expect(await hasData(3)).toBe(true);
+  expect(await fourLetter(portsOf(3)[0], 'ruok')).toBe('imok');
+});
+
 test('the manifests, the compose file and the systemd unit protect their members too, and a plain container does not', async () => {
   const read = (file: string) => readFileSync(path.join(root, 'server/deploy', file), 'utf8');
   const servers = { ZOO_SERVERS: [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888;2181`).join(' ') };

@@ -113,24 +113,37 @@ test.each<readonly [string, object, readonly string[]]>([
   expect(sets).toEqual(names);
   if (names.includes('zoodeck'))
     expect(consoleSettings(manifests).clusters[0]).toMatchObject({ source: 'file' });
-  if (names.includes(ensembleName)) expect(memberSettings(manifests).warnings).toEqual([]);
+  if (names.includes(ensembleName))
+    expect(memberSettings(manifests).warnings.filter((one) => !one.startsWith('With 1 voters'))).toEqual([]);
   expect(JSON.stringify(manifests)).not.toContain('subPath');
 });
 
-test('only the console gets the service account, which the chart creates on request', async () => {
+test.each([
+  ['console', 'zoodeck', ensembleName],
+  ['ensemble', ensembleName, 'zoodeck'],
+])('only the %s gets its service account, which the chart creates on request', async (part, own, other) => {
   const annotations = { 'eks.amazonaws.com/role-arn': 'arn:aws:iam::123456789012:role/zoodeck' };
-  const cases: [object, string | undefined, object[]][] = [
-    [{}, undefined, []],
-    [{ name: 'existing' }, 'existing', []],
-    [{ create: true, annotations }, 'zoodeck', [{ metadata: { name: 'zoodeck', annotations } }]],
+  const none = [undefined, false];
+  const cases: [object, unknown[], object[]][] = [
+    [{}, none, []],
+    [{ name: 'existing', automountToken: true }, ['existing', true], []],
+    [{ create: true, annotations }, [own, false], [{ metadata: { name: own, annotations } }]],
   ];
-  for (const [serviceAccount, name, created] of cases) {
-    const manifests = await render({ console: { serviceAccount } });
-    const accountOf = (set: string): unknown =>
-      Reflect.get(statefulSetOf(manifests, set).spec.template.spec, 'serviceAccountName');
-    expect([accountOf('zoodeck'), accountOf(ensembleName)]).toEqual([name, undefined]);
+  for (const [serviceAccount, expected, created] of cases) {
+    const manifests = await render({ [part]: { serviceAccount } });
+    const accountOf = (set: string): unknown[] =>
+      ['serviceAccountName', 'automountServiceAccountToken'].map((key) =>
+        Reflect.get(statefulSetOf(manifests, set).spec.template.spec, key),
+      );
+    expect([accountOf(own), accountOf(other)]).toEqual([expected, none]);
     expect(manifests.filter(({ kind }) => kind === 'ServiceAccount')).toMatchObject(created);
   }
+});
+
+test('the ensemble can have another id in the console, and a new volume has 10 GiB', async () => {
+  const manifests = await render({ console: { ensembleCluster: { id: 'payments' } } });
+  expect(consoleSettings(manifests).clusters).toMatchObject([{ id: 'payments' }]);
+  expect(JSON.stringify(statefulSetOf(manifests, 'zoodeck'))).toContain('"storage":"10Gi"');
 });
 
 test('chart values reach zoodeck.yaml, zoo.cfg and the Ingress', async () => {
@@ -277,7 +290,7 @@ test.each([
   await expect(render(values)).rejects.toThrow(message);
 });
 
-test('a running ensemble grows or shrinks by only one member at a time', async () => {
+test('an earlier installation changes by only one member at a time, and keeps the size of its volumes', async () => {
   // The part of the Kubernetes API that Helm reads for a dry run.
   const listOf = (groupVersion: string, ...kinds: string[]) => ({
     groupVersion,
@@ -297,12 +310,15 @@ test('a running ensemble grows or shrinks by only one member at a time', async (
         versions: [{ groupVersion: `${name}/v1`, version: 'v1' }],
       })),
     },
-    '/api/v1': listOf('v1', 'ConfigMap', 'Service'),
+    '/api/v1': listOf('v1', 'ConfigMap', 'Service', 'Pod'),
     '/apis/apps/v1': listOf('apps/v1', 'StatefulSet'),
     '/apis/policy/v1': listOf('policy/v1', 'PodDisruptionBudget'),
     [`/apis/apps/v1/namespaces/default/statefulsets/${ensembleName}`]: {
       ...{ apiVersion: 'apps/v1', kind: 'StatefulSet' },
-      spec: { replicas: 3 },
+      spec: {
+        replicas: 3,
+        volumeClaimTemplates: [{ spec: { resources: { requests: { storage: '1536Mi' } } } }],
+      },
     },
   };
   const api = createServer((request, response) => {
@@ -320,13 +336,18 @@ test('a running ensemble grows or shrinks by only one member at a time', async (
     '--kube-apiserver',
     address,
   ];
-  const resize = (replicas: number, release = 'zoodeck') =>
-    helm(folder, ['template', release, chart, ...options], { ensemble: { replicas } });
+  const resize = (replicas: number, release = 'zoodeck', size = '') =>
+    helm(folder, ['template', release, chart, ...options], { ensemble: { replicas, persistence: { size } } });
   try {
     for (const replicas of [2, 3, 4]) expect(await resize(replicas)).toContain(`replicas: ${replicas}`);
     for (const replicas of [1, 5])
       await expect(resize(replicas)).rejects.toThrow('the ensemble has 3 members');
     expect(await resize(5, 'new')).toContain('replicas: 5');
+    expect(await resize(3)).toContain('storage: 1536Mi');
+    expect(await resize(3, 'zoodeck', '1.5Gi')).toContain('storage: 1.5Gi');
+    await expect(resize(3, 'zoodeck', '1536M')).rejects.toThrow(
+      'has 1536Mi, and Kubernetes cannot change that',
+    );
   } finally {
     api.close();
   }
@@ -385,7 +406,7 @@ test('the plain manifests start and probe their pods as the chart does', async (
   const file = path.join(home, 'zoo.cfg');
   expect(loadConfig([file], {}).warnings).toEqual([]);
   expect(readFileSync(path.join(home, 'myid'), 'utf8')).toBe('2\n');
-  const quorumLines = (text: string) => text.match(/^(server\.|quorumListen|4lw).*/gm)!.sort();
+  const quorumLines = (text: string) => text.match(/^(server\.|quorumListen|4lw|safeResize).*/gm)!.sort();
   const chartFile = manifestOf(rendered, 'ConfigMap', 'zookeeper').data!['zoo.cfg']!;
   expect(quorumLines(readFileSync(file, 'utf8'))).toEqual(
     quorumLines(chartFile.replaceAll('.apps.svc.cluster.local', '')),

@@ -36,6 +36,7 @@ spec:
     metadata:
       labels: { app.kubernetes.io/name: zoodeck }
     spec:
+      automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
@@ -56,11 +57,12 @@ spec:
                 zookeeper-1.zookeeper-members:2181,zookeeper-2.zookeeper-members:2181,zookeeper-3.zookeeper-members:2181
           ports:
             - { name: http, containerPort: 3000 }
+          # With an empty volume, the console may restore its archive before it listens.
           startupProbe:
             exec: { command: [/healthcheck.sh] }
             periodSeconds: 2
             timeoutSeconds: 5
-            failureThreshold: 60
+            failureThreshold: 900
           readinessProbe:
             exec: { command: [/healthcheck.sh, /api/health/ready] }
             timeoutSeconds: 5
@@ -85,4 +87,5 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources:
+          # Kubernetes cannot change this later. For many clusters or a recorder, set 10Gi before the first apply.
           requests: { storage: 2Gi }

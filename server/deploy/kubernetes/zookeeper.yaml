@@ -43,6 +43,7 @@ metadata:
   labels: { app.kubernetes.io/name: zookeeper }
 spec:
   serviceName: zookeeper-members
+  # Change it together with ZOO_SERVERS.
   replicas: 3
   # The pods are zookeeper-1 to zookeeper-3, because server ids start at 1 here.
   ordinals: { start: 1 }
@@ -54,6 +55,7 @@ spec:
     metadata:
       labels: { app.kubernetes.io/name: zookeeper }
     spec:
+      automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: 60
       securityContext:
@@ -87,12 +89,14 @@ spec:
               # quorumListenOnAllIPs: a pod's own name may still resolve to its previous address.
               # zookeeper.db.autocreate=false: a member that lost its volume has no vote.
               # db.initializeWhenAllEmpty: a new ensemble starts once every member reports that it is empty.
+              # safeResizeEnabled: after a change of ZOO_SERVERS, a leader also needs the previous members' votes.
               value: >-
                 quorumListenOnAllIPs=true
                 db.autocreate=false
                 db.initializeWhenAllEmpty=true
+                safeResizeEnabled=true
             - name: ZOO_4LW_COMMANDS_WHITELIST
-              value: mntr,conf,envi,hash,cons,dump
+              value: mntr,conf,envi,hash,cons,dump,ruok
             - name: ZOO_AUTOPURGE_PURGEINTERVAL
               value: '24'
             - name: ZOO_DATA_LOG_DIR

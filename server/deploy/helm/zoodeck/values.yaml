@@ -23,7 +23,7 @@ console:
   config: {}
   # Listen on the network without a login. Everyone who reaches the pod can then read and change all clusters.
   allowAnonymous: false
-  # More keys for the entry of this chart's ensemble in `clusters`, such as label, production or sasl.
+  # More keys for the entry of this chart's ensemble in `clusters`, such as id, label, production or sasl.
   ensembleCluster: {}
   # Names of existing Secrets. Each key becomes the file /etc/zoodeck/secrets/NAME/KEY, for secretFile and tls.
   existingSecrets: []
@@ -34,6 +34,8 @@ console:
     name: ''
     # For the created account, such as eks.amazonaws.com/role-arn.
     annotations: {}
+    # Mount the account's token for the Kubernetes API. Zoodeck does not need it.
+    automountToken: false
 
   service:
     type: ClusterIP
@@ -57,7 +59,8 @@ console:
     tokenSecret: ''
 
   persistence:
-    size: 2Gi
+    # The default is 10Gi, which fits 50 clusters and one recorder. An upgrade keeps the size that is installed.
+    size: ''
     storageClass: ''
   resources:
     requests: { cpu: 100m, memory: 512Mi }
@@ -83,7 +86,7 @@ console:
 ensemble:
   enabled: true
   fullnameOverride: ''
-  # Use an odd number. On a running ensemble, change it by one member per upgrade.
+  # Use an odd number. Remove one member per upgrade. Do not use `kubectl scale`.
   replicas: 3
 
   # Lines of zoo.cfg. A change restarts the members one by one.
@@ -95,7 +98,7 @@ ensemble:
     autopurge.purgeInterval: 24
     autopurge.snapRetainCount: 3
     admin.enableServer: true
-    4lw.commands.whitelist: mntr,conf,envi,hash,cons,dump
+    4lw.commands.whitelist: mntr,conf,envi,hash,cons,dump,ruok
 
   # Each Secret has the keys tls.crt, tls.key and ca.crt, as cert-manager writes them. Renewals need no restart.
   tls:
@@ -114,6 +117,12 @@ ensemble:
   sasl:
     # A Secret whose key jaas.conf is a JAAS file (docs/server.md#sasl).
     existingSecret: ''
+  # As for the console.
+  serviceAccount:
+    create: false
+    name: ''
+    annotations: {}
+    automountToken: false
 
   service:
     type: ClusterIP
@@ -135,7 +144,8 @@ ensemble:
     labels: {}
 
   persistence:
-    size: 10Gi
+    # The default is 10Gi. An upgrade keeps the size that is installed.
+    size: ''
     storageClass: ''
   resources:
     requests: { cpu: 250m, memory: 1Gi }

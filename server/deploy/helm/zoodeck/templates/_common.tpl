@@ -37,10 +37,19 @@ labels:
 {{- merge (include "zoodeck.selector" . | fromYaml) ((get (first .).Values (last .)).podLabels | default dict) | toYaml -}}
 {{- end -}}
 
+{{/* Empty for the namespace's default account. `helm upgrade --reuse-values` leaves out new values. */}}
+{{- define "zoodeck.serviceAccountName" -}}
+{{- $account := (get (first .).Values (last .)).serviceAccount | default dict -}}
+{{- if $account.name }}{{ $account.name }}{{ else if $account.create }}{{ include "zoodeck.name" . }}{{ end -}}
+{{- end -}}
+
 {{- define "zoodeck.podSettings" -}}
 {{- $root := first . -}}
 {{- $values := get $root.Values (last .) -}}
-automountServiceAccountToken: false
+automountServiceAccountToken: {{ ($values.serviceAccount | default dict).automountToken | default false }}
+{{- with include "zoodeck.serviceAccountName" . }}
+serviceAccountName: {{ quote . }}
+{{- end }}
 enableServiceLinks: false
 terminationGracePeriodSeconds: 60
 {{- with $values.podSecurityContext }}
@@ -74,6 +83,29 @@ securityContext:
   capabilities: { drop: [ALL] }
 {{- end -}}
 
+{{/* Takes a quantity such as 1.5Gi. Kubernetes returns it in another form, here 1536Mi. */}}
+{{- define "zoodeck.bytes" -}}
+{{- $unit := regexFind "[A-Za-z]*$" . -}}
+{{- $bytes := trimSuffix $unit . | float64 -}}
+{{- range until (get (dict "k" 1 "K" 1 "M" 2 "G" 3 "T" 4 "P" 5) (trimSuffix "i" $unit) | default 0) -}}
+{{- $bytes = mulf $bytes (ternary 1024 1000 (hasSuffix "i" $unit)) -}}
+{{- end -}}
+{{- divf $bytes (ternary 1000 1 (eq $unit "m")) | ceil | int64 -}}
+{{- end -}}
+
+{{/* Kubernetes refuses any change of a StatefulSet's claim template, so an installation keeps the size that it has. */}}
+{{- define "zoodeck.volumeSize" -}}
+{{- $root := first . -}}
+{{- $name := include "zoodeck.name" . -}}
+{{- $wanted := (get $root.Values (last .)).persistence.size -}}
+{{- $claim := lookup "apps/v1" "StatefulSet" $root.Release.Namespace $name | dig "spec" "volumeClaimTemplates" list | first | default dict -}}
+{{- $present := dig "spec" "resources" "requests" "storage" "" $claim -}}
+{{- if and $wanted $present (ne (include "zoodeck.bytes" $wanted) (include "zoodeck.bytes" $present)) -}}
+{{- fail (printf "%s.persistence.size is %s, but the StatefulSet %s has %s, and Kubernetes cannot change that. Set it back, or grow each claim data-%s-N, run `kubectl delete statefulset %s --cascade=orphan` and upgrade again (docs/kubernetes.md, Grow a volume)." (last .) $wanted $name $present $name $name) -}}
+{{- end -}}
+{{- $wanted | default $present | default "10Gi" -}}
+{{- end -}}
+
 {{- define "zoodeck.volumeClaim" -}}
 {{- $persistence := (get (first .).Values (last .)).persistence -}}
 - metadata: { name: data }
@@ -83,7 +115,7 @@ securityContext:
     storageClassName: {{ quote . }}
     {{- end }}
     resources:
-      requests: { storage: {{ $persistence.size }} }
+      requests: { storage: {{ include "zoodeck.volumeSize" . }} }
 {{- end -}}
 
 {{/* Takes (list VOLUME SECRET). Mode 288 is 0440: the pod reads the files through its fsGroup. */}}

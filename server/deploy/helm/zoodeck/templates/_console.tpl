@@ -71,9 +71,3 @@ metricsProvider: false
 {{- define "zoodeck.console.restartChecksum" -}}
 {{- pick (include "zoodeck.console.config" . | fromYaml) "login" "requireLogin" "basePath" "publicUrl" "trustedProxies" "audit" | toJson | sha256sum -}}
 {{- end -}}
-
-{{/* Empty for the namespace's default account. `helm upgrade --reuse-values` leaves out new values. */}}
-{{- define "zoodeck.console.serviceAccountName" -}}
-{{- $account := .Values.console.serviceAccount | default dict -}}
-{{- if $account.name }}{{ $account.name }}{{ else if $account.create }}{{ include "zoodeck.name" (list . "console") }}{{ end -}}
-{{- end -}}

@@ -98,6 +98,8 @@ metricsProvider.httpPort: 7000
 {{- /* zookeeper.db.autocreate=false: a member that lost its volume has no vote. A new ensemble starts once all are empty. */}}
 db.autocreate: false
 db.initializeWhenAllEmpty: true
+{{- /* A rollback, `helm template` and `kubectl scale` skip checks.yaml, so the members check each resize themselves. */}}
+safeResizeEnabled: true
 {{- if .Values.ensemble.tls.quorum.existingSecret }}
 sslQuorum: true
 ssl.quorum.hostnameVerification: true
@@ -107,6 +109,11 @@ ssl.quorum.clientHostnameVerification: false
 {{- if .Values.ensemble.sasl.existingSecret }}
 authProvider.1: org.apache.zookeeper.server.auth.SASLAuthenticationProvider
 {{- end }}
+{{- end -}}
+
+{{/* "true" or "false". Each pod has it as an annotation, for checks.yaml. */}}
+{{- define "zoodeck.ensemble.isResizeSafe" -}}
+{{- include "zoodeck.ensemble.config" . | splitList "\n" | has "safeResizeEnabled=true" -}}
 {{- end -}}
 
 {{/* zoo.cfg */}}

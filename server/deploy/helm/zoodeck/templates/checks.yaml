@@ -36,10 +36,18 @@
 {{- end -}}
 
 {{- if $ensemble.enabled -}}
-{{- /* Majorities of two member lists always overlap only if the lists differ by one member. */ -}}
-{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "zoodeck.name" (list . "ensemble")) | dig "spec" "replicas" 0 | int -}}
-{{- if and $running (not (has (sub $ensemble.replicas $running | int) (list -1 0 1))) -}}
-{{- fail (printf "ensemble.replicas is %d, but the ensemble has %d members. Change it by one member per upgrade, or the old and the new members can each elect a leader." (int $ensemble.replicas) $running) -}}
+{{- $name := include "zoodeck.name" (list . "ensemble") -}}
+{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace $name | dig "spec" "replicas" 0 | int -}}
+{{- $step := sub $ensemble.replicas $running | int -}}
+{{- if and $running (lt $step -1) -}}
+{{- fail (printf "ensemble.replicas is %d, but the ensemble has %d members. Remove one member per upgrade, or the remaining ones may lack acknowledged writes and stop serving." (int $ensemble.replicas) $running) -}}
+{{- end -}}
+{{- /* Without safeResizeEnabled, majorities of two lists overlap only if they differ by one member. Pod 1 is updated last. */ -}}
+{{- if and $running (gt $step 1) -}}
+{{- $isSafe := lookup "v1" "Pod" .Release.Namespace (print $name "-1") | dig "metadata" "annotations" "zoodeck/safe-resize" "false" -}}
+{{- if has "false" (list $isSafe (include "zoodeck.ensemble.isResizeSafe" .)) -}}
+{{- fail (printf "ensemble.replicas is %d, but the ensemble has %d members, which do not all run with safeResizeEnabled. Add one member per upgrade, or the old and the new members can each elect a leader." (int $ensemble.replicas) $running) -}}
+{{- end -}}
 {{- end -}}
 {{- with $ensemble.tls.client -}}
 {{- if and .consoleSecret (not .existingSecret) -}}

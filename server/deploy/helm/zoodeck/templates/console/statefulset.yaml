@@ -24,9 +24,6 @@ spec:
         {{- merge (dict "checksum/restart-settings" (include "zoodeck.console.restartChecksum" .)) ($console.podAnnotations | default dict) | toYaml | nindent 8 }}
     spec:
       {{- include "zoodeck.podSettings" $this | nindent 6 }}
-      {{- with include "zoodeck.console.serviceAccountName" . }}
-      serviceAccountName: {{ quote . }}
-      {{- end }}
       containers:
         - name: zoodeck
           {{- include "zoodeck.containerSettings" $this | nindent 10 }}
@@ -39,11 +36,12 @@ spec:
             {{- end }}
           ports:
             - { name: http, containerPort: 3000 }
+          # With an empty volume, the console may restore its archive before it listens.
           startupProbe:
             exec: { command: [/healthcheck.sh] }
             periodSeconds: 2
             timeoutSeconds: 5
-            failureThreshold: 60
+            failureThreshold: 900
           readinessProbe:
             exec: { command: [/healthcheck.sh, /api/health/ready] }
             timeoutSeconds: 5

@@ -21,7 +21,7 @@ spec:
       labels:
         {{- include "zoodeck.podLabels" $this | nindent 8 }}
       annotations:
-        {{- merge (dict "checksum/config" (include "zoodeck.ensemble.config" . | sha256sum)) ($ensemble.podAnnotations | default dict) | toYaml | nindent 8 }}
+        {{- merge (dict "checksum/config" (include "zoodeck.ensemble.config" . | sha256sum) "zoodeck/safe-resize" (include "zoodeck.ensemble.isResizeSafe" .)) ($ensemble.podAnnotations | default dict) | toYaml | nindent 8 }}
     spec:
       {{- include "zoodeck.podSettings" $this | nindent 6 }}
       {{- if not $ensemble.topologySpreadConstraints }}
