@@ -22,6 +22,7 @@ const installedInBrowser = 'tests/install/installed.test.ts';
 const moreSeeds = 'tests/sim/more-seeds.test.ts';
 const otherReleases = 'tests/process/releases.test.ts';
 const buildsImage = 'tests/install/image.test.ts';
+const runsKubernetes = 'tests/install/cluster.test.ts';
 const buildsFromGit = ['tests/install/project.test.ts', 'tests/install/release.test.ts'];
 
 /** A limit only ends a test that hangs. Beside the others, a system test can take several times as long as alone. */
@@ -73,7 +74,7 @@ export const projects = [
     name: 'install',
     step: 'servers',
     include: ['tests/install/**/*.test.ts'],
-    exclude: [installedInBrowser, buildsImage, ...buildsFromGit],
+    exclude: [installedInBrowser, buildsImage, runsKubernetes, ...buildsFromGit],
     timeoutMs: hangMs,
   },
   { name: 'lenses', step: 'servers', include: ['tests/lenses/*.test.ts'], timeoutMs: hangMs },
@@ -102,6 +103,7 @@ export const projects = [
   { name: 'process-releases', step: 'releases', include: [otherReleases], timeoutMs: hangMs },
   { name: 'install-image', step: 'image', include: [buildsImage], timeoutMs: hangMs },
   { name: 'install-git', step: 'background', include: buildsFromGit, timeoutMs: hangMs },
+  { name: 'install-cluster', step: 'cluster', include: [runsKubernetes], timeoutMs: hangMs },
   { name: 'lenses-long', step: 'lenses', include: ['tests/lenses/long/*.test.ts'], timeoutMs: 400_000 },
 ];
 
@@ -131,6 +133,8 @@ export const steps = {
   // The console blames a member only if it answers several times slower than the others. On an overloaded machine all are slow.
   alone: { tier: 'system', workers: 1 },
   releases: { tier: 'long', workers: 1 },
+  // Its pods have networks of their own.
+  cluster: { tier: 'long', workers: 1, hasOwnNetwork: true },
   // Several systems listen on every address and on fixed ports.
   lenses: { tier: 'long', workers: 1, hasOwnNetwork: true },
 };

@@ -138,6 +138,14 @@ export const needs = [
   },
   { name: 'Helm', sign: /bin\/helm/, conda: { 'kubernetes-helm': path.join(cacheFolder, 'helm/bin/helm') } },
   {
+    name: 'the control plane of Kubernetes',
+    sign: /bin\/kube-apiserver/,
+    conda: {
+      etcd: path.join(cacheFolder, 'etcd/bin/etcd'),
+      'kubernetes-server': path.join(cacheFolder, 'kubernetes/bin/kube-apiserver'),
+    },
+  },
+  {
     name: 'SeaweedFS',
     sign: /bin\/weed/,
     conda: { seaweedfs: path.join(cacheFolder, 'seaweedfs/bin/weed') },

@@ -95,7 +95,7 @@ async function runFiles(tier, files) {
     await sideBySide([['servers', 'releases'], ['image']]);
     await sideBySide([['browser'], ['field', 'background']], canUnshare);
     await sideBySide([['heavy'], ['outages']], canUnshare);
-    await run.inTurn(chosen('alone'));
+    await run.inTurn(chosen('alone', 'cluster'));
     await seeds;
     if (countWith('lensSystems') === 0 || (await run.inTurn([lensSystemsStep])))
       await run.inTurn(chosen('lenses'));

@@ -9,13 +9,21 @@ import { cacheFolder } from './releases.mjs';
 
 export const chart = path.join(root, 'server/deploy/helm/zoodeck');
 
-/** Runs Helm with `values`, an object or YAML text. Helm sees only the settings in `home`, and so no cluster. */
-export function helm(home: string, args: readonly string[], values: object | string = {}): Promise<string> {
+/** Runs Helm with `values`, an object or YAML text. Helm sees only the settings in `home`, and so no cluster but a test's own. */
+export function helm(
+  home: string,
+  args: readonly string[],
+  values: object | string | null = {},
+): Promise<string> {
   const file = path.join(home, `values-${randomUUID()}.yaml`);
   writeFileSync(file, typeof values === 'string' ? values : stringify(values));
   const folders = ['HELM_CACHE_HOME', 'HELM_CONFIG_HOME', 'HELM_DATA_HOME'].map((name) => [name, home]);
   const env = { ...Object.fromEntries(folders), KUBECONFIG: path.join(home, 'kubeconfig') };
-  return runToEnd(path.join(cacheFolder, 'helm/bin/helm'), [...args, '--values', file], { env });
+  return runToEnd(
+    path.join(cacheFolder, 'helm/bin/helm'),
+    values === null ? args : [...args, '--values', file],
+    { env },
+  );
 }
 
 /** The objects of a release in the namespace `apps`. */

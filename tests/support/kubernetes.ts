@@ -98,7 +98,10 @@ export function filesOf({ configMap, secret }: Volume, { manifests, secrets }: S
   return secret.items ? Object.fromEntries(secret.items.map((item) => [item.path, files[item.key]!])) : files;
 }
 
-export function environmentOf(set: StatefulSet, ordinal: number): Record<string, string> {
+export function environmentOf(
+  set: { readonly spec: Pick<StatefulSet['spec'], 'template'> },
+  ordinal: number,
+): Record<string, string> {
   const { template } = set.spec;
   const labels = { ...template.metadata.labels, 'apps.kubernetes.io/pod-index': String(ordinal) };
   const fields = new Map(Object.entries(labels).map(([key, value]) => [`metadata.labels['${key}']`, value]));
