@@ -42,6 +42,7 @@ test('CI does not run the long tier, or install what only that tier needs', () =
     'the releases of the long tier',
     'the systems of the lenses',
     'containers',
+    'the control plane of Kubernetes',
   ]);
 });
 

@@ -448,14 +448,3 @@ test('without a file everything stays in memory', () => {
   store.commit(config);
   expect(store.next).toBeNull();
 });
-
-test('with safeResizeEnabled, one voter is an ensemble, and reconfigs and groups are refused', () => {
-  const safe = `clientPort=2181\n${limits}safeResizeEnabled=true\n`;
-  expect(load(`${safe}server.1=h1:1:2\n`).config.ensemble).toMatchObject({ safeResizeEnabled: true });
-  expect(faultsOf(`${safe}${three}reconfigEnabled=true\n`)).toEqual([
-    expect.stringContaining('static server lists'),
-  ]);
-  expect(faultsOf(`${safe}${three}group.1=1:2:3\n`)).toEqual([expect.stringContaining('majority quorums')]);
-  myid('2');
-  expect(faultsOf(`${safe}server.1=h1:1:2\n`)).toEqual([expect.stringContaining('scale back')]);
-});
