@@ -12,6 +12,16 @@ const ticksPerDay = dayMs / clockTickMs;
 const ignoredReadings = 12;
 const readingsKept = ticksPerDay + ignoredReadings;
 
+/** Clocks are adjusted by small amounts all the time, and those of two machines differ. */
+const toleratedMs = 2 * clockTickMs;
+
+/** Whether a stored time cannot be compared with `now`, because the clock was ahead then, or is behind now. */
+export const isInFuture = (at: number, now: number): boolean => at > now + toleratedMs;
+
+/** Returns the time after which stored times come from a clock that was ahead. While the clock is behind `settledMs`, none does. */
+export const futureAfter = (now: number, settledMs: number): number =>
+  isInFuture(settledMs, now) ? Number.MAX_SAFE_INTEGER : now + toleratedMs;
+
 export class ClockHistory {
   /** What each recent reading of the clock predicts for the next tick, oldest first. */
   private predictions: number[];
@@ -40,6 +50,11 @@ export class ClockHistory {
     const sorted = [...this.predictions].sort((a, b) => a - b);
     this.limit = sorted[ignoredReadings]!;
     this.latest(sorted.at(-1)! - clockTickMs);
+  }
+
+  /** The time that the next tick will have if all recent changes of the clock were wrong. */
+  get settledMs(): number {
+    return this.limit;
   }
 
   /** Returns a time that has passed, give or take one tick. It is never after `now`. */

@@ -1,7 +1,7 @@
 import { readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { ClockHistory, clockTickMs } from '@/lib/base/clock-history';
+import { ClockHistory, clockTickMs, futureAfter } from '@/lib/base/clock-history';
 import { parseStored } from '@/lib/base/stored-json';
 import { clock } from './clock';
 import { consoleHost, onStop } from './host';
@@ -60,3 +60,12 @@ const clockHistory = singleton('clockHistory', () => {
  * running after a jump ahead, downtime or sleep, when it is earlier.
  */
 export const retentionNow = (): number => clockHistory().earliest(clock.now());
+
+/** Rows after this time may be deleted as being from the future. A clock that is set back lowers it only after a day of running. */
+export const retentionEnd = (): number => clockHistory().latest(clock.now());
+
+/** Recorders run in processes of their own, and derive their limits from this time. */
+export const settledTime = (): number => clockHistory().settledMs;
+
+/** Rows after this time come from a clock that was ahead, so they must not count as the newest. */
+export const futureFrom = (): number => futureAfter(clock.now(), settledTime());

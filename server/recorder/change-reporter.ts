@@ -139,8 +139,9 @@ export class ReportingHistoryWriter extends HistoryWriter {
     folder: string,
     bounds: HistoryBounds,
     private readonly reporter: ChangeReporter,
+    settledMs?: () => number,
   ) {
-    super(folder, bounds);
+    super(folder, bounds, Date.now, settledMs);
   }
 
   override add(change: ChangeDraft): void {

@@ -37,6 +37,9 @@ function fail(error: Error): void {
 
 const warn = (sentence: string): void => void process.stderr.write(`${sentence}\n`);
 
+let settled = Infinity;
+const settledMs = (): number => settled;
+
 async function start(settings: RecorderSettings): Promise<Recorder> {
   // The folder contains values that ACLs protect.
   mkdirSync(settings.folder, { recursive: true });
@@ -52,8 +55,22 @@ async function start(settings: RecorderSettings): Promise<Recorder> {
   const hashSeed = randomInt(2 ** 31);
   const database = new Database(new SessionTracker(tickMs, nowMs()), true, nowMs, 'on', hashSeed);
   const reporter = new ChangeReporter((znode) => imageAt(database.tree, znode), sendToConsole);
-  const writer = new ReportingHistoryWriter(path.join(settings.folder, 'changes'), settings.bounds, reporter);
-  const recorder = new Recorder({ settings, database, writer, storage, warn, failed: fail, nowMs: Date.now });
+  const writer = new ReportingHistoryWriter(
+    path.join(settings.folder, 'changes'),
+    settings.bounds,
+    reporter,
+    settledMs,
+  );
+  const recorder = new Recorder({
+    settings,
+    database,
+    writer,
+    storage,
+    warn,
+    failed: fail,
+    nowMs: Date.now,
+    settledMs,
+  });
   await recorder.start();
   watch = (message) => reporter.watch(message, database.lastApplied, recorder.status().phase === 'level');
   const { copySocket } = settings;
@@ -95,9 +112,11 @@ async function stop(): Promise<void> {
 
 process.on('message', (message: ToRecorder) => {
   if (message.type === 'start') {
+    settled = message.settings.settledMs ?? Infinity;
     recorder = start(message.settings);
     recorder.then((started) => void (statusTimer = startStatusReports(started)), fail);
-  } else if (message.type === 'watch') void recorder?.then(() => watch(message)).catch(() => undefined);
+  } else if (message.type === 'clock') settled = message.settledMs;
+  else if (message.type === 'watch') void recorder?.then(() => watch(message)).catch(() => undefined);
   else if (message.type === 'writes')
     void recorder?.then((started) => started.observe(message)).catch(() => undefined);
   else if (message.type === 'retain')

@@ -54,6 +54,8 @@ export interface RecorderParts {
   readonly warn: (sentence: string) => void;
   /** The console's clock. */
   readonly nowMs: () => number;
+  /** See `ClockHistory`. Without it, the clock is trusted. */
+  readonly settledMs?: () => number;
   /** The clock for measuring lag. Defaults to `performance.now`. */
   readonly monotonicMs?: () => number;
   readonly failed: (error: Error) => void;
@@ -79,12 +81,15 @@ export class Recorder {
   private readonly network: SocketNetwork;
 
   constructor(private readonly parts: RecorderParts) {
-    const { settings, database, writer, warn, failed, nowMs } = parts;
+    const { settings, database, writer, warn, failed, nowMs, settledMs } = parts;
     this.budget = openBudget(settings.folder, nowMs, settings.firstPauseMs);
     const oldTree = new OldTree(path.join(settings.folder, 'before'));
     const onMismatch = (reason: string): void => this.resync(reason);
     const [tree, znodes] = [path.join(settings.folder, 'tree'), () => database.tree.nodes.size - 1];
-    const spans = new SpanKeeper({ tree, days: settings.bounds.days, znodes, nowMs }, settings.retention);
+    const spans = new SpanKeeper(
+      { tree, days: settings.bounds.days, znodes, nowMs, settledMs },
+      settings.retention,
+    );
     this.spans = spans;
     this.applier = new TxnApplier({ database, writer, oldTree, spans, onMismatch, failed, warn, nowMs });
     const common = { keepAlive: true, listensOnAllIps: false, patienceMs: null, authTimeoutMs: 10_000 };
@@ -134,6 +139,8 @@ export class Recorder {
   }
 
   private tidy(): void {
+    const jumpedMs = this.parts.writer.returnToPresent();
+    if (jumpedMs !== null) this.spans.returnTo(jumpedMs);
     this.parts.writer.tidy();
     const isSnapshotDue = this.spans.tidy();
     if (this.phase !== 'level') return;

@@ -1,6 +1,7 @@
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { dayMs, hourMs } from '@/lib/base/duration';
+import { isInFuture } from '@/lib/base/clock-history';
 import { isClosedSpan } from '@/lib/data/history/closed-spans';
 import type { RestoreRetention } from '@/lib/data/history/recorder-messages';
 import {
@@ -41,6 +42,7 @@ export interface SpanKeeperParts {
   readonly days: number;
   readonly znodes: () => number;
   readonly nowMs: () => number;
+  readonly settledMs?: (() => number) | undefined;
 }
 
 export class SpanKeeper {
@@ -55,6 +57,8 @@ export class SpanKeeper {
   private isClosed = false;
   private written = { zxid: -1n, atMs: 0 };
   private lastLeaderMs = 0;
+  /** The latest time that a transaction of this span has by the console's clock. */
+  private latestTxnMs = 0;
   /** All transactions up to this time arrive before the recorder is next in sync. */
   private connectedMs: number;
 
@@ -115,6 +119,10 @@ export class SpanKeeper {
 
   applied(zxid: bigint, leaderMs: number, offsetMs: number): void {
     this.lastLeaderMs = leaderMs;
+    this.latestTxnMs = Math.max(
+      this.latestTxnMs,
+      leaderMs + (zxid > this.endZxid ? offsetMs : offsetAt(this.offsets, zxid)),
+    );
     if (this.hasMismatch || zxid <= this.endZxid) return;
     if (Math.abs(offsetMs - offsetAt(this.offsets, zxid)) > offsetStepMs) {
       this.offsets = [...this.offsets, { zxid, offsetMs }];
@@ -137,11 +145,23 @@ export class SpanKeeper {
     this.save();
   }
 
+  /** The clock was ahead since `atMs`. A restore to any later time would stop at a transaction from then, so one ends the span. */
+  returnTo(atMs: number): void {
+    const nowMs = this.parts.nowMs();
+    const corrected = (ms: number): number => (isInFuture(ms, nowMs) ? atMs : ms);
+    this.bases = this.bases.map((base) => ({ ...base, atMs: corrected(base.atMs) }));
+    this.endMs = corrected(this.endMs);
+    this.connectedMs = corrected(this.connectedMs);
+    this.written = { zxid: -1n, atMs: 0 };
+    this.hasMismatch ||= this.bases.length > 0 && isInFuture(this.latestTxnMs, nowMs);
+    this.save();
+  }
+
   /** Called just before the leader's tree at `zxid`, which arrived at `receivedMs`, gets its name on disk. */
   replace(zxid: bigint, receivedMs: number): void {
     retireSpan(this.parts.tree, this.span);
     [this.bases, this.offsets, this.hasMismatch] = [[], [], false];
-    [this.endZxid, this.endMs, this.connectedMs] = [zxid, 0, receivedMs];
+    [this.endZxid, this.endMs, this.connectedMs, this.latestTxnMs] = [zxid, 0, receivedMs, 0];
   }
 
   /** The recorder has caught up. `isContinued` means that its tree is a later state of the one that it replaced. */
@@ -215,7 +235,7 @@ export class SpanKeeper {
     );
     for (const [index, kept] of retainedBases(sized, limits).entries()) this.trim(spans[index]!, kept);
     if (current === null || this.hasMismatch || this.endZxid <= newest.zxid) return false;
-    const since = { ms: limits.nowMs - newest.atMs, logBytes: newest.logBytes };
+    const since = { ms: this.parts.nowMs() - newest.atMs, logBytes: newest.logBytes };
     // A nearly full disk must not cause a snapshot after every few transactions.
     return isWorthSnapshot(since, newest.snapshotBytes, {
       ...limits,
@@ -227,7 +247,7 @@ export class SpanKeeper {
     const { hours, bytes } = this.retention;
     const roomBytes = usedBytes + freeBytes(this.parts.tree) - reservedBytes(snapshotBytes);
     return {
-      nowMs: this.parts.nowMs(),
+      nowMs: Math.min(this.parts.nowMs(), this.parts.settledMs?.() ?? Infinity),
       keepMs: hours * hourMs,
       onlyCopyMs: Math.max(hours * hourMs, this.parts.days * dayMs),
       bytes: Math.min(bytes, roomBytes),

@@ -110,7 +110,7 @@ export class TxnApplier {
   /** Called for any data from the leader. Transactions of the last `unconfirmedMs` may still be in transit. */
   onData(unconfirmedMs: number): void {
     const nowMs = this.parts.nowMs();
-    if (nowMs - this.lastDataMs > silenceMs) this.steadySinceMs = nowMs;
+    if (Math.abs(nowMs - this.lastDataMs) > silenceMs) this.steadySinceMs = nowMs;
     this.lastDataMs = nowMs;
     this.confirmedMs = nowMs - Math.max(Math.ceil(unconfirmedMs), toleranceMs);
   }

@@ -3,6 +3,7 @@ import { minuteMs } from '@/lib/base/duration';
 import type { AccessKeys, BackupDestination, WebIdentity } from '@/lib/config/backup-destinations';
 import { clock } from '@/lib/config/clock';
 import { Secret } from '@/lib/config/secret';
+import { isInFuture } from '@/lib/base/clock-history';
 import { detailOf, isTransient, storageError, TransientError } from './errors';
 import { exchange, type Reply } from './http';
 import { textOf } from './xml';
@@ -17,6 +18,7 @@ const refreshPauseMs = 30_000;
 
 interface Session {
   readonly keys: AccessKeys;
+  readonly issuedAt: number;
   readonly expiresAt: number;
   readonly refreshAt: number;
 }
@@ -69,6 +71,7 @@ function sessionOf({ status, headers, body }: Reply): Session | null {
   ];
   return {
     keys: { kind: 'keys', accessKeyId, secretAccessKey, sessionToken },
+    issuedAt: now,
     expiresAt: now + lifetimeMs,
     refreshAt: now + Math.max(lifetimeMs / 2, lifetimeMs - refreshMarginMs),
   };
@@ -116,7 +119,8 @@ export async function keysOf(destination: BackupDestination, signal?: AbortSigna
   const { credentials } = destination;
   if (credentials.kind === 'keys') return credentials;
   const session = sessions.get(destination);
-  if (session !== undefined && clock.now() < session.refreshAt) return session.keys;
+  if (session !== undefined && clock.now() < session.refreshAt && !isInFuture(session.issuedAt, clock.now()))
+    return session.keys;
   const pending = refreshes.get(destination) ?? refresh(destination, credentials);
   refreshes.set(destination, pending);
   return new Promise((resolve, reject) => {

@@ -2,6 +2,7 @@ import { open, readdir, stat, unlink } from 'node:fs/promises';
 import path from 'node:path';
 import { BackupError } from './error';
 import { backupExtension } from './format';
+import { isInFuture } from '@/lib/base/clock-history';
 
 /**
  * Backup files are named like `2026-01-31T023000Z_prod_kafka_1f2e3d4c.jsonl.gz`: time, cluster, subtree and owner.
@@ -76,6 +77,14 @@ export function toFolderError(error: unknown, folder: string): unknown {
   return reason === undefined ? error : new BackupError(reason(folder));
 }
 
+/** A file with a future date was made at an unknown time. It comes last, or it would be the newest until that date. */
+export function newestFirst<File extends { readonly at: number }>(files: readonly File[]): File[] {
+  const now = Date.now();
+  return [...files].sort(
+    (a, b) => Number(isInFuture(a.at, now)) - Number(isInFuture(b.at, now)) || b.at - a.at,
+  );
+}
+
 /** Lists all backups in a folder, or those of one owner, newest first. Throws a BackupError on disk errors. */
 export async function listBackups(folder: string, mark: string | null): Promise<StoredBackup[]> {
   try {
@@ -87,9 +96,7 @@ export async function listBackups(folder: string, mark: string | null): Promise<
     const sized = await Promise.all(
       found.map(async (file) => ({ ...file, bytes: await sizeOf(path.join(folder, file.name)) })),
     );
-    return sized
-      .flatMap(({ bytes, ...file }) => (bytes === null ? [] : [{ ...file, bytes }]))
-      .sort((a, b) => b.at - a.at);
+    return newestFirst(sized.flatMap(({ bytes, ...file }) => (bytes === null ? [] : [{ ...file, bytes }])));
   } catch (error) {
     throw toFolderError(error, folder);
   }

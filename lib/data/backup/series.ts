@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream';
 import type { DataLoss } from '@/lib/api/backups';
+import { isInFuture } from '@/lib/base/clock-history';
 import { BackupError } from './error';
 import type { StoredBackup } from './folder';
 import { lossBetween, type LossOptions } from './loss';
@@ -15,6 +16,8 @@ export interface BackupSeries extends Pick<LossOptions, 'replacedAt'> {
   /** The stored results of earlier comparisons, by the older file's name. Null means that nothing was lost. */
   readonly losses: ReadonlyMap<string, DataLoss | null>;
   readonly storeLoss: (name: string, loss: DataLoss | null) => Promise<void> | void;
+  /** The names of files in the order in which they were written, as far as that is known. It overrules their dates. */
+  readonly written?: readonly string[];
   readonly pathsOf?: (name: string) => LossOptions['paths'];
   readonly open: (name: string) => Promise<Readable> | Readable;
   readonly remove: (name: string) => Promise<void>;
@@ -75,12 +78,23 @@ async function findLoss(
   return isNoted ? null : lossAfter(series, name, later.slice(nextComplete));
 }
 
+/** Reorders the files whose order is known, within the places that they have. */
+function inWrittenOrder({ files, written = [] }: BackupSeries): StoredBackup[] {
+  const ranks = new Map(written.map((name, index) => [name, index]));
+  const known = files.filter(({ name }) => ranks.has(name));
+  known.sort((a, b) => ranks.get(a.name)! - ranks.get(b.name)!);
+  return files.map((file) => (ranks.has(file.name) ? known.pop()! : file));
+}
+
 /** Deletes the surplus files. Returns the losses for which files are kept, by the files' names. */
-export async function applyRetention(series: BackupSeries, keep: number): Promise<Map<string, DataLoss>> {
+export async function applyRetention(listed: BackupSeries, keep: number): Promise<Map<string, DataLoss>> {
+  const series = { ...listed, files: inWrittenOrder(listed) };
   const losses = new Map(series.losses);
-  for (const [index, { name }] of series.files.entries()) {
+  for (const [index, { name, at }] of series.files.entries()) {
     // The previous backup is compared at once, so that a loss is reported when it is found.
     if (losses.has(name) || (index !== 1 && index < Math.max(1, keep))) continue;
+    // Its successor is unknown, and an older file in that role would look like a loss.
+    if (index > 1 && isInFuture(at, Date.now()) && series.written?.includes(name) !== true) continue;
     const loss = await findLoss(series, index, losses);
     if (loss === undefined) continue;
     await series.storeLoss(name, loss);

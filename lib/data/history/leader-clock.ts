@@ -62,6 +62,13 @@ export class LeaderClock {
     this.late = null;
   }
 
+  /** The console's clock was ahead since `lastMs`, so what was measured meanwhile is void. */
+  setBack(lastMs: number): void {
+    this.lastMs = lastMs;
+    this.adoptedMs = Math.min(this.adoptedMs, lastMs);
+    this.late = this.unconfirmed = this.differsSince = null;
+  }
+
   /** Returns a transaction's time, which never decreases. Call it in zxid order. */
   date(arrival: Arrival): number {
     const dated = this.convert(arrival);

@@ -20,6 +20,8 @@ export interface RecorderSettings {
   readonly serverId: number;
   readonly bounds: HistoryBounds;
   readonly retention: RestoreRetention;
+  /** See `ClockHistory`. Without it, the clock is trusted. */
+  readonly settledMs?: number;
   /** The TLS settings for quorum connections (sslQuorum), or null without TLS. */
   readonly tls: RecorderTls | null;
   /** The login for quorum connections (quorum.auth.serverRequireSasl), or null if none is required. */
@@ -64,6 +66,7 @@ export type ToRecorder =
   /** The addresses at which the current leader may accept learners. Empty while no leader is known. */
   | { readonly type: 'follow'; readonly leader: readonly Member[] }
   | { readonly type: 'retain'; readonly retention: RestoreRetention }
+  | { readonly type: 'clock'; readonly settledMs: number }
   | WritesMessage
   | WatchMessage;
 

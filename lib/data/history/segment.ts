@@ -2,9 +2,15 @@ import { renameSync, statSync } from 'node:fs';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase } from '@/lib/store/sqlite/open';
 import { openOrWait } from '@/lib/store/sqlite/open-or-wait';
-import { DamagedBlockError, readBody, readHead, writeBlock, type BlockBody } from './block';
+import { DamagedBlockError, imageOf, readBody, readHead, writeBlock, type BlockBody } from './block';
 import { chaptersTable, ChapterWriter, spansToRead, type ChangeIdRange } from './chapters';
-import { recordedKinds, type DraftWithId, type RecordedKind, type StoredChange } from './changes';
+import {
+  recordedKinds,
+  type DraftWithId,
+  type RecordedKind,
+  type StoredChange,
+  type StoredImage,
+} from './changes';
 import { bloomFilterOf, bloomFilterMayHave } from './bloom-filter';
 import { periodsTable, readPeriods, writePeriods, type Period, type PeriodKind } from './periods';
 import { lookupKeysOf } from './lookup-keys';
@@ -159,6 +165,13 @@ export class Segment {
     writePeriods(this.db, periods);
   }
 
+  /** Deletes the periods that begin or end after a time, and returns them. */
+  takePeriodsAfter(ms: number): Period[] {
+    const sql =
+      'DELETE FROM periods WHERE fromMs > ?1 OR toMs > ?1 RETURNING kind, key, fromMs, toMs, detail';
+    return this.db.prepare(sql).all([ms]) as Period[];
+  }
+
   dropState(name: string): void {
     this.db.prepare('DELETE FROM state WHERE name = ?').run(name);
   }
@@ -234,6 +247,26 @@ export class Segment {
     if (row === undefined) return null;
     const packed = row.open === 0;
     return unlessDamaged(() => ({ changes: readHead(row.head, packed), body: readBody(row.body, packed) }));
+  }
+
+  /** Returns the first block with a change after this id or this time, and all later ones. */
+  blocksFrom(id: number, ms: number): { first: number; count: number }[] {
+    const sql = `SELECT first, count FROM blocks
+      WHERE first >= (SELECT min(first) FROM blocks WHERE last > ? OR toMs > ?) ORDER BY first`;
+    return this.db.prepare(sql).all(id, ms) as { first: number; count: number }[];
+  }
+
+  /** Returns the changes of a block so that they can be written again, or none if they are damaged. */
+  drafts(first: number): DraftWithId[] {
+    const found = this.blockWith(first);
+    if (found === null) return [];
+    const image = (stored: StoredImage | null) => stored && imageOf(stored, found.body);
+    const draftOf = (change: StoredChange): DraftWithId => ({
+      ...change,
+      before: change.before === undefined ? undefined : image(change.before),
+      after: image(change.after),
+    });
+    return unlessDamaged(() => found.changes.map(draftOf)) ?? [];
   }
 
   /** The size on disk, including the write-ahead log. */

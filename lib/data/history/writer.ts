@@ -1,9 +1,10 @@
 import { chmodSync, mkdirSync } from 'node:fs';
 import { dayMs, minuteMs } from '@/lib/base/duration';
+import { futureAfter, isInFuture } from '@/lib/base/clock-history';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import { DamagedBlockError, imageOf, type BlockBody } from './block';
-import { nextChangeId } from './change-ids';
-import type { ChangeDraft, DraftWithId, StoredChange, StoredImage } from './changes';
+import { firstIdAt, nextChangeId } from './change-ids';
+import type { ChangeDraft, DraftWithId } from './changes';
+import { correctedChange, correctedPeriods, takeFutureChanges } from './future-changes';
 import { LeaderClock } from './leader-clock';
 import { Periods, watchedRoots, type Period } from './periods';
 import { Segment } from './segment';
@@ -52,6 +53,8 @@ const state = {
   known: 'known',
   /** Changes after this id are rolled back, unless a flush commits them. */
   tentative: 'tentative',
+  /** The time up to which the history was complete before the clock last jumped ahead. */
+  beforeJump: 'beforeJump',
   /** The console's clock minus the leader's. */
   offset: 'offset',
 } as const;
@@ -71,6 +74,8 @@ export class HistoryWriter {
   private createdMs: number;
   private written: { position: bigint; knownMs: number } | null;
   private isTentative = false;
+  /** Too many changes were recorded with a wrong clock to correct them. */
+  private keepsFutureIds = false;
   /** The cached size and end time of earlier files, which no longer change. */
   private readonly closed = new Map<string, { readonly bytes: number; readonly toMs: number }>();
 
@@ -78,6 +83,8 @@ export class HistoryWriter {
     private readonly folder: string,
     private readonly bounds: HistoryBounds,
     private readonly nowMs: () => number = Date.now,
+    /** See `ClockHistory`. Without it, the clock is trusted. */
+    private readonly settledMs: () => number = () => Infinity,
   ) {
     // The history contains values that ACLs protect.
     mkdirSync(folder, { recursive: true });
@@ -92,7 +99,7 @@ export class HistoryWriter {
     this.clock = new LeaderClock(offsetMs, Math.min(this.knownMs ?? 0, nowMs()), (one) => this.note(one));
     this.watch = this.segment.periods('watch').find(({ toMs }) => toMs === null) ?? null;
     if (this.segment.state(state.tentative) !== null) this.rollBack();
-    this.setOpen(this.segment.openBlocks().flatMap((first) => readUnpacked(this.segment, first)));
+    this.setOpen(this.segment.openBlocks().flatMap((first) => this.segment.drafts(first)));
   }
 
   private firstState(): Map<string, string> {
@@ -155,6 +162,8 @@ export class HistoryWriter {
       if (this.segment.state(state.began) === null) this.segment.setState(state.began, String(this.nowMs()));
       this.segment.setState(state.position, String(position));
       this.segment.setState(state.known, String(knownMs));
+      if (written !== null && isInFuture(knownMs, written.knownMs))
+        this.segment.setState(state.beforeJump, String(written.knownMs));
       this.segment.setState(state.offset, String(this.clock.offsetMs));
       if (this.isTentative) this.segment.dropState(state.tentative);
       this.segment.addPeriods(this.periods.take());
@@ -240,6 +249,59 @@ export class HistoryWriter {
     return { id: this.lastId, kind, path, atMs, zxid, session, sinceMs, before, after, thinned: count };
   }
 
+  /**
+   * After the clock was ahead, moves the changes of that time to the point at which it jumped, with a margin. Returns that point, or
+   * null if the history is not ahead. Call it before `tidy`.
+   */
+  returnToPresent(): number | null {
+    const { written } = this;
+    const nowMs = this.nowMs();
+    const limitMs = futureAfter(nowMs, this.settledMs());
+    const isAhead =
+      Math.max(written?.knownMs ?? 0, this.clock.lastMs, this.createdMs) > limitMs ||
+      (!this.keepsFutureIds && this.lastId > firstIdAt(limitMs));
+    if (!isAhead || written === null || this.isTentative) return null;
+    const beforeJump = Number(this.segment.state(state.beforeJump) ?? nowMs);
+    const found = takeFutureChanges(this.folder, this.segment, limitMs);
+    this.keepsFutureIds = found === null;
+    const segment = (this.segment = found?.segment ?? this.segment);
+    this.closed.delete(segment.file);
+    const changes = [...(found?.changes ?? []), ...this.pending];
+    let fromMs = beforeJump > limitMs ? 0 : beforeJump;
+    segment.inTransaction(() => {
+      if (found !== null) {
+        segment.dropAfter(found.lastId);
+        this.lastId = Math.max(segment.span()?.last ?? 0, found.segmentFirst);
+        this.setOpen(segment.openBlocks().flatMap((first) => segment.drafts(first)));
+      }
+      for (const atMs of [segment.span()?.toMs ?? 0, ...changes.map((one) => one.atMs)])
+        if (atMs <= limitMs) fromMs = Math.max(fromMs, atMs);
+      fromMs ||= nowMs;
+      const correction = { limitMs, fromMs, nowMs };
+      const periods = [
+        ...(found?.periods ?? []),
+        ...segment.takePeriodsAfter(limitMs),
+        ...this.periods.take(),
+      ];
+      segment.addPeriods(correctedPeriods(periods, correction));
+      const aheadMs = Math.max(segment.span()?.toMs ?? 0, nowMs) - fromMs;
+      if (found === null || changes.some(({ atMs }) => atMs > limitMs))
+        segment.addPeriods([
+          { kind: 'clock', key: `jump ${nowMs}`, fromMs, toMs: fromMs, detail: String(aheadMs) },
+        ]);
+      this.pending = changes.map((change) => correctedChange(change, correction));
+      this.write();
+      for (const name of [state.made, state.began])
+        if (Number(segment.state(name)) > limitMs) segment.setState(name, String(fromMs));
+      segment.setState(state.position, String(written.position));
+      segment.setState(state.known, String(fromMs));
+    });
+    this.createdMs = Number(segment.state(state.made));
+    this.written = { ...written, knownMs: fromMs };
+    this.clock.setBack(fromMs);
+    return fromMs;
+  }
+
   /** Periodic maintenance: packs completed minutes, rotates the file, and deletes files beyond the age or size limit. */
   tidy(): void {
     if (this.isTentative) return;
@@ -250,7 +312,7 @@ export class HistoryWriter {
     if (isDue) this.segment.inTransaction(() => this.pack(minute));
     if (nowMs - this.createdMs > dayMs || this.segment.bytes > this.bounds.bytes * segmentShare)
       this.rotate();
-    this.deleteOldFiles(nowMs);
+    this.deleteOldFiles(Math.min(nowMs, this.settledMs()), futureAfter(nowMs, this.settledMs()));
   }
 
   /** Replaces the open blocks with packed ones for the changes before `untilMs`. */
@@ -268,6 +330,7 @@ export class HistoryWriter {
     if (written === null || this.segment.span() === null) return;
     this.segment.inTransaction(() => this.pack(Infinity));
     const lastMs = this.segment.span()?.toMs ?? 0;
+    const beforeJump = this.segment.state(state.beforeJump);
     this.segment.finish();
     this.createdMs = this.nowMs();
     this.lastId = nextChangeId(this.lastId, 0, 'recorder');
@@ -276,6 +339,7 @@ export class HistoryWriter {
       .set(state.offset, String(this.clock.offsetMs))
       .set(state.position, String(written.position))
       .set(state.known, String(written.knownMs));
+    if (beforeJump !== null) first.set(state.beforeJump, beforeJump);
     this.segment = Segment.create(
       segmentFile(this.folder, this.lastId),
       first,
@@ -283,12 +347,15 @@ export class HistoryWriter {
     );
   }
 
-  private deleteOldFiles(nowMs: number): void {
+  /** A file that ends after `futureMs` expires with the next one. */
+  private deleteOldFiles(nowMs: number, futureMs: number): void {
     const files = listSegments(this.folder).filter(({ file }) => file !== this.segment.file);
     let bytes = files.reduce((sum, { file }) => sum + this.closedFile(file).bytes, this.segment.bytes);
-    for (const { file } of files) {
+    const ends = files.map(({ file }) => this.closedFile(file).toMs);
+    for (const [index, { file }] of files.entries()) {
       const one = this.closedFile(file);
-      if (bytes <= this.bounds.bytes && one.toMs >= nowMs - this.bounds.days * dayMs) return;
+      const endMs = ends.slice(index).find((toMs) => toMs <= futureMs) ?? Infinity;
+      if (bytes <= this.bounds.bytes && endMs >= nowMs - this.bounds.days * dayMs) return;
       removeSegment(file);
       this.closed.delete(file);
       bytes -= one.bytes;
@@ -341,25 +408,4 @@ function* inBlocks(changes: readonly DraftWithId[]): Generator<DraftWithId[]> {
     bytes = 0;
   }
   if (block.length > 0) yield block;
-}
-
-/** Returns the changes that an earlier process wrote but did not pack, or none if they are damaged. */
-function readUnpacked(segment: Segment, first: number): DraftWithId[] {
-  const found = segment.blockWith(first);
-  if (found === null) return [];
-  try {
-    return found.changes.map((change) => draftOf(change, found.body));
-  } catch (error) {
-    if (error instanceof DamagedBlockError) return [];
-    throw error;
-  }
-}
-
-function draftOf(change: StoredChange, body: BlockBody): DraftWithId {
-  const image = (stored: StoredImage | null) => stored && imageOf(stored, body);
-  return {
-    ...change,
-    before: change.before === undefined ? undefined : image(change.before),
-    after: image(change.after),
-  };
 }

@@ -46,6 +46,8 @@ export class SpanScene {
   nowMs = Date.UTC(2026, 0, 1);
   /** The leader's clock minus the console's. */
   aheadMs = 0;
+  /** The time that retention trusts. */
+  settledMs = Infinity;
   retention: RestoreRetention = { hours: 24, bytes: 1e9 };
   server!: InProcessServer;
   client!: ZooKeeperClient;
@@ -108,7 +110,8 @@ export class SpanScene {
         sasl: null,
         juteMaxBufferBytes: 1 << 20,
       },
-      writer: new HistoryWriter(path.join(folder, 'changes'), bounds, nowMs),
+      writer: new HistoryWriter(path.join(folder, 'changes'), bounds, nowMs, () => this.settledMs),
+      settledMs: () => this.settledMs,
       ...{ storage: this.storage, database: newDatabase(), warn: quiet, failed, nowMs, monotonicMs: () => 0 },
     });
     await this.recorder.start();

@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, renameSync, rmSync, truncateSync, utimesSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { hourMs } from '@/lib/base/duration';
+import { dayMs, hourMs } from '@/lib/base/duration';
 import { closeSpans } from '@/lib/data/history/closed-spans';
 import { HistoryReader } from '@/lib/data/history/reader';
 import { bytesOfFiles, spanFiles } from '@/lib/data/history/spans';
@@ -12,6 +12,7 @@ import { findRecordedPoint } from '@/server/recover/restore-point';
 import { loadServerFiles } from '@/server/source/server-files';
 import type { Point } from '@/server/source/source';
 import { readLog } from '@/server/storage/log-reader';
+import { until } from '../../support/wait';
 import { SpanScene, treeOf, type State } from './span-scene';
 
 /** The recorder's files as a recovery source, in the realistic cases where the ensemble is replaced. */
@@ -242,4 +243,28 @@ test('a recorder resumes after a crash during a replacement, a power loss, and a
   await scene.stopRecorder();
   await expectRestorable(scene, states);
   expect(changesOf(scene)).toEqual(['create /a', 'create /b', 'create /c']);
+});
+
+test('a clock that was a year ahead deletes no restore point, and later points are exact', async () => {
+  const scene = await started();
+  const before = [await scene.create('/a'), await scene.create('/b')];
+  const jump = async (ms: number): Promise<void> => {
+    scene.settledMs = Math.min(scene.nowMs, scene.nowMs + ms);
+    scene.nowMs += ms;
+    await scene.tidy();
+  };
+  await jump(365 * dayMs);
+  await scene.create('/ahead');
+  await scene.tidy();
+  await jump(-365 * dayMs);
+  await until(
+    'a new span has begun',
+    () => (scene.spans.length === 2 && scene.recorder!.applier.isExact) || undefined,
+  );
+  const after = [await scene.create('/c'), await scene.create('/d')];
+  await scene.stopRecorder();
+  await expectRestorable(scene, [before[0]!, ...after]);
+  expect(changesOf(scene).filter((one) => one.startsWith('create'))).toEqual(
+    ['/a', '/b', '/ahead', '/c', '/d'].map((znode) => `create ${znode}`),
+  );
 });

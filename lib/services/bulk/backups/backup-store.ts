@@ -149,10 +149,11 @@ export class BackupStore {
     };
   }
 
+  /** In the order in which the files were written. */
   contents(cluster: string, name: string): ReadonlyMap<string, FileContent> {
     const rows = this.db
       .prepare(
-        'SELECT file, nodes, paths, zxid, missing FROM backupRuns WHERE cluster = ? AND name = ? AND file IS NOT NULL',
+        'SELECT file, nodes, paths, zxid, missing FROM backupRuns WHERE cluster = ? AND name = ? AND file IS NOT NULL ORDER BY id',
       )
       .all(cluster, name) as ContentRow[];
     return new Map(

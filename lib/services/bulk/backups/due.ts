@@ -1,7 +1,9 @@
 import type { BackupPart, BackupProblem, BackupRun } from '@/lib/api/backups';
 import { minuteMs } from '@/lib/base/duration';
+import { isInFuture } from '@/lib/base/clock-history';
+import { clock } from '@/lib/config/clock';
 
-/** Decides when a backup is due, and when a missing one is a problem. Pure. */
+/** Decides when a backup is due, and when a missing one is a problem. */
 
 const firstRetryMs = 10 * minuteMs;
 const retryMaxMs = 6 * 60 * minuteMs;
@@ -31,21 +33,26 @@ export interface Times {
   after(at: number): number | null;
 }
 
+const unlessFuture = (at: number, now: number): number => (isInFuture(at, now) ? 0 : at);
+
 /**
  * Returns the time of the next attempt. The first is due at once, to show that the schedule works. Later ones are due
  * at their planned time, which may have passed while the console was down. A failed backup is retried with exponential
- * backoff, or at once after `correctedAt`.
+ * backoff, or at once after `correctedAt`. If the last attempt is in the future, its age is unknown, so one is due at once.
  */
 export function dueAt(
   times: Times,
   { last, failures }: BackupRunHistory,
   changedAt: number,
   correctedAt = changedAt,
+  now = clock.now(),
 ): number | null {
-  if (last === null) return changedAt;
-  const planned = times.after(Math.max(last.at, changedAt));
+  if (last === null) return isInFuture(changedAt, now) ? now : changedAt;
+  const planned = times.after(Math.max(last.at, unlessFuture(changedAt, now)));
+  if (planned === null && failures === 0) return null;
+  if (isInFuture(Math.max(last.at, last.endedAt), now)) return now;
   if (failures === 0) return planned;
-  if (correctedAt > last.at) return correctedAt;
+  if (unlessFuture(correctedAt, now) > last.at) return correctedAt;
   const retryAt = last.endedAt + Math.min(retryMaxMs, firstRetryMs * 2 ** (failures - 1));
   return planned === null ? retryAt : Math.min(planned, retryAt);
 }
@@ -74,8 +81,12 @@ export function problemOf(times: Times, history: BackupRunHistory, seen: Schedul
   });
   if (last !== null && last.fault !== null) return problem('failed', last.endedAt, last.fault);
   // The first planned time after the last good backup. Without one, the time at which the schedule changed.
-  const due = lastGood === null ? seen.changedAt : times.after(Math.max(lastGood.at, seen.changedAt));
-  if (due !== null && now - Math.max(due, seen.awakeSince) > lateAfterMs) return problem('late', due, null);
+  const due =
+    lastGood === null
+      ? seen.changedAt
+      : times.after(Math.max(lastGood.at, unlessFuture(seen.changedAt, now)));
+  if (due !== null && now - Math.max(due, unlessFuture(seen.awakeSince, now)) > lateAfterMs)
+    return problem('late', due, null);
   // Nothing would replace the deleted file of a manual backup, so the problem would never end.
   if (lastGood === null || due === null) return null;
   if (folderFault !== null) return problem('gone', folderFault.since, folderFault.message);

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { clock } from '@/lib/config/clock';
 import { singleton } from '@/lib/config/singleton';
 import { BackupError } from '@/lib/data/backup/error';
-import { listBackups, type StoredBackup } from '@/lib/data/backup/folder';
+import { listBackups, newestFirst, type StoredBackup } from '@/lib/data/backup/folder';
 import { bucketFolderOf, missingDestination } from './s3/bucket-folder';
 import { schedulesOf, type BackupSet } from './schedules';
 
@@ -90,7 +90,7 @@ export function lastFolderListing(set: BackupSet): FolderListing {
     .filter(({ name, mark }) => owns(mark) && !waiting.some((file) => file.name === name))
     .map((file): ListedBackup => ({ ...file, inBucket: true }));
   return {
-    files: [...waiting, ...uploaded].sort((a, b) => b.at - a.at),
+    files: newestFirst([...waiting, ...uploaded]),
     fault: fault ?? local.fault,
     faultSince: local.faultSince,
     isLoading: listed === null && fault === null,

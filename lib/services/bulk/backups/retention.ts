@@ -32,11 +32,13 @@ async function dropSurplus(
   try {
     const contents = backupStore().contents(cluster.id, settings.name);
     const files = await list();
+    // The run of the newest file is not stored yet.
+    const newest = files[0] === undefined || contents.has(files[0].name) ? [] : [files[0].name];
     const series: BackupSeries = {
       files,
+      written: [...contents.keys(), ...newest],
       losses: backupStore().losses(id),
       replacedAt: clusterReplacedAt(cluster.id),
-      // The run of the newest file is not stored yet.
       pathsOf: (file) => contents.get(file)?.paths ?? (file === files[0]?.name ? settings.paths : null),
       open,
       storeLoss(file, loss) {

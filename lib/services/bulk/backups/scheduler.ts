@@ -53,7 +53,7 @@ class Scheduler {
   private refreshListings(schedules: readonly Schedule[]): void {
     for (const schedule of schedules) {
       if (schedule.destination !== null) continue;
-      if (clock.now() - (this.filesSeenAt.get(schedule.id) ?? 0) < filesEveryMs) continue;
+      if (Math.abs(clock.now() - (this.filesSeenAt.get(schedule.id) ?? 0)) < filesEveryMs) continue;
       this.filesSeenAt.set(schedule.id, clock.now());
       void readFolder(schedule);
     }

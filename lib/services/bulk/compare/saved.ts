@@ -39,7 +39,7 @@ export function dueAt(cluster: string, { id, settings, changedAt }: StoredCompar
   const calendar = calendarOf(settings);
   if (calendar === null) return null;
   const [last] = comparisonRuns(cluster, id);
-  return last === undefined ? changedAt : calendar.after(last.at);
+  return last === undefined ? Math.min(changedAt, clock.now()) : calendar.after(last.at);
 }
 
 export const actorOf = ({ actor }: StoredComparison): Actor =>

@@ -21,7 +21,7 @@ const lastScan = perCluster('usageScans', (_: ClusterSettings) => ({ at: -Infini
 function isDue(cluster: ClusterSettings): boolean {
   if (cluster.snapshot !== undefined || !hasTreeCopy(cluster)) return false;
   const stored = listSummaries(cluster).find(({ path }) => path === '/')?.at ?? -Infinity;
-  return clock.now() - Math.max(stored, lastScan(cluster).at) >= summaryEveryMs;
+  return [stored, lastScan(cluster).at].every((at) => Math.abs(clock.now() - at) >= summaryEveryMs);
 }
 
 function summarize(cluster: ClusterSettings, cancelled: () => boolean): Promise<void> {

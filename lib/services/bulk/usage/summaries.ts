@@ -1,8 +1,8 @@
 import 'server-only';
-import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { futureFrom, retentionNow } from '@/lib/config/retention-clock';
 import type { TreeOrigin } from '@/lib/data/subtree/source';
 import { keptTimes, summaryAgeMaxMs } from '@/lib/data/subtree/usage/growth';
 import type { TreeUsage } from '@/lib/data/subtree/usage/subtree';
@@ -20,12 +20,14 @@ export interface SummaryHead extends TreeOrigin {
   readonly at: number;
 }
 
-/** Newest first. */
+/** Newest first. One with a future date is left out, because it would hide the latest one. */
 export function listSummaries({ id, snapshot }: ClusterSettings): SummaryHead[] {
   if (snapshot !== undefined) return [];
   return metricsDatabase()
-    .prepare('SELECT path, at, source, zxid FROM usageSummaries WHERE cluster = ? ORDER BY at DESC')
-    .all(id) as SummaryHead[];
+    .prepare(
+      'SELECT path, at, source, zxid FROM usageSummaries WHERE cluster = ? AND at <= ? ORDER BY at DESC',
+    )
+    .all(id, futureFrom()) as SummaryHead[];
 }
 
 const oneRow = 'FROM usageSummaries WHERE cluster = ? AND path = ? AND at = ?';
@@ -56,7 +58,7 @@ export function storeSummary(
       const dropped = subtrees.slice(subtreesMax);
       const times = keptTimes(
         all.flatMap((one) => (one.path === path ? one.at : [])),
-        clock.now(),
+        retentionNow(),
       );
       for (const one of all)
         if (dropped.includes(one.path) || (one.path === path && !times.has(one.at)))
@@ -71,5 +73,5 @@ export function storeSummary(
 export function deleteExpiredSummaries(): void {
   metricsDatabase()
     .prepare('DELETE FROM usageSummaries WHERE at < ?')
-    .run(clock.now() - summaryAgeMaxMs);
+    .run(retentionNow() - summaryAgeMaxMs);
 }

@@ -29,7 +29,7 @@ const triedSummaries = 4;
 
 function measuredBy(one: Measurement): Omit<Measured, 'subtree'> {
   const { usage, startedAt: at, origin, tookMs } = one;
-  const isStale = !isFrozen(one.cluster) && clock.now() - at > staleFactor * tookMs;
+  const isStale = !isFrozen(one.cluster) && Math.abs(clock.now() - at) > staleFactor * tookMs;
   return { usage, at, origin, isComplete: one.state === 'done', isStored: false, isStale };
 }
 

@@ -59,9 +59,9 @@ export function callerValidator(
 ): () => boolean {
   if (!needsLogin()) return () => true;
   const key = keyOf(currentActor(), readerOf);
-  const endsAt = personOf(request)?.way === 'proxy' ? clock.now() + proxyMs : Infinity;
+  const [beganAt, lastsMs] = [clock.now(), personOf(request)?.way === 'proxy' ? proxyMs : Infinity];
   return () => {
-    if (clock.now() > endsAt) return false;
+    if (Math.abs(clock.now() - beganAt) > lastsMs) return false;
     try {
       return keyOf({ person: personOf(request) }, readerOf) === key;
     } catch (error) {

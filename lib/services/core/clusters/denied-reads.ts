@@ -33,7 +33,8 @@ export class DeniedReads {
   }
 
   list(now: number): DeniedRead[] {
-    for (const { path, at } of this.entries.values()) if (now - at > retentionMs) this.entries.delete(path);
+    for (const { path, at } of this.entries.values())
+      if (Math.abs(now - at) > retentionMs) this.entries.delete(path);
     return [...this.entries.values()];
   }
 

@@ -245,7 +245,8 @@ export class ClusterSession {
   }
 
   private closeIfIdle(now: number): void {
-    if (this.client !== null && this.holders === 0 && now - this.usedAt >= idleMs) void this.close();
+    if (this.client !== null && this.holders === 0 && Math.abs(now - this.usedAt) >= idleMs)
+      void this.close();
   }
 
   private close(): Promise<void> {

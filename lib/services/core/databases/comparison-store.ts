@@ -2,6 +2,8 @@ import 'server-only';
 import type { ReadSource } from '@/lib/access/viewer';
 import { savedComparison, savedRun, type SavedComparison, type SavedRun } from '@/lib/api/saved-comparisons';
 import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
+import { isInFuture } from '@/lib/base/clock-history';
+import { clock } from '@/lib/config/clock';
 import { journalDatabase } from './journal-database';
 
 export interface StoredComparison {
@@ -75,24 +77,27 @@ export function addRun(cluster: string, id: string, { at, endedAt, counts, fault
     ...[cluster, id, at, endedAt, counts && JSON.stringify(counts), fault],
   );
   db.prepare(
-    `DELETE FROM comparisonRuns WHERE cluster = ? AND comparison = ? AND at <= (SELECT at FROM comparisonRuns
-       WHERE cluster = ? AND comparison = ? ORDER BY at DESC LIMIT 1 OFFSET ?)`,
-  ).run(cluster, id, cluster, id, runsKept);
+    `DELETE FROM comparisonRuns WHERE cluster = ? AND comparison = ? AND at IN (SELECT at FROM comparisonRuns
+       WHERE cluster = ? AND comparison = ? ORDER BY at > ?, at DESC LIMIT -1 OFFSET ?)`,
+  ).run(cluster, id, cluster, id, at, runsKept);
 }
 
-/** Newest first. */
+/** Newest first. A run with a future date is left out, because it would hide the latest one. */
 export function comparisonRuns(cluster: string, id: string): SavedRun[] {
   const rows = journalDatabase()
     .prepare(
       'SELECT at, ended, counts, fault FROM comparisonRuns WHERE cluster = ? AND comparison = ? ORDER BY at DESC',
     )
     .all(cluster, id) as RunRow[];
-  return rows.map(({ at, ended, counts, fault }) => ({
-    at,
-    endedAt: ended,
-    counts: parseStoredOrNull(savedRun.shape.counts, counts, `run of comparison ${id}`),
-    fault,
-  }));
+  const now = clock.now();
+  return rows
+    .filter(({ at }) => !isInFuture(at, now))
+    .map(({ at, ended, counts, fault }) => ({
+      at,
+      endedAt: ended,
+      counts: parseStoredOrNull(savedRun.shape.counts, counts, `run of comparison ${id}`),
+      fault,
+    }));
 }
 
 export const differencesIn = ({ counts }: SavedRun): number =>

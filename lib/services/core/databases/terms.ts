@@ -60,15 +60,15 @@ export class TermStore {
     );
   }
 
-  /** Newest first. Returns an empty list after a database error. */
-  list(cluster: string, limit: number): StoredTerm[] {
+  /** Newest first, without those that began after `until`. Returns an empty list after a database error. */
+  list(cluster: string, limit: number, until = Number.MAX_SAFE_INTEGER): StoredTerm[] {
     try {
       const rows = this.db
         .prepare(
           `SELECT leader, epoch, started, startedExact, ended, seen, gap, gapExact, departure FROM terms
-           WHERE cluster = ? ORDER BY started DESC LIMIT ?`,
+           WHERE cluster = ? AND started <= ? ORDER BY started DESC LIMIT ?`,
         )
-        .all(cluster, limit) as TermRow[];
+        .all(cluster, until, limit) as TermRow[];
       return rows.map(storedTermOf);
     } catch (error) {
       this.onError(error);

@@ -1,4 +1,5 @@
 import type { LeaderTerm } from '@/lib/api/overview';
+import { isInFuture } from '@/lib/base/clock-history';
 import type { TermStore } from '../databases/terms';
 import { DataLossWatch } from './data-loss';
 import { type Contact, contactAfter, departureOf, noContact } from './departure';
@@ -44,12 +45,19 @@ export class EnsembleHistory {
   constructor(
     private readonly cluster: string,
     private readonly store: TermStore,
+    /** Terms that began later come from a clock that was ahead. */
+    private readonly until: () => number = () => Number.MAX_SAFE_INTEGER,
   ) {
-    const [last] = store.list(cluster, 1);
+    const [last] = store.list(cluster, 1, until());
     this.state = last ?? noLeadership;
   }
 
   add(member: string, read: ProbeReading): void {
+    // The clock was set back.
+    if (isInFuture(this.trailOf(member).list().at(-1)?.at ?? 0, read.at)) {
+      this.contacts.delete(member);
+      this.clock = new ZxidClock();
+    }
     this.trailOf(member).add(read);
     const reading = isShared(read) ? anonymous(read) : read;
     const { loss } = this.data;
@@ -138,6 +146,6 @@ export class EnsembleHistory {
 
   /** Newest first. */
   terms(limit: number): LeaderTerm[] {
-    return this.store.list(this.cluster, limit).map(({ term }) => term);
+    return this.store.list(this.cluster, limit, this.until()).map(({ term }) => term);
   }
 }

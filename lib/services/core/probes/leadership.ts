@@ -1,4 +1,5 @@
 import type { LeaderTerm } from '@/lib/api/overview';
+import { isInFuture } from '@/lib/base/clock-history';
 import type { ProbeReading } from './reading';
 
 /**
@@ -47,6 +48,8 @@ export function observe(
   if (term !== null && epoch !== null && epoch < (term.epoch ?? 0) && isDeposed(term, member, reading))
     return { state, closed: null };
   if (term !== null && isSame(term, member, epoch, reading)) {
+    // It began while the clock was ahead.
+    if (isInFuture(term.from, reading.at)) return begin(noLeadership, member, epoch, reading, null);
     return {
       state: { term: { ...term, epoch: epoch ?? term.epoch, to: null }, seenAt: reading.at },
       closed: null,

@@ -1,4 +1,5 @@
 import { memberRole, type BlindSpot, type ClusterEvent, type MemberView } from '@/lib/api/overview';
+import { isInFuture } from '@/lib/base/clock-history';
 import { epochOf } from '@/lib/protocol/zxid';
 import { type ProbeReading, startOf, unread, uptimeSlackMs } from './reading';
 import type { TimeLag } from './zxid-clock';
@@ -91,7 +92,13 @@ export function advanceMemberRow(
   const { reading: before, name: member } = row;
   const event = (kind: ClusterEvent['kind'], from: string | null, to: string | null, agoMs = 0) =>
     // A new leader reports when it was elected. Backdate the event, but not beyond the previous reading.
-    events.push({ at: Math.max(reading.at - agoMs, before?.at ?? 0), kind, member, from, to });
+    events.push({
+      at: Math.min(reading.at, Math.max(reading.at - agoMs, before?.at ?? 0)),
+      kind,
+      member,
+      from,
+      to,
+    });
   const { sharedAt = null } = reading;
   const isSingleMember = sharedAt === null && row.sharedAt === null;
   const named = reading.role === 'unknown' || reading.role === 'down' ? null : reading.role;
@@ -106,10 +113,16 @@ export function advanceMemberRow(
     event('roleChanged', row.lastRole, named, reading.leaderUptimeMs ?? 0);
   const changed = before === null || before.up !== reading.up;
   const { lastUp } = row;
-  const recent = row.starts.filter((at) => reading.at - at <= startsKeptMs);
+  const recent = row.starts.filter((at) => Math.abs(reading.at - at) <= startsKeptMs);
   const starts = isSingleMember && isStart(row, reading) ? [...recent, reading.at] : recent;
   const survived = reading.up && lastUp !== null && isSameProcess(lastUp.reading, reading);
-  const since = changed ? (survived ? lastUp.since : reading.at) : row.since;
+  const since = changed
+    ? survived
+      ? lastUp.since
+      : reading.at
+    : isInFuture(row.since, reading.at)
+      ? reading.at
+      : row.since;
   return {
     row: {
       name: member,

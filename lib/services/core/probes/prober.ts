@@ -7,6 +7,7 @@ import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { waitAtMost } from '@/lib/config/wait-at-most';
+import { futureFrom } from '@/lib/config/retention-clock';
 import { loadWatchOf } from '../clusters/load-watch';
 import { noteMemberVersion } from '../clusters/member-versions';
 import { ownTraffic } from '../clusters/own-traffic';
@@ -109,7 +110,7 @@ export class Prober {
   }
 
   private tick(): void {
-    if (clock.now() - this.viewedAt <= viewedForMs) return void this.refresh(probeEveryMs / 2);
+    if (Math.abs(clock.now() - this.viewedAt) <= viewedForMs) return void this.refresh(probeEveryMs / 2);
     this.pause();
   }
 
@@ -149,7 +150,7 @@ export class Prober {
       return;
     }
     this.unsettledSince ??= reading.at;
-    if (reading.at - this.unsettledSince < unsettledMaxMs) this.probeEarly();
+    if (Math.abs(reading.at - this.unsettledSince) < unsettledMaxMs) this.probeEarly();
   }
 
   /** Stops probing. The results of pending probes are no longer reported. */
@@ -330,7 +331,7 @@ function noteSession(session: ClusterSession, prober: Prober): void {
 
 export const ensembleHistoryOf = perCluster(
   'histories',
-  ({ id }: ClusterSettings) => new EnsembleHistory(id, new TermStore(metricsDatabase())),
+  ({ id }: ClusterSettings) => new EnsembleHistory(id, new TermStore(metricsDatabase()), futureFrom),
 );
 
 export const clusterProber = perCluster('probers', makeProber, (prober) => prober.stop());

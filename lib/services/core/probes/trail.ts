@@ -10,6 +10,8 @@ export class Trail {
   add(reading: ProbeReading): void {
     // Readings of different members must not be compared.
     if (isShared(reading) || isShared(this.readings.at(-1) ?? reading)) this.readings = [];
+    // The clock was set back, and the rules rely on the order of time.
+    if (reading.at < (this.readings.at(-1)?.at ?? 0) - apartMs) this.readings = [];
     const before = this.readings.at(-2);
     // Always keep the newest reading. Drop the previous one if it is too close to its own predecessor.
     if (before !== undefined && this.readings.at(-1)!.at - before.at < apartMs) this.readings.pop();

@@ -76,8 +76,9 @@ export class Check {
   }
 
   expire(now: number): void {
-    if (this.difference !== null && now - this.difference.at > validMs) this.difference = null;
-    if (this.equalAt !== null && now - this.equalAt > validMs) this.equalAt = null;
-    if (this.pending.length > 0) this.pending = this.pending.filter(({ at }) => now - at <= validMs);
+    if (this.difference !== null && Math.abs(now - this.difference.at) > validMs) this.difference = null;
+    if (this.equalAt !== null && Math.abs(now - this.equalAt) > validMs) this.equalAt = null;
+    if (this.pending.length > 0)
+      this.pending = this.pending.filter(({ at }) => Math.abs(now - at) <= validMs);
   }
 }

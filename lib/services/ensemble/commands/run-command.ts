@@ -33,7 +33,7 @@ export class RateLimit {
 
   /** Takes the slot and returns 0, or returns the milliseconds until the next slot. */
   reserve(key: string, now: number): number {
-    const wait = (this.lastAt.get(key) ?? -Infinity) + this.everyMs - now;
+    const wait = this.everyMs - Math.abs(now - (this.lastAt.get(key) ?? -Infinity));
     if (wait > 0) return wait;
     this.lastAt.set(key, now);
     return 0;

@@ -156,7 +156,7 @@ export function advanceElections(record: ElectionRecord, all: ElectionInputs): E
       ...next,
       configVersion: configVersion ?? record.configVersion,
       counters: Object.fromEntries(counters),
-      recent: next.recent.filter(({ at }) => now - at <= 2 * electionWindowMs),
+      recent: next.recent.filter(({ at }) => Math.abs(now - at) <= 2 * electionWindowMs),
     },
     [...rows.flatMap((row) => stopsAndStarts(record, row)), ...reconfigs(next, inputs)],
   );

@@ -27,18 +27,16 @@ export class FolderStore {
   add(cluster: string, at: number, readings: ReadonlyMap<string, FolderSizes>): void {
     if (readings.size === 0) return;
     const extend = this.db.prepare(
-      `UPDATE folderSizes SET seen = ?3
+      `UPDATE folderSizes SET seen = max(seen, ?3)
        WHERE cluster = ?1 AND member = ?2 AND seen >= ?3 - ${readingGapMs}
          AND dataDirSize = ?4 AND dataLogSize = ?5 AND isShared = ?6
-         AND at = (SELECT at FROM folderSizes WHERE cluster = ?1 AND member = ?2 ORDER BY at DESC LIMIT 1)`,
+         AND at = (SELECT at FROM folderSizes WHERE cluster = ?1 AND member = ?2 AND at <= ?3 ORDER BY at DESC LIMIT 1)`,
     );
     const insert = this.db.prepare(
       `INSERT OR REPLACE INTO folderSizes (cluster, member, at, seen, dataDirSize, dataLogSize, isShared)
        VALUES (?1, ?2, ?3, ?3, ?4, ?5, ?6)`,
     );
     this.db.transaction(() => {
-      // Rows from a clock that ran ahead would hide the new ones.
-      this.db.prepare('DELETE FROM folderSizes WHERE cluster = ? AND at > ?').run(cluster, at);
       for (const [member, { dataDirSize, dataLogSize, isShared }] of readings) {
         const values = [cluster, member, at, dataDirSize, dataLogSize, Number(isShared)];
         if (extend.run(values).changes === 0) insert.run(values);

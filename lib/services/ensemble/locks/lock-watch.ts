@@ -113,8 +113,9 @@ class LockWatch {
     if (this.reads.isBusy) return;
     const isEager = this.isConnected || [...this.uses.values()].some((use) => isCrowded(use, this.uses));
     const canRest = this.uses.size === 0 && this.known.size === 0 && isLargeFleet();
-    const isDue = now - this.readAt >= everyMs[canRest ? 'withoutLocks' : isEager ? 'looking' : 'alone'];
-    const isRecheck = now - this.inspectedAt >= recheckMs && this.suspects(now).length > 0;
+    const isDue =
+      Math.abs(now - this.readAt) >= everyMs[canRest ? 'withoutLocks' : isEager ? 'looking' : 'alone'];
+    const isRecheck = Math.abs(now - this.inspectedAt) >= recheckMs && this.suspects(now).length > 0;
     if (!isDue && !isRecheck) return;
     this.reads.begin(() => (isDue ? this.readAll(now) : this.recheck(now)));
   }

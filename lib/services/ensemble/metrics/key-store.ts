@@ -103,7 +103,7 @@ export class KeyStore {
   }
 
   /** Naming the keys lets SQLite visit only their oldest and newest rows. */
-  prune(now: number): void {
+  prune(now: number, end = now): void {
     if (Math.abs(now - this.prunedAt) < hourMs) return;
     this.prunedAt = now;
     const points = 'DELETE FROM keyPoints WHERE chart IN (SELECT id FROM chartedKeys)';
@@ -113,7 +113,7 @@ export class KeyStore {
         .all([now - unviewedKeptMs]);
       for (const { id } of unviewed as { id: number }[]) this.remove(id);
       this.db.prepare(`${points} AND at < ?`).run([now - keyPointsKeptMs]);
-      this.db.prepare(`${points} AND at > ?`).run([now + futureMs]);
+      this.db.prepare(`${points} AND at > ?`).run([end + futureMs]);
     })();
   }
 }

@@ -41,7 +41,7 @@ function isKeptForAll(): boolean {
 }
 
 const isViewed = ({ id }: ClusterSettings): boolean =>
-  clock.now() - (kept.made(id)?.viewedAt ?? -Infinity) <= keptAfterViewMs;
+  Math.abs(clock.now() - (kept.made(id)?.viewedAt ?? -Infinity)) <= keptAfterViewMs;
 
 function shareOf(cluster: ClusterSettings): number {
   const { clusters } = consoleHost().settings;

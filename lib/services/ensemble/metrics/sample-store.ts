@@ -64,6 +64,9 @@ export class SampleStore {
   /** Rows before this time are already coarse. Null until it has been looked up. */
   private coarseTo: number | null = null;
 
+  /** The time of the last pruning, which is safe for deleting by age. A sample's own time is not. */
+  private prunedAt = 0;
+
   constructor(private readonly db: Db) {}
 
   add(cluster: string, rows: readonly SampleRow[]): void {
@@ -92,7 +95,7 @@ export class SampleStore {
   private makeRoom(now: number): void {
     this.db
       .prepare('DELETE FROM samples WHERE period <= min(?, (SELECT MIN(period) FROM samples) + 1)')
-      .run([periodOf('samples', now - samplesKeptMs)]);
+      .run([periodOf('samples', Math.min(now, this.prunedAt + 2 * minuteMs) - samplesKeptMs)]);
   }
 
   private queued(cluster: string): readonly StoredRow[] {
@@ -143,7 +146,7 @@ export class SampleStore {
 
   /** Returns per-minute rows (coarser if old) in time order. The newest are computed from raw samples. */
   minutes(cluster: string, from: number, to: number): SampleRow[] {
-    const unrolledFrom = this.rolledUpTo();
+    const unrolledFrom = this.rolledUpTo(to);
     const rolled = inOrder(this.select('minutes', cluster, from, to)).map(rowOf);
     if (unrolledFrom > to) return rolled;
     return [...rolled, ...mergeMinutes(this.samples(cluster, Math.max(from, unrolledFrom), to))];
@@ -175,17 +178,16 @@ export class SampleStore {
     return (this.db.prepare(sql).get(periodOf(table, from)) as { at: number | null }).at;
   }
 
-  /** Samples before this time have been rolled up into `minutes`. */
-  private rolledUpTo(): number {
-    const row = this.db.prepare('SELECT MAX(period) AS period FROM minutes').get() as {
-      period: number | null;
-    };
+  /** Samples before this time have been rolled up into `minutes`. Rows after `until` may be from a clock that was ahead. */
+  private rolledUpTo(until: number): number {
+    const sql = 'SELECT MAX(period) AS period FROM minutes WHERE period <= ?';
+    const row = this.db.prepare(sql).get(periodOf('minutes', until)) as { period: number | null };
     return row.period === null ? 0 : (row.period + 1) * minuteMs;
   }
 
   rollUp(now: number): void {
     const cutoff = Math.floor(now / minuteMs) * minuteMs;
-    const first = this.firstAt('samples', Math.max(this.rolledUpTo(), cutoff - samplesKeptMs));
+    const first = this.firstAt('samples', Math.max(this.rolledUpTo(now), cutoff - samplesKeptMs));
     if (first === null || first >= cutoff) return;
     const from = Math.floor(first / minuteMs) * minuteMs;
     this.insert('minutes', this.merged('samples', from, Math.min(cutoff, from + rollUpBatchMs), minuteMs));
@@ -217,8 +219,9 @@ export class SampleStore {
     return Math.floor(((row?.number ?? 0) * minuteMs) / coarseMs) * coarseMs;
   }
 
-  /** Deletes expired rows, and future rows from a clock that ran ahead, which would hide new samples. */
-  prune(now: number): void {
+  /** Deletes expired rows, and those after `end`, which are from a clock that was ahead. */
+  prune(now: number, end = now): void {
+    this.prunedAt = now;
     for (const [table, keptMs] of [
       ['samples', samplesKeptMs],
       ['minutes', coarseKeptMs],
@@ -226,7 +229,7 @@ export class SampleStore {
       const oldest = this.firstAt(table, 0);
       if (oldest === null) continue;
       const until = Math.min(now - keptMs, oldest + pruneBatchMs);
-      const future = now + futureMs;
+      const future = end + futureMs;
       this.db.prepare(`DELETE FROM ${table} WHERE period <= ? AND at < ?`).run(periodOf(table, until), until);
       this.db
         .prepare(`DELETE FROM ${table} WHERE period >= ? AND at > ?`)

@@ -19,6 +19,7 @@ import { EventStore } from '@/lib/services/core/databases/events';
 import { TermStore } from '@/lib/services/core/databases/terms';
 import { flushWrites } from '@/lib/services/core/databases/write-batch';
 import { minuteMs } from '@/lib/base/duration';
+import { retentionEnd, retentionNow } from '@/lib/config/retention-clock';
 import { FolderStore } from '../folders/folder-store';
 import { sampleOf } from './fields';
 import { KeyStore } from './key-store';
@@ -70,7 +71,7 @@ export class Sampler {
   constructor(
     private everyMs: number,
     private readonly samples: SampleStore,
-    private readonly pruned: readonly { prune(now: number): void }[],
+    private readonly pruned: readonly { prune(now: number, end: number): void }[],
   ) {}
 
   /** Samples these clusters now, and then each at its own offset in every interval. */
@@ -142,11 +143,12 @@ export class Sampler {
   }
 
   private housekeeping(now: number): void {
-    this.samples.prune(now);
+    const [safeNow, end] = [retentionNow(), retentionEnd()];
+    this.samples.prune(safeNow, end);
     // The newest samples of a minute may wait for a hanging member, and then for their transaction.
     this.samples.rollUp(now - minuteMs / 3);
-    this.samples.coarsen(now);
-    for (const store of this.pruned) store.prune(now);
+    this.samples.coarsen(safeNow);
+    for (const store of this.pruned) store.prune(safeNow, end);
   }
 }
 

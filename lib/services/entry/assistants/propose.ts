@@ -81,7 +81,7 @@ const recentProposals = singleton('proposals', () => new Set<{ readonly at: numb
 /** Takes a slot of the rate limit, and returns a function that releases it. */
 function takeSlot(): () => void {
   const recent = recentProposals();
-  for (const one of recent) if (clock.now() - one.at > windowMinutes * 60_000) recent.delete(one);
+  for (const one of recent) if (Math.abs(clock.now() - one.at) > windowMinutes * 60_000) recent.delete(one);
   if (recent.size >= proposalsMax)
     throw new ApiError(
       'TOO_MANY',

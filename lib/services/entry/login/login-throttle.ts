@@ -70,7 +70,7 @@ function networkOf(address: string): string {
 function waitOf(kind: Kind, { tries, at }: Counter, now: number): number {
   const { free, waitMaxMs } = allowances[kind];
   if (tries < free) return 0;
-  return Math.max(0, at + Math.min(waitMaxMs, 1_000 * 2 ** Math.min(20, tries - free)) - now);
+  return Math.max(0, Math.min(waitMaxMs, 1_000 * 2 ** Math.min(20, tries - free)) - Math.abs(now - at));
 }
 
 export class LoginThrottle {
@@ -78,7 +78,9 @@ export class LoginThrottle {
 
   private counter(kind: Kind, key: string, now: number): Counter {
     const counter = this.counters.get(`${kind} ${key}`);
-    return counter === undefined || now - counter.at > forgottenAfterMs ? { tries: 0, at: now } : counter;
+    return counter === undefined || Math.abs(now - counter.at) > forgottenAfterMs
+      ? { tries: 0, at: now }
+      : counter;
   }
 
   /** Counts an attempt and returns 0, or returns how many milliseconds the caller must wait. */

@@ -38,7 +38,7 @@ function conditionOf(job: JobRecord, now: number): Condition[] {
     const text = `${name} requested approval: ${summaryOf(job)}.${why}`;
     return [{ ...common, kind: waitingKindOf(job), tone: 'warn', text }];
   }
-  if (decided?.how !== 'emergency' || now - decided.at > emergencyMs) return [];
+  if (decided?.how !== 'emergency' || Math.abs(now - decided.at) > emergencyMs) return [];
   const text = `${name} changed without approval, as an emergency: ${summaryOf(job)}.${why}`;
   return [{ ...common, kind: `emergency-${job.id.slice(0, 8)}`, tone: 'danger', text }];
 }

@@ -14,7 +14,8 @@ export class Attempts {
   private tried: ReadonlySet<string> = new Set();
 
   isDue(notices: readonly Notice[], now: number): boolean {
-    return now >= this.retryAt || notices.some((notice) => !this.tried.has(nameOf(notice)));
+    const isClockSetBack = this.retryAt - now > retryMaxMs;
+    return now >= this.retryAt || isClockSetBack || notices.some((notice) => !this.tried.has(nameOf(notice)));
   }
 
   failed(notices: readonly Notice[], now: number): void {

@@ -127,6 +127,18 @@ function observed(
   return { ...state, due: dueOf(before, condition, mayFire) };
 }
 
+/** After the clock was set back, times in the future would keep an alert from firing or resolving. */
+function notAfter(one: AlertState, now: number): AlertState {
+  const { firstAt, lastAt, failsSince, cannotRunSince } = one;
+  return {
+    ...one,
+    firstAt: Math.min(firstAt, now),
+    lastAt: Math.min(lastAt, now),
+    failsSince: failsSince && Math.min(failsSince, now),
+    cannotRunSince: cannotRunSince && Math.min(cannotRunSince, now),
+  };
+}
+
 /** Firing notices come first, so that the incident never seems to be over in between. */
 function noticesOf(alerts: readonly DueAlert[]): Notice[] {
   const first = alerts[0]!;
@@ -152,9 +164,11 @@ function noticesOf(alerts: readonly DueAlert[]): Notice[] {
 
 export class AlertRounds {
   private readonly known = new Map<string, AlertState>();
+  private updatedAt: number;
 
   /** `stored` are the alerts that the receiver accepted before the console restarted. */
   constructor(stored: readonly SentAlert[], now: number) {
+    this.updatedAt = now;
     for (const { sent: kept, ...condition } of stored) {
       const sent = kept ?? sentOf(condition, incidentId(groupOf(condition), now));
       const due = { ...condition, tone: sent.tone, cannotRun: sent.cannotRun };
@@ -181,6 +195,8 @@ export class AlertRounds {
     isHeldBack: (condition: Condition) => boolean,
     absenceOf: (condition: Condition) => Absence = () => 'ended',
   ): boolean {
+    if (now < this.updatedAt) for (const [key, one] of this.known) this.known.set(key, notAfter(one, now));
+    this.updatedAt = now;
     const absent = new Map(this.known);
     let hasChanged = false;
     for (const condition of conditions) {

@@ -5,6 +5,7 @@ import type { Silence } from '@/lib/api/problems';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { retentionNow } from '@/lib/config/retention-clock';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { currentPermissions, requireSettings } from '@/lib/services/core/access/decide';
 import { mayChangeSettings } from '@/lib/services/core/access/person';
@@ -54,7 +55,7 @@ export function silence(cluster: ClusterSettings, wanted: Silence): Silence[] {
   if (!seesSilence(cluster, wanted))
     throw new ApiError('UNKNOWN_CHECK', `The cluster ${cluster.id} has no such check.`);
   const db = journalDatabase();
-  db.prepare('DELETE FROM silences WHERE until <= ?').run(clock.now());
+  db.prepare('DELETE FROM silences WHERE until <= ?').run(retentionNow());
   db.prepare('INSERT OR REPLACE INTO silences (cluster, kind, member, until) VALUES (?, ?, ?, ?)').run(
     ...[isConsoleKind(kind) ? noCluster : cluster.id, kind, member ?? '', until],
   );

@@ -7,6 +7,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { retentionNow } from '@/lib/config/retention-clock';
 import type { Report } from '@/lib/lenses/lens';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
@@ -58,9 +59,9 @@ class ClientMemory {
     const current = this.currentClients(reading, seen);
     storeClients(cluster.id, this.changesTo(current));
     [this.known, this.reading, this.rootsKey] = [current, reading, rootsKey];
-    if (clock.now() - this.prunedAt < pruneEveryMs) return;
+    if (Math.abs(clock.now() - this.prunedAt) < pruneEveryMs) return;
     this.prunedAt = clock.now();
-    pruneClients(cluster.id, this.prunedAt - (cluster.history.days + 1) * dayMs);
+    pruneClients(cluster.id, retentionNow() - (cluster.history.days + 1) * dayMs);
   }
 
   private currentClients(reading: SessionReading | null, seen: readonly SeenRoot[]): Map<bigint, SeenClient> {

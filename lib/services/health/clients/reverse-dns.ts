@@ -36,7 +36,8 @@ export class ReverseDns {
     // This is the member's own host, which the console's resolver would confuse with the console's.
     if (isLoopback(address)) return null;
     const entry = this.cache.get(address);
-    if (entry !== undefined && entry.until > this.now()) return entry.name;
+    if (entry !== undefined && entry.until > this.now() && entry.until - this.now() <= keptMs.name)
+      return entry.name;
     if (!this.pending.has(address) && this.queue.length < this.limits.queued) {
       this.pending.add(address);
       this.queue.push(address);

@@ -41,7 +41,7 @@ function readBaselines({ id }: ClusterSettings, now: number): Baseline[] {
 /** The metrics of an hour and a day ago change slowly, so they are cached. */
 export function baselinesOf(cluster: ClusterSettings, now: number): readonly Baseline[] {
   const cache = baselineCache(cluster);
-  if (now - cache.at > baselinesKeptMs) {
+  if (Math.abs(now - cache.at) > baselinesKeptMs) {
     cache.at = now;
     cache.baselines = [];
     try {

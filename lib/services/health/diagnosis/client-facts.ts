@@ -82,14 +82,14 @@ class ClientWatch {
   follow(hints: ClientHints, now: number): void {
     const keys = keysOf(hints);
     if (keys.length === 0) {
-      if (now - this.hintedAt > keptMs) this.forget();
+      if (Math.abs(now - this.hintedAt) > keptMs) this.forget();
       return;
     }
     if (keys.some((key) => !this.hinted.has(key))) this.hintedSince = now;
     for (const key of keys) this.hinted.add(key);
     this.hintedAt = now;
     const wait = now - this.hintedSince < fastPhaseMs ? everyMs : slowEveryMs;
-    if (this.reads.isBusy || now - this.queriedAt < wait) return;
+    if (this.reads.isBusy || Math.abs(now - this.queriedAt) < wait) return;
     this.queriedAt = now;
     this.reads.begin(() => this.query(hints));
   }
@@ -146,7 +146,7 @@ class ClientWatch {
 
   private async findLarge(name: string): Promise<void> {
     const now = clock.now();
-    if (now - (this.walkedAt.get(name) ?? -Infinity) < walkEveryMs) return;
+    if (Math.abs(now - (this.walkedAt.get(name) ?? -Infinity)) < walkEveryMs) return;
     this.walkedAt.set(name, now);
     const { cluster } = this;
     const path = `/${name}`;

@@ -51,12 +51,12 @@ export class Origins {
       const known = this.known.get(keyOf(problem));
       if (known !== undefined) known.seenAt = now;
     }
-    for (const [key, { seenAt }] of this.known) if (now - seenAt > absentMs) this.known.delete(key);
+    for (const [key, { seenAt }] of this.known) if (Math.abs(now - seenAt) > absentMs) this.known.delete(key);
     return problems.map((problem) => {
       const key = keyOf(problem);
       const known = this.known.get(key);
       const waitMs = problem.value >= 2 * (known?.value ?? Infinity) ? doubledMs : refreshMs;
-      if (known === undefined || now - known.searchedAt > waitMs) this.search(key, problem, now, 1);
+      if (known === undefined || Math.abs(now - known.searchedAt) > waitMs) this.search(key, problem, now, 1);
       else if (
         now - known.searchedAt > retryMs &&
         known.attempts < attemptsMax &&

@@ -49,8 +49,8 @@ class QueueWatch {
 
   look(trails: readonly MemberTrail[], now: number): readonly QueueUse[] {
     if (!this.reads.isBusy) {
-      const since = now - this.searchedAt >= this.pauseMs ? backlogSince(trails, now) : null;
-      const isDue = this.uses.length > 0 && now - this.followedAt >= followEveryMs;
+      const since = Math.abs(now - this.searchedAt) >= this.pauseMs ? backlogSince(trails, now) : null;
+      const isDue = this.uses.length > 0 && Math.abs(now - this.followedAt) >= followEveryMs;
       const version = since !== null || isDue ? probedTreeVersion(this.cluster) : NaN;
       if (since !== null && version !== this.searchedVersion)
         this.reads.begin(() => this.search(since, now, version));

@@ -34,5 +34,5 @@ function sameEnsemble({ id }: ClusterSettings): readonly ClusterSettings[] {
 export function recentRestarts(cluster: ClusterSettings, now: number): Plan[] {
   return sameEnsemble(cluster)
     .flatMap((one) => clusterRestarts(one).plans)
-    .filter(({ endedAt }) => endedAt === null || now - endedAt <= recentMs);
+    .filter(({ endedAt }) => endedAt === null || Math.abs(now - endedAt) <= recentMs);
 }

@@ -158,6 +158,8 @@ export class ClusterLenses {
 
   private async tick(): Promise<void> {
     const now = clock.now();
+    // The clock was set back.
+    if ((this.scans.scannedAt ?? 0) > now) this.scans.scannedAt = now;
     const counts = recentRows(this.cluster).map(({ reading }) => [reading!.znodes, reading!.ephemerals]);
     this.scans.noteCounts(counts.length > 0 && counts.every(([all]) => all !== null) ? counts.join() : null);
     const isRound =
@@ -251,7 +253,7 @@ export class ClusterLenses {
       return;
     }
     const version = probedTreeVersion(this.cluster);
-    const isDue = now - this.watchedRead.at > watchedMs && version !== this.watchedRead.version;
+    const isDue = Math.abs(now - this.watchedRead.at) > watchedMs && version !== this.watchedRead.version;
     if (isDue) this.watchedRead = { at: now, version };
     this.znodes.keepOnly(isDue ? [] : this.znodes.watched);
   }

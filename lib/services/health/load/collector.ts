@@ -1,11 +1,12 @@
 import 'server-only';
 import { hourMs } from '@/lib/base/duration';
-import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { forEachCluster } from '@/lib/config/live-settings';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isFrozen } from '@/lib/config/snapshot';
+import { isInFuture } from '@/lib/base/clock-history';
+import { retentionNow } from '@/lib/config/retention-clock';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { flushWrites, writeLater } from '@/lib/services/core/databases/write-batch';
 import { isLargeFleet } from '@/lib/services/core/meter/large-fleet';
@@ -81,8 +82,9 @@ class LoadCollector {
 
   private async advance(at: number): Promise<void> {
     const { clients, paths } = this.periods;
-    // The clock was set back.
-    if (at < this.at) clients.open = paths.open = this.coarsenedAt = null;
+    // A period across a jump of the clock would replace all that it overlaps.
+    const hasJumped = at < this.at || isInFuture(at, this.at + consoleHost().settings.sampleEveryMs);
+    if (hasJumped) clients.open = paths.open = this.coarsenedAt = null;
     this.at = at;
     const rows = clusterProber(this.cluster).list();
     if (rows.some(({ reading }) => reading === null)) return;
@@ -99,10 +101,11 @@ class LoadCollector {
     const store = new LoadStore(this.db);
     writeLater(this.db, `load ${id} ${kind} ${period.to}`, () => store.add(id, kind, period));
     // After a restart, it continues where the last console stopped.
-    const since = (this.coarsenedAt ??= Math.min(store.newest(id) ?? Infinity, period.to) - hourMs);
-    if (period.to - since < hourMs) return;
-    this.coarsenedAt = period.to;
-    store.coarsen(id, since, period.to);
+    const now = Math.min(period.to, retentionNow());
+    const since = (this.coarsenedAt ??= Math.min(store.newest(id) ?? Infinity, now) - hourMs);
+    if (now - since < hourMs) return;
+    this.coarsenedAt = now;
+    store.coarsen(id, since, now);
   }
 }
 
@@ -120,7 +123,7 @@ export function startCollectingLoad(): void {
   forEachCluster((cluster) => isFrozen(cluster) || collectors(cluster));
   const loop = every('pruneLoad', hourMs, () => {
     const configured = consoleHost().settings.clusters.map(({ id }) => id);
-    new LoadStore(metricsDatabase()).prune(configured, clock.now());
+    new LoadStore(metricsDatabase()).prune(configured, retentionNow());
   });
   // A console that is restarted often must prune too.
   loop.runIn(restEveryMs.least);

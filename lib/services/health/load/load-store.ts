@@ -24,9 +24,13 @@ const periodOf = ([from, to, summary]: Row): LoadPeriod => ({
 export class LoadStore {
   constructor(private readonly db: Db) {}
 
-  /** Replaces later rows, which are from a clock that ran ahead. */
+  /** Replaces the rows that it overlaps, which are from a clock that was ahead. */
   add(cluster: string, kind: LoadKind, period: LoadPeriod): void {
-    this.remove(cluster, kind, { from: period.from, to: Number.MAX_SAFE_INTEGER });
+    this.db
+      .prepare(
+        'DELETE FROM loadPeriods WHERE cluster = ? AND kind = ? AND ended > ? AND (began < ? OR ended = ?)',
+      )
+      .run([cluster, kind, period.from, period.to, period.to]);
     this.insert(cluster, kind, period);
   }
 

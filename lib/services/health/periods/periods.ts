@@ -1,5 +1,6 @@
 import { problemKinds, subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
+import { isInFuture } from '@/lib/base/clock-history';
 
 /** Derives the start and end of each problem from successive diagnoses. Pure. */
 
@@ -26,7 +27,8 @@ export type Onset = Pick<Problem, 'kind' | 'member' | 'check' | 'since' | 'origi
 const keyOf = (problem: Onset): string => JSON.stringify([problem.kind, subjectOf(problem)]);
 
 /** `startedAt` is the start of the console. */
-function mayContinue({ seen }: Period, now: number, startedAt: number): boolean {
+function mayContinue({ began, seen }: Period, now: number, startedAt: number): boolean {
+  if (isInFuture(began, now)) return false;
   const wasInterrupted = seen <= startedAt && startedAt - seen <= downtimeMaxMs;
   return now - seen <= periodGapMaxMs || (wasInterrupted && now - startedAt <= findAgainMs);
 }
@@ -53,11 +55,15 @@ function worse(kept: Problem, found: Problem): Problem {
 
 /** Returns the periods to track after a diagnosis: ongoing ones, and those that ended recently and may continue. */
 export function trackPeriods(
-  tracked: readonly Period[],
+  earlier: readonly Period[],
   found: readonly Problem[],
   now: number,
   startedAt = -Infinity,
 ): Period[] {
+  // A period that was last seen while the clock was ahead must not end in the future.
+  const tracked = earlier.map((one) =>
+    isInFuture(one.seen, now) && one.began <= now ? { ...one, seen: now } : one,
+  );
   const isRecent = (period: Period) => mayContinue(period, now, startedAt);
   const known = new Map(tracked.filter(isRecent).map((period) => [keyOf(period.problem), period]));
   const ongoing = found.map((problem): Period => {

@@ -57,7 +57,7 @@ function subtreesIn(cluster: ClusterSettings, start: number, now: number): Promi
   const known = windows.get(start);
   if (
     known !== undefined &&
-    (known.searchedAt > start + windowMs + lateMs || now - known.searchedAt < freshMs)
+    (known.searchedAt > start + windowMs + lateMs || Math.abs(now - known.searchedAt) < freshMs)
   )
     return known.subtrees;
   if (windows.size >= windowsKeptMax) windows.clear();

@@ -3,6 +3,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { Note, NoteInput } from '@/lib/api/timeline';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { retentionNow } from '@/lib/config/retention-clock';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { NoteStore } from './note-store';
@@ -22,7 +23,7 @@ const idOf = (text: string | undefined): number => (/^\d{1,15}$/.test(text ?? ''
 
 export function addNote(cluster: ClusterSettings, input: NoteInput): { note: Note } {
   const notes = store();
-  notes.purge(clock.now());
+  notes.purge(retentionNow());
   if (notes.count(cluster.id) >= notesMax)
     throw new ApiError('TOO_MANY', `The cluster ${cluster.id} has ${notesMax} notes, which is the limit.`);
   return { note: notes.add(cluster.id, input, currentActor()) };

@@ -4,6 +4,7 @@ import { consoleHost, onStop } from '@/lib/config/host';
 import { forEachCluster } from '@/lib/config/live-settings';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
+import { retentionNow } from '@/lib/config/retention-clock';
 import { backgroundProblemsOf } from '../diagnosis/background';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
@@ -43,9 +44,9 @@ class ProblemRecorder {
     const steps = stepsFor(clusters.length);
     this.step = (this.step + 1) % steps;
     for (let index = this.step; index < clusters.length; index += steps) this.track(clusters[index]!, now);
-    if (now - this.prunedAt < pruneEveryMs) return;
+    if (Math.abs(now - this.prunedAt) < pruneEveryMs) return;
     this.prunedAt = now;
-    this.store.prune(now);
+    this.store.prune(retentionNow());
   }
 
   private track(cluster: ClusterSettings, now: number): void {
@@ -57,7 +58,8 @@ class ProblemRecorder {
     const isKnown = ({ began, ended }: Period) =>
       before.some((period) => period.began === began && (period.ended === null) === (ended === null));
     const isDue =
-      periods.some(({ ended }) => ended === null) && now - (this.writtenAt.get(cluster) ?? 0) >= writeEveryMs;
+      periods.some(({ ended }) => ended === null) &&
+      Math.abs(now - (this.writtenAt.get(cluster) ?? 0)) >= writeEveryMs;
     if (periods.every(isKnown) && !isDue) return;
     this.writtenAt.set(cluster, now);
     if (!periods.every(isKnown)) return this.store.put(id, periods);

@@ -15,6 +15,9 @@ import type {
   WritesMessage,
 } from '@/lib/data/history/recorder-messages';
 import { privateSocket } from '@/lib/config/private-socket';
+import { minuteMs } from '@/lib/base/duration';
+import { settledTime } from '@/lib/config/retention-clock';
+import { every } from '@/lib/services/core/periodic/every';
 import { Heartbeat } from './heartbeat';
 import { Relay } from './relay';
 
@@ -84,7 +87,13 @@ export class RecorderProcess {
       this.child.once('exit', () => resolve());
     });
     const beats = setInterval(() => this.heartbeat.tick(), 1_000).unref();
+    const times = every(
+      'recorderClock',
+      minuteMs,
+      () => void this.sendMessage({ type: 'clock', settledMs: settledTime() }),
+    );
     void this.exited.then(() => {
+      times.stop();
       clearInterval(beats);
       this.relay?.close();
       this.copySocket.remove();
@@ -93,7 +102,12 @@ export class RecorderProcess {
     });
     this.sendMessage({
       type: 'start',
-      settings: { ...settings, relay: this.relay?.path, copySocket: this.copySocket.path },
+      settings: {
+        ...settings,
+        settledMs: settledTime(),
+        relay: this.relay?.path,
+        copySocket: this.copySocket.path,
+      },
     });
   }
 

@@ -56,6 +56,11 @@ export class ReportedZnodes {
     this.waiting.set(path, joined(this.waiting.get(path) ?? undefined, event));
   }
 
+  /** Call this after the clock was set back. */
+  forgetTime(): void {
+    this.dated = { ...this.dated, atMs: 0 };
+  }
+
   forceRead(path: string): void {
     if (!this.waiting.has(path)) this.waiting.set(path, null);
   }

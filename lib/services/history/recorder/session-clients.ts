@@ -6,6 +6,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { retentionNow } from '@/lib/config/retention-clock';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { clusterProber } from '@/lib/services/core/probes/prober';
@@ -109,12 +110,12 @@ class SessionTracker {
 
   /** Deletes old clients. They are kept as long as their changes. */
   private prune(now: number): void {
-    if (now - this.prunedAt < dayMs) return;
+    if (Math.abs(now - this.prunedAt) < dayMs) return;
     this.prunedAt = now;
     const { id, history } = this.cluster;
     journalDatabase()
       .prepare('DELETE FROM sessionClients WHERE cluster = ? AND at < ?')
-      .run(id, now - (history.days + 1) * dayMs);
+      .run(id, retentionNow() - (history.days + 1) * dayMs);
   }
 
   private isStopped = false;

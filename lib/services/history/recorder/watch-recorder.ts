@@ -9,6 +9,7 @@ import type { WatchEvent } from '@/lib/client/session-client';
 import { roundTrip } from '@/lib/client/presence';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { retentionNow, settledTime } from '@/lib/config/retention-clock';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { isWithin, parentPath } from '@/lib/protocol/path';
@@ -80,7 +81,12 @@ export class WatchRecorder {
   constructor(private readonly parts: WatchRecorderParts) {
     const { cluster, folder } = parts;
     const { days, bytes } = cluster.history;
-    this.writer = new HistoryWriter(path.join(folder, 'changes'), { days, bytes }, () => clock.now());
+    this.writer = new HistoryWriter(
+      path.join(folder, 'changes'),
+      { days, bytes },
+      () => clock.now(),
+      settledTime,
+    );
     this.known = new KnownTree(path.join(folder, 'known.db'));
     this.newestZxid = this.writer.position ?? 0n;
     this.session = new ClusterSession(cluster);
@@ -106,6 +112,11 @@ export class WatchRecorder {
 
   private tidy(): void {
     try {
+      const jumpedMs = this.writer.returnToPresent();
+      if (jumpedMs !== null) {
+        this.completeMs = Math.min(this.completeMs, jumpedMs);
+        this.waiting.forgetTime();
+      }
       this.writer.tidy();
     } catch (error) {
       this.fail(error);
@@ -217,7 +228,7 @@ export class WatchRecorder {
   /** The tree of a recorder that followed the leader is stale from now on, but a recovery may still need it. */
   private takeOver(watched: readonly string[]): void {
     const { folder, cluster } = this.parts;
-    closeSpans(path.join(folder, 'tree'), clock.now() - cluster.history.days * dayMs);
+    closeSpans(path.join(folder, 'tree'), retentionNow() - cluster.history.days * dayMs);
     rmSync(path.join(folder, 'before'), { recursive: true, force: true });
     this.writer.setWatched(watched, clock.now());
     this.isFirstWalk = false;

@@ -119,10 +119,10 @@ async function fetchList(
   path: string,
   found: Answered<Stat>,
 ): Promise<Answered<CachedList>> {
-  const askedAt = clock.now();
+  const askedAt = performance.now();
   const read = await readList(session, path, found);
   const names = await sortChildren(read.value.children);
-  const againAt = clock.now() + Math.min(pauseMaxMs, pauseFactor * (clock.now() - askedAt));
+  const againAt = performance.now() + Math.min(pauseMaxMs, pauseFactor * (performance.now() - askedAt));
   const cached = { names, stat: read.value.stat, askedAt, againAt };
   listCache().lists.set(key, cached);
   return { ...read, value: cached };
@@ -135,7 +135,7 @@ async function fetchList(
 async function currentList(
   session: ClusterSession,
   path: string,
-  since = clock.now(),
+  since = performance.now(),
 ): Promise<Answered<CachedList>> {
   const { lists, fetching } = listCache();
   const client = session.use();
@@ -148,7 +148,7 @@ async function currentList(
   }
   if (cached !== undefined && cached.askedAt >= since) return { ...found, value: cached };
   const pending = fetching.get(key);
-  const pauseMs = (cached?.againAt ?? 0) - clock.now();
+  const pauseMs = (cached?.againAt ?? 0) - performance.now();
   if (pending === undefined && pauseMs <= 0) {
     const fetch = fetchList(session, key, path, { ...found, value: found.value }).finally(() =>
       fetching.delete(key),

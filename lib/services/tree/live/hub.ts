@@ -265,7 +265,7 @@ export class LiveHub {
   /** Drops streams that were not resumed, and releases the session when none is left. */
   private dropStale(now: number): void {
     for (const [id, stream] of this.streams) {
-      if (stream.detachedAt === null || now - stream.detachedAt < resumableMs) continue;
+      if (stream.detachedAt === null || Math.abs(now - stream.detachedAt) < resumableMs) continue;
       this.streams.delete(id);
       this.audience.leave(stream, stream.targets);
       for (const target of stream.counted.values()) this.unsubscribe(stream, target);

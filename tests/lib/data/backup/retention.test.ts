@@ -1,10 +1,12 @@
 import { Readable } from 'node:stream';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { DataLoss } from '@/lib/api/backups';
+import { dayMs } from '@/lib/base/duration';
+import { newestFirst } from '@/lib/data/backup/folder';
 import { lossBetween, type LossOptions } from '@/lib/data/backup/loss';
 import { openBackup } from '@/lib/data/backup/read';
 import { surplusBackupsOf } from '@/lib/data/backup/retention';
-import { applyRetention } from '@/lib/data/backup/series';
+import { applyRetention, type BackupSeries } from '@/lib/data/backup/series';
 import { Random } from '../../../sim/random';
 import { ModelTree } from './model-tree';
 
@@ -128,6 +130,43 @@ async function runSeed(seed: number): Promise<void> {
     await backUp();
   }
 }
+
+test.each([true, false])(
+  'files with wrong dates push out no newer one, and expire (order known: %s)',
+  async (isKnown) => {
+    const work = new Workload(new Random(1));
+    const files = new Map<
+      string,
+      { name: string; at: number; bytes: number; complete: boolean; content: Buffer }
+    >();
+    const [written, losses] = [[] as string[], new Map<string, DataLoss | null>()];
+    const today = Date.now() - dayMs;
+    const offsets = [0, 0, 30 * dayMs, 3_650 * dayMs, 0, 0, 0, isKnown ? -today : 0, 0, 0, 0];
+    for (const [index, offset] of offsets.entries()) {
+      work.churn();
+      const [name, at] = [`b${index}`, today + offset + index];
+      files.set(name, {
+        name,
+        at,
+        bytes: 1,
+        complete: true,
+        content: await work.tree.backup({ isOld: false }),
+      });
+      written.push(name);
+      const clock = vi.spyOn(Date, 'now').mockReturnValue(at);
+      const series: BackupSeries = {
+        ...{ files: newestFirst([...files.values()]), losses, ...(isKnown && { written }) },
+        storeLoss: (file, loss) => void losses.set(file, loss),
+        open: (file) => Readable.from([files.get(file)!.content]),
+        remove: async (file) => void files.delete(file),
+      };
+      const kept = await applyRetention(series, 3).finally(() => clock.mockRestore());
+      expect(kept.size).toBe(0);
+      expect([...files.keys()]).toContain(name);
+      if (isKnown || index > 5) expect([...files.keys()]).toEqual(written.slice(-3));
+    }
+  },
+);
 
 test('retention keeps the last backup before each loss, and none because of ordinary changes', async () => {
   for (let seed = 1; seed <= seeds; seed += 1) await runSeed(seed);

@@ -6,7 +6,7 @@ import type { BackupDestination } from '@/lib/config/backup-destinations';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
-import { parseBackupName, type StoredBackup } from '@/lib/data/backup/folder';
+import { newestFirst, parseBackupName, type StoredBackup } from '@/lib/data/backup/folder';
 import type { BackupHead } from '@/lib/data/backup/format';
 import { backupHeadOf } from '@/lib/data/backup/read';
 import type { BucketAccess } from '@/lib/connect/s3/client';
@@ -42,7 +42,8 @@ export class BucketFolder {
   /** Uploads and deletions since the pending listing began, which it may have missed. */
   private readonly edits = new Map<string, BucketBackup | null>();
   private readonly heads = new Map<string, BackupHead | null>();
-  private headsPausedUntil = 0;
+  private headsFailedAt = -Infinity;
+  private isReadingHeads = false;
   private readonly access: BucketAccess = { destination: () => this.destination };
 
   constructor(
@@ -60,7 +61,7 @@ export class BucketFolder {
 
   /** Newest first, as last listed. Null before the first successful listing. */
   get files(): BucketBackup[] | null {
-    return this.known && [...this.known.values()].sort((a, b) => b.at - a.at);
+    return this.known && newestFirst([...this.known.values()]);
   }
 
   private keyOf(name: string): string {
@@ -91,7 +92,8 @@ export class BucketFolder {
 
   /** Lists the bucket if the last listing is old. Never rejects, and never waits long. */
   refresh(): Promise<unknown> {
-    const isFresh = this.listed?.with === this.destination && clock.now() - this.listed.at < freshMs;
+    const isFresh =
+      this.listed?.with === this.destination && Math.abs(clock.now() - this.listed.at) < freshMs;
     if (!isFresh) void this.list().catch(() => undefined);
     return this.pendingBriefly;
   }
@@ -151,16 +153,16 @@ export class BucketFolder {
   /** Reads the first lines of a few files, which other consoles wrote. Never rejects, and never waits long. */
   async readHeads(files: readonly StoredBackup[]): Promise<void> {
     const unread = files.filter(({ name }) => !this.heads.has(name)).slice(0, headsAtOnce);
-    if (unread.length === 0 || this.fault !== null || clock.now() < this.headsPausedUntil) return;
-    this.headsPausedUntil = Infinity;
+    const isPaused = this.isReadingHeads || Math.abs(clock.now() - this.headsFailedAt) < freshMs;
+    if (unread.length === 0 || this.fault !== null || isPaused) return;
+    this.isReadingHeads = true;
     const readHead = async ({ name }: StoredBackup): Promise<void> => {
       const start = Buffer.concat((await (await this.read(name, headBytes)).toArray()) as Buffer[]);
       this.heads.set(name, await backupHeadOf([start]));
     };
-    const reading = pMap(unread, readHead, { concurrency: 4, stopOnError: false }).then(
-      () => (this.headsPausedUntil = 0),
-      () => (this.headsPausedUntil = clock.now() + freshMs),
-    );
+    const reading = pMap(unread, readHead, { concurrency: 4, stopOnError: false })
+      .catch(() => (this.headsFailedAt = clock.now()))
+      .finally(() => (this.isReadingHeads = false));
     await briefly(reading);
   }
 }

@@ -7,11 +7,14 @@ import {
   type StoredBackupRun,
   type ScheduleSnapshot,
 } from '@/lib/services/bulk/backups/due';
+import { Random } from '../../../../sim/random';
+import { wrongOffset } from '../../../../support/wrong-clock';
 
 /** When a schedule's next backup is due, and when a missing backup is a problem. */
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
+const dayMs = 24 * hourMs;
 const daily = BackupCalendar.of('daily at 02:30', 'UTC') as BackupCalendar;
 const day = (date: number, hours = 2, minutes = 30): number => Date.UTC(2026, 4, date, hours, minutes);
 
@@ -86,4 +89,16 @@ test('a manual schedule runs once, is retried if that fails, and is never late',
   const later: ScheduleSnapshot = { now: day(30), changedAt: 0, awakeSince: 0, files: [], folderFault: null };
   expect(problemOf(manual, good(day(1)), later)).toBeNull();
   expect(problemOf(manual, failed(day(2), 1), later)?.kind).toBe('failed');
+});
+
+test.each([1, 2, 3])('a schedule continues after random jumps of the clock (seed %i)', (seed) => {
+  const random = new Random(seed);
+  for (let round = 0; round < 20; round += 1) {
+    const now = day(10, random.int(3, 23));
+    const stamp = (): number => now - hourMs / 2 + (random.chance(0.5) ? wrongOffset(random, now) : 0);
+    const history = [none, good(stamp()), failed(stamp(), 1)][random.int(0, 2)]!;
+    expect(dueAt(daily, history, stamp(), stamp(), now)).toBeLessThanOrEqual(day(11));
+    // One backup ends it.
+    expect(dueAt(daily, good(now), now + 30 * dayMs, stamp(), now)).toBe(day(11));
+  }
 });

@@ -104,10 +104,10 @@ test('equal readings share a row, except across a gap, and rows expire after 30 
     );
   add(90);
   expect(minutes()).toEqual(['0-10', '20-50', '90-90']);
-  // The clock is set back.
+  // The clock is set back, which deletes nothing.
   add(45);
-  expect(minutes()).toEqual(['0-10', '20-45']);
+  expect(minutes()).toEqual(['0-10', '20-50', '90-90']);
   db.exec(`INSERT INTO ensembles (key, members, chroot) VALUES ('main', '[]', '')`);
   store.prune(start + 30 * dayMs + 30 * minuteMs);
-  expect(minutes()).toEqual(['20-45']);
+  expect(minutes()).toEqual(['20-50', '90-90']);
 });

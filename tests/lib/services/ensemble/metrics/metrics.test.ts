@@ -318,7 +318,7 @@ function reading(part: Partial<ProbeReading>): ProbeReading {
 
 describe('sampling', () => {
   test('stores rows at aligned times, and none for a member that is down', async () => {
-    vi.useFakeTimers();
+    vi.useFakeTimers({ now: start });
     onTestFinished(() => void vi.useRealTimers());
     const db = openDatabase(':memory:');
     const store = new SampleStore(db);

@@ -85,6 +85,8 @@ test('a fleet writes less than 25 bytes per value, also when old samples expire'
   Object.assign(sample, { ownConnections: 2, ownRequests: 1_234_567 });
   const [fleet, rounds] = [100, 18];
   const run = (from: number): void => {
+    // A console prunes every minute, which also allows new samples to replace expired ones.
+    store.prune(from - 10_000);
     for (let at = from; at < from + rounds * 10_000; at += 10_000) {
       for (let index = 0; index < fleet; index += 1)
         store.addLater(

@@ -110,11 +110,11 @@ test('an older database gets the table, old periods are joined without loss, and
   db.close();
 });
 
-test('a period replaces those from a clock that ran ahead', async () => {
+test('after the clock is set back, a period replaces only those that it overlaps', async () => {
   const db = openDatabase(':memory:');
   const store = new LoadStore(db);
   const periods = periodsOf(repeat(12, { app: 500 }));
   for (const period of [...periods, periods[1]!]) store.add('main', 'clients', period);
-  expect(await store.list('main', 'clients', { from: 0, to: dayMs })).toEqual(periods.slice(0, 2));
+  expect(await store.list('main', 'clients', { from: 0, to: dayMs })).toEqual(periods);
   db.close();
 });
