@@ -141,6 +141,10 @@ export class Audit {
     private readonly db: Db,
     /** Unlimited by default, because the command line does not know the settings and must not prune. */
     private readonly bounds: AuditBounds = { ageMs: Infinity, lines: Infinity },
+    /** A time that is safe for deleting by age. */
+    private readonly safeNow: () => number = () => Infinity,
+    /** Later lines come from a clock that was ahead. */
+    private readonly futureFrom: () => number = () => Number.MAX_SAFE_INTEGER,
   ) {}
 
   note(entry: AuditEntry): AuditLine {
@@ -168,7 +172,7 @@ export class Audit {
       })
       .immediate() as Row;
     this.sincePrune += 1;
-    if (this.sincePrune >= pruneEvery) tryWrite(() => this.prune(entry.at));
+    if (this.sincePrune >= pruneEvery) tryWrite(() => this.prune(Math.min(entry.at, this.safeNow())));
     return lineOf(row);
   }
 
@@ -181,7 +185,7 @@ export class Audit {
     return this.db.prepare('SELECT seq, hash FROM auditDropped').get() as ChainLink;
   }
 
-  /** Removes only a prefix of the log, even if the clock has jumped. */
+  /** Removes only a prefix of the log, even if the clock has jumped. A line with a future date expires with the next one. */
   prune(now = Date.now()): void {
     this.sincePrune = 0;
     const { ageMs, lines } = this.bounds;
@@ -190,10 +194,13 @@ export class Audit {
         const dropped = this.dropped();
         // `+at` avoids the time index, which would sort all recent lines. A scan by `seq` finds the first one at once.
         const oldestKept = this.db
-          .prepare('SELECT seq FROM audit WHERE +at >= ? ORDER BY seq LIMIT 1')
-          .get(now - ageMs) as Pick<ChainLink, 'seq'> | undefined;
+          .prepare('SELECT seq FROM audit WHERE +at BETWEEN ? AND ? ORDER BY seq LIMIT 1')
+          .get(now - ageMs, this.futureFrom()) as Pick<ChainLink, 'seq'> | undefined;
         const last = this.last().seq;
-        const end = Math.max((oldestKept?.seq ?? last + 1) - 1, last - lines);
+        const expired = this.db
+          .prepare('SELECT seq FROM audit WHERE seq < ? AND +at < ? ORDER BY seq DESC LIMIT 1')
+          .get(oldestKept?.seq ?? last + 1, now - ageMs) as Pick<ChainLink, 'seq'> | undefined;
+        const end = Math.max(expired?.seq ?? 0, last - lines);
         const seq = Math.min(end, dropped.seq + pruneAtOnce);
         const row = this.db.prepare('SELECT seq, hash FROM audit WHERE seq = ?').get(seq) as
           | ChainLink

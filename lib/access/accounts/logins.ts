@@ -1,4 +1,5 @@
 import { parseStored } from '@/lib/base/stored-json';
+import { isInFuture } from '@/lib/base/clock-history';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { hashOf, newLoginId, encryptWithSecret, decryptWithSecret } from './hashes';
 import { storedGroups, storedLoginFacts } from './stored';
@@ -73,6 +74,8 @@ export class Logins {
   constructor(
     private readonly db: Db,
     private readonly onUnstored: () => void = () => undefined,
+    /** A time that is safe for deleting by age. */
+    private readonly safeNow: () => number = () => Infinity,
   ) {}
 
   /** Returns the id for the browser's cookie. */
@@ -82,7 +85,7 @@ export class Logins {
     const row: Row = { name, way, address, began: now, seen: now, ...texts };
     const encrypted = idToken === undefined ? null : encryptWithSecret(idToken, id);
     const isStored = tryWrite(() => {
-      this.db.prepare('DELETE FROM logins WHERE seen < ?').run(now - knownMs);
+      this.db.prepare('DELETE FROM logins WHERE seen < ?').run(Math.min(now, this.safeNow()) - knownMs);
       this.insert(hashOf(id), row, encrypted);
     });
     if (isStored) return id;
@@ -141,6 +144,8 @@ export class Logins {
       (this.db.prepare('SELECT * FROM logins WHERE hash = ? AND ended IS NULL').get(hash) as Row | undefined);
     if (found === undefined || this.unstoredEnds.has(hash)) return null;
     const seen = this.unstoredSeen.get(hash) ?? found.seen;
+    // It began while the clock was ahead, so it would not expire in time.
+    if (isInFuture(found.began, now)) return null;
     return seen >= now - idleMs && found.began >= now - lifetimeMs ? { ...found, seen } : null;
   }
 
@@ -150,7 +155,7 @@ export class Logins {
     const row = this.active(hash, now);
     if (row === null) return null;
     if (
-      now - row.seen > seenEveryMs &&
+      Math.abs(now - row.seen) > seenEveryMs &&
       (this.unstored.has(hash) || !tryWrite(() => this.storeSeen(hash, now)))
     ) {
       this.unstoredSeen.set(hash, now);

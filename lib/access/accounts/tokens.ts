@@ -128,7 +128,7 @@ export class Tokens {
   find(text: string, address: string | null, now = Date.now()): TokenRecord | null {
     const row = this.db.prepare('SELECT * FROM tokens WHERE hash = ?').get(hashOf(text)) as Row | undefined;
     if (row === undefined) return null;
-    if (now - (row.used ?? 0) > usedEveryMs || row.usedFrom !== address)
+    if (Math.abs(now - (row.used ?? 0)) > usedEveryMs || row.usedFrom !== address)
       tryWrite(() =>
         this.db
           .prepare('UPDATE tokens SET used = ?, usedFrom = ? WHERE hash = ?')

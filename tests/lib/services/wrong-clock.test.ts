@@ -2,6 +2,11 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { clockTickMs } from '@/lib/base/clock-history';
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
 import { retentionNow } from '@/lib/config/retention-clock';
+import { defaultAudit } from '@/lib/config/audit-schema';
+import { ownChangesBetween } from '@/lib/services/core/journal/transaction-match';
+import { journal } from '@/lib/services/core/journal/journal';
+import { backgroundActor } from '@/lib/services/core/access/actor';
+import { accounts } from '@/lib/services/core/access/accounts';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { addRun, comparisonRuns } from '@/lib/services/core/databases/comparison-store';
 import { EventStore } from '@/lib/services/core/databases/events';
@@ -108,6 +113,58 @@ test('runs of a comparison with future dates neither hide nor push out a new one
   for (let run = 0; run < 61; run += 1) add(Date.now() + 30 * dayMs + run);
   add(Date.now());
   expect(comparisonRuns('main', 'saved').map(({ at }) => at)).toEqual([Date.now()]);
+});
+
+test('a clock that is ahead deletes no audit line and no login, and its own login ends with it', () => {
+  const machine = started();
+  const { audit, logins } = accounts();
+  const line = {
+    who: 'ann',
+    from: null,
+    act: 'login',
+    cluster: null,
+    path: null,
+    reason: null,
+    details: null,
+  };
+  const write = () => audit.note({ ...line, at: Date.now(), result: 'done' });
+  const logIn = () => logins.begin({ name: 'ann', groups: [], way: 'oidc', facts: {}, address: null });
+  write();
+  const before = logIn();
+  retentionNow();
+  machine.setOffset(3_650 * dayMs);
+  for (let count = 0; count < 100; count += 1) write();
+  const ahead = logIn();
+  expect(logins.find(before)).toBeNull();
+  machine.setOffset(0);
+  expect([audit.range(), logins.find(before)?.name, logins.find(ahead)]).toEqual([[0, 101], 'ann', null]);
+  // The lines with future dates expire with the next line, and no sooner.
+  write();
+  const expiry = Date.now() + defaultAudit.ageMs;
+  audit.prune(expiry);
+  expect(audit.range()).toEqual([0, 102]);
+  audit.prune(expiry + 1);
+  expect(audit.range()).toEqual([102, 102]);
+});
+
+test('a change after the correction of the clock is found by its time', () => {
+  const machine = started();
+  const change = {
+    cluster: 'main',
+    path: '/a',
+    kind: 'set',
+    actor: backgroundActor,
+    before: null,
+    after: null,
+  } as const;
+  const add = () => journal().add({ ...change, at: Date.now(), outcome: 'done' });
+  add();
+  machine.setOffset(30 * dayMs);
+  add();
+  machine.setOffset(0);
+  const id = add();
+  const found = ownChangesBetween('main', 'set', '/a', { fromMs: Date.now(), toMs: Date.now() });
+  expect(found[0]?.row.id).toBe(id);
 });
 
 const now = Date.UTC(2026, 0, 1);

@@ -6,6 +6,7 @@ import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
+import { futureFrom, retentionNow } from '@/lib/config/retention-clock';
 import { SharedWal } from '@/lib/store/sqlite/shared-wal';
 import { catchUpLater, watchDatabase } from '../disk/disk-state';
 
@@ -18,7 +19,11 @@ const opened = singleton('accounts', () => {
     wal.close();
     db.close();
   });
-  const logins: Logins = new Logins(db, () => catchUpLater('logins', () => logins.storePending()));
+  const logins: Logins = new Logins(
+    db,
+    () => catchUpLater('logins', () => logins.storePending()),
+    retentionNow,
+  );
   const tokens: Tokens = new Tokens(db, () => catchUpLater('tokenGroups', () => tokens.storePending()));
   watchDatabase(db);
   return {
@@ -26,7 +31,7 @@ const opened = singleton('accounts', () => {
     users: new Users(db),
     logins,
     tokens,
-    audit: new Audit(db, settings.audit),
+    audit: new Audit(db, settings.audit, retentionNow, futureFrom),
   };
 });
 

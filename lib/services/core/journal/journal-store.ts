@@ -11,7 +11,7 @@ import {
   type NodeImage,
 } from '@/lib/api/changes';
 
-import { nextChangeId } from '@/lib/data/history/change-ids';
+import { firstIdAt, nextChangeId } from '@/lib/data/history/change-ids';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { Author } from '../access/actor';
@@ -140,6 +140,7 @@ export class JournalStore {
     private readonly db: Db,
     private readonly bounds: JournalBounds = { bytes: keptBytesMax, entries: keptEntriesMax },
     private readonly onEvent: (change: JournalEvent) => void = () => undefined,
+    private readonly futureFrom: () => number = () => Infinity,
   ) {
     const totals = db.prepare(
       'SELECT count(*) AS entries, coalesce(sum(bytes), 0) AS bytes FROM changes WHERE head = ?',
@@ -159,6 +160,7 @@ export class JournalStore {
 
   /** Adds the changes atomically, and returns their ids in order. */
   addAll(changes: readonly NewChange[]): number[] {
+    this.leaveFutureIds();
     const insert = this.db.prepare(
       `INSERT INTO changes (id, cluster, at, path, kind, head, address, name, reason, outcome, code, message, job, items,
          undoes, before, after, bytes, intended, copy, restoredTo)
@@ -206,6 +208,14 @@ export class JournalStore {
       if (change.isJobHead === true && change.kind !== 'createPath') this.emitEvent(ids[index]!, true);
     });
     return ids;
+  }
+
+  /** Searches by time and the merged list of changes rely on ids that follow the time, also after a clock that was ahead. */
+  private leaveFutureIds(): void {
+    const limit = firstIdAt(this.futureFrom());
+    if (this.lastId <= limit) return;
+    const present = this.db.prepare('SELECT coalesce(max(id), 0) AS last FROM changes WHERE id <= ?');
+    this.lastId = (present.get(limit) as { last: number }).last;
   }
 
   private emitEvent(id: number, isStart: boolean): void {

@@ -9,6 +9,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
+import { futureFrom } from '@/lib/config/retention-clock';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { LostReplyError } from './outcome';
 import { journalDatabase } from '../databases/journal-database';
@@ -26,7 +27,7 @@ import { asDiskRefusal, requireDiskRoom } from '../disk/refusal';
 
 export const journal = singleton<JournalStore>('journal', () => {
   onStop('databases', journal.drop);
-  return new JournalStore(journalDatabase(), undefined, noteChange);
+  return new JournalStore(journalDatabase(), undefined, noteChange, futureFrom);
 });
 
 /** The audit log line refers to the history entry, which has the state before and after. */
