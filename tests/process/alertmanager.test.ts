@@ -1,9 +1,10 @@
-import { writeFile } from 'node:fs/promises';
+import { rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { alertEntry, alertTargetOf } from '@/lib/config/alert-targets';
 import { Delivery, type RoundContext } from '@/lib/services/health/alerts/delivery';
 import type { Condition } from '@/lib/services/health/alerts/rounds';
+import { activeSilences, silence } from '@/lib/services/health/alerts/silences';
 import { startChild, type Child } from '../support/child';
 import { cluster, type ServicesHost, startServices } from '../support/console-host';
 import { freePorts } from '../support/ports';
@@ -157,6 +158,61 @@ test('a console silence mutes a firing alert in Alertmanager until it ends, also
   expect(await stored.json()).toHaveLength(2);
   await restarted.round(0, both, { silences: [] });
   await expect.poll(states, soon).toEqual(['active', 'active']);
+});
+
+test('a lost silence returns before its alert, but one that a user expired does not', async () => {
+  const id = 'lost';
+  const [kept, expired, whileDown] = ['zk1:2181', 'zk2:2181', 'zk3:2181'];
+  const alerts = [kept, expired, whileDown].map((member) => downIn(id, { member }));
+  const until = Date.now() + 3_600_000;
+  const mute = (member: string, more = 0) =>
+    silence(cluster(id, [1]), { kind: 'memberDown', member, until: until + more });
+  const target = targetFor(id, password, [urlOf(1)]);
+  let own = consoleFor(id, target);
+  const round = (secondsAgo: number) =>
+    own.round(secondsAgo, alerts, { silences: activeSilences(Date.now()) });
+  const active = async () =>
+    (await held(1, id))
+      .flatMap(({ labels, status }) => (status.state === 'active' ? labels['member']! : []))
+      .sort();
+  const expire = async (member: string) => {
+    const listed = await fetch(
+      `${urlOf(1)}/api/v2/silences?filter=cluster="${id}"&filter=member="${member}"`,
+      { headers: { authorization } },
+    );
+    const [one] = (await listed.json()) as { id: string }[];
+    const reply = await fetch(`${urlOf(1)}/api/v2/silence/${one!.id}`, {
+      method: 'DELETE',
+      headers: { authorization },
+    });
+    expect(reply.status).toBe(200);
+  };
+  const loseStorage = async () => {
+    await children[1]!.kill();
+    await rm(path.join(home, 'data1'), { recursive: true });
+    await start(1);
+  };
+  for (const member of [kept, expired, whileDown]) mute(member);
+  for (const secondsAgo of [290, 250]) await round(secondsAgo);
+  await loseStorage();
+  await round(190);
+  expect([(await held(1, id)).length, await active()]).toEqual([3, []]);
+
+  await expire(expired);
+  await round(130);
+  await expire(whileDown);
+  own = consoleFor(id, target);
+  await round(120);
+  await expect.poll(active, soon).toEqual([expired, whileDown]);
+  await loseStorage();
+  own = consoleFor(id, target);
+  await round(60);
+  expect(await active()).toEqual([expired, whileDown]);
+
+  mute(expired, 1);
+  await round(50);
+  await expect.poll(active, soon).toEqual([whileDown]);
+  expect(own.delivery.results.view().failing).toBeNull();
 });
 
 test('a wrong password fails until a reload corrects it, and a test alert arrives', async () => {

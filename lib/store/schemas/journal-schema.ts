@@ -178,4 +178,6 @@ export const journalMigrations: readonly string[] = [
   // The last loss of data that a user acknowledged as intended.
   'CREATE TABLE acknowledgedLosses (cluster TEXT PRIMARY KEY, state TEXT NOT NULL);',
   identitiesMigration,
+  // Whether a user expired the copy of a silence in Alertmanager.
+  'ALTER TABLE silences ADD COLUMN expiredByUser INTEGER NOT NULL DEFAULT 0;',
 ];

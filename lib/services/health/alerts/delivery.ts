@@ -15,7 +15,7 @@ import { DeliveryResults, failureOf } from './results';
 import { AlertRounds, noCluster, type Absence, type Condition, type Notice } from './rounds';
 import { countThatFits, firstOfEachCluster, send, type Addressed, type MessageTarget } from './send';
 import { saveSentAlerts, type Receiver, receiversOf, loadSentAlerts } from './sent-alerts';
-import type { ClusterSilence } from './silences';
+import { noteExpiredByUser, type ClusterSilence } from './silences';
 import { writeOrCatchUp } from '@/lib/services/core/disk/disk-state';
 
 /** Sends notices to one target until it accepts them. Each recipient of an e-mail is tracked separately. */
@@ -158,7 +158,12 @@ export class Delivery {
       .map((one) => postableAlert(one, this.namesOf(one.cluster), name));
     const silences = this.silences
       .filter(({ cluster }) => this.covers(cluster))
-      .map((one) => ({ labels: silencedLabels(one, name), until: one.until }));
+      .map((one) => ({
+        labels: silencedLabels(one, name),
+        until: one.until,
+        isExpiredByUser: one.isExpiredByUser === true,
+        noteExpired: () => noteExpiredByUser(one),
+      }));
     const updates = this.alertmanagers.map(async (alertmanager, index) => {
       if (this.busy.has(index)) return;
       this.busy.add(index);

@@ -8,12 +8,14 @@ export const targetTimeoutMs = 10_000;
 export interface TargetRequest {
   readonly method: 'GET' | 'POST' | 'DELETE';
   readonly body?: unknown;
+  /** The default is true for a GET. */
+  readonly readsReply?: boolean;
   readonly authorization?: Secret | null;
 }
 
-/** Returns the JSON response of a GET. Throws if the target does not accept the request. Follows no redirect. */
+/** Returns the JSON response, if it is wanted. Throws if the target does not accept the request. Follows no redirect. */
 export async function requestTarget(url: string, request: TargetRequest): Promise<unknown> {
-  const { method, body, authorization = null } = request;
+  const { method, body, authorization = null, readsReply = method === 'GET' } = request;
   const response = await fetchOutbound(url, {
     method,
     headers: {
@@ -25,7 +27,7 @@ export async function requestTarget(url: string, request: TargetRequest): Promis
     redirect: 'manual',
   });
   const { ok, status } = response;
-  if (ok && method === 'GET') return response.json();
+  if (ok && readsReply) return response.json();
   await response.body?.cancel();
   if (!ok) throw Object.assign(new Error(`the target answers with status ${status}`), { status });
   return null;

@@ -11,22 +11,36 @@ import { currentPermissions, requireSettings } from '@/lib/services/core/access/
 import { mayChangeSettings } from '@/lib/services/core/access/person';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { clusterChecks } from '../checks/rounds';
 import { seesCheck } from '../checks/sources';
 import { noCluster } from './rounds';
 
-export type ClusterSilence = Silence & { readonly cluster: string };
+export type ClusterSilence = Silence & {
+  readonly cluster: string;
+  /** A user expired its copy in Alertmanager. It still applies to the other targets. */
+  readonly isExpiredByUser?: boolean;
+};
 
 /** Browsers and Alertmanager cannot format every time that the API accepts. */
 const latestEnd = Date.UTC(2200, 0);
 
 /** Returns the silences of all clusters, and of the console's own problems. */
 export function activeSilences(now: number): ClusterSilence[] {
-  return journalDatabase()
+  const rows = journalDatabase()
     .prepare(
-      "SELECT cluster, kind, nullif(member, '') AS member, min(until, ?) AS until FROM silences WHERE until > ?",
+      "SELECT cluster, kind, nullif(member, '') AS member, min(until, ?) AS until, expiredByUser FROM silences WHERE until > ?",
     )
-    .all(latestEnd, now) as ClusterSilence[];
+    .all(latestEnd, now) as (ClusterSilence & { expiredByUser: number })[];
+  return rows.map(({ expiredByUser, ...one }) => ({ ...one, isExpiredByUser: expiredByUser === 1 }));
+}
+
+/** Alertmanager itself forgets that after some days, or with its storage. It is noted again in the next check if the disk is full. */
+export function noteExpiredByUser({ cluster, kind, member, until }: ClusterSilence): void {
+  const update = journalDatabase().prepare(
+    'UPDATE silences SET expiredByUser = 1 WHERE cluster = ? AND kind = ? AND member = ? AND min(until, ?) = ?',
+  );
+  tryWrite(() => update.run(cluster, kind, member ?? '', latestEnd, until));
 }
 
 /** A problem of the console concerns all clusters, so `members` in one of them is not enough. */
@@ -44,7 +58,7 @@ function seesSilence(cluster: ClusterSettings, { kind, member }: Silence): boole
 }
 
 export const visibleSilences = (cluster: ClusterSettings): Silence[] =>
-  activeSilences(clock.now()).flatMap(({ cluster: id, ...one }) =>
+  activeSilences(clock.now()).flatMap(({ cluster: id, isExpiredByUser: _, ...one }) =>
     (id === cluster.id || id === noCluster) && seesSilence(cluster, one) ? one : [],
   );
 
