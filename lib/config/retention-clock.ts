@@ -1,7 +1,7 @@
 import { readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { ClockHistory, clockTickMs, futureAfter } from '@/lib/base/clock-history';
+import { ClockHistory, clockTickMs, futureAfter, isInFuture } from '@/lib/base/clock-history';
 import { parseStored } from '@/lib/base/stored-json';
 import { clock } from './clock';
 import { consoleHost, onStop } from './host';
@@ -55,11 +55,19 @@ const clockHistory = singleton('clockHistory', () => {
   return history;
 });
 
+const lastReading = singleton('lastClockReading', () => ({ at: 0 }));
+
 /**
  * Use this instead of `clock.now()` to delete by age, and never to stamp or show anything. It equals `clock.now()`, except for a day of
  * running after a jump ahead, downtime or sleep, when it is earlier.
  */
-export const retentionNow = (): number => clockHistory().earliest(clock.now());
+export function retentionNow(): number {
+  const [now, last] = [clock.now(), lastReading()];
+  if (isInFuture(last.at, now))
+    consoleHost().log.info({ event: 'clockSetBack', from: last.at, to: now }, 'the clock was set back');
+  last.at = now;
+  return clockHistory().earliest(now);
+}
 
 /** Rows after this time may be deleted as being from the future. A clock that is set back lowers it only after a day of running. */
 export const retentionEnd = (): number => clockHistory().latest(clock.now());
