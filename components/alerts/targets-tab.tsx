@@ -11,6 +11,7 @@ import { useToast } from '@/components/ui/toast';
 import { CopyLine } from '@/components/ui/values';
 import type { AlertsResponse, AlertTargetView } from '@/lib/api/alerts';
 import { useTestAlert } from '@/lib/queries/alerts';
+import { HeartbeatPanel } from './heartbeat-panel';
 
 const example = 'alerts: [{ type: alertmanager, url: "http://alertmanager:9093" }]';
 
@@ -19,7 +20,16 @@ interface TargetsTabProps {
   readonly alerts: AlertsResponse;
 }
 
-export function TargetsTab({ cluster, alerts: { targets, assumedUrl } }: TargetsTabProps) {
+export function TargetsTab({ cluster, alerts }: TargetsTabProps) {
+  return (
+    <>
+      <Targets cluster={cluster} alerts={alerts} />
+      {alerts.targets !== null && <HeartbeatPanel heartbeat={alerts.heartbeat} />}
+    </>
+  );
+}
+
+function Targets({ cluster, alerts: { targets, assumedUrl } }: TargetsTabProps) {
   const t = useTranslations('alerts.targets');
   if (targets === null || targets.length === 0)
     return (

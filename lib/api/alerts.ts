@@ -30,6 +30,18 @@ export const alertTargetView = z.object({
 });
 export type AlertTargetView = z.infer<typeof alertTargetView>;
 
+const heartbeatView = z.object({
+  /** Null if the URL is a secret, or without the `members` permission. */
+  host: z.string().nullable(),
+  everySeconds: z.int(),
+  /** True while it is withheld, because the console's probes or alert rounds do not advance. */
+  isPaused: z.boolean(),
+  /** When it was last accepted. Null if it has not been since the console started or its settings changed. */
+  sentAt: epochMs.nullable(),
+  failing: z.object({ since: epochMs, failure: deliveryFailure }).nullable(),
+});
+export type HeartbeatView = z.infer<typeof heartbeatView>;
+
 export const pastProblem = z.object({ problem, began: epochMs, ended: epochMs });
 export type PastProblem = z.infer<typeof pastProblem>;
 
@@ -45,6 +57,8 @@ export const alertsResponse = z.object({
   silences: z.array(silence).nullable(),
   /** Null without the `read` or `members` permission for the whole cluster. */
   targets: z.array(alertTargetView).nullable(),
+  /** Null if none is configured, or if `targets` is null. */
+  heartbeat: heartbeatView.nullable(),
   /** The address that links in alerts use because `publicUrl` is not set. Null if it is, or if `targets` is null. */
   assumedUrl: z.string().nullable(),
   refreshedAt: epochMs,

@@ -303,6 +303,8 @@ const kinds = {
     subject: 'target',
     isOfConsole: true,
   },
+  /** The value is the number of failed requests in a row. */
+  heartbeatFailing: { figure: 'count', page: 'targets', verdict: 'none', isOfConsole: true },
 } as const satisfies Readonly<Record<string, ProblemDescriptor>>;
 
 export type ProblemKind = keyof typeof kinds;

@@ -39,6 +39,22 @@ export const webhookAddress = z
   .strictObject({ url: url.optional(), ...secretReference })
   .refine(hasOneUrl, oneUrl);
 
+export const heartbeatDefaults = { method: 'GET', everySeconds: 60 } as const;
+
+/** A URL that the console requests while it works. */
+export const heartbeatEntry = webhookAddress.safeExtend({
+  method: z.enum(['GET', 'POST']).default(heartbeatDefaults.method),
+  everySeconds: z.int().min(10).max(3_600).default(heartbeatDefaults.everySeconds),
+});
+
+export interface HeartbeatSettings {
+  readonly url: Secret;
+  /** Whether the URL comes from a variable or a file, so that not even its host may be shown. */
+  readonly hasSecretUrl: boolean;
+  readonly method: 'GET' | 'POST';
+  readonly everyMs: number;
+}
+
 /** `ops@example.org`, or with a name: `On call <ops@example.org>`. */
 const address = z
   .string()

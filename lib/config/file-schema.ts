@@ -10,7 +10,7 @@ import { login, accessScopeEntries, publicUrl, roles } from './access-schema';
 import { audit } from './audit-schema';
 import { destinationEntries } from './backup-destinations';
 import { backupEntries } from './backup-schema';
-import { alertEntry } from './alert-targets';
+import { alertEntry, heartbeatEntry } from './alert-targets';
 import { parseBasePath } from './base-path';
 import { filePath, secretReference } from './fields';
 import { historyEntry } from './history-schema';
@@ -200,6 +200,7 @@ export const configFile = z
     backupFolders: z.array(filePath).max(50).default([]),
     backupDestinations: destinationEntries,
     alerts: z.array(alertEntry).max(20).default([]),
+    heartbeat: heartbeatEntry.optional(),
     protobuf: protobufEntry,
     clusters: z.array(clusterEntry).max(clustersMax).default([]),
   })

@@ -22,6 +22,7 @@ import type { ClusterSettings, ClusterTls, ConsoleSettings } from './settings';
 import { pemOf } from './tls';
 import { z } from 'zod';
 import { alertTargetOf } from './alert-targets';
+import { heartbeatOf } from './resolve-heartbeat';
 import { defaultAudit } from './audit-schema';
 import { accessOf, openAccess } from './resolve-access';
 import { destinationsOf } from './resolve-destinations';
@@ -155,6 +156,7 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
     backupFolders: (file?.content.backupFolders ?? []).map((folder) => inputs.absolutePath(folder, 'file')),
     backupDestinations: destinationsOf(inputs, collect),
     alerts: alertsOf(inputs, collect),
+    heartbeat: heartbeatOf(inputs, collect),
     clusters: [
       ...(withServer ? [{ ...bundledCluster(plan, protobufOf(undefined, inputs)), ...probes }] : []),
       ...(chosenConnect === undefined

@@ -3,7 +3,7 @@ import type { Check } from '@/lib/api/checks';
 import type { clusterColors, ClusterSource } from '@/lib/api/clusters';
 import type { Member } from '@/lib/base/connection-string';
 import type { AccessSettings } from './access-settings';
-import type { AlertTarget } from './alert-targets';
+import type { AlertTarget, HeartbeatSettings } from './alert-targets';
 import type { AuditSettings } from './audit-schema';
 import type { BackupDestination } from './backup-destinations';
 import type { HistorySettings } from './history-schema';
@@ -133,6 +133,7 @@ export interface ConsoleSettings {
   readonly backupFolders: readonly string[];
   readonly backupDestinations?: readonly BackupDestination[];
   readonly alerts: readonly AlertTarget[];
+  readonly heartbeat?: HeartbeatSettings | undefined;
   /** The Protobuf schemas of all clusters, for those from the form. */
   readonly protobuf?: ProtobufSettings;
   readonly clusters: readonly ClusterSettings[];

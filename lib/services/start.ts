@@ -1,6 +1,7 @@
 import 'server-only';
 import { retentionNow } from '@/lib/config/retention-clock';
 import { startAlerts } from '@/lib/services/health/alerts/alerts';
+import { startHeartbeat } from '@/lib/services/health/alerts/heartbeat';
 import { startForwarding } from '@/lib/services/core/audit/forward';
 import { backupScheduler } from '@/lib/services/bulk/backups/scheduler';
 import { startUsageSummaries } from '@/lib/services/bulk/usage/periodic';
@@ -44,6 +45,7 @@ export function startBackgroundWork(): void {
   startLearningLimits();
   startRestoringSceneValue();
   startAlerts();
+  startHeartbeat();
   startRecordingProblems();
   startForwarding();
   uploads();

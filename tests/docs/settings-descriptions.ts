@@ -310,6 +310,14 @@ export const descriptions: Descriptions = {
     requireTls: 'Sends nothing to a mail server without TLS; if omitted, this is on when `username` is set.',
   }),
 
+  heartbeat: 'A URL that the console requests while it works, so that another system notices when it stops.',
+  ...below('heartbeat', {
+    url: 'URL to request.',
+    ...secret('the URL'),
+    method: 'HTTP method.',
+    everySeconds: 'Time between requests.',
+  }),
+
   protobuf: 'Protobuf messages for all clusters.',
   ...below('protobuf', protobuf),
 
@@ -323,7 +331,7 @@ export const sections: readonly { title: string; page: string; keys: readonly st
   { title: 'Login', page: 'login-providers.md', keys: ['login'] },
   { title: 'Roles, masking and approval', page: 'access.md', keys: ['roles', 'masked', 'approval'] },
   { title: 'Audit log', page: 'audit.md', keys: ['audit'] },
-  { title: 'Alerts', page: 'alerts.md', keys: ['alerts'] },
+  { title: 'Alerts', page: 'alerts.md', keys: ['alerts', 'heartbeat'] },
   { title: 'Clusters', page: 'configuration.md#clusters', keys: ['clusters'] },
   { title: 'Kerberos', page: 'kerberos.md', keys: ['clusters[].kerberos'] },
   { title: 'SSH and SOCKS5', page: 'jump-hosts.md', keys: ['clusters[].ssh', 'clusters[].socks5'] },
@@ -358,6 +366,7 @@ export const startOptions: readonly (readonly [string | null, string | null, str
   [null, 'ZOODECK_LATENCY_PROBE', '`latencyProbe` for the bundled ensemble and `--connect`: `1` or `0`.'],
   [null, 'ZOODECK_WRITE_PROBE', '`writeProbe` for the bundled ensemble and `--connect`: `1` or `0`.'],
   [null, 'ZOODECK_SAMPLE_SECONDS', 'Overrides `sampleEverySeconds`.'],
+  [null, 'ZOODECK_HEARTBEAT_URL', 'Turns on the heartbeat, and overrides its URL.'],
   [null, 'ZOODECK_LOG_LEVEL', '`debug`, `info` (the default), `warn` or `error`.'],
   [
     '--single',

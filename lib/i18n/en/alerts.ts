@@ -41,6 +41,16 @@ export const alerts = {
     failed: 'The silence was not changed',
     undo: 'Undo',
   },
+  heartbeat: {
+    title: 'Heartbeat',
+    none: 'A console that is down cannot send alerts. Add a heartbeat URL to zoodeck.yaml, so that another system, such as Healthchecks.io or Uptime Kuma, notices it.',
+    example: 'heartbeat example for zoodeck.yaml',
+    states: { working: 'Working', failing: 'Failing', paused: 'Paused', unused: 'Not sent yet' },
+    every: 'Every {seconds, number} seconds',
+    failing: `Failing since <time></time>: ${targetFailure}`,
+    paused: 'The console sends it only while its probes and alert rounds are running.',
+    sent: 'Last accepted at <time></time>',
+  },
   targets: {
     title: 'Alert targets',
     note: 'Defined in the configuration file',

@@ -150,6 +150,7 @@ export const problems = {
     configurationInvalid:
       'The configuration file is invalid{atLine, select, no {} other { at line {atLine}}}, so the previous settings still apply',
     alertTargetFailing: `The alert target “{target}” is failing{partly, select, yes { for {value} of its {against} addresses} other {}}: ${targetFailure}`,
+    heartbeatFailing: `The heartbeat URL is failing: ${targetFailure}`,
   },
   /** The path and the client that cause a problem, as the members reported them. */
   origin: {
@@ -282,5 +283,7 @@ export const problems = {
       '{errors, select, no {Users with the settings permission can see the errors.} other {{errors}}} Fix the file, and the console applies it within 10 seconds.',
     alertTargetFailing:
       'The console keeps undelivered alerts and retries. Check the target and its entry in zoodeck.yaml, then send a test alert.',
+    heartbeatFailing:
+      'The system that expects the heartbeat may report the console as down, or cannot notice when it is. Check that system and the heartbeat URL.',
   },
 } as const;

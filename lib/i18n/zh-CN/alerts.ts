@@ -43,6 +43,16 @@ export const alerts: Translation<typeof source> = {
     failed: '未能修改静默',
     undo: '撤销',
   },
+  heartbeat: {
+    title: '心跳',
+    none: '控制台停止后无法发送告警。请在 zoodeck.yaml 中添加心跳 URL，让 Healthchecks.io、Uptime Kuma 等其他系统发现这种情况。',
+    example: 'zoodeck.yaml 心跳示例',
+    states: { working: '正常', failing: '失败', paused: '已暂停', unused: '尚未发送' },
+    every: '每 {seconds, number} 秒一次',
+    failing: `自 <time></time> 起持续失败：${targetFailure}`,
+    paused: '控制台仅在探测和告警检查正常运行时发送心跳。',
+    sent: '最近一次于 <time></time> 送达',
+  },
   targets: {
     title: '告警目标',
     note: '在配置文件中定义',

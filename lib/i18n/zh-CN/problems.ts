@@ -144,6 +144,7 @@ export const problems: Translation<typeof source> = {
     consoleOverloaded: '控制台过载，显示的数据可能已过时',
     configurationInvalid: '配置文件{atLine, select, no {} other {第 {atLine} 行}}有误，仍在使用之前的设置',
     alertTargetFailing: `告警目标“{target}”{partly, select, yes {的 {against} 个地址中有 {value} 个} other {}}发送失败：${targetFailure}`,
+    heartbeatFailing: `心跳 URL 请求失败：${targetFailure}`,
   },
   origin: {
     changes: '<subject></subject> 每秒变化 {count} 次，有 {watches} 个监听。',
@@ -264,5 +265,6 @@ export const problems: Translation<typeof source> = {
       '{errors, select, no {拥有 settings 权限的用户可以查看具体错误。} other {{errors} }}修正文件后，控制台会在 10 秒内应用。',
     alertTargetFailing:
       '控制台会保留未送达的告警并重试。请检查该目标及其在 zoodeck.yaml 中的配置，然后发送测试告警。',
+    heartbeatFailing: '接收心跳的系统可能会误报控制台已停止，或无法发现控制台停止。请检查该系统和心跳 URL。',
   },
 };

@@ -8,13 +8,14 @@ import { recordAuditEvent } from './note';
 export function auditReloads(): void {
   onSettingsChange(({ origin, before, added, removed, updated }) => {
     if (origin !== 'file') return;
-    const { access, alerts, manage } = consoleHost().settings;
+    const { access, alerts, heartbeat, manage } = consoleHost().settings;
     const hasChanged = {
       clusters: added.length + removed.length + updated.length > 0,
       roles: !isSameSetting(before.access.roles, access.roles),
       masked: !isSameSetting(before.access.masked, access.masked),
       approval: !isSameSetting(before.access.approval, access.approval),
       alerts: !isSameSetting(before.alerts, alerts),
+      heartbeat: !isSameSetting(before.heartbeat, heartbeat),
       manage: !isSameSetting(before.manage, manage),
     };
     const changed = Object.entries(hasChanged).flatMap(([name, is]) => (is ? [name] : []));

@@ -12,6 +12,7 @@ import { mayChangeSettings } from '@/lib/services/core/access/person';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { overload } from '@/lib/services/core/meter/overload';
 import { diskProblemWithin, fillingDiskProblems, fullDiskProblems } from './disk-problems';
+import { heartbeatProblems } from './heartbeat';
 import { noCluster } from './rounds';
 import { activeTargets, seesTarget } from './targets';
 import { PeriodStore } from '../periods/period-store';
@@ -94,6 +95,10 @@ const consoleRules: { readonly [Kind in ConsoleKind]: ConsoleRule<Kind> } = {
       const active = activeTargets().find(({ name }) => name === problem.target);
       return active !== undefined && seesTarget(active.target, viewed) ? problem : null;
     },
+  },
+  heartbeatFailing: {
+    detect: heartbeatProblems,
+    within: (problem, viewed) => (currentPermissions(viewed).hasAll('read') ? problem : null),
   },
 };
 

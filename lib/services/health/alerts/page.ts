@@ -10,6 +10,7 @@ import { problemsOf } from '../diagnosis/diagnosis';
 import { problemWithin } from '../diagnosis/shown-problems';
 import { PeriodStore } from '../periods/period-store';
 import { consoleProblemWithin, withConsoleProblems } from './console-problems';
+import { heartbeatView } from './heartbeat';
 import { assumedUrl } from './links';
 import { keyOf, noCluster } from './rounds';
 import { visibleSilences } from './silences';
@@ -56,6 +57,7 @@ export function alertsPage(cluster: ClusterSettings): AlertsResponse {
     isPastCut: past.length > pastMax,
     silences: managesMembers ? visibleSilences(cluster) : null,
     targets: seesTargets ? visibleTargets(id) : null,
+    heartbeat: seesTargets ? heartbeatView(managesMembers) : null,
     assumedUrl: seesTargets && consoleHost().settings.access.publicUrl === null ? assumedUrl() : null,
     refreshedAt: now,
   };
