@@ -11,6 +11,7 @@ import { ConsoleLimitsPanel } from './limits-panel';
 import { ClusterCosts } from './cluster-costs';
 import { ProcessPanel } from './process-panel';
 import { PurposeTable } from './purpose-table';
+import { TasksPanel } from './tasks-panel';
 
 export function ConsolePage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('console');
@@ -48,6 +49,7 @@ function Report({ report }: { readonly report: ConsoleResponse }) {
   return (
     <>
       <ClusterCosts report={report} />
+      <TasksPanel tasks={report.tasks} />
       <PurposeTable report={report} />
       <div className="grid items-start gap-3 lg:grid-cols-2">
         <ProcessPanel report={report} />

@@ -3,16 +3,11 @@
 import dynamic from 'next/dynamic';
 import { useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
-import { buttonClass } from '@/components/ui/button';
-import { Link } from '@/components/ui/link';
 import { useProblemText } from '@/components/ui/problem-text';
-import { Time } from '@/components/ui/time';
-import type { BackupProblem } from '@/lib/api/backups';
 import { lastingBlindGroups, type BlindGroup } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
-import { pagePaths } from '@/lib/queries/paths';
 import { useCauseLine, useOriginLine } from './cause-line';
 import type { ProblemDetailsProps } from './problem-details';
 import { ElectionRow, recentElection } from './election-row';
@@ -35,7 +30,7 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots, whatCha
   const { is } = useProblemText();
   const causeLine = useCauseLine();
   const originLine = useOriginLine();
-  const { problems, notes, backups } = overview;
+  const { problems, notes } = overview;
   const election = recentElection(overview);
   const groups = lastingBlindGroups(overview);
   const shared = groups.find(({ what }) => what === 'sharedAddress');
@@ -65,10 +60,6 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots, whatCha
   };
   const rows = [
     ...problems.map(rowOf),
-    ...backups.map((backup) => {
-      const id = `backup ${backup.schedule}`;
-      return <BackupRow key={id} {...disclosure(id)} cluster={cluster} backup={backup} />;
-    }),
     election !== null && (
       <ElectionRow key="election" {...disclosure('election')} cluster={cluster} {...election} />
     ),
@@ -94,33 +85,5 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots, whatCha
     <ul aria-label={t('problems.label')} className="divide-y divide-line border-t border-line">
       {rows}
     </ul>
-  );
-}
-
-interface BackupRowProps extends Disclosure {
-  readonly cluster: string;
-  readonly backup: BackupProblem;
-}
-
-function BackupRow({ cluster, backup, ...disclosure }: BackupRowProps) {
-  const t = useTranslations('backups.problems');
-  const { name, kind, message, lastGoodAt } = backup;
-  return (
-    <ProblemRow {...disclosure} tone="warn" title={t(kind, { name })}>
-      {message !== null && <p>{message}</p>}
-      <p className="text-ink-2">
-        {t(`${kind}Next`)}{' '}
-        {lastGoodAt === null ? (
-          t('noGood')
-        ) : (
-          <>
-            {t('lastGood')} <Time at={lastGoodAt} />
-          </>
-        )}
-      </p>
-      <Link href={pagePaths.backups(cluster)} className={buttonClass()}>
-        {t('open')}
-      </Link>
-    </ProblemRow>
   );
 }

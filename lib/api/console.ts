@@ -57,6 +57,17 @@ const database = z.object({
   kept: z.boolean(),
 });
 
+export const backgroundTask = z.object({
+  name: z.string(),
+  /** One failure does not make a task `failing`. It is `hanging` if a run takes far too long. */
+  state: z.enum(['ok', 'failing', 'hanging']),
+  /** Null if it has not succeeded since the console started. */
+  lastSuccessAt: epochMs.nullable(),
+  /** Failed runs since the console started. */
+  failures: z.int(),
+});
+export type BackgroundTask = z.infer<typeof backgroundTask>;
+
 export const consoleQuery = z.object({
   cluster: z.string().optional().describe('Reports this cluster first, and at most nine others'),
 });
@@ -81,6 +92,7 @@ export const consoleResponse = z.object({
     openFiles: z.int().nullable(),
   }),
   databases: z.array(database),
+  tasks: z.array(backgroundTask),
   limits: z.object({
     watches: z.int(),
     streams: z.int(),

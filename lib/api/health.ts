@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { sessionState } from './clusters';
 import { epochMs } from './common';
+import { backgroundTask } from './console';
 import { problem } from './problems';
 
 /** GET /api/health returns 200 while the process responds. /api/health/ready returns 503 until the console is ready. */
@@ -9,8 +10,9 @@ export const healthResponse = z.object({
   /** Every cluster was sampled once after the start, even if its members did not respond, and the database responds. */
   ready: z.boolean(),
   version: z.string(),
-  /** The console's own problems. Each makes the status `degraded`, but none makes the console unready. */
+  /** The console's own problems, and one of each kind for its backups, recorders and tasks. Each makes the status `degraded`, but none makes the console unready. */
   problems: z.array(problem.pick({ kind: true, tone: true, since: true })),
+  tasks: z.array(backgroundTask),
   clusters: z.array(
     z.object({
       id: z.string(),

@@ -18,6 +18,8 @@ type Page =
   | 'systems'
   | 'compare'
   | 'checks'
+  | 'backups'
+  | 'changes'
   | 'console'
   | 'settings'
   | 'storage'
@@ -70,6 +72,8 @@ interface ProblemDescriptor {
   readonly namesAbsent?: true;
   /** It is about the console itself. Such a problem exists once, and every cluster's pages show it. */
   readonly isOfConsole?: true;
+  /** The console's background work for one cluster fails, so it also degrades the console's health. */
+  readonly isOfTask?: true;
 }
 
 const lensFinding = { figure: 'count', page: 'systems', verdict: 'none', place: null } as const;
@@ -240,6 +244,20 @@ const kinds = {
   drift: { figure: 'count', page: 'compare', verdict: 'none' },
   /** A saved comparison could not run. */
   notCompared: { figure: 'count', page: 'compare', verdict: 'none' },
+  /** The last backup of the schedule in `target` failed, is late or is gone. The value is the age of the last good one. */
+  backupFailing: { figure: 'duration', page: 'backups', verdict: 'none', subject: 'target', isOfTask: true },
+  /** A recorder that is turned on does not record, or keeps exiting. */
+  recorderStopped: { figure: 'count', page: 'changes', verdict: 'none', isOfTask: true },
+  /** The value is the number of the recorder's damaged files. */
+  historyDamaged: { figure: 'count', page: 'changes', verdict: 'none', isOfTask: true },
+  /** The cluster's background task in `target` keeps failing, or hangs. */
+  clusterTaskFailing: {
+    figure: 'count',
+    page: 'console',
+    verdict: 'none',
+    subject: 'target',
+    isOfTask: true,
+  },
   /** Members differ in a setting that must be the same on all. */
   settingsDiffer: { figure: 'count', page: 'members', verdict: 'members' },
   /** Data folders have only grown for more than a day. The value is their size, and `against` the growth per day. */
@@ -293,6 +311,32 @@ const kinds = {
   consoleDiskFilling: { figure: 'bytes', page: 'storage', verdict: 'none', isOfConsole: true },
   /** The console's event loop is late, or it lacks resources such as open files. */
   consoleOverloaded: { figure: 'millis', page: 'console', verdict: 'none', isOfConsole: true },
+  /** The database in `target` is damaged, was removed, or could not be opened. */
+  databaseDamaged: {
+    figure: 'count',
+    page: 'console',
+    verdict: 'none',
+    subject: 'target',
+    isOfConsole: true,
+  },
+  /** The file in `target` was lost or damaged while the console was running, so the next start would lose clusters. */
+  clusterFileLost: {
+    figure: 'count',
+    page: 'settings',
+    verdict: 'none',
+    subject: 'target',
+    isOfConsole: true,
+  },
+  /** Clusters from the form are not in use, for the reason in `target`. The value is their number. */
+  clustersDisabled: {
+    figure: 'count',
+    page: 'settings',
+    verdict: 'none',
+    subject: 'target',
+    isOfConsole: true,
+  },
+  /** The background task in `target` keeps failing, or hangs. */
+  taskFailing: { figure: 'count', page: 'console', verdict: 'none', subject: 'target', isOfConsole: true },
   /** The value is the number of errors in the file. */
   configurationInvalid: { figure: 'count', page: 'settings', verdict: 'none', isOfConsole: true },
   /** The value is the number of the target's addresses or recipients that fail. */
@@ -311,7 +355,7 @@ export type ProblemKind = keyof typeof kinds;
 export const problemKinds: Readonly<Record<ProblemKind, ProblemDescriptor>> = kinds;
 export const problemKindNames = Object.keys(kinds) as readonly ProblemKind[];
 
-/** Distinguishes problems of the same kind: by their check or alert target, or else by their member. */
+/** Distinguishes problems of the same kind: by their check or target, or else by their member. */
 export const subjectOf = (problem: {
   readonly member: string | null;
   readonly check?: string | undefined;

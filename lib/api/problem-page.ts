@@ -42,6 +42,8 @@ export function problemPage(cluster: string, { kind, member, origin, words }: Pr
     case 'sessions':
     case 'compare':
     case 'checks':
+    case 'backups':
+    case 'changes':
       return link(page);
   }
 }

@@ -41,7 +41,7 @@ export const problem = z.object({
   member: z.string().nullable(),
   /** The name of the check, for that kind. */
   check: z.string().optional(),
-  /** The name of the alert target, for `alertTargetFailing`. */
+  /** The name of the alert target, backup schedule, background task or file that it is about. */
   target: z.string().optional(),
   /** When the problem began, within the range of the console's samples. */
   since: epochMs,
@@ -55,7 +55,7 @@ export const problem = z.object({
   words: z.record(z.string(), z.string()).optional(),
   /** Absent until the members have been queried, or if the query would be too expensive. */
   origin: problemOrigin.optional(),
-  /** For comparisons and checks: the subtrees read besides `origin`. A null path means the cluster's backups. */
+  /** For comparisons and checks: the subtrees read besides `origin`. A null path means the cluster's backups. For backups: their subtrees. */
   sources: z.array(z.object({ cluster: z.string(), path: z.string().nullable() })).optional(),
   ...reasoning.shape,
 });

@@ -20,6 +20,7 @@ export const launcherUrl = pathToFileURL(path.join(dist, 'launch', 'main.js')).h
 
 /** Maps each output below dist/ to its entry file. */
 const bundles = {
+  'integrity/main': 'lib/store/sqlite/integrity-main.ts',
   'launch/main': 'lib/launch/main.ts',
   'launch/follow-parent': 'lib/launch/follow-parent.ts',
   'living/main': 'lib/launch/sample/main.ts',

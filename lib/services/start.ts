@@ -1,4 +1,5 @@
 import 'server-only';
+import { onStop } from '@/lib/config/host';
 import { retentionNow } from '@/lib/config/retention-clock';
 import { startAlerts } from '@/lib/services/health/alerts/alerts';
 import { startHeartbeat } from '@/lib/services/health/alerts/heartbeat';
@@ -26,35 +27,52 @@ import { followProbeSettings } from '@/lib/services/core/latency/cluster-probe';
 import { followSchemaFiles } from '@/lib/services/tree/protobuf/schemas';
 import { scanSnapshotsDirectly } from '@/lib/services/core/trees/snapshot-scans';
 import { startDiskWatch } from '@/lib/services/health/storage/disk-watch';
+import { Task } from '@/lib/services/core/periodic/tasks';
+import { startCheckingDatabases } from '@/lib/services/health/tasks/database-checks';
+import { startWatchingClusterFiles } from '@/lib/services/entry/managed-clusters/activation';
 
-/** Starts all background tasks; add new ones here. instrumentation.ts calls this once, when the process listens. */
-export function startBackgroundWork(): void {
+/** Add new background tasks here. */
+const starts: readonly (() => unknown)[] = [
   // The first call starts counting the running time.
-  retentionNow();
-  startDiskWatch();
-  followConnectionSettings();
-  followProbeSettings();
-  followSchemaFiles();
-  auditReloads();
-  startSampler();
-  startCollectingLoad();
-  startRecoveryWatches();
-  startElectionWatches();
-  backupScheduler();
-  settleOnEachSession();
-  startLearningLimits();
-  startRestoringSceneValue();
-  startAlerts();
-  startHeartbeat();
-  startRecordingProblems();
-  startForwarding();
-  uploads();
-  startRecorders();
-  recoveryBuilds();
-  scanSnapshotsDirectly();
-  startLenses();
-  startRememberingClients();
-  startChecks();
-  startSavedComparisons();
-  startUsageSummaries();
+  retentionNow,
+  startDiskWatch,
+  followConnectionSettings,
+  followProbeSettings,
+  followSchemaFiles,
+  auditReloads,
+  startSampler,
+  startCollectingLoad,
+  startRecoveryWatches,
+  startElectionWatches,
+  backupScheduler,
+  settleOnEachSession,
+  startLearningLimits,
+  startRestoringSceneValue,
+  startAlerts,
+  startHeartbeat,
+  startRecordingProblems,
+  startForwarding,
+  uploads,
+  startRecorders,
+  recoveryBuilds,
+  scanSnapshotsDirectly,
+  startLenses,
+  startRememberingClients,
+  startChecks,
+  startSavedComparisons,
+  startUsageSummaries,
+  startCheckingDatabases,
+  startWatchingClusterFiles,
+];
+
+/**
+ * instrumentation.ts calls this once, when the process listens. A task that cannot start, for example with a damaged
+ * database, must not keep the alerts from reporting it.
+ */
+export function startBackgroundWork(): void {
+  for (const start of starts) {
+    const task = new Task('starting', { runsOnce: true });
+    onStop('work', () => task.stop());
+    void task.run(() => void start());
+  }
 }

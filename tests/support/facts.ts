@@ -45,6 +45,7 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
     ownSessions: { main: { state: 'connected', since: 0 }, probes: [] },
     failedLogin: null,
     checks: [],
+    tasks: { backups: [], recorder: null, damaged: [], failing: [] },
     answerLimit: 1_048_576,
     settings: { members: [], rows: [], since: known.now },
     chroot: '',

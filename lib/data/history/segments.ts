@@ -5,6 +5,10 @@ import path from 'node:path';
 
 const namePattern = /^changes-(\d{16})\.db$/;
 
+export const isSegmentName = (name: string): boolean => namePattern.test(name);
+
+export const isSetAsideName = (name: string): boolean => name.endsWith('.db.damaged');
+
 export const segmentFile = (folder: string, first: number): string =>
   path.join(folder, `changes-${String(first).padStart(16, '0')}.db`);
 

@@ -2,6 +2,7 @@ import { chmodSync, mkdirSync } from 'node:fs';
 import { dayMs, minuteMs } from '@/lib/base/duration';
 import { futureAfter, isInFuture } from '@/lib/base/clock-history';
 import { formatSessionId } from '@/lib/protocol/session-id';
+import { isDamageCode } from '@/lib/store/sqlite/integrity';
 import { firstIdAt, nextChangeId } from './change-ids';
 import type { ChangeDraft, DraftWithId } from './changes';
 import { correctedChange, correctedPeriods, takeFutureChanges } from './future-changes';
@@ -377,8 +378,6 @@ export class HistoryWriter {
   }
 }
 
-const damageCodes: readonly unknown[] = ['SQLITE_CORRUPT', 'SQLITE_NOTADB'];
-
 /** Sets corrupt files aside. The history then continues from the previous file, with a gap. */
 function newestReadable(folder: string): { readonly segment: Segment; readonly first: number } | null {
   for (const { file, first } of listSegments(folder).reverse()) {
@@ -389,7 +388,7 @@ function newestReadable(folder: string): { readonly segment: Segment; readonly f
       segment.close();
       removeSegment(file);
     } catch (error) {
-      if (!damageCodes.includes((error as { code?: unknown }).code)) throw error;
+      if (!isDamageCode((error as { code?: unknown }).code)) throw error;
       setAside(file);
     }
   }

@@ -45,9 +45,6 @@ export const backups = {
     failedNext: 'Fix the cause, then back up again. The console also retries automatically.',
     lateNext: 'It is overdue. Check the console’s log, or back up now.',
     goneNext: 'Someone removed it, or the disk is not mounted. Back up now to replace it.',
-    lastGood: 'Last successful backup:',
-    noGood: 'No backup has succeeded yet.',
-    open: 'Open backups',
   },
   files: {
     label: 'Files of {name}',

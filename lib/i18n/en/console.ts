@@ -20,6 +20,14 @@ export const console = {
   perSecond: '{count}/s',
   percent: '{value}%',
   millis: '{value} ms',
+  tasks: {
+    title: 'Background tasks',
+    note: 'Time since the last success',
+    failing: 'Failing',
+    hanging: 'Stuck',
+    never: 'Not yet',
+    failures: '{count, plural, one {# failure} other {# failures}}',
+  },
   columns: {
     cluster: 'Cluster',
     session: 'Session',

@@ -153,6 +153,8 @@ export const overview = {
       systems: 'Open application',
       compare: 'Open comparisons',
       checks: 'Open checks',
+      backups: 'Open backups',
+      changes: 'Open changes',
       console: 'Open console status',
       settings: 'Open settings',
       storage: 'Open storage',

@@ -13,6 +13,11 @@ export const targetFailure =
 const beforeStart =
   '{start, select, compare { It may have writes that the serving members lack. Before you start or repair it, copy its folders and compare them, as the guided recovery shows.} rebuild { Do not start or repair it: the serving members have lost data, and it may have the only copy.} inspect { Before you start or repair it, copy and inspect the folders of all members, as the guided recovery shows.} other {}}';
 
+const task = {
+  is: 'The background task {target} {how, select, hanging {is stuck} other {keeps failing{cause, select, stored {: the stored {what} cannot be read} code { ({what})} other {}}}}',
+  next: '{how, select, hanging {Check that the console’s disks respond, then restart the console.} other {{cause, select, stored {Run the release that stored it, or restore the console from an archive.} other {Find {target}Failed in the console’s log, and fix its cause. If the problem stays, restart the console.}}}}',
+};
+
 /** Per kind of problem (lib/api/problem-kinds.ts): what is wrong, and what to do. */
 export const problems = {
   uncertain: 'This is the likely cause, but the metrics allow others.',
@@ -124,6 +129,18 @@ export const problems = {
       '{more, select, no {} other {{more} saved comparisons found differences. }}{comparison}: {several, select, yes {{value} znodes differ} other {1 znode differs}}',
     notCompared:
       'The comparison {comparison} could not run{more, select, no {} 1 { (nor could 1 other)} other { (nor could {more} others)}}: {fault}',
+    backupFailing:
+      '{why, select, late {The backup {target} is late} gone {The newest file of the backup {target} is missing} other {The backup {target} failed}}',
+    recorderStopped:
+      'The recorder {why, select, crashing {keeps exiting} lagging {is more than a minute behind} other {does not record changes}}',
+    historyDamaged: 'A file of the recorded history is damaged',
+    clusterTaskFailing: task.is,
+    databaseDamaged:
+      'The console’s database {target} {how, select, damaged {is damaged} removed {was removed or replaced while in use} other {cannot be opened, so new data is only in memory}}',
+    clusterFileLost: 'The console’s file {target} is missing, damaged or replaced',
+    clustersDisabled:
+      'The console does not monitor {clusters}: {why, select, secretsLost {clusters.key cannot decrypt the stored secrets} hostNotAllowed {manage.hosts does not allow the address} other {another cluster has the same members}}',
+    taskFailing: task.is,
     settingsDiffer:
       '{what, select, value {{member} has {setting} {own}, but the others have {others}} line {{member} has a different {setting} line from the others} other {Members have a different {setting}: {own}}}{more, select, yes {. Also different: {rest}} other {}}',
     growingFolders:
@@ -255,6 +272,20 @@ export const problems = {
     drift:
       'Run the comparison, and sync the znodes that should match. Add ignore rules for intended differences.',
     notCompared: 'Open the comparison, fix its sources, and run it again.',
+    backupFailing:
+      '{reason, select, no {} other {{reason} }}{why, select, late {Check the console’s log, or back up now.} gone {Check that its disk is mounted, and back up now.} other {Fix the cause, then back up again. The console also retries.}} {some, select, no {No backup has succeeded yet.} other {The last successful backup is {value} old.}}',
+    recorderStopped:
+      '{reason, select, no {} other {Its last error: {reason}. }}{why, select, tls {Set a certificate in history.tls.} refused {The leader may require a login in history.sasl.} closed {Open the leader’s quorum port for the console.} unnamed {Set the quorum addresses in history.quorum.} tooLarge {Choose the subtrees to record.} denied {Choose subtrees that the console may read.} noWatches {These members do not support recursive watches.} other {Check the console’s disk and memory, and its link to the leader.}} Changes may be missing from the history.',
+    historyDamaged:
+      '{how, select, setAside {The recorder set it aside as {file} and continues, so the history has a gap. Delete the file to end this problem, or wait a day.} other {Check the console’s disk. Then stop the recorder, delete {file}, and start it again. The changes in that file are lost.}}',
+    clusterTaskFailing: task.next,
+    databaseDamaged:
+      '{how, select, removed {New data is lost at the next start.} unopened {The console’s log has the error. Fix it and restart the console.} other {Check the disk.}} To replace the file, stop the console and restore an archive, or move the file away to start without its {what, select, metrics {metrics and events} access {users, tokens and audit log} other {change history, schedules and checks}}.',
+    clusterFileLost:
+      '{what, select, key {The next start would disable the added clusters that have secrets. Put the file back, or save each of them again in Settings.} other {The next start would fail, or lose the added clusters. Put the file back, or save one of them again in Settings.}}',
+    clustersDisabled:
+      'Alerts, backups and recording have stopped there. {why, select, secretsLost {Put console/clusters.key back into the data folder, or enter the secrets again in Settings.} hostNotAllowed {Allow the hosts in zoodeck.yaml, or remove the entry in Settings.} other {Change or remove the entry in Settings.}}',
+    taskFailing: task.next,
     settingsDiffer: 'Make zoo.cfg the same on all members, then restart the changed members one at a time.',
     growingFolders:
       'A member stops when its disk is full, and ZooKeeper does not report free space. Add autopurge.purgeInterval=1 and autopurge.snapRetainCount=3 to zoo.cfg, then restart the members one at a time. To purge now, run zkCleanup.sh -n 3 on each member. If purging is already set, check that the member has restarted since, that its log shows no purge errors, and that the interval (in hours) and the count are not too high.',

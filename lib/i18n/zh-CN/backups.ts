@@ -47,9 +47,6 @@ export const backups: Translation<typeof source> = {
     failedNext: '请排除原因后重新备份。控制台也会自动重试。',
     lateNext: '该备份早应完成。请查看控制台日志，或立即备份。',
     goneNext: '文件已被删除，或磁盘未挂载。请立即重新备份。',
-    lastGood: '上次成功的备份：',
-    noGood: '尚无成功的备份。',
-    open: '打开备份页面',
   },
   files: {
     label: '{name} 的文件',

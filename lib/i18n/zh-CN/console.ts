@@ -19,6 +19,14 @@ export const console = {
   perSecond: '每秒 {count}',
   percent: '{value}%',
   millis: '{value} 毫秒',
+  tasks: {
+    title: '后台任务',
+    note: '距上次成功的时间',
+    failing: '持续失败',
+    hanging: '已卡住',
+    never: '尚无',
+    failures: '{count, plural, other {失败 # 次}}',
+  },
   columns: {
     cluster: '集群',
     session: '会话',

@@ -148,6 +148,8 @@ export const overview: Translation<typeof source> = {
       systems: '查看应用',
       compare: '查看比较',
       checks: '查看检查',
+      backups: '查看备份',
+      changes: '查看变更',
       console: '查看控制台状态',
       settings: '打开设置',
       storage: '查看存储',

@@ -12,6 +12,11 @@ export const targetFailure =
 const beforeStart =
   '{start, select, compare {它可能保存着正在服务的成员所缺少的写入。启动或修复它之前，请按恢复向导复制并比较它的目录。} rebuild {请勿启动或修复它：正在服务的成员已丢失数据，它可能保存着唯一的副本。} inspect {启动或修复它之前，请按恢复向导复制并检查所有成员的目录。} other {}}';
 
+const task = {
+  is: '后台任务 {target} {how, select, hanging {已卡住} other {持续失败{cause, select, stored {：无法读取已存储的数据（{what}）} code {（{what}）} other {}}}}',
+  next: '{how, select, hanging {请检查控制台的磁盘是否有响应，然后重启控制台。} other {{cause, select, stored {请运行写入该数据的版本，或从归档恢复控制台。} other {请在控制台日志中查找 {target}Failed 并排除原因。如果问题仍在，请重启控制台。}}}}',
+};
+
 export const problems: Translation<typeof source> = {
   uncertain: '这是最可能的原因，但不排除其他原因。',
   causes: {
@@ -119,6 +124,17 @@ export const problems: Translation<typeof source> = {
       '{more, select, no {} other {{more} 个已保存的比较发现差异。}}{comparison}：{several, select, yes {{value} 个 znode 不同} other {1 个 znode 不同}}',
     notCompared:
       '比较 {comparison} 无法运行{more, select, no {} other {（另有 {more} 个也无法运行）}}：{fault}',
+    backupFailing:
+      '{why, select, late {备份 {target} 已逾期} gone {备份 {target} 的最新文件不存在} other {备份 {target} 失败}}',
+    recorderStopped: '记录器{why, select, crashing {反复退出} lagging {落后超过一分钟} other {未在记录变更}}',
+    historyDamaged: '已记录的历史中有文件损坏',
+    clusterTaskFailing: task.is,
+    databaseDamaged:
+      '控制台的数据库 {target} {how, select, damaged {已损坏} removed {在使用中被删除或替换} other {无法打开，新数据仅保存在内存中}}',
+    clusterFileLost: '控制台的文件 {target} 丢失、损坏或被替换',
+    clustersDisabled:
+      '控制台未在监控 {clusters}：{why, select, secretsLost {clusters.key 无法解密已存储的密码或密钥} hostNotAllowed {manage.hosts 不允许该地址} other {另一个集群具有相同的成员}}',
+    taskFailing: task.is,
     settingsDiffer:
       '{what, select, value {{member} 的 {setting} 为 {own}，其他成员为 {others}} line {{member} 的 {setting} 行与其他成员不同} other {各成员的 {setting} 不同：{own}}}{more, select, yes {。其他不同之处：{rest}} other {}}',
     growingFolders:
@@ -241,6 +257,20 @@ export const problems: Translation<typeof source> = {
       '{who, select, known {没有该用户的应用在该处也会收到 NoAuth。请为它们以及控制台配置该用户的密码。} other {没有相应用户的应用在该处也会收到 NoAuth。成员只向有权读取或管理该 znode 的用户显示 ACL。}}如果没有人知道密码，超级用户（zookeeper.DigestAuthenticationProvider.superDigest）可以修改该 ACL。',
     drift: '请立即比较，并同步应当相同的内容。预期内的差异可添加忽略规则。',
     notCompared: '请打开该比较，修正其两侧，然后重新运行。',
+    backupFailing:
+      '{reason, select, no {} other {{reason} }}{why, select, late {请查看控制台日志，或立即备份。} gone {请确认磁盘已挂载，并立即备份。} other {请排除原因后重新备份。控制台也会自动重试。}}{some, select, no {尚无成功的备份。} other {上次成功的备份在 {value}前。}}',
+    recorderStopped:
+      '{reason, select, no {} other {最近的错误：{reason}。}}{why, select, tls {请在 history.tls 中设置证书。} refused {Leader 可能要求认证（history.sasl）。} closed {请为控制台开放 Leader 的仲裁端口。} unnamed {请在 history.quorum 中设置仲裁地址。} tooLarge {请选择要记录的子树。} denied {请选择控制台可以读取的子树。} noWatches {这些成员不支持递归监听。} other {请检查控制台的磁盘、内存以及到 Leader 的链路。}}历史中可能缺少部分变更。',
+    historyDamaged:
+      '{how, select, setAside {记录器已将其改名为 {file} 并继续记录，因此历史有缺口。删除该文件或等待一天后，此问题即结束。} other {请检查控制台的磁盘，然后停止记录器，删除 {file}，再重新启动记录器。该文件中的变更会丢失。}}',
+    clusterTaskFailing: task.next,
+    databaseDamaged:
+      '{how, select, removed {新数据会在下次启动时丢失。} unopened {具体错误见控制台日志。请排除后重启控制台。} other {请检查磁盘。}}如需替换该文件，请停止控制台并恢复归档；也可以移走该文件，但会失去其中的{what, select, metrics {指标和事件} access {用户、令牌和审计日志} other {变更历史、计划和检查}}。',
+    clusterFileLost:
+      '{what, select, key {下次启动时，带密码或密钥的已添加集群将被停用。请放回该文件，或在设置中逐个重新保存这些集群。} other {下次启动会失败，或丢失已添加的集群。请放回该文件，或在设置中重新保存其中任一集群。}}',
+    clustersDisabled:
+      '其告警、备份和记录均已停止。{why, select, secretsLost {请将 console/clusters.key 放回数据目录，或在设置中重新输入密码或密钥。} hostNotAllowed {请在 zoodeck.yaml 中允许这些主机，或在设置中移除该条目。} other {请在设置中修改或移除该条目。}}',
+    taskFailing: task.next,
     settingsDiffer: '请让所有成员的 zoo.cfg 保持一致，并逐个重启改动过的成员。',
     growingFolders:
       '磁盘写满后成员会停止运行，而 ZooKeeper 不上报剩余空间。请在 zoo.cfg 中添加 autopurge.purgeInterval=1 和 autopurge.snapRetainCount=3，然后逐个重启成员。如需立即清理，请在每个成员上运行 zkCleanup.sh -n 3。如果已经配置了自动清理，请确认成员在配置后重启过、日志中没有清理错误，且清理间隔（小时）和保留数量没有设得过大。',

@@ -9,7 +9,7 @@ import {
   type BackupSettings,
   type DataLoss,
 } from '@/lib/api/backups';
-import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
+import { parseStored, parseStoredOrNull, usableRows } from '@/lib/base/stored-json';
 
 import type { BackupRunHistory, StoredBackupRun } from './due';
 import type { Db } from '@/lib/store/sqlite/driver';
@@ -72,11 +72,11 @@ const runOf = ({ ended, paths, ...run }: RunRow): StoredBackupRun => ({
 export class BackupStore {
   constructor(private readonly db: Db) {}
 
-  schedules(cluster: string): StoredSchedule[] {
+  schedules(cluster: string, unusable: Error[] = []): StoredSchedule[] {
     const rows = this.db
       .prepare('SELECT settings, changed FROM backupSchedules WHERE cluster = ? ORDER BY name')
       .all(cluster) as { settings: string; changed: number }[];
-    return rows.map(({ settings, changed }) => ({
+    return usableRows(rows, unusable, ({ settings, changed }) => ({
       settings: parseStored(storedSettings, settings, 'backup schedule'),
       changedAt: changed,
     }));

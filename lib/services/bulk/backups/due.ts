@@ -9,6 +9,8 @@ const firstRetryMs = 10 * minuteMs;
 const retryMaxMs = 6 * 60 * minuteMs;
 /** A backup may take a long time, or wait for another one. */
 const lateAfterMs = 60 * minuteMs;
+/** A backup that was already late when the console started gets less time, or frequent restarts would hide it. */
+const catchUpMs = 10 * minuteMs;
 
 export type StoredBackupRun = BackupRun & {
   /** Null if no file was written. A backup whose upload failed has a file. */
@@ -17,6 +19,8 @@ export type StoredBackupRun = BackupRun & {
   readonly paths: readonly string[] | null;
   /** Set for a new run whose file is consistent at this zxid. */
   readonly zxid?: string | null;
+  /** Set for a new run that could not reach its cluster. */
+  readonly wasUnreachable?: boolean;
   /** Set for a new run with a file. */
   readonly missing?: readonly BackupPart[] | undefined;
 };
@@ -85,8 +89,9 @@ export function problemOf(times: Times, history: BackupRunHistory, seen: Schedul
     lastGood === null
       ? seen.changedAt
       : times.after(Math.max(lastGood.at, unlessFuture(seen.changedAt, now)));
-  if (due !== null && now - Math.max(due, unlessFuture(seen.awakeSince, now)) > lateAfterMs)
-    return problem('late', due, null);
+  const awakeSince = unlessFuture(seen.awakeSince, now);
+  const allowedMs = due !== null && awakeSince - due > lateAfterMs ? catchUpMs : lateAfterMs;
+  if (due !== null && now - Math.max(due, awakeSince) > allowedMs) return problem('late', due, null);
   // Nothing would replace the deleted file of a manual backup, so the problem would never end.
   if (lastGood === null || due === null) return null;
   if (folderFault !== null) return problem('gone', folderFault.since, folderFault.message);

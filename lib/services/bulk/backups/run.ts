@@ -21,6 +21,7 @@ import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import { asPurpose } from '@/lib/services/core/meter/meter';
+import { isClusterUnreachable } from '@/lib/services/core/periodic/failure-cause';
 import { withTree } from '@/lib/services/core/trees/source';
 import { readBackupExtras } from '../transfer/backup-extras';
 import type { StoredBackupRun } from './due';
@@ -45,12 +46,14 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<S
   const { cluster, destination, settings } = schedule;
   let made: Made | null = null;
   let fault: string | null = null;
+  let wasUnreachable = false;
   try {
     made = await asPurpose(cluster.id, 'job', () => make(schedule, progress, () => signal.aborted));
     if (destination === null) await dropSurplusFiles(schedule);
     else await moveToBucket(schedule, destination, made, work);
   } catch (error) {
     fault = errorText(schedule, signal.aborted ? new BackupError(stopped) : error);
+    wasUnreachable = isClusterUnreachable(error);
     if (made !== null)
       fault += " The file is kept on the console's disk, and is uploaded with the next backup.";
   }
@@ -62,6 +65,7 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<S
     unread: incompleteCountOf(progress),
     bytes: made?.bytes ?? 0,
     fault,
+    wasUnreachable,
     paths: settings.paths,
     zxid: made?.zxid ?? null,
     missing: made?.missing,

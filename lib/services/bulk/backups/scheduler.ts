@@ -1,15 +1,20 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
+import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import type { SubtreeBackupProgress } from '@/lib/data/backup/make';
 import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
+import { checkDiskIfInDoubt, fullDisk } from '@/lib/services/core/disk/disk-state';
+import { ClusterTasks } from '@/lib/services/core/periodic/cluster-tasks';
 import { every } from '@/lib/services/core/periodic/every';
+import { isClusterOut } from '@/lib/services/core/probes/quorum-now';
 import { dueAt, type BackupRunHistory, type StoredBackupRun } from './due';
 import { readFolder } from './listings';
+import { OutageRetries } from './outage-retries';
 import { runBackup } from './run';
-import { backupStore, schedulesOf, type Schedule } from './schedules';
+import { backupStore, defaultBackupFolder, schedulesOf, type Schedule } from './schedules';
 import type { UploadProgress } from './upload';
 
 /** Runs backups when they are due or requested, one at a time per cluster. An upload does not hold up the next one. */
@@ -28,6 +33,20 @@ export interface RunningBackup {
   upload: UploadProgress | null;
 }
 
+const runCount = singleton('backupRunCount', () => ({ ended: null as number | null }));
+
+/** Returns how many backups have ended, or null before the scheduler starts. It does not start the scheduler. */
+export const endedBackups = (): number | null => runCount().ended;
+
+/** Returns the test for the outage in which a run failed, or null. */
+function outageBehind({ cluster, localFolder }: Schedule, run: StoredBackupRun): (() => boolean) | null {
+  if (run.wasUnreachable === true) return () => !hasEnded(cluster) && isClusterOut(cluster);
+  const isOnOwnDisk = localFolder.startsWith(defaultBackupFolder());
+  return run.fault !== null && isOnOwnDisk && checkDiskIfInDoubt() !== null
+    ? () => fullDisk() !== null
+    : null;
+}
+
 class Scheduler {
   readonly startedAt = clock.now();
   private readonly runningBySchedule = new Map<string, RunningBackup>();
@@ -37,16 +56,24 @@ class Scheduler {
   private readonly working = new Set<Promise<void>>();
   private isStopped = false;
   private readonly filesSeenAt = new Map<string, number>();
+  private readonly retries = new OutageRetries();
+  private readonly scheduling = new ClusterTasks('backupScheduling');
+  private readonly backups = new ClusterTasks('backups', { hasOwnProblem: true });
   private readonly loop = every('backupScheduling', checkEveryMs, () => this.startDue());
 
   constructor() {
+    runCount().ended = 0;
     this.loop.runIn(0);
   }
 
   private startDue(): void {
     const stored = backupStore().clustersWithSchedules();
-    for (const cluster of consoleHost().settings.clusters)
-      if (cluster.backups.length > 0 || stored.has(cluster.id)) this.startDueOn(cluster);
+    const scheduled = consoleHost().settings.clusters.filter(
+      ({ id, backups }) => backups.length > 0 || stored.has(id),
+    );
+    this.scheduling.keep(scheduled);
+    this.backups.keep(scheduled);
+    for (const cluster of scheduled) this.startDueOn(cluster);
   }
 
   /** Checks that the files still exist, for the overview. Buckets charge for requests, so they are left alone. */
@@ -64,15 +91,14 @@ class Scheduler {
       (running) => running.cluster === cluster.id && running.upload === null,
     );
     if (this.isStopped || isBeingRead) return;
-    try {
-      const schedules = schedulesOf(cluster);
+    void this.scheduling.of(cluster).run(() => {
+      const unusable: Error[] = [];
+      const schedules = schedulesOf(cluster, unusable);
       this.refreshListings(schedules);
       const next = this.next(schedules);
       if (next !== undefined) this.begin(next);
-    } catch (error) {
-      const fields = { event: 'backupsNotScheduled', cluster: cluster.id, err: error };
-      consoleHost().log.error(fields, 'schedules could not be read');
-    }
+      if (unusable[0] !== undefined) throw unusable[0];
+    });
   }
 
   /** Returns a requested schedule, or else the one that has been due for longest. */
@@ -80,6 +106,7 @@ class Scheduler {
     const due = schedules.flatMap((schedule) => {
       if (this.runningBySchedule.has(schedule.id)) return [];
       if (this.requested.has(schedule.id)) return [{ schedule, at: 0 }];
+      if (this.retries.isDue(schedule.id, clock.now())) return [{ schedule, at: 1 }];
       const { calendar, changedAt, correctedAt } = schedule;
       const at = dueAt(calendar, this.historyOf(schedule), changedAt, correctedAt);
       return at !== null && at <= clock.now() ? [{ schedule, at }] : [];
@@ -104,6 +131,7 @@ class Scheduler {
         // A backup that was interrupted by a shutdown runs again after the restart.
         if (this.isStopped && run.fault !== null) return;
         this.saveRun(schedule, run);
+        this.report(schedule, run);
         const fields = { cluster: cluster.id, schedule: settings.name, file: run.file, nodes: run.nodes };
         const { log } = consoleHost();
         if (run.fault === null) log.info({ event: 'backupMade', ...fields }, 'a backup was made');
@@ -116,6 +144,20 @@ class Scheduler {
         this.startDueOn(cluster);
       });
     this.working.add(work);
+  }
+
+  private report(schedule: Schedule, run: StoredBackupRun): void {
+    const [{ id, cluster }, { fault }] = [schedule, run];
+    if (this.isStopped) return;
+    runCount().ended! += 1;
+    this.retries.noteRun(id, clock.now(), outageBehind(schedule, run));
+    if (fault === null) this.backups.of(cluster).succeeded();
+    else this.backups.of(cluster).countFailure(fault);
+  }
+
+  /** Whether its last backup failed in an outage, and is about to run again. */
+  isCatchingUp({ id }: Schedule): boolean {
+    return this.retries.isPending(id, clock.now());
   }
 
   private saveRun({ id, cluster, settings }: Schedule, run: StoredBackupRun): void {
@@ -161,7 +203,10 @@ class Scheduler {
 
   async stop(): Promise<void> {
     this.isStopped = true;
+    runCount.drop();
     this.loop.stop();
+    this.scheduling.keep([]);
+    this.backups.keep([]);
     for (const { stopper } of this.runningBySchedule.values()) stopper.abort();
     // A file that is still being verified is abandoned. A later backup removes it.
     const timeout = new Promise((resolve) => setTimeout(resolve, stopWaitMs).unref());

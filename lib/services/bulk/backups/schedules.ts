@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { BackupSettings } from '@/lib/api/backups';
 import { ApiError } from '@/lib/api/errors';
 import { backupTimesText, parseBackupTimes } from '@/lib/base/backup-times';
+import { unusableData } from '@/lib/base/stored-json';
 import { BackupCalendar } from '@/lib/config/backup-calendar';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
@@ -70,12 +71,16 @@ function storageOf(cluster: ClusterSettings, { destination, folder = '' }: Backu
   };
 }
 
-export function schedulesOf(cluster: ClusterSettings): Schedule[] {
+/** Leaves out the stored schedules that cannot be used, and adds their errors to `unusable`. */
+export function schedulesOf(cluster: ClusterSettings, unusable: Error[] = []): Schedule[] {
   const store = backupStore();
   const make = (origin: Schedule['origin'], settings: BackupSettings, changedAt?: number): Schedule[] => {
     const calendar = BackupCalendar.of(settings.when, settings.timeZone);
     // The schedule was valid when it was created, but a newer runtime may not know its time zone.
-    if (typeof calendar === 'string') return [];
+    if (typeof calendar === 'string') {
+      unusable.push(unusableData('backup schedule', calendar));
+      return [];
+    }
     const { mark, since } = store.markOf(cluster.id, settings.name, clock.now());
     const changed = changedAt ?? since;
     const { name, destination } = settings;
@@ -92,7 +97,7 @@ export function schedulesOf(cluster: ClusterSettings): Schedule[] {
   return [
     ...cluster.backups.flatMap((settings) => make('file', settings)),
     ...store
-      .schedules(cluster.id)
+      .schedules(cluster.id, unusable)
       .filter(({ settings }) => !named.has(settings.name))
       .flatMap(({ settings, changedAt }) => make('page', settings, changedAt)),
   ];

@@ -30,12 +30,12 @@ import {
   type Schedule,
 } from './schedules';
 
-function problemView(
+function scheduleProblem(
   schedule: Schedule,
   history: BackupRunHistory,
   { files, fault, faultSince, isLoading }: FolderListing,
 ): BackupProblem | null {
-  const { id, cluster, settings, calendar, changedAt } = schedule;
+  const { id, settings, calendar, changedAt } = schedule;
   const scheduler = backupScheduler();
   // A bucket that cannot be listed has not lost its files. If that lasts, the next backup fails.
   const isUnknown = schedule.destination !== null && (fault !== null || isLoading === true);
@@ -46,10 +46,20 @@ function problemView(
     folderFault: fault === null || isUnknown ? null : { message: fault, since: faultSince },
     awakeSince: scheduler.runningOf(schedule)?.at ?? scheduler.startedAt,
   });
+  return problem && { schedule: id, name: settings.name, ...problem };
+}
+
+function problemView(
+  schedule: Schedule,
+  history: BackupRunHistory,
+  listing: FolderListing,
+): BackupProblem | null {
+  const { cluster } = schedule;
+  const problem = scheduleProblem(schedule, history, listing);
   if (problem === null) return null;
   // The failed backup may have covered other subtrees.
   const isOwn = history.last === null || mayAccessBackup(currentPermissions(cluster.id), history.last.paths);
-  return { schedule: id, name: settings.name, ...problem, message: isOwn ? problem.message : null };
+  return { ...problem, message: isOwn ? problem.message : null };
 }
 
 async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
@@ -146,6 +156,30 @@ export function backupProblems(cluster: ClusterSettings): BackupProblem[] {
     (schedule) =>
       problemView(schedule, backupScheduler().historyOf(schedule), lastFolderListing(schedule)) ?? [],
   );
+}
+
+export interface FailingBackup extends BackupProblem {
+  readonly cluster: string;
+  readonly paths: readonly string[];
+  /** The subtrees that `message` may name. */
+  readonly messagePaths: readonly string[];
+}
+
+/** Covers all schedules, except those that failed in an outage and run again after it. */
+export function failingBackups(cluster: ClusterSettings): FailingBackup[] {
+  const scheduler = backupScheduler();
+  return schedulesOf(cluster).flatMap((schedule) => {
+    const history = scheduler.historyOf(schedule);
+    const problem = scheduleProblem(schedule, history, lastFolderListing(schedule));
+    if (problem === null || scheduler.isCatchingUp(schedule)) return [];
+    const messagePaths = history.last === null ? [] : (history.last.paths ?? ['/']);
+    return {
+      ...problem,
+      cluster: cluster.id,
+      paths: schedule.settings.paths,
+      messagePaths,
+    };
+  });
 }
 
 export interface BackupFigures {

@@ -1,11 +1,14 @@
 import 'server-only';
 import type { SavedResponse, SavedRun } from '@/lib/api/saved-comparisons';
+import { hourMs } from '@/lib/base/duration';
+import { unusableData } from '@/lib/base/stored-json';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { asActor } from '@/lib/services/core/access/actor';
 import { isAccountValid } from '@/lib/services/core/access/still-valid';
+import { ClusterTasks } from '@/lib/services/core/periodic/cluster-tasks';
 import { every } from '@/lib/services/core/periodic/every';
 import {
   addRun,
@@ -14,7 +17,7 @@ import {
   type StoredComparison,
 } from '@/lib/services/core/databases/comparison-store';
 import { comparisonFolder, openComparison } from './comparisons';
-import { actorOf, dueAt, findSaved, listSaved } from './saved';
+import { actorOf, calendarOf, dueAt, findSaved, listSaved } from './saved';
 
 /** Runs saved comparisons when they are due or requested, one at a time. */
 
@@ -53,7 +56,10 @@ class SavedRuns {
   private readonly requested = new Map<string, QueuedComparison>();
   private current: string | null = null;
   private isStopped = false;
-  private readonly loop = every('savedComparisons', checkEveryMs, () => this.look());
+  private readonly scheduling = new ClusterTasks('comparisonScheduling');
+  /** A comparison that hangs holds up all others. One that fails is stored as a run, and is the problem `notCompared`. */
+  private readonly comparing = new ClusterTasks('comparisons', { hangsAfterMs: 2 * hourMs });
+  private readonly loop = every('comparisonScheduling', checkEveryMs, () => this.startNext());
 
   get running(): ReadonlySet<string> {
     return new Set([...this.requested.keys(), ...(this.current === null ? [] : [this.current])]);
@@ -68,49 +74,66 @@ class SavedRuns {
     const [requested] = this.requested.values();
     if (requested !== undefined) return requested;
     const stored = clustersWithComparisons();
-    for (const cluster of consoleHost().settings.clusters.filter(({ id }) => stored.has(id)))
-      for (const saved of savedComparisons(cluster.id))
-        if ((dueAt(cluster.id, saved) ?? Infinity) <= clock.now()) return { cluster, saved };
+    const clusters = consoleHost().settings.clusters.filter(({ id }) => stored.has(id));
+    this.scheduling.keep(clusters);
+    this.comparing.keep(clusters);
+    for (const cluster of clusters) {
+      const saved = this.dueOn(cluster);
+      if (saved !== undefined) return { cluster, saved };
+    }
     return undefined;
   }
 
-  look(): void {
-    if (this.isStopped || this.current !== null) return;
+  private dueOn(cluster: ClusterSettings): StoredComparison | undefined {
+    const task = this.scheduling.of(cluster);
     try {
-      const next = this.next();
-      if (next !== undefined) void this.run(next);
+      const unusable: Error[] = [];
+      const all = savedComparisons(cluster.id, unusable);
+      const due = all.find((saved) => (dueAt(cluster.id, saved) ?? Infinity) <= clock.now());
+      for (const { id, settings } of all)
+        if (settings.when !== null && calendarOf(settings) === null)
+          unusable.push(unusableData(`comparison ${id}`, 'its time or time zone is not valid'));
+      if (unusable[0] === undefined) task.succeeded();
+      else task.failed(unusable[0]);
+      return due;
     } catch (error) {
-      consoleHost().log.error(
-        { event: 'comparisonsNotRead', err: error },
-        'saved comparisons could not be read',
-      );
+      task.failed(error);
+      return undefined;
     }
+  }
+
+  /** Starts the next comparison. If that fails, the loop tries again and reports the error. */
+  look(): void {
+    try {
+      this.startNext();
+    } catch {
+      this.loop.runIn(0);
+    }
+  }
+
+  private startNext(): void {
+    if (this.isStopped || this.current !== null) return;
+    const next = this.next();
+    if (next !== undefined) void this.comparing.of(next.cluster).run(() => this.run(next));
   }
 
   private async run(waiting: QueuedComparison): Promise<void> {
     const { cluster, saved } = waiting;
     this.current = saved.id;
     this.requested.delete(saved.id);
-    const run = await runOf(waiting, () => this.isStopped);
-    this.current = null;
+    const run = await runOf(waiting, () => this.isStopped).finally(() => (this.current = null));
     if (this.isStopped) return;
-    try {
-      // It may have been removed or changed in the meantime.
-      const now = savedComparisons(cluster.id).find(({ id }) => id === saved.id);
-      if (now?.changedAt === saved.changedAt) addRun(cluster.id, saved.id, run);
-    } catch (error) {
-      consoleHost().log.error(
-        { event: 'comparisonNotNoted', err: error },
-        'the result of a comparison could not be stored',
-      );
-      return;
-    }
+    // It may have been removed or changed in the meantime.
+    const now = savedComparisons(cluster.id).find(({ id }) => id === saved.id);
+    if (now?.changedAt === saved.changedAt) addRun(cluster.id, saved.id, run);
     this.look();
   }
 
   stop(): void {
     this.isStopped = true;
     this.loop.stop();
+    this.scheduling.keep([]);
+    this.comparing.keep([]);
   }
 }
 

@@ -41,13 +41,18 @@ function summarize(cluster: ClusterSettings, cancelled: () => boolean): Promise<
 
 export function startUsageSummaries(): void {
   let isStopped = false;
-  const loop = every('usageSummaries', checkEveryMs, async () => {
-    deleteExpiredSummaries();
-    for (const cluster of consoleHost().settings.clusters) {
-      const cancelled = (): boolean => isStopped || hasEnded(cluster);
-      if (!cancelled() && isDue(cluster)) await summarize(cluster, cancelled);
-    }
-  });
+  const loop = every(
+    'usageSummaries',
+    checkEveryMs,
+    async () => {
+      deleteExpiredSummaries();
+      for (const cluster of consoleHost().settings.clusters) {
+        const cancelled = (): boolean => isStopped || hasEnded(cluster);
+        if (!cancelled() && isDue(cluster)) await summarize(cluster, cancelled);
+      }
+    },
+    { hangsAfterMs: summaryEveryMs },
+  );
   onStop('work', () => {
     isStopped = true;
     loop.stop();

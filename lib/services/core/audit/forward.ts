@@ -37,8 +37,10 @@ const toStdout: Send = async (line) => {
 };
 
 export class Forwarder {
-  private isRunning = false;
+  private running: Promise<void> | null = null;
   private isDown = false;
+  /** Why the last attempt failed, or null. */
+  failure: Error | null = null;
 
   constructor(
     private readonly audit: Audit,
@@ -50,12 +52,16 @@ export class Forwarder {
   }
 
   /** Sends the lines that the target does not have yet. The next call retries after a failure. */
-  async run(): Promise<void> {
-    if (this.isRunning) return;
-    this.isRunning = true;
+  run(): Promise<void> {
+    return (this.running ??= this.sendAll());
+  }
+
+  private async sendAll(): Promise<void> {
     try {
       while (await this.next());
+      this.failure = null;
     } catch (error) {
+      this.failure = error as Error;
       if (!this.isDown)
         this.log.warn(
           { event: 'auditTargetDown', target: this.name, err: error },
@@ -63,7 +69,7 @@ export class Forwarder {
         );
       this.isDown = true;
     } finally {
-      this.isRunning = false;
+      this.running = null;
     }
   }
 
@@ -104,8 +110,15 @@ const forwarders = singleton('auditForwarders', () => {
 export function startForwarding(): void {
   const { settings } = consoleHost();
   if (settings.audit.targets.length === 0) return;
+  // Each target has its own loop, so that one that hangs does not delay the others.
+  for (const forwarder of forwarders()) {
+    const loop = every('auditForwarding', pollEveryMs, async () => {
+      await forwarder.run();
+      if (forwarder.failure !== null) throw forwarder.failure;
+    });
+    onStop('work', loop.stop);
+  }
   forwardLines();
-  onStop('work', every('auditForwarding', pollEveryMs, forwardLines).stop);
 }
 
 /** Called after each new line. */

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { ReadSource } from '@/lib/access/viewer';
 import { savedComparison, savedRun, type SavedComparison, type SavedRun } from '@/lib/api/saved-comparisons';
-import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
+import { parseStored, parseStoredOrNull, usableRows } from '@/lib/base/stored-json';
 import { isInFuture } from '@/lib/base/clock-history';
 import { clock } from '@/lib/config/clock';
 import { journalDatabase } from './journal-database';
@@ -31,18 +31,16 @@ interface RunRow {
   readonly fault: string | null;
 }
 
-export function savedComparisons(cluster: string): StoredComparison[] {
+export function savedComparisons(cluster: string, unusable: Error[] = []): StoredComparison[] {
   const rows = journalDatabase()
     .prepare('SELECT id, settings, actor, changed FROM comparisons WHERE cluster = ?')
     .all(cluster) as Row[];
-  return rows
-    .map(({ id, settings, actor, changed }) => ({
-      id,
-      settings: parseStored(storedSettings, settings, `comparison ${id}`),
-      actor,
-      changedAt: changed,
-    }))
-    .sort((one, other) => one.settings.name.localeCompare(other.settings.name, 'en'));
+  return usableRows(rows, unusable, ({ id, settings, actor, changed }) => ({
+    id,
+    settings: parseStored(storedSettings, settings, `comparison ${id}`),
+    actor,
+    changedAt: changed,
+  })).sort((one, other) => one.settings.name.localeCompare(other.settings.name, 'en'));
 }
 
 export function clustersWithComparisons(): Set<string> {

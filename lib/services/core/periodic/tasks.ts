@@ -1,20 +1,27 @@
 import 'server-only';
+import { minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
+import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
+import { fullDisk } from '../disk/disk-state';
+import { isClusterUnreachable } from './failure-cause';
 
 /** The registry to which all background work reports. Health, metrics and the console's problems read it. */
 
 export interface TaskOptions {
-  /** The id of the cluster, if each cluster has its own task of this name. */
+  /** The id of a cluster, if the task's failures are a problem of that cluster and not of the console. */
   readonly cluster?: string;
   /** A run that takes longer hangs. The default is 15 minutes. */
   readonly hangsAfterMs?: number;
   /** Its failures are reported by a problem of their own kind, so they are only counted here. */
   readonly hasOwnProblem?: boolean;
+  /** Nothing repeats it, so its first failure is a problem. */
+  readonly runsOnce?: boolean;
 }
 
 export interface TaskTrouble {
+  readonly name: string;
   readonly state: 'failing' | 'hanging';
   readonly since: number;
   readonly cluster: string | null;
@@ -29,7 +36,6 @@ export interface TaskState {
   readonly lastSuccessAt: number | null;
   /** Failed runs since the console started. */
   readonly failures: number;
-  readonly troubles: readonly TaskTrouble[];
 }
 
 interface Entry {
@@ -40,13 +46,16 @@ interface Entry {
 }
 
 const entries = singleton('backgroundTasks', () => new Map<string, Entry>());
+/** Kept apart, because each diagnosis reads them and a large fleet has thousands of tasks. */
+const troubled = singleton('troubledTasks', () => new Set<Task>());
 
-const minuteMs = 60_000;
 const logAgainMs = 60 * minuteMs;
 
 /** A task that runs rarely would need hours for a third failure. */
 const keepsFailing = (count: number, forMs: number): boolean =>
   (count >= 3 && forMs >= minuteMs) || (count >= 2 && forMs >= 30 * minuteMs);
+
+export const isOfFullDisk = (error: unknown): boolean => isDiskFailure(error) && fullDisk() !== null;
 
 /** One piece of background work. Its name becomes a Prometheus label, so it is a constant. It must be stopped. */
 export class Task {
@@ -80,20 +89,31 @@ export class Task {
   succeeded(): void {
     this.entry.lastSuccessAt = clock.now();
     this.failing = null;
+    troubled().delete(this);
   }
 
-  /** Logs the event `<name>Failed`. A full disk fails every run for every cluster, so the same error is logged once an hour. */
-  failed(error: unknown): void {
+  /** Like `failed`, for work that logs its failures itself. */
+  countFailure(error: unknown): void {
     if (!this.entry.tasks.has(this)) return;
+    this.entry.failures += 1;
+    // These have problems of their own, and the task must not take their place when they end.
+    if (this.options.runsOnce !== true && (isClusterUnreachable(error) || isOfFullDisk(error))) return;
     const now = clock.now();
     const { since = now, count = 0, isLasting = false } = this.failing ?? {};
     this.failing = {
       since: Math.min(since, now),
       count: count + 1,
       error,
-      isLasting: isLasting || keepsFailing(count + 1, now - since),
+      isLasting: isLasting || this.options.runsOnce === true || keepsFailing(count + 1, now - since),
     };
-    this.entry.failures += 1;
+    if (this.failing.isLasting) troubled().add(this);
+  }
+
+  /** Logs the event `<name>Failed`. A full disk fails every run for every cluster, so the same error is logged once an hour. */
+  failed(error: unknown): void {
+    if (!this.entry.tasks.has(this)) return;
+    this.countFailure(error);
+    const now = clock.now();
     const { logged } = this.entry;
     if (logged?.text === String(error) && Math.abs(now - logged.at) < logAgainMs) return;
     this.entry.logged = { text: String(error), at: now };
@@ -104,21 +124,26 @@ export class Task {
   /** Ends its problem. A run that fails afterwards is not reported. */
   stop(): void {
     this.entry.tasks.delete(this);
+    troubled().delete(this);
   }
 
   get trouble(): TaskTrouble | null {
     if (this.hangsSince === null && !this.failing?.isLasting) return null;
+    const { name, failing, hangsSince } = this;
     const { cluster = null, hasOwnProblem = false } = this.options;
-    return this.hangsSince === null
-      ? { state: 'failing', since: this.failing!.since, cluster, error: this.failing!.error, hasOwnProblem }
-      : { state: 'hanging', since: this.hangsSince, cluster, error: null, hasOwnProblem: false };
+    return hangsSince === null
+      ? { name, state: 'failing', since: failing!.since, cluster, error: failing!.error, hasOwnProblem }
+      : { name, state: 'hanging', since: hangsSince, cluster, error: null, hasOwnProblem: false };
   }
 
   /** Timers ignore a wrong time of day. The second one gives a run time to end after the machine has slept. */
   private watchForHang(): () => void {
     const startedAt = clock.now();
     let cancel = clock.after((this.options.hangsAfterMs ?? 15 * minuteMs) - minuteMs, () => {
-      cancel = clock.after(minuteMs, () => void (this.hangsSince = startedAt));
+      cancel = clock.after(minuteMs, () => {
+        this.hangsSince = startedAt;
+        if (this.entry.tasks.has(this)) troubled().add(this);
+      });
     });
     return () => {
       cancel();
@@ -131,10 +156,8 @@ export class Task {
 export function taskStates(): TaskState[] {
   return [...entries()]
     .filter(([, { tasks }]) => tasks.size > 0)
-    .map(([name, { tasks, lastSuccessAt, failures }]) => ({
-      name,
-      lastSuccessAt,
-      failures,
-      troubles: [...tasks].flatMap(({ trouble }) => trouble ?? []),
-    }));
+    .map(([name, { lastSuccessAt, failures }]) => ({ name, lastSuccessAt, failures }));
 }
+
+/** Returns the tasks that keep failing or hang, in the order in which they began to. */
+export const taskTroubles = (): TaskTrouble[] => [...troubled()].flatMap(({ trouble }) => trouble ?? []);

@@ -83,3 +83,13 @@ export function availabilityNow(cluster: ClusterSettings): Availability {
   cache.last = { sources, at: now, found };
   return found;
 }
+
+/** Whether all members have been read, and none of them is seen to serve. */
+export const isClusterOut = (cluster: ClusterSettings): boolean =>
+  availabilityNow(cluster).members.every(
+    ({ row, presence, contact }) =>
+      row.reading !== null &&
+      presence !== 'serving' &&
+      contact.kind !== 'serves' &&
+      contact.kind !== 'hidesRole',
+  );

@@ -62,7 +62,7 @@ interface Entry {
 export class Sampler {
   private readonly entries = new Map<string, Entry>();
   private readonly housekeeper = every(
-    'sampling',
+    'metricsRetention',
     // In the middle of a minute, all samples of the minute before are stored.
     () => minuteMs - ((clock.now() + minuteMs / 2) % minuteMs),
     () => this.housekeeping(clock.now()),

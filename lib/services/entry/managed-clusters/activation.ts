@@ -1,15 +1,20 @@
 import 'server-only';
 import type { ManagedCluster } from '@/lib/api/managed-clusters';
-import { consoleHost } from '@/lib/config/host';
+import { clock } from '@/lib/config/clock';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { onSettingsChange, setFormClusters } from '@/lib/config/live-settings';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { closeForbiddenConnections } from '@/lib/services/core/clusters/allowed-hosts';
+import { storedClusterState } from '@/lib/services/core/clusters/stored-cluster-state';
+import { every } from '@/lib/services/core/periodic/every';
 import { formClusterSettings } from './cluster-settings';
 import { bypassesByName, configuredMembers } from './duplicates';
 import { hasForbiddenHost } from './hosts';
 import { clusterStore, type FormCluster } from './store';
 
 /** Decides which stored clusters the console uses, at the start, after each edit and after each reload. */
+
+const checkFilesEveryMs = 15_000;
 
 export interface FormClusterState extends FormCluster {
   readonly settings: ClusterSettings;
@@ -32,9 +37,18 @@ export function formClusterStates(): FormClusterState[] {
   });
 }
 
+function noteDisabled(states: readonly FormClusterState[]): void {
+  const known = storedClusterState();
+  const sinces = new Map(known.disabled.map(({ id, since }) => [id, since]));
+  known.disabled = states.flatMap(({ settings: { id }, inactive: reason }) =>
+    reason === null || reason === 'overridden' ? [] : { id, reason, since: sinces.get(id) ?? clock.now() },
+  );
+}
+
 /** An overridden cluster is left out, so that it is checked again before it returns. */
 export async function activateFormClusters(): Promise<FormClusterState[]> {
   const states = formClusterStates();
+  noteDisabled(states);
   await setFormClusters(states.flatMap(({ settings, inactive }) => (inactive === null ? [settings] : [])));
   return states;
 }
@@ -61,4 +75,17 @@ export function loadFormClusters(): Promise<void> {
     );
   });
   return activateAndLog();
+}
+
+/** The clusters are in memory, so the loss of their files would otherwise show only at the next start. */
+export function startWatchingClusterFiles(): void {
+  const loop = every('clusterFiles', checkFilesEveryMs, async () => {
+    const { lost, hasRecovered } = clusterStore().checkFiles();
+    const known = storedClusterState();
+    known.lostFiles = lost.map(
+      (name) => known.lostFiles.find((one) => one.name === name) ?? { name, since: clock.now() },
+    );
+    if (hasRecovered) await activateAndLog();
+  });
+  onStop('work', loop.stop);
 }

@@ -1,6 +1,6 @@
 import 'server-only';
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { ApiError } from '@/lib/api/errors';
@@ -9,6 +9,7 @@ import { parseStored } from '@/lib/base/stored-json';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import { readStoredClusters, type StoredCluster, storedClustersFile } from '@/lib/config/stored-clusters';
+import type { LostClusterFile } from '@/lib/services/core/clusters/stored-cluster-state';
 import { replaceFile } from '@/lib/store/files/durable-file';
 import { addressOf, type Secrets, type SplitEntry } from './secrets';
 import { asDiskRefusal } from '@/lib/services/core/disk/refusal';
@@ -55,22 +56,30 @@ function decrypt(key: Buffer | null, { entry, secrets }: StoredCluster): Secrets
   }
 }
 
+interface FileCheck {
+  /** The files with which the next start would lose clusters that are in use now. */
+  readonly lost: readonly LostClusterFile['name'][];
+  /** The key is back, so that secrets could be decrypted again. */
+  readonly hasRecovered: boolean;
+}
+
+function versionOf(file: string): string {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  return [stats?.ino, stats?.size, stats?.ctimeMs].join();
+}
+
 class ClusterStore {
   clusters: readonly FormCluster[];
   private removedIds: readonly string[];
   private readonly file: string;
   private readonly keyFile: string;
+  private checked: { readonly version: string; readonly lost: FileCheck['lost'] } | null = null;
 
-  constructor(dataDir: string) {
+  constructor(private readonly dataDir: string) {
     this.file = storedClustersFile(dataDir);
     this.keyFile = path.join(path.dirname(this.file), 'clusters.key');
     const { clusters, removedIds } = readStoredClusters(dataDir);
-    let key: Buffer | null = null;
-    try {
-      key = this.readKey();
-    } catch (error) {
-      consoleHost().log.error({ event: 'clusterKeyUnreadable', err: error }, 'clusters.key cannot be read');
-    }
+    const key = this.keyOrNull();
     this.clusters = clusters.map((stored) => ({ stored, secrets: decrypt(key, stored) }));
     this.removedIds = removedIds;
   }
@@ -97,6 +106,46 @@ class ClusterStore {
   remove(id: string): void {
     const others = this.clusters.filter(({ stored }) => stored.entry.id !== id);
     this.write(others, [...this.removedIds, id].slice(-removedIdsMax));
+  }
+
+  /** Compares the files with what is in memory. They are read only after a change. */
+  checkFiles(): FileCheck {
+    if (this.clusters.length === 0) return { lost: [], hasRecovered: false };
+    const version = `${versionOf(this.file)} ${versionOf(this.keyFile)}`;
+    if (version === this.checked?.version) return { lost: this.checked.lost, hasRecovered: false };
+    const key = this.keyOrNull();
+    const before = this.clusters;
+    const read = before.map(({ stored }) => decrypt(key, stored));
+    const isKeyLost = before.some(({ secrets }, index) => secrets !== null && read[index] === null);
+    const hasRecovered = before.some(({ secrets }, index) => secrets === null && read[index] !== null);
+    this.clusters = before.map(({ stored, secrets }, index) => ({
+      stored,
+      secrets: secrets ?? read[index]!,
+    }));
+    const lost: FileCheck['lost'] = [
+      ...(this.isStored() ? [] : ['clusters.json' as const]),
+      ...(isKeyLost ? ['clusters.key' as const] : []),
+    ];
+    this.checked = { version, lost };
+    return { lost, hasRecovered };
+  }
+
+  private isStored(): boolean {
+    try {
+      const ids = new Set(readStoredClusters(this.dataDir).clusters.map(({ entry }) => entry.id));
+      return this.clusters.every(({ stored }) => ids.has(stored.entry.id));
+    } catch {
+      return false;
+    }
+  }
+
+  private keyOrNull(): Buffer | null {
+    try {
+      return this.readKey();
+    } catch (error) {
+      consoleHost().log.error({ event: 'clusterKeyUnreadable', err: error }, 'clusters.key cannot be read');
+      return null;
+    }
   }
 
   private write(clusters: readonly FormCluster[], removedIds: readonly string[]): void {

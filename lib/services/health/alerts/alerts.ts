@@ -15,6 +15,7 @@ import { allConditions, conditionOf } from './conditions';
 import { ongoingOutage } from './ongoing-outage';
 import { keyOf, noCluster, type Condition } from './rounds';
 import { activeSilences, type ClusterSilence } from './silences';
+import { disabledAmong } from './stored-data-problems';
 import { activeTargets } from './targets';
 
 /** Sends the problems of the clusters to the configured targets. It uses cached readings, and queries no member. */
@@ -80,17 +81,24 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
   const isSilenced = (condition: Condition): boolean => silenced.has(keyOf(condition));
   const isUnread = ({ cluster, kind }: Condition): boolean =>
     cluster !== noCluster && (!diagnosed.has(cluster) || (isOverloaded && !isApprovalKind(kind)));
-  return activeTargets().map(({ name, delivery }) => {
+  return activeTargets().map(({ name, target: { clusters: named }, delivery }) => {
     // The pages that show the console's problems have a cluster in their address.
     const shownIn = (clusters.find(({ id }) => delivery.covers(id)) ?? clusters[0])?.id;
     // A target that accepts nothing would learn of its own failure only when it is over.
-    const withheld = own.find(({ target, tone }) => target === name && tone === 'danger');
+    const withheld = own.find(
+      ({ kind, target, tone }) => kind === 'alertTargetFailing' && target === name && tone === 'danger',
+    );
     const ofConsole = own
       .filter((one) => one !== withheld)
+      .flatMap((one) =>
+        one.kind === 'clustersDisabled'
+          ? (disabledAmong(one, (id) => named?.includes(id) ?? true) ?? [])
+          : one,
+      )
       .map((one) => conditionOf(noCluster, one, shownIn === undefined ? '/' : problemPage(shownIn, one)));
     return delivery.deliver([...ofConsole, ...conditions], now, isSilenced, {
       lacksEvidence: (condition) =>
-        isUnread(condition) || (withheld !== undefined && condition.target === name),
+        isUnread(condition) || (condition.kind === withheld?.kind && condition.target === name),
       isInOutage: (condition) => diagnosed.get(condition.cluster)?.(condition) === true,
       silences,
     });

@@ -14,7 +14,15 @@ import { overload } from '@/lib/services/core/meter/overload';
 import { diskProblemWithin, fillingDiskProblems, fullDiskProblems } from './disk-problems';
 import { heartbeatProblems } from './heartbeat';
 import { noCluster } from './rounds';
+import {
+  clusterFileProblems,
+  databaseProblems,
+  disabledAmong,
+  disabledClusterProblems,
+} from './stored-data-problems';
 import { activeTargets, seesTarget } from './targets';
+import { taskProblem } from '../diagnosis/failed-tasks';
+import { failingTasks } from '../tasks/task-troubles';
 import { PeriodStore } from '../periods/period-store';
 import { trackPeriods } from '../periods/periods';
 import { trackedPeriods } from '../periods/tracked-periods';
@@ -77,11 +85,24 @@ interface ConsoleRule<Kind extends ConsoleKind> {
   readonly within: (problem: Problem, viewed: string) => Problem | null;
 }
 
+const forReaders = (problem: Problem, viewed: string): Problem | null =>
+  currentPermissions(viewed).hasAll('read') ? problem : null;
+
 /** The server's half of the descriptors in lib/api/problem-kinds.ts, for the console's own problems. */
 const consoleRules: { readonly [Kind in ConsoleKind]: ConsoleRule<Kind> } = {
   consoleDiskFull: { detect: fullDiskProblems, within: diskProblemWithin },
   consoleDiskFilling: { detect: fillingDiskProblems, within: diskProblemWithin },
   consoleOverloaded: { detect: overloadProblems, within: (problem) => problem },
+  databaseDamaged: { detect: databaseProblems, within: forReaders },
+  clusterFileLost: { detect: clusterFileProblems, within: forReaders },
+  clustersDisabled: {
+    detect: disabledClusterProblems,
+    within: (problem) => disabledAmong(problem, (id) => currentPermissions(id).has('read')),
+  },
+  taskFailing: {
+    detect: () => failingTasks(null).map((task) => taskProblem('taskFailing', task)),
+    within: forReaders,
+  },
   configurationInvalid: {
     detect: configurationProblems,
     within: (problem, viewed) =>

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { problem } from '@/lib/api/problems';
 import { parseStored } from '@/lib/base/stored-json';
 import type { AlertTarget } from '@/lib/config/alert-targets';
+import { consoleHost } from '@/lib/config/host';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import type { SentAlert } from './rounds';
 
@@ -68,13 +69,19 @@ function withCannotRun(alert: SentAlert): SentAlert {
   return { ...alert, cannotRun: true, ...(sent && { sent: { ...sent, cannotRun: true } }) };
 }
 
+/** If they cannot be read, they are sent again, because the alert of a damaged database must not depend on it. */
 export function loadSentAlerts(target: string): SentAlert[] {
-  const rows = journalDatabase()
-    .prepare('SELECT cluster, condition FROM alertsTold WHERE target = ?')
-    .all(target) as Row[];
-  return rows.map(({ cluster, condition }) =>
-    withCannotRun({ ...parseStored(storedCondition, condition, 'alert'), cluster }),
-  );
+  try {
+    const rows = journalDatabase()
+      .prepare('SELECT cluster, condition FROM alertsTold WHERE target = ?')
+      .all(target) as Row[];
+    return rows.map(({ cluster, condition }) =>
+      withCannotRun({ ...parseStored(storedCondition, condition, 'alert'), cluster }),
+    );
+  } catch (error) {
+    consoleHost().log.warn({ event: 'sentAlertsNotRead', err: error }, 'alerts may be sent again');
+    return [];
+  }
 }
 
 export function saveSentAlerts(target: string, sent: readonly SentAlert[]): void {

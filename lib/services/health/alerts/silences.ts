@@ -6,6 +6,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { retentionNow } from '@/lib/config/retention-clock';
+import { accessibleSchedules } from '@/lib/services/bulk/backups/schedules';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { currentPermissions, requireSettings } from '@/lib/services/core/access/decide';
 import { mayChangeSettings } from '@/lib/services/core/access/person';
@@ -48,9 +49,14 @@ const maySilenceConsole = (): boolean =>
   mayChangeSettings(currentActor().person) ||
   consoleHost().settings.clusters.every(({ id }) => currentPermissions(id).hasAll('members'));
 
-/** The silence of a check reveals the check's name. */
+/** The silence of a check or of a backup reveals its name. */
 function seesSilence(cluster: ClusterSettings, { kind, member }: Silence): boolean {
   if (isConsoleKind(kind)) return maySilenceConsole();
+  if (kind === 'backupFailing')
+    return (
+      currentPermissions(cluster.id).hasAll('backups') ||
+      accessibleSchedules(cluster).some(({ name }) => name === member)
+    );
   if (silenceSubject(kind) !== 'check') return true;
   const viewer = currentViewer(cluster.id);
   const known = clusterChecks(cluster).checks.find(({ check }) => check.name === member);
@@ -67,7 +73,9 @@ export function silence(cluster: ClusterSettings, wanted: Silence): Silence[] {
   const { kind, member, until } = wanted;
   if (isConsoleKind(kind) && !maySilenceConsole()) requireSettings();
   if (!seesSilence(cluster, wanted))
-    throw new ApiError('UNKNOWN_CHECK', `The cluster ${cluster.id} has no such check.`);
+    throw kind === 'backupFailing'
+      ? new ApiError('UNKNOWN_BACKUP', `The cluster ${cluster.id} has no such backup schedule.`)
+      : new ApiError('UNKNOWN_CHECK', `The cluster ${cluster.id} has no such check.`);
   const db = journalDatabase();
   db.prepare('DELETE FROM silences WHERE until <= ?').run(retentionNow());
   db.prepare('INSERT OR REPLACE INTO silences (cluster, kind, member, until) VALUES (?, ?, ?, ?)').run(

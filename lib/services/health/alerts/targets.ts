@@ -40,11 +40,19 @@ const hasSameRecipients = (one: AlertTarget, other: AlertTarget): boolean =>
   other.type === 'email' &&
   isSameSetting(one.to, other.to);
 
+/** The alert of a damaged database must not depend on that database. */
+function migrateReceivers(alerts: readonly AlertTarget[]): void {
+  try {
+    writeOrCatchUp('alertReceivers', () => migrateSentAlerts(alerts.flatMap(receiversOf)));
+  } catch (error) {
+    consoleHost().log.warn({ event: 'sentAlertsNotRead', err: error }, 'alerts may be sent again');
+  }
+}
+
 function follow(before: readonly ActiveTarget[], { alerts, clusters }: ConsoleSettings): ActiveTarget[] {
   const now = clock.now();
   const earlier = before.map(({ target }) => target);
-  if (!isSameSetting(earlier, alerts))
-    writeOrCatchUp('alertReceivers', () => migrateSentAlerts(alerts.flatMap(receiversOf)));
+  if (!isSameSetting(earlier, alerts)) migrateReceivers(alerts);
   const unmatched = new Set(before);
   const kept = new Map<number, Delivery>();
   // Several targets may share a URL, so the closest matches are made first.

@@ -1,13 +1,13 @@
 import 'server-only';
 import { check as checkSchema, type Check } from '@/lib/api/checks';
-import { parseStored } from '@/lib/base/stored-json';
+import { parseStored, usableRows } from '@/lib/base/stored-json';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 
 const storedCheck = checkSchema.loose();
 
-export function storedChecks(cluster: string): { id: string; check: Check }[] {
+export function storedChecks(cluster: string, unusable: Error[] = []): { id: string; check: Check }[] {
   const rows = journalDatabase().prepare('SELECT id, settings FROM checks WHERE cluster = ?').all(cluster);
-  return (rows as { id: string; settings: string }[]).map(({ id, settings }) => ({
+  return usableRows(rows as { id: string; settings: string }[], unusable, ({ id, settings }) => ({
     id,
     check: parseStored(storedCheck, settings, `check ${id}`),
   }));

@@ -3,6 +3,7 @@ import type { Check } from '@/lib/api/checks';
 import { evaluateCheck } from '@/lib/data/checks/evaluate';
 import { UnreadableError, type CheckVerdict } from '@/lib/data/checks/tree';
 import { localize } from '@/lib/i18n/localize';
+import { hourMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { forEachCluster, onClusterChange } from '@/lib/config/live-settings';
@@ -10,7 +11,7 @@ import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import { isSameSetting } from '@/lib/config/same-setting';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { asPurpose } from '@/lib/services/core/meter/meter';
-import { every } from '@/lib/services/core/periodic/every';
+import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { KeptTree } from '@/lib/services/core/trees/kept-tree';
 import type { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { KeptResult } from '@/lib/services/core/trees/tree-version';
@@ -69,17 +70,21 @@ class ClusterChecks {
   /** The cluster is unreachable. The last results remain: the outage is reported separately, and resolves no finding. */
   isStale = false;
   private pauseMs = baseEveryMs;
-  private readonly loop = every(
-    'checks',
-    () => this.pauseMs,
-    () => this.round(),
-  );
+  private readonly loop: Loop;
+  /** The errors of the stored checks that cannot be read. */
+  private unusable: Error[] = [];
   private isStopped = false;
   /** For this cluster, and for those that `sameAs` names. */
   private readonly kept = new Map<ClusterSettings, KeptTree>();
   private readonly keptAcls = new WeakMap<Check, KeptResult<CheckVerdict>>();
 
   constructor(private readonly cluster: ClusterSettings) {
+    this.loop = every(
+      'checks',
+      () => this.pauseMs,
+      () => this.round(),
+      { cluster: cluster.id, hangsAfterMs: hourMs },
+    );
     this.load();
   }
 
@@ -92,7 +97,7 @@ class ClusterChecks {
       isConfigured: true,
     }));
     // Names identify problems, so a configured check replaces a stored one with the same name.
-    const stored = storedChecks(cluster.id)
+    const stored = this.readStored()
       .filter(({ check }) => !cluster.checks.some(({ name }) => name === check.name))
       .map((one) => ({ ...one, isConfigured: false }));
     this.checks = [...configured, ...stored].map((one) => {
@@ -102,9 +107,21 @@ class ClusterChecks {
     this.loop.runIn(0);
   }
 
+  private readStored(): ReturnType<typeof storedChecks> {
+    this.unusable = [];
+    try {
+      return storedChecks(this.cluster.id, this.unusable);
+    } catch (error) {
+      this.unusable.push(error as Error);
+      return [];
+    }
+  }
+
+  /** Rejects at its end if a check could not run. */
   private async round(): Promise<void> {
     const began = performance.now();
     let reads = 0;
+    const failures = [...this.unusable];
     for (const kept of this.kept.values()) kept.beginPass('round');
     const trees = treesForChecks((cluster, cancelled) => this.keptTree(cluster).open(cluster, cancelled));
     let openedAt = began;
@@ -114,7 +131,7 @@ class ClusterChecks {
         trees.close();
         openedAt = performance.now();
       }
-      await this.run(known, trees);
+      await this.run(known, trees, failures);
       reads += known.last?.reads ?? 0;
       if (this.isStale) break;
     }
@@ -125,6 +142,7 @@ class ClusterChecks {
     }
     this.everyMs = Math.max(baseEveryMs, (1000 * reads) / readsPerSecond);
     this.pauseMs = Math.max(1_000, this.everyMs - (performance.now() - began));
+    if (failures[0] !== undefined) throw failures[0];
   }
 
   private keptTree(cluster: ClusterSettings): KeptTree {
@@ -137,7 +155,7 @@ class ClusterChecks {
   }
 
   /** Never rejects. */
-  async run(known: KnownCheck, trees?: OpenTrees): Promise<void> {
+  async run(known: KnownCheck, trees?: OpenTrees, failures: Error[] = []): Promise<void> {
     const keptAcls = this.keptAcls.get(known.check) ?? new KeptResult();
     this.keptAcls.set(known.check, keptAcls);
     try {
@@ -151,6 +169,7 @@ class ClusterChecks {
       const fields = { event: 'checkFailed', cluster: this.cluster.id, check: known.check.name, err: error };
       consoleHost().log.error(fields, 'a check could not run');
       known.last = null;
+      failures.push(error as Error);
     }
   }
 

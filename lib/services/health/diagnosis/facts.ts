@@ -36,6 +36,7 @@ import { limitFacts } from './limit-facts';
 import { waitingProbes } from './probe-facts';
 import { growingQueues } from './queue-watch';
 import { recentRestarts } from './restart-facts';
+import { taskFacts, taskFactsWithin } from './task-facts';
 
 /** The inputs of the diagnosis. Detectors read nothing themselves, and import only types from this file. */
 
@@ -168,6 +169,7 @@ const sources = {
     read: ({ id }) => clusterChecks.made(id)?.checks ?? [],
     within: (checks, viewer) => checks.filter(({ check }) => seesCheck(viewer, check)),
   }),
+  tasks: fact({ read: taskFacts, within: taskFactsWithin }),
   probes: fact({ read: waitingProbes, within: everybody }),
   settings: fact({ read: settingsSeen, within: everybody }),
   chroot: fact({ read: ({ chroot }) => chroot, within: everybody }),

@@ -11,6 +11,7 @@ import type { ProblemDetector } from './facts';
 import { failedChecks } from './failed-checks';
 import { failedLogin } from './failed-login';
 import { unknownIdentity } from './unknown-identity';
+import { failedTasks } from './failed-tasks';
 import type { originFinders } from './find-origin';
 import { growingFolderProblems } from './growing-folders';
 import { growth } from './growth';
@@ -42,8 +43,9 @@ interface ProblemRule {
    * - `znode`, `subtree`: the znode of its origin, or any znode below that. Needs `read` there.
    * - `clients`: the clients of that znode. Needs `clients` there.
    * - `sources`, `subtreeAndSources`: the znodes of its `sources`, which may be in other clusters. Needs `read` on all.
+   * - `backups`: a backup of the subtrees in its `sources`. Needs `backups` on all.
    */
-  readonly reveals: 'members' | 'znode' | 'subtree' | 'clients' | 'sources' | 'subtreeAndSources';
+  readonly reveals: 'members' | 'znode' | 'subtree' | 'clients' | 'sources' | 'subtreeAndSources' | 'backups';
   /** For `members`, `znode` and `subtree`: changes the figures and words that depend on parts that the viewer may not see. */
   readonly redact?: (
     problem: Problem,
@@ -184,6 +186,10 @@ const rules = {
   closedSubtree: { detect: closedSubtrees, reveals: 'znode', redact: withoutOtherSubtrees },
   drift: { detect: driftProblems, reveals: 'sources' },
   notCompared: { detect: driftProblems, reveals: 'sources' },
+  backupFailing: { detect: failedTasks, reveals: 'backups' },
+  recorderStopped: { detect: failedTasks, reveals: 'subtree' },
+  historyDamaged: { detect: failedTasks, reveals: 'subtree' },
+  clusterTaskFailing: { detect: failedTasks, reveals: 'members' },
   settingsDiffer: { detect: differentSettings, reveals: 'members', inRestart: 'newSettings' },
   growingFolders: { detect: growingFolderProblems, reveals: 'members' },
   certificateNearEnd: { detect: nearLimits, reveals: 'members' },

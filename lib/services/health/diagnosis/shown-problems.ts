@@ -1,6 +1,7 @@
 import type { ClusterPermissions } from '@/lib/access/roles';
 import { seesSources, type Viewer } from '@/lib/access/viewer';
 import type { Problem } from '@/lib/api/problems';
+import { mayAccessBackup } from '@/lib/services/bulk/backups/access';
 import { reasoningWithin } from './evidence';
 import { ruleOf } from './problem-rules';
 
@@ -32,6 +33,8 @@ export function problemWithin(whole: Problem, viewer: Viewer): Problem | null {
   if (reveals === 'subtreeAndSources' && sources !== undefined && !isSubtreeSeen()) return null;
   if (reveals === 'sources' || reveals === 'subtreeAndSources')
     return seesAllSources(problem, viewer) ? problem : null;
+  if (reveals === 'backups' && !mayAccessBackup(reach, sources?.map(({ path }) => path ?? '/') ?? null))
+    return null;
   if (seesAllProblems(reach)) return problem;
   const isPlaceSeen = place !== null && reach.at('read', place.path);
   const isClientSeen = reach.hasAll('clients') || (place !== null && reach.at('clients', place.path));

@@ -1,5 +1,9 @@
 import 'server-only';
 import pMap from 'p-map';
+import { isApiError } from '@/lib/api/errors';
+import { hourMs } from '@/lib/base/duration';
+import { isConnectionFault } from '@/lib/client/faults';
+import { isKeeperError } from '@/lib/protocol/errors';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import { consoleHost } from '@/lib/config/host';
@@ -14,7 +18,7 @@ import { liveHub } from '@/lib/services/tree/live/feeds';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
-import { every } from '@/lib/services/core/periodic/every';
+import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { forEachClusterInTurn } from '@/lib/services/core/periodic/in-turn';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { readingListeners } from '@/lib/services/core/probes/reading-listeners';
@@ -85,11 +89,9 @@ export class ClusterLenses {
   private roundAt: number | null = null;
   /** Null before `start`. */
   private pauseMs: number | null = null;
-  private readonly loop = every(
-    'lenses',
-    () => this.pauseMs,
-    () => this.tick(),
-  );
+  private readonly loop: Loop;
+  /** The error of the last read, unless the cluster caused it. */
+  private failure: Error | null = null;
   private release: (() => void) | null = null;
   private isStopped = false;
   private rounds = 0;
@@ -97,6 +99,12 @@ export class ClusterLenses {
   private lastError = '';
 
   constructor(readonly cluster: ClusterSettings) {
+    this.loop = every(
+      'lenses',
+      () => this.pauseMs,
+      () => this.tick(),
+      { cluster: cluster.id, hangsAfterMs: hourMs },
+    );
     this.znodes = new LensZnodeCache(cluster, () => this.isStopped);
     this.recorded = new RecordedChanges(cluster);
     this.sessions = new LensSessions(cluster);
@@ -172,6 +180,7 @@ export class ClusterLenses {
     const least = this.lastError === '' ? 0 : roundMs.least;
     const most = this.followUps.size > 0 ? followUpMs : checkMs;
     this.pauseMs = Math.max(least, Math.min(most, dueAt - clock.now()));
+    if (this.failure !== null) throw this.failure;
   }
 
   private hasUnreadRoots(now: number): boolean {
@@ -210,11 +219,14 @@ export class ClusterLenses {
       await this.readAll(began, isRound);
       isRead = true;
       this.lastError = '';
+      this.failure = null;
     } catch (error) {
       const fields = { event: 'systemsNotRead', cluster: this.cluster.id, err: error };
       if (String(error) !== this.lastError && !this.isStopped)
         consoleHost().log.warn(fields, 'the systems of a cluster could not be read');
       this.lastError = String(error);
+      this.failure =
+        isConnectionFault(error) || isKeeperError(error) || isApiError(error) ? null : (error as Error);
     }
     this.znodes.endRound();
     this.isScanning = false;

@@ -8,6 +8,7 @@ import { sampledAt } from '@/lib/services/ensemble/metrics/sampler';
 import { metricsDatabase, metricsAreDurable } from '@/lib/services/core/databases/database';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
 import { consoleProblems } from '../alerts/console-problems';
+import { backgroundTasks, clusterTaskProblems } from './task-report';
 
 /** Members that hang may delay a sampling round, but not indefinitely. */
 const roundsMissedMax = 3;
@@ -17,7 +18,7 @@ const sampledHosts = singleton('sampledHosts', () => new WeakSet<ConsoleHost>())
 
 /**
  * Returns the console's own health. An unreachable cluster does not degrade it, because the console is needed most
- * then. It is healthy if all clusters are being sampled, its databases accept writes, and it has no problem of its own.
+ * then. It is healthy if all clusters are being sampled, its databases accept writes, and neither it nor its tasks have a problem.
  */
 export function health(now: number): HealthResponse {
   const host = consoleHost();
@@ -34,7 +35,11 @@ export function health(now: number): HealthResponse {
   const databases = { metrics: metricsAreDurable(), changes: journalIsDurable(), answers: databaseAnswers() };
   if (clusters.every(({ sampledAt: at }) => at !== null)) sampledHosts().add(host);
   const ready = databases.answers && sampledHosts().has(host);
-  const problems = consoleProblems().map(({ kind, tone, since }) => ({ kind, tone, since }));
+  const problems = [...consoleProblems(), ...clusterTaskProblems()].map(({ kind, tone, since }) => ({
+    kind,
+    tone,
+    since,
+  }));
   const isSampling = clusters.every(({ sampling }) => sampling);
   const good = ready && databases.metrics && databases.changes && isSampling && problems.length === 0;
   return {
@@ -42,6 +47,7 @@ export function health(now: number): HealthResponse {
     ready,
     version,
     problems,
+    tasks: backgroundTasks(),
     // This endpoint needs no login.
     clusters: needsLogin() ? [] : clusters,
     databases,

@@ -15,7 +15,7 @@ import { visibleConsoleProblems } from '../alerts/console-problems';
 import { isStaleReading } from '../overview/stale-reading';
 import { diskMetricsText } from './disk-metrics';
 import { memberMetricsText, requestRates, type MemberFigures } from './member-metrics';
-import { prometheusText } from './prometheus';
+import { prometheusText, type ClusterProblem } from './prometheus';
 import { consoleReport } from './report';
 
 /** Asks no member. Leaves out those without a current reading, and those behind a jump host that fails. */
@@ -36,20 +36,34 @@ function memberFigures(cluster: ClusterSettings): MemberFigures[] {
   });
 }
 
+function clusterProblems(cluster: ClusterSettings): ClusterProblem[] {
+  // In a large fleet this spares the diagnosis of quiet clusters.
+  if (backgroundProblemsOf(cluster).length === 0) return [];
+  return problemsOf(cluster, currentViewer(cluster.id)).map((problem) => ({
+    ...problem,
+    cluster: cluster.id,
+  }));
+}
+
+/** A background task reads the same data and reports the error. The scrape must succeed to deliver that report. */
+function unlessFailing<Item>(
+  read: (cluster: ClusterSettings) => Item[],
+): (cluster: ClusterSettings) => Item[] {
+  return (cluster) => {
+    try {
+      return read(cluster);
+    } catch {
+      return [];
+    }
+  };
+}
+
 /** Returns the metrics of the console and of these clusters, which the caller may fully read. */
 export function metricsText(clusters: readonly ClusterSettings[]): string {
   const viewed = clusters[0]?.id ?? noCluster;
   const problems = [
     ...visibleConsoleProblems(viewed).map((problem) => ({ ...problem, cluster: noCluster })),
-    ...clusters
-      // In a large fleet this spares the diagnosis of quiet clusters.
-      .filter((cluster) => backgroundProblemsOf(cluster).length > 0)
-      .flatMap((cluster) =>
-        problemsOf(cluster, currentViewer(cluster.id)).map((problem) => ({
-          ...problem,
-          cluster: cluster.id,
-        })),
-      ),
+    ...clusters.flatMap(unlessFailing(clusterProblems)),
   ];
   const targets = activeTargets()
     .filter(({ target }) => seesTarget(target, viewed))
@@ -62,7 +76,7 @@ export function metricsText(clusters: readonly ClusterSettings[]): string {
   const own = prometheusText(
     consoleReport(clusters),
     meter(),
-    clusters.flatMap(backupFigures),
+    clusters.flatMap(unlessFailing(backupFigures)),
     problems,
     targets,
   );

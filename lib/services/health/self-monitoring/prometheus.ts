@@ -1,4 +1,4 @@
-import type { ConsoleResponse } from '@/lib/api/console';
+import type { BackgroundTask, ConsoleResponse } from '@/lib/api/console';
 import type { Problem } from '@/lib/api/problems';
 import type { BackupFigures } from '@/lib/services/bulk/backups/views';
 import { type Meter, probeBuckets } from '@/lib/services/core/meter/meter';
@@ -7,7 +7,7 @@ import { family, labelText, type Sample } from './text-format';
 /** The console's metrics in the Prometheus text format. Pure. */
 
 /** The `cluster` is empty for a problem of the console. */
-export type ClusterProblem = Pick<Problem, 'kind' | 'member' | 'tone' | 'check' | 'target'> & {
+export type ClusterProblem = Pick<Problem, 'kind' | 'member' | 'tone' | 'check' | 'target' | 'sources'> & {
   readonly cluster: string;
 };
 
@@ -103,9 +103,9 @@ export function prometheusText(
       'Size of a database with its write-ahead log.',
       databases.map(({ name, bytes }): Sample => [{ database: name }, bytes]),
     ),
-    ...problemFamily(problems),
     ...consoleFamilies(problems, targets),
     ...backupFamilies(backups),
+    ...taskFamilies(report, problems),
     ...processFamilies(report),
   ];
   return `${lines.join('\n')}\n`;
@@ -135,6 +135,7 @@ function consoleFamilies(problems: readonly ClusterProblem[], targets: readonly 
     [{}, Number(problems.some(({ kind }) => kind === wanted))],
   ];
   return [
+    ...problemFamily(problems),
     ...family('zoodeck_overloaded', 'gauge', '1 if the console is overloaded.', has('consoleOverloaded')),
     ...family(
       'zoodeck_configuration_invalid',
@@ -156,6 +157,39 @@ function consoleFamilies(problems: readonly ClusterProblem[], targets: readonly 
         [{ target: name, type, outcome: 'delivered' }, delivered],
         [{ target: name, type, outcome: 'failed' }, failed],
       ]),
+    ),
+  ];
+}
+
+function taskFamilies({ tasks }: ConsoleResponse, problems: readonly ClusterProblem[]): string[] {
+  const each = (value: (task: BackgroundTask) => number): Sample[] =>
+    tasks.map((task) => [{ task: task.name }, value(task)]);
+  return [
+    ...family(
+      'zoodeck_task_failing',
+      'gauge',
+      '1 if a background task keeps failing, or hangs.',
+      each(({ state }) => Number(state !== 'ok')),
+    ),
+    ...family(
+      'zoodeck_task_last_success_timestamp_seconds',
+      'gauge',
+      'When a background task last succeeded, or 0 if it has not since the start.',
+      each(({ lastSuccessAt }) => (lastSuccessAt ?? 0) / 1000),
+    ),
+    ...family(
+      'zoodeck_task_failures_total',
+      'counter',
+      'Failed runs of a background task.',
+      each(({ failures }) => failures),
+    ),
+    ...family(
+      'zoodeck_cluster_disabled',
+      'gauge',
+      '1 for each cluster from the form that the console cannot use.',
+      problems.flatMap(({ kind, sources = [], target: reason = '' }) =>
+        kind === 'clustersDisabled' ? sources.map(({ cluster }): Sample => [{ cluster, reason }, 1]) : [],
+      ),
     ),
   ];
 }

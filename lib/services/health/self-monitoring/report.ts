@@ -23,6 +23,7 @@ import { openProbeSessions } from '@/lib/services/core/probes/current-latency';
 import { meter } from '@/lib/services/core/meter/meter';
 import { databaseBytes, processFigures } from '@/lib/services/core/meter/process-figures';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
+import { backgroundTasks } from './task-report';
 
 /** Reports the console's load on each cluster, its own resource use, and its limits. Contains only names and numbers. */
 
@@ -64,6 +65,7 @@ export function consoleReport(clusters: readonly ClusterSettings[]): ConsoleResp
       { name: 'metrics', bytes: file('metrics.db'), kept: metricsAreDurable() },
       { name: 'changes', bytes: file('changes.db'), kept: journalIsDurable() },
     ],
+    tasks: backgroundTasks(),
     limits: {
       watches: upstreamWatchesMax,
       streams: streamsMax,

@@ -2,11 +2,13 @@ import 'server-only';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { forEachCluster } from '@/lib/config/live-settings';
+import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { retentionNow } from '@/lib/config/retention-clock';
 import { backgroundProblemsOf } from '../diagnosis/background';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
+import { Task } from '@/lib/services/core/periodic/tasks';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { writeLater } from '@/lib/services/core/databases/write-batch';
 import { PeriodStore } from '../periods/period-store';
@@ -28,6 +30,13 @@ function stepMs(): number {
   return Math.min(everyMs.most, Math.max(everyMs.least, length * everyMs.perCluster)) / stepsFor(length);
 }
 
+/** A cluster that cannot be diagnosed cannot show that itself, so this is a problem of the console. */
+const diagnosisTask = perCluster(
+  'diagnosisTasks',
+  (_: ClusterSettings) => new Task('diagnosis'),
+  (task) => task.stop(),
+);
+
 class ProblemRecorder {
   private readonly writtenAt = new WeakMap<ClusterSettings, number>();
   private prunedAt = 0;
@@ -43,7 +52,10 @@ class ProblemRecorder {
     const { clusters } = consoleHost().settings;
     const steps = stepsFor(clusters.length);
     this.step = (this.step + 1) % steps;
-    for (let index = this.step; index < clusters.length; index += steps) this.track(clusters[index]!, now);
+    for (let index = this.step; index < clusters.length; index += steps) {
+      const cluster = clusters[index]!;
+      void diagnosisTask(cluster).run(() => this.track(cluster, now));
+    }
     if (Math.abs(now - this.prunedAt) < pruneEveryMs) return;
     this.prunedAt = now;
     this.store.prune(retentionNow());

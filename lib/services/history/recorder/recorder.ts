@@ -16,10 +16,12 @@ import { recordedHistoryOf, recorderFolder } from '@/lib/services/core/journal/r
 import { changeFeed } from '@/lib/services/tree/live/change-feed';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
+import { Task } from '@/lib/services/core/periodic/tasks';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { copyProviders } from '@/lib/services/core/trees/source';
 import { AuditLogs } from './audit-logs';
 import { costOf } from './cost';
+import { Interruptions, type RecorderReading } from './interruptions';
 import { LeaderSearch } from './leader-search';
 import { feedChanges, feedOf } from './live-feed';
 import { observerId } from './observer-id';
@@ -68,6 +70,7 @@ export class ClusterRecorder {
   private fault: Fault | null = null;
   private addresses: readonly Member[] = [];
   private loop: Loop | null = null;
+  private task: Task | null = null;
   private auditLogs: AuditLogs | null = null;
   private explained: string | null = null;
   /** Since when no quorum address has answered, and until when a watch is used instead. */
@@ -77,6 +80,7 @@ export class ClusterRecorder {
   private readonly listeners = new Set<(status: RecorderStatus) => void>();
 
   readonly search: LeaderSearch;
+  interruptions = new Interruptions();
 
   constructor(private readonly cluster: ClusterSettings) {
     this.search = new LeaderSearch(cluster);
@@ -121,7 +125,9 @@ export class ClusterRecorder {
       this.endSources();
       this.onEnded(error.message);
     };
-    this.loop = every('recorder', checkEveryMs, () => this.checkSource().catch(failed));
+    this.interruptions = new Interruptions();
+    this.task = new Task('recorder', { hasOwnProblem: true });
+    this.loop = every('recorderSources', checkEveryMs, () => this.checkSource().catch(failed));
     this.scheduleCheck(0);
   }
 
@@ -134,6 +140,7 @@ export class ClusterRecorder {
     const quorum = await this.quorumAddresses();
     await this.ending;
     if (!this.isOn) return;
+    if (this.isInSync) this.task?.succeeded();
     if (this.closedSince !== null) this.scheduleCheck(checkSoonMs);
     // While no member answers, keep the last known addresses.
     if (quorum === null) return this.scheduleCheck(checkSoonMs);
@@ -253,6 +260,7 @@ export class ClusterRecorder {
     changeFeed(cluster.id).set(inSync && process !== null ? feedOf(cluster, process) : null);
     // Sessions that already exist were opened unobserved.
     if (inSync) noteSessions(cluster);
+    if (inSync) this.interruptions.reset();
   }
 
   /** Diagnoses each reason once. A leader that requires TLS drops a plain connection like any other disconnect. */
@@ -291,6 +299,8 @@ export class ClusterRecorder {
     if (!this.isOn) return;
     const { log } = consoleHost();
     log.warn({ event: 'recorderEnded', cluster: this.cluster.id, reason }, 'a recorder exited unexpectedly');
+    this.task?.countFailure(reason);
+    this.interruptions.noteExit(clock.now(), reason);
     this.fault = { fault: 'ended', reason };
     this.process = this.status = null;
     this.onSyncChanged();
@@ -340,6 +350,7 @@ export class ClusterRecorder {
   async stop(): Promise<void> {
     this.isOn = false;
     this.loop?.stop();
+    this.task?.stop();
     this.auditLogs?.stop();
     this.fault = this.explained = null;
     this.reopen();
@@ -354,16 +365,23 @@ export class ClusterRecorder {
     return this.status?.phase ?? 'starting';
   }
 
+  get reading(): RecorderReading {
+    return {
+      state: this.state,
+      fault: this.fault?.fault ?? null,
+      reason: this.fault?.reason ?? this.status?.reason ?? null,
+      behindSeconds: this.status?.behindSeconds ?? null,
+      pause: this.status?.pause?.cause ?? null,
+    };
+  }
+
   view(): RecorderView {
     const { history } = this.cluster;
     const kept = recordedHistoryOf(this.cluster).kept();
     const pause = this.status?.pause;
     return {
-      state: this.state,
+      ...this.reading,
       source: this.watcher === null ? 'leader' : 'watch',
-      fault: this.fault?.fault ?? null,
-      reason: this.fault?.reason ?? this.status?.reason ?? null,
-      behindSeconds: this.status?.behindSeconds ?? null,
       pause: pause === undefined ? null : { cause: pause.cause, until: pause.untilMs },
       isConfigured: history.recorder !== null,
       addresses: this.addresses.map(memberName),

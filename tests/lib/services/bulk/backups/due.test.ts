@@ -7,6 +7,7 @@ import {
   type StoredBackupRun,
   type ScheduleSnapshot,
 } from '@/lib/services/bulk/backups/due';
+import { OutageRetries } from '@/lib/services/bulk/backups/outage-retries';
 import { Random } from '../../../../sim/random';
 import { wrongOffset } from '../../../../support/wrong-clock';
 
@@ -70,6 +71,9 @@ test('reports a failed backup, a late backup or a missing file as a problem', ()
   });
   // The console has just started and is about to make the backup.
   expect(problemOf(daily, good(day(1)), seen(day(5), { awakeSince: day(5) - minuteMs }))).toBeNull();
+  expect(problemOf(daily, good(day(1)), seen(day(5), { awakeSince: day(5) - 11 * minuteMs }))?.kind).toBe(
+    'late',
+  );
   expect(problemOf(daily, failed(day(2), 1), seen(day(2, 3)))).toMatchObject({
     ...{ kind: 'failed', message: 'The disk is full.', lastGoodAt: day(1) },
   });
@@ -79,6 +83,19 @@ test('reports a failed backup, a late backup or a missing file as a problem', ()
     ...{ kind: 'gone', message: 'The disk is away.', since: day(1, 3) },
   });
   expect(problemOf(daily, good(day(1)), seen(day(1, 4), { files: null }))).toBeNull();
+});
+
+test('a backup that failed in an outage runs again a minute after it, and is a problem if there was none', () => {
+  const retries = new OutageRetries();
+  let now = 0;
+  retries.noteRun('out', 0, () => now > 0 && now <= 90 * minuteMs);
+  retries.noteRun('up', 0, () => false);
+  const isDueAt = (minute: number) => retries.isDue('out', (now = minute * minuteMs));
+  expect([1, 90, 90.5, 91].map(isDueAt)).toEqual([false, false, false, true]);
+  expect(retries.isDue('up', hourMs)).toBe(false);
+  expect(['out', 'up'].map((id) => retries.isPending(id, hourMs))).toEqual([true, false]);
+  retries.noteRun('out', 92 * minuteMs, null);
+  expect([isDueAt(93), retries.isPending('out', 93 * minuteMs)]).toEqual([false, false]);
 });
 
 test('a manual schedule runs once, is retried if that fails, and is never late', () => {

@@ -8,7 +8,7 @@ import type { Problem } from '@/lib/api/problems';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { problemWithin } from '@/lib/services/health/diagnosis/shown-problems';
 
-// Ann may see /orders and its clients. Ron may read everything but see no clients.
+// Ann may see /orders, its clients and its backups. Ron may read everything but see no clients.
 const reach = (can: RolePermission[], paths: string[] | null) =>
   permissionsOfRoles([
     {
@@ -24,7 +24,7 @@ const ofMain = (own: ClusterPermissions): Viewer => ({
   permissionsIn: (id) => (id === 'main' ? own : noAccess),
   readsAll: false,
 });
-const ann = ofMain(reach(['read', 'clients'], ['/orders/**']));
+const ann = ofMain(reach(['read', 'clients', 'backups'], ['/orders/**']));
 const ron = ofMain(reach(['read'], null));
 
 /** The arguments for all problem messages, both those that name hidden znodes and clients and those about members. */
@@ -43,6 +43,7 @@ const wordsFor = (path: string): Record<string, string> => ({
     reason: 'r',
   },
   ...{ atLine: '3', target: 'slack', partly: 'no', code: '500', cause: 'eventLoop' },
+  ...{ file: 'changes-1.db', clusters: 'main' },
   ...{ affected: 'yes', exceeds: 'no', fastest: 'm', of: 'disk', by: 'znodes' },
   ...{ system: 'Kafka', finding: 'a broker is missing', missing: 'm', unread: 'no', check: path },
 });

@@ -1,0 +1,77 @@
+import 'server-only';
+import type { Problem, ProblemOf } from '@/lib/api/problems';
+import { groupBy } from '@/lib/base/group-by';
+import { storedClusterState } from '@/lib/services/core/clusters/stored-cluster-state';
+import { metricsAreDurable } from '@/lib/services/core/databases/database';
+import { journalAccess, journalIsDurable } from '@/lib/services/core/databases/journal-database';
+import { trackedPeriods } from '../periods/tracked-periods';
+import { damagedDatabases } from '../tasks/database-checks';
+import { noCluster } from './rounds';
+
+/** The console's problems with stored data that it cannot use. */
+
+const common = { member: null, value: 1, against: null, isCertain: true } as const;
+const namedMax = 10;
+
+/** A partial database is caused by a full disk, which is the problem then. */
+function databasesInMemory(): string[] {
+  return [
+    ...(journalIsDurable() || journalAccess() === 'partial' ? [] : ['changes.db']),
+    ...(metricsAreDurable() ? [] : ['metrics.db']),
+  ];
+}
+
+export function databaseProblems(): ProblemOf<'databaseDamaged'>[] {
+  const damaged = damagedDatabases();
+  const unopened = databasesInMemory()
+    .filter((name) => !damaged.some((one) => one.name === name))
+    .map((name) => ({ name, how: 'unopened', since: trackedPeriods(noCluster).startedAt }));
+  return [...damaged, ...unopened].map(({ name, how, since }) => ({
+    ...common,
+    kind: 'databaseDamaged',
+    // The others have the users, the schedules and the data for undo.
+    tone: name === 'metrics.db' ? 'warn' : 'danger',
+    target: name,
+    since,
+    words: { target: name, how, what: name.replace('.db', '') },
+  }));
+}
+
+export const clusterFileProblems = (): ProblemOf<'clusterFileLost'>[] =>
+  storedClusterState().lostFiles.map(({ name, since }) => ({
+    ...common,
+    kind: 'clusterFileLost',
+    tone: 'warn',
+    target: name,
+    since,
+    words: { target: name, what: name === 'clusters.key' ? 'key' : 'list' },
+  }));
+
+/** Returns the problem with only the accepted clusters, or null if it has none of them. */
+export function disabledAmong<One extends Problem>(
+  problem: One,
+  accepts: (cluster: string) => boolean,
+): One | null {
+  const sources = (problem.sources ?? []).filter(({ cluster }) => accepts(cluster));
+  if (sources.length === 0) return null;
+  const ids = sources.map(({ cluster }) => cluster);
+  const clusters = [...ids.slice(0, namedMax), ...(ids.length > namedMax ? ['…'] : [])].join(', ');
+  const words = { ...problem.words, clusters, several: ids.length > 1 ? 'yes' : 'no' };
+  return { ...problem, value: ids.length, sources, words };
+}
+
+/** A lost key disables hundreds of clusters at once, so each reason is one problem. */
+export function disabledClusterProblems(): ProblemOf<'clustersDisabled'>[] {
+  return [...groupBy(storedClusterState().disabled, ({ reason }) => reason)].flatMap(([reason, disabled]) => {
+    const problem: ProblemOf<'clustersDisabled'> = {
+      ...common,
+      kind: 'clustersDisabled',
+      tone: 'danger',
+      target: reason,
+      since: Math.min(...disabled.map(({ since }) => since)),
+      words: { why: reason },
+      sources: disabled.map(({ id }) => ({ cluster: id, path: '/' })),
+    };
+    return disabledAmong(problem, () => true) ?? [];
+  });
+}

@@ -1,0 +1,26 @@
+import 'server-only';
+import { failureCauseOf, type FailureCause } from '@/lib/services/core/periodic/failure-cause';
+import { isOfFullDisk, taskTroubles, type TaskTrouble } from '@/lib/services/core/periodic/tasks';
+import { isDamageCode } from '@/lib/store/sqlite/integrity';
+import { damagedDatabases } from './database-checks';
+
+export type FailingTask = Pick<TaskTrouble, 'name' | 'state' | 'since'> & FailureCause;
+
+/** One cause is one problem, however many tasks it stops. */
+function isExplained({ name, error, hasOwnProblem }: TaskTrouble): boolean {
+  if (hasOwnProblem || isOfFullDisk(error)) return true;
+  // A damaged database alone does not say that a cluster sends no more alerts.
+  if (name === 'diagnosis') return false;
+  return isDamageCode(failureCauseOf(error).what) && damagedDatabases().length > 0;
+}
+
+/** Returns the troubles that no other problem reports, one for each name. A null cluster means the console. */
+export function failingTasks(cluster: string | null): FailingTask[] {
+  const found = new Map<string, FailingTask>();
+  for (const trouble of taskTroubles()) {
+    const { name, state, since, error } = trouble;
+    if (trouble.cluster === cluster && !found.has(name) && !isExplained(trouble))
+      found.set(name, { name, state, since, ...failureCauseOf(error) });
+  }
+  return [...found.values()];
+}

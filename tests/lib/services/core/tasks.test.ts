@@ -1,0 +1,72 @@
+import fc from 'fast-check';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { ApiError } from '@/lib/api/errors';
+import { minuteMs } from '@/lib/base/duration';
+import { every } from '@/lib/services/core/periodic/every';
+import { failureCauseOf } from '@/lib/services/core/periodic/failure-cause';
+import { Task, taskStates, taskTroubles } from '@/lib/services/core/periodic/tasks';
+import { startServices, type ServicesHost } from '../../../support/console-host';
+
+let host: ServicesHost;
+beforeEach(() => {
+  host = startServices([]);
+  vi.useFakeTimers({ now: 0 });
+});
+afterEach(async () => {
+  vi.useRealTimers();
+  await host.stop();
+});
+
+const states = (): string[] => taskTroubles().map(({ state }) => state);
+
+test('a task is failing if the failures since its last success are several and span a minute', () => {
+  const run = fc.record({
+    afterMs: fc.constantFrom(1_000, 20_000, minuteMs, 30 * minuteMs),
+    outcome: fc.constantFrom('success', 'failure', 'failure', 'unreachable'),
+  });
+  fc.assert(
+    fc.property(fc.array(run, { maxLength: 20 }), (runs) => {
+      const task = new Task('model');
+      const before = taskStates()[0]!.failures;
+      let failures: number[] = [];
+      for (const { afterMs, outcome } of runs) {
+        vi.advanceTimersByTime(afterMs);
+        if (outcome === 'success') task.succeeded();
+        else
+          task.failed(outcome === 'failure' ? new Error('bug') : new ApiError('SCAN_INTERRUPTED', 'Lost.'));
+        if (outcome !== 'unreachable') failures = outcome === 'success' ? [] : [...failures, Date.now()];
+        const spanMs = (failures.at(-1) ?? 0) - (failures[0] ?? 0);
+        const isFailing = spanMs >= (failures.length > 2 ? minuteMs : 30 * minuteMs);
+        expect(taskTroubles().map(({ since }) => since)).toEqual(isFailing ? [failures[0]] : []);
+      }
+      expect(taskStates()[0]!.failures - before).toBe(runs.filter((one) => one.outcome !== 'success').length);
+      task.stop();
+      expect([taskStates(), taskTroubles()]).toEqual([[], []]);
+    }),
+  );
+});
+
+test('a run hangs after 15 minutes until it ends, and a jump of the clock is not a hang', async () => {
+  let end = (): void => undefined;
+  const loop = every('slow', 10, () => new Promise<void>((resolve) => (end = resolve)));
+  await vi.advanceTimersByTimeAsync(10);
+  vi.setSystemTime(Date.now() + 50_000 * minuteMs);
+  await vi.advanceTimersByTimeAsync(15 * minuteMs - 1);
+  expect(states()).toEqual([]);
+  await vi.advanceTimersByTimeAsync(1);
+  expect(states()).toEqual(['hanging']);
+  end();
+  await vi.advanceTimersByTimeAsync(0);
+  expect([states(), taskStates()[0]!.lastSuccessAt]).toEqual([[], Date.now()]);
+  loop.stop();
+});
+
+test('the cause of a failure is the innermost code, and never a message', () => {
+  const denied = Object.assign(new Error('open /secret'), { code: 'EACCES' });
+  const wrapped = new ApiError('NOT_KEPT', 'Not saved.', {}, { cause: denied });
+  expect(failureCauseOf(wrapped)).toEqual({ cause: 'code', what: 'EACCES' });
+  expect(failureCauseOf(Object.assign(new Error('/secret'), { code: '/secret' }))).toEqual({
+    cause: 'other',
+    what: '',
+  });
+});
