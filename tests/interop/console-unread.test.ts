@@ -48,7 +48,7 @@ async function seenBy(settings: ClusterSettings, session: string) {
     lens: lens.isConnected(BigInt(session)),
     coverage: [coverage, watches.coverage, watchersOf(settings, '/lock').coverage],
     isWhole: (await clusterConnections(settings).fresh(Date.now())).isWhole,
-    state: [row.state, readClient(settings, { session }, 'en').sessions[0]!.state],
+    state: [row.state, (await readClient(settings, { session }, 'en')).sessions[0]!.state],
     holder: (await listLocks(settings)).locks[0]!.holder.client,
     watches: [row.watches, readSession(settings, session).watches?.total ?? null],
     disconnected: sessions.filter(({ state }) => state === 'disconnected').length,

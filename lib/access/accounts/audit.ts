@@ -192,14 +192,18 @@ export class Audit {
     this.db
       .transaction(() => {
         const dropped = this.dropped();
+        const last = this.last().seq;
+        // After the limit was lowered, far more lines have expired than one call removes.
+        const far = this.db.prepare('SELECT seq FROM audit WHERE seq = ? AND at < ?');
+        const upTo =
+          far.get(dropped.seq + pruneAtOnce, now - ageMs) === undefined ? last : dropped.seq + pruneAtOnce;
         // `+at` avoids the time index, which would sort all recent lines. A scan by `seq` finds the first one at once.
         const oldestKept = this.db
-          .prepare('SELECT seq FROM audit WHERE +at BETWEEN ? AND ? ORDER BY seq LIMIT 1')
-          .get(now - ageMs, this.futureFrom()) as Pick<ChainLink, 'seq'> | undefined;
-        const last = this.last().seq;
+          .prepare('SELECT seq FROM audit WHERE +at BETWEEN ? AND ? AND seq <= ? ORDER BY seq LIMIT 1')
+          .get(now - ageMs, this.futureFrom(), upTo) as Pick<ChainLink, 'seq'> | undefined;
         const expired = this.db
           .prepare('SELECT seq FROM audit WHERE seq < ? AND +at < ? ORDER BY seq DESC LIMIT 1')
-          .get(oldestKept?.seq ?? last + 1, now - ageMs) as Pick<ChainLink, 'seq'> | undefined;
+          .get(oldestKept?.seq ?? upTo + 1, now - ageMs) as Pick<ChainLink, 'seq'> | undefined;
         const end = Math.max(expired?.seq ?? 0, last - lines);
         const seq = Math.min(end, dropped.seq + pruneAtOnce);
         const row = this.db.prepare('SELECT seq, hash FROM audit WHERE seq = ?').get(seq) as

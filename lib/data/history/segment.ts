@@ -77,6 +77,9 @@ interface HeadRow {
 
 /** The number of blocks whose filters are fetched with one query. */
 const blocksPerQuery = 200;
+/** Open blocks follow all packed ones, so they are found from the end. */
+const afterPacked =
+  'first > coalesce((SELECT first FROM blocks WHERE open = 0 ORDER BY first DESC LIMIT 1), -1)';
 const nothing = Buffer.alloc(0);
 
 /** Returns null if the block is damaged, so that the other blocks can still be read. */
@@ -141,7 +144,7 @@ export class Segment {
   }
 
   dropOpen(): void {
-    this.db.prepare('DELETE FROM blocks WHERE open = 1').run();
+    this.db.prepare(`DELETE FROM blocks WHERE ${afterPacked}`).run();
   }
 
   /** Deletes the changes after `id`, which must be at a block boundary. */
@@ -153,7 +156,7 @@ export class Segment {
 
   /** Returns the first id of each open block. */
   openBlocks(): number[] {
-    const rows = this.db.prepare('SELECT first FROM blocks WHERE open = 1 ORDER BY first').all();
+    const rows = this.db.prepare(`SELECT first FROM blocks WHERE ${afterPacked} ORDER BY first`).all();
     return (rows as { first: number }[]).map(({ first }) => first);
   }
 
@@ -242,7 +245,9 @@ export class Segment {
   /** Returns the block with this change, or null if it is deleted or damaged. */
   blockWith(id: number): WholeBlock | null {
     const row = this.db
-      .prepare('SELECT open, head, body FROM blocks WHERE first <= ? AND last >= ? LIMIT 1')
+      .prepare(
+        'SELECT open, head, body FROM blocks WHERE first = (SELECT max(first) FROM blocks WHERE first <= ?) AND last >= ?',
+      )
       .get(id, id) as (HeadRow & { body: Buffer }) | undefined;
     if (row === undefined) return null;
     const packed = row.open === 0;

@@ -180,4 +180,13 @@ export const journalMigrations: readonly string[] = [
   identitiesMigration,
   // Whether a user expired the copy of a silence in Alertmanager.
   'ALTER TABLE silences ADD COLUMN expiredByUser INTEGER NOT NULL DEFAULT 0;',
+  // For finding the oldest, the unfinished and one cluster's rows without reading the others.
+  `CREATE INDEX changesByAge ON changes (head, id, bytes);
+   CREATE INDEX changesUnsettled ON changes (job, id) WHERE head = 0 AND outcome = 'unknown';
+   CREATE INDEX jobSteps ON jobItems (job, seq) WHERE op IN ('counter', 'finalAcl');
+   CREATE INDEX jobsByState ON jobs (cluster, state);
+   CREATE INDEX jobsWithApproval ON jobs (cluster, at) WHERE instr(facts, '"approval":{') > 0;
+   CREATE INDEX largeJobs ON jobs (items) WHERE items > 100;
+   CREATE INDEX notesRemoved ON notes (removed) WHERE removed IS NOT NULL;
+   CREATE INDEX sessionClientsByTime ON sessionClients (cluster, at);`,
 ];

@@ -76,4 +76,7 @@ export const metricsMigrations: readonly string[] = [
   // The recent elections, and what is needed to judge those that happen while the console is stopped.
   'CREATE TABLE electionRecords (cluster TEXT PRIMARY KEY, record TEXT NOT NULL);',
   identitiesMigration,
+  // For finding ongoing problems and expired summaries without reading the others.
+  `CREATE INDEX problemsOpen ON problems (cluster) WHERE ended IS NULL;
+   CREATE INDEX usageSummariesByTime ON usageSummaries (at);`,
 ];

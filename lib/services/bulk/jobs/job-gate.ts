@@ -59,7 +59,8 @@ export class JobGate {
   }
 
   private gateOf(cluster: string): ValueGate {
-    const sourceHas = (path: string): boolean => jobs().store.items.has(this.job.id, cluster, path);
+    const sourceHas = (path: string): Promise<boolean> =>
+      jobs().store.items.hasAnywhere(this.job.id, cluster, path);
     const gate =
       this.gates.get(cluster) ?? new ValueGate(findCluster(cluster), { ...this.options, sourceHas });
     this.gates.set(cluster, gate);

@@ -10,6 +10,8 @@ import { clusterOfKey, journalKey } from '@/lib/services/core/databases/journal-
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { storedItemArgs } from './stored-job';
+import { inSteps, stepRows } from '@/lib/services/core/databases/steps';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /** The items of all jobs. There may be millions, so each query reads a bounded range of an index. */
 
@@ -32,6 +34,7 @@ const { pending, done: succeeded, failed: failedState, skipped } = itemStates;
 const byState = 'jobItems INDEXED BY jobItemsByState';
 /** The number of rows that are read or deleted at a time, so that other requests are served in between. */
 const pageRows = 1_000;
+const dropBytesMax = 16 * 2 ** 20;
 
 export interface ItemArgs {
   /** The expected data version for a set or a delete, or the ACL version for an ACL change. */
@@ -119,12 +122,13 @@ const rowColumns = `seq, op, path, CASE state WHEN ${pending} THEN 'pending' WHE
 export interface ItemsQuery {
   /** Returns items after this sequence number. Omitted for the first page. */
   readonly after?: number | undefined;
-  readonly op?: ItemOp | undefined;
   readonly limit: number;
 }
 
 export class JobItems {
   private isSweeping = false;
+  /** The sweep has passed the jobs up to this id. */
+  private sweptTo = '';
 
   constructor(private readonly db: Db) {}
 
@@ -178,7 +182,7 @@ export class JobItems {
 
   *pendingSteps(job: string): Generator<FinishStep> {
     const query = this.db.prepare(
-      `SELECT ${stepColumns} FROM ${byState} WHERE job = ? AND state = ${pending} AND seq > ?
+      `SELECT ${stepColumns} FROM jobItems INDEXED BY jobSteps WHERE job = ? AND state = ${pending} AND seq > ?
        AND op IN ('counter', 'finalAcl') ORDER BY seq LIMIT ${pageRows}`,
     );
     for (let after = -1; ;) {
@@ -228,15 +232,44 @@ export class JobItems {
     return row === undefined || isStep(row) ? null : itemOf(this.db, row);
   }
 
-  page(job: string, { after = -1, op, limit }: ItemsQuery): JobItemRow[] {
-    const rows = `SELECT ${rowColumns} FROM jobItems WHERE job = ? AND seq > ?`;
-    if (op === undefined)
-      return this.db.prepare(`${rows} ORDER BY seq LIMIT ?`).all(job, after, limit) as JobItemRow[];
-    const first = this.firstOf(job, op);
-    const query = this.db.prepare(`${rows} AND seq < ? AND op = ? ORDER BY seq LIMIT ?`);
-    const from = (start: number) =>
-      query.all(job, Math.max(after, start - 1), start + stageSize, op, limit) as JobItemRow[];
-    return [...from(first), ...from(lastStage * stageSize)].slice(0, limit);
+  page(job: string, { after = -1, limit }: ItemsQuery): JobItemRow[] {
+    return this.db
+      .prepare(`SELECT ${rowColumns} FROM jobItems WHERE job = ? AND seq > ? ORDER BY seq LIMIT ?`)
+      .all(job, after, limit) as JobItemRow[];
+  }
+
+  /** Like `page`, for one operation. It may be rare among the items of its stage. */
+  async pageOf(job: string, op: ItemOp, { after = -1, limit }: ItemsQuery): Promise<JobItemRow[]> {
+    const query = this.db.prepare(
+      `SELECT ${rowColumns} FROM jobItems WHERE job = ? AND seq > ? AND seq <= ? AND op = ? ORDER BY seq LIMIT ?`,
+    );
+    const rows: JobItemRow[] = [];
+    for (const start of [this.firstOf(job, op), lastStage * stageSize])
+      await this.search(job, Math.max(after, start - 1), start + stageSize - 1, (from, to) => {
+        rows.push(...(query.all(job, from, to, op, limit - rows.length) as JobItemRow[]));
+        return rows.length === limit;
+      });
+    return rows;
+  }
+
+  /** Divides the numbers in (`after`, `last`] into ranges with few items, and passes them on until one has what is wanted. */
+  private async search(
+    job: string,
+    after: number,
+    last: number,
+    isFoundIn: (after: number, last: number) => boolean,
+  ): Promise<boolean> {
+    const end = this.db.prepare(
+      `SELECT seq FROM jobItems WHERE job = ? AND seq > ? ORDER BY seq LIMIT 1 OFFSET ${stepRows}`,
+    );
+    let [from, isFound] = [after, false];
+    await inSteps(this.db, () => {
+      const to = Math.min(last, (end.get(job, from) as { seq: number } | undefined)?.seq ?? last);
+      isFound = isFoundIn(from, to);
+      from = to;
+      return !isFound && to < last;
+    });
+    return isFound;
   }
 
   /** Returns the first sequence number of an operation. A plan that undoes a job has all its items in the first stage. */
@@ -265,9 +298,19 @@ export class JobItems {
     }
   }
 
-  has(job: string, cluster: string, path: string): boolean {
-    const one = this.db.prepare('SELECT 1 FROM jobItems WHERE job = ? AND cluster = ? AND path = ? LIMIT 1');
-    return one.get(job, journalKey(this.db, cluster), path) !== undefined;
+  /** Items have no index by path, so this is for small plans or ranges. */
+  has(job: string, cluster: string, path: string, after = -1, last = Number.MAX_SAFE_INTEGER): boolean {
+    const one = this.db.prepare(
+      'SELECT 1 FROM jobItems WHERE job = ? AND cluster = ? AND path = ? AND seq > ? AND seq <= ? LIMIT 1',
+    );
+    return one.get(job, journalKey(this.db, cluster), path, after, last) !== undefined;
+  }
+
+  /** Like `has`, for a plan of any size. */
+  hasAnywhere(job: string, cluster: string, path: string): Promise<boolean> {
+    return this.search(job, -1, Number.MAX_SAFE_INTEGER, (from, to) =>
+      this.has(job, cluster, path, from, to),
+    );
   }
 
   /** Yields the paths that pending items create, set or delete. ACL changes fire no watches, so they are optional. */
@@ -312,21 +355,14 @@ export class JobItems {
 
   /** Deletes the items of pruned jobs in batches. If the database closes, a later sweep deletes the rest. */
   async sweep(): Promise<void> {
+    this.sweptTo = '';
     if (this.isSweeping) return;
     this.isSweeping = true;
     try {
-      for (let job = this.orphaned(); job !== null && this.db.open; job = this.orphaned()) {
-        this.db
-          .prepare(
-            `DELETE FROM jobItems WHERE job = ? AND seq <=
-               (SELECT max(seq) FROM (SELECT seq FROM jobItems WHERE job = ? ORDER BY seq LIMIT ${pageRows}))`,
-          )
-          .run(job, job);
-        await new Promise((resolve) => setImmediate(resolve));
-        if (!this.db.open) return;
-      }
+      const slice = new TimeSlice();
+      while (this.db.open && this.sweepStep()) await slice.yieldIfDue();
     } catch (error) {
-      // For example, the disk is full. The sweep is retried when the next job is stored.
+      // For example, the disk is full. The sweep is retried when the next job is pruned.
       consoleHost().log.warn(
         { event: 'jobItemsNotDropped', err: error },
         'items of old jobs could not be dropped',
@@ -336,17 +372,31 @@ export class JobItems {
     }
   }
 
-  /** Finds a pruned job that still has items. Skips from job to job in the index, without scanning the items. */
-  private orphaned(): string | null {
-    const row = this.db
+  /** Skips from job to job in the index, and deletes a batch if one was pruned. Returns false after the last job. */
+  private sweepStep(): boolean {
+    const [row] = this.db
       .prepare(
-        `WITH RECURSIVE held (job) AS (
-           SELECT min(job) FROM jobItems
-           UNION ALL SELECT (SELECT min(job) FROM jobItems WHERE job > held.job) FROM held WHERE held.job IS NOT NULL)
-         SELECT job FROM held WHERE job IS NOT NULL AND job NOT IN (SELECT id FROM jobs) LIMIT 1`,
+        `WITH RECURSIVE held (job, number) AS (
+           SELECT min(job), 1 FROM jobItems WHERE job > ?
+           UNION ALL SELECT (SELECT min(job) FROM jobItems WHERE job > held.job), number + 1 FROM held
+           WHERE held.job IN (SELECT id FROM jobs) AND number < ${pageRows})
+         SELECT job, job IN (SELECT id FROM jobs) AS isKept FROM held ORDER BY number DESC LIMIT 1`,
       )
-      .get() as { job: string } | undefined;
-    return row?.job ?? null;
+      .all([this.sweptTo]) as { job: string | null; isKept: number }[];
+    const { job, isKept } = row!;
+    if (job === null) return false;
+    if (isKept === 1 || !this.dropBatch(job)) this.sweptTo = job;
+    return true;
+  }
+
+  /** Returns whether the job may have more items. */
+  private dropBatch(job: string): boolean {
+    const rows = this.db
+      .prepare(`SELECT seq, length(data) AS bytes FROM jobItems WHERE job = ? ORDER BY seq LIMIT ${pageRows}`)
+      .all(job) as { seq: number; bytes: number | null }[];
+    const count = countWithin(rows, dropBytesMax);
+    this.db.prepare('DELETE FROM jobItems WHERE job = ? AND seq <= ?').run(job, rows[count - 1]!.seq);
+    return count < rows.length || count === pageRows;
   }
 }
 

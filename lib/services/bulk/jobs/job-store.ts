@@ -18,14 +18,17 @@ import { tryWrite } from '@/lib/store/sqlite/disk-failure';
  * identifies its znode, so that a change since planning is detected when the item runs.
  */
 
-/** How many jobs that ran, and plans that did not, are kept across all clusters. Items are deleted with their job. */
+/** How many jobs that ran, and plans that did not, are kept for each cluster. Items are deleted with their job. */
 const jobsKeptMax = 30;
 const plansKeptMax = 30;
-/** How many recent jobs are searched for approval alerts. */
+/** How many approval requests are searched for alerts. */
 const approvalsMax = 100;
 export const underWay: readonly JobState[] = ['planning', 'running', 'interrupted', 'waiting'];
 /** The limit on the items of finished jobs, across all clusters. The newest job is kept regardless. */
 const itemsKeptMax = 3_000_000;
+/** Small jobs do not count towards that limit, so that a huge one cannot displace those of other clusters. It is the condition of an index. */
+const isLarge = 'items > 100';
+const isUnderWay = `state IN (${underWay.map((state) => `'${state}'`).join(', ')})`;
 
 /** The subtrees of one cluster that a job involves. */
 export interface Touched {
@@ -103,7 +106,10 @@ export class JobStore {
   /** False while a full disk keeps the states of the last process in the database. */
   private isRecovered = false;
 
-  constructor(private readonly db: Db) {
+  constructor(
+    private readonly db: Db,
+    private readonly futureFrom: () => number = () => Number.MAX_SAFE_INTEGER,
+  ) {
     this.items = new JobItems(db);
     // Jobs that were running when the console stopped are interrupted. Unfinished plans are lost.
     const recover = (): void => {
@@ -127,7 +133,7 @@ export class JobStore {
         ...[job.id, job.cluster, job.kind, job.path, job.state, job.at, JSON.stringify(job.facts)],
         ...[text(job.actor), job.head, text(job.error), underWay.includes(job.state) ? null : clock.now()],
       );
-    tryWrite(() => this.prune());
+    tryWrite(() => this.prune(job.cluster));
   }
 
   get(id: string): JobRecord | null {
@@ -155,7 +161,18 @@ export class JobStore {
 
   /** Lists the jobs that have an approval request, newest first. */
   withApproval(cluster: string): JobRecord[] {
-    return this.list(cluster, approvalsMax).filter(({ facts }) => facts.approval !== null);
+    const rows = this.db
+      .prepare(
+        `SELECT ${jobColumns} FROM jobs INDEXED BY jobsWithApproval WHERE cluster = ? AND instr(facts, '"approval":{') > 0
+           AND (state <> 'cancelled' OR head IS NOT NULL) ORDER BY at DESC LIMIT ${approvalsMax}`,
+      )
+      .all(cluster) as StoredJob[];
+    return rows.map((row) => this.recordOf(row));
+  }
+
+  listUnderWay(cluster: string): JobRecord[] {
+    const select = this.db.prepare(`SELECT ${jobColumns} FROM jobs WHERE cluster = ? AND ${isUnderWay}`);
+    return (select.all(cluster) as StoredJob[]).map((row) => this.recordOf(row));
   }
 
   underWay(cluster: string): { running: number; interrupted: number; waiting: number } {
@@ -178,18 +195,23 @@ export class JobStore {
     return new CleanupStore(this.db, job);
   }
 
-  private prune(): void {
-    const names = underWay.map((state) => `'${state}'`).join(', ');
-    const drop = (which: string, keptMax: number): string =>
-      `DELETE FROM jobs WHERE ${which} AND state NOT IN (${names}) AND id NOT IN (SELECT id FROM jobs
-         WHERE ${which} AND state NOT IN (${names}) ORDER BY coalesce(ended, at) DESC, at DESC LIMIT ${keptMax});`;
-    this.db.exec(
-      `${drop('head IS NOT NULL', jobsKeptMax)} ${drop('head IS NULL', plansKeptMax)}
-       DELETE FROM jobs WHERE id IN (SELECT id FROM (
-         SELECT id, items, sum(items) OVER (ORDER BY coalesce(ended, at) DESC, at DESC, id) AS total FROM jobs
-         WHERE state NOT IN (${names})) WHERE total > ${itemsKeptMax} AND total > items);`,
-    );
-    void this.items.sweep();
+  private prune(cluster: string): void {
+    // Jobs from a clock that was ahead count as the oldest. Otherwise they would displace every new one.
+    const newestFirst = 'ORDER BY coalesce(ended, at) > ?2, coalesce(ended, at) DESC, at DESC';
+    const surplus = (which: string, keptMax: number): string =>
+      `SELECT id FROM jobs WHERE cluster = ?1 AND ${which} AND NOT ${isUnderWay} ${newestFirst} LIMIT -1 OFFSET ${keptMax}`;
+    const dropped = this.db
+      .prepare(
+        `DELETE FROM jobs WHERE id IN (
+           SELECT id FROM (${surplus('head IS NOT NULL', jobsKeptMax)})
+           UNION ALL SELECT id FROM (${surplus('head IS NULL', plansKeptMax)})
+           UNION ALL SELECT id FROM (
+             SELECT id, items, sum(items) OVER (${newestFirst}, id) AS total FROM jobs INDEXED BY largeJobs
+             WHERE ${isLarge} AND NOT ${isUnderWay}) WHERE total > ${itemsKeptMax} AND total > items)
+         RETURNING id`,
+      )
+      .all([cluster, this.futureFrom()]);
+    if (dropped.length > 0) void this.items.sweep();
   }
 }
 

@@ -34,7 +34,7 @@ export function jobsUnderWay(cluster: ClusterSettings): {
 } {
   const { store } = jobs();
   if (currentPermissions(cluster.id).hasAll('read')) return store.underWay(cluster.id);
-  const seen = store.list(cluster.id, allMax).filter(seesJob);
+  const seen = store.listUnderWay(cluster.id).filter(seesJob);
   const count = (wanted: JobState) => seen.filter(({ state }) => state === wanted).length;
   return { running: count('running'), interrupted: count('interrupted'), waiting: count('waiting') };
 }
@@ -64,8 +64,14 @@ export function listJobs(cluster: ClusterSettings, { path }: JobsQuery): JobsRes
   };
 }
 
-export function listItems(cluster: ClusterSettings, id: string, query: JobItemsQuery): JobItemsResponse {
-  const items = jobs().store.items.page(findJob(cluster, id).id, { ...query, limit: query.limit + 1 });
+export async function listItems(
+  cluster: ClusterSettings,
+  id: string,
+  query: JobItemsQuery,
+): Promise<JobItemsResponse> {
+  const [job, stored] = [findJob(cluster, id).id, jobs().store.items];
+  const range = { after: query.after, limit: query.limit + 1 };
+  const items = query.op === undefined ? stored.page(job, range) : await stored.pageOf(job, query.op, range);
   return { items: items.slice(0, query.limit), more: items.length > query.limit };
 }
 

@@ -15,6 +15,7 @@ import { deleteCost } from './job-run';
 import { JobStore, type JobRecord } from './job-store';
 import { hasJobPermission, mayUndoJob, seesJob } from './touched';
 import type { PlanBuilder } from './plan';
+import { futureFrom } from '@/lib/config/retention-clock';
 
 /** The job state of this process: the store, and the jobs that are planning or running. */
 
@@ -39,7 +40,7 @@ export const jobs = singleton<Jobs>('jobs', () => {
     }
   });
   onStop('databases', jobs.drop);
-  return { store: new JobStore(journalDatabase()), busy };
+  return { store: new JobStore(journalDatabase(), futureFrom), busy };
 });
 
 const unfinishedWork = perCluster(

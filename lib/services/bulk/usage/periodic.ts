@@ -45,7 +45,7 @@ export function startUsageSummaries(): void {
     'usageSummaries',
     checkEveryMs,
     async () => {
-      deleteExpiredSummaries();
+      await deleteExpiredSummaries();
       for (const cluster of consoleHost().settings.clusters) {
         const cancelled = (): boolean => isStopped || hasEnded(cluster);
         if (!cancelled() && isDue(cluster)) await summarize(cluster, cancelled);

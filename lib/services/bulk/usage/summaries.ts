@@ -8,12 +8,15 @@ import { keptTimes, summaryAgeMaxMs } from '@/lib/data/subtree/usage/growth';
 import type { TreeUsage } from '@/lib/data/subtree/usage/subtree';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { packSummary, unpackSummary } from './summary-format';
+import { deleteStep, inSteps } from '@/lib/services/core/databases/steps';
 
 /** Stores summaries of complete measurements. They include all znodes, so readers must apply the caller's roles. */
 
 /** Summaries are kept for the root, and for this many subtrees that were measured last. */
 const subtreesMax = 10;
 const pathLengthMax = 4_096;
+/** A summary is much larger than other rows. */
+const summariesPerStep = 20;
 
 export interface SummaryHead extends TreeOrigin {
   readonly path: string;
@@ -70,8 +73,8 @@ export function storeSummary(
   }
 }
 
-export function deleteExpiredSummaries(): void {
-  metricsDatabase()
-    .prepare('DELETE FROM usageSummaries WHERE at < ?')
-    .run(retentionNow() - summaryAgeMaxMs);
+export function deleteExpiredSummaries(): Promise<void> {
+  const db = metricsDatabase();
+  const expired = { table: 'usageSummaries', key: 'rowid', where: 'at < ?' };
+  return inSteps(db, () => deleteStep(db, expired, [retentionNow() - summaryAgeMaxMs], summariesPerStep));
 }

@@ -2,6 +2,7 @@ import 'server-only';
 import type { ClusterEvent } from '@/lib/api/overview';
 import { consoleHost } from '@/lib/config/host';
 import type { Db } from '@/lib/store/sqlite/driver';
+import { clustersIn, deleteStep } from './steps';
 
 /** Stores member and session events. A database error (a full disk) loses the event, but does not fail the caller. */
 
@@ -53,8 +54,10 @@ export class EventStore {
     }
   }
 
-  prune(now: number): void {
-    this.db.prepare('DELETE FROM events WHERE at < ?').run(now - eventRetentionMs);
+  /** Returns whether more rows may have expired. */
+  prune(now: number): boolean {
+    const where = `cluster IN (${clustersIn('events')}) AND at < ?`;
+    return deleteStep(this.db, { table: 'events', key: 'rowid', where }, [now - eventRetentionMs]);
   }
 }
 

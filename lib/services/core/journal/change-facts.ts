@@ -52,7 +52,8 @@ const laterEntriesMax = 200;
  */
 export function coveringUndo(cluster: string, { id, path, kind }: ChangeRow): ChangeRow | null {
   const later = `SELECT id FROM changes WHERE cluster = ? AND path = ? AND id > ? ORDER BY id LIMIT ${laterEntriesMax}`;
-  const covers = `c.undoes <= ? AND c.head = 0 AND c.outcome = 'done' AND c.kind <> ?`;
+  // `+` keeps SQLite from preferring an index that has all entries of all jobs.
+  const covers = `+c.undoes <= ? AND +c.head = 0 AND c.outcome = 'done' AND c.kind <> ?`;
   const other = kind === 'acl' ? 'set' : 'acl';
   const undo = rowWhere(
     `c.id IN (${later}) AND ${covers} ORDER BY c.id LIMIT 1`,

@@ -22,6 +22,7 @@ import { imageFingerprint, type IntendedResult, type SentChange } from './outcom
 import { imageFrom, storedImage, type StoredImage } from './stored-image';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { copyFrom, intendedFrom } from './stored-change';
+import { candidatesOf } from './page-candidates';
 
 /**
  * Stores the journal. An entry is written with an unknown outcome before its change is sent, and is settled when the
@@ -113,15 +114,17 @@ interface Size {
   entries: number;
 }
 
-/** The number of a job's entries deleted before yielding to the event loop. */
+type SizedId = Readonly<Record<'id' | 'bytes', number>>;
+
+/** The number of entries that are deleted at a time. */
 const dropBatchSize = 200;
 
-/** The size limit for a batch of a job's entries. */
+/** The size limit for a batch of entries. */
 const batchBytesMax = 16 * 1_048_576;
 
 /** The approximate size of a row and its indexes, without its texts. */
 const rowBytes = 300;
-/** Pruning goes down to this share of the limit, so that it does not run for every new entry. */
+/** Pruning stops at this share of the limit, so that it does not run for every new entry. */
 const pruneTo = 0.95;
 
 export const columns = `c.id, c.cluster, c.at, c.path, c.kind, c.address, c.name, c.reason, c.outcome, c.code, c.message, c.job,
@@ -275,30 +278,26 @@ export class JournalStore {
     return row === undefined ? null : entryOf(this.db, row);
   }
 
-  /** Newest first. Reads one extra row to detect a next page. */
-  list(cluster: string, query: ChangesQuery): { changes: ChangeRow[]; more: boolean } {
-    const where = ['c.cluster = ?'];
-    const values: (string | number)[] = [journalKey(this.db, cluster)];
-    if (query.job !== undefined) {
-      where.push('c.job = ? AND c.head = 0');
-      values.push(query.job);
-    } else if (query.path === undefined || query.below === '1') where.push('c.head = 1');
-    if (query.path !== undefined && query.below === '0') {
-      where.push('c.path = ?');
-      values.push(query.path);
-    } else if (query.path !== undefined && query.path !== '/') {
-      // Unlike LIKE, a range treats no character as a wildcard and can use the index.
-      where.push('(c.path = ? OR (c.path >= ? AND c.path < ?))');
-      values.push(query.path, `${query.path}/`, `${query.path}0`);
-    }
-    if (query.before !== undefined) {
-      where.push('c.id < ?');
-      values.push(query.before);
-    }
+  /**
+   * Newest first. The work is bounded, so a page may be short or empty although more follow. `next` is the `before` of
+   * the following page, or null at the end.
+   */
+  list(cluster: string, query: ChangesQuery): { changes: ChangeRow[]; next: number | null } {
+    const { path = null, below, job = null, limit, before = Number.MAX_SAFE_INTEGER } = query;
+    const key = journalKey(this.db, cluster);
+    const { ids, next } = candidatesOf(this.db, key, query);
+    const head = job !== null ? 0 : path === null || below === '1' ? 1 : null;
+    // Unlike LIKE, a range treats no character as a wildcard.
     const rows = this.db
-      .prepare(`SELECT ${columns} FROM changes c WHERE ${where.join(' AND ')} ORDER BY c.id DESC LIMIT ?`)
-      .all(...values, query.limit + 1) as StoredRow[];
-    return { changes: rows.slice(0, query.limit).map(rowOf), more: rows.length > query.limit };
+      .prepare(
+        `SELECT ${columns} FROM changes c NOT INDEXED WHERE c.id IN (SELECT value FROM json_each(?1))
+           AND c.cluster = ?2 AND +c.id < ?3 AND (?4 IS NULL OR c.job = ?4) AND (?5 IS NULL OR c.head = ?5)
+           AND (?6 IS NULL OR c.path = ?6 OR (c.path >= ?6 || '/' AND c.path < ?6 || '0'))
+         ORDER BY c.id DESC LIMIT ?7`,
+      )
+      .all([ids, key, before, job, head, path === '/' ? null : path, limit + 1]) as StoredRow[];
+    const changes = rows.slice(0, limit).map(rowOf);
+    return { changes, next: rows.length > limit ? changes.at(-1)!.id : next };
   }
 
   /** Returns the id of the change that undid this one. Also works for a recorder's changes. */
@@ -340,8 +339,10 @@ export class JournalStore {
   ): JournalEntry | null {
     const row = this.db
       .prepare(
-        `SELECT ${columns}, c.before, c.after FROM changes c
-         WHERE c.cluster = ? AND c.path = ? AND c.job = ? AND c.kind = ? AND c.head = 0 ORDER BY c.id DESC LIMIT 1`,
+        `SELECT ${columns}, c.before, c.after FROM changes c INDEXED BY changesByPath
+         WHERE c.cluster = ? AND c.path = ? AND c.job = ?3 AND c.kind = ? AND c.head = 0
+           AND c.id BETWEEN (SELECT min(id) FROM changes WHERE job = ?3) AND (SELECT max(id) FROM changes WHERE job = ?3)
+         ORDER BY c.id DESC LIMIT 1`,
       )
       .get(journalKey(this.db, cluster), path, job, op) as (StoredRow & StoredImages) | undefined;
     return row === undefined ? null : entryOf(this.db, row);
@@ -365,7 +366,8 @@ export class JournalStore {
   openItems(job: string): UnsettledItem[] {
     const rows = this.db
       .prepare(
-        `SELECT id, cluster, kind, path FROM changes WHERE job = ? AND head = 0 AND outcome = 'unknown' ORDER BY id`,
+        `SELECT id, cluster, kind, path FROM changes INDEXED BY changesUnsettled
+         WHERE job = ? AND head = 0 AND outcome = 'unknown' ORDER BY id`,
       )
       .all(job) as Omit<UnsettledItem, 'before'>[];
     // Read the images one at a time, because they may be large.
@@ -399,32 +401,41 @@ export class JournalStore {
   /** Frees space for a job's entries by deleting all per-znode entries of other jobs, oldest job first. */
   async reserve(job: string, bytes: number): Promise<void> {
     while (this.items.bytes + bytes > this.jobBytesMax) {
-      const oldest = this.db
-        .prepare(`SELECT job FROM changes WHERE head = 0 AND job <> ? GROUP BY job ORDER BY min(id) LIMIT 1`)
-        .get(job) as { job: string } | undefined;
+      const oldest = this.oldestJobBut(job);
       if (oldest === undefined) return;
-      await this.dropItems(oldest.job);
+      await this.dropItems(oldest);
     }
   }
 
+  /** A resumed job may have the oldest entries itself, and too many to step over. */
+  private oldestJobBut(job: string): string | undefined {
+    const first = this.db.prepare('SELECT job FROM changes WHERE head = 0 AND id > ? ORDER BY id LIMIT 1');
+    const jobAfter = (id: number) => (first.get(id) as { job: string } | undefined)?.job;
+    const oldest = jobAfter(0);
+    if (oldest !== job) return oldest;
+    return jobAfter(
+      (this.db.prepare('SELECT max(id) AS id FROM changes WHERE job = ?').get(job) as SizedId).id,
+    );
+  }
+
   private async dropItems(job: string): Promise<void> {
-    const batch = this.db.prepare('SELECT id FROM changes WHERE head = 0 AND job = ? ORDER BY id LIMIT ?');
+    const batch = this.db.prepare(
+      'SELECT id, bytes FROM changes WHERE head = 0 AND job = ? ORDER BY id LIMIT ?',
+    );
     for (;;) {
-      const rows = batch.all(job, dropBatchSize) as { id: number }[];
+      const rows = batch.all(job, dropBatchSize) as SizedId[];
       if (rows.length === 0) return;
-      this.drop(rows.map(({ id }) => id));
+      this.drop(rows.slice(0, countWithin(rows, batchBytesMax)).map(({ id }) => id));
       await new Promise((resolve) => setImmediate(resolve));
     }
   }
 
-  /** Deletes the oldest entries until both limits are met. */
+  /** Deletes a batch of the oldest entries if a limit is exceeded. It frees more than one new entry can take. */
   private prune(): void {
     if (this.heads.bytes <= this.bounds.bytes && this.heads.entries <= this.bounds.entries) return;
     const { bytes, entries } = this.bounds;
-    const rows = this.db.prepare('SELECT id, bytes FROM changes WHERE head = 1 ORDER BY id').all() as {
-      id: number;
-      bytes: number;
-    }[];
+    const oldest = this.db.prepare('SELECT id, bytes FROM changes WHERE head = 1 ORDER BY id LIMIT ?');
+    const rows = oldest.all(dropBatchSize + 1) as SizedId[];
     let last = 0;
     let count = 0;
     let freed = 0;
@@ -432,7 +443,7 @@ export class JournalStore {
       const fits =
         this.heads.bytes - freed <= bytes * pruneTo && this.heads.entries - count <= entries * pruneTo;
       // Always keep the newest entry, because its change is in progress.
-      if (fits || count === rows.length - 1) break;
+      if (fits || count === rows.length - 1 || freed >= batchBytesMax) break;
       last = row.id;
       count += 1;
       freed += row.bytes;

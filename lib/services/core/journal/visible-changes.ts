@@ -54,13 +54,17 @@ export async function listChanges(cluster: ClusterSettings, query: ChangesQuery)
     return { changes: [], more: false, kept: null, durable };
   const changes: ChangeRow[] = [];
   for (let { before } = query; ;) {
-    const page = store.list(cluster.id, { ...query, before, limit: isWhole ? query.limit : scanBatchSize });
+    const page = store.list(cluster.id, {
+      ...query,
+      before,
+      limit: isWhole ? query.limit + 1 : scanBatchSize,
+    });
     changes.push(...page.changes.flatMap((row) => visibleChange(cluster.id, row) ?? []));
-    if (isWhole) return { changes, more: page.more, kept: store.kept(), durable };
-    if (!page.more || changes.length > query.limit) break;
-    before = page.changes.at(-1)?.id;
+    if (page.next === null || changes.length > query.limit) break;
+    before = page.next;
     await new Promise((resolve) => setImmediate(resolve));
   }
   // The journal's size would reveal something about hidden changes.
-  return { changes: changes.slice(0, query.limit), more: changes.length > query.limit, kept: null, durable };
+  const kept = isWhole ? store.kept() : null;
+  return { changes: changes.slice(0, query.limit), more: changes.length > query.limit, kept, durable };
 }

@@ -3,6 +3,7 @@ import { metricRanges } from '@/lib/api/metrics';
 import { hourMs, minuteMs } from '@/lib/base/duration';
 import type { Db } from '@/lib/store/sqlite/driver';
 import type { FolderSizes } from './reported-sizes';
+import { clustersIn, deleteStep } from '@/lib/services/core/databases/steps';
 
 /** Stores the sizes of data folders. Equal readings in succession share a row, so an idle member needs only one. */
 
@@ -63,14 +64,13 @@ export class FolderStore {
     }));
   }
 
-  /** Naming the clusters lets SQLite visit only their oldest rows. */
-  prune(now: number): void {
-    if (Math.abs(now - this.prunedAt) < hourMs) return;
+  /** Returns whether more rows may have expired. Naming the clusters lets SQLite visit only their oldest rows. */
+  prune(now: number): boolean {
+    if (Math.abs(now - this.prunedAt) < hourMs) return false;
+    const where = `cluster IN (${clustersIn('folderSizes')}) AND at < ?1 AND seen < ?1`;
+    const expired = { table: 'folderSizes', key: 'cluster, at, member', where };
+    if (deleteStep(this.db, expired, [now - foldersKeptMs])) return true;
     this.prunedAt = now;
-    this.db
-      .prepare(
-        'DELETE FROM folderSizes WHERE cluster IN (SELECT key FROM ensembles) AND at < ?1 AND seen < ?1',
-      )
-      .run([now - foldersKeptMs]);
+    return false;
   }
 }

@@ -3,6 +3,7 @@ import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
 import { groupBy } from '@/lib/base/group-by';
 import type { Db } from '@/lib/store/sqlite/driver';
 import type { KeyPoint } from './key-series';
+import { deleteStep } from '@/lib/services/core/databases/steps';
 
 /** Stores one point per minute of the mntr keys that users chart. A key is stored from the first view of its chart. */
 
@@ -102,18 +103,22 @@ export class KeyStore {
     return row?.at ?? null;
   }
 
-  /** Naming the keys lets SQLite visit only their oldest and newest rows. */
-  prune(now: number, end = now): void {
-    if (Math.abs(now - this.prunedAt) < hourMs) return;
-    this.prunedAt = now;
-    const points = 'DELETE FROM keyPoints WHERE chart IN (SELECT id FROM chartedKeys)';
-    this.db.transaction(() => {
-      const unviewed = this.db
-        .prepare('SELECT id FROM chartedKeys WHERE viewed < ?')
-        .all([now - unviewedKeptMs]);
-      for (const { id } of unviewed as { id: number }[]) this.remove(id);
-      this.db.prepare(`${points} AND at < ?`).run([now - keyPointsKeptMs]);
-      this.db.prepare(`${points} AND at > ?`).run([end + futureMs]);
-    })();
+  /** Returns whether more rows may have expired. Naming the keys lets SQLite visit only their oldest and newest rows. */
+  prune(now: number, end = now): boolean {
+    if (Math.abs(now - this.prunedAt) < hourMs) return false;
+    const unviewed = this.db.prepare('SELECT id FROM chartedKeys WHERE viewed < ? LIMIT 1');
+    const [key] = unviewed.all([now - unviewedKeptMs]) as { id: number }[];
+    if (key !== undefined) this.db.transaction(() => this.remove(key.id))();
+    const hasMore =
+      key !== undefined ||
+      this.dropPoints('at < ?', now - keyPointsKeptMs) ||
+      this.dropPoints('at > ?', end + futureMs);
+    if (!hasMore) this.prunedAt = now;
+    return hasMore;
+  }
+
+  private dropPoints(condition: string, at: number): boolean {
+    const where = `chart IN (SELECT id FROM chartedKeys) AND ${condition}`;
+    return deleteStep(this.db, { table: 'keyPoints', key: 'chart, at', where }, [at]);
   }
 }

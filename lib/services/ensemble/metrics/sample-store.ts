@@ -7,6 +7,7 @@ import { writeLater } from '@/lib/services/core/databases/write-batch';
 import { mergeEvery, mergeMinutes, type SampleRow } from './fields';
 import { storedSample, storedText } from './stored-sample';
 import type { Db } from '@/lib/store/sqlite/driver';
+import { deleteStep } from '@/lib/services/core/databases/steps';
 
 /**
  * Stores raw samples for a day, one row per minute for two days, and one per five minutes for a week. Coarser rows are
@@ -67,7 +68,7 @@ export class SampleStore {
   /** The time of the last pruning, which is safe for deleting by age. A sample's own time is not. */
   private prunedAt = 0;
 
-  constructor(private readonly db: Db) {}
+  constructor(readonly db: Db) {}
 
   add(cluster: string, rows: readonly SampleRow[]): void {
     const stored = rows.map((row) => storedRow(0, row));
@@ -219,9 +220,10 @@ export class SampleStore {
     return Math.floor(((row?.number ?? 0) * minuteMs) / coarseMs) * coarseMs;
   }
 
-  /** Deletes expired rows, and those after `end`, which are from a clock that was ahead. */
-  prune(now: number, end = now): void {
+  /** Deletes expired rows, and those after `end`, which are from a clock that was ahead. Returns whether more of those may be left. */
+  prune(now: number, end = now): boolean {
     this.prunedAt = now;
+    let hasMore = false;
     for (const [table, keptMs] of [
       ['samples', samplesKeptMs],
       ['minutes', coarseKeptMs],
@@ -231,10 +233,10 @@ export class SampleStore {
       const until = Math.min(now - keptMs, oldest + pruneBatchMs);
       const future = end + futureMs;
       this.db.prepare(`DELETE FROM ${table} WHERE period <= ? AND at < ?`).run(periodOf(table, until), until);
-      this.db
-        .prepare(`DELETE FROM ${table} WHERE period >= ? AND at > ?`)
-        .run(periodOf(table, future), future);
+      const ahead = { table, key: 'period, source, at, member', where: 'period >= ? AND at > ?' };
+      if (deleteStep(this.db, ahead, [periodOf(table, future), future])) hasMore = true;
     }
+    return hasMore;
   }
 
   oldest(cluster: string): number | null {

@@ -26,6 +26,7 @@ import { KeyStore } from './key-store';
 import { keepKeys } from './keys';
 import { ProbeCursor, type ProbeFindings } from './probe-findings';
 import { SampleStore } from './sample-store';
+import { inSteps } from '@/lib/services/core/databases/steps';
 
 /** Samples every cluster at regular intervals, whether or not a page is open. */
 
@@ -71,7 +72,7 @@ export class Sampler {
   constructor(
     private everyMs: number,
     private readonly samples: SampleStore,
-    private readonly pruned: readonly { prune(now: number, end: number): void }[],
+    private readonly pruned: readonly { prune(now: number, end: number): boolean | void }[],
   ) {}
 
   /** Samples these clusters now, and then each at its own offset in every interval. */
@@ -142,13 +143,17 @@ export class Sampler {
     onRound?.(at, readings);
   }
 
-  private housekeeping(now: number): void {
+  private async housekeeping(now: number): Promise<void> {
+    const { samples } = this;
     const [safeNow, end] = [retentionNow(), retentionEnd()];
-    this.samples.prune(safeNow, end);
-    // The newest samples of a minute may wait for a hanging member, and then for their transaction.
-    this.samples.rollUp(now - minuteMs / 3);
-    this.samples.coarsen(safeNow);
-    for (const store of this.pruned) store.prune(safeNow, end);
+    const steps = [
+      () => samples.prune(safeNow, end),
+      // The newest samples of a minute may wait for a hanging member, and then for their transaction.
+      () => samples.rollUp(now - minuteMs / 3),
+      () => samples.coarsen(safeNow),
+      ...this.pruned.map((store) => () => store.prune(safeNow, end)),
+    ];
+    for (const step of steps) await inSteps(samples.db, step);
   }
 }
 

@@ -14,23 +14,27 @@ import { requireSessionId, sessionPaths, sessionRows } from '@/lib/services/ense
 import { headOf } from '@/lib/services/ensemble/sessions/session-state';
 import { ClientDirectory, spellingsOf } from './names';
 import { storedSessionsAt } from './seen-store';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /** Collects all that the console knows about one session or one address. It queries no member. */
 
 /** Returns the sessions in the last reading, and then the stored ones. */
-function sessionsAt(cluster: string, directory: ClientDirectory, host: string): bigint[] {
+async function sessionsAt(cluster: string, directory: ClientDirectory, host: string): Promise<bigint[]> {
   const spellings = spellingsOf(host);
-  const stored = storedSessionsAt(cluster, spellings).map((id) => BigInt(id));
-  const isStored = new Set(stored);
+  const seesAll = directory.access.hasAll('clients');
+  const isStored = new Set<bigint>();
+  const earlier: bigint[] = [];
+  const slice = new TimeSlice();
+  for (const id of (await storedSessionsAt(cluster, spellings)).map(BigInt)) {
+    await slice.yieldIfDue();
+    if (directory.reading?.sessions.has(id) === true) isStored.add(id);
+    else if (seesAll || directory.stored(id) !== null) earlier.push(id);
+  }
   const current = [...(directory.reading?.sessions.values() ?? [])]
     .filter(({ id, connection }) =>
       connection === null ? isStored.has(id) : spellings.includes(clientHost(connection.address)),
     )
     .map(({ id }) => id);
-  const seesAll = directory.access.hasAll('clients');
-  const earlier = stored.filter(
-    (id) => directory.reading?.sessions.has(id) !== true && (seesAll || directory.stored(id) !== null),
-  );
   return [...current, ...earlier];
 }
 
@@ -74,14 +78,18 @@ function locksOf(
     .sort((left, right) => Number(right.holds) - Number(left.holds) || (left.path < right.path ? -1 : 1));
 }
 
-export function readClient(cluster: ClusterSettings, query: ClientQuery, locale: Locale): ClientResponse {
+export async function readClient(
+  cluster: ClusterSettings,
+  query: ClientQuery,
+  locale: Locale,
+): Promise<ClientResponse> {
   if ((query.session === undefined) === (query.address === undefined))
     throw new ApiError('BAD_REQUEST', 'The query needs either "session" or "address".');
   const id = query.session === undefined ? null : BigInt.asUintN(64, requireSessionId(query.session));
   const directory = new ClientDirectory(cluster, locale);
   const { reading } = directory;
   const asked = clientHost(query.address ?? '');
-  const ids = id === null ? sessionsAt(cluster.id, directory, asked) : [id];
+  const ids = id === null ? await sessionsAt(cluster.id, directory, asked) : [id];
   // The members' spelling of the address is the one that finds its changes.
   const address = (ids[0] === undefined ? null : directory.hostOf(ids[0])) ?? (id === null ? asked : null);
   const session = id === null ? null : formatSessionId(id);

@@ -5,7 +5,7 @@ import { readingEveryMs } from '@/lib/base/readings';
 import type { System } from '@/lib/base/systems';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
-import { perCluster } from '@/lib/config/per-cluster';
+import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { retentionNow } from '@/lib/config/retention-clock';
 import type { Report } from '@/lib/lenses/lens';
@@ -16,6 +16,7 @@ import { clusterSessions, type SessionReading } from '@/lib/services/ensemble/se
 import { clusterLenses, type SeenRoot } from '../lenses/rounds';
 import { registrationAt, type Registration, type Roots } from '@/lib/lenses/registrations';
 import { pruneClients, storeClients, type SeenClient } from './seen-store';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /** Stores what readings and lenses have found out about clients. It never queries a member itself. */
 
@@ -59,9 +60,13 @@ class ClientMemory {
     const current = this.currentClients(reading, seen);
     storeClients(cluster.id, this.changesTo(current));
     [this.known, this.reading, this.rootsKey] = [current, reading, rootsKey];
+  }
+
+  async prune(): Promise<void> {
     if (Math.abs(clock.now() - this.prunedAt) < pruneEveryMs) return;
     this.prunedAt = clock.now();
-    pruneClients(cluster.id, retentionNow() - (cluster.history.days + 1) * dayMs);
+    const { id, history } = this.cluster;
+    await pruneClients(id, retentionNow() - (history.days + 1) * dayMs);
   }
 
   private currentClients(reading: SessionReading | null, seen: readonly SeenRoot[]): Map<bigint, SeenClient> {
@@ -137,8 +142,15 @@ export function rememberApplication(cluster: string, session: string, registrati
 
 /** Runs more often than sessions can be read, so that it sees every reading. */
 export function startRememberingClients(): void {
-  const loop = every('rememberClients', readingEveryMs / 2, () => {
-    for (const cluster of consoleHost().settings.clusters) memoryOf(cluster).update();
+  const loop = every('rememberClients', readingEveryMs / 2, async () => {
+    const slice = new TimeSlice();
+    for (const cluster of consoleHost().settings.clusters) {
+      await slice.yieldIfDue();
+      if (hasEnded(cluster)) continue;
+      const memory = memoryOf(cluster);
+      memory.update();
+      await memory.prune();
+    }
   });
   onStop('work', () => loop.stop());
 }

@@ -1,6 +1,7 @@
 import 'server-only';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import type { Registration } from '@/lib/lenses/registrations';
+import { deleteStep, inSteps, scatteredStepRows, stepRows } from '@/lib/services/core/databases/steps';
 
 /** Stores the address and the application of each session, so that a client keeps its name after it has left. */
 
@@ -35,13 +36,15 @@ export function storeClients(cluster: string, clients: readonly SeenClient[]): v
 }
 
 /** Deletes the clients that were last seen before a time, and the oldest ones beyond the limit. */
-export function pruneClients(cluster: string, before: number): void {
-  journalDatabase()
-    .prepare(
-      `DELETE FROM seenClients WHERE cluster = ? AND at < max(?, coalesce(
-         (SELECT at FROM seenClients WHERE cluster = ? ORDER BY at DESC LIMIT 1 OFFSET ?), 0))`,
-    )
-    .run(cluster, before, cluster, keptMax);
+export function pruneClients(cluster: string, before: number): Promise<void> {
+  const db = journalDatabase();
+  const oldestKept = db
+    .prepare('SELECT at FROM seenClients WHERE cluster = ? ORDER BY at DESC LIMIT 1 OFFSET ?')
+    .get(cluster, keptMax) as { at: number } | undefined;
+  const expired = { table: 'seenClients', key: 'cluster, session', where: 'cluster = ? AND at < ?' };
+  return inSteps(db, () =>
+    deleteStep(db, expired, [cluster, Math.max(before, oldestKept?.at ?? 0)], scatteredStepRows),
+  );
 }
 
 interface Row {
@@ -83,24 +86,36 @@ export function storedClients(cluster: string): (session: string) => StoredClien
   };
 }
 
-const atAddress = (table: string) =>
-  `SELECT session, at FROM ${table} WHERE cluster = ? AND address IN (SELECT value FROM json_each(?))`;
-const bothTables = `${atAddress('seenClients')} UNION ALL ${atAddress('sessionClients')}`;
+const clientTables = ['seenClients', 'sessionClients'];
+const atAddress = (table: string): string =>
+  `SELECT session, at FROM ${table} INDEXED BY ${table}ByAddress WHERE cluster = ? AND address = ?`;
 
-const parametersOf = (cluster: string, spellings: readonly string[]): string[] => {
-  const list = JSON.stringify(spellings);
-  return [cluster, list, cluster, list];
-};
-
-/** Returns the ids of the sessions from one address, newest first. Members spell an IPv6 address in several ways. */
-export function storedSessionsAt(cluster: string, spellings: readonly string[]): string[] {
-  const rows = journalDatabase()
-    .prepare(`SELECT session FROM (${bothTables}) GROUP BY session ORDER BY max(at) DESC, session`)
-    .all(...parametersOf(cluster, spellings)) as { session: string }[];
-  return rows.map(({ session }) => session);
+/**
+ * Returns the ids of the sessions from one address, newest first. Members spell an IPv6 address in several ways. A
+ * client that keeps reconnecting may have most of the cluster's sessions.
+ */
+export async function storedSessionsAt(cluster: string, spellings: readonly string[]): Promise<string[]> {
+  const db = journalDatabase();
+  const times = new Map<string, number>();
+  for (const table of clientTables) {
+    const page = db.prepare(`${atAddress(table)} AND session > ? ORDER BY session LIMIT ${stepRows}`).raw();
+    for (const address of spellings) {
+      let after = '';
+      await inSteps(db, () => {
+        const rows = page.all([cluster, address, after]) as [session: string, at: number][];
+        for (const [session, at] of rows) times.set(session, Math.max(at, times.get(session) ?? 0));
+        after = rows.at(-1)?.[0] ?? after;
+        return rows.length === stepRows;
+      });
+    }
+  }
+  return [...times].sort((one, other) => other[1] - one[1] || (one[0] < other[0] ? -1 : 1)).map(([id]) => id);
 }
 
 export function isStoredAddress(cluster: string, spellings: readonly string[]): boolean {
-  const first = journalDatabase().prepare(`${bothTables} LIMIT 1`);
-  return first.get(...parametersOf(cluster, spellings)) !== undefined;
+  for (const table of clientTables) {
+    const first = journalDatabase().prepare(`${atAddress(table)} LIMIT 1`);
+    if (spellings.some((address) => first.get(cluster, address) !== undefined)) return true;
+  }
+  return false;
 }

@@ -20,6 +20,7 @@ import { LoadStore, type LoadKind } from './load-store';
 import { RequestLevel, WordBudget, type RequestCount, type Waits } from './pace';
 import { PathPeriods } from './path-periods';
 import type { LoadPeriod } from './periods';
+import { inSteps } from '@/lib/services/core/databases/steps';
 
 /** Summarizes the load of each cluster. It runs right after the probes, so that their totals match its readings. */
 
@@ -122,8 +123,8 @@ export const wantLoadUntil = (cluster: string, until: number): boolean =>
 export function startCollectingLoad(): void {
   forEachCluster((cluster) => isFrozen(cluster) || collectors(cluster));
   const loop = every('pruneLoad', hourMs, () => {
-    const configured = consoleHost().settings.clusters.map(({ id }) => id);
-    new LoadStore(metricsDatabase()).prune(configured, retentionNow());
+    const db = metricsDatabase();
+    return inSteps(db, () => new LoadStore(db).prune(retentionNow()));
   });
   // A console that is restarted often must prune too.
   loop.runIn(restEveryMs.least);

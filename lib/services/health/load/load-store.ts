@@ -4,6 +4,7 @@ import { parseStored } from '@/lib/base/stored-json';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { coarsen, loadSummary, type LoadPeriod, type TimeRange } from './periods';
+import { clustersIn, deleteStep } from '@/lib/services/core/databases/steps';
 
 /** Stores summaries for a week, as long as the charts' samples. After six hours, adjacent ones are joined. */
 
@@ -86,13 +87,9 @@ export class LoadStore {
     return (this.db.prepare(sql).raw().all([cluster]) as [number | null][])[0]![0];
   }
 
-  /** Includes removed clusters. Naming the clusters lets SQLite visit only their oldest rows. */
-  prune(configured: readonly string[], now: number): void {
-    this.db
-      .prepare(
-        `DELETE FROM loadPeriods WHERE kind IN ('clients', 'paths') AND ended < ?
-           AND cluster IN (SELECT key FROM ensembles UNION SELECT value FROM json_each(?))`,
-      )
-      .run([now - keptMs, JSON.stringify(configured)]);
+  /** Returns whether more rows may have expired. Naming the clusters lets SQLite visit only their oldest rows. */
+  prune(now: number): boolean {
+    const where = `cluster IN (${clustersIn('loadPeriods')}) AND kind IN ('clients', 'paths') AND ended < ?`;
+    return deleteStep(this.db, { table: 'loadPeriods', key: 'rowid', where }, [now - keptMs]);
   }
 }

@@ -5,6 +5,7 @@ import { parseStored } from '@/lib/base/stored-json';
 
 import type { Period } from './periods';
 import type { Db } from '@/lib/store/sqlite/driver';
+import { clustersIn, inSteps } from '@/lib/services/core/databases/steps';
 
 /** Stores problems with their start and end, limited by age and by count per cluster. */
 
@@ -54,7 +55,9 @@ export class PeriodStore {
 
   /** Returns the periods that have not ended, including those from before a restart. */
   open(cluster: string): Period[] {
-    const rows = this.db.prepare(`SELECT ${columns} FROM problems WHERE cluster = ? AND ended IS NULL`);
+    const rows = this.db.prepare(
+      `SELECT ${columns} FROM problems INDEXED BY problemsOpen WHERE cluster = ? AND ended IS NULL`,
+    );
     return (rows.all(cluster) as PeriodRow[]).map(periodOf);
   }
 
@@ -68,13 +71,20 @@ export class PeriodStore {
     return rows.map(periodOf);
   }
 
-  prune(now: number): void {
-    this.db.prepare('DELETE FROM problems WHERE seen < ?').run(now - keptMs);
-    const clusters = this.db.prepare('SELECT DISTINCT cluster FROM problems').all() as { cluster: string }[];
+  /** Prunes one cluster in each step. */
+  prune(now: number): Promise<void> {
+    const clusters = this.db.prepare(clustersIn('problems')).all() as { name: string }[];
+    const expired = this.db.prepare('DELETE FROM problems WHERE cluster = ?1 AND began < ?2 AND seen < ?2');
     const surplus = this.db.prepare(
       `DELETE FROM problems WHERE cluster = ? AND began <= (
          SELECT began FROM problems WHERE cluster = ? ORDER BY began DESC LIMIT 1 OFFSET ?)`,
     );
-    for (const { cluster } of clusters) surplus.run(cluster, cluster, keptMax);
+    return inSteps(this.db, () => {
+      const cluster = clusters.pop()?.name;
+      if (cluster === undefined) return false;
+      expired.run(cluster, now - keptMs);
+      surplus.run(cluster, cluster, keptMax);
+      return true;
+    });
   }
 }

@@ -48,7 +48,7 @@ class ProblemRecorder {
     this.loop = every('problemRecording', stepMs, () => this.record(clock.now()));
   }
 
-  private record(now: number): void {
+  private async record(now: number): Promise<void> {
     const { clusters } = consoleHost().settings;
     const steps = stepsFor(clusters.length);
     this.step = (this.step + 1) % steps;
@@ -58,7 +58,7 @@ class ProblemRecorder {
     }
     if (Math.abs(now - this.prunedAt) < pruneEveryMs) return;
     this.prunedAt = now;
-    this.store.prune(retentionNow());
+    await this.store.prune(retentionNow());
   }
 
   private track(cluster: ClusterSettings, now: number): void {

@@ -110,9 +110,8 @@ async function* ownChanges(cluster: ClusterSettings, query: ChangesQuery, own: O
       if (isWanted && !(query.ephemerals === '0' && isOfEphemeral(full.id))) yield full;
       await slice.yieldIfDue();
     }
-    const last = page.changes.at(-1);
-    if (!page.more || last === undefined || last.at < from - slackMs) return;
-    before = last.id;
+    if (page.next === null || (page.changes.at(-1)?.at ?? from) < from - slackMs) return;
+    before = page.next;
     yield before;
   }
 }

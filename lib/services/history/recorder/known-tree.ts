@@ -34,6 +34,8 @@ export class KnownTree {
   private readonly db: Db;
   /** The number of the current walk, which marks the znodes that it has seen. */
   private walk: number;
+  /** The number of znodes, which is reported after every change. Null until they are counted. */
+  private count: number | null = null;
   /** Not written until the history has their changes, so that a killed console detects them again. */
   private readonly staged = new Map<string, ZnodeImage | null>();
 
@@ -77,11 +79,18 @@ export class KnownTree {
   }
 
   get size(): number {
-    return (this.db.prepare('SELECT count(*) AS count FROM znodes').get() as { count: number }).count;
+    this.count ??= (this.db.prepare('SELECT count(*) AS count FROM znodes').get() as { count: number }).count;
+    return this.count;
   }
 
   inTransaction(work: () => void): void {
-    this.db.transaction(work)();
+    const { count } = this;
+    try {
+      this.db.transaction(work)();
+    } catch (error) {
+      this.count = count;
+      throw error;
+    }
   }
 
   beginWalk(): void {
@@ -118,9 +127,11 @@ export class KnownTree {
   }
 
   set(path: string, image: ZnodeImage | null): void {
-    if (image === null) return void this.db.prepare('DELETE FROM znodes WHERE path = ?').run(path);
+    const { changes } = this.db.prepare('DELETE FROM znodes WHERE path = ?').run(path);
+    if (this.count !== null) this.count += Number(image !== null) - changes;
+    if (image === null) return;
     const { stat, acl, data } = image;
-    this.db.prepare('INSERT OR REPLACE INTO znodes VALUES (?, ?, ?, ?, ?)').run(
+    this.db.prepare('INSERT INTO znodes VALUES (?, ?, ?, ?, ?)').run(
       path,
       packed((writer) => statRecord.write(writer, stat)),
       packed((writer) => writeAcl(writer, acl)),
@@ -131,6 +142,7 @@ export class KnownTree {
 
   clear(): void {
     this.staged.clear();
+    this.count = null;
     this.db.exec("DELETE FROM znodes; DELETE FROM state WHERE name = 'position'");
   }
 

@@ -12,6 +12,7 @@ import { asPurpose } from '@/lib/services/core/meter/meter';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { clusterConnections, type ConnectionReading } from '@/lib/services/ensemble/sessions/session-reading';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { deleteStep, inSteps, scatteredStepRows } from '@/lib/services/core/databases/steps';
 
 /**
  * Stores the client address of each session. Members only report it while the client is connected, and users only ask
@@ -82,6 +83,7 @@ class SessionTracker {
       this.note(reading);
       // The reading was cached, so it may lack the newest sessions.
       if (reading.at < askedAtMs) this.look();
+      await this.prune(reading.at);
     } catch (error) {
       const { log } = consoleHost();
       log.warn(
@@ -105,17 +107,18 @@ class SessionTracker {
       })),
       at,
     );
-    this.prune(at);
   }
 
   /** Deletes old clients. They are kept as long as their changes. */
-  private prune(now: number): void {
+  private async prune(now: number): Promise<void> {
     if (Math.abs(now - this.prunedAt) < dayMs) return;
     this.prunedAt = now;
     const { id, history } = this.cluster;
-    journalDatabase()
-      .prepare('DELETE FROM sessionClients WHERE cluster = ? AND at < ?')
-      .run(id, retentionNow() - (history.days + 1) * dayMs);
+    const db = journalDatabase();
+    const expired = { table: 'sessionClients', key: 'cluster, session', where: 'cluster = ? AND at < ?' };
+    await inSteps(db, () =>
+      deleteStep(db, expired, [id, retentionNow() - (history.days + 1) * dayMs], scatteredStepRows),
+    );
   }
 
   private isStopped = false;

@@ -158,7 +158,9 @@ export class CleanupStore {
       for (const { seqs, state, reason } of settlements) {
         const move = (from: number): number =>
           db
-            .prepare(`UPDATE jobItems SET state = ?, code = ?, message = ? WHERE ${amongSeqs} AND +state = ?`)
+            .prepare(
+              `UPDATE jobItems INDEXED BY jobItemsByState SET state = ?, code = ?, message = ? WHERE ${amongSeqs} AND state = ?`,
+            )
             .run(
               itemStates[state],
               reason?.code ?? null,

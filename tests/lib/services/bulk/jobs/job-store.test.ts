@@ -60,7 +60,7 @@ test('limits the next items by size, but always returns at least one', () => {
   db.close();
 });
 
-test('pages items by operation, also in a plan with a single stage', () => {
+test('pages items by operation, also in a plan with a single stage', async () => {
   const db = openDatabase(':memory:', journalMigrations);
   const store = new JobStore(db).items;
   const item = (op: 'create' | 'set' | 'delete', seq: number) => ({
@@ -74,15 +74,15 @@ test('pages items by operation, also in a plan with a single stage', () => {
     item('delete', deletes + 8),
   ]);
   store.add('undo', [item('delete', 0), item('create', 1), item('delete', 2), item('set', 3)]);
-  const pages = (job: string, op: 'create' | 'set' | 'delete'): string[][] => {
-    const [first] = [store.page(job, { op, limit: 1 })];
-    const rest = first[0] === undefined ? [] : store.page(job, { op, limit: 9, after: first[0].seq });
+  const pages = async (job: string, op: 'create' | 'set' | 'delete'): Promise<string[][]> => {
+    const first = await store.pageOf(job, op, { limit: 1 });
+    const rest = first[0] === undefined ? [] : await store.pageOf(job, op, { limit: 9, after: first[0].seq });
     return [first, rest].map((rows) => rows.map(({ path }) => path));
   };
-  expect(pages('move', 'create')).toEqual([['/create0'], ['/create1']]);
-  expect(pages('move', 'delete')).toEqual([['/delete7'], ['/delete8']]);
-  expect(pages('move', 'set')).toEqual([[], []]);
-  expect(pages('undo', 'delete')).toEqual([['/delete0'], ['/delete2']]);
-  expect(pages('undo', 'set')).toEqual([['/set3'], []]);
+  expect(await pages('move', 'create')).toEqual([['/create0'], ['/create1']]);
+  expect(await pages('move', 'delete')).toEqual([['/delete7'], ['/delete8']]);
+  expect(await pages('move', 'set')).toEqual([[], []]);
+  expect(await pages('undo', 'delete')).toEqual([['/delete0'], ['/delete2']]);
+  expect(await pages('undo', 'set')).toEqual([['/set3'], []]);
   db.close();
 });

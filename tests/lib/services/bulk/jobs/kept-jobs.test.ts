@@ -26,6 +26,54 @@ test('keeps a finished job, however many plans and short jobs were added while i
   expect(store.list('c', 1_000)).toHaveLength(60);
 });
 
+test('the jobs and plans of one cluster do not displace those of another', () => {
+  const db = openDatabase(':memory:', journalMigrations);
+  const store = new JobStore(db);
+  store.put(jobOf('ran', 1, { cluster: 'quiet', head: 1, state: 'done' }));
+  store.put(jobOf('planned', 2, { cluster: 'quiet' }));
+  for (let index = 0; index < 31; index += 1) {
+    store.put(jobOf(`plan${index}`, 3 + index));
+    store.put(jobOf(`short${index}`, 3 + index, { head: 3 + index, state: 'done' }));
+  }
+  expect([store.get('plan0'), store.get('short0')]).toEqual([null, null]);
+
+  db.exec("UPDATE jobs SET items = CASE cluster WHEN 'quiet' THEN 5 ELSE 2000000 END");
+  store.put(jobOf('short30', 40, { head: 33, state: 'done' }));
+  expect(store.list('c', 100).map(({ id }) => id)).toEqual(['short30']);
+  expect(store.list('quiet', 100).map(({ id }) => id)).toEqual(['planned', 'ran']);
+});
+
+test('jobs from a clock that was ahead do not displace new ones', () => {
+  const db = openDatabase(':memory:', journalMigrations);
+  const store = new JobStore(db, () => 2 ** 50);
+  for (let index = 0; index < 30; index += 1) store.put(jobOf(`ahead${index}`, index));
+  db.exec(`UPDATE jobs SET ended = ${2 ** 51}`);
+  store.put(jobOf('new', 31));
+  expect([store.get('new')?.id, store.get('ahead0')]).toEqual(['new', null]);
+});
+
+test('finds rare items in a large plan', async () => {
+  const store = new JobStore(openDatabase(':memory:', journalMigrations));
+  const counters = [7, 2_000, 2_001, 4_499];
+  const itemOf = (seq: number) => ({ cluster: 'c', path: `/${seq}`, args: {}, seq });
+  store.put(jobOf('large', 1));
+  store.items.add(
+    'large',
+    Array.from({ length: 4_500 }, (_, seq) =>
+      counters.includes(seq) ? { ...itemOf(seq), op: 'counter' } : { ...itemOf(seq), op: 'create' },
+    ),
+  );
+  const page = async (after: number, limit: number) =>
+    (await store.items.pageOf('large', 'counter', { after, limit })).map(({ seq }) => seq);
+  expect([await page(-1, 10), await page(7, 2), await page(4_499, 2)]).toEqual([
+    counters,
+    [2_000, 2_001],
+    [],
+  ]);
+  expect(await store.items.hasAnywhere('large', 'c', '/4499')).toBe(true);
+  expect(await store.items.hasAnywhere('large', 'c', '/4500')).toBe(false);
+});
+
 test('a plan reports whether the history can store what it deletes', () => {
   const plan = new PlanBuilder(nowhere, () => false);
   const remove = (bytes: number) => plan.add({ cluster: 'c', op: 'delete', path: '/x', args: {} }, -bytes);

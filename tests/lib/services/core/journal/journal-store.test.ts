@@ -54,11 +54,38 @@ test('lists entries newest first, by path or subtree, with paging', () => {
   expect(paths({ path: '/a', below: '1' })).toEqual(['/a/%', '/a/b', '/a']);
   expect(paths({ path: '/', below: '1' })).toHaveLength(6);
   const first = store.list('c', query({ limit: 4 }));
-  expect(first).toMatchObject({ more: true });
-  expect(store.list('c', query({ limit: 4, before: first.changes.at(-1)!.id }))).toMatchObject({
-    more: false,
+  expect(first.next).toBe(first.changes.at(-1)!.id);
+  expect(store.list('c', query({ limit: 4, before: first.next }))).toMatchObject({
+    next: null,
     changes: [{ path: '/a/b' }, { path: '/a' }],
   });
+});
+
+test('pages of a long journal add up to all matching entries, even if some pages are empty', () => {
+  const store = open();
+  const pathOf = (index: number) =>
+    index % 2_300 === 0 ? '/t/rare' : index % 7 === 0 ? '/t-x' : `/t/${index % 2}`;
+  const jobOf = (index: number) => (index % 2_300 === 0 || index % 2 === 1 ? null : 'j');
+  const added = Array.from({ length: 4_700 }, (_, index) =>
+    change(index > 300 && index % 2 === 1 ? '/u' : pathOf(index), { job: jobOf(index) }),
+  );
+  const rows = store.addAll(added).map((id, index) => ({ id, ...added[index]! }));
+  const filters: [object, (row: NewChange) => boolean][] = [
+    [{ path: '/t', below: '1' }, ({ path, job }) => job === null && path.startsWith('/t/')],
+    [{ path: '/t/rare', below: '1' }, ({ path }) => path === '/t/rare'],
+    [{ path: '/u' }, ({ path }) => path === '/u'],
+    [{ path: '/u', job: 'j' }, () => false],
+    [{ path: '/t', below: '1', job: 'j' }, ({ path, job }) => job === 'j' && path.startsWith('/t/')],
+  ];
+  for (const [filter, matches] of filters) {
+    const listed: number[] = [];
+    for (let before: number | null = 2 ** 50; before !== null;) {
+      const page = store.list('c', query({ ...filter, before, limit: 200 }));
+      listed.unshift(...page.changes.map(({ id }) => id).reverse());
+      before = page.next;
+    }
+    expect(listed).toEqual(rows.filter(matches).map(({ id }) => id));
+  }
 });
 
 test('a job is one row in the list, and its items are found by job ID or path', () => {
@@ -108,6 +135,9 @@ test('job items have their own size limit and are evicted one whole job at a tim
   expect(store.get('c', single)).not.toBeNull();
   expect(store.list('c', query()).changes.map(({ job }) => job)).toEqual(['new', 'old', null]);
   expect(new JournalStore(db).kept().bytes).toBe(store.kept().bytes);
+  store.add(change('/t/0', { kind: 'delete', job: 'newest' }));
+  await store.reserve('new', 20_000);
+  expect([jobItems('new'), jobItems('newest')]).toEqual([15, 0]);
 });
 
 test('a change is marked as undone only after its undo succeeds', () => {

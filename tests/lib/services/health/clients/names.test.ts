@@ -216,6 +216,6 @@ test('a client keeps its name and address after it has left, until it is pruned'
     sessions: [{ id: '0x8', state: 'ended' }],
   });
   expect((await clientOf('vera', { session: '0x99' })).sessions).toMatchObject([{ state: 'unknown' }]);
-  pruneClients('a', Date.now() + 1);
+  await pruneClients('a', Date.now() + 1);
   expect(await namesOf('vera', { session: ids.broker })).toEqual([[]]);
 });

@@ -103,9 +103,9 @@ test('an older database gets the table, old periods are joined without loss, and
   expect(spike.entries[0]).toEqual({ name: 'hot', count: 54_000 });
   expect(spike.knownMs).toBeLessThanOrEqual(150_000);
 
-  store.prune(['main'], 7 * dayMs);
+  store.prune(7 * dayMs);
   expect(await list('main')).toEqual(coarse);
-  store.prune(['main'], 8 * dayMs);
+  store.prune(8 * dayMs);
   expect([...(await list('main')), ...(await list('removed'))]).toEqual([]);
   db.close();
 });

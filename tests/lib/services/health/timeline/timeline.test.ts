@@ -134,7 +134,7 @@ describe('combined timeline', () => {
     expect(plan[0]?.detail).toContain('changesByTime');
   });
 
-  test('prunes problems by age and by a limit per cluster', () => {
+  test('prunes problems by age and by a limit per cluster', async () => {
     const { metrics } = databases();
     const store = new PeriodStore(metrics);
     const at = (began: number) => ({ problem, began, seen: began, ended: began });
@@ -143,7 +143,7 @@ describe('combined timeline', () => {
       'busy',
       Array.from({ length: 2_100 }, (_, index) => at(now - index)),
     );
-    store.prune(now);
+    await store.prune(now);
     expect(store.list('old', { from: 0, to: now, limit: 9 })).toEqual([]);
     expect(store.list('busy', { from: 0, to: now, limit: 9_999 })).toHaveLength(2_000);
   });

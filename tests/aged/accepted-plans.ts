@@ -1,0 +1,103 @@
+/** Query plans that look as if they grew with a large table, and why they do not block the console. */
+
+interface AcceptedPlan {
+  /** A part of the statement, with single spaces. */
+  readonly sql: string;
+  /** A part of the step that is accepted, so that a worse plan fails again. */
+  readonly step: string;
+  readonly reason: string;
+}
+
+const accept = (
+  reason: string,
+  ...plans: readonly (readonly [sql: string, step: string])[]
+): AcceptedPlan[] => plans.map(([sql, step]) => ({ sql, step, reason }));
+
+export const acceptedPlans: readonly AcceptedPlan[] = [
+  ...accept(
+    'The caller passes a range with a limited number of rows.',
+    ['FROM audit WHERE +at BETWEEN ? AND ? AND seq <= ?', '(rowid<?)'],
+    ['FROM audit WHERE seq < ? AND +at < ?', '(rowid<?)'],
+    ['DELETE FROM audit WHERE seq <= ?', '(rowid<?)'],
+    ['FROM audit WHERE seq > ? AND seq <= ?', '(rowid>? AND rowid<?)'],
+    ['AND seq > ? AND seq <= ?', 'jobItems_1 (job=? AND seq>? AND seq<?)'],
+    ['DELETE FROM jobItems WHERE job = ? AND seq <= ?', '(job=? AND seq<?)'],
+    ['DELETE FROM changes WHERE head = 1 AND id <= ?', '(head=? AND id<?)'],
+  ),
+  ...accept(
+    'It covers a few minutes of samples.',
+    ['DELETE FROM samples WHERE period <= min(', '(period<?)'],
+    ['WHERE period >= ? AND period < ?', '(period>? AND period<?)'],
+    ['WHERE period <= ? AND at < ?', '(period<?)'],
+    ['WHERE period >= ? AND at > ?', '(period>?)'],
+  ),
+  ...accept(
+    'The index has only the few rows that are wanted.',
+    ['INDEXED BY changesUnsettled', '(job=?)'],
+    ['INDEXED BY jobSteps', '(job=? AND seq>?)'],
+    ['INDEXED BY largeJobs', 'largeJobs'],
+    ['DELETE FROM notes WHERE removed < ?', 'notesRemoved'],
+  ),
+  ...accept(
+    'It copies only the small tables, when a database on a full disk is opened.',
+    ['DELETE FROM main.⟦name⟧', 'SCAN'],
+    ['SELECT * FROM stored.⟦name⟧', 'SCAN'],
+  ),
+  ...accept('A job has one summary row.', ['WHERE c.job = ? AND c.head = 1', '(head=? AND job=?)']),
+  ...accept(
+    'It runs once, at the start, and reads only an index.',
+    ['coalesce(sum(bytes), 0) AS bytes FROM changes WHERE head = ?', 'COVERING INDEX'],
+    ["WHERE state = 'running'", 'SCAN jobs USING COVERING INDEX'],
+    ["WHERE state = 'planning'", 'SCAN jobs USING COVERING INDEX'],
+  ),
+  ...accept(
+    'The offset is limited, and the skipped rows are read from the index.',
+    ['FROM seenClients WHERE cluster = ? ORDER BY at DESC LIMIT 1 OFFSET ?', 'COVERING INDEX'],
+    ['ORDER BY at DESC LIMIT ? OFFSET ?', 'changesByTime (cluster=? AND at>? AND at<?)'],
+  ),
+  ...accept('Only the command line verifies the audit log.', [
+    'SELECT * FROM audit ORDER BY seq',
+    'SCAN audit',
+  ]),
+  ...accept(
+    'There is one row for each browser that logged in within 90 days.',
+    ['DELETE FROM logins WHERE seen < ?', 'SCAN logins'],
+    ['FROM logins WHERE way = ? GROUP BY name', 'SCAN logins USING INDEX'],
+  ),
+  ...accept(
+    'A cluster keeps 500 short rows.',
+    ['DELETE FROM terms WHERE seen < ?', 'SCAN terms'],
+    ['FROM terms GROUP BY cluster', 'SCAN terms'],
+  ),
+  ...accept('A schedule keeps 1,500 runs.', [
+    'FROM backupRuns WHERE cluster = ? AND fault IS NOT NULL',
+    '(cluster=?)',
+  ]),
+  ...accept(
+    'It runs once for a cluster. Rows are added only by reconnections and by the sample data.',
+    ['FROM ownSessions WHERE cluster = ?', '(cluster=?)'],
+    ['FROM untoldWrites WHERE cluster = ?', '(cluster=?)'],
+  ),
+  ...accept('It reads short rows from an index.', [
+    'FROM sessionClients WHERE cluster = ? AND address = ?',
+    'COVERING INDEX',
+  ]),
+  ...accept(
+    'It stays within one file of the history, which has at most a day, and a row for up to 1,000 changes.',
+    ['FROM chapters WHERE part = ? AND first < ?', '(part=? AND first<?)'],
+    ['DELETE FROM chapters WHERE last > ?', 'SCAN chapters'],
+    ['DELETE FROM blocks WHERE first > ?', '(rowid>?)'],
+    ['FROM blocks WHERE first < ? AND first >= ?', '(rowid>? AND rowid<?)'],
+    ['coalesce(sum(count), 0) AS count FROM blocks', 'SCAN blocks'],
+  ),
+  ...accept('It reads from the end to the last packed block.', [
+    'FROM blocks WHERE open = 0 ORDER BY first DESC',
+    'blocks',
+  ]),
+  ...accept('The kinds that are read without a key are rare.', ['FROM periods WHERE kind = ?', '(kind=?)']),
+  ...accept(
+    'It grows with the watched subtrees, not with time, and runs once for each walk.',
+    ['SELECT count(*) AS count FROM znodes', 'COVERING INDEX'],
+    ['FROM znodes WHERE walk < ?', 'SCAN znodes'],
+  ),
+];

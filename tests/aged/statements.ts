@@ -1,0 +1,49 @@
+import ts from 'typescript';
+import type { Source } from '../support/sources';
+import { calledName, nodesOf, SourceValues } from './source-values';
+
+/** Collects the SQL statements from the source, with every variant of those that are built from parts. */
+
+export interface Statement {
+  readonly file: string;
+  readonly sql: string;
+}
+
+const touchesRows = /\b(SELECT|DELETE FROM|UPDATE \S+ SET)\b/;
+const isLiteral = (node: ts.Node): node is ts.StringLiteralLike | ts.TemplateExpression =>
+  ts.isStringLiteralLike(node) || ts.isTemplateExpression(node);
+
+export interface Collected {
+  readonly statements: readonly Statement[];
+  /** The `CREATE TABLE` statements of files that have a database of their own. */
+  readonly schemas: ReadonlyMap<string, string>;
+  /** Texts that look like statements, but were not followed to a `prepare` or `exec`. */
+  readonly missed: readonly Statement[];
+}
+
+export function collectStatements(sources: readonly Source[]): Collected {
+  const files = sources
+    .filter(({ text }) => touchesRows.test(text) || /\.prepare\(|\/sqlite\/|\/steps'/.test(text))
+    .map(({ file, text }) => ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true));
+  const values = new SourceValues(files);
+  const statements = values.calls
+    .filter((call) => ['prepare', 'exec'].includes(calledName(call)) && call.arguments.length === 1)
+    .flatMap((call) => {
+      const texts = [...values.textsOf(call.arguments[0]!)].flatMap((text) => text.split(';'));
+      const file = call.getSourceFile().fileName;
+      return texts.map((text) => ({ file, sql: text.replaceAll(/\s+/g, ' ').trim() }));
+    })
+    .filter(({ sql }) => touchesRows.test(sql));
+  const literals = files.flatMap((file) =>
+    nodesOf(file, isLiteral).map((node) => ({ node, file: file.fileName, sql: node.getText().slice(1, -1) })),
+  );
+  const schemas = literals.filter(({ sql }) => sql.trimStart().startsWith('CREATE TABLE'));
+  const isMigration = (sql: string): boolean => /\b(CREATE|ALTER) TABLE\b/.test(sql);
+  return {
+    statements,
+    schemas: new Map(schemas.map(({ file, sql }) => [file, sql])),
+    missed: literals
+      .filter(({ node, sql }) => touchesRows.test(sql) && !isMigration(sql) && !values.used.has(node))
+      .map(({ file, sql }) => ({ file, sql })),
+  };
+}
