@@ -43,6 +43,14 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     ['DELETE FROM main.⟦name⟧', 'SCAN'],
     ['SELECT * FROM stored.⟦name⟧', 'SCAN'],
   ),
+  ...accept(
+    'It blocks, but only when an ensemble gets another id or two records of it are merged, which must be atomic.',
+    ['⟦table⟧ SET cluster = ? WHERE cluster = ?', ''],
+    ['DELETE FROM ⟦table⟧ WHERE cluster = ?', ''],
+    ['SET ⟦references[table]⟧ = replace(', ''],
+    ['UPDATE jobItems SET cluster = ? WHERE cluster = ?', ''],
+    ['UPDATE changes SET cluster = ? WHERE cluster = ?', '(cluster=?)'],
+  ),
   ...accept('A job has one summary row.', ['WHERE c.job = ? AND c.head = 1', '(head=? AND job=?)']),
   ...accept(
     'It runs once, at the start, and reads only an index.',
@@ -85,10 +93,12 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
   ...accept(
     'It stays within one file of the history, which has at most a day, and a row for up to 1,000 changes.',
     ['FROM chapters WHERE part = ? AND first < ?', '(part=? AND first<?)'],
+    ['FROM blocks WHERE last > ? OR toMs > ?', 'SEARCH blocks'],
+    ['DELETE FROM periods WHERE fromMs > ?1', 'SCAN periods'],
     ['DELETE FROM chapters WHERE last > ?', 'SCAN chapters'],
-    ['DELETE FROM blocks WHERE first > ?', '(rowid>?)'],
-    ['FROM blocks WHERE first < ? AND first >= ?', '(rowid>? AND rowid<?)'],
-    ['coalesce(sum(count), 0) AS count FROM blocks', 'SCAN blocks'],
+    ['DELETE FROM blocks WHERE first > ?', 'SEARCH blocks'],
+    ['FROM blocks WHERE first < ? AND first >= ?', 'blocks'],
+    ['coalesce(sum(count), 0) AS count FROM blocks', 'blocks'],
   ),
   ...accept('It reads from the end to the last packed block.', [
     'FROM blocks WHERE open = 0 ORDER BY first DESC',

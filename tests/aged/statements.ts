@@ -9,7 +9,7 @@ export interface Statement {
   readonly sql: string;
 }
 
-const touchesRows = /\b(SELECT|DELETE FROM|UPDATE \S+ SET)\b/;
+const touchesRows = /\b(SELECT|DELETE FROM|UPDATE [^;]+?\sSET)\b/;
 const isLiteral = (node: ts.Node): node is ts.StringLiteralLike | ts.TemplateExpression =>
   ts.isStringLiteralLike(node) || ts.isTemplateExpression(node);
 

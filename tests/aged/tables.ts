@@ -1,5 +1,5 @@
 import { accountMigrations } from '@/lib/access/accounts/database';
-import { segmentMigrations } from '@/lib/data/history/segment';
+import { blockOutlines, segmentMigrations } from '@/lib/data/history/segment';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 import type { Db } from '@/lib/store/sqlite/driver';
@@ -10,7 +10,7 @@ export const schemas = {
   journal: journalMigrations,
   metrics: metricsMigrations,
   accounts: accountMigrations,
-  segment: segmentMigrations,
+  segment: [...segmentMigrations, blockOutlines],
 } as const;
 
 /** A few rows for each cluster or user, or rows that people enter by hand. */

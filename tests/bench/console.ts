@@ -7,6 +7,7 @@ import { mntr } from '../support/four-letter';
 import { startMember, type Member, type MemberKind } from '../support/member';
 import { until } from '../support/wait';
 import { Writer } from '../support/writer';
+import { benchAged } from './console-aged';
 import { benchAnswers } from './console-answers';
 import { benchRestore } from './console-backups';
 import { benchCharts, type ChartRow } from './console-charts';
@@ -46,6 +47,8 @@ export interface ConsoleBenchOptions {
   readonly installations: readonly ChartRow[];
   /** The folder of a built release that `fleet` also measures. */
   readonly baseline?: string;
+  /** A folder from `npm run aged`, which `aged` copies instead of writing one. */
+  readonly aged?: string;
 }
 
 const cluster = 'bench';
@@ -241,6 +244,7 @@ export const consoleFigures = [
   'fleet',
   'access',
   'charts',
+  'aged',
 ] as const;
 export type ConsoleFigure = (typeof consoleFigures)[number];
 
@@ -248,7 +252,16 @@ export type ConsoleFigure = (typeof consoleFigures)[number];
 export async function benchConsole(options: ConsoleBenchOptions): Promise<string> {
   const wants = (figure: ConsoleFigure) => options.figures.includes(figure);
   const lines: Line[] = [];
-  const own: readonly ConsoleFigure[] = ['harm', 'restore', 'rest', 'quiet', 'fleet', 'access', 'charts'];
+  const own: readonly ConsoleFigure[] = [
+    'harm',
+    'restore',
+    'rest',
+    'quiet',
+    'fleet',
+    'access',
+    'charts',
+    'aged',
+  ];
   if (options.figures.some((figure) => !own.includes(figure))) lines.push(...(await benchOverOurs(options)));
   if (wants('harm')) {
     const { pairs, browsers } = options;
@@ -259,6 +272,7 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
   if (wants('quiet')) lines.push(...(await benchQuiet()));
   if (wants('fleet')) lines.push(...(await benchFleet(options.baseline)));
   if (wants('access')) lines.push(...(await (await import('./console-access')).benchAccess()));
+  if (wants('aged')) lines.push(...(await benchAged(options.aged)));
   const tables = lines.length === 0 ? [] : [markdown(lines)];
   if (wants('charts')) tables.push(await benchCharts(options.installations));
   return tables.join('\n\n');

@@ -120,6 +120,10 @@ const command = new Command('bench')
     'a built checkout of an earlier release, which the figure fleet also measures',
   )
   .option(
+    '--aged <folder>',
+    'a folder from `npm run aged`, which the figure aged copies instead of writing one',
+  )
+  .option(
     '--recorded <name>',
     `figure of the recorder, again for more: ${recorderFigures.join(', ')} (default: all)`,
     recorded,
@@ -147,6 +151,7 @@ const options = command.opts<{
   figure?: ConsoleFigure[];
   installation?: ChartRow[];
   baseline?: string;
+  aged?: string;
   recorded?: RecorderFigure[];
   changes: number;
   history: number;

@@ -79,6 +79,8 @@ export interface StandInOptions {
   readonly recording: Recording;
   readonly clusters: number;
   readonly sessionPort: number;
+  /** The port of each member, cluster by cluster. By default, any free ones. */
+  readonly ports?: readonly number[];
 }
 
 export async function startStandIns(options: StandInOptions): Promise<StandIns> {
@@ -139,7 +141,12 @@ export async function startStandIns(options: StandInOptions): Promise<StandIns> 
     options.recording.map((_, index) => createServer((socket) => serve(index, socket))),
   );
   await Promise.all(
-    servers.flat().map((server) => new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))),
+    servers
+      .flat()
+      .map(
+        (server, index) =>
+          new Promise<void>((resolve) => server.listen(options.ports?.[index] ?? 0, '127.0.0.1', resolve)),
+      ),
   );
   return {
     ensembles: servers.map((own) => own.map((server) => (server.address() as AddressInfo).port)),

@@ -81,7 +81,7 @@ const pruneEvery = 100;
 const pruneAtOnce = 2_000;
 const hashPartLength = 32;
 
-const hashOfRow = (before: string, row: Omit<Row, 'hash'>): string =>
+export const hashOfRow = (before: string, row: Omit<Row, 'hash'>): string =>
   hashOf(
     JSON.stringify([
       ...[before, row.seq, row.at, row.who, row.origin, row.act, row.cluster, row.path, row.reason],

@@ -41,6 +41,8 @@ export interface Images {
 export type FoundChanges = ReadChange[] & { readonly from: number; readonly isDamaged: boolean };
 
 const cachedBlocksMax = 8;
+/** A block's filter would match one of more sessions by chance. */
+const sessionKeysMax = 1_000;
 /** Later than every id and time. */
 const farFuture = Number.MAX_SAFE_INTEGER;
 
@@ -52,7 +54,7 @@ function lookupKeysFor({ path, scope = 'own', znodes, sessions }: HistoryQuery):
   if (path !== undefined && scope === 'children') keys.push([childrenLookupKey(path)]);
   if (path !== undefined && scope === 'below' && path !== '/')
     keys.push([ownLookupKey(path), descendantLookupKey(path)]);
-  if (sessions !== undefined) keys.push(sessions.map(sessionLookupKey));
+  if (sessions !== undefined && sessions.length <= sessionKeysMax) keys.push(sessions.map(sessionLookupKey));
   return keys;
 }
 
@@ -109,6 +111,10 @@ export class HistoryReader {
   /** Yields the matches of each candidate block, newest first. Also yields empty lists, so that the caller can pause. */
   *find(query: HistoryQuery): Generator<FoundChanges> {
     const { before = farFuture, kinds = recordedKinds, fromMs = 0, untilMs = farFuture } = query;
+    // A client that keeps reconnecting has too many sessions to search their list for each change.
+    const [sessions, others] = [query.sessions && new Set(query.sessions), { ...query, sessions: undefined }];
+    const isMatch = (change: StoredChange): boolean =>
+      sessions?.has(change.session) !== false && matches(others, change);
     const isWanted = (path: string): boolean => matchesPath(query, path);
     const blocks = {
       before,
@@ -121,7 +127,7 @@ export class HistoryReader {
     for (const { segment, first } of this.current()) {
       if (first >= before) continue;
       for (const { from, changes, isDamaged } of segment.find(blocks)) {
-        const matching = changes.filter((change) => matches(query, change)).reverse();
+        const matching = changes.filter(isMatch).reverse();
         const read = matching.map((change) => ({ ...change, images: () => this.images(change.id) }));
         yield Object.assign(read, { from, isDamaged });
       }

@@ -32,6 +32,12 @@ export const segmentMigrations: readonly string[] = [
   periodsTable,
 ];
 
+/**
+ * Each block takes a page of its own, so searches by time or kind read this index instead. It is not a migration,
+ * because older files work without it, and expire.
+ */
+export const blockOutlines = 'CREATE INDEX blockOutlines ON blocks (first, last, fromMs, toMs, count, kinds)';
+
 export const kindsMask = (kinds: readonly RecordedKind[]): number =>
   kinds.reduce((mask, kind) => mask | (1 << recordedKinds.indexOf(kind)), 0);
 
@@ -113,6 +119,7 @@ export class Segment {
     const unfinished = unfinishedName(file);
     removeSegment(unfinished);
     const made = new Segment(':memory:');
+    made.db.exec(blockOutlines);
     state.forEach((value, name) => made.setState(name, value));
     made.addPeriods(periods);
     made.db.exec(`VACUUM INTO '${unfinished.replaceAll("'", "''")}'`);
@@ -214,8 +221,9 @@ export class Segment {
   private *findWithin({ from, to }: ChangeIdRange, query: BlockQuery): Generator<FoundInBlock> {
     const { fromMs, untilMs, kinds, places, isWanted } = query;
     const rows = this.db.prepare(
-      `SELECT first, open, places FROM blocks WHERE first < ? AND first >= ? AND toMs >= ? AND fromMs < ? AND (kinds & ?) <> 0
-         ORDER BY first DESC LIMIT ${blocksPerQuery}`,
+      `SELECT first, open, places FROM blocks WHERE first IN (
+         SELECT first FROM blocks WHERE first < ? AND first >= ? AND toMs >= ? AND fromMs < ? AND (kinds & ?) <> 0
+         ORDER BY first DESC LIMIT ${blocksPerQuery}) ORDER BY first DESC`,
     );
     const head = this.db.prepare('SELECT open, head FROM blocks WHERE first = ?');
     const fits = (row: FilterRow): boolean => {
@@ -239,6 +247,8 @@ export class Segment {
         yield { from: one.first, changes, isDamaged: read === null };
       }
       if (isCurrent && some.length < blocksPerQuery) return;
+      // The filters may have excluded all of them, and the caller needs a chance to pause.
+      yield { from: below, changes: [], isDamaged: false };
     }
   }
 

@@ -18,7 +18,7 @@ import { storedStrings } from '@/lib/services/core/databases/stored-values';
 /** Stores the schedules created in the console, and the results of all backups, including configured schedules. */
 
 /** The number of runs stored per schedule. It exceeds the number of files that a schedule can keep. */
-const runsKept = 1_500;
+export const backupRunsKept = 1_500;
 
 export interface StoredSchedule {
   readonly settings: BackupSettings;
@@ -125,7 +125,7 @@ export class BackupStore {
         `DELETE FROM backupRuns WHERE cluster = ? AND name = ? AND id <= (
            SELECT id FROM backupRuns WHERE cluster = ? AND name = ? ORDER BY id DESC LIMIT 1 OFFSET ?)`,
       )
-      .run(cluster, name, cluster, name, runsKept);
+      .run(cluster, name, cluster, name, backupRunsKept);
   }
 
   history(cluster: string, name: string): BackupRunHistory {

@@ -19,13 +19,13 @@ import { tryWrite } from '@/lib/store/sqlite/disk-failure';
  */
 
 /** How many jobs that ran, and plans that did not, are kept for each cluster. Items are deleted with their job. */
-const jobsKeptMax = 30;
+export const jobsKeptMax = 30;
 const plansKeptMax = 30;
 /** How many approval requests are searched for alerts. */
 const approvalsMax = 100;
 export const underWay: readonly JobState[] = ['planning', 'running', 'interrupted', 'waiting'];
 /** The limit on the items of finished jobs, across all clusters. The newest job is kept regardless. */
-const itemsKeptMax = 3_000_000;
+export const itemsKeptMax = 3_000_000;
 /** Small jobs do not count towards that limit, so that a huge one cannot displace those of other clusters. It is the condition of an index. */
 const isLarge = 'items > 100';
 const isUnderWay = `state IN (${underWay.map((state) => `'${state}'`).join(', ')})`;

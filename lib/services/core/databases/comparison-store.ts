@@ -14,7 +14,7 @@ export interface StoredComparison {
   readonly changedAt: number;
 }
 
-const runsKept = 60;
+export const comparisonRunsKept = 60;
 const storedSettings = savedComparison.loose();
 
 interface Row {
@@ -77,7 +77,7 @@ export function addRun(cluster: string, id: string, { at, endedAt, counts, fault
   db.prepare(
     `DELETE FROM comparisonRuns WHERE cluster = ? AND comparison = ? AND at IN (SELECT at FROM comparisonRuns
        WHERE cluster = ? AND comparison = ? ORDER BY at > ?, at DESC LIMIT -1 OFFSET ?)`,
-  ).run(cluster, id, cluster, id, at, runsKept);
+  ).run(cluster, id, cluster, id, at, comparisonRunsKept);
 }
 
 /** Newest first. A run with a future date is left out, because it would hide the latest one. */

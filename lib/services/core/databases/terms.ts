@@ -7,7 +7,7 @@ import { writeLater } from './write-batch';
 /** Stores leader terms, limited by age and by count per cluster. A database error loses only the record. */
 
 export const termRetentionMs = 90 * 86_400_000;
-const termsKeptMax = 500;
+export const termsKeptMax = 500;
 
 interface TermRow {
   readonly leader: string;

@@ -23,6 +23,7 @@ import { imageFrom, storedImage, type StoredImage } from './stored-image';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { copyFrom, intendedFrom } from './stored-change';
 import { candidatesOf } from './page-candidates';
+import { batchBytesMax, oldestJobBut, oldestListed, oldestOfJob } from './oldest-entries';
 
 /**
  * Stores the journal. An entry is written with an unknown outcome before its change is sent, and is settled when the
@@ -113,14 +114,6 @@ interface Size {
   bytes: number;
   entries: number;
 }
-
-type SizedId = Readonly<Record<'id' | 'bytes', number>>;
-
-/** The number of entries that are deleted at a time. */
-const dropBatchSize = 200;
-
-/** The size limit for a batch of entries. */
-const batchBytesMax = 16 * 1_048_576;
 
 /** The approximate size of a row and its indexes, without its texts. */
 const rowBytes = 300;
@@ -401,31 +394,15 @@ export class JournalStore {
   /** Frees space for a job's entries by deleting all per-znode entries of other jobs, oldest job first. */
   async reserve(job: string, bytes: number): Promise<void> {
     while (this.items.bytes + bytes > this.jobBytesMax) {
-      const oldest = this.oldestJobBut(job);
+      const oldest = oldestJobBut(this.db, job);
       if (oldest === undefined) return;
       await this.dropItems(oldest);
     }
   }
 
-  /** A resumed job may have the oldest entries itself, and too many to step over. */
-  private oldestJobBut(job: string): string | undefined {
-    const first = this.db.prepare('SELECT job FROM changes WHERE head = 0 AND id > ? ORDER BY id LIMIT 1');
-    const jobAfter = (id: number) => (first.get(id) as { job: string } | undefined)?.job;
-    const oldest = jobAfter(0);
-    if (oldest !== job) return oldest;
-    return jobAfter(
-      (this.db.prepare('SELECT max(id) AS id FROM changes WHERE job = ?').get(job) as SizedId).id,
-    );
-  }
-
   private async dropItems(job: string): Promise<void> {
-    const batch = this.db.prepare(
-      'SELECT id, bytes FROM changes WHERE head = 0 AND job = ? ORDER BY id LIMIT ?',
-    );
-    for (;;) {
-      const rows = batch.all(job, dropBatchSize) as SizedId[];
-      if (rows.length === 0) return;
-      this.drop(rows.slice(0, countWithin(rows, batchBytesMax)).map(({ id }) => id));
+    for (let ids = oldestOfJob(this.db, job); ids.length > 0; ids = oldestOfJob(this.db, job)) {
+      this.drop(ids);
       await new Promise((resolve) => setImmediate(resolve));
     }
   }
@@ -433,21 +410,12 @@ export class JournalStore {
   /** Deletes a batch of the oldest entries if a limit is exceeded. It frees more than one new entry can take. */
   private prune(): void {
     if (this.heads.bytes <= this.bounds.bytes && this.heads.entries <= this.bounds.entries) return;
-    const { bytes, entries } = this.bounds;
-    const oldest = this.db.prepare('SELECT id, bytes FROM changes WHERE head = 1 ORDER BY id LIMIT ?');
-    const rows = oldest.all(dropBatchSize + 1) as SizedId[];
-    let last = 0;
-    let count = 0;
-    let freed = 0;
-    for (const row of rows) {
-      const fits =
-        this.heads.bytes - freed <= bytes * pruneTo && this.heads.entries - count <= entries * pruneTo;
-      // Always keep the newest entry, because its change is in progress.
-      if (fits || count === rows.length - 1 || freed >= batchBytesMax) break;
-      last = row.id;
-      count += 1;
-      freed += row.bytes;
-    }
+    const rows = oldestListed(this.db, {
+      bytes: this.heads.bytes - this.bounds.bytes * pruneTo,
+      entries: this.heads.entries - this.bounds.entries * pruneTo,
+    });
+    const [count, last] = [rows.length, rows.at(-1)?.id ?? 0];
+    const freed = rows.reduce((sum, { bytes }) => sum + bytes, 0);
     this.db.transaction(() => {
       this.db.prepare('DELETE FROM changes WHERE head = 1 AND id <= ?').run(last);
       this.db.prepare(`UPDATE journal SET value = value + ? WHERE name = 'dropped'`).run(count);

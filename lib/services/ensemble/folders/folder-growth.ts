@@ -25,7 +25,7 @@ const logStepBytes = 64 * mib;
 /** A longer gap could hide a purge and the growth that made up for it. */
 export const evidenceGapMs = hourMs;
 /** A daily purge needs another reading or two to show. */
-const growsMs = dayMs + 20 * minuteMs;
+export const growsMs = dayMs + 20 * minuteMs;
 /** A daily cron job is an hour late when daylight saving time ends. */
 const growsAfterPurgeMs = dayMs + 2 * hourMs;
 /** Growth counts if it recurs in as many periods as a day has, so that one import or restart is not a trend. */
@@ -52,6 +52,9 @@ function lastRun(rows: readonly FolderRow[]): { run: FolderRow[]; purges: number
   }
   return { run: rows.slice(start), purges };
 }
+
+/** Whether these rows have a purge or a gap. If the rows of the last `growsMs` do, older ones need not be read. */
+export const isInterrupted = (rows: readonly FolderRow[]): boolean => lastRun(rows).run.length < rows.length;
 
 function periodsWithGrowth(run: readonly FolderRow[]): number {
   const added = new Map<number, number>();

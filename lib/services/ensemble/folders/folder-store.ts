@@ -47,13 +47,15 @@ export class FolderStore {
 
   /** Returns the rows that overlap a range, in time order. */
   list(cluster: string, from: number, to: number): FolderRow[] {
-    const rows = this.db
+    const [row] = this.db
       .prepare(
-        `SELECT member, at, seen, dataDirSize, dataLogSize, isShared FROM folderSizes
-         WHERE cluster = ? AND seen >= ? AND at <= ? ORDER BY at`,
+        `SELECT json_group_array(json_array(member, at, seen, dataDirSize, dataLogSize, isShared))
+         FROM (SELECT * FROM folderSizes WHERE cluster = ? AND seen >= ? AND at <= ? ORDER BY at)`,
       )
       .raw()
-      .all([cluster, from, to]) as Stored[];
+      .all([cluster, from, to]) as [string][];
+    // SQLite has just built this text from the query's columns. It passes much faster than thousands of rows.
+    const rows = JSON.parse(row![0]) as unknown as Stored[];
     return rows.map(([member, at, seen, dataDirSize, dataLogSize, isShared]) => ({
       member,
       at,

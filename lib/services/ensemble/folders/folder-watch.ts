@@ -7,7 +7,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { evidenceGapMs, folderGrowth, type FolderGrowth } from './folder-growth';
+import { evidenceGapMs, folderGrowth, growsMs, isInterrupted, type FolderGrowth } from './folder-growth';
 import { foldersKeptMs, FolderStore } from './folder-store';
 import type { FolderSizes, reportedSizes } from './reported-sizes';
 
@@ -69,8 +69,11 @@ function judge(cluster: ClusterSettings, now: number): FolderGrowth[] | null {
   // The size of the tree is unknown before the first answer.
   if (members.every(({ lastUp }) => lastUp === null)) return null;
   try {
-    const stored = new FolderStore(metricsDatabase()).list(cluster.id, now - foldersKeptMs, now);
-    const rows = groupBy(stored, ({ member }) => member);
+    const rowsOf = (spanMs: number) =>
+      groupBy(new FolderStore(metricsDatabase()).list(cluster.id, now - spanMs, now), ({ member }) => member);
+    const recent = rowsOf(growsMs);
+    if (members.every(({ name }) => isInterrupted(recent.get(name) ?? []))) return [];
+    const rows = rowsOf(foldersKeptMs);
     return members.flatMap(({ name }) => folderGrowth(rows.get(name) ?? [], snapshotBytesOf(members)) ?? []);
   } catch (error) {
     logError(cluster, error);

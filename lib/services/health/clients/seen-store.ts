@@ -15,7 +15,7 @@ export interface SeenClient {
   readonly registration: Registration | null;
 }
 
-const keptMax = 100_000;
+export const clientsKeptMax = 100_000;
 
 /** A null field keeps what is stored. */
 export function storeClients(cluster: string, clients: readonly SeenClient[]): void {
@@ -40,7 +40,7 @@ export function pruneClients(cluster: string, before: number): Promise<void> {
   const db = journalDatabase();
   const oldestKept = db
     .prepare('SELECT at FROM seenClients WHERE cluster = ? ORDER BY at DESC LIMIT 1 OFFSET ?')
-    .get(cluster, keptMax) as { at: number } | undefined;
+    .get(cluster, clientsKeptMax) as { at: number } | undefined;
   const expired = { table: 'seenClients', key: 'cluster, session', where: 'cluster = ? AND at < ?' };
   return inSteps(db, () =>
     deleteStep(db, expired, [cluster, Math.max(before, oldestKept?.at ?? 0)], scatteredStepRows),

@@ -9,8 +9,8 @@ import { clustersIn, inSteps } from '@/lib/services/core/databases/steps';
 
 /** Stores problems with their start and end, limited by age and by count per cluster. */
 
-const keptMs = 90 * 86_400_000;
-const keptMax = 2_000;
+export const problemsKeptMs = 90 * 86_400_000;
+export const problemsKeptMax = 2_000;
 
 interface PeriodRow {
   readonly began: number;
@@ -82,8 +82,8 @@ export class PeriodStore {
     return inSteps(this.db, () => {
       const cluster = clusters.pop()?.name;
       if (cluster === undefined) return false;
-      expired.run(cluster, now - keptMs);
-      surplus.run(cluster, cluster, keptMax);
+      expired.run(cluster, now - problemsKeptMs);
+      surplus.run(cluster, cluster, problemsKeptMax);
       return true;
     });
   }

@@ -10,7 +10,7 @@ import { NoteStore } from './note-store';
 
 /** Operators' notes on the timeline. They do not change the cluster, so a read-only cluster can have notes too. */
 
-const notesMax = 5_000;
+export const notesMax = 5_000;
 
 const store = () => new NoteStore(journalDatabase());
 

@@ -83,7 +83,9 @@ async function* gaps(
   { overlaps }: Completeness,
 ): Steps {
   const query = { fromMs: from, kinds: ['gap'], ...(before !== undefined && { before }) } as const;
+  const slice = new TimeSlice();
   for (const batch of recordedHistoryOf(cluster).find(query)) {
+    await slice.yieldIfDue();
     for (const change of batch) {
       const row = rowOf(cluster, change);
       if (row !== null && overlaps(change)) yield row;

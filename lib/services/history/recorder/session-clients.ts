@@ -154,10 +154,11 @@ export function withoutPort(client: string): string {
 
 /** Returns the sessions of clients at an address, which may have a port. */
 export function sessionsOf(cluster: string, client: string): string[] {
-  const rows = journalDatabase()
-    .prepare('SELECT session FROM sessionClients WHERE cluster = ? AND address = ?')
-    .all(cluster, withoutPort(client)) as { session: string }[];
-  return rows.map(({ session }) => session);
+  // One text passes from SQLite much faster than thousands of rows.
+  const [row] = journalDatabase()
+    .prepare('SELECT group_concat(session) AS sessions FROM sessionClients WHERE cluster = ? AND address = ?')
+    .all(cluster, withoutPort(client)) as { sessions: string | null }[];
+  return row?.sessions?.split(',') ?? [];
 }
 
 /** Normalizes a session id to its stored form. Returns null if it is not valid. */

@@ -1,0 +1,67 @@
+import { hashOfRow } from '@/lib/access/accounts/audit';
+import { Tokens } from '@/lib/access/accounts/tokens';
+import { Users } from '@/lib/access/accounts/users';
+import { dayMs } from '@/lib/base/duration';
+import { defaultAudit } from '@/lib/config/audit-schema';
+import type { Db } from '@/lib/store/sqlite/driver';
+import { busyAddress, insertRows, scaled, spread, type Age } from './rows';
+
+/** Fills `access.db`. */
+
+/** `admin` may do everything. `narrow` sees only `/rare`, so almost every row that its requests read is hidden. */
+export type AgedTokens = Readonly<Record<'admin' | 'narrow', string>>;
+
+function fillAudit(db: Db, age: Age): void {
+  const count = scaled(age, defaultAudit.lines);
+  const everyMs = Math.floor(defaultAudit.ageMs / count);
+  const insert = db.prepare(
+    'INSERT INTO audit (seq, at, who, origin, act, cluster, path, result, details, hash) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)',
+  );
+  for (let [seq, hash] = [1, '']; seq <= count; seq += 1) {
+    const row = {
+      ...{
+        seq,
+        at: age.now - (count - seq) * everyMs,
+        who: `user:user-${seq % 20}`,
+        origin: busyAddress,
+        act: 'set',
+      },
+      ...{ cluster: `c${seq % age.clusters.length}`, path: `/app/service-${seq % 97}/key-${seq % 1_009}` },
+      ...({ reason: null, result: 'done', details: `{"change":${seq}}` } as const),
+    };
+    hash = hashOfRow(hash, row);
+    insert.run([
+      seq,
+      row.at,
+      row.who,
+      row.origin,
+      row.act,
+      row.cluster,
+      row.path,
+      row.result,
+      row.details,
+      hash,
+    ]);
+  }
+  insertRows(db, 'auditSent', 1, { target: "'stdout'", seq: count });
+}
+
+export async function fillAccounts(db: Db, age: Age): Promise<AgedTokens> {
+  fillAudit(db, age);
+  await new Users(db).add('user-0', 'a long test password', []);
+  // Logins have no limit but their age: 200 people log in every day.
+  const logins = scaled(age, 200 * 90);
+  const began = spread(age, logins, 90 * dayMs);
+  insertRows(db, 'logins', logins, {
+    ...{
+      hash: 'lower(hex(randomblob(32)))',
+      name: "'user-' || (n % 200)",
+      groups: "'[]'",
+      way: "'password'",
+    },
+    ...{ facts: "'{}'", began, seen: began },
+  });
+  const tokenOf = (name: string): string =>
+    new Tokens(db).add({ name, owner: null, groups: [], limits: null, ends: null })!;
+  return { admin: tokenOf('admin'), narrow: tokenOf('narrow') };
+}
