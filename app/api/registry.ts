@@ -123,6 +123,7 @@ declare module '@/lib/queries/routes' {
     'me/password': typeof import('./me/password/route');
     metrics: typeof import('./metrics/route');
     'openapi.json': typeof import('./openapi.json/route');
+    'settings/archive': typeof import('./settings/archive/route');
     'settings/clusters': typeof import('./settings/clusters/route');
     'settings/clusters/[id]': typeof import('./settings/clusters/[id]/route');
     'settings/clusters/[id]/identity': typeof import('./settings/clusters/[id]/identity/route');

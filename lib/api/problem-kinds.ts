@@ -337,6 +337,12 @@ const kinds = {
   },
   /** The background task in `target` keeps failing, or hangs. */
   taskFailing: { figure: 'count', page: 'console', verdict: 'none', subject: 'target', isOfConsole: true },
+  /** The last attempt to save the console's own archive failed. */
+  archiveFailing: { figure: 'count', page: 'settings', verdict: 'none', isOfConsole: true },
+  /** Another console saves its archives to the same location. */
+  archiveShared: { figure: 'count', page: 'settings', verdict: 'none', isOfConsole: true },
+  /** The console restored its data folder at start. The value is the archive's age at that time. */
+  consoleRestored: { figure: 'duration', page: 'settings', verdict: 'none', isOfConsole: true },
   /** The value is the number of errors in the file. */
   configurationInvalid: { figure: 'count', page: 'settings', verdict: 'none', isOfConsole: true },
   /** The value is the number of the target's addresses or recipients that fail. */

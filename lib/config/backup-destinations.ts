@@ -12,7 +12,7 @@ function isEndpoint(text: string): boolean {
   return href === `${origin}/`;
 }
 
-const secret = z
+export const secretEntry = z
   .strictObject(secretReference)
   .refine(({ secretEnv, secretFile }) => (secretEnv === undefined) !== (secretFile === undefined), {
     error: 'must have either secretEnv or secretFile',
@@ -58,9 +58,9 @@ const destinationEntry = z
       .optional(),
     pathStyle: z.boolean().default(true),
     ca: filePath.optional(),
-    accessKeyId: secret.optional(),
-    secretAccessKey: secret.optional(),
-    sessionToken: secret.optional(),
+    accessKeyId: secretEntry.optional(),
+    secretAccessKey: secretEntry.optional(),
+    sessionToken: secretEntry.optional(),
     webIdentity: z
       .strictObject({ ...webIdentityFields, ca: filePath })
       .partial()

@@ -11,6 +11,16 @@ const backedUpPath = z.string().superRefine((path, context) => {
     context.addIssue({ code: 'custom', message: `must be a path: ${message}`, input: path });
 });
 
+export function checkCalendar(
+  { when, timeZone }: { readonly when: string; readonly timeZone?: string | undefined },
+  context: z.RefinementCtx,
+): void {
+  const fault = BackupCalendar.of(when, timeZone ?? systemTimeZone());
+  if (typeof fault !== 'string') return;
+  const path = [fault.endsWith('or UTC') ? 'timeZone' : 'when'];
+  context.addIssue({ code: 'custom', message: fault, path });
+}
+
 const backupEntry = z
   .strictObject({
     name: backupName.optional(),
@@ -25,12 +35,7 @@ const backupEntry = z
     error: 'must be set, or else destination, but not both',
     path: ['folder'],
   })
-  .superRefine(({ when, timeZone }, context) => {
-    const fault = BackupCalendar.of(when, timeZone ?? systemTimeZone());
-    if (typeof fault !== 'string') return;
-    const path = [fault.endsWith('or UTC') ? 'timeZone' : 'when'];
-    context.addIssue({ code: 'custom', message: fault, path });
-  });
+  .superRefine(checkCalendar);
 type BackupEntry = z.output<typeof backupEntry>;
 
 const nameOf = ({ name, paths }: BackupEntry): string => name ?? paths.join(' ').slice(0, backupNameMax);

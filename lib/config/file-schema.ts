@@ -7,6 +7,7 @@ import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { listedPorts, portCountFault, withPort } from '@/lib/base/member-url';
 import { login, accessScopeEntries, publicUrl, roles } from './access-schema';
+import { archiveEntry } from './archive-settings';
 import { audit } from './audit-schema';
 import { destinationEntries } from './backup-destinations';
 import { backupEntries } from './backup-schema';
@@ -179,6 +180,10 @@ export type ClusterEntry = z.output<typeof clusterEntry>;
 
 export const configFile = z
   .strictObject({
+    name: z
+      .string()
+      .regex(/^[\w.:-]{1,100}$/, { error: 'must have 1 to 100 letters, digits and . _ : -' })
+      .optional(),
     host: hostName.optional(),
     port: port.optional(),
     data: filePath.optional(),
@@ -199,6 +204,7 @@ export const configFile = z
     sampleEverySeconds: z.int().min(2).max(300).optional(),
     backupFolders: z.array(filePath).max(50).default([]),
     backupDestinations: destinationEntries,
+    archive: archiveEntry.optional(),
     alerts: z.array(alertEntry).max(20).default([]),
     heartbeat: heartbeatEntry.optional(),
     protobuf: protobufEntry,

@@ -23,6 +23,7 @@ import { pemOf } from './tls';
 import { z } from 'zod';
 import { alertTargetOf } from './alert-targets';
 import { heartbeatOf } from './resolve-heartbeat';
+import { archiveOf } from './archive-settings';
 import { defaultAudit } from './audit-schema';
 import { accessOf, openAccess } from './resolve-access';
 import { destinationsOf } from './resolve-destinations';
@@ -115,6 +116,7 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
   const probes = probesOf(inputs, collect);
   const publicUrl = file?.content.publicUrl === undefined ? null : new URL(file.content.publicUrl);
   const settings: ConsoleSettings = {
+    name: file?.content.name,
     host: host.replace(/^\[|\]$/g, ''),
     port:
       collect.pick(textPort, [
@@ -177,8 +179,9 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
       field: 'requireLogin',
       message: `refuses to serve ${settings.host} without login: anyone who reaches the console could change its clusters`,
     });
+  const archive = archiveOf(inputs, settings.dataDir, settings.backupDestinations ?? [], collect);
   if (collect.faults.length > 0) throw new ConfigError(collect.faults);
-  return { settings: { ...settings, access }, bundled: withServer ? plan : null };
+  return { settings: { ...settings, access, archive }, bundled: withServer ? plan : null };
 }
 
 /** The paths may differ behind a trusted proxy, which can set its own prefix. */

@@ -4,6 +4,7 @@ import type { clusterColors, ClusterSource } from '@/lib/api/clusters';
 import type { Member } from '@/lib/base/connection-string';
 import type { AccessSettings } from './access-settings';
 import type { AlertTarget, HeartbeatSettings } from './alert-targets';
+import type { ArchiveSettings } from './archive-settings';
 import type { AuditSettings } from './audit-schema';
 import type { BackupDestination } from './backup-destinations';
 import type { HistorySettings } from './history-schema';
@@ -109,6 +110,8 @@ export interface ClusterSettings {
 }
 
 export interface ConsoleSettings {
+  /** Distinguishes this console from others that send to the same Alertmanager. */
+  readonly name?: string | undefined;
   readonly host: string;
   readonly port: number;
   /** Allowed values of the Host header, in addition to loopback names and `host`. */
@@ -132,6 +135,7 @@ export interface ConsoleSettings {
   /** Folders that schedules created on the page may write to, in addition to the default in the data folder. */
   readonly backupFolders: readonly string[];
   readonly backupDestinations?: readonly BackupDestination[];
+  readonly archive?: ArchiveSettings | undefined;
   readonly alerts: readonly AlertTarget[];
   readonly heartbeat?: HeartbeatSettings | undefined;
   /** The Protobuf schemas of all clusters, for those from the form. */

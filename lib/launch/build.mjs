@@ -22,6 +22,7 @@ export const launcherUrl = pathToFileURL(path.join(dist, 'launch', 'main.js')).h
 const bundles = {
   'integrity/main': 'lib/store/sqlite/integrity-main.ts',
   'launch/main': 'lib/launch/main.ts',
+  'launch/archive': 'lib/launch/archive/main.ts',
   'launch/follow-parent': 'lib/launch/follow-parent.ts',
   'living/main': 'lib/launch/sample/main.ts',
   'parsers/main': 'lib/data/parser-process/main.ts',

@@ -9,6 +9,7 @@ import type { ConsoleSettings } from '@/lib/config/settings';
 import { StopHooks } from '@/lib/config/stop-hooks';
 import { snapshotsFolder } from '@/lib/snapshot/opened-snapshot';
 import { announce, consoleUrl, printLine } from './announce';
+import { restoreEmptyFolder } from './archive/empty-folder';
 import { startBundledEnsemble } from './bundled-ensemble';
 import { type BundledServers, startBundledServer } from './bundled-server';
 import { isCommand, runCommand } from './cli/commands';
@@ -20,7 +21,7 @@ import { OpenCommand } from './open/command';
 import { type Installation, parseOptions, type StartOptions } from './options';
 import { requireFreePorts } from './ports';
 import { startProgram } from './program';
-import { readConfig } from './read-config';
+import { configInputs, readConfig, withoutStack } from './read-config';
 import { StartHooks } from './start-hooks';
 import { StartProgress } from './start-progress';
 import { stopSignal } from './stop-signal';
@@ -59,6 +60,10 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
     process.exit(await runAndRestart({ root: builder.root, args, signal, printLine }));
   }
   const open = options.open && new OpenCommand({ ...options, open: options.open }, workingDir);
+  if (!open) {
+    const inputs = withoutStack(() => configInputs(options, process.env, workingDir, defaultDataDir));
+    await restoreEmptyFolder(inputs, createLog(process.env));
+  }
   const config = open
     ? readConfig({ ...options, withServer: open.hasServers }, process.env, workingDir, undefined, open.adjust)
     : readConfig(options, process.env, workingDir, defaultDataDir);

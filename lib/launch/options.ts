@@ -27,11 +27,12 @@ Each option has an environment variable: ZOODECK_PORT, ZOODECK_HOST, ZOODECK_DAT
 ZOODECK_SERVER_PORT, ZOODECK_PEER_PORT, ZOODECK_SINGLE (1 or 0), ZOODECK_BASE_PATH. Also ZOODECK_ALLOWED_HOSTS (host names the console answers to, with commas),
 ZOODECK_TRUSTED_PROXIES (addresses whose X-Forwarded-Prefix, -Host and -For are trusted),
 ZOODECK_SAMPLE_SECONDS (how often metrics are sampled), ZOODECK_REVERSE_DNS, ZOODECK_LATENCY_PROBE and
-ZOODECK_WRITE_PROBE (1 or 0), ZOODECK_HEARTBEAT_URL, and ZOODECK_LOG_LEVEL (warn, info, debug).
+ZOODECK_WRITE_PROBE (1 or 0), ZOODECK_HEARTBEAT_URL, ZOODECK_ARCHIVE_FOLDER, ZOODECK_ARCHIVE_KEY, and ZOODECK_LOG_LEVEL (warn, info, debug).
 
 The command open shows a snapshot, a data folder or a backup as a cluster (${start} open --help).
 Commands for a console with a login, also while it runs: user, token, access, audit (${start} user --help).
 The commands backup and restore save and restore the console's own data (${start} backup --help).
+The command archive-key creates the key for scheduled archives of that data.
 The command kerberos tests a Kerberos login (${start} kerberos --help).
 The command mcp connects an assistant to a running console (${start} mcp --help).
 

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { snapshotClusterId } from '@/lib/api/snapshots';
+import { ConfigIssueCollector } from '@/lib/config/collector';
 import { ConfigError } from '@/lib/config/errors';
 import { parseConfigFile } from '@/lib/config/file';
 import { resolveConfig, type CommandLine, type ConfigInputs, type Resolved } from '@/lib/config/resolve';
@@ -44,6 +45,16 @@ export function withoutStack<T>(read: () => T): T {
     if (error instanceof ConfigError) throw new StartupError(error.message);
     throw error;
   }
+}
+
+/** Resolves only some of the settings, and throws their errors. */
+export function resolvePart<T>(resolve: (collect: ConfigIssueCollector) => T): T {
+  return withoutStack(() => {
+    const collect = new ConfigIssueCollector();
+    const part = resolve(collect);
+    if (collect.faults.length > 0) throw new ConfigError(collect.faults);
+    return part;
+  });
 }
 
 export function readConfig(

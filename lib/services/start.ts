@@ -4,6 +4,7 @@ import { retentionNow } from '@/lib/config/retention-clock';
 import { startAlerts } from '@/lib/services/health/alerts/alerts';
 import { startHeartbeat } from '@/lib/services/health/alerts/heartbeat';
 import { startForwarding } from '@/lib/services/core/audit/forward';
+import { startArchives } from '@/lib/services/bulk/archive/archiver';
 import { backupScheduler } from '@/lib/services/bulk/backups/scheduler';
 import { startUsageSummaries } from '@/lib/services/bulk/usage/periodic';
 import { startChecks } from '@/lib/services/health/checks/rounds';
@@ -63,6 +64,7 @@ const starts: readonly (() => unknown)[] = [
   startUsageSummaries,
   startCheckingDatabases,
   startWatchingClusterFiles,
+  startArchives,
 ];
 
 /**

@@ -2,6 +2,7 @@ import { rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { alertEntry, alertTargetOf } from '@/lib/config/alert-targets';
+import { consoleHost } from '@/lib/config/host';
 import { Delivery, type RoundContext } from '@/lib/services/health/alerts/delivery';
 import type { Condition } from '@/lib/services/health/alerts/rounds';
 import { activeSilences, silence } from '@/lib/services/health/alerts/silences';
@@ -32,8 +33,8 @@ interface Held {
   readonly status: { readonly state: string };
 }
 
-async function held(index: number, id: string): Promise<Held[]> {
-  const address = `${urlOf(index)}/api/v2/alerts?filter=cluster="${id}"`;
+async function held(index: number, id: string, label = 'cluster'): Promise<Held[]> {
+  const address = `${urlOf(index)}/api/v2/alerts?filter=${label}="${id}"`;
   return (await (await fetch(address, { headers: { authorization } })).json()) as Held[];
 }
 
@@ -213,6 +214,31 @@ test('a lost silence returns before its alert, but one that a user expired does 
   await round(50);
   await expect.poll(active, soon).toEqual([whileDown]);
   expect(own.delivery.results.view().failing).toBeNull();
+});
+
+test('named consoles with the same host name keep their own alerts and silences apart', async () => {
+  const own = downIn('', { kind: 'archiveFailing', member: null });
+  const silences = [
+    { cluster: '', kind: 'archiveFailing' as const, member: null, until: Date.now() + 3_600_000 },
+  ];
+  const names = ['east', 'west'];
+  const [east, west] = names.map((name) => {
+    const { round } = consoleFor(name, targetFor(name, password, [urlOf(1)]));
+    return (...args: Parameters<typeof round>) => {
+      consoleHost().settings = { ...consoleHost().settings, name };
+      return round(...args);
+    };
+  });
+  const states = () =>
+    Promise.all(
+      names.map(async (name) => (await held(1, name, 'console')).map(({ status }) => status.state)),
+    );
+  for (const round of [east!, west!]) for (const secondsAgo of [120, 80]) await round(secondsAgo, [own]);
+  await east!(70, [own], { silences });
+  await west!(70, [own], { silences: [] });
+  await expect.poll(states, soon).toEqual([['suppressed'], ['active']]);
+  for (const secondsAgo of [60, 0]) await west!(secondsAgo, []);
+  expect(await states()).toEqual([['suppressed'], []]);
 });
 
 test('a wrong password fails until a reload corrects it, and a test alert arrives', async () => {

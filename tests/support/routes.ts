@@ -77,6 +77,7 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'POST login': { name: 'ann', password: 'p' },
   'POST logout': null,
   'POST mcp': { jsonrpc: '2.0', id: 1, method: 'tools/list' },
+  'POST settings/archive': null,
   'POST settings/reload': null,
   'PUT me/password': { currentPassword: 'old password', password: 'new password' },
   'POST settings/users': { name: 'unknown', password: 'new password' },

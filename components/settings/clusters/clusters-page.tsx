@@ -13,6 +13,7 @@ import type { ManagedCluster, ManagedClustersResponse } from '@/lib/api/managed-
 import { pagePaths } from '@/lib/queries/paths';
 import { useManagedClusters } from '@/lib/queries/settings';
 import { SettingsPage } from '../settings-page';
+import { ArchivePanel } from './archive-panel';
 import { ClusterTable } from './cluster-table';
 import { ConfigurationPanel } from './configuration-panel';
 import { IdentityQuestions } from './identity-questions';
@@ -36,6 +37,7 @@ export function ClustersPage() {
         <>
           <IdentityQuestions {...data} />
           <ConfigurationPanel />
+          <ArchivePanel />
           <SnapshotPanel {...data} />
           <ClusterList {...data} />
         </>

@@ -164,6 +164,10 @@ export const problems = {
     consoleDiskFilling:
       'The console’s disk {cause, select, inodes {is running out of inodes} trend {will be full in about {hours} h: {value} of {against} is free} other {is nearly full: {value} of {against} is free}}',
     consoleOverloaded: 'The console is overloaded, so its data may be out of date',
+    archiveFailing: 'The console cannot save the archive of its own data',
+    archiveShared: 'Another console saves its archives to the same location',
+    consoleRestored:
+      'The console started with an empty data folder, and restored an archive{hasAge, select, yes { that was {value} old} other {}}',
     configurationInvalid:
       'The configuration file is invalid{atLine, select, no {} other { at line {atLine}}}, so the previous settings still apply',
     alertTargetFailing: `The alert target “{target}” is failing{partly, select, yes { for {value} of its {against} addresses} other {}}: ${targetFailure}`,
@@ -310,6 +314,12 @@ export const problems = {
       '{cause, select, inodes {Delete files on the volume} other {Free space on the volume, enlarge it, or lower diskBudgetMegabytes}}{folder, select, no {} other { ({folder})}}. When it is full, the console refuses changes.',
     consoleOverloaded:
       'Members may be healthy even if the console cannot read them. Until it recovers, missing readings neither raise nor resolve alerts. {cause, select, resources {Raise the console’s limit of open files} other {Give the console more CPU}}, or split the clusters between several consoles.',
+    archiveFailing:
+      '{reason, select, no {Users with the settings permission can see the cause.} other {{reason}}} The console retries by itself.',
+    archiveShared:
+      'Stop one of the consoles, or give each its own archive.name. Until then, no old archive is deleted, and a restore may use the data of either one.',
+    consoleRestored:
+      '{skipped, select, 0 {} other {It skipped newer archives that it could not use ({skipped}). }}Later changes to the console’s own data are lost. Remove again the users and tokens that were removed since, and make sure that the earlier console stays stopped.',
     configurationInvalid:
       '{errors, select, no {Users with the settings permission can see the errors.} other {{errors}}} Fix the file, and the console applies it within 10 seconds.',
     alertTargetFailing:

@@ -218,6 +218,8 @@ export const routes = {
   },
   console: {
     'GET console': 'Reports the load of this console and its limits',
+    'GET settings/archive': 'Reports the last archive of the console’s data, and the last restore',
+    'POST settings/archive': 'Starts saving an archive of the console’s data',
     'GET settings/reload': 'Reports whether the configuration file is in force',
     'POST settings/reload': 'Reloads the configuration file',
     'GET health': 'Reports the health of the console',

@@ -60,6 +60,24 @@ export const settings = {
       'This deletes the unused entry and its stored credentials. The cluster from the configuration file stays.',
     removed: 'Removed {name}',
   },
+  archive: {
+    title: 'Archives of this console',
+    off: 'No archives are scheduled. Set archive in zoodeck.yaml.',
+    none: 'This console has not saved an archive yet.',
+    last: 'Last archive: <time></time>, {size}.',
+    next: 'Next: <time></time>',
+    saving: 'Saving…',
+    save: 'Save archive',
+    failed: 'The last archive failed.',
+    shared:
+      'Another console saves its archives to this location. Stop one of them, or give each its own archive.name.',
+    pinned:
+      'A database or key of this console was lost. These earlier archives are kept until you delete them: {names}',
+    restored: 'The data folder was restored at <time></time> from an archive that was {age} old.',
+    restoredNoAge:
+      'The data folder was restored at <time></time>. The archive’s age is unknown, because a clock was wrong.',
+    skipped: 'These newer archives could not be used: {names}',
+  },
   file: {
     title: 'Configuration file',
     none: 'No configuration file',

@@ -158,6 +158,9 @@ export const problems: Translation<typeof source> = {
     consoleDiskFilling:
       '控制台的磁盘{cause, select, inodes {的 inode 即将用尽} trend {约 {hours} 小时后将写满：剩余 {value}，共 {against}} other {即将写满：剩余 {value}，共 {against}}}',
     consoleOverloaded: '控制台过载，显示的数据可能已过时',
+    archiveFailing: '控制台无法保存自身数据的归档',
+    archiveShared: '另一个控制台正在向同一位置保存归档',
+    consoleRestored: '控制台启动时数据目录为空，已从{hasAge, select, yes { {value}前的} other {}}归档恢复',
     configurationInvalid: '配置文件{atLine, select, no {} other {第 {atLine} 行}}有误，仍在使用之前的设置',
     alertTargetFailing: `告警目标“{target}”{partly, select, yes {的 {against} 个地址中有 {value} 个} other {}}发送失败：${targetFailure}`,
     heartbeatFailing: `心跳 URL 请求失败：${targetFailure}`,
@@ -291,6 +294,12 @@ export const problems: Translation<typeof source> = {
       '{cause, select, inodes {请删除该卷上的一些文件} other {请释放该卷的空间、为其扩容，或调低 diskBudgetMegabytes}}{folder, select, no {} other {（{folder}）}}。磁盘写满后，控制台会拒绝变更。',
     consoleOverloaded:
       '控制台读不到成员时，成员仍可能是正常的。恢复之前，缺失的读数既不会触发告警，也不会解除告警。{cause, select, resources {请提高控制台的打开文件数上限} other {请为控制台增加 CPU}}，或将集群分给多个控制台。',
+    archiveFailing:
+      '{reason, select, no {拥有 settings 权限的用户可以查看原因。} other {{reason} }}控制台会自动重试。',
+    archiveShared:
+      '请停止其中一个控制台，或为每个控制台设置不同的 archive.name。在此之前不会删除旧归档，恢复时可能使用其中任一控制台的数据。',
+    consoleRestored:
+      '{skipped, select, 0 {} other {已跳过 {skipped} 个无法使用的较新归档。}}控制台自身数据在此之后的变更已丢失。请重新删除此后删除过的用户和令牌，并确保原控制台保持停止。',
     configurationInvalid:
       '{errors, select, no {拥有 settings 权限的用户可以查看具体错误。} other {{errors} }}修正文件后，控制台会在 10 秒内应用。',
     alertTargetFailing:

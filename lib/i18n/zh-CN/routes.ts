@@ -203,6 +203,8 @@ export const routes: Translation<typeof source> = {
   },
   console: {
     'GET console': '返回本控制台的负载和上限',
+    'GET settings/archive': '返回控制台数据最近的归档和最近一次恢复',
+    'POST settings/archive': '开始保存控制台数据的归档',
     'GET settings/reload': '返回配置文件是否已生效',
     'POST settings/reload': '重新加载配置文件',
     'GET health': '返回控制台的健康状况',

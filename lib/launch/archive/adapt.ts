@@ -1,6 +1,8 @@
 import { closeSync, openSync, readFileSync, readSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { accountMigrations } from '@/lib/access/accounts/database';
+import type { RestoredArchive } from '@/lib/api/archive';
+import { newArchiveState, readArchiveState, writeArchiveState } from '@/lib/archive/state';
 import { escapeProperty } from '@/lib/base/properties';
 import { segmentMigrations } from '@/lib/data/history/segment';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
@@ -9,6 +11,7 @@ import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { sqlText } from '@/lib/store/sqlite/text';
 import { StartupError } from '../startup-error';
 import type { Manifest } from './format';
+import { UnusableArchive } from './read';
 
 /** Checks that this release can use the unpacked data, and adapts it to the target folder. */
 
@@ -29,6 +32,31 @@ export function adaptData(staging: string, manifest: Manifest, dataDir: string):
     if (known === undefined) continue;
     requireKnownSchema(file, name, known);
     if (name === journalName) moveSchedules(file, manifest.dataDir, dataDir);
+    if (name === 'console/access.db') endLogins(file);
+  }
+}
+
+/** The restored console continues the same series of archives, but has not written any of them. */
+export function noteRestore(staging: string, restored: RestoredArchive): void {
+  const fresh = newArchiveState();
+  let { installation, pinned } = fresh;
+  try {
+    ({ installation, pinned } = readArchiveState(staging));
+  } catch {
+    // A damaged file must not keep the rest of the data from being restored.
+  }
+  writeArchiveState(staging, { ...fresh, installation, pinned, restored: { ...restored, isAudited: false } });
+}
+
+/** A login that ended after the archive was made must not work again. Its browser stays known. */
+function endLogins(file: string): void {
+  const db = connectDatabase(file);
+  try {
+    db.exec(`UPDATE logins SET ended = ${Date.now()}, idToken = NULL WHERE ended IS NULL`);
+  } catch (error) {
+    if (!(error as Error).message.includes('no such table')) throw error;
+  } finally {
+    db.close();
   }
 }
 
@@ -42,10 +70,10 @@ function requireKnownSchema(file: string, name: string, known: number): void {
     closeSync(fd);
   }
   if (!header.toString('latin1').startsWith('SQLite format 3'))
-    throw new StartupError(`${name} in the archive is not a SQLite database.`);
+    throw new UnusableArchive(`${name} in the archive is not a SQLite database.`);
   const version = header.readUInt32BE(userVersionAt);
   if (version <= known) return;
-  throw new StartupError(
+  throw new UnusableArchive(
     `A newer Zoodeck wrote the archive: ${name} has schema version ${version}, and this Zoodeck reads up to ${known}. ` +
       'Upgrade Zoodeck first.',
   );

@@ -1,6 +1,17 @@
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  linkSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statfsSync,
+  statSync,
+} from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { formatBytes } from '@/lib/base/format';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { sqlText } from '@/lib/store/sqlite/text';
 import { StartupError } from '../startup-error';
@@ -9,7 +20,7 @@ import { copyLog } from './copy-log';
 import { isLockFile, isServerFolder } from './format';
 
 /**
- * Copies the data of a running console to a staging folder. SQLite copies each database as of one transaction. The order keeps the parts
+ * Copies the data of a running console to a staging folder, one part at a time, so that it needs little space. SQLite copies each database as of one transaction. The order keeps the parts
  * consistent with each other, because each part refers only to what a later one has:
  *
  * 1. The recorders. After a restore they get what they lack from the leader.
@@ -20,12 +31,13 @@ import { isLockFile, isServerFolder } from './format';
 
 const attemptsMax = 10;
 
-const temporaryFolders = /^console\/(uploads|comparisons|opened-snapshots|recovery-builds)$/;
+const temporaryFolders = /^console\/(uploads|comparisons|opened-snapshots|recovery-builds|archive-staging)$/;
 const temporaryFiles =
-  /(\.db-(wal|shm|journal)|\.db\.new|\.(part|tmp|unfinished|pid)|\/zoodeck\.lock|\/server\.log[^/]*)$/;
+  /(\.db-(wal|shm|journal)|\.db\.new|\.(part|tmp|unfinished|pid|damaged)|\/zoodeck\.lock|\/server\.log[^/]*)$/;
 
 const isDatabase = (name: string): boolean => name.endsWith('.db');
 const isLog = (name: string): boolean => /\/log\.[0-9a-f]+$/.test(name);
+const isSnapshot = (name: string): boolean => /\/snapshot\.[0-9a-f]+(\.\w+)?$/.test(name);
 /** It changes all the time, and is copied before the logs that it describes. */
 const isSpanEnd = (name: string): boolean => name.endsWith('/span-end.json');
 const isMissing = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === 'ENOENT';
@@ -68,17 +80,50 @@ function copyDatabase(from: string, to: string): void {
   }
 }
 
+/** A link takes no space, and keeps the content if the original is deleted. Returns false on another disk. */
+function link(from: string, to: string): boolean {
+  try {
+    linkSync(from, to);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+export interface CaptureOptions {
+  readonly dataDir: string;
+  readonly staging: string;
+  /** If set, a copy is refused unless it leaves this much free. */
+  readonly reservedBytes?: number;
+}
+
 class Capture {
-  constructor(
-    private readonly dataDir: string,
-    private readonly staging: string,
-  ) {}
+  private readonly dataDir: string;
+  private readonly staging: string;
+
+  constructor(private readonly options: CaptureOptions) {
+    this.dataDir = options.dataDir;
+    this.staging = options.staging;
+  }
+
+  private requireRoom(file: string): void {
+    const { reservedBytes } = this.options;
+    if (reservedBytes === undefined) return;
+    const needed = statSync(file).size + reservedBytes;
+    const { bavail, bsize } = statfsSync(this.staging);
+    if (needed > bavail * bsize)
+      throw new StartupError(
+        `A copy of ${file} needs ${formatBytes(needed, 'en')} of free disk space, and ${formatBytes(bavail * bsize, 'en')} are free.`,
+      );
+  }
 
   /** Leaves out a file that was deleted since it was listed. */
-  file(name: string): void {
+  file(name: string, isFinished = false): void {
     const [from, to] = [path.join(this.dataDir, name), path.join(this.staging, name)];
     mkdirSync(path.dirname(to), { recursive: true });
     try {
+      if (isFinished && link(from, to)) return;
+      this.requireRoom(from);
       if (isDatabase(name)) copyDatabase(from, to);
       else if (isLog(name)) copyLog(from, to);
       else copyFileSync(from, to);
@@ -91,16 +136,19 @@ class Capture {
    * The folder of a server or a recorder. Its files fit together only if no snapshot, log or epoch was added while they were copied.
    * Logs come last, because a recorder's history must not be ahead of them.
    */
-  folder(name: string): void {
+  *folder(name: string): Generator<void> {
     // A recorder writes only to its newest database. The others may be large, so they are copied once.
     const finished = new Set(filesAt(this.dataDir, name).filter(isDatabase).slice(0, -1));
-    for (const file of finished) this.file(file);
+    for (const file of finished) yield this.file(file);
     for (let attempt = 1; attempt <= attemptsMax; attempt += 1) {
       const files = filesAt(this.dataDir, name);
       const before = this.stateOf(files);
       const rest = files.filter((file) => !finished.has(file));
-      for (const file of [...rest.filter((one) => !isLog(one)), ...rest.filter(isLog)]) this.file(file);
-      if (this.stateOf(filesAt(this.dataDir, name)) === before) return;
+      const logs = rest.filter(isLog).sort((one, other) => one.length - other.length);
+      for (const file of rest.filter((one) => !isLog(one))) this.file(file, isSnapshot(file));
+      // A member may truncate an earlier log when it rejoins, so only those of a recorder are linked.
+      for (const file of logs) this.file(file, !isServerFolder(name) && file !== logs.at(-1));
+      if (this.stateOf(filesAt(this.dataDir, name)) === before) return yield;
       for (const file of rest) rmSync(path.join(this.staging, file), { force: true });
     }
     throw new StartupError(
@@ -125,17 +173,26 @@ function keepsDataElsewhere(folder: string): boolean {
   return existsSync(config) && separateLogLine(readFileSync(config, 'utf8')) !== undefined;
 }
 
-/** Returns the top-level folders that it copied. Stored backups never change, so they need no copy. */
-export function captureData(dataDir: string, staging: string): string[] {
-  const capture = new Capture(dataDir, staging);
-  const recorders = 'console/recorder';
-  for (const name of namesIn(path.join(dataDir, recorders))) capture.folder(`${recorders}/${name}`);
-  const accounts = 'console/access.db';
-  const files = filesAt(dataDir, 'console').filter((name) => !name.startsWith(`${recorders}/`));
-  for (const name of [...files.filter((one) => one !== accounts), accounts]) capture.file(name);
+/** The top-level folders that `captureData` copies. Stored backups never change, so they need no copy. */
+export function capturedFolders(dataDir: string): string[] {
   const servers = namesIn(dataDir).filter(isServerFolder);
   // Snapshots without their logs would silently restore an older tree.
-  if (servers.some((name) => keepsDataElsewhere(path.join(dataDir, name)))) return ['console'];
-  for (const name of servers) capture.folder(name);
-  return ['console', ...servers];
+  return servers.some((name) => keepsDataElsewhere(path.join(dataDir, name)))
+    ? ['console']
+    : ['console', ...servers];
+}
+
+/** Yields after each part. The caller then takes the files out of the staging folder. */
+export function* captureData(options: CaptureOptions): Generator<void> {
+  const { dataDir } = options;
+  const capture = new Capture(options);
+  const recorders = 'console/recorder';
+  for (const name of namesIn(path.join(dataDir, recorders))) yield* capture.folder(`${recorders}/${name}`);
+  const accounts = 'console/access.db';
+  const files = filesAt(dataDir, 'console').filter(
+    (name) => !name.startsWith(`${recorders}/`) && name !== accounts,
+  );
+  for (const name of files.filter((one) => !isDatabase(one))) capture.file(name);
+  for (const name of [...files.filter(isDatabase), accounts]) yield capture.file(name);
+  for (const name of capturedFolders(dataDir).filter(isServerFolder)) yield* capture.folder(name);
 }

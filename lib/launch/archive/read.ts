@@ -16,23 +16,28 @@ const manifestBytesMax = 64 * 1_048_576;
 
 const quoted = (name: string): string => JSON.stringify(name.slice(0, 200));
 
+/** The archive itself is at fault, so an older one may work. */
+export class UnusableArchive extends StartupError {}
+
 /** An archive whose manifest and names are valid. Contents are checked as they are read. */
 export class Archive {
   private constructor(
-    private readonly file: string,
+    /** Names the archive in errors. */
+    readonly file: string,
     private readonly zip: ZipFile,
     private readonly entries: ReadonlyMap<string, Entry>,
     readonly manifest: Manifest,
   ) {}
 
-  static async open(file: string): Promise<Archive> {
-    const found = statSync(file, { throwIfNoEntry: false });
+  /** `file` names the archive if `source` is only a decrypted copy of it. */
+  static async open(source: string, file = source): Promise<Archive> {
+    const found = statSync(source, { throwIfNoEntry: false });
     if (found === undefined) throw new StartupError(`${file} does not exist.`);
     if (!found.isFile()) throw new StartupError(`${file} is not a file.`);
-    const zip = await openPromise(file, { autoClose: false, decodeStrings: false }).catch(
+    const zip = await openPromise(source, { autoClose: false, decodeStrings: false }).catch(
       (cause: unknown) => {
         if ((cause as NodeJS.ErrnoException).syscall !== undefined) throw cause;
-        throw new StartupError(
+        throw new UnusableArchive(
           `${file} is truncated, or is not an archive of "zoodeck backup". ` +
             'To restore a backup of znodes, use "zkData restore".',
           { cause },
@@ -69,8 +74,8 @@ export class Archive {
   }
 }
 
-const damaged = (file: string, reason: string): StartupError =>
-  new StartupError(`The archive ${file} is damaged: ${reason}. Use another copy of it.`);
+export const damaged = (file: string, reason: string): StartupError =>
+  new UnusableArchive(`The archive ${file} is damaged: ${reason}. Use another copy of it.`);
 
 /** Operating system errors do not mean that the archive is damaged. */
 const asDamage = (file: string, error: unknown): unknown =>
@@ -89,14 +94,14 @@ async function entriesOf(file: string, zip: ZipFile): Promise<Map<string, Entry>
 }
 
 async function manifestOf(file: string, zip: ZipFile, entry: Entry | undefined): Promise<Manifest> {
-  const foreign = new StartupError(`${file} is not an archive of "zoodeck backup".`);
+  const foreign = new UnusableArchive(`${file} is not an archive of "zoodeck backup".`);
   if (entry === undefined || entry.uncompressedSize > manifestBytesMax) throw foreign;
   const chunks = (await (await zip.openReadStreamPromise(entry)).toArray()) as Buffer[];
   const json = JSON.parse(Buffer.concat(chunks).toString('utf8')) as unknown;
   const head = manifestHead.safeParse(json);
   if (!head.success) throw foreign;
   if (head.data.version > archiveVersion)
-    throw new StartupError(
+    throw new UnusableArchive(
       `${file} has format version ${head.data.version}, and this Zoodeck reads up to ${archiveVersion}. Upgrade Zoodeck first.`,
     );
   const manifest = manifestSchema.safeParse(json);
@@ -108,7 +113,7 @@ function checkNames(file: string, entries: ReadonlyMap<string, Entry>, { files }
   const listed = new Set([manifestName]);
   for (const { name, bytes } of files) {
     if (!isSafeName(name))
-      throw new StartupError(`The archive ${file} has the unsafe entry name ${quoted(name)}.`);
+      throw new UnusableArchive(`The archive ${file} has the unsafe entry name ${quoted(name)}.`);
     if (listed.has(name)) throw damaged(file, `its manifest lists ${name} twice`);
     listed.add(name);
     const size = entries.get(name)?.uncompressedSize;

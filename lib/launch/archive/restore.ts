@@ -14,9 +14,9 @@ import { pipeline } from 'node:stream/promises';
 import { syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import { lockDataFolder, restoreMarkOf } from '../data-folder';
 import { StartupError } from '../startup-error';
-import { adaptData } from './adapt';
+import { adaptData, noteRestore } from './adapt';
 import { filesAt, namesIn } from './capture';
-import { isLockFile, isOwnFolder, isServerFolder } from './format';
+import { isLockFile, isOwnFolder, isServerFolder, type ArchivedFile, type Manifest } from './format';
 import type { Archive } from './read';
 
 /**
@@ -29,39 +29,78 @@ export interface RestoreOptions {
   readonly dataDir: string;
   readonly force: boolean;
   readonly signal?: AbortSignal;
+  /** Set if the console restores by itself. Only `console` must then be empty, and other folders that have data stay. */
+  readonly atStart?: { readonly skipped: readonly string[] };
+}
+
+export interface RestoredData {
+  readonly manifest: Manifest;
+  /** The folder with the data that was replaced, or null if there was none. */
+  readonly kept: string | null;
 }
 
 const stagingName = '.restoring';
 
-/** Returns the folder with the data that was replaced, or null if there was none. */
-export async function restoreArchive(archive: Archive, options: RestoreOptions): Promise<string | null> {
-  const { dataDir, force, signal } = options;
+/** `open` may write a decrypted copy to the file that it is given. The archive is closed afterwards. */
+export async function restoreArchive(
+  open: (scratchFile: string) => Promise<Archive>,
+  options: RestoreOptions,
+): Promise<RestoredData> {
+  const { dataDir } = options;
   const consoleDir = path.join(dataDir, 'console');
   const created = [consoleDir, dataDir].filter((folder) => !existsSync(folder));
   const release = lockDataFolder(dataDir);
   const staging = path.join(dataDir, stagingName);
   let isRestored = false;
   try {
-    const hasServers = archive.manifest.files.some(({ name }) => isServerFolder(name.split('/')[0]!));
-    const present = partsOf(dataDir).filter((name) => hasServers || !isServerFolder(name));
-    const [used] = present.filter((name) => filesAt(dataDir, name).length > 0);
-    if (used !== undefined && !force)
-      throw new StartupError(
-        `The data folder ${dataDir} already has data (${used}). Choose an empty folder with --data, ` +
-          'or add --force, which moves the present data to a folder beside the restored data.',
-      );
     rmSync(staging, { recursive: true, force: true });
-    await unpack(archive, dataDir, staging, signal);
-    adaptData(staging, archive.manifest, dataDir);
-    syncAll(staging, archive);
-    const kept = swap(dataDir, staging, present);
+    mkdirSync(staging, { mode: 0o700 });
+    const archive = await open(path.join(staging, 'archive.zip'));
+    const kept = await replaceData(archive, staging, options).finally(() => archive.close());
     isRestored = true;
-    return kept;
+    return { manifest: archive.manifest, kept };
   } finally {
-    rmSync(staging, { recursive: true, force: true });
+    rmSync(staging, { recursive: true, force: true, maxRetries: 3 });
     release();
     if (!isRestored) removeCreated(dataDir, created);
   }
+}
+
+const topOf = (name: string): string => name.split('/')[0]!;
+/** The bundled servers' folders are restored together, or not at all. */
+const groupOf = (name: string): string => (isServerFolder(topOf(name)) ? 'servers' : topOf(name));
+
+async function replaceData(
+  archive: Archive,
+  staging: string,
+  options: RestoreOptions,
+): Promise<string | null> {
+  const { dataDir, force, signal, atStart } = options;
+  const hasData = (name: string): boolean => filesAt(dataDir, name).length > 0;
+  const staying = new Set(
+    atStart === undefined || force ? [] : partsOf(dataDir).filter(hasData).map(groupOf),
+  );
+  staying.delete('console');
+  if (!archive.manifest.files.some(({ name }) => groupOf(name) === 'servers')) staying.add('servers');
+  const files = archive.manifest.files.filter(({ name }) => !staying.has(groupOf(name)));
+  const present = partsOf(dataDir).filter((name) => !staying.has(groupOf(name)));
+  const used = present.find(hasData);
+  if (used !== undefined && !force)
+    throw new StartupError(
+      `The data folder ${dataDir} already has data (${used}). Choose an empty folder with --data, ` +
+        'or add --force, which moves the present data to a folder beside the restored data.',
+    );
+  await unpack(archive, files, staging, signal);
+  adaptData(staging, { ...archive.manifest, files }, dataDir);
+  noteRestore(staging, {
+    at: Date.now(),
+    archiveAt: Date.parse(archive.manifest.at),
+    name: path.basename(archive.file),
+    isAtStart: atStart !== undefined,
+    skipped: [...(atStart?.skipped ?? [])],
+  });
+  syncAll(staging, files);
+  return swap(dataDir, staging, present);
 }
 
 /** The entries that are renamed as a whole. */
@@ -73,11 +112,11 @@ function partsOf(root: string): string[] {
 
 async function unpack(
   archive: Archive,
-  dataDir: string,
+  files: readonly ArchivedFile[],
   staging: string,
   signal?: AbortSignal,
 ): Promise<void> {
-  const { files } = archive.manifest;
+  const dataDir = path.dirname(staging);
   const needed = files.reduce((sum, { bytes }) => sum + bytes, 0);
   const { bavail, bsize } = statfsSync(dataDir);
   if (needed > bavail * bsize)
@@ -91,9 +130,9 @@ async function unpack(
   }
 }
 
-function syncAll(staging: string, { manifest }: Archive): void {
+function syncAll(staging: string, files: readonly ArchivedFile[]): void {
   const folders = new Set<string>();
-  for (const { name } of manifest.files) {
+  for (const { name } of files) {
     syncFileNow(path.join(staging, name));
     for (let above = path.dirname(name); above !== '.'; above = path.dirname(above)) folders.add(above);
   }

@@ -2,12 +2,12 @@ import { createHash } from 'node:crypto';
 import { createWriteStream, existsSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import path from 'node:path';
-import { PassThrough, Readable } from 'node:stream';
+import { PassThrough, Readable, type Writable } from 'node:stream';
 import { finished, pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import { moveFileNow, syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import { StartupError } from '../startup-error';
-import { captureData, filesAt, namesIn } from './capture';
+import { captureData, capturedFolders, filesAt, namesIn, type CaptureOptions } from './capture';
 import {
   archiveFormat,
   archiveVersion,
@@ -42,20 +42,14 @@ export async function writeArchive(options: BackupOptions): Promise<WrittenArchi
   // Only the owner can read this folder. It is next to the file, because the system's temporary folder may be small.
   const staging = mkdtempSync(`${file}.tmp-`);
   try {
-    const at = new Date().toISOString();
-    const folders = captureData(dataDir, staging);
     const unfinished = path.join(staging, 'archive.zip');
-    const writer = new ArchiveWriter(unfinished, signal);
-    const manifest = await writer.write({ at, dataDir }, async () => {
-      for (const name of folders.flatMap((folder) => filesAt(staging, folder)))
-        await writer.add(staging, name);
-      await addStoredBackups(writer, dataDir);
-    });
+    const output = createWriteStream(unfinished, { flags: 'wx', mode: privateMode });
+    const manifest = await zipData({ dataDir, staging }, output, signal);
     syncFileNow(unfinished);
     await verify(unfinished, signal);
     moveFileNow(unfinished, file);
     syncFolderNow(path.dirname(file));
-    const known = [...folders, 'backups'].map((name) => path.join(dataDir, name));
+    const known = [...capturedFolders(dataDir), 'backups'].map((name) => path.join(dataDir, name));
     const leftOut = namesIn(dataDir).filter(
       (name) => ![...known, file, staging].includes(path.join(dataDir, name)),
     );
@@ -63,6 +57,24 @@ export async function writeArchive(options: BackupOptions): Promise<WrittenArchi
   } finally {
     rmSync(staging, { recursive: true, force: true });
   }
+}
+
+/** Writes the zip file to `output`. After a failure, `output` is destroyed. */
+export function zipData(options: CaptureOptions, output: Writable, signal?: AbortSignal): Promise<Manifest> {
+  const { dataDir, staging } = options;
+  const writer = new ArchiveWriter(output, signal);
+  return writer.write({ at: new Date().toISOString(), dataDir }, async () => {
+    const parts = captureData(options);
+    while (parts.next().done !== true) {
+      for (const name of namesIn(staging)
+        .filter(isOwnFolder)
+        .flatMap((folder) => filesAt(staging, folder))) {
+        await writer.add(staging, name);
+        rmSync(path.join(staging, name));
+      }
+    }
+    await addStoredBackups(writer, dataDir);
+  });
 }
 
 function checkPaths({ dataDir, file, force }: BackupOptions): void {
@@ -111,15 +123,14 @@ class ArchiveWriter {
   private readonly stop = new AbortController();
 
   constructor(
-    private readonly file: string,
+    private readonly output: Writable,
     private readonly signal: AbortSignal | undefined,
   ) {}
 
   /** Writes the files that `fill` adds, and then the manifest. */
   async write(source: Pick<Manifest, 'at' | 'dataDir'>, fill: () => Promise<void>): Promise<Manifest> {
-    const { zip, files, stop, signal } = this;
+    const { zip, files, stop, signal, output } = this;
     const manifest: Manifest = { format: archiveFormat, version: archiveVersion, ...source, files };
-    const output = createWriteStream(this.file, { flags: 'wx', mode: privateMode });
     const fail = (error: unknown): void => {
       stop.abort(error);
       output.destroy();

@@ -1,7 +1,12 @@
-import { statSync } from 'node:fs';
+import { createReadStream, statSync } from 'node:fs';
+import { open } from 'node:fs/promises';
 import path from 'node:path';
-import type { Command } from 'commander';
+import { Command } from 'commander';
 import { formatBytes } from '@/lib/base/format';
+import { archiveKeysError, archiveKeysOf, parseArchiveKeys } from '@/lib/config/archive-settings';
+import type { Secret } from '@/lib/config/secret';
+import { readTextFile } from '@/lib/store/files/text-file';
+import { configInputs, resolvePart } from '../read-config';
 import { StartupError } from '../startup-error';
 import {
   becomeOwner,
@@ -13,12 +18,13 @@ import {
   type CliContext,
 } from './accounts';
 
-/** `zoodeck backup` and `zoodeck restore`. Their modules load only when they run, so that the console starts without them. */
+/** `zoodeck backup`, `restore` and `archive-key`. Their modules load only when they run, so that the console starts without them. */
 
 interface Options {
   readonly config?: string;
   readonly data?: string;
   readonly force?: boolean;
+  readonly key?: string;
 }
 
 export function backupCommand(context: CliContext): Command {
@@ -32,11 +38,18 @@ export function backupCommand(context: CliContext): Command {
 
 export function restoreCommand(context: CliContext): Command {
   return command('restore', "restores the console's data from an archive; stop the console first")
-    .argument('<file>', 'an archive that the command backup wrote')
+    .argument('<file>', 'an archive of the command backup, or a scheduled one')
+    .option('--key <file>', 'the key of an encrypted archive (default: that of the configuration)')
     .option('--force', 'restore although the data folder has data, which is then moved aside')
     .action((file: string, options: Options) =>
       run('restore', (signal) => restore(context, path.resolve(context.workingDir, file), options, signal)),
     );
+}
+
+export function archiveKeyCommand(): Command {
+  return new Command('archive-key')
+    .description('prints a new key for scheduled archives; keep a copy of it outside this machine')
+    .action(async () => print(await (await import('age-encryption')).generateX25519Identity()));
 }
 
 async function backUp(
@@ -60,21 +73,52 @@ async function restore(
   options: Options,
   signal: AbortSignal,
 ): Promise<void> {
-  const [{ Archive }, { restoreArchive }] = await Promise.all([
+  const [{ Archive }, { restoreArchive }, { decryptTo, encryptedStart }] = await Promise.all([
     import('../archive/read'),
     import('../archive/restore'),
+    import('../archive/encryption'),
   ]);
   const { dataDir } = readCliConfig(context, options);
-  // The owner of the data folder may not be allowed to open the archive.
-  const archive = await Archive.open(file);
-  try {
-    becomeOwner(dataDir);
-    const kept = await restoreArchive(archive, { dataDir, force: options.force === true, signal });
-    print(`Restored the data of ${formatUtcMinute(Date.parse(archive.manifest.at))} UTC to ${dataDir}.`);
-    if (kept !== null) print(`The data that was there before is in ${kept}.`);
-  } finally {
-    archive.close();
+  // The owner of the data folder may not be allowed to open the archive and its key.
+  let openArchive: Parameters<typeof restoreArchive>[0];
+  if (await beginsWith(file, encryptedStart)) {
+    const [keys, source] = [keysOf(context, file, options), await open(file)];
+    openArchive = async (copy) => {
+      await decryptTo(copy, source.createReadStream(), { label: file, keys, signal });
+      return Archive.open(copy, file);
+    };
+  } else {
+    const archive = await Archive.open(file);
+    openArchive = () => Promise.resolve(archive);
   }
+  becomeOwner(dataDir);
+  const { manifest, kept } = await restoreArchive(openArchive, {
+    dataDir,
+    force: options.force === true,
+    signal,
+  });
+  print(`Restored the data of ${formatUtcMinute(Date.parse(manifest.at))} UTC to ${dataDir}.`);
+  if (kept !== null) print(`The data that was there before is in ${kept}.`);
+}
+
+async function beginsWith(file: string, text: string): Promise<boolean> {
+  if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return false;
+  const chunks = (await createReadStream(file, { end: text.length - 1 }).toArray()) as Buffer[];
+  return Buffer.concat(chunks).toString() === text;
+}
+
+function keysOf(context: CliContext, file: string, { key, config }: Options): Secret[] {
+  if (key !== undefined) {
+    const text = readTextFile(path.resolve(context.workingDir, key));
+    const error = archiveKeysError(text);
+    if (error !== null) throw new StartupError(`${key} ${error}.`);
+    return parseArchiveKeys(text);
+  }
+  const keys = resolvePart((collect) =>
+    archiveKeysOf(configInputs({ config }, process.env, context.workingDir), collect),
+  );
+  if (keys.length > 0) return keys;
+  throw new StartupError(`${file} is encrypted. Name the file with its key with --key.`);
 }
 
 /** A signal cancels the work gracefully, so that it removes its temporary files. */

@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import { accessCommand } from './access';
 import type { CliContext } from './accounts';
-import { backupCommand, restoreCommand } from './archive';
+import { archiveKeyCommand, backupCommand, restoreCommand } from './archive';
 import { auditCommand } from './audit';
 import { kerberosCommand } from './kerberos';
 import { mcpCommand } from './mcp';
@@ -10,7 +10,7 @@ import { userCommand } from './user';
 
 /** The subcommands of `zoodeck`. Without one, it starts the console. */
 
-const names = ['user', 'token', 'access', 'audit', 'kerberos', 'mcp', 'backup', 'restore'];
+const names = ['user', 'token', 'access', 'audit', 'kerberos', 'mcp', 'backup', 'restore', 'archive-key'];
 
 export function isCommand([first]: readonly string[]): boolean {
   return first !== undefined && names.includes(first);
@@ -26,6 +26,7 @@ export async function runCommand(argv: readonly string[], context: CliContext): 
     .addCommand(kerberosCommand(context))
     .addCommand(mcpCommand(context))
     .addCommand(backupCommand(context))
-    .addCommand(restoreCommand(context));
+    .addCommand(restoreCommand(context))
+    .addCommand(archiveKeyCommand());
   await program.parseAsync(argv, { from: 'user' });
 }

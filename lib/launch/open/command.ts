@@ -73,8 +73,10 @@ export class OpenCommand {
   /** Applied at the start, and at each reload. */
   readonly adjust = (settings: ConsoleSettings): ConsoleSettings => {
     const clusters = settings.clusters.filter(({ bundled }) => !bundled || this.options.withServer === true);
-    if (this.temporary === null) return { ...settings, clusters };
-    return { ...settings, dataDir: this.temporary, alerts: [], clusters: clusters.map(withoutScheduledWork) };
+    // This folder is not restored at start, so it must not be archived either.
+    const own = { ...settings, archive: undefined };
+    if (this.temporary === null) return { ...own, clusters };
+    return { ...own, dataDir: this.temporary, alerts: [], clusters: clusters.map(withoutScheduledWork) };
   };
 
   /** Loads the source, and adds its cluster. The host must be installed. */

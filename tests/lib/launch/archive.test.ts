@@ -27,8 +27,7 @@ const textOf = (folder: string, name: string): string => readFileSync(path.join(
 const backUp = (more = {}) => writeArchive({ dataDir: source, file, force: false, ...more });
 
 async function restore(more = {}): Promise<string | null> {
-  const archive = await Archive.open(file);
-  return restoreArchive(archive, { dataDir: target, force: false, ...more }).finally(() => archive.close());
+  return (await restoreArchive(() => Archive.open(file), { dataDir: target, force: false, ...more })).kept;
 }
 
 /** An archive with a correct manifest, unless `changes` alter it. */

@@ -1,5 +1,6 @@
 import 'server-only';
 import { Audit } from '@/lib/access/accounts/audit';
+import { accountsChecksum } from '@/lib/access/accounts/checksum';
 import { accountsFile, openAccounts } from '@/lib/access/accounts/database';
 import { Logins } from '@/lib/access/accounts/logins';
 import { Tokens } from '@/lib/access/accounts/tokens';
@@ -32,6 +33,7 @@ const opened = singleton('accounts', () => {
     logins,
     tokens,
     audit: new Audit(db, settings.audit, retentionNow, futureFrom),
+    checksum: (): string => accountsChecksum(db),
   };
 });
 

@@ -13,6 +13,7 @@ import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { overload } from '@/lib/services/core/meter/overload';
 import { diskProblemWithin, fillingDiskProblems, fullDiskProblems } from './disk-problems';
 import { heartbeatProblems } from './heartbeat';
+import { archiveFailingProblems, archiveSharedProblems, consoleRestoredProblems } from './archive-problems';
 import { noCluster } from './rounds';
 import {
   clusterFileProblems,
@@ -103,6 +104,12 @@ const consoleRules: { readonly [Kind in ConsoleKind]: ConsoleRule<Kind> } = {
     detect: () => failingTasks(null).map((task) => taskProblem('taskFailing', task)),
     within: forReaders,
   },
+  archiveFailing: {
+    detect: archiveFailingProblems,
+    within: (problem) => ({ ...problem, words: { reason: 'no' } }),
+  },
+  archiveShared: { detect: archiveSharedProblems, within: forReaders },
+  consoleRestored: { detect: consoleRestoredProblems, within: forReaders },
   configurationInvalid: {
     detect: configurationProblems,
     within: (problem, viewed) =>

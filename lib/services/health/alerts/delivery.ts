@@ -42,7 +42,8 @@ export interface RoundContext {
 
 type NamedCluster = Pick<ClusterSettings, 'id'> & ClusterNames;
 
-const consoleName = (): string => `${os.hostname()}:${consoleHost().settings.port}`;
+const consoleName = (): string =>
+  consoleHost().settings.name ?? `${os.hostname()}:${consoleHost().settings.port}`;
 const addressOf = ({ recipient }: Receiver): string => recipient ?? '';
 
 export class Delivery {

@@ -14,6 +14,7 @@ import { problemsOf } from '../diagnosis/diagnosis';
 import { visibleConsoleProblems } from '../alerts/console-problems';
 import { isStaleReading } from '../overview/stale-reading';
 import { diskMetricsText } from './disk-metrics';
+import { archiveMetricsText } from './archive-metrics';
 import { memberMetricsText, requestRates, type MemberFigures } from './member-metrics';
 import { prometheusText, type ClusterProblem } from './prometheus';
 import { consoleReport } from './report';
@@ -80,5 +81,5 @@ export function metricsText(clusters: readonly ClusterSettings[]): string {
     problems,
     targets,
   );
-  return own + diskMetricsText() + memberMetricsText(clusters.flatMap(memberFigures));
+  return own + diskMetricsText() + archiveMetricsText() + memberMetricsText(clusters.flatMap(memberFigures));
 }

@@ -197,6 +197,8 @@ GET    settings/users                                   login      no         no
 POST   settings/users                                   login      no         no         no         yes
 PUT    settings/users/[name]                            login      no         no         no         yes
 DELETE settings/users/[name]                            login      no         no         no         yes
+GET    settings/archive                                 login      no         no         no         yes
+POST   settings/archive                                 login      no         no         no         yes
 GET    settings/clusters                                login      no         no         no         yes
 POST   settings/clusters                                login      no         no         no         yes
 PUT    settings/clusters/[id]                           login      no         no         no         yes

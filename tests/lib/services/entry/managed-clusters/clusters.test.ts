@@ -139,7 +139,7 @@ test('secrets are stored encrypted, survive a restart and a backup, and appear i
     Buffer.from(`app:${password}`).toString('base64'),
   ])
     expect(all).not.toContain(secret);
-  captureData(dataDir, path.join(dataDir, 'staging'));
+  Array.from(captureData({ dataDir, staging: path.join(dataDir, 'staging') }));
   for (const name of ['clusters.json', 'clusters.key'])
     for (const parent of [folder, path.join(dataDir, 'staging/console')])
       expect(statSync(path.join(parent, name)).mode & 0o777).toBe(0o600);

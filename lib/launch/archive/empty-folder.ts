@@ -1,0 +1,24 @@
+import { existsSync } from 'node:fs';
+import { archiveOf } from '@/lib/config/archive-settings';
+import type { Log } from '@/lib/config/log';
+import { dataDirOf, type ConfigInputs } from '@/lib/config/resolve';
+import { destinationsOf } from '@/lib/config/resolve-destinations';
+import { restoreMarkOf } from '../data-folder';
+import { resolvePart } from '../read-config';
+import { filesAt } from './capture';
+
+/**
+ * Restores an empty data folder if `archive` is configured. This comes before the other settings are resolved, because
+ * roles may name clusters that only the restored folder has.
+ */
+export async function restoreEmptyFolder(inputs: ConfigInputs, log: Log): Promise<void> {
+  if (inputs.file?.content.archive === undefined && !inputs.env.ZOODECK_ARCHIVE_FOLDER) return;
+  const dataDir = dataDirOf(inputs);
+  if (filesAt(dataDir, 'console').length > 0 && !existsSync(restoreMarkOf(dataDir))) return;
+  const settings = resolvePart((collect) =>
+    archiveOf(inputs, dataDir, destinationsOf(inputs, collect), collect),
+  );
+  if (settings?.restore !== true) return;
+  const { restoreAtStart } = await import('./restore-at-start');
+  await restoreAtStart(settings, dataDir, log);
+}

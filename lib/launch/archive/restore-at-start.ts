@@ -1,0 +1,108 @@
+import { existsSync } from 'node:fs';
+import { archivesAmong, keyIdOf, type StoredArchive } from '@/lib/archive/series';
+import { archiveStoreOf, type ArchiveStore } from '@/lib/archive/store';
+import type { ArchiveSettings } from '@/lib/config/archive-settings';
+import type { Log } from '@/lib/config/log';
+import { restoreMarkOf } from '../data-folder';
+import { StartupError } from '../startup-error';
+import { decryptTo } from './encryption';
+import { Archive, damaged, UnusableArchive } from './read';
+import { restoreArchive } from './restore';
+
+/**
+ * Restores the newest good archive into an empty data folder. The console starts empty only if the location responds and
+ * has no archive. After any other failure it exits, and its service manager tries again.
+ */
+
+export async function restoreAtStart(settings: ArchiveSettings, dataDir: string, log: Log): Promise<void> {
+  const store = archiveStoreOf(settings);
+  try {
+    await restoreNewest(store, settings, dataDir, log);
+  } catch (cause) {
+    throw new StartupError(
+      `The data folder ${dataDir} is empty, and cannot be restored from ${store.location}. ${(cause as Error).message}\n` +
+        'To start without the earlier data, set archive.restore to false and choose another archive.name.',
+      { cause },
+    );
+  }
+}
+
+async function restoreNewest(
+  store: ArchiveStore,
+  settings: ArchiveSettings,
+  dataDir: string,
+  log: Log,
+): Promise<void> {
+  const { location } = store;
+  const archives = await listArchives(store);
+  if (archives.length === 0)
+    return log.warn({ event: 'noArchive', location }, 'there is no archive, so this is a new installation');
+  const skipped: string[] = [];
+  const reasons: string[] = [];
+  for (const archive of archives) {
+    const { name, bytes } = archive;
+    log.info({ event: 'restoringArchive', location, name, bytes }, 'restoring the data folder');
+    try {
+      const open = (file: string): Promise<Archive> => download(store, archive, settings, file);
+      const force = existsSync(restoreMarkOf(dataDir));
+      const { manifest } = await restoreArchive(open, { dataDir, force, atStart: { skipped } });
+      const ageSeconds = Math.round((Date.now() - Date.parse(manifest.at)) / 1_000);
+      const age =
+        ageSeconds < 0
+          ? 'whose age is unknown because a clock was wrong'
+          : `that is ${Math.round(ageSeconds / 60)} minutes old`;
+      const fields = {
+        event: 'archiveRestored',
+        location,
+        name,
+        archiveAt: manifest.at,
+        ageSeconds,
+        skipped,
+      };
+      return log.warn(fields, `restored an archive ${age}; later changes to the console's data are lost`);
+    } catch (error) {
+      if (!(error instanceof UnusableArchive)) throw error;
+      log.error({ event: 'archiveSkipped', location, name, reason: error.message }, 'skipped an archive');
+      skipped.push(name);
+      reasons.push(error.message);
+    }
+  }
+  throw new Error(`No archive can be used (${archives.length} found). ${reasons[0]}`);
+}
+
+async function listArchives(store: ArchiveStore): Promise<StoredArchive[]> {
+  const sizes = await store.list();
+  const archives = archivesAmong(sizes);
+  const unknown = [...sizes.keys()].find((name) => /\.(age|zip)$/.test(name));
+  if (archives.length === 0 && unknown !== undefined)
+    throw new Error(`This Zoodeck did not write ${unknown}. Restore it with "zoodeck restore", or move it.`);
+  const installations = new Set(archives.map(({ installation }) => installation));
+  if (installations.size > 1)
+    throw new Error(
+      `It has archives of several consoles, with ${[...installations].join(' and ')} in their names. ` +
+        'Move those of the other consoles.',
+    );
+  return archives;
+}
+
+async function download(
+  store: ArchiveStore,
+  { name, bytes, keyId }: StoredArchive,
+  { keys }: ArchiveSettings,
+  file: string,
+): Promise<Archive> {
+  // An older archive that the key opens is no alternative, because the newer data is intact.
+  if (!keys.some((key) => keyIdOf(key) === keyId))
+    throw new Error(`The archive ${name} was encrypted with another key. Add that key to archive.key.`);
+  if (bytes === 0) throw damaged(name, 'it is empty');
+  async function* whole(): AsyncGenerator<Buffer> {
+    let read = 0;
+    for await (const chunk of store.read(name)) {
+      read += chunk.length;
+      yield chunk;
+    }
+    if (read !== bytes) throw new Error(`Only ${read} of the ${bytes} bytes of ${name} could be read.`);
+  }
+  await decryptTo(file, whole(), { label: name, keys, hasKey: true });
+  return Archive.open(file, name);
+}

@@ -1,0 +1,19 @@
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { api, apiQuery } from './api';
+
+const statusQuery = apiQuery('GET settings/archive', {});
+
+export const useArchiveStatus = () =>
+  useQuery({
+    ...statusQuery,
+    refetchOnMount: 'always',
+    refetchInterval: ({ state }) => (state.data?.isSaving === true ? 1_000 : 15_000),
+  });
+
+export function useArchiveSave() {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: () => api('POST settings/archive'),
+    onSuccess: (status) => client.setQueryData(statusQuery.queryKey, status),
+  });
+}

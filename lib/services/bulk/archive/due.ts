@@ -1,0 +1,40 @@
+import type { ArchiveState } from '@/lib/archive/state';
+import { minuteMs } from '@/lib/base/duration';
+import type { Times } from '../backups/due';
+
+/** Decides when the next archive is due. Pure. */
+
+/** A restore would revive a removed user or token, so such a change does not wait for the schedule. */
+const accountsAfterMs = 5 * minuteMs;
+const retryMaxMs = 30 * minuteMs;
+
+export interface ArchiveFailure {
+  readonly since: number;
+  readonly at: number;
+  readonly count: number;
+  readonly message: string;
+}
+
+export interface ArchiveSituation {
+  readonly now: number;
+  readonly location: string;
+  readonly keyId: string;
+  readonly accounts: string;
+  readonly failure: ArchiveFailure | null;
+}
+
+/** Returns null if no archive is planned. Times in the future come from a wrong clock, and are not trusted. */
+export function archiveDueAt(
+  times: Times,
+  last: ArchiveState['last'],
+  seen: ArchiveSituation,
+): number | null {
+  const { now, location, keyId, accounts, failure } = seen;
+  if (failure !== null)
+    return failure.at > now ? now : failure.at + Math.min(retryMaxMs, minuteMs * 2 ** (failure.count - 1));
+  if (last?.location !== location || last.keyId !== keyId || last.at > now) return now;
+  const planned = times.after(last.at);
+  return planned === null || last.accounts === accounts
+    ? planned
+    : Math.min(planned, last.at + accountsAfterMs);
+}

@@ -1,0 +1,35 @@
+import 'server-only';
+import { shortened } from '@/lib/api/errors';
+import type { ProblemOf } from '@/lib/api/problems';
+import { minuteMs } from '@/lib/base/duration';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import { archiver } from '@/lib/services/bulk/archive/archiver';
+
+/** The problems of the console's own archives. An archive that never ends is reported as a hanging task. */
+
+/** Long enough to reach every alert target. Settings shows the restore from then on. */
+const restoreShownMs = 60 * minuteMs;
+const common = { tone: 'warn', member: null, against: null, isCertain: true, value: 1 } as const;
+
+const summary = () => (consoleHost().settings.archive === undefined ? null : archiver().summary());
+
+export function archiveFailingProblems(): ProblemOf<'archiveFailing'>[] {
+  const failure = summary()?.failure;
+  if (!failure) return [];
+  const words = { reason: shortened(failure.message, 400) };
+  return [{ ...common, kind: 'archiveFailing', since: failure.since, words }];
+}
+
+export function archiveSharedProblems(): ProblemOf<'archiveShared'>[] {
+  const since = summary()?.sharedSince ?? null;
+  return since === null ? [] : [{ ...common, kind: 'archiveShared', since }];
+}
+
+export function consoleRestoredProblems(): ProblemOf<'consoleRestored'>[] {
+  const restored = summary()?.restored;
+  if (!restored?.isAtStart || Math.abs(clock.now() - restored.at) > restoreShownMs) return [];
+  const ageMs = restored.at - restored.archiveAt;
+  const words = { hasAge: ageMs < 0 ? 'no' : 'yes', skipped: String(restored.skipped.length) };
+  return [{ ...common, kind: 'consoleRestored', since: restored.at, value: Math.max(0, ageMs), words }];
+}
