@@ -31,7 +31,7 @@ export interface SampleClientSpec extends Omit<Role, 'count'> {
 
 /**
  * Together 15 sessions. Visitors read 20 times a second and customers write twice; the others make a few requests a second.
- * docs/bundled.md has the measured rate.
+ * Together the clients send about 36 requests a second, 3 of them writes.
  */
 const roles: Readonly<Record<SampleRole, Role>> = {
   worker: { play: worker, recipe: 'Lock', path: '/locks/nightly-report', count: 3 },
