@@ -19,7 +19,7 @@ export function ConsolePage({ cluster }: { readonly cluster: string }) {
   const { data, error, isFetching, dataUpdatedAt, refetch } = useConsoleReport(cluster, choice);
   return (
     <Page>
-      <PageHeader title={t('title')} note={data && t('version', { version: data.version, node: data.node })}>
+      <PageHeader title={t('title')} note={data && <Version report={data} />}>
         <RefreshControl
           at={dataUpdatedAt}
           busy={isFetching}
@@ -43,6 +43,15 @@ export function ConsolePage({ cluster }: { readonly cluster: string }) {
       )}
     </Page>
   );
+}
+
+function Version({ report: { version, commit, node } }: { readonly report: ConsoleResponse }) {
+  const t = useTranslations('console');
+  const text =
+    commit === null
+      ? t('commitUnknown')
+      : t(commit.isModified ? 'commitModified' : 'commit', { id: commit.id.slice(0, 12) });
+  return t('version', { version, commit: text, node });
 }
 
 function Report({ report }: { readonly report: ConsoleResponse }) {

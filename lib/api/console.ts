@@ -74,6 +74,10 @@ export const consoleQuery = z.object({
 
 export const consoleResponse = z.object({
   version: z.string(),
+  commit: z
+    .object({ id: z.string(), isModified: z.boolean() })
+    .nullable()
+    .describe('The git commit of the build, or null if it is unknown'),
   node: z.string(),
   startedAt: epochMs,
   clusters: z.array(clusterCost),

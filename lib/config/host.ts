@@ -8,8 +8,15 @@ import type { StopHook, StopHooks, StopPhase } from './stop-hooks';
  * bundles have separate copies of this module, so they share the host through a registered symbol on `globalThis`.
  */
 
+export interface BuildCommit {
+  readonly id: string;
+  /** Whether the sources had changes that the commit does not have. */
+  readonly isModified: boolean;
+}
+
 export interface ConsoleHost {
   readonly version: string;
+  readonly commit?: BuildCommit | null;
   /** The installation folder, which contains `dist`. */
   readonly root: string;
   /** Replaced when the configuration is reloaded (live-settings.ts), so do not keep it. */

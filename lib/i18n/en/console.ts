@@ -1,6 +1,9 @@
 export const console = {
   title: 'Console',
-  version: 'Zoodeck {version} on Node {node}',
+  version: 'Zoodeck {version} ({commit}) on Node {node}',
+  commit: 'commit {id}',
+  commitModified: 'commit {id} with local changes',
+  commitUnknown: 'unknown commit',
   clusters: 'Load on each cluster',
   tunnel:
     'The console reaches {cluster} through {hops}.{channels, select, 0 {} other { Open SSH channels: {channels}.}}',

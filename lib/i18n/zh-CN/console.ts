@@ -1,6 +1,9 @@
 export const console = {
   title: '控制台',
-  version: 'Zoodeck {version}，Node {node}',
+  version: 'Zoodeck {version}（{commit}），Node {node}',
+  commit: '提交 {id}',
+  commitModified: '提交 {id}，含本地修改',
+  commitUnknown: '提交未知',
   clusters: '对各集群的负载',
   tunnel:
     '控制台通过 {hops} 连接 {cluster}。{channels, select, 0 {} other {已打开的 SSH 通道：{channels}。}}',

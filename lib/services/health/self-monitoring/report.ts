@@ -53,10 +53,11 @@ function clusterCost(cluster: ClusterSettings): ConsoleResponse['clusters'][numb
 }
 
 export function consoleReport(clusters: readonly ClusterSettings[]): ConsoleResponse {
-  const { settings, version } = consoleHost();
+  const { settings, version, commit = null } = consoleHost();
   const file = (name: string) => databaseBytes(path.join(settings.dataDir, 'console', name));
   return {
     version,
+    commit,
     node: process.versions.node,
     startedAt: Math.round(performance.timeOrigin),
     clusters: clusters.map(clusterCost),
