@@ -3,6 +3,8 @@ import { builtBasePath } from './lib/launch/built-base-path.mjs';
 // A development build is not rewritten, so it is built for its actual base path (lib/launch/console-server.ts).
 const basePath = process.env.ZOODECK_DEV_BASE_PATH ?? builtBasePath;
 const isDevelopment = process.env.ZOODECK_DEV_BASE_PATH !== undefined;
+// The package's inventory reads the build's inputs from source maps (lib/launch/build-inputs.mjs).
+const listsInputs = process.env.ZOODECK_BUILD_SOURCE_MAPS !== undefined;
 
 /** @type {import('next').NextConfig} */
 const config = {
@@ -20,6 +22,7 @@ const config = {
     { source: '/c/:cluster/search', destination: '/c/:cluster/tree/search', permanent: false },
   ],
   reactStrictMode: true,
+  productionBrowserSourceMaps: listsInputs,
   poweredByHeader: false,
   // Types are checked by `npm run typecheck`, once, not on every user's first start.
   typescript: { ignoreBuildErrors: true },
@@ -38,7 +41,7 @@ const config = {
     // Load each route on its first request, because loading all of them would delay the first page.
     preloadEntriesOnStart: false,
     // Each of these would slow down the first start (docs/performance.md). Development keeps its source maps.
-    turbopackSourceMaps: isDevelopment,
+    turbopackSourceMaps: isDevelopment || listsInputs,
     turbopackInputSourceMaps: isDevelopment,
     turbopackFileSystemCacheForBuild: false,
     // This also preserves function names in logged stack traces.

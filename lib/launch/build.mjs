@@ -6,6 +6,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
+import { workTreeCommit } from './build-commit.mjs';
+import { takeConsoleInputs } from './build-inputs.mjs';
 import { alone } from './build-lock.mjs';
 import { keepConstants } from './keep-constants.mjs';
 import { nodeFault } from './node-version.mjs';
@@ -15,10 +17,12 @@ export const root = fileURLToPath(new URL('../..', import.meta.url));
 export const consoleRoot = path.resolve(root);
 export const checkout = true;
 export const start = 'npm start --';
+/** A checkout rebuilds what is stale before it starts, so its build always has the commit of its work tree. */
+export const commit = () => workTreeCommit(root);
 const dist = path.join(root, 'dist');
 export const launcherUrl = pathToFileURL(path.join(dist, 'launch', 'main.js')).href;
 
-/** Maps each output below dist/ to its entry file. */
+/** Maps each output below dist/ to its entry file. Code that several of them use is written once, to dist/shared. */
 const bundles = {
   'integrity/main': 'lib/store/sqlite/integrity-main.ts',
   'launch/main': 'lib/launch/main.ts',
@@ -30,12 +34,18 @@ const bundles = {
   'recorder/archive': 'server/recorder/archive-main.ts',
   'recorder/main': 'server/recorder/main.ts',
   'snapshot/main': 'server/snapshot/main.ts',
-  'server/main': 'server/main.ts',
   'server/recorded-history': 'server/tools/data/recorded-history.ts',
   'server/zk-cli': 'server/tools/zk-cli.ts',
   'server/zk-data': 'server/tools/zk-data.ts',
   'server/zk-rolling': 'server/tools/zk-rolling.ts',
   'server/zk-server': 'server/tools/zk-server.ts',
+};
+/** The server is one file, which `keepConstants` needs. Only it runs with source maps. */
+const serverBundle = { 'server/main': 'server/main.ts' };
+/** server/transport/key-stores loads these by name when it needs them, so no other bundle includes them. */
+const lateBundles = {
+  'node_modules/jks-js/index': './node_modules/jks-js',
+  'node_modules/node-forge/index': './node_modules/node-forge',
 };
 
 /**
@@ -53,8 +63,7 @@ const bundling = {
   banner: {
     js: "import { createRequire as requireFor } from 'node:module'; const require = requireFor(import.meta.url);",
   },
-  sourcemap: 'linked',
-  sourcesContent: false,
+  metafile: true,
   logLevel: 'silent',
 };
 const bundleSources = ['lib', 'server', 'package.json', 'package-lock.json', 'tsconfig.json'];
@@ -145,17 +154,35 @@ export async function whenStale(name, sources, outputs, work) {
   });
 }
 
-/** Bundles the server, its tools and the launcher, when stale. Takes well under a second. */
+/** These list the source files of each build, for the package's inventory (lib/launch/package/inventory.mjs). */
+export const bundleInputsFile = path.join(dist, 'inputs.json');
+export const consoleInputsFile = path.join(root, '.next', 'inputs.json');
+
+/** Bundles the server, its tools and the launcher, when stale. Takes about a second. */
 export async function buildBundles() {
-  const outputs = Object.keys(bundles).map((name) => path.join(dist, `${name}.js`));
-  await whenStale('bundles', bundleSources, outputs, async () => {
-    await bundle(bundles);
-    const server = path.join(dist, 'server/main.js');
-    writeFileSync(server, await keepConstants(readFileSync(server, 'utf8')));
-  });
+  const names = Object.keys({ ...bundles, ...serverBundle, ...lateBundles });
+  const outputs = names.map((name) => path.join(dist, `${name}.js`));
+  await whenStale(
+    'bundles',
+    bundleSources,
+    [...outputs, path.join(dist, 'shared'), bundleInputsFile],
+    async () => {
+      const results = await Promise.all([
+        bundle(bundles, { splitting: true, chunkNames: 'shared/[hash]' }),
+        bundle(serverBundle, { sourcemap: 'linked', sourcesContent: false }),
+        bundle(lateBundles, { format: 'cjs', banner: {}, external: ['node-forge'] }),
+      ]);
+      const server = path.join(dist, 'server/main.js');
+      writeFileSync(server, await keepConstants(readFileSync(server, 'utf8')));
+      const written = Object.assign({}, ...results);
+      for (const file of filesBelow('dist/shared'))
+        if (written[`dist/shared/${path.basename(file)}`] === undefined) rmSync(file);
+      writeFileSync(bundleInputsFile, JSON.stringify(written));
+    },
+  );
 }
 
-/** Bundles each source below dist/ under its key. */
+/** Bundles each source below dist/ under its key. Returns the files that have code in each output. */
 export async function bundle(sources, options = {}) {
   const result = await build({
     absWorkingDir: root,
@@ -164,7 +191,11 @@ export async function bundle(sources, options = {}) {
     ...bundling,
     ...options,
   }).catch((error) => error);
-  if (!(result instanceof Error)) return;
+  if (!(result instanceof Error)) {
+    const used = (inputs) => Object.keys(inputs).filter((file) => inputs[file].bytesInOutput > 0);
+    const outputs = Object.entries(result.metafile.outputs);
+    return Object.fromEntries(outputs.map(([file, { inputs }]) => [file, used(inputs)]));
+  }
   const lines = (result.errors ?? []).map(
     ({ location, text }) => `${location ? `${location.file}:${location.line}: ` : ''}${text}`,
   );
@@ -196,13 +227,22 @@ export async function buildConsole(stop) {
   await whenStale('console', consoleSources, consoleOutputs, () => buildWithNext(stop));
 }
 
-async function buildWithNext(stop) {
+/** Also lists the build's inputs, which takes too long for a start. A build without the list is stale if `isRequired`. */
+export async function buildConsoleWithInputs({ isRequired }) {
+  const outputs = isRequired ? [...consoleOutputs, consoleInputsFile] : consoleOutputs;
+  await whenStale('console', consoleSources, outputs, async () => {
+    await buildWithNext(undefined, { ZOODECK_BUILD_SOURCE_MAPS: '1' });
+    writeFileSync(consoleInputsFile, JSON.stringify(takeConsoleInputs(root)));
+  });
+}
+
+async function buildWithNext(stop, env = {}) {
   const done = showProgress('Building the console (first start, or after an update) …');
   const next = path.join(root, 'node_modules', 'next', 'dist', 'bin', 'next');
   const child = spawn(process.execPath, [next, 'build'], {
     cwd: root,
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, NEXT_TELEMETRY_DISABLED: '1', NODE_ENV: 'production' },
+    env: { ...process.env, ...env, NEXT_TELEMETRY_DISABLED: '1', NODE_ENV: 'production' },
     signal: stop,
   });
   let output = '';
@@ -222,7 +262,7 @@ if (process.argv[1] && path.resolve(process.argv[1]) === fileURLToPath(import.me
     const fault = nodeFault(process.versions.node);
     if (fault !== null) throw new BuildError(fault);
     await buildBundles();
-    await buildConsole();
+    await buildConsoleWithInputs({ isRequired: false });
   } catch (error) {
     process.stderr.write(`${error.expected === true ? error.message : error.stack}\n`);
     process.exitCode = 1;

@@ -1,4 +1,5 @@
 // Replaces build.mjs in an installed package, where everything is already built (lib/launch/package/pack.mjs).
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -6,6 +7,8 @@ export const consoleRoot = fileURLToPath(new URL('../../dist/console', import.me
 export const launcherUrl = new URL('../../dist/launch/main.js', import.meta.url).href;
 export const checkout = false;
 export const start = 'zoodeck';
+export const commit = () =>
+  JSON.parse(readFileSync(new URL('../../dist/commit.json', import.meta.url), 'utf8'));
 
 export async function buildBundles() {}
 export const isConsoleBuilt = () => true;

@@ -3,7 +3,7 @@ import { homedir } from 'node:os';
 import path from 'node:path';
 import { type BundledPlan, ensembleMembers } from '@/lib/config/bundled';
 import { installBundledControl } from '@/lib/config/bundled-control';
-import { type ConsoleHost, installHost } from '@/lib/config/host';
+import { type BuildCommit, type ConsoleHost, installHost } from '@/lib/config/host';
 import { installReloader } from '@/lib/config/reloader';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import { StopHooks } from '@/lib/config/stop-hooks';
@@ -40,6 +40,7 @@ export interface Builder extends Installation {
   readonly root: string;
   /** The folder that Next runs in. */
   readonly consoleRoot: string;
+  commit(): BuildCommit | null;
   isConsoleBuilt(): boolean;
   buildConsole(stop?: AbortSignal): Promise<void>;
 }
@@ -100,7 +101,7 @@ async function run(
   refuseInterruptedRestore(settings.dataDir, builder.start);
   tryWrite(() => rmSync(snapshotsFolder(settings.dataDir), { recursive: true, force: true }));
   const hooks = new StartHooks();
-  const server = new ConsoleServer(hostOf(version, builder.root, settings, log, hooks), options.dev);
+  const server = new ConsoleServer(hostOf(version, builder, settings, log, hooks), options.dev);
   if (reloader !== null) installReloader(reloader);
   const needsBuild = !options.dev && !builder.isConsoleBuilt();
   const steps = [
@@ -179,13 +180,15 @@ function calledFrom(env: NodeJS.ProcessEnv): string {
 
 function hostOf(
   version: string,
-  root: string,
+  builder: Builder,
   settings: ConsoleSettings,
   log: ConsoleLog,
   hooks: StartHooks,
 ): ConsoleHost {
+  const { root } = builder;
   const host: ConsoleHost = {
     version,
+    commit: builder.commit(),
     root,
     settings,
     log,

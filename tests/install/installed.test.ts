@@ -1,19 +1,25 @@
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
-import { chmod, mkdir, symlink, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import type { ConsoleResponse } from '@/lib/api/console';
+import { workTreeCommit } from '@/lib/launch/build-commit.mjs';
+import lock from '@/package-lock.json';
 import { navigate } from '../e2e/navigation';
 import { pageNames, pageUrl } from '../e2e/pages';
 import { assistantOn } from '../support/assistant';
 import { launchBrowser, openPage } from '../support/browser';
 import { type Child, type ChildOptions, runToEnd, startChild } from '../support/child';
 import { HiddenNetwork } from '../support/hidden-network';
+import * as java from '../support/java-stores';
 import { root } from '../support/member';
 import { installPacked, userOf } from '../support/packed';
 import { ensemblePorts, freePort } from '../support/ports';
+import { storePassword } from '../support/quorum-certificates';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 import { compileLibraryProgram } from './library-program';
+import * as contents from './package-contents';
 import { followTutorialAs } from './tutorial';
 
 // Tests the package from `npm pack`, installed by one user and run by another who cannot write to the installation.
@@ -22,12 +28,14 @@ let user: ChildOptions;
 let zoodeck: Child;
 let consoleUrl: string;
 let members: string[];
+let packedCommit: ReturnType<typeof workTreeCommit>;
 
 const run = (command: string, ...args: string[]) => runToEnd(command, args, user);
 
 beforeAll(async () => {
   folder = await tempDir('installed');
   await chmod(folder, 0o755);
+  packedCommit = workTreeCommit(root);
   await installPacked(folder);
   user = await userOf(path.join(folder, 'home'), path.join(folder, 'bin'));
   const [port, serverPort] = [await freePort(), await ensemblePorts()];
@@ -51,6 +59,7 @@ afterAll(async () => {
 });
 
 const dataDir = () => path.join(user.cwd!, '.local/share/zoodeck');
+const installed = (file = '') => path.join(folder, 'lib/node_modules/zoodeck', file);
 
 test('zoodeck first prints its data folder, which is in the user’s own data directory', () => {
   expect(zoodeck.output().split('\n')[0]).toBe(`Data:              ${dataDir()}`);
@@ -69,6 +78,10 @@ test('Chromium opens every page of the installed console', async () => {
     }
     await page.goto(pageUrl(consoleUrl, 'local', 'overview'));
     await page.getByText('4 of 4 up').waitFor();
+    await navigate(page, pageUrl(consoleUrl, 'local', 'console'));
+    await page
+      .getByText(packedCommit ? `(commit ${packedCommit.id.slice(0, 12)}` : '(unknown commit)')
+      .waitFor();
     expect(faults).toEqual([]);
   } finally {
     await browser.close();
@@ -76,6 +89,13 @@ test('Chromium opens every page of the installed console', async () => {
 });
 
 test('the tutorial works with the package', () => followTutorialAs(user, members.join(',')));
+
+test('the installed console loads every route, and reports the commit that was packed', async () => {
+  // The document is generated from all routes.
+  expect((await fetch(`${consoleUrl}/api/openapi.json`)).status).toBe(200);
+  const report = (await (await fetch(`${consoleUrl}/api/console`)).json()) as ConsoleResponse;
+  expect(report.commit).toEqual(packedCommit);
+});
 
 test('zoodeck mcp connects an assistant to the installed console', async () => {
   const command = path.join(folder, 'bin/zoodeck');
@@ -113,7 +133,7 @@ test('a program uses the installed client and recipes with their types', async (
   const project = path.join(folder, 'project');
   await mkdir(path.join(project, 'node_modules'), { recursive: true });
   await writeFile(path.join(project, 'package.json'), '{ "type": "module" }');
-  await symlink(path.join(folder, 'lib/node_modules/zoodeck'), path.join(project, 'node_modules/zoodeck'));
+  await symlink(installed(), path.join(project, 'node_modules/zoodeck'));
   await symlink(path.join(root, 'node_modules/@types'), path.join(project, 'node_modules/@types'));
   expect(await compileLibraryProgram(project)).toBe('');
   expect(await run(process.execPath, path.join(project, 'main.js'), members[0]!)).toBe('true 1\ntrue 1\n');
@@ -129,14 +149,23 @@ test('zkRolling restarts each member of the ensemble in turn', async () => {
   expect(said).toContain('All members were replaced, and serve.');
 });
 
-test('zkServer starts a server in the background, reports its status and stops it', async () => {
+test('zkServer starts a server with Java’s key stores in the background, reports its status and stops it', async () => {
   const config = path.join(user.cwd!, 'zoo.cfg');
   const port = await freePort();
   const lines = [
     `dataDir=${path.join(user.cwd!, 'server')}`,
     `clientPort=${port}`,
     'clientPortAddress=127.0.0.1',
+    `secureClientPort=${await freePort()}`,
+    'secureClientPortAddress=127.0.0.1',
   ];
+  for (const [key, name, content] of [
+    ['keyStore', 'member.jks', java.memberJks],
+    ['trustStore', 'trust.p12', java.trustPkcs12],
+  ] as const) {
+    await writeFile(path.join(user.cwd!, name), content, 'base64');
+    lines.push(`ssl.${key}.location=${path.join(user.cwd!, name)}`, `ssl.${key}.password=${storePassword}`);
+  }
   await writeFile(config, lines.join('\n'));
   // Run from a folder that this user cannot write to.
   const anywhere = { ...user, cwd: '/' };
@@ -146,4 +175,96 @@ test('zkServer starts a server in the background, reports its status and stops i
   } finally {
     expect(await runToEnd('zkServer', ['stop', config], anywhere)).toContain('STOPPED');
   }
+});
+
+test('the installation takes at most 70 MiB of the disk', () => {
+  expect(contents.diskBytes(path.join(folder, 'lib')) / 2 ** 20).toBeLessThanOrEqual(70);
+});
+
+test('every relative link and picture of the installed manual has its file', () => {
+  const links = contents.relativeLinks(installed());
+  expect(links.filter(({ page }) => page === 'README.md').length).toBeGreaterThan(3);
+  expect(links.filter(({ exists }) => !exists)).toEqual([]);
+});
+
+describe('the SBOM', () => {
+  let text: string;
+  let components: readonly contents.SbomComponent[];
+  let names: string[];
+  const versionOf = (name: string) => components.find((one) => contents.fullName(one) === name)?.version;
+  const missing = (found: string[], listed: string[]) =>
+    [...new Set(found)].filter((one) => !listed.includes(one));
+
+  beforeAll(async () => {
+    text = await readFile(installed('dist/sbom.cdx.json'), 'utf8');
+    components = (JSON.parse(text) as { components: contents.SbomComponent[] }).components;
+    names = components.map(contents.fullName);
+  });
+
+  test('is valid CycloneDX', () => {
+    const document = JSON.parse(text) as object;
+    expect(contents.schemaErrors(document)).toEqual([]);
+    expect(contents.schemaErrors({ ...document, components: [{ name: 'no type' }] })).not.toEqual([]);
+  });
+
+  test('has the same bytes when it is written again, and names no local folder', async () => {
+    await runToEnd(process.execPath, ['lib/launch/package/pack.mjs'], { cwd: root });
+    expect(await readFile(path.join(root, 'dist/sbom.cdx.json'), 'utf8')).toBe(text);
+    expect(text).not.toContain(root);
+  });
+
+  test('lists each package that has a manifest in the installation, with its version', () => {
+    const found = contents.manifests(installed());
+    const versioned = components.map((one) => `${contents.fullName(one)}@${one.version}`);
+    expect(found).toEqual(expect.arrayContaining(['send', `ssh2@${versionOf('ssh2')}`]));
+    expect(missing(found, [...names, ...versioned])).toEqual([]);
+  });
+
+  test('lists each package that the bundles, the names of chunks or the sources mention', () => {
+    const [bundled, imported] = [contents.namedInBundles(installed()), contents.importedPackages()];
+    const chunks = contents.namedChunks(installed());
+    expect([bundled, imported]).toEqual([
+      expect.arrayContaining(['long']),
+      expect.arrayContaining(['jks-js']),
+    ]);
+    expect(chunks.length).toBeGreaterThan(3);
+    // Next replaces this marker with an empty module.
+    expect(missing([...bundled, ...imported], [...names, 'server-only'])).toEqual([]);
+    // A chunk with several packages of one scope has only the scope's name.
+    const isListed = (chunk: string) =>
+      names.some(
+        (name) => chunk.startsWith(`${name.replace('/', '_')}_`) || chunk === `${name.split('/')[0]}_`,
+      );
+    expect(chunks.filter((chunk) => !isListed(chunk))).toEqual([]);
+  });
+
+  test('has the versions of SQLite, React and core-js that are in the shipped code', () => {
+    const inBrowser = (code: string) => contents.isInFiles(installed(), /\.next\/static\/.*\.js$/, code);
+    const react = components.find(({ name }) => name === 'react-server-dom-turbopack')!.version;
+    expect(versionOf('sqlite')).toMatch(/^3\.\d+\.\d+$/);
+    expect(contents.isInFiles(installed(), /@libsql\/.*\.node$/, versionOf('sqlite')!)).toBe(true);
+    expect(
+      [`"${react}"`, `core-js/blob/v${versionOf('core-js')}/`].filter((code) => !inBrowser(code)),
+    ).toEqual([]);
+  });
+
+  test('has the package URL and the lock file’s hash of Tailwind, which is only in the style sheet', () => {
+    const { version, integrity } = lock.packages['node_modules/tailwindcss'];
+    expect(components.find(({ name }) => name === 'tailwindcss')).toMatchObject({
+      purl: `pkg:npm/tailwindcss@${version}`,
+      hashes: [{ alg: 'SHA-512', content: Buffer.from(integrity.slice(7), 'base64').toString('hex') }],
+    });
+  });
+
+  test('lists no development tool, and not the scales that the charts replace', () => {
+    const absent = ['vitest', 'playwright-core', 'esbuild', 'typescript', 'sharp', 's3mini', 'd3-scale'];
+    expect(absent.filter((name) => names.includes(name))).toEqual([]);
+  });
+
+  test('has only components that have a licence notice', async () => {
+    const notices = (await readFile(installed('dist/LICENSES.txt'), 'utf8')).split(/\n={100}\n\n/);
+    const titles = notices.flatMap((notice) => notice.split('\n\n')[0]!.split('\n'));
+    expect(titles.map((title) => title.split(' ')[0]!).sort()).toEqual(names.toSorted());
+    expect(notices.filter((notice) => notice.length < 500 && !/public domain/.test(notice))).toEqual([]);
+  });
 });

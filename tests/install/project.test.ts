@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { ConsoleResponse } from '@/lib/api/console';
 import manifest from '@/package.json';
 import { pageUrl } from '../e2e/pages';
 import { type Child, type ChildOptions, runToEnd, startChild } from '../support/child';
@@ -84,4 +85,10 @@ test('the tutorial works with a package from a git URL', () => followTutorialAs(
 test('a program uses the client and the recipes with their types', async () => {
   expect(await compileLibraryProgram(folder)).toBe('');
   expect(await runToEnd(process.execPath, ['main.js', member], user)).toBe('true 1\ntrue 1\n');
+});
+
+test('the console reports the commit of the git URL', async () => {
+  const id = await runToEnd('git', [`--git-dir=${path.join(folder, 'zoodeck.git')}`, 'rev-parse', 'HEAD']);
+  const report = (await (await fetch(`${consoleUrl}/api/console`)).json()) as ConsoleResponse;
+  expect(report.commit).toEqual({ id: id.trim(), isModified: false });
 });

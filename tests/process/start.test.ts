@@ -286,6 +286,8 @@ describe('startup errors are one line each, with exit code 1', () => {
     for (const name of [
       'start.mjs',
       'build.mjs',
+      'build-commit.mjs',
+      'build-inputs.mjs',
       'build-lock.mjs',
       'keep-constants.mjs',
       'node-version.mjs',

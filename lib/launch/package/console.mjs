@@ -1,26 +1,69 @@
 // Copies the built console from `.next/standalone` into the package. It omits platform-specific packages, replaces
 // symbolic links (npm does not pack them), and removes this checkout's absolute paths.
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
+import { compactChunks, compactPackages } from './compact.mjs';
 
 /** npm installs these as dependencies, because they have platform-specific parts. */
 const installedByNpm = ['libsql', '@libsql', '@neon-rs', 'detect-libc'];
-/** Only needed to resize images, which the console never does. */
-const unused = ['sharp', '@img', 'semver'];
+/** Next's trace includes the files of features that the console does not use. */
+const unused = [
+  // Resizing images.
+  'sharp',
+  '@img',
+  'semver',
+  // The fallback fonts of next/font.
+  'next/dist/server/capsize-font-metrics.json',
+  // React's experimental channel.
+  'next/dist/compiled/next-server/app-page-turbo-experimental.runtime.prod.js',
+  // The edge runtime.
+  'next/dist/compiled/edge-runtime',
+  'next/dist/compiled/@edge-runtime/ponyfill',
+  'next/dist/compiled/@edge-runtime/primitives',
+  // Its proxy for tests, its telemetry, the download of its compiler, and the watching of sources.
+  ...['@mswjs', 'conf', 'tar', 'watchpack'].map((name) => `next/dist/compiled/${name}`),
+];
 
-export function copyConsole(root, target) {
+/** Each route has a list of traced files, and a folder of manifests that the build has merged. */
+function isOnlyForBuild(file) {
+  const [folder, name] = file.split(path.sep).slice(-2);
+  if (name.endsWith('.nft.json') || name.endsWith('.map')) return true;
+  if (name === 'route') return existsSync(`${file}.js`);
+  return folder === 'page' && name.endsWith('-manifest.json') && name !== 'react-loadable-manifest.json';
+}
+
+/** Returns the copied files of other packages, by their paths in the checkout. */
+export async function copyConsole(root, target) {
   const standalone = path.join(root, '.next', 'standalone');
   const modules = path.join(standalone, 'node_modules');
-  const without = new Set([...installedByNpm, ...unused].map((name) => path.join(modules, name)));
   const links = path.join(standalone, '.next', 'node_modules');
+  const without = new Set([links, ...[...installedByNpm, ...unused].map((name) => path.join(modules, name))]);
+  const filter = (file) => !without.has(file) && !isOnlyForBuild(file);
   rmSync(target, { recursive: true, force: true });
-  for (const name of ['.next', 'node_modules']) {
-    const filter = (file) => !without.has(file) && file !== links && !file.endsWith('.map');
+  for (const name of ['.next', 'node_modules'])
     cpSync(path.join(standalone, name), path.join(target, name), { recursive: true, filter });
-  }
-  cpSync(path.join(root, '.next', 'static'), path.join(target, '.next', 'static'), { recursive: true });
+  cpSync(path.join(root, '.next', 'static'), path.join(target, '.next', 'static'), {
+    recursive: true,
+    filter,
+  });
+  const copied = readdirSync(path.join(target, 'node_modules'), { withFileTypes: true, recursive: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => path.relative(target, path.join(entry.parentPath, entry.name)).replaceAll('\\', '/'));
   replaceLinks(links, target);
   forgetFolder(root, path.join(target, '.next', 'required-server-files.json'));
+  await compactChunks(path.join(target, '.next'));
+  for (const folder of ['node_modules', '.next/node_modules'])
+    await compactPackages(path.join(target, folder));
+  return copied;
 }
 
 /** Next references each unbundled package through a link whose name ends in a hash. */
@@ -32,7 +75,9 @@ function replaceLinks(links, target) {
       mkdirSync(folder, { recursive: true });
       writeFileSync(path.join(folder, 'index.js'), `module.exports = require('${original}');\n`);
     } else {
-      cpSync(path.join(target, 'node_modules', original), folder, { recursive: true });
+      // Chunks also import single files of such a package, so it moves to the link's place.
+      mkdirSync(path.dirname(folder), { recursive: true });
+      renameSync(path.join(target, 'node_modules', original), folder);
     }
   }
 }

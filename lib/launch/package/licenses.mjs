@@ -1,33 +1,98 @@
-// Collects the licences of the packages that the sources import, and of their transitive dependencies.
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+// Collects the licence notices of the package's components (inventory.mjs).
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
 
-const shippedFolders = ['app', 'components', 'lib', 'server'];
+const mitGrant = 'Permission is hereby granted, free of charge';
 
-export function writeLicenses(root, target) {
-  const names = new Set(['next', 'react', 'react-dom']);
-  for (const folder of shippedFolders) {
-    const files = readdirSync(path.join(root, folder), { recursive: true });
-    for (const file of files.filter((name) => /(?<!\.d)\.tsx?$/.test(name))) {
-      const { importedFiles } = ts.preProcessFile(readFileSync(path.join(root, folder, file), 'utf8'), true);
-      for (const { fileName } of importedFiles) names.add(/^(@[^/]+\/)?[^/]+/.exec(fileName)?.[0]);
-    }
-  }
-  // `names` grows during the loop, so it also visits transitive dependencies.
-  const texts = new Map();
-  for (const name of names) {
-    const folder = path.join(root, 'node_modules', name ?? '');
-    if (!name || !existsSync(path.join(folder, 'package.json'))) continue;
-    const { version, license, dependencies } = JSON.parse(
-      readFileSync(path.join(folder, 'package.json'), 'utf8'),
+/** Licences that need no text, because they waive the copyright. */
+const waivers = {
+  blessing: 'It is in the public domain.',
+  'CC0-1.0': 'It is dedicated to the public domain.',
+};
+
+function filesIn(root, folder, pattern) {
+  if (folder === undefined) return [];
+  const entries = readdirSync(path.join(root, folder), { withFileTypes: true });
+  return entries
+    .filter((entry) => entry.isFile() && pattern.test(entry.name))
+    .map(({ name }) => name)
+    .sort()
+    .map((name) =>
+      readFileSync(path.join(root, folder, name), 'utf8')
+        .replaceAll('\r\n', '\n')
+        .trim(),
     );
-    for (const dependency of Object.keys(dependencies ?? {})) names.add(dependency);
-    const file = readdirSync(folder).find((entry) => /^(licen[cs]e|copying)/i.test(entry));
-    const text =
-      file === undefined ? `Licence: ${license}` : readFileSync(path.join(folder, file), 'utf8').trim();
-    texts.set(text, [...(texts.get(text) ?? []), `${name} ${version}`]);
+}
+
+function manifestOf(root, folder) {
+  return JSON.parse(filesIn(root, folder, /^package\.json$/)[0] ?? '{}');
+}
+
+/** Returns the package's licence and notice files, or else the licence in its README. */
+function ownText(root, folder) {
+  const files = filesIn(root, folder, /^(licen[cs]e|copying|notice|third.?party)/i);
+  if (files.length > 0) return files.join('\n\n');
+  const section = /^#* *licen[cs]e\b[^]*/im.exec(filesIn(root, folder, /^readme/i)[0] ?? '')?.[0];
+  return section?.includes(mitGrant) ? section : undefined;
+}
+
+/** Adds the licence of a component whose lock entry or manifest has none, or an outdated form of it. */
+export function withLicense(root, component) {
+  const { ref, folder } = component;
+  const license =
+    component.license ??
+    manifestOf(root, folder)
+      .licenses?.map(({ type }) => type)
+      .join(' OR ') ??
+    (ownText(root, folder)?.includes(mitGrant) ? 'MIT' : undefined);
+  if (typeof license !== 'string') throw new Error(`The licence of ${ref} is unknown.`);
+  return { ...component, license };
+}
+
+function standardTerms(root, { ref }, license) {
+  if (license in waivers) return waivers[license];
+  const file = path.join(
+    root,
+    license === 'Apache-2.0' ? 'LICENSE' : `lib/launch/package/terms/${license}.txt`,
+  );
+  if (!existsSync(file))
+    throw new Error(`${ref} has no licence file. Add the terms of ${license} as ${file}.`);
+  return readFileSync(file, 'utf8').split('APPENDIX')[0].trim();
+}
+
+/** Returns the copyright lines in the comments of the component's shipped files, or else its author. */
+function holdersOf(root, { folder, files = [], copyright }) {
+  if (copyright !== undefined) return [copyright];
+  const lines = files
+    .filter((file) => existsSync(path.join(root, file)))
+    .flatMap(
+      (file) => readFileSync(path.join(root, file), 'utf8').match(/(?<=^[ /*!]+)Copyright .{4,150}$/gm) ?? [],
+    );
+  if (lines.length > 0) return [...new Set(lines)].sort();
+  const { author } = manifestOf(root, folder);
+  return author ? [`Author: ${author.name ?? author}`] : [];
+}
+
+function noticeOf(root, component) {
+  const { folder, license } = component;
+  const own = ownText(root, folder);
+  if (own !== undefined) return own;
+  const terms = license.replace(/[()]/g, '').split(/ AND | OR /);
+  const head = [`Licence: ${license}. It comes without a licence file.`, ...holdersOf(root, component)];
+  return [head.join('\n'), ...terms.map((name) => standardTerms(root, component, name))].join('\n\n');
+}
+
+function titleOf({ name, version, parent, delivery }) {
+  return [name, version ?? [], delivery === 'vendored' ? `(in ${parent})` : []].flat().join(' ');
+}
+
+/** Returns each notice once, below the components that it applies to. */
+export function licenseNotices(root, components) {
+  const titles = new Map();
+  for (const component of components) {
+    const notice = noticeOf(root, component);
+    titles.set(notice, [...(titles.get(notice) ?? []), titleOf(component)]);
   }
-  const parts = [...texts].map(([text, packages]) => `${packages.sort().join(', ')}\n\n${text}\n`);
-  writeFileSync(target, parts.sort().join(`\n${'-'.repeat(80)}\n\n`));
+  const parts = [...titles].map(([notice, names]) => `${names.join('\n')}\n\n${notice}\n`);
+  return parts.join(`\n${'='.repeat(100)}\n\n`);
 }

@@ -1,28 +1,50 @@
 // Builds the rest of the npm package after lib/launch/build.mjs: the console (dist/console), the client and the recipes
-// with their types, and third-party licences. All of it is platform-independent. npm runs this before it packs the
-// `files` of package.json.
+// with their types, the SBOM and third-party licences. All of it is platform-independent. npm runs this before it packs
+// the `files` of package.json.
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { buildBundles, buildConsole, bundle, consoleSources, root, whenStale } from '../build.mjs';
+import { gitUrlCommit } from '../build-commit.mjs';
+import * as build from '../build.mjs';
 import { copyConsole } from './console.mjs';
 import { writeDeclarations } from './declarations.mjs';
-import { writeLicenses } from './licenses.mjs';
+import { inventory } from './inventory.mjs';
+import { licenseNotices, withLicense } from './licenses.mjs';
+import { sbom } from './sbom.mjs';
 
+const { root } = build;
 const dist = path.join(root, 'dist');
 const library = { 'client/index': 'lib/client/index.ts', 'recipes/index': 'lib/recipes/index.ts' };
+const packageInputsFile = path.join(dist, 'package-inputs.json');
 
-async function buildPackage() {
-  await buildBundles();
-  await buildConsole();
-  const outputs = ['console', 'client', 'recipes', 'types', 'LICENSES.txt'].map((name) =>
-    path.join(dist, name),
-  );
-  await whenStale('package', [...consoleSources, 'lib/launch/package'], outputs, async () => {
-    copyConsole(root, path.join(dist, 'console'));
-    // Both share one copy of each class, so that `instanceof` works across them.
-    await bundle(library, { splitting: true, chunkNames: 'client/[name]-[hash]' });
-    writeDeclarations(root, Object.values(library), path.join(dist, 'types'));
-    writeLicenses(root, path.join(dist, 'LICENSES.txt'));
-  });
+const readJson = (file) => JSON.parse(readFileSync(file, 'utf8'));
+
+async function buildContents() {
+  const copied = await copyConsole(root, path.join(dist, 'console'));
+  rmSync(path.join(dist, 'client'), { recursive: true, force: true });
+  // Both share one copy of each class, so that `instanceof` works across them.
+  const bundled = await build.bundle(library, { splitting: true, chunkNames: 'client/[name]-[hash]' });
+  writeDeclarations(root, Object.values(library), path.join(dist, 'types'));
+  const inputs = [...copied, ...Object.values(bundled).flat(), ...readJson(build.consoleInputsFile)];
+  writeFileSync(packageInputsFile, JSON.stringify(inputs));
+}
+
+/** These are quick to write, and change with every commit. */
+function describePackage(commit) {
+  const inputs = [...readJson(packageInputsFile), ...Object.values(readJson(build.bundleInputsFile)).flat()];
+  const components = inventory(root, inputs).map((component) => withLicense(root, component));
+  const manifest = readJson(path.join(root, 'package.json'));
+  writeFileSync(path.join(dist, 'commit.json'), JSON.stringify(commit));
+  writeFileSync(path.join(dist, 'sbom.cdx.json'), sbom(manifest, commit, components));
+  writeFileSync(path.join(dist, 'LICENSES.txt'), licenseNotices(root, components));
+}
+
+async function buildPackage(commit) {
+  await build.buildBundles();
+  await build.buildConsoleWithInputs({ isRequired: true });
+  const outputs = ['console', 'client', 'recipes', 'types'].map((name) => path.join(dist, name));
+  const sources = [...build.consoleSources, 'lib/launch/package', 'lib/launch/build.mjs'];
+  await build.whenStale('package', sources, [...outputs, packageInputsFile], buildContents);
+  describePackage(commit);
 }
 
 /**
@@ -31,4 +53,5 @@ async function buildPackage() {
  * git URLs, but npm would then warn about it whenever the package is installed.
  */
 const { npm_lifecycle_event: step, _PACOTE_NO_PREPARE_: forGitUrl } = process.env;
-if (step !== 'preprepare' || forGitUrl !== undefined) await buildPackage();
+if (step !== 'preprepare') await buildPackage(build.commit());
+else if (forGitUrl !== undefined) await buildPackage(gitUrlCommit(forGitUrl));

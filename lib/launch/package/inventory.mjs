@@ -1,0 +1,103 @@
+// Turns the files that went into the package into a list of third-party components, for the SBOM and the licences.
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import Database from 'libsql';
+import { embeddedInNext, vendoredByNext } from './next-vendors.mjs';
+
+/**
+ * @typedef {object} Component
+ * @property {string} ref unique among the components
+ * @property {string} name
+ * @property {string} [version] missing if the package that vendors it does not state it
+ * @property {string} [license] an SPDX expression
+ * @property {string} [integrity] of its npm package, from the lock file
+ * @property {string} [folder] where its manifest and licence files are, relative to the project
+ * @property {string[]} [files] its bundled and copied files
+ * @property {'bundled' | 'installed' | 'vendored'} delivery
+ * @property {string} [parent] the `ref` of the component that contains or installs it
+ * @property {boolean} [isOptional] installed only on some platforms
+ * @property {string} [purl] for what is not an npm package
+ * @property {string} [cpe]
+ * @property {string} [copyright] for a component without a folder
+ */
+
+/** Returns the folder of the innermost package that has this file, or undefined for the project's own files. */
+function packageFolder(file) {
+  return /^(?:\/?node_modules\/(?:@[^/]+\/)?[^/]+)+/.exec(file)?.[0];
+}
+
+function locked(lock, folder, delivery) {
+  const entry = lock.packages[folder];
+  if (entry === undefined) throw new Error(`${folder} is not in package-lock.json. Run npm ci.`);
+  const { name = folder.replace(/^.*node_modules\//, ''), version, license, integrity } = entry;
+  return { ref: `${name}@${version}`, name, version, license, integrity, folder, delivery };
+}
+
+function bundled(root, lock, folder) {
+  const component = locked(lock, folder, 'bundled');
+  const { version } = JSON.parse(readFileSync(path.join(root, folder, 'package.json'), 'utf8'));
+  if (version === component.version) return component;
+  throw new Error(`${folder} is ${version}, but package-lock.json has ${component.version}. Run npm ci.`);
+}
+
+/** Lists the dependencies that npm installs with the package, for all platforms. */
+function installed(lock, folder, parent) {
+  const { dependencies = {}, optionalDependencies = {} } = lock.packages[folder];
+  return Object.keys({ ...dependencies, ...optionalDependencies }).flatMap((name) => {
+    const nested = `${folder}/node_modules/${name}`;
+    const own = lock.packages[nested] === undefined ? `node_modules/${name}` : nested;
+    const component = { ...locked(lock, own, 'installed'), parent: parent?.ref };
+    // Only this platform's binary is here. All of them get their parent's licence, so that any machine packs the same.
+    if (name in optionalDependencies) Object.assign(component, { isOptional: true, folder: parent?.folder });
+    return [component, ...installed(lock, own, component)];
+  });
+}
+
+function sqliteIn(libsql) {
+  const database = new Database(':memory:');
+  const { version } = database.prepare('SELECT sqlite_version() AS version').get();
+  database.close();
+  return {
+    ref: `${libsql.ref}/sqlite`,
+    name: 'sqlite',
+    version,
+    license: 'blessing',
+    delivery: 'vendored',
+    parent: libsql.ref,
+    purl: `pkg:generic/sqlite@${version}`,
+    cpe: `cpe:2.3:a:sqlite:sqlite:${version}:*:*:*:*:*:*:*`,
+  };
+}
+
+/** Tailwind compiles the packages that a style sheet imports into it, so the bundler never sees them. */
+function importedStyles(root, files) {
+  return files
+    .filter((file) => file.endsWith('.css'))
+    .flatMap((file) => [
+      ...readFileSync(path.join(root, file), 'utf8').matchAll(/@import ['"]([\w@][^'"]*)/g),
+    ])
+    .map(([, name]) => `node_modules/${name}`);
+}
+
+/**
+ * @param {string} root
+ * @param {string[]} inputs the bundled and copied files, relative to `root` and with forward slashes
+ * @returns {Component[]} sorted by `ref`
+ */
+export function inventory(root, inputs) {
+  const lock = JSON.parse(readFileSync(path.join(root, 'package-lock.json'), 'utf8'));
+  const files = [...new Set([...inputs, ...importedStyles(root, inputs)])];
+  const folders = [...new Set(files.flatMap((file) => packageFolder(file) ?? []))].sort();
+  const filesIn = (folder) => files.filter((file) => file.startsWith(`${folder}/`));
+  const next = bundled(root, lock, 'node_modules/next');
+  const dependencies = installed(lock, '');
+  const all = [
+    ...folders.map((folder) => ({ ...bundled(root, lock, folder), files: filesIn(folder) })),
+    ...dependencies,
+    sqliteIn(dependencies.find(({ name }) => name === 'libsql')),
+    ...vendoredByNext(root, next, files),
+    ...embeddedInNext(root, next),
+  ];
+  const byRef = new Map(all.map((component) => [component.ref, component]));
+  return [...byRef.keys()].sort().map((ref) => byRef.get(ref));
+}
