@@ -30,14 +30,17 @@ const bundles = {
   'launch/follow-parent': 'lib/launch/follow-parent.ts',
   'living/main': 'lib/launch/sample/main.ts',
   'parsers/main': 'lib/data/parser-process/main.ts',
-  'recipes/examples': 'lib/recipes/examples/main.ts',
   'recorder/archive': 'server/recorder/archive-main.ts',
   'recorder/main': 'server/recorder/main.ts',
   'snapshot/main': 'server/snapshot/main.ts',
   'server/recorded-history': 'server/tools/data/recorded-history.ts',
-  'server/zk-cli': 'server/tools/zk-cli.ts',
   'server/zk-data': 'server/tools/zk-data.ts',
   'server/zk-rolling': 'server/tools/zk-rolling.ts',
+};
+/** These are one file each, which starts faster than many shared ones. */
+const singleBundles = {
+  'recipes/examples': 'lib/recipes/examples/main.ts',
+  'server/zk-cli': 'server/tools/zk-cli.ts',
   'server/zk-server': 'server/tools/zk-server.ts',
 };
 /** The server is one file, which `keepConstants` needs. Only it runs with source maps. */
@@ -160,7 +163,7 @@ export const consoleInputsFile = path.join(root, '.next', 'inputs.json');
 
 /** Bundles the server, its tools and the launcher, when stale. Takes about a second. */
 export async function buildBundles() {
-  const names = Object.keys({ ...bundles, ...serverBundle, ...lateBundles });
+  const names = Object.keys({ ...bundles, ...singleBundles, ...serverBundle, ...lateBundles });
   const outputs = names.map((name) => path.join(dist, `${name}.js`));
   await whenStale(
     'bundles',
@@ -169,6 +172,7 @@ export async function buildBundles() {
     async () => {
       const results = await Promise.all([
         bundle(bundles, { splitting: true, chunkNames: 'shared/[hash]' }),
+        bundle(singleBundles),
         bundle(serverBundle, { sourcemap: 'linked', sourcesContent: false }),
         bundle(lateBundles, { format: 'cjs', banner: {}, external: ['node-forge'] }),
       ]);

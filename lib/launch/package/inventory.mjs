@@ -1,7 +1,6 @@
 // Turns the files that went into the package into a list of third-party components, for the SBOM and the licences.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'libsql';
 import { embeddedInNext, vendoredByNext } from './next-vendors.mjs';
 
 /**
@@ -53,10 +52,7 @@ function installed(lock, folder, parent) {
   });
 }
 
-function sqliteIn(libsql) {
-  const database = new Database(':memory:');
-  const { version } = database.prepare('SELECT sqlite_version() AS version').get();
-  database.close();
+function sqliteIn(libsql, version) {
   return {
     ref: `${libsql.ref}/sqlite`,
     name: 'sqlite',
@@ -82,9 +78,10 @@ function importedStyles(root, files) {
 /**
  * @param {string} root
  * @param {string[]} inputs the bundled and copied files, relative to `root` and with forward slashes
+ * @param {string} sqliteVersion
  * @returns {Component[]} sorted by `ref`
  */
-export function inventory(root, inputs) {
+export function inventory(root, inputs, sqliteVersion) {
   const lock = JSON.parse(readFileSync(path.join(root, 'package-lock.json'), 'utf8'));
   const files = [...new Set([...inputs, ...importedStyles(root, inputs)])];
   const folders = [...new Set(files.flatMap((file) => packageFolder(file) ?? []))].sort();
@@ -94,7 +91,10 @@ export function inventory(root, inputs) {
   const all = [
     ...folders.map((folder) => ({ ...bundled(root, lock, folder), files: filesIn(folder) })),
     ...dependencies,
-    sqliteIn(dependencies.find(({ name }) => name === 'libsql')),
+    sqliteIn(
+      dependencies.find(({ name }) => name === 'libsql'),
+      sqliteVersion,
+    ),
     ...vendoredByNext(root, next, files),
     ...embeddedInNext(root, next),
   ];

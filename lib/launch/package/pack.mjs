@@ -1,8 +1,9 @@
 // Builds the rest of the npm package after lib/launch/build.mjs: the console (dist/console), the client and the recipes
 // with their types, the SBOM and third-party licences. All of it is platform-independent. npm runs this before it packs
 // the `files` of package.json.
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { gitUrlCommit } from '../build-commit.mjs';
 import * as build from '../build.mjs';
 import { copyConsole } from './console.mjs';
@@ -20,6 +21,10 @@ const readJson = (file) => JSON.parse(readFileSync(file, 'utf8'));
 
 async function buildContents() {
   const copied = await copyConsole(root, path.join(dist, 'console'));
+  // Earlier builds in this checkout left a source map beside each bundle.
+  for (const name of readdirSync(dist, { recursive: true }))
+    if (name.endsWith('.js.map') && name !== path.join('server', 'main.js.map'))
+      rmSync(path.join(dist, name));
   rmSync(path.join(dist, 'client'), { recursive: true, force: true });
   // Both share one copy of each class, so that `instanceof` works across them.
   const bundled = await build.bundle(library, { splitting: true, chunkNames: 'client/[name]-[hash]' });
@@ -28,10 +33,22 @@ async function buildContents() {
   writeFileSync(packageInputsFile, JSON.stringify(inputs));
 }
 
+async function sqliteVersion() {
+  await build.bundle({ 'sqlite-driver': 'lib/store/sqlite/driver.ts' });
+  const file = path.join(dist, 'sqlite-driver.js');
+  const { connectDatabase } = await import(pathToFileURL(file).href).finally(() => rmSync(file));
+  const database = connectDatabase(':memory:');
+  const { version } = database.prepare('SELECT sqlite_version() AS version').get();
+  database.close();
+  return version;
+}
+
 /** These are quick to write, and change with every commit. */
-function describePackage(commit) {
+async function describePackage(commit) {
   const inputs = [...readJson(packageInputsFile), ...Object.values(readJson(build.bundleInputsFile)).flat()];
-  const components = inventory(root, inputs).map((component) => withLicense(root, component));
+  const components = inventory(root, inputs, await sqliteVersion()).map((component) =>
+    withLicense(root, component),
+  );
   const manifest = readJson(path.join(root, 'package.json'));
   writeFileSync(path.join(dist, 'commit.json'), JSON.stringify(commit));
   writeFileSync(path.join(dist, 'sbom.cdx.json'), sbom(manifest, commit, components));
@@ -44,7 +61,7 @@ async function buildPackage(commit) {
   const outputs = ['console', 'client', 'recipes', 'types'].map((name) => path.join(dist, name));
   const sources = [...build.consoleSources, 'lib/launch/package', 'lib/launch/build.mjs'];
   await build.whenStale('package', sources, [...outputs, packageInputsFile], buildContents);
-  describePackage(commit);
+  await describePackage(commit);
 }
 
 /**
