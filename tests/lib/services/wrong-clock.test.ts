@@ -3,6 +3,7 @@ import { clockTickMs } from '@/lib/base/clock-history';
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
 import { retentionNow } from '@/lib/config/retention-clock';
 import { defaultAudit } from '@/lib/config/audit-schema';
+import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { ownChangesBetween } from '@/lib/services/core/journal/transaction-match';
 import { journal } from '@/lib/services/core/journal/journal';
 import { backgroundActor } from '@/lib/services/core/access/actor';
@@ -165,6 +166,17 @@ test('a change after the correction of the clock is found by its time', () => {
   const id = add();
   const found = ownChangesBetween('main', 'set', '/a', { fromMs: Date.now(), toMs: Date.now() });
   expect(found[0]?.row.id).toBe(id);
+});
+
+test('a rollback that was found while the clock was ahead refuses only what is older than the correction', () => {
+  const machine = started();
+  const lineage = lineageOf('main');
+  retentionNow();
+  machine.setOffset(30 * dayMs);
+  for (const zxid of [9n, 1n])
+    lineage.checkZxid(zxid, Date.now(), { member: 'zk1', members: 'zk1', config: null });
+  machine.setOffset(0);
+  expect([-1, 0].map((ms) => lineage.isKnownReplacedSince(Date.now() + ms))).toEqual([true, false]);
 });
 
 const now = Date.UTC(2026, 0, 1);

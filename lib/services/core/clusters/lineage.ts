@@ -7,6 +7,8 @@ import { roundTrip } from '@/lib/client/presence';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
+import { isInFuture } from '@/lib/base/clock-history';
+import { futureFrom } from '@/lib/config/retention-clock';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
@@ -151,6 +153,11 @@ export class Lineage {
   }
 
   private rollbackAfter(at: number): ZxidRegression | null {
+    // Found while the clock was ahead, it would block backups and undo until that date.
+    if (this.last !== null && isInFuture(this.last.at, clock.now()) && this.last.at > futureFrom()) {
+      this.last = { ...this.last, at: clock.now() };
+      this.write();
+    }
     return this.last !== null && at < this.last.at ? this.last : null;
   }
 
