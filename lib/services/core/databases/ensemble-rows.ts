@@ -90,6 +90,7 @@ export function readEnsembles(db: Db): Ensemble[] {
       evidence: lineageEvidence(db, { key, chroot }),
       isChecked: true,
       doubts: [],
+      lookalikes: [],
       distinct: [],
     };
   });

@@ -45,7 +45,7 @@ export interface Assignment {
 
 type Draft = { -readonly [Field in keyof Ensemble]: Ensemble[Field] };
 
-const doubtsMax = 10;
+const doubtsMax = 20;
 const distinctMax = 100;
 
 const without = (list: readonly string[], item: string): string[] => list.filter((one) => one !== item);
@@ -142,7 +142,9 @@ class Planner {
   /** No member has ever answered at the previous address, so the stored rows cannot be about another ensemble. */
   private corrected(entry: Entry, previous: Draft | undefined): Draft | undefined {
     if (previous === undefined || entry.isLocal || !this.isReplaceable(previous, entry)) return undefined;
-    return previous.evidence === null && !previous.isChecked ? previous : undefined;
+    if (previous.evidence !== null || previous.isChecked) return undefined;
+    // What was known or answered about the old address does not hold for the new one.
+    return Object.assign(previous, { family: randomUUID(), distinct: [] });
   }
 
   private isReplaceable(previous: Draft, entry: Entry): boolean {
@@ -169,6 +171,7 @@ class Planner {
       folder: this.folderFor(id),
       isChecked: isLocal,
       doubts: mayBePrevious ? [previous.identity, ...previous.doubts].slice(0, doubtsMax) : [],
+      lookalikes: [],
       distinct: [],
     };
     for (const one of this.records) {
@@ -240,13 +243,14 @@ class Planner {
       else this.settle(record, other);
       return false;
     }
+    const isOpen = record.doubts.includes(other.identity) || other.doubts.includes(record.identity);
+    if (isOpen || (other.family === record.family && !(isNew && this.canTakeOver(record, other))))
+      return false;
     const isSuspect = isNew
       ? isRelated || differInRules(this.situation.rules ?? [], record, other)
-      : isRelated && isUsed && other.family !== record.family;
-    const isOpen = record.doubts.includes(other.identity) || other.doubts.includes(record.identity);
-    const isOfFamily = other.family === record.family && !this.canTakeOver(record, other);
-    if (isSuspect && !isOpen && !isOfFamily && record.doubts.length < doubtsMax)
-      record.doubts = [...record.doubts, other.identity];
+      : isRelated && isUsed;
+    if (isSuspect) record.doubts = [...record.doubts, other.identity].slice(0, doubtsMax);
+    else if (isNew) record.lookalikes = [...record.lookalikes, other.identity].slice(0, doubtsMax);
     return false;
   }
 
@@ -255,8 +259,10 @@ class Planner {
   }
 
   private settle(one: Draft, other: Draft): void {
-    if (one.doubts.length > 0) one.doubts = without(one.doubts, other.identity);
-    if (other.doubts.length > 0) other.doubts = without(other.doubts, one.identity);
+    for (const list of ['doubts', 'lookalikes'] as const) {
+      if (one[list].length > 0) one[list] = without(one[list], other.identity);
+      if (other[list].length > 0) other[list] = without(other[list], one.identity);
+    }
   }
 
   private separate(one: Draft, other: Draft): void {
@@ -275,11 +281,23 @@ class Planner {
   private absorb(record: Draft, home: Draft): void {
     this.join(record, home);
     home.names = [...new Set([...home.names, ...record.names])];
-    // Only the doubts about other entries remain, because the stored rows have been found.
+    // The stored rows have been found, so the other unused records count only for their rules.
     const isOfEntry = (identity: string) =>
       [...this.chosen.values()].some((one) => one.identity === identity);
-    home.doubts = without([...new Set([...home.doubts, ...record.doubts.filter(isOfEntry)])], home.identity);
+    const union = (...lists: string[][]) =>
+      without([...new Set(lists.flat())], home.identity).slice(0, doubtsMax);
+    home.doubts = union(
+      home.doubts,
+      record.doubts.filter((one) => !home.isChecked || isOfEntry(one)),
+    );
+    home.lookalikes = union(home.lookalikes, record.lookalikes, record.doubts).filter(
+      (one) => ![...home.doubts, ...home.distinct, ...record.distinct].includes(one),
+    );
     this.records = this.records.filter((one) => one !== record);
+    for (const one of this.records)
+      for (const list of ['doubts', 'lookalikes'] as const)
+        if (one[list].includes(record.identity))
+          one[list] = without(including(one[list], home.identity), one.identity);
     if (!this.created.has(record)) this.merges.push({ from: record, into: home.identity });
   }
 
@@ -307,6 +325,7 @@ class Planner {
       // Without a login the rules are unknown, and they may return with the next start.
       record.names = rules === null ? record.names : former;
       record.doubts = record.doubts.filter((identity) => identities.has(identity));
+      record.lookalikes = record.lookalikes.filter((identity) => identities.has(identity));
       const old = before.get(record.identity);
       return old !== undefined && isUnchanged(old, record) ? old : record;
     });

@@ -23,6 +23,8 @@ export const ensembleState = z.object({
   isChecked: z.boolean(),
   /** The identities of the records that may be the same ensemble. */
   doubts: z.array(z.string()),
+  /** Likewise, but only because both are empty or closed. This is of no interest until their rules differ. */
+  lookalikes: z.array(z.string()).default([]),
   /** The identities of the records that resemble it, but are known to be other ensembles. */
   distinct: z.array(z.string()),
 });
@@ -67,3 +69,8 @@ export function freeKey(id: string, isTaken: (key: string) => boolean, separator
 }
 
 export const idInKey = (key: string): string => key.replace(/#.*/, '');
+
+const mayBe = ({ doubts, lookalikes }: Ensemble, { identity }: Ensemble): boolean =>
+  doubts.includes(identity) || lookalikes.includes(identity);
+
+export const areInDoubt = (one: Ensemble, other: Ensemble): boolean => mayBe(one, other) || mayBe(other, one);

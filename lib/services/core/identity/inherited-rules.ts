@@ -51,8 +51,8 @@ interface Heirs {
 function possibleFamilies(ensembles: readonly Ensemble[]): Map<string, Set<string>> {
   const familyOf = new Map(ensembles.map(({ identity, family }) => [identity, family]));
   const possible = new Map(ensembles.map(({ family }) => [family, new Set([family])]));
-  for (const { family, doubts } of ensembles)
-    for (const other of doubts.flatMap((identity) => familyOf.get(identity) ?? [])) {
+  for (const { family, doubts, lookalikes } of ensembles)
+    for (const other of [...doubts, ...lookalikes].flatMap((identity) => familyOf.get(identity) ?? [])) {
       possible.get(family)!.add(other);
       possible.get(other)!.add(family);
     }

@@ -1,8 +1,9 @@
 import 'server-only';
 import type { IdentityQuestion } from '@/lib/api/managed-clusters';
+import { groupBy } from '@/lib/base/group-by';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
-import type { ClusterSettings } from '@/lib/config/settings';
+import type { ClusterSettings, ConsoleSettings } from '@/lib/config/settings';
 import { ensembleRegistry } from '../databases/ensembles';
 import type { Ensemble } from './ensemble';
 import { areRelated } from './evidence';
@@ -15,39 +16,49 @@ function reasonOf({ evidence }: Ensemble, other: Ensemble): IdentityQuestion['re
   return other.evidence !== null && areRelated(other.evidence, evidence) ? 'mayBeCopy' : 'noEvidence';
 }
 
-/** Keyed by the list of records, which each change replaces. */
-const doubtful = new WeakMap<readonly Ensemble[], readonly Ensemble[]>();
+function findQuestions(
+  { clusters, access }: ConsoleSettings,
+  ensembles: readonly Ensemble[],
+): IdentityQuestion[] {
+  const [ids, rules] = [new Set(clusters.map(({ id }) => id)), protectionsOf(access)];
+  const byIdentity = new Map(ensembles.map((one) => [one.identity, one]));
+  const families = groupBy(ensembles, ({ family }) => family);
+  const inherits = (heir: Ensemble, { family }: Ensemble): boolean =>
+    heir.family !== family && families.get(family)!.some((one) => differInRules(rules, heir, one));
+  const questions = new Map<string, IdentityQuestion>();
+  for (const holder of ensembles)
+    for (const doubted of [...holder.doubts, ...holder.lookalikes].flatMap(
+      (one) => byIdentity.get(one) ?? [],
+    )) {
+      const [one, other] = ids.has(holder.key) ? [holder, doubted] : [doubted, holder];
+      const isInUse = ids.has(other.key);
+      const pausesWork = !isInUse && other.chroot === one.chroot;
+      const isPaused = pausesWork && one.doubts.includes(other.identity);
+      if (!ids.has(one.key) || !(isPaused || inherits(one, other) || inherits(other, one))) continue;
+      questions.set([one.identity, other.identity].sort().join(), {
+        cluster: one.key,
+        ensemble: other.identity,
+        id: other.id,
+        connect: `${other.members.join(',')}${other.chroot}`,
+        isInUse,
+        pausesWork,
+        reason: reasonOf(one, other),
+      });
+    }
+  return [...questions.values()];
+}
+
+/** Keyed by the list of records, which each change replaces. Every diagnosis reads it. */
+const found = new WeakMap<
+  readonly Ensemble[],
+  { settings: ConsoleSettings; questions: IdentityQuestion[] }
+>();
 
 export function identityQuestions(only?: string): IdentityQuestion[] {
-  const { ensembles } = ensembleRegistry();
-  if (!doubtful.has(ensembles))
-    doubtful.set(
-      ensembles,
-      ensembles.filter(({ doubts }) => doubts.length > 0),
-    );
-  const { clusters, access } = consoleHost().settings;
-  const isConfigured = ({ key }: Ensemble): boolean => clusters.some(({ id }) => id === key);
-  const asking = doubtful.get(ensembles)!.filter((one) => (only ?? one.key) === one.key && isConfigured(one));
-  return asking.flatMap((one) =>
-    ensembles.flatMap((other): IdentityQuestion[] => {
-      if (!one.doubts.includes(other.identity)) return [];
-      const isInUse = isConfigured(other);
-      const pausesWork = !isInUse && other.chroot === one.chroot;
-      if (!pausesWork && !differInRules(protectionsOf(access), one, other)) return [];
-      const connect = `${other.members.join(',')}${other.chroot}`;
-      return [
-        {
-          cluster: one.key,
-          ensemble: other.identity,
-          id: other.id,
-          connect,
-          isInUse,
-          pausesWork,
-          reason: reasonOf(one, other),
-        },
-      ];
-    }),
-  );
+  const [{ ensembles }, { settings }] = [ensembleRegistry(), consoleHost()];
+  if (found.get(ensembles)?.settings !== settings)
+    found.set(ensembles, { settings, questions: findQuestions(settings, ensembles) });
+  return found.get(ensembles)!.questions.filter(({ cluster }) => cluster === (only ?? cluster));
 }
 
 export interface OpenIdentity extends Pick<IdentityQuestion, 'reason' | 'pausesWork'> {

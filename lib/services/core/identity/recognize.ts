@@ -12,7 +12,7 @@ import { journalDatabase } from '../databases/journal-database';
 import { noteOwnSession } from '../databases/own-sessions';
 import { every } from '../periodic/every';
 import type { Assignment, Findings } from './assignment';
-import { entryOf, hasAddressOf, type Ensemble } from './ensemble';
+import { areInDoubt, entryOf, hasAddressOf, type Ensemble } from './ensemble';
 import { areOfOneProcess, areRelated, compareEvidence, type Evidence } from './evidence';
 import { differInRules, protectionsOf, withInheritedRules } from './inherited-rules';
 import { readEvidence, visit } from './read-evidence';
@@ -22,7 +22,7 @@ import { readEvidence, visit } from './read-evidence';
 /** How long a change of the settings waits for each round of visits. Members that answer later are recognized then. */
 const roundMs = 3_000;
 const visitsAtOnce = 16;
-const comparedMax = 16;
+const comparedMax = 200;
 const retryMs = 10_000;
 
 const byKey = (): Map<string, Ensemble> => new Map(ensembleRegistry().ensembles.map((one) => [one.key, one]));
@@ -94,8 +94,7 @@ async function withLookalikes(
         return false;
       if (!differInRules(rules, own ?? { names: [one.id], chroot: one.chroot }, other)) return false;
       const now = found.get(one.id)!;
-      const isOpen =
-        own?.isChecked !== true || areRelated(other.evidence!, now) || own.doubts.includes(other.identity);
+      const isOpen = own?.isChecked !== true || areRelated(other.evidence!, now) || areInDoubt(own, other);
       return isOpen && compareEvidence(other.evidence!, now, 'unknown') === 'unsure';
     });
   };
@@ -131,15 +130,12 @@ async function prepare(next: ConsoleSettings, isStart = false): Promise<string[]
   );
   const leaving = consoleHost().settings.clusters.filter((cluster) => {
     const record = recordOf(cluster, records);
-    return (
-      record !== undefined &&
-      !kept.has(record) &&
-      clusterSession.made(cluster.id)?.view().state === 'connected'
-    );
+    const state = clusterSession.made(cluster.id)?.view().state ?? 'idle';
+    return record !== undefined && !kept.has(record) && (state === 'connected' || state === 'idle');
   });
   const gotRules = !isSameSetting(protectionsOf(next.access), protectionsOf(consoleHost().settings.access));
-  const isOpen = ({ isChecked, doubts, evidence }: Ensemble): boolean =>
-    !isChecked || doubts.length > 0 || (evidence?.sessions.length ?? 0) === 0;
+  const isOpen = ({ isChecked, doubts, lookalikes, evidence }: Ensemble): boolean =>
+    !isChecked || doubts.length + lookalikes.length > 0 || (evidence?.sessions.length ?? 0) === 0;
   const doubtful = next.clusters.filter((cluster) => {
     const record = recordOf(cluster, records);
     return (gotRules || (isStart && hasRules)) && !cluster.bundled && record !== undefined && isOpen(record);
@@ -227,18 +223,27 @@ async function reachAwaited(): Promise<void> {
   }
 }
 
+/** The settings must change all the same. The clusters' sessions then bring the evidence. */
+function logFailure(err: unknown): string[] {
+  consoleHost().log.error(
+    { event: 'ensemblesNotAsked', err },
+    'the members could not be asked which ensemble they are',
+  );
+  return [];
+}
+
 /** Call this after the clusters from the form have been loaded, and before the console serves or starts any work. */
 export async function startRecognizing(): Promise<void> {
   ensembleRegistry().isWaiting = true;
   journalDatabase();
   const loop = every('ensembleRecognition', () => (awaited().length > 0 ? retryMs : null), reachAwaited);
   onStop('work', loop.stop);
-  prepareSettingsChanges(prepare);
+  prepareSettingsChanges((next) => prepare(next).catch(logFailure));
   onSettingsChange(({ before }) => {
     const host = consoleHost();
     host.settings = { ...host.settings, access: inheritedAccess(host.settings, before.access) };
     if (loop.isIdle && awaited().length > 0) loop.runIn(0);
   }, 'first');
   sessionAttachHooks().set('identity', recognizeSession);
-  await reapplySettings((next) => prepare(next, true));
+  await reapplySettings((next) => prepare(next, true).catch(logFailure));
 }

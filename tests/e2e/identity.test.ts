@@ -1,0 +1,49 @@
+import { writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { startMember } from '../support/member';
+import { freePort } from '../support/ports';
+import { axeFaults } from './axe';
+import { pageUrl } from './pages';
+import { setStage } from './scene';
+
+test('the problem of an unknown address leads to its question, which is answered with the keyboard', async () => {
+  const member = await startMember('zoodeck');
+  const configOf = (connect: string): string => JSON.stringify({ clusters: [{ id: 'orders', connect }] });
+  const stage = await setStage([member], { config: configOf(member.address) });
+  onTestFinished(() => stage.stop());
+  const { url, dataDir } = stage.console;
+  const send = (route: string, body: object) =>
+    fetch(`${url}/api/${route}`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(body),
+    });
+  await send('clusters/orders/node', { path: '/made-before', data: null, mode: 'persistent', acl: null });
+  await writeFile(path.join(dataDir, '..', 'zoodeck.yaml'), configOf(`127.0.0.1:${await freePort()}`));
+  await fetch(`${url}/api/settings/reload`, { method: 'POST' });
+  const changedPaths = async (): Promise<string[]> => {
+    const { changes } = (await (await fetch(`${url}/api/clusters/orders/changes`)).json()) as {
+      changes: { path: string }[];
+    };
+    return changes.map((change) => change.path);
+  };
+  expect(await changedPaths()).toEqual([]);
+
+  const { page, faults, close } = await stage.open();
+  await page.goto(pageUrl(url, 'orders', 'overview'));
+  const problem = page.locator('[data-problem=identityUnknown]');
+  await problem.getByRole('button', { expanded: false }).first().click();
+  await problem.locator('a[href$="/settings/clusters"]').first().click();
+  const question = page.getByRole('heading', { name: 'Is orders still the same ensemble?' });
+  await question.waitFor();
+  await page.getByText(member.address, { exact: true }).waitFor();
+  expect(await axeFaults(page)).toEqual([]);
+  //SHOTS
+  await page.getByRole('button', { name: 'Same ensemble' }).press('Enter');
+  await question.waitFor({ state: 'detached' });
+  await page.locator('main:focus').waitFor();
+  expect(await changedPaths()).toEqual(['/made-before']);
+  expect(faults).toEqual([]);
+  await close();
+});
