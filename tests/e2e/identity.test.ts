@@ -39,7 +39,6 @@ test('the problem of an unknown address leads to its question, which is answered
   await question.waitFor();
   await page.getByText(member.address, { exact: true }).waitFor();
   expect(await axeFaults(page)).toEqual([]);
-  //SHOTS
   await page.getByRole('button', { name: 'Same ensemble' }).press('Enter');
   await question.waitFor({ state: 'detached' });
   await page.locator('main:focus').waitFor();
