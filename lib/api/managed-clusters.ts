@@ -191,7 +191,7 @@ export const managedCluster = z.object({
 });
 export type ManagedCluster = z.infer<typeof managedCluster>;
 
-/** The console cannot tell whether `cluster` is an ensemble that it knows under another address or id. */
+/** The console cannot determine whether `cluster` is an ensemble that it knows under another address or id. */
 const identityQuestion = z.object({
   cluster: z.string(),
   /** Names that ensemble in the answer. */

@@ -175,7 +175,7 @@ const kinds = {
   restartStopped: { figure: 'count', page: 'members', verdict: 'none' },
   /** The console's own login fails. */
   loginFailed: { figure: 'count', page: 'members', verdict: 'none' },
-  /** The console cannot tell whether the cluster is an ensemble that it knows. */
+  /** The console cannot determine whether the cluster is an ensemble that it knows. */
   identityUnknown: { figure: 'count', page: 'settings', verdict: 'none' },
   /** All members respond slowly to the console at the same time. */
   slowConsole: { figure: 'millis', page: 'metrics', verdict: 'none' },

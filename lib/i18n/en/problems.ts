@@ -56,7 +56,7 @@ export const problems = {
     restartStopped:
       'A rolling restart stopped after {value} of {against} members{missing, select, no {} other {, and {missing} has not returned}}',
     identityUnknown:
-      'The console cannot tell whether this is an ensemble that it knows{paused, select, yes {, so the backups and recording that were set up for that one are paused} other {}}',
+      'The console cannot determine whether this is an ensemble that it knows{paused, select, yes {, so the backups and recording that were set up for that one are paused} other {}}',
     loginFailed:
       '{method, select, kerberos {The console’s Kerberos login failed} other {The console’s login to the members failed}}{reason, select, no {} other {: {reason}}}',
     strangers:

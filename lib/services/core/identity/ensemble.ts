@@ -62,7 +62,7 @@ type Addressed = Pick<Ensemble, 'members' | 'chroot'>;
 export const hasAddressOf = (one: Addressed, other: Addressed): boolean =>
   one.chroot === other.chroot && one.members.some((member) => other.members.includes(member));
 
-/** With the default separator, the key is no valid id. */
+/** With the default separator, the key is not a valid id. */
 export function freeKey(id: string, isTaken: (key: string) => boolean, separator = '#'): string {
   for (let count = 1; ; count += 1)
     if (!isTaken(`${id}${separator}${count}`)) return `${id}${separator}${count}`;

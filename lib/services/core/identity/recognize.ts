@@ -72,7 +72,7 @@ export async function findSame(
   );
 }
 
-/** Old evidence cannot tell fresh ensembles or copies apart, so those whose rules are at stake are asked again. */
+/** Old evidence cannot distinguish fresh ensembles or copies, so those whose rules are at stake are asked again. */
 async function withLookalikes(
   settings: ConsoleSettings,
   found: Map<string, Evidence>,

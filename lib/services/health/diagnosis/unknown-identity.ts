@@ -1,6 +1,6 @@
 import type { ProblemDetector } from './facts';
 
-/** The console cannot tell whether the cluster is an ensemble that it knows. Pure. */
+/** The console cannot determine whether the cluster is an ensemble that it knows. Pure. */
 export const unknownIdentity: ProblemDetector<'identityUnknown'> = ({ openIdentity }) => {
   if (openIdentity === null) return [];
   const { since, reason, pausesWork } = openIdentity;

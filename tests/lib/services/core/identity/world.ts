@@ -1,7 +1,7 @@
 import type { Evidence, Landmark } from '@/lib/services/core/identity/evidence';
 import type { Random } from '../../../../sim/random';
 
-/** A model of ensembles that age, restart and are copied, and of what their members would tell the console. */
+/** A model of ensembles that age, restart and are copied, and of what their members would report to the console. */
 
 export class ModelEnsemble {
   isUp = true;
@@ -94,7 +94,7 @@ export class World {
     return `${this.random.pick(['ip', 'name', 'forward1', 'forward2'])}.${name}:2181`;
   }
 
-  /** Something happens that the console is not told. */
+  /** Something happens without the knowledge of the console. */
   age(): void {
     const { random, ensembles } = this;
     const one = random.pick(ensembles);
