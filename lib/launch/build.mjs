@@ -171,7 +171,13 @@ export async function buildBundles() {
     [...outputs, path.join(dist, 'shared'), bundleInputsFile],
     async () => {
       const results = await Promise.all([
-        bundle(bundles, { splitting: true, chunkNames: 'shared/[hash]' }),
+        // These are most of the bundles' size. Their names stay, for stack traces.
+        bundle(bundles, {
+          splitting: true,
+          chunkNames: 'shared/[hash]',
+          minifyWhitespace: true,
+          lineLimit: 200,
+        }),
         bundle(singleBundles),
         bundle(serverBundle, { sourcemap: 'linked', sourcesContent: false }),
         bundle(lateBundles, { format: 'cjs', banner: {}, external: ['node-forge'] }),

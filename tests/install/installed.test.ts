@@ -224,7 +224,7 @@ describe('the SBOM', () => {
     const [bundled, imported] = [contents.namedInBundles(installed()), contents.importedPackages()];
     const chunks = contents.namedChunks(installed());
     expect([bundled, imported]).toEqual([
-      expect.arrayContaining(['long']),
+      expect.arrayContaining(['node-rsa']),
       expect.arrayContaining(['jks-js']),
     ]);
     expect(chunks.length).toBeGreaterThan(3);

@@ -69,7 +69,7 @@ export function manifests(folder: string): string[] {
   });
 }
 
-/** esbuild begins the code of each file with a comment that has its path. */
+/** Unless it removes whitespace, esbuild begins the code of each file with a comment that has its path. */
 export function namedInBundles(folder: string): string[] {
   const comment = /^ *\/\/ (?:\S*\/)?node_modules\/((?:@[^/]+\/)?[^/]+)\//gm;
   return filesBelow(folder, /^dist\/(?!console\/).*\.js$/).flatMap((file) =>
