@@ -131,6 +131,9 @@ declare module '@/lib/queries/routes' {
     'settings/reload': typeof import('./settings/reload/route');
     'settings/roles': typeof import('./settings/roles/route');
     'settings/snapshot': typeof import('./settings/snapshot/route');
+    'settings/storage': typeof import('./settings/storage/route');
+    'settings/storage/clusters': typeof import('./settings/storage/clusters/route');
+    'settings/storage/deletions': typeof import('./settings/storage/deletions/route');
     'settings/users': typeof import('./settings/users/route');
     'settings/users/[name]': typeof import('./settings/users/[name]/route');
     tokens: typeof import('./tokens/route');

@@ -16,6 +16,7 @@ import type { RecoverySpan, RestorableSpan } from '@/lib/api/recovery-span';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { pagePaths } from '@/lib/queries/paths';
 import { useRecoverySpan } from '@/lib/queries/recovery-span';
+import { BudgetNote } from '@/components/ui/budget-note';
 
 const RecoveryDialog = dynamic(() => import('./recovery-dialog').then((module) => module.RecoveryDialog), {
   ssr: false,
@@ -125,6 +126,7 @@ function Spans({
           max: formatBytes(retention.bytes, locale),
         })}
       </p>
+      <BudgetNote isLimited={retention.isLimitedByBudget} />
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { Time } from '@/components/ui/time';
 import type { useChanges } from '@/lib/queries/changes';
 import { isGap } from './group-changes';
 import type { ChangeItem } from './merge';
+import { BudgetNote } from '@/components/ui/budget-note';
 
 export interface ListFooterProps {
   readonly items: readonly ChangeItem[];
@@ -39,6 +40,7 @@ export function ListFooter({ items, query, since, isHeld, evicted = 0, children 
       </span>
       {evicted > 0 && <span>{t('evicted', { count: evicted })}</span>}
       {!hasNextPage && (page?.kept?.dropped ?? 0) > 0 && <span>{t('dropped')}</span>}
+      <BudgetNote isLimited={page?.kept?.isLimitedByBudget} />
       {page?.durable === false && <span className="text-warn-text">{t('notDurable')}</span>}
       <span className="ml-auto flex gap-2">
         {children}

@@ -14,6 +14,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { useSetRecorder } from '@/lib/queries/recorder';
 import { usePermissions } from '@/lib/queries/permissions';
 import { TechnicalReason } from './technical-reason';
+import { BudgetNote } from '@/components/ui/budget-note';
 
 export interface RecorderStateProps {
   readonly cluster: string;
@@ -83,6 +84,7 @@ function RecorderFacts({ cluster, view }: RecorderStateProps) {
               })}
             </p>
           )}
+          <BudgetNote isLimited={kept.isLimitedByBudget} />
         </>
       )}
       {source === 'leader' && permissions.hasAll('backups') && (

@@ -145,7 +145,7 @@ export type SettingsTab = (typeof settingsPages)[number];
 
 /** Returns the page that a URL path belongs to. A member's page belongs to Members. */
 export function pageAt(cluster: string, path: string): SettingsTab | undefined {
-  if (path === pagePaths.addCluster()) return administration[0];
+  if (path === pagePaths.addCluster() || path === pagePaths.storage()) return administration[0];
   const all = [...pages, ...accountPages];
   return (
     all.find(({ href }) => href(cluster) === path) ??

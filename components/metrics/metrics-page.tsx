@@ -25,6 +25,7 @@ import { SharedNote } from './shared-note';
 import { useMetricsState, views, type MetricsState } from './use-metrics-state';
 import type { WhatChangedProps } from './what-changed/period';
 import { ZoomControls } from './zoom-controls';
+import { BudgetNote } from '@/components/ui/budget-note';
 
 // The charting library loads after the page itself.
 const ChartGrid = dynamic(() => import('./chart-grid').then((module) => module.ChartGrid), {
@@ -198,7 +199,7 @@ function SourceNote({ metrics }: { readonly metrics: MetricsResponse }) {
       </p>
     );
   }
-  if (metrics.source === 'console') return null;
+  if (metrics.source === 'console') return <BudgetNote isLimited={metrics.isLimitedByBudget} />;
   return (
     <div role="status" className="flex items-start gap-2 text-xs text-ink-2">
       <Database aria-hidden size={13} className="mt-0.5 shrink-0 text-ink-3" />

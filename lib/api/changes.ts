@@ -180,7 +180,15 @@ export const changesResponse = z.object({
   /** With `by`: the `before` of the next page. A page may be short or empty if a longer search would be slow. */
   next: z.int().nullable().optional(),
   /** Totals of the journal. `dropped` counts evicted entries. Null if the caller sees only part of the journal. */
-  kept: z.object({ entries: z.int(), bytes: z.int(), bytesMax: z.int(), dropped: z.int() }).nullable(),
+  kept: z
+    .object({
+      entries: z.int(),
+      bytes: z.int(),
+      bytesMax: z.int(),
+      dropped: z.int(),
+      isLimitedByBudget: z.boolean().optional(),
+    })
+    .nullable(),
   /** False if the journal is only in memory, because its file could not be opened. */
   durable: z.boolean(),
   /** With a recorder: whether the history has all changes that match the filter. */

@@ -92,6 +92,8 @@ export const metricsResponse = z.object({
     ),
   /** The time of the oldest sample, or null before the first. */
   oldest: epochMs.nullable(),
+  /** The disk budget, and not the retention, decides how far back the samples reach. */
+  isLimitedByBudget: z.boolean().optional(),
   sampleEveryMs: z.number(),
   source: z.enum(['console', 'prometheus']),
   sourceFault: z.string().nullable(),

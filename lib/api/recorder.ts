@@ -81,7 +81,14 @@ export const recorderView = z.object({
   cost: z.object({ znodes: z.int().nullable(), bytes: z.int().nullable() }),
   /** The stored history, or null before the first change. */
   kept: z
-    .object({ since: epochMs, changes: z.int(), bytes: z.int(), bytesMax: z.int(), days: z.int() })
+    .object({
+      since: epochMs,
+      changes: z.int(),
+      bytes: z.int(),
+      bytesMax: z.int(),
+      days: z.int(),
+      isLimitedByBudget: z.boolean().optional(),
+    })
     .nullable(),
 });
 export type RecorderView = z.infer<typeof recorderView>;

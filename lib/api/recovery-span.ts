@@ -51,6 +51,7 @@ export const recoverySpan = z.object({
     bytes: z.int(),
     /** The configuration file sets the limits, so the page cannot. */
     isConfigured: z.boolean(),
+    isLimitedByBudget: z.boolean().optional(),
   }),
   disk: z.object({
     bytes: z.int(),

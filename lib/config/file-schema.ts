@@ -202,6 +202,11 @@ export const configFile = z
     approval: accessScopeEntries,
     audit,
     sampleEverySeconds: z.int().min(2).max(300).optional(),
+    diskBudgetMegabytes: z
+      .int()
+      .min(16)
+      .max(2 ** 30)
+      .optional(),
     backupFolders: z.array(filePath).max(50).default([]),
     backupDestinations: destinationEntries,
     archive: archiveEntry.optional(),

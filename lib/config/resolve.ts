@@ -155,6 +155,7 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
       (collect.pick(textSeconds, [['ZOODECK_SAMPLE_SECONDS', env.ZOODECK_SAMPLE_SECONDS]]) ??
         file?.content.sampleEverySeconds ??
         defaults.sampleEverySeconds),
+    diskBudgetBytes: file?.content.diskBudgetMegabytes && file.content.diskBudgetMegabytes * 2 ** 20,
     backupFolders: (file?.content.backupFolders ?? []).map((folder) => inputs.absolutePath(folder, 'file')),
     backupDestinations: destinationsOf(inputs, collect),
     alerts: alertsOf(inputs, collect),

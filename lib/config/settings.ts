@@ -132,6 +132,8 @@ export interface ConsoleSettings {
   /** The absolute path of the data folder. */
   readonly dataDir: string;
   readonly sampleEveryMs: number;
+  /** The limit for metrics, history and recorders together. If absent, it follows the volume's size. */
+  readonly diskBudgetBytes?: number | undefined;
   /** Folders that schedules created on the page may write to, in addition to the default in the data folder. */
   readonly backupFolders: readonly string[];
   readonly backupDestinations?: readonly BackupDestination[];

@@ -38,6 +38,7 @@ export const pagePaths = {
   /** All clusters. Unlike the home page, it does not redirect if there is only one. */
   fleet: () => '/clusters',
   clusterSettings: () => '/settings/clusters',
+  storage: () => '/settings/storage',
   addCluster: () => '/settings/add-cluster',
   editCluster: (cluster: string) => `/settings/clusters/${encode(cluster)}`,
   addCredentials: (cluster: string, path: string) =>

@@ -31,6 +31,7 @@ import { startDiskWatch } from '@/lib/services/health/storage/disk-watch';
 import { Task } from '@/lib/services/core/periodic/tasks';
 import { startCheckingDatabases } from '@/lib/services/health/tasks/database-checks';
 import { startWatchingClusterFiles } from '@/lib/services/entry/managed-clusters/activation';
+import { startBudget } from '@/lib/services/health/storage/budget';
 
 /** Add new background tasks here. */
 const starts: readonly (() => unknown)[] = [
@@ -65,6 +66,7 @@ const starts: readonly (() => unknown)[] = [
   startCheckingDatabases,
   startWatchingClusterFiles,
   startArchives,
+  startBudget,
 ];
 
 /**

@@ -120,7 +120,7 @@ process.on('message', (message: ToRecorder) => {
   else if (message.type === 'writes')
     void recorder?.then((started) => started.observe(message)).catch(() => undefined);
   else if (message.type === 'retain')
-    void recorder?.then((started) => started.retain(message.retention)).catch(() => undefined);
+    void recorder?.then((started) => started.retain(message)).catch(() => undefined);
   else void recorder?.then((started) => started.follow(message.leader)).catch(() => undefined);
 });
 process.once('disconnect', () => void stop().catch(fail));

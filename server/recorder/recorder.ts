@@ -25,7 +25,6 @@ import type {
   RecorderPhase,
   RecorderSettings,
   RecorderStatus,
-  RestoreRetention,
   WritesMessage,
 } from '@/lib/data/history/recorder-messages';
 import { storageSettings, tickMs, tlsSettings, zabSettings } from './fixed-settings';
@@ -149,7 +148,8 @@ export class Recorder {
   }
 
   /** Applies new limits at once. */
-  retain(retention: RestoreRetention): void {
+  retain({ bounds, retention }: Pick<RecorderSettings, 'bounds' | 'retention'>): void {
+    this.parts.writer.bounds = bounds;
     this.spans.retention = retention;
     this.attempt(() => this.tidy());
   }

@@ -51,6 +51,17 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     ['UPDATE jobItems SET cluster = ? WHERE cluster = ?', ''],
     ['UPDATE changes SET cluster = ? WHERE cluster = ?', '(cluster=?)'],
   ),
+  ...accept(
+    'It visits any table along its primary key, in ranges of at most 2,000 rows (health/storage/cluster-rows.ts).',
+    ['SELECT ⟦key⟧ FROM ⟦name⟧ WHERE', ''],
+    ['FROM ⟦name⟧ NOT INDEXED WHERE', ''],
+    ['(SELECT cluster FROM ', 'it was not followed'],
+  ),
+  ...accept(
+    'It runs only beyond the disk budget, on about 2,000 samples or on the kept jobs.',
+    ['DELETE FROM ⟦table⟧ WHERE period <= ?', '(period<?)'],
+    ['SELECT id, state, at, head FROM jobs', 'SCAN jobs'],
+  ),
   ...accept('A job has one summary row.', ['WHERE c.job = ? AND c.head = 1', '(head=? AND job=?)']),
   ...accept(
     'It runs once, at the start, and reads only an index.',

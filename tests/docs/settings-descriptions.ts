@@ -220,6 +220,8 @@ export const descriptions: Descriptions = {
     keep: 'Number of archives to keep.',
     restore: 'Whether a console with an empty data folder restores the newest good archive at start.',
   }),
+  diskBudgetMegabytes:
+    "The [limit](disk.md) for metrics, history and recorders together, in MiB. By default it follows the volume's size.",
   backupFolders: 'Additional folders that schedules created on the Backups page may write to.',
   backupDestinations: 'S3-compatible buckets that schedules may upload to.',
   ...below('backupDestinations[]', {

@@ -79,6 +79,7 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'POST mcp': { jsonrpc: '2.0', id: 1, method: 'tools/list' },
   'POST settings/archive': null,
   'POST settings/reload': null,
+  'POST settings/storage/deletions': { key: 'unknown', confirm: 'unknown' },
   'PUT me/password': { currentPassword: 'old password', password: 'new password' },
   'POST settings/users': { name: 'unknown', password: 'new password' },
   'PUT settings/users/[name]': { groups: ['sre'] },

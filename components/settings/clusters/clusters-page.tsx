@@ -14,6 +14,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { useManagedClusters } from '@/lib/queries/settings';
 import { SettingsPage } from '../settings-page';
 import { ArchivePanel } from './archive-panel';
+import { StoragePanel } from '../storage/storage-summary';
 import { ClusterTable } from './cluster-table';
 import { ConfigurationPanel } from './configuration-panel';
 import { IdentityQuestions } from './identity-questions';
@@ -40,6 +41,7 @@ export function ClustersPage() {
           <ArchivePanel />
           <SnapshotPanel {...data} />
           <ClusterList {...data} />
+          <StoragePanel />
         </>
       )}
     </SettingsPage>

@@ -83,15 +83,20 @@ export class HistoryReader {
 
   constructor(private readonly folder: string) {}
 
-  /** Returns the files that exist now, newest first. */
-  private current(): { readonly segment: Segment; readonly first: number }[] {
-    const listed = listSegments(this.folder);
+  /** A deleted file takes space as long as it is open. */
+  closeDeleted(listed = listSegments(this.folder)): void {
     const names = new Set(listed.map(({ file }) => file));
     for (const [file, segment] of this.segments) {
       if (names.has(file)) continue;
       segment.close();
       this.segments.delete(file);
     }
+  }
+
+  /** Returns the files that exist now, newest first. */
+  private current(): { readonly segment: Segment; readonly first: number }[] {
+    const listed = listSegments(this.folder);
+    this.closeDeleted(listed);
     return listed.reverse().flatMap(({ file, first }) => {
       const segment = this.opened(file);
       return segment === null ? [] : [{ segment, first }];

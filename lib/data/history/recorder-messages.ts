@@ -65,7 +65,7 @@ export type ToRecorder =
   | { readonly type: 'start'; readonly settings: RecorderSettings }
   /** The addresses at which the current leader may accept learners. Empty while no leader is known. */
   | { readonly type: 'follow'; readonly leader: readonly Member[] }
-  | { readonly type: 'retain'; readonly retention: RestoreRetention }
+  | { readonly type: 'retain'; readonly retention: RestoreRetention; readonly bounds: HistoryBounds }
   | { readonly type: 'clock'; readonly settledMs: number }
   | WritesMessage
   | WatchMessage;

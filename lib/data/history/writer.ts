@@ -82,7 +82,8 @@ export class HistoryWriter {
 
   constructor(
     private readonly folder: string,
-    private readonly bounds: HistoryBounds,
+    /** A change applies at the next `tidy`. */
+    public bounds: HistoryBounds,
     private readonly nowMs: () => number = Date.now,
     /** See `ClockHistory`. Without it, the clock is trusted. */
     private readonly settledMs: () => number = () => Infinity,

@@ -1,5 +1,6 @@
 export const common = {
   reason: 'Reason',
+  limitedByBudget: 'The console’s disk budget keeps this history shorter than its retention allows.',
   reasonOptional: 'Reason (optional)',
   onCluster: '{action} on {cluster}',
   showDetails: 'Show details',

@@ -32,6 +32,7 @@ export const frame = {
     approvals: 'Approvals',
     clusters: 'Clusters',
     addCluster: 'Add cluster',
+    storage: 'Storage',
     editCluster: 'Edit cluster',
     access: 'Access',
     users: 'Users',

@@ -78,6 +78,56 @@ export const settings = {
       'The data folder was restored at <time></time>. The archive’s age is unknown, because a clock was wrong.',
     skipped: 'These newer archives could not be used: {names}',
   },
+  storage: {
+    title: 'Storage',
+    open: 'Show storage',
+    summary:
+      '{state, select, full {The disk accepts no writes. The} filling {The disk is filling up. The} other {The}} console stores {used}',
+    free: '{free} of {total} free',
+    budget: 'Metrics, history and recorders use {used} of the disk budget of {budget}.',
+    budgetLabel: 'Used share of the disk budget',
+    budgetNote:
+      'Beyond the budget, the console deletes their oldest data. {source, select, file {The budget is set by <setting></setting>.} volume {The budget follows the volume’s size. To choose another, set <setting></setting>.} other {The volume’s size is unknown, so there is no budget until you set <setting></setting>.}}',
+    limitedNote:
+      'The budget, not the retention, limits how far back the history reaches. To keep more, enlarge the volume or raise the budget.',
+    byKind: 'By kind',
+    kind: 'Kind',
+    limit: 'Limit',
+    size: 'Size',
+    kinds: {
+      metrics: 'Metrics',
+      history: 'History and undo data',
+      recorders: 'Recorders',
+      accounts: 'Users and audit log',
+      backups: 'Backups in the data folder',
+      members: 'Bundled ensemble',
+      temporary: 'Temporary files and reserve',
+    },
+    limits:
+      '{kind, select, accounts {Its own retention} backups {Their own retention} members {None} temporary {Deleted after use} other {Retention, within the budget}}',
+    limited: 'Shortened by the budget',
+    byCluster: 'By cluster',
+    columns: {
+      cluster: 'Cluster',
+      metrics: 'Metrics',
+      history: 'History',
+      recorder: 'Recorder',
+      total: 'Total',
+      actions: 'Actions',
+    },
+    removed: 'Removed',
+    inactive: 'Not in use',
+    noClusters: 'No cluster has stored data yet',
+    more: 'Show more',
+    clustersNote:
+      '{shown, number} of {count, number} shown, measured <time></time>. The sizes of metrics and history are estimates.',
+    deleteOf: 'Delete data of {name}',
+    deleteTitle: 'Delete the stored data of {name}?',
+    deleteText:
+      'This deletes about {size}: its metrics, history, undo data, recordings, schedules and other settings. It cannot be undone. Backup files, the audit log and the ensemble itself are not changed.',
+    delete: 'Delete data',
+    deleted: 'Deleted the data of {name}',
+  },
   file: {
     title: 'Configuration file',
     none: 'No configuration file',

@@ -3,6 +3,7 @@ import type { Translation } from '../shape';
 
 export const common: Translation<typeof source> = {
   reason: '变更原因',
+  limitedByBudget: '受控制台磁盘预算的限制，此历史短于其保留设置。',
   reasonOptional: '变更原因（可选）',
   onCluster: '{action}（{cluster}）',
   showDetails: '查看详情',

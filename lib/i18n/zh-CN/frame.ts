@@ -35,6 +35,7 @@ export const frame: Translation<typeof source> = {
     client: '客户端',
     clusters: '集群',
     addCluster: '添加集群',
+    storage: '存储',
     editCluster: '编辑集群',
     access: '访问控制',
     users: '用户',

@@ -17,6 +17,8 @@ import { removeDir, tempDir } from '../../support/temp';
 import { until } from '../../support/wait';
 import { newDatabase } from './stage';
 
+const bounds = { days: 30, bytes: 1e9 };
+
 /** A one-member ensemble and its recorder, both in this process. The test controls the clock. */
 
 export interface State {
@@ -97,7 +99,7 @@ export class SpanScene {
   async startRecorder(): Promise<void> {
     const { folder, retention } = this;
     mkdirSync(folder, { recursive: true });
-    const [nowMs, bounds] = [() => this.nowMs, { days: 30, bytes: 1e9 }];
+    const nowMs = () => this.nowMs;
     const events = { warn: quiet, onCommit: quiet, onSlowCommit: quiet, onSnapshot: quiet };
     this.storage = openStorage(folder, { ...events, onSnapshotFailure: failed });
     this.recorder = new Recorder({
@@ -145,10 +147,10 @@ export class SpanScene {
   /** Applies the retention, and takes a snapshot if one is due. */
   async tidy(): Promise<void> {
     const begun = vi.spyOn(this.storage, 'beginSnapshot');
-    this.recorder!.retain(this.retention);
+    this.recorder!.retain({ bounds, retention: this.retention });
     await begun.mock.results[0]?.value;
     begun.mockRestore();
-    this.recorder!.retain(this.retention);
+    this.recorder!.retain({ bounds, retention: this.retention });
   }
 
   async stop(): Promise<void> {

@@ -14,6 +14,8 @@ import { parseStored, parseStoredOrNull, usableRows } from '@/lib/base/stored-js
 import type { BackupRunHistory, StoredBackupRun } from './due';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { storedStrings } from '@/lib/services/core/databases/stored-values';
+import { singleton } from '@/lib/config/singleton';
+import { writeOrCatchUp } from '@/lib/services/core/disk/disk-state';
 
 /** Stores the schedules created in the console, and the results of all backups, including configured schedules. */
 
@@ -68,6 +70,12 @@ const runOf = ({ ended, paths, ...run }: RunRow): StoredBackupRun => ({
   endedAt: ended,
   paths: pathsOf(paths),
 });
+
+/** The marks of new schedules while the disk is full. */
+const unstoredMarks = singleton(
+  'unstoredBackupMarks',
+  () => new Map<string, { mark: string; since: number }>(),
+);
 
 export class BackupStore {
   constructor(private readonly db: Db) {}
@@ -195,10 +203,15 @@ export class BackupStore {
     const find = this.db.prepare('SELECT mark, since FROM backupMarks WHERE cluster = ? AND name = ?');
     const found = find.get(cluster, name) as { mark: string; since: number } | undefined;
     if (found !== undefined) return found;
-    const made = { mark: randomBytes(4).toString('hex'), since: now };
-    this.db
-      .prepare('INSERT INTO backupMarks (cluster, name, mark, since) VALUES (?, ?, ?, ?)')
-      .run(cluster, name, made.mark, made.since);
+    const key = `backupMark ${cluster} ${name}`;
+    const made = unstoredMarks().get(key) ?? { mark: randomBytes(4).toString('hex'), since: now };
+    unstoredMarks().set(key, made);
+    writeOrCatchUp(key, () => {
+      this.db
+        .prepare('INSERT INTO backupMarks (cluster, name, mark, since) VALUES (?, ?, ?, ?)')
+        .run(cluster, name, made.mark, made.since);
+      unstoredMarks().delete(key);
+    });
     return made;
   }
 }

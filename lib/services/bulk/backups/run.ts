@@ -28,6 +28,7 @@ import type { StoredBackupRun } from './due';
 import { dropSurplusFiles } from './retention';
 import { defaultBackupFolder, type Schedule } from './schedules';
 import { moveToBucket, type Uploading } from './upload';
+import { requireRoomIn } from '@/lib/services/core/disk/refusal';
 
 /** Makes one backup of a schedule, uploads it if it has a destination, then deletes the files beyond its retention count. */
 
@@ -79,6 +80,7 @@ async function make(
 ): Promise<Made> {
   // Only create the console's own folders. If a configured one is missing, its disk is not mounted.
   if (destination !== null || folder === defaultBackupFolder()) await mkdir(folder, { recursive: true });
+  requireRoomIn(folder, 'No backup was made');
   const lineage = lineageOf(cluster.id);
   const release = clusterSession(cluster).hold();
   try {

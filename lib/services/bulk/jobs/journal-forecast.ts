@@ -21,6 +21,8 @@ export class JournalForecast {
   private images = 0;
   private values = 0;
 
+  constructor(private readonly bytesMax = keptJobBytesMax) {}
+
   /** `bytes` is how much the item grows the znode's data. A `sign` of −1 removes the item again. */
   add({ op, data }: NewItem, bytes: number, sign: 1 | -1 = 1): Undo {
     const length = data?.byteLength ?? 0;
@@ -35,7 +37,7 @@ export class JournalForecast {
   private forecast(): Undo {
     const { images, values } = this;
     const sizes = { all: images + values, versions: images, names: this.items * namedBytes, nothing: 0 };
-    const kept = (['all', 'versions', 'names'] as const).find((one) => sizes[one] <= keptJobBytesMax);
+    const kept = (['all', 'versions', 'names'] as const).find((one) => sizes[one] <= this.bytesMax);
     const isTooLarge = kept !== 'all';
     return { bytes: sizes[kept ?? 'nothing'], isTooLarge, kept: kept ?? 'nothing' };
   }

@@ -27,6 +27,7 @@ import type { JobFacts } from './job-store';
 import { PlannedParents } from './planned-parents';
 import { QuotaForecast } from './quota-forecast';
 import type { ItemAccess } from './touched';
+import { undoBytesMax } from '@/lib/services/core/disk/allowances';
 
 /** Collects the facts and items of a plan. Memory use grows only with the number of parents that it fills. */
 
@@ -90,7 +91,7 @@ export class PlanBuilder {
   readonly quotas = new QuotaForecast();
   parents = new PlannedParents();
   private readonly trees = new OpenTrees(() => this.cancelled());
-  private readonly history = new JournalForecast();
+  private readonly history = new JournalForecast(undoBytesMax());
   private batch: (JobItem | FinishStep)[] = [];
   private batchedBytes = 0;
   private removed: number[] = [];

@@ -6,6 +6,7 @@ import { isEphemeral } from '@/lib/protocol/owners';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { shownStat } from './shown-stat';
+import { writeOrCatchUp } from '../disk/disk-state';
 
 /**
  * Landmarks are a few of a cluster's oldest top-level znodes, with their creation zxid and time. If different znodes
@@ -100,7 +101,8 @@ export class Landmarks {
     const paths =
       names === 'tooMany' ? [] : (names?.map((name) => `/${name}`) ?? known.map(({ path }) => path));
     const { oldest } = await oldestOf(client, paths);
-    this.remember(oldest.map(({ path, stat }) => ({ path, made: creationOf(stat) })));
+    const landmarks = oldest.map(({ path, stat }) => ({ path, made: creationOf(stat) }));
+    writeOrCatchUp(`landmarks ${this.cluster}`, () => this.remember(landmarks));
     return now.filter((stat) => stat !== null).length >= replacedMin;
   }
 

@@ -203,7 +203,7 @@ export class Lineage {
     this.onRollback(this.last, lostIn !== null);
   }
 
-  /** If the write fails (a full disk), the state remains in memory until the console stops. */
+  /** If the write fails (a full disk), the state remains in memory. */
   private write(): void {
     this.stored = this.newest;
     const { at = null, from = null, to = null } = this.last ?? {};
@@ -213,6 +213,8 @@ export class Lineage {
         .prepare('INSERT OR REPLACE INTO lineages VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)')
         .run(this.cluster, formatZxid(this.newest), at, from, to, member, members, config, this.lostIn);
     } catch (error) {
+      // The next `keep` tries again.
+      this.stored = -1n;
       const fields = { event: 'lineageNotKept', cluster: this.cluster, err: error };
       consoleHost().log.error(fields, 'the newest zxid could not be stored');
     }

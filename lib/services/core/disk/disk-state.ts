@@ -48,13 +48,7 @@ class DiskState {
   isChecking = false;
 }
 
-const states = singleton('diskStates', () => new WeakMap<object, DiskState>());
-
-function state(): DiskState {
-  const host = consoleHost();
-  if (!states().has(host)) states().set(host, new DiskState());
-  return states().get(host)!;
-}
+const state = singleton('diskState', () => new DiskState());
 
 /** The result of the last check. */
 export const fullDisk = (): FullDisk | null => state().full;

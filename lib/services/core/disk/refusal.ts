@@ -1,4 +1,5 @@
 import 'server-only';
+import { statSync } from 'node:fs';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import { formatBytes } from '@/lib/base/format';
 import { consoleHost } from '@/lib/config/host';
@@ -28,6 +29,13 @@ export function diskRefusal(outcome: string, why: DiskCause, cause?: unknown): A
 export function requireDiskRoom(): void {
   const full = checkDiskIfInDoubt();
   if (full !== null) throw diskRefusal('Nothing was changed', full.cause);
+}
+
+/** Refuses to write a large file into a folder on the console's full disk, because it would use up the reserve. */
+export function requireRoomIn(folder: string, outcome: string): void {
+  const full = checkDiskIfInDoubt();
+  const deviceOf = (one: string) => statSync(one, { throwIfNoEntry: false })?.dev;
+  if (full !== null && deviceOf(folder) === deviceOf(consoleFolder())) throw diskRefusal(outcome, full.cause);
 }
 
 /** Converts an error that the console's disk has caused. Any other error is returned unchanged. */

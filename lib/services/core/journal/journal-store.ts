@@ -264,6 +264,14 @@ export class JournalStore {
     for (const { head, bytes } of rows as { head: 0 | 1; bytes: number }[]) this.count(head, -bytes, -1);
   }
 
+  /** Drops entries to free space, which lists then mention. */
+  evict(ids: readonly number[]): void {
+    const listed = this.heads.entries;
+    this.drop(ids);
+    this.dropped += listed - this.heads.entries;
+    this.db.prepare(`UPDATE journal SET value = ? WHERE name = 'dropped'`).run(this.dropped);
+  }
+
   get(cluster: string, id: number): JournalEntry | null {
     const row = this.db
       .prepare(`SELECT ${columns}, c.before, c.after FROM changes c WHERE c.id = ? AND c.cluster = ?`)
@@ -391,11 +399,12 @@ export class JournalStore {
     size.entries += entries;
   }
 
-  /** Frees space for a job's entries by deleting all per-znode entries of other jobs, oldest job first. */
+  /** Frees space for a job's entries by deleting all per-znode entries of other jobs, oldest first, up to a running one. */
   async reserve(job: string, bytes: number): Promise<void> {
+    const isRunning = this.db.prepare(`SELECT 1 FROM jobs WHERE id = ? AND state = 'running'`);
     while (this.items.bytes + bytes > this.jobBytesMax) {
       const oldest = oldestJobBut(this.db, job);
-      if (oldest === undefined) return;
+      if (oldest === undefined || isRunning.get(oldest) !== undefined) return;
       await this.dropItems(oldest);
     }
   }

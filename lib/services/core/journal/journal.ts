@@ -22,12 +22,19 @@ import type { IntendedResult } from './outcome-of';
 import { isDiskFailure, tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { catchUpLater, checkDisk } from '../disk/disk-state';
 import { asDiskRefusal, requireDiskRoom } from '../disk/refusal';
+import { allowances } from '../disk/allowances';
 
 /** Returns this process's journal, which is written before and after each change. */
 
 export const journal = singleton<JournalStore>('journal', () => {
   onStop('databases', journal.drop);
   return new JournalStore(journalDatabase(), undefined, noteChange, futureFrom);
+});
+
+/** The journal's size and limits, for lists. */
+export const journalSize = () => ({
+  ...journal().kept(),
+  ...(allowances().history.isLimiting && { isLimitedByBudget: true }),
 });
 
 /** The audit log line refers to the history entry, which has the state before and after. */

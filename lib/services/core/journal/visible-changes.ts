@@ -4,7 +4,7 @@ import { findJobKind } from '@/lib/api/job-kinds';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentVisibility } from '../access/visibility';
 import { journalIsDurable } from '../databases/journal-database';
-import { journal } from './journal';
+import { journal, journalSize } from './journal';
 
 /** Filters the history for the caller. Hidden znodes and the hidden side of a copy are left out. */
 
@@ -65,6 +65,6 @@ export async function listChanges(cluster: ClusterSettings, query: ChangesQuery)
     await new Promise((resolve) => setImmediate(resolve));
   }
   // The journal's size would reveal something about hidden changes.
-  const kept = isWhole ? store.kept() : null;
+  const kept = isWhole ? journalSize() : null;
   return { changes: changes.slice(0, query.limit), more: changes.length > query.limit, kept, durable };
 }

@@ -25,6 +25,8 @@ import { gapIntervals, gridOf, seriesOf, timesOf } from './series';
 import { SharedAnswers } from './shared-answers';
 import { seriesNames, type SeriesName } from '@/lib/api/measures';
 import type { Db } from '@/lib/store/sqlite/driver';
+import { lacksSamplesAfter } from './oldest-samples';
+import { allowances } from '@/lib/services/core/disk/allowances';
 
 /**
  * Serves the charts from stored rows: raw samples for short recent ranges, one row per minute for longer ones, and
@@ -100,7 +102,8 @@ export function readMetrics(
   const { sampleEveryMs, now } = timing;
   const oldest = store.oldest(cluster.id);
   const { from, to } = rangeOf(query, oldest, timing);
-  const asSampled = to - from <= sampledRangeMaxMs && from >= now - samplesKeptMs;
+  const asSampled =
+    to - from <= sampledRangeMaxMs && from >= now - samplesKeptMs && !lacksSamplesAfter(db, from);
   const keptEveryMs = from >= now - minutesKeptMs ? minuteMs : coarseMs;
   const rowEveryMs = asSampled ? sampleEveryMs : Math.max(keptEveryMs, sampleEveryMs);
   const gapMs = rowEveryMs * gapIntervals;
@@ -115,6 +118,7 @@ export function readMetrics(
   return {
     from,
     to,
+    ...(allowances().metrics.isLimiting && { isLimitedByBudget: true }),
     stepMs: grid.stepMs,
     times,
     members: cluster.members.map((member) => {

@@ -30,7 +30,7 @@ const pruneBatchMs = 15 * minuteMs;
 const futureMs = 5 * minuteMs;
 
 /** Part of the stored format. */
-const periodMs = { samples: 10_000, minutes: minuteMs } as const;
+export const periodMs = { samples: 10_000, minutes: minuteMs } as const;
 type Table = keyof typeof periodMs;
 
 const periodOf = (table: Table, at: number): number => Math.floor(at / periodMs[table]);

@@ -8,7 +8,13 @@ import { writeAuditLine } from '@/lib/services/core/audit/note';
 import { journalAccess } from '@/lib/services/core/databases/journal-database';
 import { journal } from '@/lib/services/core/journal/journal';
 import { every } from '@/lib/services/core/periodic/every';
-import { checkDisk, consoleFolder, onDiskChange, type FullDisk } from '@/lib/services/core/disk/disk-state';
+import {
+  checkDisk,
+  checkDiskIfInDoubt,
+  consoleFolder,
+  onDiskChange,
+  type FullDisk,
+} from '@/lib/services/core/disk/disk-state';
 import { fillingOf, type Filling } from './filling';
 
 /** Checks the console's disk in the background. */
@@ -65,6 +71,8 @@ export function startDiskWatch(): void {
   const loop = every('disk', everyMs, check);
   onStop('work', () => {
     loop.stop();
+    // There may be room by now for what waits in memory.
+    checkDiskIfInDoubt();
     watch.drop();
   });
 }

@@ -15,6 +15,7 @@ import type { KeyReading } from '@/lib/services/ensemble/metrics/key-history';
 import { viewKeyHistory } from '@/lib/services/ensemble/metrics/keys';
 import { SampleStore, samplesKeptMs } from '@/lib/services/ensemble/metrics/sample-store';
 import { compareMembers } from './compare';
+import { lacksSamplesAfter } from '@/lib/services/ensemble/metrics/oldest-samples';
 
 /** Answers "What changed?" from the stored samples, and from the mntr keys in memory as far as they reach back. */
 
@@ -41,7 +42,8 @@ export async function metricChanges(
   const range = windowOf(query, now);
   const { from, to } = range;
   const start = from - Math.min(baselineMs.most, Math.max(baselineMs.least, to - from));
-  const table = to - start <= sampledMaxMs && start >= now - samplesKeptMs ? 'samples' : 'minutes';
+  const hasSamples = start >= now - samplesKeptMs && !lacksSamplesAfter(metricsDatabase(), start);
+  const table = to - start <= sampledMaxMs && hasSamples ? 'samples' : 'minutes';
   const rows = groupBy(
     new SampleStore(metricsDatabase())[table](cluster.id, start, to),
     ({ member }) => member,

@@ -8,7 +8,7 @@ import { isDescendant } from '@/lib/protocol/path';
 import { parseZxid, formatZxid } from '@/lib/protocol/zxid';
 import { firstIdAt } from '@/lib/data/history/change-ids';
 import { currentVisibility } from '@/lib/services/core/access/visibility';
-import { journal } from '@/lib/services/core/journal/journal';
+import { journal, journalSize } from '@/lib/services/core/journal/journal';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { listChanges, visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { isOfEphemeral } from '@/lib/services/core/journal/change-facts';
@@ -151,7 +151,7 @@ async function mergedChanges(cluster: ClusterSettings, request: ChangesQuery): P
   const began = performance.now();
   const isLate = (found: number): boolean => performance.now() - began > (found === 0 ? emptyWorkMs : workMs);
   const { rows, next } = await merged(lists, query.limit, isLate);
-  const kept = isWhole ? journal().kept() : null;
+  const kept = isWhole ? journalSize() : null;
   const isRecorded = query.by !== 'console' && recordedHistoryOf(cluster).exists;
   const answer = { changes: inZxidOrder(rows), more: next !== null, next, kept, durable };
   return isRecorded ? { ...answer, certainty: certaintyOf(doubts) } : answer;

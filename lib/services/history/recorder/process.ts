@@ -9,7 +9,6 @@ import type {
   RecorderSettings,
   RecorderStatus,
   RecorderChangeEvent,
-  RestoreRetention,
   ToRecorder,
   WatchMessage,
   WritesMessage,
@@ -140,8 +139,8 @@ export class RecorderProcess {
     this.sendMessage({ type: 'follow', leader });
   }
 
-  retain(retention: RestoreRetention): void {
-    this.sendMessage({ type: 'retain', retention });
+  retain(limits: Pick<RecorderSettings, 'bounds' | 'retention'>): void {
+    this.sendMessage({ type: 'retain', ...limits });
   }
 
   report(writes: Omit<WritesMessage, 'type'>): void {

@@ -14,6 +14,7 @@ import { clusterDialer, hasTunnel } from '@/lib/services/core/clusters/dialer';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { recordedHistoryOf, recorderFolder } from '@/lib/services/core/journal/recorded-history';
 import { changeFeed } from '@/lib/services/tree/live/change-feed';
+import { recorderAllowance } from '@/lib/services/core/disk/allowances';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { Task } from '@/lib/services/core/periodic/tasks';
@@ -26,7 +27,7 @@ import { LeaderSearch } from './leader-search';
 import { feedChanges, feedOf } from './live-feed';
 import { observerId } from './observer-id';
 import { RecorderProcess } from './process';
-import { retentionOf } from './retention';
+import { limitsOf } from './retention';
 import { noteSessions } from './session-clients';
 import { choose, chosenSubtrees, isWanted } from './wanted';
 import { WatchRecorder, type HistoryScope } from './watch-recorder';
@@ -112,7 +113,7 @@ export class ClusterRecorder {
   }
 
   applyRetention(): void {
-    this.process?.retain(retentionOf(this.cluster));
+    this.process?.retain(limitsOf(this.cluster));
   }
 
   start(): void {
@@ -206,8 +207,7 @@ export class ClusterRecorder {
     return {
       folder: recorderFolder(this.cluster),
       serverId: this.serverId,
-      bounds: { days: history.days, bytes: history.bytes },
-      retention: retentionOf(this.cluster),
+      ...limitsOf(this.cluster),
       tls: tls && {
         ca: tls.ca ?? '',
         cert: tls.cert,
@@ -394,6 +394,7 @@ export class ClusterRecorder {
         bytes: kept.bytes,
         bytesMax: history.bytes,
         days: history.days,
+        ...(recorderAllowance(this.cluster.id).changes.isLimiting && { isLimitedByBudget: true }),
       },
     };
   }

@@ -1,8 +1,9 @@
 import 'server-only';
 import { restoreDefaults } from '@/lib/api/recorder';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { RestoreRetention } from '@/lib/data/history/recorder-messages';
+import type { RecorderSettings, RestoreRetention } from '@/lib/data/history/recorder-messages';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { recorderAllowance } from '@/lib/services/core/disk/allowances';
 
 /** How long a recorder keeps snapshots and logs: by the configuration file, or else by the choice made in the console. */
 
@@ -19,4 +20,14 @@ export function chooseRetention({ id }: ClusterSettings, { hours, bytes }: Resto
   journalDatabase()
     .prepare('INSERT OR REPLACE INTO restoreRetention (cluster, hours, bytes) VALUES (?, ?, ?)')
     .run(id, hours, bytes);
+}
+
+/** The cluster's own limits, lowered by the disk budget. */
+export function limitsOf(cluster: ClusterSettings): Pick<RecorderSettings, 'bounds' | 'retention'> {
+  const { changes, restore } = recorderAllowance(cluster.id);
+  const { hours, bytes } = retentionOf(cluster);
+  return {
+    bounds: { days: cluster.history.days, bytes: Math.min(cluster.history.bytes, changes.bytes) },
+    retention: { hours, bytes: Math.min(bytes, restore.bytes) },
+  };
 }

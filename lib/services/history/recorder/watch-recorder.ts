@@ -32,6 +32,7 @@ import { changesBetween, soleChangeTime, type ZnodeObservation } from './seen-ch
 import { withAuthorSessions } from './authors';
 import { deniedRoot } from './denied-root';
 import { everywhere, UnreadableZnodes } from './unreadable';
+import { limitsOf } from './retention';
 
 /**
  * Records changes if no leader can be followed: a recursive watch reports which znode changed, and the console reads
@@ -80,13 +81,8 @@ export class WatchRecorder {
 
   constructor(private readonly parts: WatchRecorderParts) {
     const { cluster, folder } = parts;
-    const { days, bytes } = cluster.history;
-    this.writer = new HistoryWriter(
-      path.join(folder, 'changes'),
-      { days, bytes },
-      () => clock.now(),
-      settledTime,
-    );
+    const { bounds } = limitsOf(cluster);
+    this.writer = new HistoryWriter(path.join(folder, 'changes'), bounds, () => clock.now(), settledTime);
     this.known = new KnownTree(path.join(folder, 'known.db'));
     this.newestZxid = this.writer.position ?? 0n;
     this.session = new ClusterSession(cluster);
@@ -117,6 +113,7 @@ export class WatchRecorder {
         this.completeMs = Math.min(this.completeMs, jumpedMs);
         this.waiting.forgetTime();
       }
+      this.writer.bounds = limitsOf(this.parts.cluster).bounds;
       this.writer.tidy();
     } catch (error) {
       this.fail(error);

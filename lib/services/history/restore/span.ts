@@ -23,6 +23,7 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { lastEnsembleConfig } from '@/lib/services/core/probes/read-config';
 import { clusterRecorder } from '../recorder/recorder';
 import { chooseRetention, retentionOf } from '../recorder/retention';
+import { recorderAllowance } from '@/lib/services/core/disk/allowances';
 
 /** Reports what the recorder's files can restore. It asks no member, because it is needed most while all are down. */
 
@@ -96,7 +97,11 @@ export function recoverySpanOf(cluster: ClusterSettings): RecoverySpan {
     refusal: cluster.chroot !== '' ? 'chroot' : mayDownload ? null : 'permission',
     serverIds: serverIdsOf(cluster),
     newestZxid: formatZxid(newestZxidOf(cluster, spans)),
-    retention: { ...retentionOf(cluster), isConfigured: cluster.history.restore !== null },
+    retention: {
+      ...retentionOf(cluster),
+      isConfigured: cluster.history.restore !== null,
+      ...(recorderAllowance(cluster.id).restore.isLimiting && { isLimitedByBudget: true }),
+    },
     disk: diskOf(spans),
   };
 }

@@ -61,6 +61,7 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
     'DELETE ./acknowledged-loss',
   ],
   'They read no znode': [
+    'POST settings/storage/deletions',
     ...['POST settings/archive', 'POST login', 'GET login/oidc', 'GET login/oidc/back'],
     ...['PUT me/password', 'PUT settings/users/[name]', 'DELETE settings/users/[name]'],
     ...[

@@ -192,6 +192,9 @@ GET    openapi.json                                     login      yes        ye
 GET    settings/reload                                  login      no         no         no         yes
 POST   settings/reload                                  login      no         no         no         yes
 PUT    me/password                                      login      yes        yes        yes        yes
+GET    settings/storage                                 login      no         no         no         yes
+GET    settings/storage/clusters                        login      no         no         no         yes
+POST   settings/storage/deletions                       login      no         no         no         yes
 GET    settings/roles                                   login      no         no         no         yes
 GET    settings/users                                   login      no         no         no         yes
 POST   settings/users                                   login      no         no         no         yes

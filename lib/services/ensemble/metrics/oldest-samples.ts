@@ -1,0 +1,29 @@
+import 'server-only';
+import { minuteMs } from '@/lib/base/duration';
+import type { Db } from '@/lib/store/sqlite/driver';
+import { periodMs } from './sample-store';
+
+/** Shortens the metrics for the disk budget. Raw samples go first, because the minutes still cover their time. */
+
+const stepRows = 2_000;
+
+/** Deletes a few of the oldest periods that end before `keptFrom`. Returns false if there are none. */
+export function dropOldestSamples(db: Db, keptFrom: number): boolean {
+  return (['samples', 'minutes'] as const).some((table) => {
+    const [row] = db
+      .prepare(`SELECT period FROM ${table} ORDER BY period LIMIT 1 OFFSET ${stepRows}`)
+      .all() as { period: number }[];
+    const last = Math.min(row?.period ?? Infinity, Math.floor(keptFrom / periodMs[table]) - 1);
+    return db.prepare(`DELETE FROM ${table} WHERE period <= ?`).run([last]).changes > 0;
+  });
+}
+
+/** Whether the budget has deleted raw samples after this time, so that only the minutes have all of it. */
+export function lacksSamplesAfter(db: Db, from: number): boolean {
+  const { first } = db.prepare('SELECT MIN(period) AS first FROM samples').get() as { first: number | null };
+  if (first === null) return false;
+  const minutes = db.prepare('SELECT 1 FROM minutes WHERE period >= ? AND period < ? LIMIT 1');
+  return (
+    minutes.get(Math.floor(from / minuteMs), Math.floor((first * periodMs.samples) / minuteMs)) !== undefined
+  );
+}

@@ -1,0 +1,186 @@
+import 'server-only';
+import { historyDefaults, restoreDefaults } from '@/lib/api/recorder';
+import { minuteMs } from '@/lib/base/duration';
+import { consoleHost, onStop } from '@/lib/config/host';
+import { onSettingsChange } from '@/lib/config/live-settings';
+import { singleton } from '@/lib/config/singleton';
+import { metricsAreDurable, metricsDatabase } from '@/lib/services/core/databases/database';
+import { journalDatabase, journalIsDurable } from '@/lib/services/core/databases/journal-database';
+import { allowances, type Allowance } from '@/lib/services/core/disk/allowances';
+import { consoleFolder, fullDisk } from '@/lib/services/core/disk/disk-state';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { every } from '@/lib/services/core/periodic/every';
+import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
+import { retentionOf } from '@/lib/services/history/recorder/retention';
+import { volumeOf } from '@/lib/store/files/reserve';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
+import type { Db } from '@/lib/store/sqlite/driver';
+import { canShrink, pagesOf } from '@/lib/store/sqlite/pages';
+import { allocate, budgetOf, type Consumer } from './allocation';
+import { diskReading } from './disk-watch';
+import { deviceOf } from './folder-usage';
+import { databaseFile, takeInventory, type Inventory } from './inventory';
+import { ageOut, noteRetention, trimChanges, type RecorderFolder } from './recorder-folders';
+import { removalTest } from './removed-clusters';
+import { rebuildIfSmall, shrink, trimHistory, trimMetrics } from './trimming';
+
+/** Keeps metrics, history and recorders within the disk budget. */
+
+const mebibyte = 2 ** 20;
+/** Rounds are frequent only while a few minutes of writes could use up the budget. */
+const nearBytes = 4_096 * mebibyte;
+const nearEveryMs = 15_000;
+const farEveryMs = 5 * minuteMs;
+/** A store keeps this much even if the budget is far too small. */
+const floorBytes = 2 * mebibyte;
+/** Stores are trimmed in whole files or batches, so one that is this close to its allowance has reached it. */
+const reachedShare = 0.8;
+
+const stores = {
+  metrics: { db: metricsDatabase, isDurable: metricsAreDurable, trim: trimMetrics },
+  history: { db: journalDatabase, isDurable: journalIsDurable, trim: trimHistory },
+} as const;
+type StoreName = keyof typeof stores;
+const storeNames: readonly StoreName[] = ['metrics', 'history'];
+
+export interface Budget {
+  readonly bytes: number;
+  readonly usedBytes: number;
+  readonly inventory: Inventory;
+}
+
+const state = singleton('diskBudget', () => ({
+  last: null as Budget | null,
+  /** What the last round could not delete. The other stores make room for it. */
+  floors: { metrics: 0, history: 0 },
+  /** Allowances that have just cut a recorder's folder. A whole file may be gone, so it is now far below them. */
+  limited: new Set<string>(),
+}));
+
+export const lastBudget = (): Budget | null => state().last;
+
+export async function measureBudget(): Promise<Budget> {
+  const inventory = await takeInventory();
+  const { metrics, history } = inventory.bytes;
+  const recorders = budgeted(inventory).reduce((sum, one) => sum + one.changes.bytes + one.restore.bytes, 0);
+  const volumeBytes = volumeOf(consoleFolder())?.totalBytes ?? Infinity;
+  const bytes = budgetOf(volumeBytes, inventory.keptBytes, consoleHost().settings.diskBudgetBytes ?? null);
+  return { bytes, usedBytes: metrics + history + recorders, inventory };
+}
+
+const budgeted = ({ recorders, device }: Inventory): RecorderFolder[] =>
+  recorders.filter((one) => one.device === device);
+
+const isRecording = ({ cluster }: RecorderFolder): boolean =>
+  cluster !== null && (clusterRecorder.made(cluster.id)?.state ?? 'off') !== 'off';
+
+/** Only a running recorder can shorten its snapshots and logs, and it needs two snapshots. */
+function consumersOf(one: RecorderFolder): [changes: Consumer, restore: Consumer] {
+  const { cluster, changes, restore } = one;
+  const limits =
+    cluster === null
+      ? [Math.max(historyDefaults.bytes, changes.bytes), restoreDefaults.bytes]
+      : [cluster.history.bytes, retentionOf(cluster).bytes];
+  const needed = isRecording(one) ? Math.min(restore.bytes, 2 * restore.largestBytes) : restore.bytes;
+  return [
+    { used: changes.bytes, limit: limits[0]!, floor: floorBytes },
+    { used: restore.bytes, limit: limits[1]!, floor: Math.max(needed, floorBytes) },
+  ];
+}
+
+function allowanceOf(name: string, bytes: number, { used, limit }: Consumer, isTight: boolean): Allowance {
+  const { limited } = state();
+  if (bytes < limit && used > reachedShare * bytes) limited.add(name);
+  else if (!isTight) limited.delete(name);
+  return { bytes, isLimiting: limited.has(name) };
+}
+
+/** Free pages that a file cannot return are lost to the recorders, though not to its own new rows. */
+const stuckBytes = (db: Db): number => (canShrink(db) ? 0 : pagesOf(db).freeBytes);
+
+async function allow({ bytes, usedBytes, inventory }: Budget): Promise<Map<RecorderFolder, number>> {
+  const folders = budgeted(inventory);
+  const recorders = folders.flatMap(consumersOf);
+  const isInside = await Promise.all(
+    storeNames.map(
+      async (name) => stores[name].isDurable() && (await deviceOf(databaseFile(name))) === inventory.device,
+    ),
+  );
+  const [metrics, history] = storeNames.map((name, index): Consumer => {
+    const used = isInside[index] ? pagesOf(stores[name].db()).usedBytes : 0;
+    return { used, limit: Infinity, floor: Math.max(floorBytes, Math.min(state().floors[name], used)) };
+  }) as [Consumer, Consumer];
+  const consumers = { metrics, history, recorders };
+  const shares = allocate(bytes, consumers);
+  const stuck = storeNames.reduce((sum, name) => sum + stuckBytes(stores[name].db()), 0);
+  const forRecorders =
+    stuck === 0
+      ? shares.recorders
+      : allocate(Math.max(bytes - stuck, Math.floor(bytes / 2)), consumers).recorders;
+  const isTight = usedBytes > bytes / 2;
+  const own = allowances();
+  storeNames.forEach((name, index) => {
+    own[name] = allowanceOf(name, isInside[index] ? shares[name] : Infinity, consumers[name], isTight);
+  });
+  const at = (index: number): Allowance =>
+    allowanceOf(
+      `${folders[index >> 1]!.folder} ${index % 2}`,
+      forRecorders[index]!,
+      recorders[index]!,
+      isTight,
+    );
+  own.recorders = new Map(
+    folders.map(({ key }, index) => [key, { changes: at(2 * index), restore: at(2 * index + 1) }]),
+  );
+  return new Map(folders.map((one, index) => [one, forRecorders[2 * index]!]));
+}
+
+async function limitRecorder(one: RecorderFolder, bytes: number): Promise<void> {
+  const { cluster, folder, changes } = one;
+  if (cluster !== null) {
+    await noteRetention(folder, cluster);
+    clusterRecorder.made(cluster.id)?.applyRetention();
+    recordedHistoryOf.made(cluster.id)?.closeDeleted();
+  }
+  const isCutByBudget = changes.bytes > bytes && bytes < (cluster?.history.bytes ?? Infinity);
+  if (isCutByBudget && !isRecording(one)) await trimChanges(one, { bytes, keptFrom: 0 });
+  else if (cluster === null && removalTest()(one.key)) await ageOut(one);
+}
+
+/** One failure must not keep the other stores from making room. */
+async function runAll(steps: readonly (() => Promise<void>)[]): Promise<void> {
+  const errors: unknown[] = [];
+  for (const step of steps) await step().catch((error: unknown) => errors.push(error));
+  if (errors.length > 0) throw errors[0];
+}
+
+export async function applyBudget(): Promise<void> {
+  const own = state();
+  const budget = (own.last = await measureBudget());
+  const forChanges = await allow(budget);
+  const isNeeded = budget.usedBytes > budget.bytes || diskReading().filling !== null || fullDisk() !== null;
+  await runAll([
+    ...budget.inventory.recorders.map((one) => () => limitRecorder(one, forChanges.get(one) ?? Infinity)),
+    ...storeNames.map((name) => async () => {
+      const { db, trim } = stores[name];
+      own.floors[name] = (await trim(allowances()[name].bytes)) ? 0 : pagesOf(db()).usedBytes;
+      await shrink(db(), isNeeded);
+    }),
+  ]);
+}
+
+export function startBudget(): void {
+  const own = state();
+  const pauseMs = (): number =>
+    own.last === null || own.last.bytes - own.last.usedBytes < nearBytes ? nearEveryMs : farEveryMs;
+  const loop = every('diskBudget', pauseMs, applyBudget);
+  loop.runIn(0);
+  onSettingsChange(() => loop.runIn(0));
+  onStop('work', loop.stop);
+  onStop('caches', () => {
+    state.drop();
+    allowances.drop();
+  });
+  // Nobody waits for the console yet.
+  for (const name of storeNames) tryWrite(() => rebuildIfSmall(stores[name].db(), 128 * mebibyte));
+}

@@ -1,0 +1,102 @@
+import 'server-only';
+import { minuteMs } from '@/lib/base/duration';
+import { clock } from '@/lib/config/clock';
+import { underWay } from '@/lib/services/bulk/jobs/job-store';
+import { jobs } from '@/lib/services/bulk/jobs/registry';
+import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { countWithin } from '@/lib/services/core/databases/within-bytes';
+import { journal, pendingChangeIds } from '@/lib/services/core/journal/journal';
+import type { Db } from '@/lib/store/sqlite/driver';
+
+/**
+ * Deletes history in the order of least loss: plans that never ran, and then the oldest entries with their jobs. It
+ * spares the jobs that are not finished, the job that ran last, and the changes that are being sent.
+ */
+
+/** A step must fit into the reserve of a full disk. */
+export const stepBytesMax = 2 * 2 ** 20;
+const stepRowsMax = 200;
+/** Somebody may be about to run a newer plan. */
+const planKeptMs = 10 * minuteMs;
+
+interface Entry {
+  readonly id: number;
+  readonly job: string | null;
+  readonly bytes: number;
+}
+
+interface Job {
+  readonly id: string;
+  readonly state: string;
+  readonly at: number;
+  readonly head: number | null;
+}
+
+const within = <Row extends { readonly bytes: number | null }>(rows: readonly Row[]): Row[] =>
+  rows.slice(0, countWithin(rows, stepBytesMax));
+
+/** The job goes first, so that half a plan never runs. */
+function* dropJob(db: Db, id: string): Generator<void> {
+  yield void db.prepare('DELETE FROM jobs WHERE id = ?').run(id);
+  const sizes = db.prepare(
+    'SELECT seq, length(data) AS bytes FROM jobItems WHERE job = ? ORDER BY seq LIMIT ?',
+  );
+  for (;;) {
+    const last = within(sizes.all(id, stepRowsMax) as { seq: number; bytes: number | null }[]).at(-1);
+    if (last === undefined) return;
+    yield void db.prepare('DELETE FROM jobItems WHERE job = ? AND seq <= ?').run(id, last.seq);
+  }
+}
+
+/** The job's summary goes first, so that half a job is never undone. */
+function* dropEntriesOf(db: Db, job: string): Generator<void> {
+  const entries = db.prepare('SELECT id, bytes FROM changes WHERE job = ? ORDER BY id LIMIT ?');
+  for (;;) {
+    const rows = within(entries.all(job, stepRowsMax) as Entry[]);
+    if (rows.length === 0) return;
+    yield journal().evict(rows.map(({ id }) => id));
+  }
+}
+
+/** A job can be resumed between two steps. */
+function isUnfinished(db: Db, job: string): boolean {
+  const row = db.prepare('SELECT state FROM jobs WHERE id = ?').get(job) as Job | undefined;
+  return jobs().busy.has(job) || (row !== undefined && underWay.some((state) => state === row.state));
+}
+
+/** Each inner generator deletes something that must go as a whole, in short steps. */
+export function* oldestHistory(): Generator<Iterable<void>> {
+  const db = journalDatabase();
+  const all = db.prepare('SELECT id, state, at, head FROM jobs ORDER BY coalesce(ended, at)').all() as Job[];
+  const lastRun = all.findLast(({ head }) => head !== null)?.id;
+  const isPlan = db.prepare('SELECT 1 FROM jobs WHERE id = ? AND head IS NULL');
+  for (const { id, at, head } of all)
+    if (
+      head === null &&
+      at < clock.now() - planKeptMs &&
+      isPlan.get(id) !== undefined &&
+      !isUnfinished(db, id)
+    )
+      yield dropJob(db, id);
+  const { newest } = db.prepare('SELECT coalesce(max(id), 0) AS newest FROM changes').get() as {
+    newest: number;
+  };
+  const next = db.prepare('SELECT id, job, bytes FROM changes WHERE id > ? AND id < ? ORDER BY id LIMIT ?');
+  for (let after = 0; ;) {
+    const rows = within(next.all(after, newest, stepRowsMax) as Entry[]);
+    const [first] = rows;
+    if (first === undefined) return;
+    const end = rows.findIndex(({ job }) => job !== first.job);
+    const same = end < 0 ? rows : rows.slice(0, end);
+    after = same.at(-1)!.id;
+    const { job } = first;
+    if (job === null)
+      yield [journal().evict(same.flatMap(({ id }) => (pendingChangeIds().has(id) ? [] : id)))];
+    else yield job === lastRun || isUnfinished(db, job) ? [undefined] : dropWhole(db, job);
+  }
+}
+
+function* dropWhole(db: Db, job: string): Generator<void> {
+  yield* dropJob(db, job);
+  yield* dropEntriesOf(db, job);
+}

@@ -1,0 +1,105 @@
+import 'server-only';
+import { readFile, rm } from 'node:fs/promises';
+import path from 'node:path';
+import { z } from 'zod';
+import { historyDefaults } from '@/lib/api/recorder';
+import { dayMs } from '@/lib/base/duration';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import { retentionNow } from '@/lib/config/retention-clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { listSegments } from '@/lib/data/history/segments';
+import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { consoleFolder } from '@/lib/services/core/disk/disk-state';
+import { updateFile } from '@/lib/store/files/durable-file';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
+import { databaseUsage, deviceOf, namesIn, totalOf, usageOf, type Usage } from './folder-usage';
+
+/** The folders of all recorders. A running recorder limits its own folder, and the console limits the others. */
+
+export interface RecorderFolder {
+  readonly folder: string;
+  /** The key of its ensemble's rows. */
+  readonly key: string;
+  /** Null if no cluster uses it. */
+  readonly cluster: ClusterSettings | null;
+  readonly device: number | null;
+  readonly changes: Usage;
+  /** Snapshots and logs, and the small files of the recorder's state. */
+  readonly restore: Usage;
+}
+
+const retentionName = 'retention.json';
+const storedRetention = z.object({ days: z.number().positive(), notBefore: z.number().default(0) });
+/** A folder of an earlier release does not say how long it was meant to stay, so its owner gets time to notice. */
+const graceMs = 7 * dayMs;
+
+/** Returns the key of the ensemble for each folder that exists. */
+export async function recorderFolderKeys(): Promise<Map<string, string>> {
+  const parent = path.join(consoleFolder(), 'recorder');
+  const names = await namesIn(parent);
+  const rows = journalDatabase().prepare('SELECT folder, cluster FROM recorderFolders').raw().all();
+  const keys = new Map(rows as [string, string][]);
+  const owners = new Set(keys.values());
+  // A folder without a row goes to the cluster of its name, unless that has another one.
+  const keyOf = (name: string): string => keys.get(name) ?? (owners.has(name) ? `${name}#folder` : name);
+  return new Map(
+    names.filter((name) => !name.startsWith('.')).map((name) => [path.join(parent, name), keyOf(name)]),
+  );
+}
+
+export async function recorderFolders(): Promise<RecorderFolder[]> {
+  const clusters = new Map(consoleHost().settings.clusters.map((one) => [one.id, one]));
+  const found: RecorderFolder[] = [];
+  for (const [folder, key] of await recorderFolderKeys()) {
+    const others = (await namesIn(folder)).filter((name) => name !== 'changes' && name !== retentionName);
+    const restore = totalOf(await Promise.all(others.map((name) => usageOf(path.join(folder, name)))));
+    const [changes, device] = [await usageOf(path.join(folder, 'changes')), await deviceOf(folder)];
+    found.push({ folder, key, cluster: clusters.get(key) ?? null, device, changes, restore });
+  }
+  return found;
+}
+
+function writeRetention(folder: string, retention: z.input<typeof storedRetention>): void {
+  tryWrite(() => updateFile(path.join(folder, retentionName), JSON.stringify(retention)));
+}
+
+async function readRetention(folder: string): Promise<z.output<typeof storedRetention> | null> {
+  try {
+    return storedRetention.parse(JSON.parse(await readFile(path.join(folder, retentionName), 'utf8')));
+  } catch {
+    return null;
+  }
+}
+
+/** The cluster's settings are gone when it has been removed, so its folder has a copy of the retention. */
+export async function noteRetention(folder: string, { history: { days } }: ClusterSettings): Promise<void> {
+  const stored = await readRetention(folder);
+  if (stored?.days !== days || stored.notBefore !== 0) writeRetention(folder, { days });
+}
+
+/** Deletes the oldest files of changes. The newest one stays, because a recorder continues there. */
+export async function trimChanges(
+  { folder, changes }: RecorderFolder,
+  limits: { readonly bytes: number; readonly keptFrom: number },
+): Promise<void> {
+  let { bytes } = changes;
+  for (const { file } of listSegments(path.join(folder, 'changes')).slice(0, -1)) {
+    const usage = await databaseUsage(file);
+    if (bytes <= limits.bytes && usage.writtenAt >= limits.keptFrom) return;
+    for (const suffix of ['', '-wal', '-shm']) await rm(`${file}${suffix}`, { force: true });
+    bytes -= usage.bytes;
+  }
+}
+
+/** Applies the last known retention to the folder of a removed cluster. */
+export async function ageOut(one: RecorderFolder): Promise<void> {
+  const retention = await readRetention(one.folder);
+  if (retention === null)
+    return writeRetention(one.folder, { days: historyDefaults.days, notBefore: clock.now() + graceMs });
+  if (retentionNow() < retention.notBefore) return;
+  const keptFrom = retentionNow() - retention.days * dayMs;
+  if (totalOf([one.changes, one.restore]).writtenAt < keptFrom)
+    await rm(one.folder, { recursive: true, force: true });
+  else await trimChanges(one, { bytes: Infinity, keptFrom });
+}
