@@ -24,7 +24,7 @@ test('a failing heartbeat is a problem that leads to its state, and ends when it
   await page.goto(pageUrl(stage.console.url, 'orders', 'alerts'));
   await page.getByText('The heartbeat URL is failing: it responds with HTTP status 404').first().waitFor();
   await page.getByRole('navigation', { name: 'Alerts' }).getByRole('link', { name: 'Targets' }).click();
-  const panel = page.getByRole('region', { name: 'Heartbeat' });
+  const panel = page.locator('section', { has: page.getByRole('heading', { name: 'Heartbeat' }) });
   await panel.getByText(/Failing since .*: it responds with HTTP status 404/).waitFor();
   expect(await page.content()).not.toContain(webhookSecret);
   expect(await axeFaults(page)).toEqual([]);
