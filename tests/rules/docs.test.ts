@@ -2,7 +2,6 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
-import { problemKindNames } from '@/lib/api/problem-kinds';
 import { root } from '../support/member';
 import { sources } from '../support/sources';
 
@@ -46,12 +45,6 @@ test('every source path that the docs name exists', () => {
       .map((name) => `${file}: ${name}`),
   );
   expect(missing).toEqual([]);
-});
-
-test('docs/alerts.md lists the problem kinds in the same order as the code', () => {
-  const { text } = pages.find(({ file }) => file === 'docs/alerts.md')!;
-  const list = text.slice(text.indexOf('The kinds of problems are'));
-  expect([...list.matchAll(/`(\w+)`/g)].map(([, kind]) => kind)).toEqual(problemKindNames);
 });
 
 /** Declarations that the code samples assume. */

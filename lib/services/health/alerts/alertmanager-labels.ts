@@ -37,7 +37,7 @@ function labelName(name: string): string {
   return ownLabels.has(plain) || /^\d/.test(plain) ? `cluster_${plain}` : plain;
 }
 
-function alertName({ cluster, kind }: Condition): string {
+export function alertName({ cluster, kind }: Pick<Condition, 'cluster' | 'kind'>): string {
   const name = kind.replace(/-.*/, '').replace(/^./, (letter) => letter.toUpperCase());
   return `${cluster === noCluster ? 'Zoodeck' : 'ZooKeeper'}${name}`;
 }
