@@ -23,7 +23,7 @@ import { pemOf } from './tls';
 import { z } from 'zod';
 import { alertTargetOf } from './alert-targets';
 import { heartbeatOf } from './resolve-heartbeat';
-import { archiveOf } from './archive-settings';
+import { archiveOf } from './resolve-archive';
 import { defaultAudit } from './audit-schema';
 import { accessOf, openAccess } from './resolve-access';
 import { destinationsOf } from './resolve-destinations';

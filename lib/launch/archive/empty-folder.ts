@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { archiveOf } from '@/lib/config/archive-settings';
+import { archiveOf } from '@/lib/config/resolve-archive';
 import type { Log } from '@/lib/config/log';
 import { dataDirOf, type ConfigInputs } from '@/lib/config/resolve';
 import { destinationsOf } from '@/lib/config/resolve-destinations';

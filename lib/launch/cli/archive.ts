@@ -3,7 +3,7 @@ import { open } from 'node:fs/promises';
 import path from 'node:path';
 import { Command } from 'commander';
 import { formatBytes } from '@/lib/base/format';
-import { archiveKeysError, archiveKeysOf, parseArchiveKeys } from '@/lib/config/archive-settings';
+import { archiveKeysError, archiveKeysOf, parseArchiveKeys } from '@/lib/config/resolve-archive';
 import type { Secret } from '@/lib/config/secret';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { configInputs, resolvePart } from '../read-config';
