@@ -75,7 +75,7 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
   ),
   ...accept(
     'The offset is limited, and the skipped rows are read from the index.',
-    ['FROM seenClients WHERE cluster = ? ORDER BY at DESC LIMIT 1 OFFSET ?', 'COVERING INDEX'],
+    ['FROM seenClients WHERE cluster = ? AND (at, session) <', 'COVERING INDEX'],
     ['ORDER BY at DESC LIMIT ? OFFSET ?', 'changesByTime (cluster=? AND at>? AND at<?)'],
   ),
   ...accept('Only the command line verifies the audit log.', [
@@ -85,6 +85,7 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
   ...accept(
     'There is one row for each browser that logged in within 90 days.',
     ['DELETE FROM logins WHERE seen < ?', 'SCAN logins'],
+    ['idToken = NULL WHERE ended IS NULL', 'SCAN logins'],
     ['FROM logins WHERE way = ? GROUP BY name', 'SCAN logins USING INDEX'],
   ),
   ...accept(
@@ -96,11 +97,6 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     'FROM backupRuns WHERE cluster = ? AND fault IS NOT NULL',
     '(cluster=?)',
   ]),
-  ...accept(
-    'It runs once for a cluster. Rows are added only by reconnections and by the sample data.',
-    ['FROM ownSessions WHERE cluster = ?', '(cluster=?)'],
-    ['FROM untoldWrites WHERE cluster = ?', '(cluster=?)'],
-  ),
   ...accept('It reads short rows from an index.', [
     'FROM sessionClients WHERE cluster = ? AND address = ?',
     'COVERING INDEX',

@@ -20,5 +20,10 @@ const command = new Command('aged')
 const folder = path.resolve(command.args[0]!);
 if (existsSync(folder)) command.error(`${folder} exists already.`);
 const { scale } = command.opts<{ scale: number }>();
-const aged = await writeAgedFolder(folder, { now: Date.now(), scale, clusters: await unusedAddresses(50) });
+const aged = await writeAgedFolder(folder, {
+  now: Date.now(),
+  backups: path.join(folder, 'backups'),
+  scale,
+  clusters: await unusedAddresses(50),
+});
 writeFileSync(path.join(folder, 'zoodeck.yaml'), agedConfig(aged));

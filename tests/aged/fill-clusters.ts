@@ -45,13 +45,13 @@ function fillClients(db: Db, age: Age): void {
 
 function fillSchedules(db: Db, age: Age): void {
   const [name, runs] = ["'hourly'", scaled(age, backupRunsKept)];
-  // It is not due for years, so the folder stays empty.
+  // It is next due in half a day.
   const schedule = {
     name: 'hourly',
     paths: ['/'],
-    when: '0 0 29 2 *',
+    when: `0 ${new Date(age.now + dayMs / 2).getUTCHours()} * * *`,
     timeZone: 'UTC',
-    folder: 'backups',
+    folder: age.backups,
     keep: 24,
   };
   insertPerCluster(db, age, 'backupSchedules', 1, () => ({

@@ -22,7 +22,8 @@ import { noRecord } from '@/lib/services/health/recovery/record';
 import type { Db } from '@/lib/store/sqlite/driver';
 import type { z } from 'zod';
 import { nodeOf } from './fill-history';
-import { insertPerCluster, insertRows, json, oneOf, scaled, spread, type Age } from './rows';
+import { formatSessionId } from '@/lib/protocol/session-id';
+import { firstSession, insertPerCluster, insertRows, json, oneOf, scaled, spread, type Age } from './rows';
 
 /** Fills `metrics.db`. A smaller scale keeps the oldest rows, so that pruning still has work. */
 
@@ -123,7 +124,11 @@ function fillIncidents(db: Db, age: Age): void {
 }
 
 function fillLoad(db: Db, age: Age): void {
-  const entries = Array.from({ length: entriesMax }, (_, index) => ({ name: `10.0.0.${index}`, count: 100 }));
+  const entries = Array.from({ length: entriesMax }, (_, index) => ({
+    name: `10.0.0.${index}`,
+    count: 100,
+    sessions: [[formatSessionId(firstSession + BigInt(index)), 100]] as [string, number][],
+  }));
   for (const kind of ['clients', 'paths'])
     for (const [index] of age.clusters.entries()) {
       // The periods of a busy cluster are joined only up to a minute.

@@ -83,7 +83,7 @@ export function agedRequests(age: Age): string[] {
         .replace('[cluster]', 'c0')
         .replace('[id]', String(id))
         .replace(/\[\w+\]/, String(3 * 2 ** 40));
-      return (queries[name] ?? ['path=/']).map((query) => `/${address}?${query}`);
+      return (queries[route === 'metrics' ? '' : name] ?? ['path=/']).map((query) => `/${address}?${query}`);
     });
   });
 }

@@ -8,6 +8,8 @@ export interface Age {
   readonly now: number;
   /** The share of each limit that is filled, at most 1. */
   readonly scale: number;
+  /** The folder of the backup schedules. */
+  readonly backups: string;
   /** The addresses of each cluster's three members. The ids are `c0`, `c1` and so on, and `c0` is the busy one. */
   readonly clusters: readonly (readonly string[])[];
 }

@@ -66,8 +66,10 @@ function lineOf(what: string, stalls: readonly Stall[]): Line {
   };
 }
 
-async function read({ url }: RunningConsole, address: string, token: string): Promise<void> {
-  const response = await fetch(`${url}/api${address}`, { headers: { authorization: `Bearer ${token}` } });
+async function read({ url }: RunningConsole, address: string, token: string | null): Promise<void> {
+  const response = await fetch(`${url}/api${address}`, {
+    headers: { ...(token !== null && { authorization: `Bearer ${token}` }) },
+  });
   if (response.status === 500) throw new Error(`${address}: ${await response.text()}`);
   const reader = response.body!.getReader();
   for (const end = Date.now() + downloadMs; Date.now() < end && !(await reader.read()).done;);
@@ -75,7 +77,11 @@ async function read({ url }: RunningConsole, address: string, token: string): Pr
 }
 
 async function requests(running: RunningConsole, aged: AgedFolder, stalls: Stalls): Promise<Line[]> {
-  const lines: Line[] = [];
+  const loading: Stall[] = [];
+  // The first request to a route loads its code, whatever the age of the data. Without a token it does no more.
+  for (const route of new Set(agedRequests(aged).map((address) => address.split('?')[0]!)))
+    loading.push(await stalls.during(route, () => read(running, route, null)));
+  const lines = [lineOf('loading the code of a route', loading)];
   for (const [name, token] of Object.entries(aged.tokens)) {
     const found: Stall[] = [];
     for (const address of agedRequests(aged))
@@ -140,7 +146,12 @@ export async function benchAged(prepared?: string): Promise<Line[]> {
   try {
     const folder = path.join(home, 'data');
     if (prepared === undefined)
-      await writeAgedFolder(folder, { now: Date.now(), scale: 1, clusters: await unusedAddresses(50) });
+      await writeAgedFolder(folder, {
+        now: Date.now(),
+        backups: path.join(home, 'backups'),
+        scale: 1,
+        clusters: await unusedAddresses(50),
+      });
     else await cp(prepared, folder, { recursive: true });
     const aged = JSON.parse(readFileSync(descriptionFile(folder), 'utf8')) as AgedFolder;
     const member = await startMember('zoodeck');

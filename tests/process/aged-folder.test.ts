@@ -9,12 +9,15 @@ import { tablesOf } from '../aged/tables';
 import { startConsole } from '../support/console';
 import { ConsoleApi } from '../support/console-api';
 import { startMember } from '../support/member';
+import { removeDir, tempDir } from '../support/temp';
 
 test('an aged data folder has rows in every table, and the console reads them', async () => {
   const member = await startMember('zoodeck');
   onTestFinished(() => member.stop());
   const [[, ...absent] = []] = await unusedAddresses(1);
-  const age = { now: Date.now(), scale: 0.002, clusters: [[member.address, ...absent]] };
+  const backups = await tempDir('aged');
+  onTestFinished(() => removeDir(backups));
+  const age = { now: Date.now(), backups, scale: 0.002, clusters: [[member.address, ...absent]] };
   let aged!: AgedFolder;
   const prepare = async (dataDir: string): Promise<void> => {
     aged = await writeAgedFolder(dataDir, age);

@@ -68,9 +68,11 @@ export function writePeriods(db: Db, periods: readonly Period[]): void {
   for (const { kind, key, fromMs, toMs, detail } of periods) insert.run(kind, key, fromMs, toMs, detail);
 }
 
-export function readPeriods(db: Db, kind: PeriodKind, key?: string): Period[] {
+export function readPeriods(db: Db, kind: PeriodKind, keys?: readonly string[]): Period[] {
   const select = 'SELECT kind, key, fromMs, toMs, detail FROM periods WHERE kind = ?';
   const rows =
-    key === undefined ? db.prepare(select).all(kind) : db.prepare(`${select} AND key = ?`).all(kind, key);
+    keys === undefined
+      ? db.prepare(select).all(kind)
+      : db.prepare(`${select} AND key IN (SELECT value FROM json_each(?))`).all(kind, JSON.stringify(keys));
   return rows as Period[];
 }

@@ -136,6 +136,8 @@ export class HistoryReader {
         const read = matching.map((change) => ({ ...change, images: () => this.images(change.id) }));
         yield Object.assign(read, { from, isDamaged });
       }
+      // No block of this file may have matched.
+      if (first > 0) yield Object.assign([], { from: first, isDamaged: false });
     }
   }
 
@@ -185,11 +187,11 @@ export class HistoryReader {
     };
   }
 
-  /** Returns the periods of a kind, or the one with a key. A period can span several files. */
-  periods(kind: PeriodKind, key?: string): Period[] {
+  /** Returns the periods of a kind, or those with these keys. A period can span several files. */
+  periods(kind: PeriodKind, keys?: readonly string[]): Period[] {
     const found = new Periods();
     for (const { segment } of this.current().reverse())
-      for (const period of segment.periods(kind, key)) found.add(period);
+      for (const period of segment.periods(kind, keys)) found.add(period);
     return found.take();
   }
 

@@ -195,8 +195,8 @@ export class Segment {
     return row?.value ?? null;
   }
 
-  periods(kind: PeriodKind, key?: string): Period[] {
-    return readPeriods(this.db, kind, key);
+  periods(kind: PeriodKind, keys?: readonly string[]): Period[] {
+    return readPeriods(this.db, kind, keys);
   }
 
   /** Returns the ids and times of the oldest and the newest change, or null if there are none. */

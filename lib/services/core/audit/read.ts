@@ -9,7 +9,7 @@ import { currentPermissions } from '../access/decide';
 /** Reads the audit log, filtered to the clusters and znodes on which the caller has the `audit` permission. */
 
 /** The number of lines scanned before yielding to the event loop. */
-const windowLines = 5_000;
+const windowLines = 1_000;
 
 export type AuditLinePredicate = (line: AuditLine) => boolean;
 

@@ -4,51 +4,72 @@ import { perCluster } from '@/lib/config/per-cluster';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { journalDatabase } from './journal-database';
+import type { Db, Statement } from '@/lib/store/sqlite/driver';
 
 /**
  * The console's current and past sessions, and their writes that have no history entry (samples, guided scenes).
  * Together they show whether the history already has a recorded change.
  */
 
-interface Own {
-  readonly sessions: Set<string>;
-  readonly unjournaled: Set<string>;
-}
+/** The answers for this many other ids are remembered. */
+const lookedUpMax = 10_000;
 
-function readOwn(cluster: string): Own {
-  const read = (table: string, column: string): Set<string> => {
-    const rows = journalDatabase().prepare(`SELECT ${column} AS id FROM ${table} WHERE cluster = ?`);
-    return new Set((rows.all(cluster) as { id: string }[]).map(({ id }) => id));
-  };
-  return { sessions: read('ownSessions', 'session'), unjournaled: read('untoldWrites', 'zxid') };
-}
+/** A table grows for as long as the console is in use, so it is never read as a whole. */
+class StoredIds {
+  /** If the disk is full, an id is still known until the console restarts. */
+  private readonly unstored = new Set<string>();
+  private readonly lookedUp = new Map<string, boolean>();
 
-const ownOf = perCluster('ownSessions', readOwn, 'forget');
+  constructor(
+    private readonly cluster: string,
+    private readonly sql: { readonly find: (db: Db) => Statement; readonly insert: (db: Db) => Statement },
+  ) {}
 
-/** If the disk is full, the id is still known until the console restarts. */
-function remember(table: string, cluster: string, id: string): void {
-  try {
-    journalDatabase().prepare(`INSERT OR IGNORE INTO ${table} VALUES (?, ?)`).run(cluster, id);
-  } catch (error) {
-    consoleHost().log.error(
-      { event: 'ownWritesNotKept', cluster, err: error },
-      'a session or write of the console could not be stored',
-    );
+  has(id: string): boolean {
+    if (this.unstored.has(id)) return true;
+    const isStored =
+      this.lookedUp.get(id) ?? this.sql.find(journalDatabase()).get(this.cluster, id) !== undefined;
+    if (this.lookedUp.size >= lookedUpMax) this.lookedUp.clear();
+    this.lookedUp.set(id, isStored);
+    return isStored;
+  }
+
+  add(id: string): void {
+    const { cluster } = this;
+    this.lookedUp.delete(id);
+    try {
+      this.sql.insert(journalDatabase()).run(cluster, id);
+    } catch (error) {
+      this.unstored.add(id);
+      consoleHost().log.error(
+        { event: 'ownWritesNotKept', cluster, err: error },
+        'a session or write of the console could not be stored',
+      );
+    }
   }
 }
 
+const idsIn = (cluster: string, table: string, column: string): StoredIds =>
+  new StoredIds(cluster, {
+    find: (db) => db.prepare(`SELECT 1 FROM ${table} WHERE cluster = ? AND ${column} = ?`),
+    insert: (db) => db.prepare(`INSERT OR IGNORE INTO ${table} VALUES (?, ?)`),
+  });
+
+const ownOf = perCluster(
+  'ownSessions',
+  (cluster: string) => ({
+    sessions: idsIn(cluster, 'ownSessions', 'session'),
+    unjournaled: idsIn(cluster, 'untoldWrites', 'zxid'),
+  }),
+  'forget',
+);
+
 export function noteOwnSession(cluster: string, session: bigint): void {
-  const id = formatSessionId(session);
-  const { sessions } = ownOf(cluster);
-  if (sessions.has(id)) return;
-  sessions.add(id);
-  remember('ownSessions', cluster, id);
+  if (!isOwnSession(cluster, session)) ownOf(cluster).sessions.add(formatSessionId(session));
 }
 
 export function noteUnjournaledWrite(cluster: string, zxid: bigint): void {
-  const id = formatZxid(zxid);
-  ownOf(cluster).unjournaled.add(id);
-  remember('untoldWrites', cluster, id);
+  ownOf(cluster).unjournaled.add(formatZxid(zxid));
 }
 
 export const isOwnSession = (cluster: string, session: bigint): boolean =>

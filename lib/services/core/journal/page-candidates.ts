@@ -1,13 +1,15 @@
 import type { ChangesQuery } from '@/lib/api/changes';
 import type { Db } from '@/lib/store/sqlite/driver';
-import { stepRows } from '../databases/steps';
 
 /**
  * Chooses the entries that one page of the journal examines. No index has a subtree in the order of time, so a filter
  * may skip most of them. They come from an index alone, which bounds the work of a page.
  */
 
-export interface Candidates {
+/** Each may be on a page of its own, which is not in memory. */
+const candidatesMax = 500;
+
+interface Candidates {
   /** A JSON array. */
   readonly ids: string;
   /** Where the next page continues if these entries do not fill this one. Null if there are no others. */
@@ -17,8 +19,8 @@ export interface Candidates {
 function select(db: Db, from: string, values: readonly (string | number)[]): Candidates {
   const [row] = db
     .prepare(
-      `SELECT json_group_array(id) AS ids, CASE count(*) WHEN ${stepRows} THEN min(id) END AS next
-       FROM (SELECT id FROM ${from} LIMIT ${stepRows})`,
+      `SELECT json_group_array(id) AS ids, CASE count(*) WHEN ${candidatesMax} THEN min(id) END AS next
+       FROM (SELECT id FROM ${from} LIMIT ${candidatesMax})`,
     )
     .all(values) as Candidates[];
   return row!;

@@ -69,9 +69,12 @@ function judge(cluster: ClusterSettings, now: number): FolderGrowth[] | null {
   // The size of the tree is unknown before the first answer.
   if (members.every(({ lastUp }) => lastUp === null)) return null;
   try {
-    const rowsOf = (spanMs: number) =>
-      groupBy(new FolderStore(metricsDatabase()).list(cluster.id, now - spanMs, now), ({ member }) => member);
-    const recent = rowsOf(growsMs);
+    const rowsOf = (spanMs: number, beganFrom?: number) =>
+      groupBy(
+        new FolderStore(metricsDatabase()).list(cluster.id, now - spanMs, now, beganFrom),
+        ({ member }) => member,
+      );
+    const recent = rowsOf(growsMs, now - growsMs);
     if (members.every(({ name }) => isInterrupted(recent.get(name) ?? []))) return [];
     const rows = rowsOf(foldersKeptMs);
     return members.flatMap(({ name }) => folderGrowth(rows.get(name) ?? [], snapshotBytesOf(members)) ?? []);

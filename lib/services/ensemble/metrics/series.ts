@@ -142,10 +142,12 @@ function spansOf(rows: readonly SampleRow[], grid: Grid, gapMs: number): Series 
 export function seriesOf(rows: readonly SampleRow[], grid: Grid, gapMs: number): Series {
   const series = spansOf(rows, grid, gapMs);
   for (const field of levelNames) {
-    const values = rows.flatMap(({ at, sample }) => {
+    // `flatMap` takes several times as long for a week of rows.
+    const values: { at: number; value: number }[] = [];
+    for (const { at, sample } of rows) {
       const value = levelOf(sample, field);
-      return value === undefined ? [] : [{ at, value }];
-    });
+      if (value !== undefined) values.push({ at, value });
+    }
     if (values.length > 0) series[field] = onGrid(grid, values, (bucket) => merge(field, bucket));
   }
   const counters = [

@@ -16,6 +16,8 @@ export interface SeenClient {
 }
 
 export const clientsKeptMax = 100_000;
+/** The number of rows that one step counts. */
+const countedRows = clientsKeptMax / 10;
 
 /** A null field keeps what is stored. */
 export function storeClients(cluster: string, clients: readonly SeenClient[]): void {
@@ -36,13 +38,24 @@ export function storeClients(cluster: string, clients: readonly SeenClient[]): v
 }
 
 /** Deletes the clients that were last seen before a time, and the oldest ones beyond the limit. */
-export function pruneClients(cluster: string, before: number): Promise<void> {
+export async function pruneClients(cluster: string, before: number): Promise<void> {
   const db = journalDatabase();
-  const oldestKept = db
-    .prepare('SELECT at FROM seenClients WHERE cluster = ? ORDER BY at DESC LIMIT 1 OFFSET ?')
-    .get(cluster, clientsKeptMax) as { at: number } | undefined;
+  const skip = db.prepare(
+    `SELECT at, session FROM seenClients WHERE cluster = ? AND (at, session) < (?, ?)
+     ORDER BY at DESC, session DESC LIMIT 1 OFFSET ?`,
+  );
+  let oldestKept: Pick<SeenClient, 'at' | 'session'> | undefined = {
+    at: Number.MAX_SAFE_INTEGER,
+    session: '',
+  };
+  let counted = 0;
+  await inSteps(db, () => {
+    oldestKept = skip.get(cluster, oldestKept!.at, oldestKept!.session, countedRows - 1) as typeof oldestKept;
+    counted += countedRows;
+    return oldestKept !== undefined && counted < clientsKeptMax;
+  });
   const expired = { table: 'seenClients', key: 'cluster, session', where: 'cluster = ? AND at < ?' };
-  return inSteps(db, () =>
+  await inSteps(db, () =>
     deleteStep(db, expired, [cluster, Math.max(before, oldestKept?.at ?? 0)], scatteredStepRows),
   );
 }

@@ -18,6 +18,8 @@ import { archiveMetricsText } from './archive-metrics';
 import { memberMetricsText, requestRates, type MemberFigures } from './member-metrics';
 import { prometheusText, type ClusterProblem } from './prometheus';
 import { consoleReport } from './report';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { hasEnded } from '@/lib/config/per-cluster';
 
 /** Asks no member. Leaves out those without a current reading, and those behind a jump host that fails. */
 function memberFigures(cluster: ClusterSettings): MemberFigures[] {
@@ -47,24 +49,33 @@ function clusterProblems(cluster: ClusterSettings): ClusterProblem[] {
 }
 
 /** A background task reads the same data and reports the error. The scrape must succeed to deliver that report. */
-function unlessFailing<Item>(
+async function unlessFailing<Item>(
+  clusters: readonly ClusterSettings[],
   read: (cluster: ClusterSettings) => Item[],
-): (cluster: ClusterSettings) => Item[] {
-  return (cluster) => {
+): Promise<Item[]> {
+  const items: Item[] = [];
+  const slice = new TimeSlice();
+  for (const cluster of clusters) {
+    await slice.yieldIfDue();
     try {
-      return read(cluster);
+      if (!hasEnded(cluster)) items.push(...read(cluster));
     } catch {
-      return [];
+      // The other clusters are still reported.
     }
-  };
+  }
+  return items;
 }
 
 /** Returns the metrics of the console and of these clusters, which the caller may fully read. */
-export function metricsText(clusters: readonly ClusterSettings[]): string {
+export async function metricsText(wanted: readonly ClusterSettings[]): Promise<string> {
+  const ofClusters = await unlessFailing(wanted, clusterProblems);
+  const backups = await unlessFailing(wanted, backupFigures);
+  // A cluster may have been removed while other requests ran.
+  const clusters = wanted.filter((cluster) => !hasEnded(cluster));
   const viewed = clusters[0]?.id ?? noCluster;
   const problems = [
     ...visibleConsoleProblems(viewed).map((problem) => ({ ...problem, cluster: noCluster })),
-    ...clusters.flatMap(unlessFailing(clusterProblems)),
+    ...ofClusters,
   ];
   const targets = activeTargets()
     .filter(({ target }) => seesTarget(target, viewed))
@@ -74,12 +85,6 @@ export function metricsText(clusters: readonly ClusterSettings[]): string {
       isFailing: results.view().failing !== null,
       ...results.totals,
     }));
-  const own = prometheusText(
-    consoleReport(clusters),
-    meter(),
-    clusters.flatMap(unlessFailing(backupFigures)),
-    problems,
-    targets,
-  );
+  const own = prometheusText(consoleReport(clusters), meter(), backups, problems, targets);
   return own + diskMetricsText() + archiveMetricsText() + memberMetricsText(clusters.flatMap(memberFigures));
 }

@@ -2,7 +2,7 @@ import 'server-only';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { forEachCluster } from '@/lib/config/live-settings';
-import { perCluster } from '@/lib/config/per-cluster';
+import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { retentionNow } from '@/lib/config/retention-clock';
@@ -14,6 +14,7 @@ import { writeLater } from '@/lib/services/core/databases/write-batch';
 import { PeriodStore } from '../periods/period-store';
 import { trackPeriods, type Period } from '../periods/periods';
 import { trackedPeriods } from '../periods/tracked-periods';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /** How often each cluster is looked at. With many clusters the interval grows, to limit the cost. */
 const everyMs = { least: 10_000, most: 30_000, perCluster: 1_000 };
@@ -52,8 +53,11 @@ class ProblemRecorder {
     const { clusters } = consoleHost().settings;
     const steps = stepsFor(clusters.length);
     this.step = (this.step + 1) % steps;
+    const slice = new TimeSlice();
     for (let index = this.step; index < clusters.length; index += steps) {
       const cluster = clusters[index]!;
+      await slice.yieldIfDue();
+      if (hasEnded(cluster)) continue;
       void diagnosisTask(cluster).run(() => this.track(cluster, now));
     }
     if (Math.abs(now - this.prunedAt) < pruneEveryMs) return;

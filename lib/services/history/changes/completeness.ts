@@ -22,9 +22,9 @@ export interface Completeness {
 const sessionsMax = 200;
 
 function periodsOf(cluster: ClusterSettings, kind: 'session' | 'thinned', sessions: readonly bigint[]) {
-  return sessions.map(
-    (id): Period | undefined => recordedHistoryOf(cluster).periods(kind, formatSessionId(id))[0],
-  );
+  const keys = sessions.map(formatSessionId);
+  const found = keys.length === 0 ? [] : recordedHistoryOf(cluster).periods(kind, keys);
+  return keys.map((key): Period | undefined => found.find((one) => one.key === key));
 }
 
 /** Returns the time range in which the changes can have been made. */

@@ -27,7 +27,7 @@ const kindOf: Readonly<Record<RecordedKind, ChangeKind>> = {
 const known = (id: bigint, format: (id: bigint) => string): string | null => (id === 0n ? null : format(id));
 
 const isReplacement = (cluster: ClusterSettings, { kind, atMs }: ReadChange): boolean =>
-  kind === 'gap' && recordedHistoryOf(cluster).periods('replaced', String(atMs)).length > 0;
+  kind === 'gap' && recordedHistoryOf(cluster).periods('replaced', [String(atMs)]).length > 0;
 
 const mayBeUncommitted = (cluster: ClusterSettings, { zxid }: ReadChange): boolean =>
   isFrozen(cluster) &&
