@@ -27,6 +27,7 @@ import { seriesNames, type SeriesName } from '@/lib/api/measures';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { lacksSamplesAfter } from './oldest-samples';
 import { allowances } from '@/lib/services/core/disk/allowances';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /**
  * Serves the charts from stored rows: raw samples for short recent ranges, one row per minute for longer ones, and
@@ -92,12 +93,12 @@ function leadersOf(db: Db, cluster: string, from: number, to: number): MetricsRe
     .filter((term) => term.from <= to && (term.to ?? Infinity) >= from);
 }
 
-export function readMetrics(
+export async function readMetrics(
   db: Db,
   cluster: Pick<ClusterSettings, 'id' | 'members'>,
   query: ChartsQuery,
   timing: Timing,
-): MetricsResponse {
+): Promise<MetricsResponse> {
   const store = new SampleStore(db);
   const { sampleEveryMs, now } = timing;
   const oldest = store.oldest(cluster.id);
@@ -109,27 +110,33 @@ export function readMetrics(
   const gapMs = rowEveryMs * gapIntervals;
   const grid = gridOf(from, to, rowEveryMs);
   const rows =
-    query.series === '' ? [] : store[asSampled ? 'samples' : 'minutes'](cluster.id, from - gapMs, to);
+    query.series === ''
+      ? []
+      : await store.read(asSampled ? 'samples' : 'minutes', cluster.id, from - gapMs, to);
   const byMember = groupBy(rows, (row) => row.member);
   const sizes = query.series === '' ? [] : new FolderStore(db).list(cluster.id, from - readingGapMs, to);
   const sizesByMember = groupBy(sizes, (row) => row.member);
   const times = timesOf(grid);
   const events = new EventStore(db).list(cluster.id, { from, to, limit: marksMax });
+  const members: MetricsResponse['members'] = [];
+  const slice = new TimeSlice();
+  for (const member of cluster.members) {
+    await slice.yieldIfDue();
+    const name = memberName(member);
+    const sampled = seriesOf(byMember.get(name) ?? [], grid, gapMs);
+    // Samples show outages that are shorter than the interval of the sizes, but are not kept as long.
+    const isGap = (point: number) =>
+      times[point]! >= now - coarseKeptMs && (sampled.znodes?.[point] ?? null) === null;
+    const folders = folderSeriesOf(sizesByMember.get(name) ?? [], grid, isGap);
+    members.push({ name, series: selected({ ...sampled, ...folders }, query) });
+  }
   return {
     from,
     to,
     ...(allowances().metrics.isLimiting && { isLimitedByBudget: true }),
     stepMs: grid.stepMs,
     times,
-    members: cluster.members.map((member) => {
-      const name = memberName(member);
-      const sampled = seriesOf(byMember.get(name) ?? [], grid, gapMs);
-      // Samples show outages that are shorter than the interval of the sizes, but are not kept as long.
-      const isGap = (point: number) =>
-        times[point]! >= now - coarseKeptMs && (sampled.znodes?.[point] ?? null) === null;
-      const folders = folderSeriesOf(sizesByMember.get(name) ?? [], grid, isGap);
-      return { name, series: selected({ ...sampled, ...folders }, query) };
-    }),
+    members,
     marks: events
       .map((event) => ({ at: event.at, kind: event.kind, member: event.member, text: markText(event) }))
       .reverse(),
@@ -163,10 +170,10 @@ function filled(history: MemberSeries, own: MemberSeries): MemberSeries {
   return merged;
 }
 
-const chartAnswers = singleton('chartAnswers', () => new SharedAnswers<MetricsResponse>());
+const chartAnswers = singleton('chartAnswers', () => new SharedAnswers<Promise<MetricsResponse>>());
 
 /** Returns the console's own series. All browsers share the result until the members are sampled again. */
-function ownMetrics(cluster: ClusterSettings, query: ChartsQuery): MetricsResponse {
+function ownMetrics(cluster: ClusterSettings, query: ChartsQuery): Promise<MetricsResponse> {
   const timing = { now: clock.now(), sampleEveryMs: consoleHost().settings.sampleEveryMs };
   const answers = chartAnswers();
   const oldest = query.fit === 'true' ? new SampleStore(metricsDatabase()).oldest(cluster.id) : null;
@@ -191,8 +198,8 @@ function ownMetrics(cluster: ClusterSettings, query: ChartsQuery): MetricsRespon
     query.fit,
     query.series,
   ]);
-  return answers.get(key, version, () => ({
-    ...readMetrics(metricsDatabase(), cluster, query, timing),
+  return answers.get(key, version, async () => ({
+    ...(await readMetrics(metricsDatabase(), cluster, query, timing)),
     folders,
     sharedAddresses,
   }));
@@ -202,7 +209,7 @@ async function seriesMetrics(cluster: ClusterSettings, query: ChartsQuery): Prom
   const { prometheus } = cluster;
   if (prometheus === null) return ownMetrics(cluster, query);
   // Prometheus may have what precedes the first sample.
-  const own = ownMetrics(cluster, { ...query, fit: undefined });
+  const own = await ownMetrics(cluster, { ...query, fit: undefined });
   const known = { ...own, longHistory: true };
   if (query.series === '' || !beginsBefore(own)) return known;
   const grid = { first: own.times[0] ?? own.from, stepMs: own.stepMs, count: own.times.length };
@@ -215,7 +222,7 @@ async function seriesMetrics(cluster: ClusterSettings, query: ChartsQuery): Prom
     return { ...known, members, source: 'prometheus', sourceNotes: [...notes] };
   } catch (error) {
     if (!(error instanceof PrometheusHistoryError)) throw error;
-    return { ...ownMetrics(cluster, query), longHistory: true, sourceFault: error.message };
+    return { ...(await ownMetrics(cluster, query)), longHistory: true, sourceFault: error.message };
   }
 }
 

@@ -7,7 +7,7 @@ import { writeLater } from '@/lib/services/core/databases/write-batch';
 import { mergeEvery, mergeMinutes, type SampleRow } from './fields';
 import { storedSample, storedText } from './stored-sample';
 import type { Db } from '@/lib/store/sqlite/driver';
-import { deleteStep } from '@/lib/services/core/databases/steps';
+import { deleteStep, inSteps } from '@/lib/services/core/databases/steps';
 
 /**
  * Stores raw samples for a day, one row per minute for two days, and one per five minutes for a week. Coarser rows are
@@ -25,6 +25,8 @@ export const coarseMs = 5 * minuteMs;
 
 const rollUpBatchMs = 5 * minuteMs;
 const coarsenBatchMs = 4 * coarseMs;
+/** A multiple of `coarseMs`, so that rows which are merged between two steps are read once. */
+const readBatchMs = 48 * coarseMs;
 const pruneBatchMs = 15 * minuteMs;
 /** Tolerates the small backward clock adjustments that happen all the time. */
 const futureMs = 5 * minuteMs;
@@ -151,6 +153,19 @@ export class SampleStore {
     const rolled = inOrder(this.select('minutes', cluster, from, to)).map(rowOf);
     if (unrolledFrom > to) return rolled;
     return [...rolled, ...mergeMinutes(this.samples(cluster, Math.max(from, unrolledFrom), to))];
+  }
+
+  /** Like `samples` or `minutes`, but serves other requests while it reads a long range. */
+  async read(table: Table, cluster: string, from: number, to: number): Promise<SampleRow[]> {
+    const parts: SampleRow[][] = [];
+    let start = from;
+    await inSteps(this.db, () => {
+      const next = (Math.floor(start / readBatchMs) + 1) * readBatchMs;
+      parts.push(this[table](cluster, start, next > to ? to : next - 1));
+      start = next;
+      return start <= to;
+    });
+    return parts.flat();
   }
 
   private select(table: Table, cluster: string, from: number, to: number): StoredRow[] {

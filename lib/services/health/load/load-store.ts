@@ -1,10 +1,9 @@
 import 'server-only';
 import { dayMs, hourMs } from '@/lib/base/duration';
 import { parseStored } from '@/lib/base/stored-json';
-import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { coarsen, loadSummary, type LoadPeriod, type TimeRange } from './periods';
-import { clustersIn, deleteStep } from '@/lib/services/core/databases/steps';
+import { clustersIn, deleteStep, inSteps } from '@/lib/services/core/databases/steps';
 
 /** Stores summaries for a week, as long as the charts' samples. After six hours, adjacent ones are joined. */
 
@@ -12,6 +11,7 @@ export type LoadKind = 'clients' | 'paths';
 const kinds: readonly LoadKind[] = ['clients', 'paths'];
 
 const keptMs = 7 * dayMs;
+const pageRows = 500;
 const fineMs = 6 * hourMs;
 
 type Row = [began: number, ended: number, summary: string];
@@ -47,24 +47,29 @@ export class LoadStore {
       .run([cluster, kind, from, to]);
   }
 
-  private rows(cluster: string, kind: LoadKind, { from, to }: TimeRange): Row[] {
+  private rows(cluster: string, kind: LoadKind, { from, to }: TimeRange, limit = -1): Row[] {
     return this.db
       .prepare(
         `SELECT began, ended, summary FROM loadPeriods
-         WHERE cluster = ? AND kind = ? AND ended > ? AND began < ? ORDER BY ended`,
+         WHERE cluster = ? AND kind = ? AND ended > ? AND began < ? ORDER BY ended LIMIT ?`,
       )
       .raw()
-      .all([cluster, kind, from, to]) as Row[];
+      .all([cluster, kind, from, to, limit]) as Row[];
   }
 
   /** Returns the periods that overlap a range, in time order. */
   async list(cluster: string, kind: LoadKind, range: TimeRange): Promise<LoadPeriod[]> {
-    const slice = new TimeSlice();
     const periods: LoadPeriod[] = [];
-    for (const row of this.rows(cluster, kind, range)) {
-      await slice.yieldIfDue();
-      periods.push(periodOf(row));
-    }
+    await inSteps(this.db, () => {
+      const rows = this.rows(
+        cluster,
+        kind,
+        { from: periods.at(-1)?.to ?? range.from, to: range.to },
+        pageRows,
+      );
+      periods.push(...rows.map(periodOf));
+      return rows.length === pageRows;
+    });
     return periods;
   }
 

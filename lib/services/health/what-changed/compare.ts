@@ -114,12 +114,15 @@ function largest(moved: readonly Moved[]): MetricChange[] {
   });
 }
 
-/** The readings must begin with the baseline. `showsZnodes` decides about the figures of top-level znodes. */
-export function compareMembers(
+/**
+ * The readings must begin with the baseline. `showsZnodes` decides about the figures of top-level znodes. It yields
+ * before each figure, so that the caller can pause.
+ */
+export function* compareMembers(
   members: readonly MemberReadings[],
   range: Range,
   showsZnodes: boolean,
-): Omit<MetricChangesResponse, keyof Range> {
+): Generator<void, Omit<MetricChangesResponse, keyof Range>> {
   const baseline = baselineOf(members, range);
   if (baseline === null) return { baseline, compared: 0, hasAllKeys: false, changes: [] };
   const compared = new Set<string>();
@@ -131,6 +134,7 @@ export function compareMembers(
       const layouts = new Set(readings.map(({ indexes }) => indexes));
       for (const listed of figuresOf(new Set([...layouts].flatMap((indexes) => [...indexes.keys()])))) {
         if (done.has(listed.id) || (listed.znode !== undefined && !showsZnodes)) continue;
+        yield;
         const figure = resolved(listed, readings);
         const points =
           figure.mode === 'level' ? levelsOf(readings, figure.key) : intervalsOf(readings, figure);

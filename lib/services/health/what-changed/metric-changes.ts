@@ -16,6 +16,7 @@ import { viewKeyHistory } from '@/lib/services/ensemble/metrics/keys';
 import { SampleStore, samplesKeptMs } from '@/lib/services/ensemble/metrics/sample-store';
 import { compareMembers } from './compare';
 import { lacksSamplesAfter } from '@/lib/services/ensemble/metrics/oldest-samples';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /** Answers "What changed?" from the stored samples, and from the mntr keys in memory as far as they reach back. */
 
@@ -45,7 +46,7 @@ export async function metricChanges(
   const hasSamples = start >= now - samplesKeptMs && !lacksSamplesAfter(metricsDatabase(), start);
   const table = to - start <= sampledMaxMs && hasSamples ? 'samples' : 'minutes';
   const rows = groupBy(
-    new SampleStore(metricsDatabase())[table](cluster.id, start, to),
+    await new SampleStore(metricsDatabase()).read(table, cluster.id, start, to),
     ({ member }) => member,
   );
   const members = cluster.members.map(memberName).map((member) => ({
@@ -55,5 +56,9 @@ export async function metricChanges(
   }));
   // Members name the top-level znodes of the whole tree, which a chroot hides.
   const showsZnodes = cluster.chroot === '' && currentPermissions(cluster.id).hasAll('read');
-  return { ...range, ...compareMembers(members, range, showsZnodes) };
+  const [comparing, slice] = [compareMembers(members, range, showsZnodes), new TimeSlice()];
+  for (let step = comparing.next(); ; step = comparing.next()) {
+    if (step.done === true) return { ...range, ...step.value };
+    await slice.yieldIfDue();
+  }
 }

@@ -39,7 +39,7 @@ test('detects a shared folder by its path or its size', () => {
     });
 });
 
-test('missing sizes have a reason, unless the member did not answer', () => {
+test('missing sizes have a reason, unless the member did not answer', async () => {
   const none = conf({ dataDirSize: -1 });
   expect(reportedSizes(none, 'v25.8.3.66-lts', answered)).toBe('keeper');
   expect(reportedSizes(none, '3.4.14', answered)).toBe('notReported');
@@ -69,25 +69,25 @@ function anHour() {
     'main',
     samples.filter((_, index) => index < 192 || index >= 204),
   );
-  const read = (range: MetricRange, minute: number, now = start + 60 * minuteMs) => {
+  const read = async (range: MetricRange, minute: number, now = start + 60 * minuteMs) => {
     const cluster = { id: 'main', members: [{ host: 'zk1', port: 2181 }] };
     const query = { range, to: start + minute * minuteMs - 1 };
-    const { members } = readMetrics(db, cluster, query, { now, sampleEveryMs: 10_000 });
+    const { members } = await readMetrics(db, cluster, query, { now, sampleEveryMs: 10_000 });
     return members[0]!.series.dataLogSize!;
   };
-  const outline = (...args: Parameters<typeof read>) =>
-    read(...args).filter((value, index, all) => value !== all[index - 1]);
+  const outline = async (...args: Parameters<typeof read>) =>
+    (await read(...args)).filter((value, index, all) => value !== all[index - 1]);
   return { db, store, read, outline };
 }
 
-test('infrequent readings form a continuous line in every range, and an outage is a gap', () => {
+test('infrequent readings form a continuous line in every range, and an outage is a gap', async () => {
   const { read, outline } = anHour();
-  expect(read('5m', 18)).toEqual(Array.from({ length: 30 }, () => 64));
-  expect(outline('1h', 60)).toEqual([64, 128, null, 128]);
+  expect(await read('5m', 18)).toEqual(Array.from({ length: 30 }, () => 64));
+  expect(await outline('1h', 60)).toEqual([64, 128, null, 128]);
   for (const range of Object.keys(metricRanges) as MetricRange[])
-    expect(read(range, 60).at(-1), range).toBe(128);
+    expect((await read(range, 60)).at(-1), range).toBe(128);
   // After a week, the samples are gone.
-  expect(outline('6h', 300, start + 20 * dayMs)).toEqual([null, 64, 128, null]);
+  expect(await outline('6h', 300, start + 20 * dayMs)).toEqual([null, 64, 128, null]);
 });
 
 test('equal readings share a row, except across a gap, and rows expire after 30 days', () => {

@@ -14,7 +14,7 @@ const member = 'zk1:2181';
 const cluster = { id: 'main', members: [{ host: 'zk1', port: 2181 }] };
 const row = (seconds: number, sample: Sample): SampleRow => ({ at: start + seconds * 1000, member, sample });
 
-test('merges minute rows older than two days into five-minute rows, in resumable batches', () => {
+test('merges minute rows older than two days into five-minute rows, in resumable batches', async () => {
   const db = openDatabase(':memory:', metricsMigrations.slice(0, 6));
   const day = 86_400_000;
   const add = db.prepare('INSERT INTO minutes (cluster, member, at, fields) VALUES (?, ?, ?, ?)');
@@ -44,7 +44,7 @@ test('merges minute rows older than two days into five-minute rows, in resumable
       sample: { latencyMax: 9, packetsSent: 90, znodes: 2, countedAt: start + 9 * minuteMs },
     },
   ]);
-  const week = readMetrics(db, cluster, { range: '7d' }, { now, sampleEveryMs: 10_000 });
+  const week = await readMetrics(db, cluster, { range: '7d' }, { now, sampleEveryMs: 10_000 });
   const { latencyMax = [], sentPerSecond = [] } = week.members[0]!.series;
   expect(Math.max(...latencyMax.map(Number))).toBe(3 * 1_440 - 1);
   const known = sentPerSecond.filter((value) => value !== null);

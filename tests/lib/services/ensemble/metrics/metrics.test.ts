@@ -241,7 +241,7 @@ describe('storage and retention', () => {
 describe('chart data', () => {
   const day = 86_400_000;
 
-  test('downsamples a day to at most 600 points per series, keeping gaps and peaks', () => {
+  test('downsamples a day to at most 600 points per series, keeping gaps and peaks', async () => {
     const db = openDatabase(':memory:');
     const store = new SampleStore(db);
     const rows: SampleRow[] = [];
@@ -262,7 +262,7 @@ describe('chart data', () => {
       to: null,
     });
     const now = start + day;
-    const reply = readMetrics(db, cluster, { range: '24h' }, { now, sampleEveryMs: 10_000 });
+    const reply = await readMetrics(db, cluster, { range: '24h' }, { now, sampleEveryMs: 10_000 });
     metricsResponse.parse(reply);
     const { latencyMax = [], sentPerSecond = [] } = reply.members[0]!.series;
     expect(reply.times.length).toBeLessThanOrEqual(pointsMax);
@@ -278,22 +278,22 @@ describe('chart data', () => {
     db.close();
   });
 
-  test('uses minute rows for a range whose raw samples have expired', () => {
+  test('uses minute rows for a range whose raw samples have expired', async () => {
     const db = openDatabase(':memory:');
     const store = new SampleStore(db);
     store.add('main', [row(0, { znodes: 5 })]);
     store.rollUp(start + minuteMs);
     store.prune(start + 1.5 * day);
     const timing = { now: start + 1.5 * day, sampleEveryMs: 10_000 };
-    const reply = readMetrics(db, cluster, { range: '5m', to: start + 200_000 }, timing);
+    const reply = await readMetrics(db, cluster, { range: '5m', to: start + 200_000 }, timing);
     expect(reply.stepMs).toBe(minuteMs);
     expect(reply.members[0]!.series.znodes).toContain(5);
     db.close();
   });
 
-  test('returns time points without values if nothing is stored', () => {
+  test('returns time points without values if nothing is stored', async () => {
     const db = openDatabase(':memory:');
-    const reply = readMetrics(db, cluster, { range: '15m' }, { now: start, sampleEveryMs: 10_000 });
+    const reply = await readMetrics(db, cluster, { range: '15m' }, { now: start, sampleEveryMs: 10_000 });
     expect(reply).toMatchObject({ oldest: null, members: [{ name: member, series: {} }], marks: [] });
     expect(reply.times.length).toBeGreaterThan(80);
     db.close();

@@ -9,7 +9,7 @@ const start = Date.UTC(2026, 10, 22, 12, 0, 3);
 const now = start + 2 * minuteMs;
 
 /** Reads a cluster that has been sampled for two minutes. Each sample has one more znode than the previous one. */
-function read(query: ChartsQuery) {
+async function read(query: ChartsQuery) {
   const db = openDatabase(':memory:');
   onTestFinished(() => void db.close());
   const rows = Array.from({ length: 12 }, (_, index) => ({
@@ -19,13 +19,13 @@ function read(query: ChartsQuery) {
   }));
   new SampleStore(db).add('main', rows);
   const cluster = { id: 'main', members: [{ host: 'zk1', port: 2181 }] };
-  const reply = readMetrics(db, cluster, query, { now, sampleEveryMs: 10_000 });
+  const reply = await readMetrics(db, cluster, query, { now, sampleEveryMs: 10_000 });
   return { ...reply, series: reply.members[0]!.series };
 }
 
-test('fitting a week to a new cluster returns every sample from the first one', () => {
-  expect(read({ range: '7d' }).from).toBe(now - 7 * dayMs);
-  expect(read({ range: '7d', fit: 'true' }).series.znodes).toEqual([
+test('fitting a week to a new cluster returns every sample from the first one', async () => {
+  expect((await read({ range: '7d' })).from).toBe(now - 7 * dayMs);
+  expect((await read({ range: '7d', fit: 'true' })).series.znodes).toEqual([
     0,
     1,
     2,
@@ -42,14 +42,14 @@ test('fitting a week to a new cluster returns every sample from the first one', 
   ]);
 });
 
-test('a range before the first sample is not fitted', () => {
-  expect(read({ range: '5m', to: start - 1, fit: 'true' }).from).toBe(start - 1 - 5 * minuteMs);
+test('a range before the first sample is not fitted', async () => {
+  expect((await read({ range: '5m', to: start - 1, fit: 'true' })).from).toBe(start - 1 - 5 * minuteMs);
 });
 
-test('from overrides the range, and series selects the returned series', () => {
-  const zoomed = read({ range: '7d', from: start + 15_000, to: start + 45_000, series: 'znodes' });
+test('from overrides the range, and series selects the returned series', async () => {
+  const zoomed = await read({ range: '7d', from: start + 15_000, to: start + 45_000, series: 'znodes' });
   expect(zoomed.series).toEqual({ znodes: [2, 3, 4] });
-  expect(read({ range: '5m', series: '' }).series).toEqual({});
+  expect((await read({ range: '5m', series: '' })).series).toEqual({});
 });
 
 test('an empty, reversed or too long range and an unknown series are rejected', () => {

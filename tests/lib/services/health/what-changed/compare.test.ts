@@ -42,9 +42,14 @@ function membersOf(
   });
 }
 
+function compare(...args: Parameters<typeof compareMembers>) {
+  const steps = compareMembers(...args);
+  for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
+}
+
 test('reports no change for noise, single outliers, steady growth and restarts', () => {
   forSeeds(50, (random, seed) => {
-    const { changes, baseline, compared } = compareMembers(membersOf(random), range, true);
+    const { changes, baseline, compared } = compare(membersOf(random), range, true);
     expect({ changes, baseline, compared }, seed).toEqual({
       changes: [],
       baseline: { from: 0, to: range.from },
@@ -72,14 +77,14 @@ test('reports the changed metric with its member, start time and previous value'
     const members = membersOf(random, (one, value, at) =>
       one === key && at >= from && at < until ? change(value) : value,
     );
-    const { changes } = compareMembers(members, range, true);
+    const { changes } = compare(members, range, true);
     expect(changes, seed).toMatchObject([{ key: `zk_${key}`, members: ['zk1'] }]);
     const [{ name: shown, before, at }] = changes as [(typeof changes)[0]];
     expect(shown?.en, seed).toBe(name);
     expect(Math.abs(before - usual), seed).toBeLessThanOrEqual(usual * 0.1);
     expect(at - from, seed).toBeGreaterThanOrEqual(-2 * stepMs);
     expect(at - from, seed).toBeLessThanOrEqual(2 * stepMs);
-    expect(JSON.stringify(compareMembers(members, range, false)), seed).not.toContain('orders');
+    expect(JSON.stringify(compare(members, range, false)), seed).not.toContain('orders');
   });
 });
 
@@ -88,12 +93,12 @@ test('uses the start of the range as baseline without earlier readings, and none
     const members = membersOf(random, (key, value, at) =>
       key === 'watch_count' && at > 600_000 ? 9_000 : value,
     );
-    expect(compareMembers(members, { ...range, from: -1 }, true)).toMatchObject({
+    expect(compare(members, { ...range, from: -1 }, true)).toMatchObject({
       baseline: { from: 0, to: 300_000 },
       changes: [{ key: 'zk_watch_count', after: 9_000 }],
     });
     const few = members.map(({ member, sources }) => ({ member, sources: [sources[0]!.slice(0, 3)] }));
-    expect(compareMembers(few, range, true)).toMatchObject({ baseline: null, changes: [] });
+    expect(compare(few, range, true)).toMatchObject({ baseline: null, changes: [] });
   });
 });
 
