@@ -63,7 +63,7 @@ function queriesByRoute(age: Age): Readonly<Record<string, readonly string[]>> {
     load: ranges,
     'metric-changes': ranges,
     metrics: [...ranges, 'range=30d&fit=true', 'range=7d&key=zk_packets_received&keys=true'],
-    node: ['path=/zookeeper', `path=/hot&${past}`, `path=/rare&${past}`],
+    node: ['path=/zookeeper', `path=/hot&at=${age.now - dayMs}`, `path=/rare&${past}`],
     timeline: ranges,
     'usage/writes': ['range=hour', 'range=day'],
   };
