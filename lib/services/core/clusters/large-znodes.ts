@@ -65,7 +65,7 @@ export class LargeZnodes {
     const limit = this.requestLimit();
     return [...this.near.values()]
       .map((one) => (one.kind === 'sequence' ? one : { ...one, limit }))
-      .filter(({ value, limit: own }) => value >= own * nearShare);
+      .filter(({ kind, value }) => value >= nearOf(kind, limit));
   }
 }
 

@@ -35,6 +35,15 @@ describe('znodes near a limit', () => {
     }
   });
 
+  test.each([
+    [1_610_612_735, 0],
+    [1_610_612_736, 1],
+  ])('a counter at %i gives %i warnings', (created, count) => {
+    const large = new LargeZnodes(() => jutemaxbufferDefault);
+    large.note('/locks', { ...stat, cversion: (created * 2 - 3) | 0 }, null);
+    expect(problems({ znodes: large.list() })).toHaveLength(count);
+  });
+
   test('are detected from Stats that the console already reads, and forgotten when they shrink', () => {
     const large = new LargeZnodes(() => jutemaxbufferDefault);
     large.note('/calm', stat, 100);
