@@ -5,17 +5,20 @@ import { hourMs, minuteMs } from '@/lib/base/duration';
 import { noteOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
+import { freePort } from '../../../../support/ports';
 import { imageWith, writeHistory, type Told } from '../../../../support/recorded-history';
 
 const start = Math.floor((Date.now() - hourMs) / minuteMs) * minuteMs;
 let host: ServicesHost;
 
-beforeEach(() => {
+beforeEach(async () => {
+  const port = await freePort();
   const access = loginWith([
     { name: 'all', who: ['user:sam'], can: ['all'] },
     { name: 'queue', who: ['user:ann'], on: { paths: ['/queue/**'] }, can: ['read'] },
   ]);
-  host = startServices([cluster('main', [], { chroot: '/app' })], undefined, access);
+  // Stored rows belong to an address. Nothing listens there.
+  host = startServices([cluster('main', [port], { chroot: '/app' })], undefined, access);
   noteOwnSession('main', 9n);
   // The writer thins a batch of this size at once.
   const changes = Array.from({ length: 60 }, (_, second): Told[] => [
