@@ -9,9 +9,16 @@ import { noCluster } from '@/lib/services/health/alerts/rounds';
 import { alertName } from '@/lib/services/health/alerts/alertmanager-labels';
 import type { Cause } from '@/lib/services/health/diagnosis/candidates';
 import { root } from '../support/project-files.mjs';
-import { problemDescriptions, subjects, type Values } from './problem-descriptions';
+import { dataAndConsoleProblems } from './problems/data-and-console';
+import { subjects, type ProblemDescription, type Values } from './problems/description';
+import { ensembleProblems } from './problems/ensemble';
 
 /** Renders docs/problems.md from the descriptions, the English catalogue and the detectors' lists of causes. */
+
+const problemDescriptions: Readonly<Record<ProblemKind, ProblemDescription>> = {
+  ...ensembleProblems,
+  ...dataAndConsoleProblems,
+};
 
 const introduction = `# Problems
 

@@ -1,0 +1,266 @@
+import { critical, warning, note, type ProblemDescription } from './description';
+
+/** Problems of applications, of growth, and of the console. */
+
+const application = (name: string, examples: string): ProblemDescription => ({
+  subject: 'applications',
+  meaning: `${name} has a problem, such as ${examples}.`,
+  evidence: 'Its znodes. The problem shows the worst finding, and counts the others.',
+  severity: 'That of the worst finding.',
+  advice: 'Follow the advice in the problem. See [Applications](lenses.md#find-and-fix-a-problem).',
+});
+
+const grown = (what: string, factor: string, least: string): ProblemDescription => ({
+  subject: 'growth',
+  meaning: `The cluster has far more ${what} than an hour or a day ago.`,
+  evidence: `The metrics show at least ${factor} the earlier value, and at least ${least} more.`,
+  severity: warning,
+});
+
+const quota = (what: string): ProblemDescription => ({
+  subject: 'growth',
+  meaning: `A subtree is near its quota for ${what}, or over it.`,
+  evidence: 'Its usage is at least 90% of the quota. The problem names the fullest one.',
+  severity: 'Warning, or critical once the quota is used up.',
+});
+
+const failingTask = {
+  evidence:
+    'It failed 3 times in a row over a minute, or twice over 30 minutes. Or one run has taken 15 minutes; tasks that read whole trees or files get 1 to 4 hours.',
+  severity: warning,
+  cases: {
+    'It fails': { target: '\\<task>' },
+    'It cannot read stored data': { cause: 'stored' },
+    'It hangs': { how: 'hanging' },
+  },
+  more: 'See [Find a failing task](background-tasks.md#find-a-failing-task).',
+} as const;
+
+export const dataAndConsoleProblems = {
+  clickhouse: application('ClickHouse', 'an inactive replica or missing parts'),
+  kafka: application('Kafka', 'a missing broker or a partition without a leader'),
+  curator: application('An application that uses Curator', 'a service without instances'),
+  dubbo: application('Dubbo', 'a consumer without a matching provider'),
+  springcloud: application('Spring Cloud', 'a service without instances'),
+  solr: application('Solr', 'a shard without a leader'),
+  hbase: application('HBase', 'work that belongs to a dead server'),
+  hadoop: application('Hadoop', 'a missing active NameNode or failed fencing'),
+  patroni: application('Patroni', 'a missing leader or a second primary'),
+  pulsar: application('Pulsar', 'a lost broker'),
+  bookkeeper: application('BookKeeper', 'a lost bookie or ledgers with too few copies'),
+  nifi: application('NiFi', 'a role without a leader'),
+  druid: application('Druid', 'a role without a server'),
+  flink: application('Flink', 'a job without a JobManager'),
+  check: {
+    subject: 'rules',
+    meaning: 'One of your [checks](checks.md) fails or cannot run.',
+    evidence: 'Its last run found a znode that does not meet the condition, or could not read one.',
+    severity: "The check's `severity`. At most a warning if it cannot run.",
+    cases: { 'It fails': {}, 'It cannot run': { unread: 'yes' } },
+  },
+  closedSubtree: {
+    subject: 'access',
+    meaning: 'An ACL denies the console access to a subtree.',
+    evidence: 'A user opened the znode, and ZooKeeper denied the read.',
+    severity: note,
+  },
+  drift: {
+    subject: 'rules',
+    meaning: 'A [saved comparison](compare.md#saved-comparisons) finds differences.',
+    evidence: 'Its last run found znodes that differ, and no rule allows that.',
+    severity: warning,
+  },
+  notCompared: {
+    subject: 'rules',
+    meaning: 'A [saved comparison](compare.md#saved-comparisons) could not run.',
+    evidence: 'The error of its last run.',
+    severity: warning,
+  },
+  backupFailing: {
+    subject: 'tasks',
+    meaning: 'A [backup schedule](backups.md) has no current backup.',
+    evidence:
+      'Its last backup failed, it is an hour late, or its newest file is gone. A backup that was already late when the console started gets 10 minutes.',
+    severity: warning,
+    advice:
+      "If it failed, fix the error that the problem shows. If it is late, read the console's log. If its file is gone, check that the disk is mounted. Then back up again.",
+    more: 'To see it, you need `backups` for its subtrees.',
+  },
+  recorderStopped: {
+    subject: 'tasks',
+    meaning: 'The [recorder](recorder.md) is turned on, but does not record.',
+    evidence:
+      'It has failed, paused or lagged for a minute, has not caught up in 30 minutes, or exited 3 times in 10 minutes.',
+    severity: warning,
+    values: { reason: 'no' },
+    more: 'The problem names the setting to change, if there is one. To see it, you need `read` for the whole cluster.',
+  },
+  historyDamaged: {
+    subject: 'tasks',
+    meaning: 'A file of the recorded history is damaged.',
+    evidence: 'A file of a running recorder is damaged, or was set aside within the last day.',
+    severity: warning,
+    cases: {
+      'It is still in use': { file: 'the file' },
+      'It was set aside': { how: 'setAside', file: 'the file that the problem names' },
+    },
+    more: 'To see it, you need `read` for the whole cluster.',
+  },
+  clusterTaskFailing: {
+    ...failingTask,
+    subject: 'tasks',
+    meaning: 'A background task of one cluster keeps failing or hangs, such as its checks or comparisons.',
+  },
+  settingsDiffer: {
+    subject: 'ensemble',
+    meaning: 'Members differ in a setting that must be the same on all.',
+    evidence:
+      'They report a different `tickTime`, `initLimit`, `syncLimit`, `jute.maxbuffer` or `sslQuorum`, or different servers, roles, groups or weights. Members that started within two minutes do not count.',
+    severity: warning,
+  },
+  growingFolders: {
+    subject: 'growth',
+    meaning: 'Old snapshots and logs do not seem to be purged. ZooKeeper does not purge them by default.',
+    evidence:
+      'In `conf` (since ZooKeeper 3.5), the data folders have grown steadily for more than a day. They have gained more than a purge retains: three snapshots and four logs of 64 MiB.',
+    severity:
+      'Warning. It is a note during the first day above that size, while the growth is below both 128 MiB per day and 1 GiB in total, or while earlier purges were as far apart (up to 8 days).',
+    more: 'The Metrics page charts the sizes under **Disk**. They include the preallocated space of logs, so they can exceed what `du` shows. They are read every ten minutes. A member that retains more than three snapshots, or writes very large logs, can be reported until its first purge removes a file.',
+  },
+  certificateNearEnd: {
+    subject: 'growth',
+    meaning: 'The TLS certificate of a member or of the console expires soon, or has expired.',
+    evidence: 'It is valid for at most 21 more days, and at most a fifth of its lifetime remains.',
+    severity: 'Warning, or critical in the last quarter of that time.',
+  },
+  sequenceNearEnd: {
+    subject: 'growth',
+    meaning: 'A znode is running out of numbers for its sequential children.',
+    evidence:
+      'In a Stat that the console has read, the counter has reached 75% of its limit of 2,147,483,647.',
+    severity: warning,
+  },
+  answerNearLimit: {
+    subject: 'growth',
+    meaning: 'A value or a child list is nearly too large for clients to read.',
+    evidence: "A znode that the console has read, or a member's largest response, reaches 90% of the limit.",
+    severity: warning,
+  },
+  quotaZnodesNearLimit: quota('the number of znodes'),
+  quotaDataNearLimit: quota('bytes'),
+  moreConnections: grown('connections', 'three times', '200'),
+  moreWatches: grown('watches', 'three times', '20,000'),
+  growingWatches: {
+    subject: 'growth',
+    meaning: "A member's watches keep growing.",
+    evidence: 'In `mntr`, they rise for 40 seconds, by 1,000 and 10%, without more clients or znodes.',
+    severity: 'Note, or a warning after 3 minutes.',
+  },
+  moreZnodes: grown('znodes', 'twice', '50,000'),
+  newZnodes: {
+    subject: 'growth',
+    meaning: 'The tree is growing quickly.',
+    evidence: 'Within ten minutes, it gained 10,000 znodes and 10%, or 40,000 znodes.',
+    severity: note,
+  },
+  moreData: grown('data', 'twice', '100 MB'),
+  moreEphemerals: grown('ephemeral znodes', 'three times', '2,000'),
+  consoleDiskFull: {
+    subject: 'console',
+    meaning:
+      "The [console's disk](disk.md) accepts no writes, so changes are refused and metrics are not stored.",
+    evidence: 'The volume is full, has no inodes left, has reached its quota, or is read-only.',
+    severity: critical,
+    values: { folder: 'no', heldLines: '0' },
+  },
+  consoleDiskFilling: {
+    subject: 'console',
+    meaning: "The [console's disk](disk.md) will soon be full.",
+    evidence:
+      'Less than 20% and less than 1 GiB is free, few inodes are left, or the trend fills it within 6 hours.',
+    severity: warning,
+    values: { folder: 'no' },
+  },
+  consoleOverloaded: {
+    subject: 'console',
+    meaning: 'The console is overloaded, so its data may be out of date.',
+    evidence: 'It keeps falling behind, or cannot open connections.',
+    severity: warning,
+    more: 'If it cannot open connections, raise its limit of open files. A member that is certainly down is still reported.',
+  },
+  databaseDamaged: {
+    subject: 'console',
+    meaning: 'The console cannot rely on `changes.db`, `access.db` or `metrics.db`.',
+    evidence: "The file fails SQLite's `quick_check`, cannot be opened, or was removed while in use.",
+    severity: 'Critical, or a warning for `metrics.db`.',
+    advice:
+      "Read the error in the console's log, and check the disk. Then [replace the database](background-tasks.md#replace-a-damaged-database).",
+  },
+  clusterFileLost: {
+    subject: 'console',
+    meaning: 'The next start would lose [clusters that were added in the browser](add-cluster.md).',
+    evidence:
+      '`clusters.json` or `clusters.key` was lost, damaged or replaced while the console was running.',
+    severity: warning,
+    cases: { '`clusters.json`': {}, '`clusters.key`': { what: 'key' } },
+  },
+  clustersDisabled: {
+    subject: 'console',
+    meaning: 'The console does not monitor some [clusters that were added in the browser](add-cluster.md).',
+    evidence:
+      'Their secrets cannot be decrypted, their hosts are not allowed, or they duplicate another cluster.',
+    severity: critical,
+    cases: {
+      'The key is lost': { why: 'secretsLost' },
+      'A host is not allowed': { why: 'hostNotAllowed' },
+      'It is a duplicate': {},
+    },
+    more: 'Users see only the clusters for which they have `read`. A target with `clusters` learns only of those that it names.',
+  },
+  taskFailing: {
+    ...failingTask,
+    subject: 'console',
+    meaning: 'A background task of the console keeps failing, hangs, or could not start.',
+  },
+  archiveFailing: {
+    subject: 'console',
+    meaning: 'The console cannot save the [archive of its own data](takeover.md#turn-on-archives).',
+    evidence: 'The last attempt failed.',
+    severity: warning,
+    values: { reason: 'no' },
+  },
+  archiveShared: {
+    subject: 'console',
+    meaning: 'Two consoles save their [archives](takeover.md#several-consoles) to the same location.',
+    evidence: 'The location has archives from another console.',
+    severity: warning,
+  },
+  consoleRestored: {
+    subject: 'console',
+    meaning: 'The console started with an empty data folder, and restored an archive.',
+    evidence: 'The restore was less than an hour ago.',
+    severity: warning,
+    values: { skipped: '0' },
+    more: 'See [After a restore](takeover.md#after-a-restore).',
+  },
+  configurationInvalid: {
+    subject: 'console',
+    meaning: 'The changed configuration file is invalid, so the previous settings still apply.',
+    evidence:
+      'A reload failed, for example because a secret file is missing. The alert names the line, but not the error.',
+    severity: warning,
+    values: { errors: 'no' },
+  },
+  alertTargetFailing: {
+    subject: 'console',
+    meaning: 'An [alert target](alerts.md#targets) does not receive alerts.',
+    evidence: 'One of its addresses or recipients did not accept the last message.',
+    severity: 'Critical, or a warning if only some of its addresses fail.',
+  },
+  heartbeatFailing: {
+    subject: 'console',
+    meaning: "The console's [heartbeat](alerts.md#heartbeat) does not arrive.",
+    evidence: 'The last two requests failed.',
+    severity: warning,
+  },
+} satisfies Readonly<Record<string, ProblemDescription>>;
