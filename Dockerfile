@@ -1,4 +1,4 @@
-# The console, and a ZooKeeper member that works like the official image (docs/containers.md):
+# The console, and a ZooKeeper member that works like the official image (docs/deploy/containers.md):
 #   docker build -t zoodeck .
 ARG BASE=node:24-bookworm-slim
 

@@ -1,4 +1,4 @@
-// `npm run test:alone`: runs each unit test without the other tests of its file, as `vitest -t` does (docs/testing.md).
+// `npm run test:alone`: runs each unit test without the other tests of its file, as `vitest -t` does (docs/develop/testing.md).
 import { createVitest } from 'vitest/node';
 import { buildBundles } from '../lib/launch/build.mjs';
 import { readCommandLine, refuse } from './runner/command-line.mjs';

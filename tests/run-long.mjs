@@ -1,4 +1,4 @@
-// `npm run test:long`: the slow tests that CI does not run (docs/testing.md).
+// `npm run test:long`: the slow tests that CI does not run (docs/develop/testing.md).
 import { runTier } from './runner/tier-with-needs.mjs';
 
 await runTier('long', {

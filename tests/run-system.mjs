@@ -1,4 +1,4 @@
-// `npm run test:system`: the tests that need other programs, root or a network (docs/testing.md).
+// `npm run test:system`: the tests that need other programs, root or a network (docs/develop/testing.md).
 import { runTier } from './runner/tier-with-needs.mjs';
 
 await runTier('system', {

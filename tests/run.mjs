@@ -1,4 +1,4 @@
-// `npm test`: every test that needs only Node (docs/testing.md).
+// `npm test`: every test that needs only Node (docs/develop/testing.md).
 import { chooseFiles, readCommandLine } from './runner/command-line.mjs';
 import { Run } from './runner/run.mjs';
 import { bin, buildStep, commandStep, vitestStep } from './runner/steps.mjs';

@@ -1,4 +1,4 @@
-// Which test files belong to which vitest project, and which projects to which tier (docs/testing.md).
+// Which test files belong to which vitest project, and which projects to which tier (docs/develop/testing.md).
 import { availableParallelism } from 'node:os';
 
 /** Files whose `apache` is the newest release; elsewhere it is Debian's. */

@@ -1,7 +1,7 @@
 import type { RecoveryMember } from '@/lib/api/recovery';
 import { shellWord } from '@/lib/base/shell-line';
 
-/** The shell commands of docs/recovery.md, with a cluster's values. None of them deletes anything. Pure. */
+/** The shell commands of docs/operate/recovery.md, with a cluster's values. None of them deletes anything. Pure. */
 
 /** A value that the console does not know. The shell refuses the command until the variable is set. */
 export type Variable = 'ZOO_CFG' | 'DATA' | 'LOGS' | 'ID' | 'IDS' | 'MEMBERS' | 'SOURCE' | 'AT' | 'ZIP';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** POST /api/mcp: one message of the Model Context Protocol. Its SDK checks the rest (docs/assistants.md). */
+/** POST /api/mcp: one message of the Model Context Protocol. Its SDK checks the rest (docs/use/assistants.md). */
 export const mcpMessage = z.looseObject(
   { jsonrpc: z.literal('2.0') },
   {

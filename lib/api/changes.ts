@@ -105,7 +105,7 @@ export const changeRow = z.object({
   jobKind: z.enum(changeKinds).optional(),
   /** With `by`, and in the details: on the row of a planned change of one znode, the kind of that change. */
   itemKind: z.enum(changeKinds).optional(),
-  /** Details from the recorder, in lists that include other clients' changes (docs/recorder.md). */
+  /** Details from the recorder, in lists that include other clients' changes (docs/use/recorder.md). */
   client: z.string().nullable().optional(),
   session: hexId.nullable().optional(),
   zxid: hexId.nullable().optional(),

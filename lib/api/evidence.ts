@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { epochMs } from './common';
 
-/** The evidence behind the diagnosis: what was observed, and which causes it allows. See docs/diagnosis.md. */
+/** The evidence behind the diagnosis: what was observed, and which causes it allows. See docs/operate/diagnosis.md. */
 
 const text = z.object({ en: z.string(), zh: z.string() });
 

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { epochMs, hexId, znodePath } from './common';
 
 /**
- * Lenses explain the data that other systems store in ZooKeeper (docs/lenses.md). Texts are in the request's language.
+ * Lenses explain the data that other systems store in ZooKeeper (docs/operate/lenses.md). Texts are in the request's language.
  *
  * GET /lenses lists the systems; with `scan=1` it first scans the tree for new ones.
  * GET /lenses/report returns the tables of one. GET /lenses/names returns readable names

@@ -11,7 +11,7 @@ export type ExportFormat = (typeof exportFormats)[number];
 
 /**
  * GET /export?path=&format=backup|jsonl|csv|zip downloads a subtree. Repeat `path` for several subtrees; the file is
- * then rooted at their common ancestor. `backup` and `jsonl` can be imported byte for byte (docs/backups.md). A failed
+ * then rooted at their common ancestor. `backup` and `jsonl` can be imported byte for byte (docs/operate/backups.md). A failed
  * export ends with the reason, and its connection is aborted.
  */
 export const exportQuery = z

@@ -6,7 +6,7 @@ import { endWhenStalled } from './stalled-uploads';
 
 /**
  * Connection handling for the console's HTTP server. Node's default timeouts suit browsers, but these suit reverse
- * proxies (docs/proxies.md).
+ * proxies (docs/deploy/proxies.md).
  */
 
 /** Query strings contain znode paths, which may be long. */

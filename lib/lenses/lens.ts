@@ -5,7 +5,7 @@ import type { Command } from './command';
 
 /**
  * A lens recognises the data that another system stores in ZooKeeper, and explains its state. It reads only through a
- * `LensReader`, so tests can pass it an in-memory tree. docs/extending.md shows how to write one.
+ * `LensReader`, so tests can pass it an in-memory tree. docs/develop/extending.md shows how to write one.
  */
 
 export type { LocalizedText };

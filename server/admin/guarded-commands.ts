@@ -133,7 +133,7 @@ export class GuardedCommands {
     if (this.actions.restore === null)
       return failed(
         501,
-        'A member of an ensemble gets its data from its leader. Restore all members together, as docs/recovery.md describes.',
+        'A member of an ensemble gets its data from its leader. Restore all members together, as docs/operate/recovery.md describes.',
       );
     const refusal = this.limited(this.restores);
     if (refusal !== null) {

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Creates the folders of a new server: zkServer-initialize.sh --help. See docs/server.md.
+# Creates the folders of a new server: zkServer-initialize.sh --help. See docs/server/server.md.
 [ -n "$BASH_VERSION" ] || ! command -v bash >/dev/null || exec bash "$0" "$@"
 bin=$(dirname "$(readlink -f "$0")")
 ZOOBINDIR=$(dirname "$0")

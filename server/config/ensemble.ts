@@ -60,7 +60,7 @@ export function makeEnsemble(source: EnsembleSource, faults: ConfigErrors): Ense
   if (server === undefined) {
     const known = [...initial.servers.keys()].join(', ');
     const inKubernetes = draft.safeResizeEnabled
-      ? ' "kubectl scale" does not change the list: scale back, and see docs/kubernetes.md.'
+      ? ' "kubectl scale" does not change the list: scale back, and see docs/deploy/kubernetes.md.'
       : '';
     faults.add(
       `${path.join(source.dataDir, 'myid')} says ${serverId}, but the server list has only ${known}: add a line server.${serverId}, or correct myid.${inKubernetes}`,

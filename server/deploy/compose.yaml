@@ -1,4 +1,4 @@
-# Three ZooKeeper members and the console (docs/containers.md):
+# Three ZooKeeper members and the console (docs/deploy/containers.md):
 #   docker compose -f server/deploy/compose.yaml up
 # The console alone, for an ensemble that runs elsewhere:
 #   ZOODECK_CONNECT=zk-a:2181,zk-b:2181 docker compose -f server/deploy/compose.yaml up console

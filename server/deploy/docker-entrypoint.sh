@@ -1,5 +1,5 @@
 #!/bin/sh
-# The image's entry point (docs/containers.md). Runs the given command, or the program that the variables configure.
+# The image's entry point (docs/deploy/containers.md). Runs the given command, or the program that the variables configure.
 # A ZooKeeper member is set up by the same ZOO_* variables as in the official image.
 set -eu
 

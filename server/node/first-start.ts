@@ -36,7 +36,7 @@ export function judgeFirstStart(
   if (withData.length === 0)
     return {
       mayInitialize: false,
-      sentence: `This member has no data. It starts a new ensemble only after every voter has reported that it has none either. Waiting for ${nameServers(silent)}. If this ensemble had data, do not delete more volumes: see docs/recovery.md.`,
+      sentence: `This member has no data. It starts a new ensemble only after every voter has reported that it has none either. Waiting for ${nameServers(silent)}. If this ensemble had data, do not delete more volumes: see docs/operate/recovery.md.`,
     };
   // With safeResizeEnabled, the others count a member that is being added, although it has no vote.
   const lists = withData.map((id) => findVoterLists(heard.get(id)!.config) ?? []);
@@ -53,6 +53,6 @@ export function judgeFirstStart(
   if (config.hasQuorum(new Set([...withData, ...silent]))) return null;
   return {
     mayInitialize: false,
-    sentence: `No leader can be elected: there is no data on ${nameServers([self, ...empty])}. Keep the volume of ${nameServers(withData)}. Stop all members, run "zkData recover inspect" on that volume, and follow docs/recovery.md.`,
+    sentence: `No leader can be elected: there is no data on ${nameServers([self, ...empty])}. Keep the volume of ${nameServers(withData)}. Stop all members, run "zkData recover inspect" on that volume, and follow docs/operate/recovery.md.`,
   };
 }

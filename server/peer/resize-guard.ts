@@ -23,7 +23,7 @@ interface Candidate {
 }
 
 /**
- * `safeResizeEnabled`: lets the members' static server lists differ and change in any order (docs/decisions.md).
+ * `safeResizeEnabled`: lets the members' static server lists differ and change in any order (docs/develop/decisions.md).
  *
  * - Safety: a leader commits with a quorum of its own list. Before it serves, it also needs a decisive part of each list
  *   that its history may have been committed under. Those lists are on disk, and pass from a leader to its learners.
@@ -152,5 +152,5 @@ function refusalOf(
     earlier.length > changed.length
       ? `Go back to ${earlier.length} members with their volumes, then remove one at a time.`
       : 'Start the missing members with their volumes.';
-  return `No leader can be elected: the voters changed from ${earlier.join(', ')} to ${changed.join(', ')}, and acknowledged writes may be only on ${absent(earlier)}. ${advice} If that data is lost, follow docs/recovery.md.`;
+  return `No leader can be elected: the voters changed from ${earlier.join(', ')} to ${changed.join(', ')}, and acknowledged writes may be only on ${absent(earlier)}. ${advice} If that data is lost, follow docs/operate/recovery.md.`;
 }

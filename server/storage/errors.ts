@@ -5,7 +5,7 @@ export class StorageError extends Error {
 
 /** Files copied from elsewhere can move the zxid back, so errors do not advise that. */
 export const recoveryAdvice =
-  'Run zkData recover inspect on the data folder; docs/recovery.md has the steps.';
+  'Run zkData recover inspect on the data folder; docs/operate/recovery.md has the steps.';
 
 export function diskError(doing: string, file: string, cause: unknown): StorageError {
   const code = (cause as NodeJS.ErrnoException | undefined)?.code;

@@ -201,6 +201,6 @@ function hasCorruptLength(window: FileWindow, offset: number): boolean {
 
 function damage(file: string, offset: number, what: string): StorageError {
   return new StorageError(
-    `${file} is damaged: the entry at offset ${offset} cannot be read (${what}), and it may have been acknowledged. A member can get the data from the others (docs/recovery.md). To discard this entry and all later ones, run: truncate -s ${offset} ${file}`,
+    `${file} is damaged: the entry at offset ${offset} cannot be read (${what}), and it may have been acknowledged. A member can get the data from the others (docs/operate/recovery.md). To discard this entry and all later ones, run: truncate -s ${offset} ${file}`,
   );
 }

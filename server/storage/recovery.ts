@@ -138,7 +138,7 @@ function zxidOfEmptyFolder(options: RecoveryOptions): bigint {
   if (!options.isMember)
     throw new StorageError(`${problem}: restore the data, or ${create} to begin with an empty tree.`);
   options.warn(
-    `${problem}: this member has no vote until a leader has given it data. If no leader can be elected, follow docs/recovery.md. Only if the whole ensemble is new, ${create}.`,
+    `${problem}: this member has no vote until a leader has given it data. If no leader can be elected, follow docs/operate/recovery.md. Only if the whole ensemble is new, ${create}.`,
   );
   return zxidNone;
 }

@@ -14,7 +14,7 @@ Replaces the members of an ensemble one at a time: observers, then followers, th
              running is then accepted if it is healthy, and reported as not restarted.
   --json     prints the result as JSON. Progress and the command's output then go to standard error.
 
-Members must allow srvr. If a health check fails, the exit code is 1. See docs/migration.md.`;
+Members must allow srvr. If a health check fails, the exit code is 1. See docs/server/migration.md.`;
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 

@@ -13,7 +13,7 @@ import { dataAndConsoleProblems } from './problems/data-and-console';
 import { subjects, type ProblemDescription, type Values } from './problems/description';
 import { ensembleProblems } from './problems/ensemble';
 
-/** Renders docs/problems.md from the descriptions, the English catalogue and the detectors' lists of causes. */
+/** Renders docs/reference/problems.md from the descriptions, the English catalogue and the detectors' lists of causes. */
 
 const problemDescriptions: Readonly<Record<ProblemKind, ProblemDescription>> = {
   ...ensembleProblems,
@@ -26,7 +26,7 @@ const introduction = `# Problems
 
 Look up the \`kind\` of an alert here. The problem on the Overview adds the actual evidence, and removes the causes that it can rule out.
 
-- Warnings and critical problems send [alerts](alerts.md), with the \`tone\` \`warn\` or \`danger\`. Notes send none.
+- Warnings and critical problems send [alerts](../operate/alerts.md), with the \`tone\` \`warn\` or \`danger\`. Notes send none.
 - In Alertmanager, \`memberDown\` is named \`ZooKeeperMemberDown\`. Problems of the console itself begin with \`Zoodeck\`.
 - Each possible cause comes with a check. Confirm the cause before you restart a member or move its data.`;
 

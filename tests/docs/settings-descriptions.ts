@@ -1,4 +1,4 @@
-/** The hand-written part of docs/settings.md and docs/zoodeck.schema.json. Run `npm run docs:settings` after a change. */
+/** The hand-written part of docs/reference/settings.md and docs/zoodeck.schema.json. Run `npm run docs:settings` after a change. */
 
 type Descriptions = Readonly<Record<string, string>>;
 
@@ -202,10 +202,10 @@ export const descriptions: Descriptions = {
   publicUrl: 'URL of the console in browsers; required for `login.oidc`.',
   requireLogin: 'Refuses to start without `login`, unless the console listens only on a loopback address.',
   manage:
-    'Allows [adding clusters in the browser](add-cluster.md). If omitted, it is on only for a console on loopback without a login or trusted proxy.',
+    'Allows [adding clusters in the browser](../deploy/add-cluster.md). If omitted, it is on only for a console on loopback without a login or trusted proxy.',
   'manage.hosts': 'Name patterns, IP addresses and CIDR blocks that these clusters may connect to.',
   mcp: 'Enables the MCP endpoint for AI assistants.',
-  reverseDns: 'Looks up the host names of [clients](clients.md) in DNS.',
+  reverseDns: 'Looks up the host names of [clients](../use/clients.md) in DNS.',
   sampleEverySeconds: "Interval between samples of the members' metrics.",
   name: 'Name of this console in the `console` label of Alertmanager. The default is its host name and port.',
   archive: "Scheduled, encrypted archives of the console's own data.",
@@ -221,7 +221,7 @@ export const descriptions: Descriptions = {
     restore: 'Whether a console with an empty data folder restores the newest good archive at start.',
   }),
   diskBudgetMegabytes:
-    "The [limit](disk.md) for metrics, history and recorders together, in MiB. By default it follows the volume's size.",
+    "The [limit](../deploy/disk.md) for metrics, history and recorders together, in MiB. By default it follows the volume's size.",
   backupFolders: 'Additional folders that schedules created on the Backups page may write to.',
   backupDestinations: 'S3-compatible buckets that schedules may upload to.',
   ...below('backupDestinations[]', {
@@ -241,7 +241,7 @@ export const descriptions: Descriptions = {
     sessionToken: 'Source of the session token, for temporary credentials.',
     'sessionToken.secretEnv': 'Environment variable with the session token.',
     'sessionToken.secretFile': 'File with the session token.',
-    webIdentity: 'Overrides the variables of a [web identity](backups.md#with-a-role).',
+    webIdentity: 'Overrides the variables of a [web identity](../operate/backups.md#with-a-role).',
     'webIdentity.roleArn': 'Role to assume; `AWS_ROLE_ARN` if omitted.',
     'webIdentity.tokenFile': 'File with the token; `AWS_WEB_IDENTITY_TOKEN_FILE` if omitted.',
     'webIdentity.sessionName': "Name of the role's session; `AWS_ROLE_SESSION_NAME` or `zoodeck` if omitted.",
@@ -342,28 +342,36 @@ export const descriptions: Descriptions = {
 
 /** The sections of the reference. A setting belongs to the section with the longest matching key, or else to the first. */
 export const sections: readonly { title: string; page: string; keys: readonly string[] }[] = [
-  { title: 'Console', page: 'configuration.md#the-console', keys: [] },
-  { title: 'Login', page: 'login-providers.md', keys: ['login'] },
-  { title: 'Roles, masking and approval', page: 'access.md', keys: ['roles', 'masked', 'approval'] },
-  { title: 'Audit log', page: 'audit.md', keys: ['audit'] },
-  { title: 'Alerts', page: 'alerts.md', keys: ['alerts', 'heartbeat'] },
-  { title: 'Clusters', page: 'configuration.md#clusters', keys: ['clusters'] },
-  { title: 'Kerberos', page: 'kerberos.md', keys: ['clusters[].kerberos'] },
-  { title: 'SSH and SOCKS5', page: 'jump-hosts.md', keys: ['clusters[].ssh', 'clusters[].socks5'] },
-  { title: 'Prometheus', page: 'configuration.md#metrics-of-the-members', keys: ['clusters[].prometheus'] },
-  { title: 'Recorder', page: 'recorder.md', keys: ['clusters[].history'] },
+  { title: 'Console', page: '../deploy/configuration.md#the-console', keys: [] },
+  { title: 'Login', page: '../deploy/login-providers.md', keys: ['login'] },
+  {
+    title: 'Roles, masking and approval',
+    page: '../deploy/access.md',
+    keys: ['roles', 'masked', 'approval'],
+  },
+  { title: 'Audit log', page: '../deploy/audit.md', keys: ['audit'] },
+  { title: 'Alerts', page: '../operate/alerts.md', keys: ['alerts', 'heartbeat'] },
+  { title: 'Clusters', page: '../deploy/configuration.md#clusters', keys: ['clusters'] },
+  { title: 'Kerberos', page: '../deploy/kerberos.md', keys: ['clusters[].kerberos'] },
+  { title: 'SSH and SOCKS5', page: '../deploy/jump-hosts.md', keys: ['clusters[].ssh', 'clusters[].socks5'] },
+  {
+    title: 'Prometheus',
+    page: '../deploy/configuration.md#metrics-of-the-members',
+    keys: ['clusters[].prometheus'],
+  },
+  { title: 'Recorder', page: '../use/recorder.md', keys: ['clusters[].history'] },
   {
     title: 'Backups',
-    page: 'backups.md',
+    page: '../operate/backups.md',
     keys: ['backupFolders', 'backupDestinations', 'clusters[].backups'],
   },
-  { title: 'Archives of the console', page: 'takeover.md', keys: ['archive'] },
-  { title: 'Checks', page: 'checks.md', keys: ['clusters[].checks'] },
-  { title: 'Logs', page: 'logs.md', keys: ['clusters[].logs'] },
-  { title: 'Rolling restarts', page: 'restarts.md', keys: ['clusters[].restart'] },
+  { title: 'Archives of the console', page: '../deploy/takeover.md', keys: ['archive'] },
+  { title: 'Checks', page: '../operate/checks.md', keys: ['clusters[].checks'] },
+  { title: 'Logs', page: '../operate/logs.md', keys: ['clusters[].logs'] },
+  { title: 'Rolling restarts', page: '../operate/restarts.md', keys: ['clusters[].restart'] },
   {
     title: 'Protobuf',
-    page: 'configuration.md#protobuf-messages',
+    page: '../deploy/configuration.md#protobuf-messages',
     keys: ['protobuf', 'clusters[].protobuf'],
   },
 ];
@@ -394,7 +402,7 @@ export const startOptions: readonly (readonly [string | null, string | null, str
   [
     '--server-port <number>',
     'ZOODECK_SERVER_PORT',
-    'First client port of the [bundled ensemble](bundled.md).',
+    'First client port of the [bundled ensemble](../use/bundled.md).',
   ],
   ['--peer-port <number>', 'ZOODECK_PEER_PORT', 'First quorum port of the bundled ensemble.'],
   [

@@ -5,7 +5,7 @@ import { startConsole, type RunningConsole } from '../support/console';
 import { siteName } from '../support/proxy-client';
 import { proxyLogin, startWebProxy, webProxyKinds } from '../support/web-proxy';
 
-/** Runs the sub-path configurations from docs/proxies.md in the real proxy programs. */
+/** Runs the sub-path configurations from docs/deploy/proxies.md in the real proxy programs. */
 
 let running: RunningConsole;
 let browser: Browser;

@@ -93,7 +93,10 @@ async function main(): Promise<void> {
       'instead, compare an Apache ensemble without a recorder and with one that has a fault',
       listOf(recorderFaultNames, 'Faults of the recorder'),
     )
-    .option('--recovery [pattern]', 'instead, follow docs/recovery.md for each failure, such as "3.9, full"')
+    .option(
+      '--recovery [pattern]',
+      'instead, follow docs/operate/recovery.md for each failure, such as "3.9, full"',
+    )
     .parse()
     .opts<Options>();
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(130));

@@ -353,8 +353,8 @@ test('an earlier installation changes by only one member at a time, and keeps th
   }
 });
 
-test('the examples of docs/kubernetes.md render', async () => {
-  const page = readFileSync(path.join(root, 'docs/kubernetes.md'), 'utf8');
+test('the examples of docs/deploy/kubernetes.md render', async () => {
+  const page = readFileSync(path.join(root, 'docs/deploy/kubernetes.md'), 'utf8');
   const examples = [...page.matchAll(/^```yaml\n(# values.yaml\n[^]*?)^```/gm)];
   expect(examples.length).toBeGreaterThan(1);
   for (const [, values] of examples) {

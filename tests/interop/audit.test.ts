@@ -18,7 +18,7 @@ import { foreign, node } from './conformance/scenario';
 
 /**
  * Tests the audit log by sending the same requests to Apache's server (which writes events to a file with log4j) and to
- * ours. Every event must have the same fields in the same order. docs/differences.md lists where ours logs more.
+ * ours. Every event must have the same fields in the same order. docs/server/differences.md lists where ours logs more.
  */
 
 let home: string;

@@ -11,7 +11,7 @@ import { until } from '../support/wait';
 
 /**
  * Applies the same damage to copies of one data folder, and compares Apache's server with ours: whether each starts,
- * and with which tree. docs/differences/ explains where they differ.
+ * and with which tree. docs/server/differences/ explains where they differ.
  */
 
 let home: string;

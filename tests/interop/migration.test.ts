@@ -10,7 +10,7 @@ import { root, type ServerKind } from '../support/member';
 import { until } from '../support/wait';
 
 /**
- * Follows docs/migration.md as an operator would. `zkRolling` names the next member, that member is stopped, and the
+ * Follows docs/server/migration.md as an operator would. `zkRolling` names the next member, that member is stopped, and the
  * other server is started with the same folder and zoo.cfg. Meanwhile clients write through all members. Afterwards
  * each member has every acknowledged write exactly once, and no session was lost.
  */

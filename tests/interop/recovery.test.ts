@@ -37,6 +37,6 @@ describe.each(selection)('$name', ({ kinds, setup, names }) => {
   });
 });
 
-test('every command of docs/recovery.md has run', () => {
+test('every command of docs/operate/recovery.md has run', () => {
   expect([...commands].sort()).toEqual(pageCommands.toSorted());
 });

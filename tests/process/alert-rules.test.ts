@@ -7,7 +7,7 @@ import { root } from '../support/member';
 import { runToEnd } from '../support/child';
 import { removeDir, tempDir } from '../support/temp';
 
-const page = readFileSync(path.join(root, 'docs/alerts.md'), 'utf8');
+const page = readFileSync(path.join(root, 'docs/operate/alerts.md'), 'utf8');
 
 test('Prometheus accepts the alert rules in the docs', async () => {
   const home = await tempDir('rules');

@@ -6,7 +6,7 @@ import { clientAddress, proxyClient, siteName, type ProxyClient } from '../suppo
 import { until } from '../support/wait';
 import { idleSeconds, proxyUser, startWebProxy, webProxyKinds, type WebProxy } from '../support/web-proxy';
 
-/** Runs the configurations in docs/proxies.md with the real proxy programs. */
+/** Runs the configurations in docs/deploy/proxies.md with the real proxy programs. */
 
 const api = '/api/clusters/local';
 const config = `

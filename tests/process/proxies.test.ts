@@ -82,7 +82,7 @@ describe('a probe', () => {
 
 test('Prometheus scrapes the console by service name with the configuration from the docs', async () => {
   const home = await tempDir('scrape');
-  const docs = await readFile(path.join(root, 'docs/alerts.md'), 'utf8');
+  const docs = await readFile(path.join(root, 'docs/operate/alerts.md'), 'utf8');
   const config = /```yaml\n(scrape_configs:\n[^]*?)```/.exec(docs)![1]!;
   const file = path.join(home, 'prometheus.yml');
   // The name does not resolve here, so the console also acts as the proxy for it.

@@ -82,8 +82,8 @@ test(
   },
 );
 
-test('the script of docs/migration.md can be run again after an interruption', async () => {
-  const page = await readFile(path.join(root, 'docs/migration.md'), 'utf8');
+test('the script of docs/server/migration.md can be run again after an interruption', async () => {
+  const page = await readFile(path.join(root, 'docs/server/migration.md'), 'utf8');
   const args = ['--exec', /--exec '(.+)'$/m.exec(page)![1]!, '--grace', '1'];
   // Like the real one, this systemctl stops a unit only if it runs. The test starts the new server.
   const programs = {

@@ -6,14 +6,17 @@ import { longTierReleases, releases } from '../support/releases.mjs';
 
 /** The docs name the releases that the tests run. */
 
-const folder = path.resolve('docs/differences');
+const folder = path.resolve('docs/server/differences');
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ');
 
 /** The Apache release that the tests and these pages compare our server with. */
 const compared = releases['ZooKeeper 3.9'];
 
 test('all pages compare with the release that the tests run', () => {
-  const pages = ['docs/differences.md', ...fs.readdirSync(folder).map((page) => `docs/differences/${page}`)];
+  const pages = [
+    'docs/server/differences.md',
+    ...fs.readdirSync(folder).map((page) => `docs/server/differences/${page}`),
+  ];
   for (const page of pages) {
     const [, opening] = fs.readFileSync(page, 'utf8').split('\n\n');
     expect(oneLine(opening!), page).toContain(`ZooKeeper ${compared}`);
@@ -21,8 +24,8 @@ test('all pages compare with the release that the tests run', () => {
   expect(zookeeperVersion).toBe(compared);
 });
 
-test('README and docs/members.md name every release that the tests run', () => {
-  const text = fs.readFileSync('docs/members.md', 'utf8');
+test('README and docs/reference/members.md name every release that the tests run', () => {
+  const text = fs.readFileSync('docs/reference/members.md', 'utf8');
   const list = text.slice(text.indexOf('## What was tested'));
   const readmes = ['README.md', 'README.zh-CN.md'].map((file) => fs.readFileSync(file, 'utf8'));
   for (const [name, version] of Object.entries({ ...releases, ...longTierReleases }))

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { installations, limits, versions } from '../interop/everyday/installations';
 
-test('docs/members.md lists the installations of the everyday tasks, with their limits', () => {
-  const text = readFileSync('docs/members.md', 'utf8');
+test('docs/reference/members.md lists the installations of the everyday tasks, with their limits', () => {
+  const text = readFileSync('docs/reference/members.md', 'utf8');
   const lines = text.slice(text.indexOf('### Installations')).match(/^\|.*\|$/gm)!;
   const rows = lines.slice(2).map((line) =>
     line

@@ -37,7 +37,7 @@ test('the reference lists the options and variables of `zoodeck --help`', () => 
 });
 
 test.each([
-  ['docs/settings.md', settingsReference(schema)],
+  ['docs/reference/settings.md', settingsReference(schema)],
   ['docs/zoodeck.schema.json', JSON.stringify(schema)],
 ])('%s is up to date (npm run docs:settings)', async (file, text) => {
   const filepath = path.join(root, file);

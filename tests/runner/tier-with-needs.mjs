@@ -1,4 +1,4 @@
-// Runs the system tier or the long tier: the tests that need other programs, root or a network (docs/testing.md).
+// Runs the system tier or the long tier: the tests that need other programs, root or a network (docs/develop/testing.md).
 import { existsSync } from 'node:fs';
 import { fieldCases } from '../support/field-cases.mjs';
 import { steps } from '../tiers.mjs';

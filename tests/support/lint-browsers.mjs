@@ -10,7 +10,9 @@ export const supportedBrowsers = {
   meta: {
     type: 'problem',
     schema: [],
-    messages: { newer: '{{name}} is missing in supported browsers ({{needs}}); see docs/browsers.md.' },
+    messages: {
+      newer: '{{name}} is missing in supported browsers ({{needs}}); see docs/reference/browsers.md.',
+    },
   },
   create(context) {
     const report = (node, name, api) =>

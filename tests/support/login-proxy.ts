@@ -9,7 +9,7 @@ import { memberKey, memberPem } from './tls-certificates';
 import { until } from './wait';
 
 /**
- * nginx as docs/login-providers.md configures it, with TLS and the console below /console. A mock replaces
+ * nginx as docs/deploy/login-providers.md configures it, with TLS and the console below /console. A mock replaces
  * oauth2-proxy: it answers nginx in the same way, with the user that the test sets.
  */
 export interface LoginProxy {
@@ -37,7 +37,7 @@ export async function startLoginProxy({ port, target }: LoginProxyOptions): Prom
   await chmod(dir, 0o755);
   const certificate = path.join(dir, 'certificate.pem');
   await writeFile(certificate, memberPem + memberKey);
-  const page = await readFile(path.join(root, 'docs/login-providers.md'), 'utf8');
+  const page = await readFile(path.join(root, 'docs/deploy/login-providers.md'), 'utf8');
   const changes = [
     ['listen 443 ssl', `listen 127.0.0.1:${port} ssl`],
     ['127.0.0.1:4180', `127.0.0.1:${(gate.address() as AddressInfo).port}`],

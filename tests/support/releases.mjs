@@ -7,7 +7,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 /**
- * The releases that the tests run, in addition to Debian's ZooKeeper 3.8.0. docs/members.md has the same list; a test
+ * The releases that the tests run, in addition to Debian's ZooKeeper 3.8.0. docs/reference/members.md has the same list; a test
  * compares them.
  */
 export const releases = {

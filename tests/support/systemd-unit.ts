@@ -25,11 +25,11 @@ export const environmentOfUnit = (name: string): Record<string, string> =>
 
 /**
  * The command of a unit in server/deploy/systemd, with the folders and variables that the unit gives it, and with the
- * configuration files that docs/systemd.md writes. The container's limits are at least those of the unit.
+ * configuration files that docs/deploy/systemd.md writes. The container's limits are at least those of the unit.
  */
 export function commandOfUnit(name: string, home: string): Omit<ContainerOptions, 'wrap'> {
   const values = (key: string): string[] => valuesOf(name, key);
-  const page = readFileSync(path.join(root, 'docs/systemd.md'), 'utf8');
+  const page = readFileSync(path.join(root, 'docs/deploy/systemd.md'), 'utf8');
   const folders = [
     ...values('StateDirectory').map((folder) => `/var/lib/${folder}`),
     ...values('LogsDirectory').map((folder) => `/var/log/${folder}`),

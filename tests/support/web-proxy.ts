@@ -9,7 +9,7 @@ import { removeDir, tempDir } from './temp';
 import { memberKey, memberPem } from './tls-certificates';
 import { until } from './wait';
 
-/** The web servers of docs/proxies.md, as it configures them: real programs, with this test's ports and files filled in. */
+/** The web servers of docs/deploy/proxies.md, as it configures them: real programs, with this test's ports and files filled in. */
 
 export const webProxyKinds = ['nginx', 'apache', 'haproxy', 'traefik'] as const;
 export type WebProxyKind = (typeof webProxyKinds)[number];
@@ -44,16 +44,16 @@ const nextFile = '\n# The next file\n';
 
 /** The configuration from the docs page. With `subPath`, uses the page's sub-path line instead of the normal one. */
 async function configurationOf(kind: WebProxyKind, subPath: boolean): Promise<string> {
-  const page = await readFile(path.join(root, 'docs/proxies.md'), 'utf8');
+  const page = await readFile(path.join(root, 'docs/deploy/proxies.md'), 'utf8');
   const section = new RegExp(`\n## ${names[kind]}\n([^]*?)\n## `).exec(page)?.[1] ?? '';
   const files = [...section.matchAll(/```\w+\n([^]*?)```/g)].map(([, file]) => file);
-  if (files.length === 0) throw new Error(`docs/proxies.md has no configuration for ${kind}`);
+  if (files.length === 0) throw new Error(`docs/deploy/proxies.md has no configuration for ${kind}`);
   const text = files.join(nextFile);
   if (!subPath) return text;
   const [, line, other] =
     new RegExp(`^\\| ${names[kind]} +\\| \`+(.+?)\`+ +\\| \`+(.+?)\`+ +\\|$`, 'm').exec(page) ?? [];
   if (line === undefined || other === undefined)
-    throw new Error(`docs/proxies.md has no sub-path for ${kind}`);
+    throw new Error(`docs/deploy/proxies.md has no sub-path for ${kind}`);
   return replaced(text, line, other);
 }
 

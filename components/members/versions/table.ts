@@ -1,5 +1,5 @@
 /**
- * Apache ZooKeeper's releases, CVEs and upgrade traps. docs/extending.md#a-release-or-cve says how to update this file.
+ * Apache ZooKeeper's releases, CVEs and upgrade traps. docs/develop/extending.md#a-release-or-cve says how to update this file.
  *
  * Checked on 2026-12-27, against stored copies of Apache's pages:
  * - zookeeper.apache.org/security.html, as in apache/zookeeper at 53a78e36f (2026-07-17): CVE-2016-5017 to CVE-2026-24308.

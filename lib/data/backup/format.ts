@@ -4,7 +4,7 @@ import { aclEntry, base64, hexId } from '@/lib/api/common';
 import { isLimitsText } from '@/lib/protocol/quota';
 
 /**
- * The backup format: gzipped JSON lines. docs/backups.md describes it for other programs.
+ * The backup format: gzipped JSON lines. docs/operate/backups.md describes it for other programs.
  *
  *   {"format":"zoodeck","version":2,"cluster":"prod","root":"/kafka","at":"2026-01-31T12:00:00.000Z"}
  *   {"path":"/a","data":"aGk=","acl":[…],"version":3,"cversion":7,"mtime":1769860800000}     parents first

@@ -8,7 +8,7 @@ import { linesOf, type Chunks } from '@/lib/data/backup/text-lines';
 import { textOf } from './value-text';
 
 /**
- * The plan file format: JSON lines that can be reviewed and run later. docs/compare.md describes it.
+ * The plan file format: JSON lines that can be reviewed and run later. docs/use/compare.md describes it.
  *
  *   {"format":"zoodeck-plan","version":1,"cluster":"prod","root":"/app","at":"2026-01-31T12:00:00.000Z"}
  *   {"op":"create","path":"/db/host","text":"db1","acl":[…]}                 parents first

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 /**
  * An archive of the data folder is a zip file. Its entries have their names in the data folder, and its last entry is the manifest.
- * docs/install.md describes it for users.
+ * docs/deploy/install.md describes it for users.
  */
 
 export const archiveFormat = 'zoodeck-data';

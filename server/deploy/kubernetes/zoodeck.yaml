@@ -1,4 +1,4 @@
-# The console for the ensemble of zookeeper.yaml: docs/kubernetes.md.
+# The console for the ensemble of zookeeper.yaml: docs/deploy/kubernetes.md.
 apiVersion: v1
 kind: Service
 metadata:

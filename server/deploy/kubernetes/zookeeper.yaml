@@ -1,4 +1,4 @@
-# An ensemble of three ZooKeeper members: docs/kubernetes.md. Needs Kubernetes 1.28 or newer.
+# An ensemble of three ZooKeeper members: docs/deploy/kubernetes.md. Needs Kubernetes 1.28 or newer.
 apiVersion: v1
 kind: Service
 metadata:

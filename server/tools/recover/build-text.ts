@@ -57,6 +57,6 @@ export function resultLines({ folders, isUncertain }: BuildResult): string[] {
     `Wrote and verified ${folders.join(', ')}.`,
     ...(isUncertain ? ['The state is uncertain: see above.'] : []),
     'Next: stop all members. On each, move version-2 aside in dataDir and dataLogDir, and copy the contents of its new',
-    "folder into dataDir, owned by the server's user. Start all, and run zkData recover verify (docs/recovery.md).",
+    "folder into dataDir, owned by the server's user. Start all, and run zkData recover verify (docs/operate/recovery.md).",
   ];
 }

@@ -7,7 +7,8 @@ const application = (name: string, examples: string): ProblemDescription => ({
   meaning: `${name} has a problem, such as ${examples}.`,
   evidence: 'Its znodes. The problem shows the worst finding, and counts the others.',
   severity: 'That of the worst finding.',
-  advice: 'Follow the advice in the problem. See [Applications](lenses.md#find-and-fix-a-problem).',
+  advice:
+    'Follow the advice in the problem. See [Applications](../operate/lenses.md#find-and-fix-a-problem).',
 });
 
 const grown = (what: string, factor: string, least: string): ProblemDescription => ({
@@ -33,7 +34,7 @@ const failingTask = {
     'It cannot read stored data': { cause: 'stored' },
     'It hangs': { how: 'hanging' },
   },
-  more: 'See [Find a failing task](background-tasks.md#find-a-failing-task).',
+  more: 'See [Find a failing task](../deploy/background-tasks.md#find-a-failing-task).',
 } as const;
 
 export const dataAndConsoleProblems = {
@@ -53,7 +54,7 @@ export const dataAndConsoleProblems = {
   flink: application('Flink', 'a job without a JobManager'),
   check: {
     subject: 'rules',
-    meaning: 'One of your [checks](checks.md) fails or cannot run.',
+    meaning: 'One of your [checks](../operate/checks.md) fails or cannot run.',
     evidence: 'Its last run found a znode that does not meet the condition, or could not read one.',
     severity: "The check's `severity`. At most a warning if it cannot run.",
     cases: { 'It fails': {}, 'It cannot run': { unread: 'yes' } },
@@ -66,19 +67,19 @@ export const dataAndConsoleProblems = {
   },
   drift: {
     subject: 'rules',
-    meaning: 'A [saved comparison](compare.md#saved-comparisons) finds differences.',
+    meaning: 'A [saved comparison](../use/compare.md#saved-comparisons) finds differences.',
     evidence: 'Its last run found znodes that differ, and no rule allows that.',
     severity: warning,
   },
   notCompared: {
     subject: 'rules',
-    meaning: 'A [saved comparison](compare.md#saved-comparisons) could not run.',
+    meaning: 'A [saved comparison](../use/compare.md#saved-comparisons) could not run.',
     evidence: 'The error of its last run.',
     severity: warning,
   },
   backupFailing: {
     subject: 'tasks',
-    meaning: 'A [backup schedule](backups.md) has no current backup.',
+    meaning: 'A [backup schedule](../operate/backups.md) has no current backup.',
     evidence:
       'Its last backup failed, it is an hour late, or its newest file is gone. A backup that was already late when the console started gets 10 minutes.',
     severity: warning,
@@ -88,7 +89,7 @@ export const dataAndConsoleProblems = {
   },
   recorderStopped: {
     subject: 'tasks',
-    meaning: 'The [recorder](recorder.md) is turned on, but does not record.',
+    meaning: 'The [recorder](../use/recorder.md) is turned on, but does not record.',
     evidence:
       'It has failed, paused or lagged for a minute, has not caught up in 30 minutes, or exited 3 times in 10 minutes.',
     severity: warning,
@@ -168,14 +169,14 @@ export const dataAndConsoleProblems = {
   consoleDiskFull: {
     subject: 'console',
     meaning:
-      "The [console's disk](disk.md) accepts no writes, so changes are refused and metrics are not stored.",
+      "The [console's disk](../deploy/disk.md) accepts no writes, so changes are refused and metrics are not stored.",
     evidence: 'The volume is full, has no inodes left, has reached its quota, or is read-only.',
     severity: critical,
     values: { folder: 'no', heldLines: '0' },
   },
   consoleDiskFilling: {
     subject: 'console',
-    meaning: "The [console's disk](disk.md) will soon be full.",
+    meaning: "The [console's disk](../deploy/disk.md) will soon be full.",
     evidence:
       'Less than 20% and less than 1 GiB is free, few inodes are left, or the trend fills it within 6 hours.',
     severity: warning,
@@ -194,11 +195,11 @@ export const dataAndConsoleProblems = {
     evidence: "The file fails SQLite's `quick_check`, cannot be opened, or was removed while in use.",
     severity: 'Critical, or a warning for `metrics.db`.',
     advice:
-      "Read the error in the console's log, and check the disk. Then [replace the database](background-tasks.md#replace-a-damaged-database).",
+      "Read the error in the console's log, and check the disk. Then [replace the database](../deploy/background-tasks.md#replace-a-damaged-database).",
   },
   clusterFileLost: {
     subject: 'console',
-    meaning: 'The next start would lose [clusters that were added in the browser](add-cluster.md).',
+    meaning: 'The next start would lose [clusters that were added in the browser](../deploy/add-cluster.md).',
     evidence:
       '`clusters.json` or `clusters.key` was lost, damaged or replaced while the console was running.',
     severity: warning,
@@ -206,7 +207,8 @@ export const dataAndConsoleProblems = {
   },
   clustersDisabled: {
     subject: 'console',
-    meaning: 'The console does not monitor some [clusters that were added in the browser](add-cluster.md).',
+    meaning:
+      'The console does not monitor some [clusters that were added in the browser](../deploy/add-cluster.md).',
     evidence:
       'Their secrets cannot be decrypted, their hosts are not allowed, or they duplicate another cluster.',
     severity: critical,
@@ -224,14 +226,15 @@ export const dataAndConsoleProblems = {
   },
   archiveFailing: {
     subject: 'console',
-    meaning: 'The console cannot save the [archive of its own data](takeover.md#turn-on-archives).',
+    meaning: 'The console cannot save the [archive of its own data](../deploy/takeover.md#turn-on-archives).',
     evidence: 'The last attempt failed.',
     severity: warning,
     values: { reason: 'no' },
   },
   archiveShared: {
     subject: 'console',
-    meaning: 'Two consoles save their [archives](takeover.md#several-consoles) to the same location.',
+    meaning:
+      'Two consoles save their [archives](../deploy/takeover.md#several-consoles) to the same location.',
     evidence: 'The location has archives from another console.',
     severity: warning,
   },
@@ -241,7 +244,7 @@ export const dataAndConsoleProblems = {
     evidence: 'The restore was less than an hour ago.',
     severity: warning,
     values: { skipped: '0' },
-    more: 'See [After a restore](takeover.md#after-a-restore).',
+    more: 'See [After a restore](../deploy/takeover.md#after-a-restore).',
   },
   configurationInvalid: {
     subject: 'console',
@@ -253,13 +256,13 @@ export const dataAndConsoleProblems = {
   },
   alertTargetFailing: {
     subject: 'console',
-    meaning: 'An [alert target](alerts.md#targets) does not receive alerts.',
+    meaning: 'An [alert target](../operate/alerts.md#targets) does not receive alerts.',
     evidence: 'One of its addresses or recipients did not accept the last message.',
     severity: 'Critical, or a warning if only some of its addresses fail.',
   },
   heartbeatFailing: {
     subject: 'console',
-    meaning: "The console's [heartbeat](alerts.md#heartbeat) does not arrive.",
+    meaning: "The console's [heartbeat](../operate/alerts.md#heartbeat) does not arrive.",
     evidence: 'The last two requests failed.',
     severity: warning,
   },

@@ -1,4 +1,4 @@
-/** This folder is the hand-written part of docs/problems.md. Run `npm run docs:settings` after a change. */
+/** This folder is the hand-written part of docs/reference/problems.md. Run `npm run docs:settings` after a change. */
 
 export const subjects = {
   outages: 'Outages',

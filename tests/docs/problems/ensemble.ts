@@ -3,7 +3,7 @@ import { critical, warning, note, type ProblemDescription } from './description'
 /** Problems of the members and their clients. */
 
 const bySlowness = 'Warning, or critical from 1 second.';
-const recovery = 'See [Recovery](recovery.md#choose-your-case).';
+const recovery = 'See [Recovery](../operate/recovery.md#choose-your-case).';
 const quietCauses = ['hypotheses.ts', 'whyQuiet', 'directCauses', 'exitCauses'] as const;
 
 const idleMember = {
@@ -21,7 +21,8 @@ export const ensembleProblems = {
       'The console cannot reach members, because a jump host or proxy fails. The members may be healthy.',
     evidence: 'The SSH or SOCKS5 connection fails.',
     severity: critical,
-    advice: 'The problem names the step that fails, and how to fix it. See [Jump hosts](jump-hosts.md).',
+    advice:
+      'The problem names the step that fails, and how to fix it. See [Jump hosts](../deploy/jump-hosts.md).',
   },
   strangers: {
     subject: 'ensemble',
@@ -51,13 +52,13 @@ export const ensembleProblems = {
       'The console cannot see every voter': { some: 'yes' },
     },
     causes: ['hypotheses.ts', 'whyNoLeader'],
-    more: 'See [A lost quorum](recovery.md#a-lost-quorum).',
+    more: 'See [A lost quorum](../operate/recovery.md#a-lost-quorum).',
   },
   writesStalled: {
     subject: 'outages',
     meaning: 'The members report their roles, but no write completes.',
     evidence:
-      'The zxid has not changed for 12 seconds, while outstanding requests pile up or the [latency probe](latency.md) gets no reply. No member shows that writes commit.',
+      'The zxid has not changed for 12 seconds, while outstanding requests pile up or the [latency probe](../operate/latency.md) gets no reply. No member shows that writes commit.',
     severity: critical,
     causes: ['stalled-requests.ts', 'ofCluster'],
   },
@@ -69,7 +70,7 @@ export const ensembleProblems = {
     severity: 'Critical, and later a note. It also ends if the connection string changes.',
     values: { refuses: 'yes' },
     causes: ['lost-data.ts', 'lostData'],
-    more: 'See [Recovery](recovery.md#choose-your-case), or [acknowledge an intended loss](diagnosis.md#acknowledge-an-intended-loss-of-data).',
+    more: 'See [Recovery](../operate/recovery.md#choose-your-case), or [acknowledge an intended loss](../operate/diagnosis.md#acknowledge-an-intended-loss-of-data).',
   },
   dataDiffers: {
     subject: 'data',
@@ -77,7 +78,7 @@ export const ensembleProblems = {
     evidence:
       'At the same zxid, its digest, number of znodes, number of ephemerals or data size differs three times in a row. Or digest mismatches keep rising.',
     severity: critical,
-    more: 'The problem names the member that fewer others agree with. **The majority can be wrong**, so follow [One damaged member](recovery.md#one-damaged-member). See also the [limits of the comparison](diagnosis.md#limits).',
+    more: 'The problem names the member that fewer others agree with. **The majority can be wrong**, so follow [One damaged member](../operate/recovery.md#one-damaged-member). See also the [limits of the comparison](../operate/diagnosis.md#limits).',
   },
   duplicateId: {
     subject: 'ensemble',
@@ -142,7 +143,7 @@ export const ensembleProblems = {
     subject: 'access',
     meaning: 'Members refuse clients that have seen a newer zxid.',
     evidence:
-      "Five refusals over 10 seconds in a [member's log](logs.md), or connect requests that lead to no session for 20 seconds. Before ZooKeeper 3.6, or without `mntr` and the AdminServer, the console can only compare packets, and marks the problem as uncertain.",
+      "Five refusals over 10 seconds in a [member's log](../operate/logs.md), or connect requests that lead to no session for 20 seconds. Before ZooKeeper 3.6, or without `mntr` and the AdminServer, the console can only compare packets, and marks the problem as uncertain.",
     severity: 'Warning, or critical if it is certain and no client is connected.',
     values: { sure: 'yes' },
     causes: ['admission.ts', 'clientsAhead'],
@@ -151,7 +152,7 @@ export const ensembleProblems = {
     subject: 'access',
     meaning: 'A member serves, but gives the console no session.',
     evidence:
-      'Three attempts of the [latency probe](latency.md) fail over 20 seconds, or the console has had no session for two minutes. Or the member rejects a login that another member accepts.',
+      'Three attempts of the [latency probe](../operate/latency.md) fail over 20 seconds, or the console has had no session for two minutes. Or the member rejects a login that another member accepts.',
     severity: warning,
     causes: ['admission.ts', 'noSessions'],
   },
@@ -166,14 +167,14 @@ export const ensembleProblems = {
     subject: 'ensemble',
     meaning:
       'Two sets of members can each elect a leader. Growing from three to five voters in one step passes through this state.',
-    evidence: "The members' own [server lists](diagnosis.md#server-lists).",
+    evidence: "The members' own [server lists](../operate/diagnosis.md#server-lists).",
     severity: warning,
   },
   neededVoter: {
     subject: 'ensemble',
     meaning:
       'Writes can stop if the named member fails, because the server lists differ. A rolling restart waits before that member.',
-    evidence: "The members' own [server lists](diagnosis.md#server-lists).",
+    evidence: "The members' own [server lists](../operate/diagnosis.md#server-lists).",
     severity: warning,
     values: { known: 'yes' },
   },
@@ -188,7 +189,7 @@ export const ensembleProblems = {
   },
   restartStopped: {
     subject: 'ensemble',
-    meaning: 'A [rolling restart](restarts.md) stopped before its end.',
+    meaning: 'A [rolling restart](../operate/restarts.md) stopped before its end.',
     evidence: 'Nobody has continued or ended it.',
     severity: 'Critical if a member has not returned, a note if a user stopped it, and otherwise a warning.',
   },
@@ -207,7 +208,7 @@ export const ensembleProblems = {
       'No member has answered at a new address, the root is empty or closed, or it may be a restored copy.',
     severity: warning,
     values: { reason: 'mayBeCopy' },
-    more: 'See [Moving clusters](moving-clusters.md).',
+    more: 'See [Moving clusters](../deploy/moving-clusters.md).',
   },
   slowConsole: {
     subject: 'speed',
@@ -272,7 +273,7 @@ export const ensembleProblems = {
     subject: 'speed',
     meaning: "Writes are slow, and no single member's disk or pause explains it.",
     evidence:
-      'Writes average at least 100 ms in three successive readings of `mntr`, over at least 15 requests. The [latency probe](latency.md#slow-writes) can also show it.',
+      'Writes average at least 100 ms in three successive readings of `mntr`, over at least 15 requests. The [latency probe](../operate/latency.md#slow-writes) can also show it.',
     severity: bySlowness,
     causes: ['slow-requests.ts', 'withSlowStorage'],
   },
@@ -305,7 +306,7 @@ export const ensembleProblems = {
     subject: 'access',
     meaning: 'A member rejects connections because of `maxClientCnxns`, `maxCnxns` or throttling.',
     evidence:
-      'Its count of rejected connections rises (since ZooKeeper 3.6), or its [log](logs.md) has five refusals over 10 seconds. Only the log shows the reason.',
+      'Its count of rejected connections rises (since ZooKeeper 3.6), or its [log](../operate/logs.md) has five refusals over 10 seconds. Only the log shows the reason.',
     severity: warning,
     causes: ['admission.ts', 'refusesClients'],
   },
@@ -335,7 +336,7 @@ export const ensembleProblems = {
     subject: 'access',
     meaning: 'A member rejects logins, or closes the sessions of clients that do not log in.',
     evidence:
-      'Its count of failed logins keeps rising, or its [log](logs.md) has five refusals over 10 seconds. Clients that lack a required login show only in the log.',
+      'Its count of failed logins keeps rising, or its [log](../operate/logs.md) has five refusals over 10 seconds. Clients that lack a required login show only in the log.',
     severity: 'Warning if clients lack a required login or no client is connected, and otherwise a note.',
     causes: ['admission.ts', 'refusedLogins'],
   },

@@ -35,7 +35,7 @@ const apacheErrors = [
   '-Dorg.slf4j.simpleLogger.defaultLogLevel=error',
 ];
 
-/** An ensemble of three with running clients, and an operator who follows docs/recovery.md. Member 2 has a `dataLogDir`. */
+/** An ensemble of three with running clients, and an operator who follows docs/operate/recovery.md. Member 2 has a `dataLogDir`. */
 export class Drill {
   readonly workload = new Workload(() => this.client);
   readonly disks: SmallDisk[] = [];
@@ -155,7 +155,7 @@ export class Drill {
   }
 
   /**
-   * Starts a stopped member. Returns the error message that docs/recovery.md lists for its failure, or null if it loads
+   * Starts a stopped member. Returns the error message that docs/operate/recovery.md lists for its failure, or null if it loads
    * its data.
    */
   async tryStart(member: EnsembleMember, messages: readonly string[]): Promise<string | null> {
@@ -172,12 +172,12 @@ export class Drill {
     const message = messages.find((one) => output.includes(one));
     assert.ok(
       message !== undefined && page.includes(`\`${message}\``),
-      `docs/recovery.md lacks this error:\n${output}`,
+      `docs/operate/recovery.md lacks this error:\n${output}`,
     );
     return message;
   }
 
-  /** Runs a command from docs/recovery.md on a member's host. */
+  /** Runs a command from docs/operate/recovery.md on a member's host. */
   async run(step: Step, member = this.members[0]!, more: Record<string, string> = {}): Promise<string> {
     const output = await runStep(step, this.ensemble.home, {
       ...{ DATA: member.dataDir, LOGS: this.logDirOf(member), ID: String(member.id), IDS: '1,2,3' },

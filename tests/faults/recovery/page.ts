@@ -4,9 +4,9 @@ import path from 'node:path';
 import { runToEnd } from '../../support/child';
 import { root } from '../../support/member';
 
-/** Runs the commands of docs/recovery.md as they are written there. */
+/** Runs the commands of docs/operate/recovery.md as they are written there. */
 
-export const page = readFileSync(path.join(root, 'docs/recovery.md'), 'utf8');
+export const page = readFileSync(path.join(root, 'docs/operate/recovery.md'), 'utf8');
 
 /** The lines that only give a variable an example value are left out. */
 export const pageCommands = [...page.matchAll(/^ *```sh\n([^]*?)^ *```/gm)]
@@ -32,7 +32,7 @@ export type Step = keyof typeof patterns;
 
 export function commandOf(step: Step): string {
   const found = pageCommands.filter((block) => patterns[step].test(block));
-  assert.equal(found.length, 1, `docs/recovery.md must have one command for ${step}`);
+  assert.equal(found.length, 1, `docs/operate/recovery.md must have one command for ${step}`);
   return found[0]!;
 }
 

@@ -216,7 +216,10 @@ export const scenarios = {
       fs.writeFileSync(file, body);
       if (drill.members[0]!.kind === 'zoodeck') {
         const refused = await fetch(`${commands}/restore`, { method: 'POST', headers, body });
-        assert.deepEqual([refused.status, (await refused.text()).includes('docs/recovery.md')], [501, true]);
+        assert.deepEqual(
+          [refused.status, (await refused.text()).includes('docs/operate/recovery.md')],
+          [501, true],
+        );
       }
       await drill.write();
       await recoverFrom(drill, file, zxid);

@@ -83,7 +83,7 @@ const zxidOf = (line: string | undefined): number | null => {
 
 /**
  * Rewrites our transcript as if a malformed write consumed no zxid. Apache's server gives such a write the zxid of the
- * previous one (docs/differences/requests.md).
+ * previous one (docs/server/differences/requests.md).
  */
 function withoutMalformed(text: string, expected: string): string {
   const theirs = expected.split('\n');

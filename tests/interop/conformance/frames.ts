@@ -71,7 +71,7 @@ async function anew(s: Stage, name: string, say: string, act: () => Promise<void
 }
 
 /**
- * Not tested: createSession, which our server rejects on purpose (docs/differences.md), and ping, whose reply has its
+ * Not tested: createSession, which our server rejects on purpose (docs/server/differences.md), and ping, whose reply has its
  * own xid.
  */
 const unasked: ReadonlySet<number> = new Set([ops.createSession.code, ops.ping.code]);

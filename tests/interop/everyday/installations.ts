@@ -1,6 +1,6 @@
 import { longTierReleases, releases } from '../../support/releases.mjs';
 
-/** The installations that the everyday tasks run against, and what the console can do on each. docs/members.md has the same table. */
+/** The installations that the everyday tasks run against, and what the console can do on each. docs/reference/members.md has the same table. */
 
 export const versions = {
   '3.4.10': releases['ZooKeeper 3.4'],

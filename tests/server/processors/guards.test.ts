@@ -7,7 +7,7 @@ import { digestId } from '@/server/processors/access';
 import { createLog } from '@/server/runtime/log';
 import { Stage, type TestClient } from './stage';
 
-/** Vulnerabilities that Apache has published and fixed. docs/differences.md lists the guard for each. */
+/** Vulnerabilities that Apache has published and fixed. docs/server/differences.md lists the guard for each. */
 
 const annOnly: Acl[] = [{ perms: 31, scheme: 'digest', id: digestId('ann:secret') }];
 

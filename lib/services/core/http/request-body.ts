@@ -5,7 +5,7 @@ import { JsonSize } from '@/lib/api/json-size';
 import { singleton } from '@/lib/config/singleton';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
-/** Reads request bodies, with limits per request and in total (docs/limits.md). */
+/** Reads request bodies, with limits per request and in total (docs/reference/limits.md). */
 
 /** Fits ZooKeeper's largest practical value in base64, plus the rest of the request. */
 export const requestBytesMax = 16 * 1_048_576;

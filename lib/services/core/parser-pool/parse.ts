@@ -7,7 +7,7 @@ import type { streams, tasks } from '@/lib/data/parser-process/tasks';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parserPool } from './process';
 
-/** Parses values and files in another process, with time and memory limits (docs/limits.md). */
+/** Parses values and files in another process, with time and memory limits (docs/reference/limits.md). */
 
 const valueMs = 20_000;
 /** The timeout for each part of a file. Most formats are parsed completely before their first part is returned. */

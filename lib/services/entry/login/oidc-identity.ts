@@ -103,7 +103,7 @@ export async function identityOf(
     consoleHost().log.warn(
       { event: 'groupsMissing', name, groupsClaim: login.groupsClaim, claims: names },
       from === 'link'
-        ? 'the provider sends a link in place of groups, as Entra ID does above 200 of them (docs/login-providers.md)'
+        ? 'the provider sends a link in place of groups, as Entra ID does above 200 of them (docs/deploy/login-providers.md)'
         : 'the provider sends no groups in the claim that login.oidc.groupsClaim names',
     );
   return {

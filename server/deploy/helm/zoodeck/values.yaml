@@ -1,7 +1,7 @@
-# The manual is docs/kubernetes.md.
+# The manual is docs/deploy/kubernetes.md.
 
 image:
-  # No image is published. Build it (docs/containers.md), push it to your registry, and name it here.
+  # No image is published. Build it (docs/deploy/containers.md), push it to your registry, and name it here.
   repository: zoodeck
   # The default is the chart's appVersion.
   tag: ''
@@ -18,7 +18,7 @@ console:
   # the first one's logins, and would run every backup and send every alert again.
   replicas: 1
 
-  # The content of zoodeck.yaml (docs/settings.md), without host, port and data. The console applies changes while it
+  # The content of zoodeck.yaml (docs/reference/settings.md), without host, port and data. The console applies changes while it
   # runs. Without `login`, it listens only inside its pod: use `kubectl port-forward`.
   config: {}
   # Listen on the network without a login. Everyone who reaches the pod can then read and change all clusters.
@@ -115,7 +115,7 @@ ensemble:
       # The members' certificate for each other. It turns on TLS between members.
       existingSecret: ''
   sasl:
-    # A Secret whose key jaas.conf is a JAAS file (docs/server.md#sasl).
+    # A Secret whose key jaas.conf is a JAAS file (docs/server/server.md#sasl).
     existingSecret: ''
   # As for the console.
   serviceAccount:

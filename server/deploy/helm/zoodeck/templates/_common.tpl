@@ -101,7 +101,7 @@ securityContext:
 {{- $claim := lookup "apps/v1" "StatefulSet" $root.Release.Namespace $name | dig "spec" "volumeClaimTemplates" list | first | default dict -}}
 {{- $present := dig "spec" "resources" "requests" "storage" "" $claim -}}
 {{- if and $wanted $present (ne (include "zoodeck.bytes" $wanted) (include "zoodeck.bytes" $present)) -}}
-{{- fail (printf "%s.persistence.size is %s, but the StatefulSet %s has %s, and Kubernetes cannot change that. Set it back, or grow each claim data-%s-N, run `kubectl delete statefulset %s --cascade=orphan` and upgrade again (docs/kubernetes.md, Grow a volume)." (last .) $wanted $name $present $name $name) -}}
+{{- fail (printf "%s.persistence.size is %s, but the StatefulSet %s has %s, and Kubernetes cannot change that. Set it back, or grow each claim data-%s-N, run `kubectl delete statefulset %s --cascade=orphan` and upgrade again (docs/deploy/kubernetes.md, Grow a volume)." (last .) $wanted $name $present $name $name) -}}
 {{- end -}}
 {{- $wanted | default $present | default "10Gi" -}}
 {{- end -}}

@@ -10,7 +10,7 @@ import { Random } from '../../../../sim/random';
 import { runModel, troubles, type Trouble } from './model/run';
 
 /**
- * Checks every query about the past, and every undo, against a model (docs/testing.md). `HISTORY_SEEDS=100..199` runs
+ * Checks every query about the past, and every undo, against a model (docs/develop/testing.md). `HISTORY_SEEDS=100..199` runs
  * other seeds, each with its own injected failures.
  */
 

@@ -44,7 +44,7 @@ function scriptOf(world: World, random: Random): Script {
 
 /**
  * A firewall that rejects connections looks like a stopped process, unless the console reaches a member that serves.
- * docs/diagnosis.md states this limit, so such worlds are not judged.
+ * docs/operate/diagnosis.md states this limit, so such worlds are not judged.
  */
 function isIndistinguishable({ members, joined }: World): boolean {
   const listed = members.filter(({ isListed }) => isListed);

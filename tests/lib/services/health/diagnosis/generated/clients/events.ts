@@ -11,7 +11,7 @@ type Steps = readonly (readonly [second: number, run: () => void])[];
 export interface Event {
   /** Returns null if the event cannot happen in this world. */
   readonly steps: (world: ServiceWorld, random: Random) => Steps | null;
-  /** Whether the installation gives the console a way to see the fault. docs/diagnosis.md states these limits. */
+  /** Whether the installation gives the console a way to see the fault. docs/operate/diagnosis.md states these limits. */
   readonly isVisible?: (world: ServiceWorld) => boolean;
   /** The console and all members stand still for this long. */
   readonly pauseSeconds?: number;
