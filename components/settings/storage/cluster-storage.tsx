@@ -72,7 +72,7 @@ export function ClusterStoragePanel() {
       <ErrorNote error={error} onRetry={() => void refetch()} />
     );
   const { clusters, measuredAt } = data;
-  const shown = clusters.toSorted(inOrder).slice(0, limit);
+  const shown = [...clusters].sort(inOrder).slice(0, limit);
   return (
     <Panel flush title={t('byCluster')}>
       {shown.length === 0 ? (

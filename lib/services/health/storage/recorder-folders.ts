@@ -4,6 +4,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { historyDefaults } from '@/lib/api/recorder';
 import { dayMs } from '@/lib/base/duration';
+import { parseStored } from '@/lib/base/stored-json';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { retentionNow } from '@/lib/config/retention-clock';
@@ -66,7 +67,11 @@ function writeRetention(folder: string, retention: z.input<typeof storedRetentio
 
 async function readRetention(folder: string): Promise<z.output<typeof storedRetention> | null> {
   try {
-    return storedRetention.parse(JSON.parse(await readFile(path.join(folder, retentionName), 'utf8')));
+    return parseStored(
+      storedRetention,
+      await readFile(path.join(folder, retentionName), 'utf8'),
+      'retention of a recorder',
+    );
   } catch {
     return null;
   }
