@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 
 /**
- * A reserve of space and inodes in a folder. It is released when the disk is full, so that logins, revocations, the audit
- * log and deletions can still be stored. These functions throw the errors of the file system.
+ * A reserve of space and inodes in a folder. It is released when the disk is full, so that logins, revocations, the
+ * audit log and deletions can still be stored. These functions throw the errors of the file system.
  */
 
 export interface Volume {
