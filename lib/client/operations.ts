@@ -46,6 +46,19 @@ export class OperationsClient extends SessionClient {
     });
   }
 
+  /** Whether a znode exists, ignoring the chroot. It reads neither the value nor the Stat. */
+  async existsOnServer(path: string): Promise<boolean> {
+    const body = proto.existsRequest.encode({ path, watch: false });
+    try {
+      return (await this.request({ op: ops.exists, path, body, read: () => true })).value;
+    } catch (error) {
+      if (isKeeperError(error, 'NONODE')) return false;
+      // Since 3.8.4 and 3.9.2, `exists` needs READ.
+      if (isKeeperError(error, 'NOAUTH')) return true;
+      throw error;
+    }
+  }
+
   /** Returns the Stat, or null if the znode does not exist. `watch` sets a one-time watch in both cases. */
   async exists(path: string, watch: Watching = false): Promise<Answered<Stat | null>> {
     const wire = this.toWire(path);

@@ -1,9 +1,12 @@
 import { patternMatchesPath, pathPattern } from '@/lib/access/path-pattern';
-import { joinPath, nodeName } from '@/lib/protocol/path';
+import { absolutePath, joinPath, nodeName } from '@/lib/protocol/path';
 import { lenses } from './all';
 import type { LensRoot } from './find-roots';
 
-/** Decides from the path alone whether a value could be a credential of a system. Pure. */
+/**
+ * Decides from the path alone whether a value could be a credential of a system. It needs the absolute path, because a
+ * chroot can lie inside a system's tree. Pure.
+ */
 
 const patterns = lenses.flatMap((lens) =>
   (lens.secrets?.places ?? []).map((place) => ({ lens, pattern: pathPattern(`/${place}`) })),
@@ -20,8 +23,11 @@ export const credentialHint = new RegExp(
     .join('|'),
 );
 
-export const mayBeCredential = (path: string): boolean =>
-  credentialHint.test(path) && possibleRoots(path).length > 0;
+/** `path` is relative to the chroot. */
+export function mayBeCredential(chroot: string, path: string): boolean {
+  const absolute = chroot === '' ? path : absolutePath(chroot, path);
+  return credentialHint.test(absolute) && possibleRoots(absolute).length > 0;
+}
 
 /** The value is a credential if a system is, or was, at one of these roots. Most paths have none. */
 export function possibleRoots(path: string): LensRoot[] {

@@ -140,7 +140,7 @@ export class AclFold {
       if (!isLeaf) this.parents.set(place, own);
       if (own.places !== null) own.places.add(path, parent?.key !== own.key);
       else if (!own.isFilteredOut) this.unlisted += 1;
-      if ((own.everyone & READ) !== 0 && stat?.dataLength !== 0 && mayBeCredential(path))
+      if ((own.everyone & READ) !== 0 && stat?.dataLength !== 0 && mayBeCredential(this.options.chroot, path))
         candidates.push(path);
     }
     this.znodes += nodes.length;

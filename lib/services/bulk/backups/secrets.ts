@@ -5,7 +5,7 @@ import { BackupError } from '@/lib/data/backup/error';
 import { openBackup } from '@/lib/data/backup/read';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { isSign, possibleRoots } from '@/lib/lenses/secrets';
+import { isSign, mayBeCredential } from '@/lib/lenses/secrets';
 import { absolutePath } from '@/lib/protocol/path';
 import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
@@ -56,7 +56,7 @@ export async function requireRevealed(
   try {
     for await (const batch of znodesIn(file))
       for (const { path, hasValue } of batch)
-        if (hasValue && possibleRoots(path).length > 0 && (await gate.hides(path)))
+        if (hasValue && mayBeCredential(cluster.chroot, path) && (await gate.hides(path)))
           requirePermission(cluster, 'reveal', { at: [path] });
   } catch (error) {
     if (!(error instanceof BackupError)) throw error;

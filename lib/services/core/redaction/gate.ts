@@ -87,7 +87,9 @@ export class ValueGate {
   }
 
   readonly hides = (path: string): Promise<boolean> =>
-    this.access.at('read', path) && !isMaskedByUser(this.cluster.id, path) && !mayBeCredential(path)
+    this.access.at('read', path) &&
+    !isMaskedByUser(this.cluster.id, path) &&
+    !mayBeCredential(this.cluster.chroot, path)
       ? notHidden
       : this.refusal(path).then((refusal) => refusal !== null);
 

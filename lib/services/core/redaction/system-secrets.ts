@@ -5,23 +5,32 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { LensRoot } from '@/lib/lenses/find-roots';
 import { isSystemAt, possibleRoots } from '@/lib/lenses/secrets';
 import { clusterSession } from '../clusters/sessions';
-import { shownStat } from '../clusters/shown-stat';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { recordedHistoryOf } from '../journal/recorded-history';
-import { fromChroot } from '../clusters/chroot';
+import { belowChroot, fromChroot } from '../clusters/chroot';
+import { ensembleRegistry } from '../databases/ensembles';
 import { journalDatabase } from '../databases/journal-database';
 import { journalKey } from '../databases/journal-keys';
 import { writeOrCatchUp } from '../disk/disk-state';
+import type { Ensemble } from '../identity/ensemble';
 
 /**
  * Detects the credentials of systems such as Kafka on demand, without depending on a lens scan. A root is never
- * forgotten, because the history and backups still contain its credentials after its tree is deleted.
+ * forgotten, because the history and backups still contain its credentials after its tree is deleted. Roots are
+ * absolute here, because they can be above the chroot.
  */
 
 /** Whether a file or a plan has this znode. */
 export type HasZnode = (path: string) => Promise<boolean> | boolean;
 
-const keyOf = ({ lens, path }: LensRoot): string => `${lens.system} ${path}`;
+type Entry = Pick<Ensemble, 'key' | 'journalKey' | 'chroot'>;
+
+/** A root is stored relative to the chroot. One above it is stored as `^` and its absolute path. */
+const storedPath = (entry: Pick<Entry, 'chroot'>, path: string): string =>
+  belowChroot(entry, path) ?? `^${path}`;
+
+const keyOf = (cluster: ClusterSettings, { lens, path }: LensRoot): string =>
+  `${lens.system} ${storedPath(cluster, path)}`;
 
 const knownRoots = perCluster(
   'secretRoots',
@@ -34,36 +43,67 @@ const knownRoots = perCluster(
   'forget',
 );
 
-export function rememberSecretRoots(cluster: ClusterSettings, roots: readonly LensRoot[]): void {
+function remember(cluster: ClusterSettings, roots: readonly LensRoot[]): void {
   const known = knownRoots(cluster);
-  const added = roots.filter((root) => root.lens.secrets !== undefined && !known.has(keyOf(root)));
+  const added = roots.filter((root) => root.lens.secrets !== undefined && !known.has(keyOf(cluster, root)));
   if (added.length === 0) return;
-  for (const root of added) known.add(keyOf(root));
+  for (const root of added) known.add(keyOf(cluster, root));
   try {
     const db = journalDatabase();
     const insert = db.prepare('INSERT OR IGNORE INTO secretRoots (cluster, system, path) VALUES (?, ?, ?)');
     const store = db.transaction(() => {
-      for (const { lens, path } of added) insert.run(cluster.id, lens.system, path);
+      for (const { lens, path } of added) insert.run(cluster.id, lens.system, storedPath(cluster, path));
     });
-    writeOrCatchUp(`secretRoots ${cluster.id} ${keyOf(added[0]!)}`, store);
+    writeOrCatchUp(`secretRoots ${cluster.id} ${keyOf(cluster, added[0]!)}`, store);
   } catch (error) {
     const fields = { event: 'secretRootsNotStored', cluster: cluster.id, err: error };
     consoleHost().log.warn(fields, 'the roots of systems with credentials could not be stored');
   }
 }
 
+/** `roots` are relative to the chroot. */
+export function rememberSecretRoots(cluster: ClusterSettings, roots: readonly LensRoot[]): void {
+  remember(
+    cluster,
+    roots.map(({ lens, path }) => ({ lens, path: fromChroot(cluster, path) })),
+  );
+}
+
 /** Reads nothing, so it covers only the roots that were recognised before. */
 export const isKnownSecret = (cluster: ClusterSettings, path: string): boolean =>
-  possibleRoots(path).some((root) => knownRoots(cluster).has(keyOf(root)));
+  possibleRoots(fromChroot(cluster, path)).some((root) => knownRoots(cluster).has(keyOf(cluster, root)));
 
-async function everExisted(cluster: ClusterSettings, path: string): Promise<boolean> {
-  if ((await shownStat(clusterSession(cluster).use(), path)) !== null) return true;
+/** Returns the cluster and the other present or former entries for its members. */
+function entriesOf({ id, chroot }: ClusterSettings): Entry[] {
+  const { ensembles } = ensembleRegistry();
+  const family = ensembles.find(({ key }) => key === id)?.family;
+  const others = ensembles.filter((one) => one.family === family && one.key !== id);
+  return [{ key: id, chroot, journalKey: journalKey(journalDatabase(), id) }, ...others];
+}
+
+function isKnownToAnyEntry(cluster: ClusterSettings, { lens, path }: LensRoot): boolean {
+  const stored = journalDatabase().prepare(
+    'SELECT 1 FROM secretRoots WHERE cluster = ? AND system = ? AND path = ?',
+  );
+  return entriesOf(cluster).some(
+    (entry) => stored.get(entry.key, lens.system, storedPath(entry, path)) !== undefined,
+  );
+}
+
+function wasDeleted(cluster: ClusterSettings, path: string): boolean {
   const deleted = journalDatabase().prepare(
     "SELECT 1 FROM changes WHERE cluster = ? AND path = ? AND kind = 'delete' AND outcome = 'done'",
   );
-  if (deleted.get(journalKey(journalDatabase(), cluster.id), path) !== undefined) return true;
+  return entriesOf(cluster).some((entry) => {
+    const relative = belowChroot(entry, path);
+    return relative !== null && deleted.get(entry.journalKey, relative) !== undefined;
+  });
+}
+
+async function everExisted(cluster: ClusterSettings, path: string): Promise<boolean> {
+  if ((await clusterSession(cluster).use().existsOnServer(path)) || wasDeleted(cluster, path)) return true;
   const slice = new TimeSlice();
-  for (const batch of recordedHistoryOf(cluster).find({ path: fromChroot(cluster, path) })) {
+  for (const batch of recordedHistoryOf(cluster).find({ path })) {
     if (batch.some(({ kind }) => kind !== 'gap')) return true;
     await slice.yieldIfDue();
   }
@@ -82,8 +122,8 @@ export class SystemSecrets {
   /** Rejects if the cluster must be asked and does not answer. */
   async has(path: string): Promise<boolean> {
     if (isKnownSecret(this.cluster, path)) return true;
-    for (const root of possibleRoots(path)) {
-      const key = keyOf(root);
+    for (const root of possibleRoots(fromChroot(this.cluster, path))) {
+      const key = keyOf(this.cluster, root);
       const check = this.checked.get(key) ?? this.check(root);
       this.checked.set(key, check);
       check.catch(() => this.checked.delete(key));
@@ -93,10 +133,18 @@ export class SystemSecrets {
   }
 
   private async check(root: LensRoot): Promise<boolean> {
+    const { cluster, sourceHas } = this;
+    const inSource = belowChroot(cluster, root.path);
     // Not stored, because a plan that never runs must not hide values permanently.
-    if (this.sourceHas !== undefined && (await isSystemAt(root, this.sourceHas))) return true;
-    const isSystem = await isSystemAt(root, (path) => everExisted(this.cluster, path));
-    if (isSystem) rememberSecretRoots(this.cluster, [root]);
+    if (
+      sourceHas !== undefined &&
+      inSource !== null &&
+      (await isSystemAt({ ...root, path: inSource }, sourceHas))
+    )
+      return true;
+    const isSystem =
+      isKnownToAnyEntry(cluster, root) || (await isSystemAt(root, (path) => everExisted(cluster, path)));
+    if (isSystem) remember(cluster, [root]);
     return isSystem;
   }
 }
