@@ -21,6 +21,8 @@ export interface FolderListing {
   readonly faultSince: number;
   /** The first listing of a bucket has not ended yet. */
   readonly isLoading?: boolean;
+  /** A backup has ended since this listing began, so its file may be missing here. */
+  readonly isOutdated?: boolean;
 }
 
 const waitMs = 3_000;
@@ -31,6 +33,12 @@ const pendingListings = singleton('backupFoldersRead', () => new Map<string, Pro
 
 type Found = Pick<FolderListing, 'files' | 'fault'>;
 
+/** Call this when a backup has written a file. The next reader does not share a listing that began earlier. */
+export function outdateListing(id: string): void {
+  pendingListings().delete(id);
+  listings().set(id, { ...(listings().get(id) ?? unread), isOutdated: true });
+}
+
 function cache(id: string, { files, fault }: Found): FolderListing {
   const { faultSince } = listings().get(id) ?? unread;
   const read = { files, fault, faultSince: fault === null ? 0 : faultSince || clock.now() };
@@ -39,12 +47,13 @@ function cache(id: string, { files, fault }: Found): FolderListing {
 }
 
 function begin(id: string, folder: string): Promise<Found> {
-  const reading = listBackups(folder, id)
+  const reading: Promise<Found> = listBackups(folder, id)
     .then(
       (files): Found => ({ files, fault: null }),
       (error: unknown): Found => ({ files: null, fault: folderErrorText(error) }),
     )
     .then((found) => {
+      if (pendingListings().get(id) !== reading) return pendingListings().get(id) ?? begin(id, folder);
       pendingListings().delete(id);
       return cache(id, found);
     });
@@ -64,11 +73,10 @@ async function readLocalFolder({ id, localFolder: folder, destination }: BackupS
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<Found>((resolve) => {
     const fault = `The folder ${folder} did not answer within ${waitMs / 1_000} s.`;
-    timer = setTimeout(() => resolve({ files: null, fault }), waitMs);
+    timer = setTimeout(() => resolve(cache(id, { files: null, fault })), waitMs);
   });
-  const found = await Promise.race([pendingListings().get(id) ?? begin(id, folder), timeout]);
+  await Promise.race([pendingListings().get(id) ?? begin(id, folder), timeout]);
   clearTimeout(timer);
-  cache(id, found);
 }
 
 /** Returns the test for the marks of a set's files in its bucket. */
@@ -94,6 +102,7 @@ export function lastFolderListing(set: BackupSet): FolderListing {
     fault: fault ?? local.fault,
     faultSince: local.faultSince,
     isLoading: listed === null && fault === null,
+    isOutdated: local.isOutdated === true,
   };
 }
 

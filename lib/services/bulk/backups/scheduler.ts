@@ -11,7 +11,7 @@ import { ClusterTasks } from '@/lib/services/core/periodic/cluster-tasks';
 import { every } from '@/lib/services/core/periodic/every';
 import { isClusterOut } from '@/lib/services/core/probes/quorum-now';
 import { dueAt, type BackupRunHistory, type StoredBackupRun } from './due';
-import { readFolder } from './listings';
+import { outdateListing, readFolder } from './listings';
 import { OutageRetries } from './outage-retries';
 import { runBackup } from './run';
 import { backupStore, defaultBackupFolder, schedulesOf, type Schedule } from './schedules';
@@ -130,6 +130,7 @@ class Scheduler {
       .then((run) => {
         // A backup that was interrupted by a shutdown runs again after the restart.
         if (this.isStopped && run.fault !== null) return;
+        if (run.file !== null) outdateListing(id);
         this.saveRun(schedule, run);
         this.report(schedule, run);
         const fields = { cluster: cluster.id, schedule: settings.name, file: run.file, nodes: run.nodes };

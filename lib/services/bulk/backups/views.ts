@@ -33,12 +33,13 @@ import {
 function scheduleProblem(
   schedule: Schedule,
   history: BackupRunHistory,
-  { files, fault, faultSince, isLoading }: FolderListing,
+  { files, fault, faultSince, isLoading, isOutdated }: FolderListing,
 ): BackupProblem | null {
   const { id, settings, calendar, changedAt } = schedule;
   const scheduler = backupScheduler();
   // A bucket that cannot be listed has not lost its files. If that lasts, the next backup fails.
-  const isUnknown = schedule.destination !== null && (fault !== null || isLoading === true);
+  const isUnlisted = schedule.destination !== null && (fault !== null || isLoading === true);
+  const isUnknown = isUnlisted || isOutdated === true;
   const problem = problemOf(calendar, history, {
     now: clock.now(),
     changedAt,

@@ -1,12 +1,13 @@
 import { existsSync, mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import * as file from '@/app/api/clusters/[cluster]/backups/[id]/files/[name]/route';
 import * as one from '@/app/api/clusters/[cluster]/backups/[id]/route';
 import * as all from '@/app/api/clusters/[cluster]/backups/route';
 import type { BackupSchedule, BackupSettings, BackupsResponse } from '@/lib/api/backups';
 import { checkBackup } from '@/lib/data/backup/make';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { consoleHost } from '@/lib/config/host';
 import { openAcl } from '@/lib/protocol/data';
 import { backupFigures, backupProblems } from '@/lib/services/bulk/backups/views';
 import { connectTo } from '../../../../support/connect';
@@ -92,6 +93,17 @@ test('a configured schedule makes a complete first backup at once, even of a rea
   expect(new Date(schedule.nextAt!).toISOString()).toContain(`T${farTime}:00`);
   const refused = await callRoute(one.DELETE, 'DELETE', 'prod', { params: { id: schedule.id } });
   expect(refused.body.error.message).toContain("is set in the console's configuration file");
+});
+
+test('a good backup is no problem in the moment before its folder is listed again', async () => {
+  const problems: unknown[] = [];
+  // The scheduler logs a run right after it has stored it.
+  vi.spyOn(consoleHost().log, 'info').mockImplementation((fields) => {
+    if ((fields as { event?: string }).event === 'backupMade')
+      problems.push(backupProblems(configured(server.port)));
+  });
+  await ended('config');
+  expect(problems).toEqual([[]]);
 });
 
 test('deletes the oldest backups after verifying a new one, and leaves other files alone', async () => {
