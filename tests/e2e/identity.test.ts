@@ -1,8 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { startMember } from '../support/member';
 import { freePort } from '../support/ports';
+import { until } from '../support/wait';
 import { axeFaults } from './axe';
 import { pageUrl } from './pages';
 import { setStage } from './scene';
@@ -20,6 +22,10 @@ test('the problem of an unknown address leads to its question, which is answered
       body: JSON.stringify(body),
     });
   await send('clusters/orders/node', { path: '/made-before', data: null, mode: 'persistent', acl: null });
+  // If no member has identified itself yet, the next address counts as a correction, and nothing is asked.
+  const db = connectDatabase(path.join(dataDir, 'console', 'changes.db'));
+  const checked = db.prepare("SELECT 1 FROM ensembles WHERE key = 'orders' AND state ->> 'isChecked'");
+  await until('the ensemble is recognized', () => checked.all()[0]).finally(() => db.close());
   await writeFile(path.join(dataDir, '..', 'zoodeck.yaml'), configOf(`127.0.0.1:${await freePort()}`));
   await fetch(`${url}/api/settings/reload`, { method: 'POST' });
   const changedPaths = async (): Promise<string[]> => {

@@ -17,6 +17,7 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { ensembleRegistry } from '@/lib/services/core/databases/ensembles';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { identityQuestions } from '@/lib/services/core/identity/questions';
+import { visitLimits } from '@/lib/services/core/identity/read-evidence';
 import { startRecognizing } from '@/lib/services/core/identity/recognize';
 import { loadFormClusters } from '@/lib/services/entry/managed-clusters/activation';
 import { auditLines, codeOf, formAs, inUse, reload } from '../lib/services/entry/managed-clusters/scene';
@@ -47,6 +48,8 @@ let host: ServicesHost;
 async function boot(clusters: ClusterSettings[], access: AccessSettings, dataDir?: string): Promise<void> {
   host = startServices(clusters, dataDir, access);
   consoleHost().settings = { ...consoleHost().settings, manage: true };
+  // Every member here answers or refuses, so nothing waits this long. An overloaded machine exceeds the usual limits.
+  Object.assign(visitLimits(), { roundMs: 60_000, stepMs: 60_000, slowMemberMs: 60_000 });
   await loadFormClusters();
   await startRecognizing();
 }

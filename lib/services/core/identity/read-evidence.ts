@@ -5,6 +5,7 @@ import { ZooKeeperClient } from '@/lib/client/client';
 import { roundTrip } from '@/lib/client/presence';
 import { endCluster, forgetCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { waitAtMost } from '@/lib/config/wait-at-most';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { addressesOf } from '../clusters/addresses';
@@ -16,9 +17,14 @@ import { hasStartTime, issuerOf, quorumAddressesIn, type Evidence } from './evid
 
 /** Asks a cluster's members for the facts that identify them. */
 
-const stepMs = 5_000;
-/** How long to wait for the other members after the first has answered. */
-const slowMemberMs = 1_000;
+/** Tests raise these, so that their outcome does not depend on the load of the machine. */
+export const visitLimits = singleton('visitLimits', () => ({
+  /** How long a change of the settings waits for each round of visits. Members that answer later are recognized then. */
+  roundMs: 3_000,
+  stepMs: 5_000,
+  /** How long to wait for the other members after the first has answered. */
+  slowMemberMs: 1_000,
+}));
 const membersMax = 7;
 
 /** Keeps the first id of each member. */
@@ -70,6 +76,7 @@ export async function readEvidence(cluster: ClusterSettings, client: ZooKeeperCl
 }
 
 function clientFor(member: Member, route: SessionRoute): ZooKeeperClient {
+  const { stepMs } = visitLimits();
   return new ZooKeeperClient({
     connection: { members: [member], chroot: '' },
     sessionTimeoutMs: 10_000,
@@ -87,6 +94,7 @@ export async function visit(
   cluster: ClusterSettings,
   onSession: (id: bigint) => void = () => undefined,
 ): Promise<Evidence | null> {
+  const { stepMs, slowMemberMs } = visitLimits();
   // Tunnels are kept by id, and another cluster may still have this one.
   const guest = { ...cluster, id: `${cluster.id}#${randomUUID()}` };
   const route = clusterSession(guest).route();

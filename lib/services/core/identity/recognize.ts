@@ -15,12 +15,10 @@ import type { Assignment, Findings } from './assignment';
 import { areInDoubt, entryOf, hasAddressOf, type Ensemble } from './ensemble';
 import { areOfOneProcess, areRelated, compareEvidence, type Evidence } from './evidence';
 import { differInRules, protectionsOf, withInheritedRules } from './inherited-rules';
-import { readEvidence, visit } from './read-evidence';
+import { readEvidence, visit, visitLimits } from './read-evidence';
 
 /** Collects the evidence for the assignment: before a new address comes into use, and with each new session. */
 
-/** How long a change of the settings waits for each round of visits. Members that answer later are recognized then. */
-const roundMs = 3_000;
 const visitsAtOnce = 16;
 const comparedMax = 200;
 const retryMs = 10_000;
@@ -47,7 +45,7 @@ async function visitAll(clusters: readonly ClusterSettings[]): Promise<Map<strin
         for (const session of evidence.sessions) noteOwnSession(cluster.id, session);
     }
   };
-  await waitAtMost(roundMs, Promise.all(Array.from({ length: visitsAtOnce }, work)));
+  await waitAtMost(visitLimits().roundMs, Promise.all(Array.from({ length: visitsAtOnce }, work)));
   waiting.length = 0;
   return new Map(found);
 }

@@ -190,6 +190,55 @@ test('no ensemble gets another one’s rows, none loses its own without a questi
   expect(Math.min(totals.asked, totals.inherited)).toBeGreaterThan(10);
 });
 
+test.each([
+  [
+    'one at a time',
+    [
+      [1, 2, 3],
+      [2, 3, 4],
+      [3, 4, 5],
+      [4, 5, 6],
+    ],
+    false,
+  ],
+  [
+    'all between two readings',
+    [
+      [1, 2, 3],
+      [4, 5, 6],
+    ],
+    true,
+  ],
+])('an ensemble whose members were replaced %s keeps its rows and masks, or asks', (_, steps, asks) => {
+  const readingOf = (hosts: number[], step: number): Evidence => ({
+    zxid: (BigInt(step + 1) << 32n) + 9n,
+    sessions: hosts.map((host) => (BigInt(host) << 56n) | (BigInt(1_700_000_000 + step) << 16n)),
+    peers: hosts.map((host) => `zk${host}:2888`),
+    endpoints: hosts.map((host) => `10.0.0.${host}:2181`),
+    landmarks: [{ path: '/app', czxid: (1n << 32n) + 2n, ctime: 1n }],
+    completeTo: (1n << 32n) + 9n,
+  });
+  let ensembles: readonly Ensemble[] = [];
+  const apply = (hosts: number[], findings: Findings): Ensemble => {
+    const members = hosts.map((host) => `zk${host}:2181`);
+    const entries = [{ id: 'masked', members, chroot: '', route: '', isLocal: false }];
+    ({ ensembles } = assign(ensembles, { ...findings, entries, rules, mayMerge: () => true }));
+    return ensembles.find(({ key }) => key === 'masked')!;
+  };
+  const records = steps.map((hosts, step) =>
+    apply(hosts, { evidence: new Map([['masked', readingOf(hosts, step)]]) }),
+  );
+  const { identity, journalKey } = records[0]!;
+  const last = records.at(-1)!;
+  // A copy that was restored on new machines would report the same.
+  expect([last.journalKey === journalKey, last.doubts]).toEqual(asks ? [false, [identity]] : [true, []]);
+  if (asks) apply(steps.at(-1)!, { answer: { id: 'masked', identity, isSame: true } });
+  const members = ['zk4:2181', 'zk5:2181', 'zk6:2181'];
+  expect(ensembles).toMatchObject([
+    { identity, journalKey, key: 'masked', names: ['masked'], members, doubts: [] },
+  ]);
+});
+
 test('an inherited rule covers exactly the znodes of the original, whatever the chroots', () => {
   forSeeds(300, (random, seed) => {
     const pathOf = (names: readonly string[], most: number): string =>
