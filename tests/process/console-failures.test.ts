@@ -21,6 +21,7 @@ import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { startInProcess, type InProcessServer } from '../support/in-process';
 import { asUser, loginWith } from '../support/people';
+import { mountSmallDisk } from '../support/small-disk';
 import { removeDir, tempDir } from '../support/temp';
 import { installTestClock, type TestClock } from '../support/test-clock.mjs';
 import { until } from '../support/wait';
@@ -89,16 +90,19 @@ const notice = (status: string, kind: string): Promise<ReceivedAlert> =>
     return received.find((one) => one.status === status && one.kind === kind);
   });
 
+/** The load of the machine that runs the tests can raise this problem at any time. */
+const isNotOverload = ({ kind }: { readonly kind: string }): boolean => kind !== 'consoleOverloaded';
+
 async function health(): Promise<HealthResponse> {
   const { status, body } = await callRoute(getHealth, 'GET', '');
   expect(status).toBe(200);
-  return body;
+  return { ...body, problems: body.problems.filter(isNotOverload) };
 }
 const taskOf = async (wanted: string) => (await health()).tasks.find(({ name }) => name === wanted);
 const kindsFor = async (user: string): Promise<string[]> =>
-  ((await callRoute(getAlerts, 'GET', 'prod', as(user))).body as AlertsResponse).problems.map(
-    ({ kind }) => kind,
-  );
+  ((await callRoute(getAlerts, 'GET', 'prod', as(user))).body as AlertsResponse).problems
+    .filter(isNotOverload)
+    .map(({ kind }) => kind);
 async function metrics(): Promise<string> {
   const request = new Request('http://127.0.0.1:3000/api/metrics', as('admin'));
   return (await getMetrics(request, { params: Promise.resolve({}) })).text();
@@ -129,6 +133,38 @@ test('a failed backup alerts the targets of its cluster, is hidden without the p
   await notice('resolved', 'backupFailing');
   expect(await taskOf('backups')).toMatchObject({ state: 'ok', lastSuccessAt: expect.any(Number) });
   expect(others.take()).toEqual([]);
+});
+
+test('a full disk is one problem, however many tasks it stops', async () => {
+  const disk = mountSmallDisk(path.join(dir, 'data'), 64);
+  try {
+    await start();
+    await passUntil('the tasks run', async () => (await taskOf('alerts'))?.lastSuccessAt ?? undefined);
+    disk.fill();
+    await notice('firing', 'consoleDiskFull');
+    // Another program takes the room of the released reserve.
+    disk.fill();
+    // A task with another error becomes a problem after three failures and one minute.
+    await until(
+      'a task has failed three times',
+      async () => {
+        await clock.advance(60_000);
+        return /^zoodeck_task_failures_total\S+ ([3-9]|\d\d+)$/m.test(await metrics()) || undefined;
+      },
+      90_000,
+      20,
+    );
+    await clock.advance(60_000);
+    expect((await health()).problems).toMatchObject([{ kind: 'consoleDiskFull' }]);
+    expect(await kindsFor('admin')).toEqual(['consoleDiskFull']);
+    disk.free();
+    await notice('resolved', 'consoleDiskFull');
+    expect(new Set(received.filter(isNotOverload).map(({ kind }) => kind))).toEqual(
+      new Set(['consoleDiskFull']),
+    );
+  } finally {
+    execFileSync('umount', ['--lazy', path.join(dir, 'data')]);
+  }
 });
 
 test('a recorder that keeps failing is a problem, and so is a file that it sets aside', async () => {
@@ -223,7 +259,9 @@ test('stored checks, schedules and comparisons that cannot be read are problems 
     INSERT INTO backupSchedules (cluster, name, settings, changed) VALUES ('prod', 'old', '{}', 0);
     INSERT INTO comparisons (cluster, id, settings, changed) VALUES ('prod', 'c2', '[]', 0)`);
   await restart(() => undefined, hourly(dir));
-  await passUntil('three alerts', () => (received.push(...pager.take()) >= 3 ? true : undefined));
+  await passUntil('three alerts', () =>
+    received.push(...pager.take().filter(isNotOverload)) >= 3 ? true : undefined,
+  );
   expect(received.map(({ cluster: id, text }) => `${id}: ${text.split('. ')[0]}`).sort()).toEqual([
     'prod: The background task backupScheduling keeps failing: the stored backup schedule cannot be read',
     'prod: The background task checks keeps failing: the stored check c1 cannot be read',

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, linkSync, mkdirSync, readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import * as byCluster from '@/app/api/settings/storage/clusters/route';
@@ -126,6 +126,22 @@ test('deletes nothing within the budget, even if other programs fill the rest of
   await applyBudget();
   expect([count(journalDatabase(), 'changes'), readdirSync(changes).length]).toEqual([200, 4]);
   expect((await report()).kinds.filter(({ isLimitedByBudget }) => isLimitedByBudget)).toEqual([]);
+});
+
+test('the files of an archive that is being saved do not count against the budget', async () => {
+  await start([kept]);
+  const changes = addRecording(kept, Array<number>(25).fill(1));
+  await applyBudget();
+  const before = (await report()).budget;
+  const staging = path.join(dataDir(), 'console', 'archive-staging', 'copy-1');
+  mkdirSync(staging, { recursive: true });
+  for (const name of readdirSync(changes)) linkSync(path.join(changes, name), path.join(staging, name));
+  writeFileSync(path.join(staging, 'changes.db'), Buffer.alloc(25 * mib, 1));
+  await applyBudget();
+  const { budget } = await report();
+  expect(budget.bytes! / mib).toBeCloseTo(before.bytes! / mib, 0);
+  expect(budget.usedBytes / mib).toBeCloseTo(before.usedBytes / mib, 0);
+  expect(readdirSync(changes)).toHaveLength(25);
 });
 
 test.each(['new', 'earlier'])(
