@@ -206,7 +206,8 @@ export const problems = {
       '{reason, select, noAnswer {No member has answered at the new address yet. Check the address, or answer} mayBeCopy {It may also be a restored copy. Answer} other {Its root is empty or closed. Answer}} the question under Settings, which needs the settings permission. Until then, the masks and approval rules of both apply.',
     loginFailed:
       'The console cannot read or change znodes until it can log in. {method, select, kerberos {Use Test Kerberos on the Members page to find the step that fails.} other {Check the credentials of this cluster in zoodeck.yaml.}}',
-    strangers: 'A client that reconnects to another member may see different data.',
+    strangers:
+      'A client that reconnects to another member may see different data. Remove the members of other ensembles from the connection string, or correct the server lines in their zoo.cfg.',
     dataLost:
       '{refuses, select, yes {Members refuse clients that have seen a newer zxid, until these clients restart. } other {}}{intended, select, yes {} other {Keep any old data directory or volume. }}Earlier plans cannot run, and earlier changes cannot be undone.{how, select, rebuilt {} other {{intended, select, yes { A later loss is reported again.} other { Do not start a stopped member: it may have the only copy. This stays a problem for 24 hours, and then a note for six days. It ends earlier if you acknowledge it as intended, or recover with zkData recover build.}}}}',
     dataDiffers:
@@ -215,7 +216,8 @@ export const problems = {
       'Its clients read old data and get their watch events late. Check its disk, its garbage collection and its network link to the leader.',
     repeatedElections:
       'Each election disconnects all clients and pauses writes. The console saw no restart or reconfig that explains them. Read the former leaders’ logs at these times.',
-    duplicateId: 'The ensemble has fewer spare voters than its members suggest.',
+    duplicateId:
+      'The ensemble has fewer spare voters than its members suggest. Give each member the id of its own server line in its myid file, and restart those that you changed.',
     noneAnswers:
       'The console cannot determine whether ZooKeeper still serves other clients.{how, select, refused { Follow the guided recovery before you start a member.} other {}}',
     noLeader:
@@ -227,7 +229,7 @@ export const problems = {
     crashLoop: `Check its log just before each crash.${beforeStart}`,
     memberDown: `{known, select, no {The console cannot determine whether it still takes part in the ensemble.} other {It serves no clients at this address.}}${beforeStart}`,
     outOfReach:
-      '{known, select, session {The console’s existing session still works, but new connections fail.} no {It may still take part in the ensemble.} other {The other members report that it is in sync. Clients may be unable to reach it, too.}}',
+      '{known, select, session {The console’s existing session still works, but new connections fail.} no {It may still take part in the ensemble.} other {The other members report that it is in sync. Clients may be unable to reach it, too.}} Check the member’s address, and the network path from the console to its client port.',
     heavyReads:
       'This uses bandwidth and memory that other clients need. Make the client set a watch and read only after a change. A smaller value or child list also helps.',
     passingSessions: 'Each session costs two writes. Make the client reuse its session.',
@@ -245,7 +247,8 @@ export const problems = {
     notServing: `It has no vote until it joins again. Its log usually names the cause.${beforeStart}`,
     clientsAhead:
       '{sure, select, yes {This happens after a loss of data, or when clients come from another ensemble. } other {}}These clients keep retrying, and cannot work. New clients may get a session as usual.',
-    noSessions: 'Other clients probably get no session there either.',
+    noSessions:
+      'Other clients probably get no session there either. Connect to this member with zkCli.sh from another host, and read its log for the reason.',
     refusesClients: 'The Clients page shows which host has too many connections.',
     breakingConnections:
       '{why, select, answer {A response larger than the client’s jute.maxbuffer is the likely cause: the client then closes the connection.} other {A request larger than the members’ jute.maxbuffer is a common cause: the member then closes the connection and logs its length.}} Otherwise, check the network, and look for long pauses in the client.',

@@ -194,7 +194,8 @@ export const problems: Translation<typeof source> = {
       '{reason, select, noAnswer {新地址上还没有成员应答。请检查地址，或} mayBeCopy {它也可能是恢复出来的副本。请} other {它的根节点为空或不可读。请}}在“设置”中回答该问题（需要 settings 权限）。在此之前，两者的脱敏和审批规则都会生效。',
     loginFailed:
       '登录成功之前，控制台无法读写 znode。{method, select, kerberos {请在“成员”页测试 Kerberos，找出失败的步骤。} other {请检查 zoodeck.yaml 中该集群的凭据。}}',
-    strangers: '客户端重连到其他成员时可能看到不同的数据。',
+    strangers:
+      '客户端重连到其他成员时可能看到不同的数据。请从连接字符串中移除属于其他集群的成员，或更正它们 zoo.cfg 中的 server 配置行。',
     dataLost:
       '{refuses, select, yes {见过更新 zxid 的客户端在重启之前会被成员拒绝。} other {}}{intended, select, yes {} other {请保留所有旧的数据目录和存储卷。}}此前的计划无法再执行，此前的变更也无法撤销。{how, select, rebuilt {} other {{intended, select, yes {之后再次丢失数据时会重新报告。} other {不要启动已停止的成员：它可能保存着唯一的副本。此问题会显示 24 小时，之后作为提示再保留 6 天。确认为有意操作或用 zkData recover build 恢复后，它会提前结束。}}}}',
     dataDiffers:
@@ -203,7 +204,8 @@ export const problems: Translation<typeof source> = {
       '它的客户端会读到旧数据，Watch 事件也会延迟。请检查它的磁盘、垃圾回收以及到 Leader 的网络。',
     repeatedElections:
       '每次选举都会断开所有客户端并暂停写入。控制台没有发现可以解释这些选举的重启或 reconfig。请查看前任 Leader 在这些时间的日志。',
-    duplicateId: '集群的实际冗余比成员数量显示的要少。',
+    duplicateId:
+      '集群的实际冗余比成员数量显示的要少。请在每个成员的 myid 文件中写入其 server 配置行的 ID，并重启修改过的成员。',
     noneAnswers:
       '控制台无法判断 ZooKeeper 是否仍在为其他客户端提供服务。{how, select, refused {启动成员之前，请先按恢复向导操作。} other {}}',
     noLeader:
@@ -214,7 +216,7 @@ export const problems: Translation<typeof source> = {
     crashLoop: `请查看每次退出前的日志。${beforeStart}`,
     memberDown: `{known, select, no {控制台无法判断它是否仍在参与集群。} other {它没有在该地址为客户端提供服务。}}${beforeStart}`,
     outOfReach:
-      '{known, select, session {控制台在该成员上的会话仍然有效，但无法新建连接。} no {它可能仍在参与集群。} other {其他成员报告它已同步。客户端可能同样无法连接它。}}',
+      '{known, select, session {控制台在该成员上的会话仍然有效，但无法新建连接。} no {它可能仍在参与集群。} other {其他成员报告它已同步。客户端可能同样无法连接它。}}请检查该成员的地址，以及从控制台到其客户端端口的网络。',
     heavyReads:
       '这会占用所有其他客户端的网络和内存。请让该客户端设置监听，只在变化后重新读取。减小该值或列表也有帮助。',
     passingSessions: '每个会话都会产生两次写入。请让该客户端复用会话。',
@@ -231,7 +233,8 @@ export const problems: Translation<typeof source> = {
     notServing: `重新加入之前它没有投票权。其日志通常会给出原因。${beforeStart}`,
     clientsAhead:
       '{sure, select, yes {这发生在数据丢失之后，或客户端来自其他集群时。} other {}}这些客户端会不断重试，无法工作。新的客户端可能照常获得会话。',
-    noSessions: '其他客户端很可能同样无法在该成员上获得会话。',
+    noSessions:
+      '其他客户端很可能同样无法在该成员上获得会话。请在另一台主机上用 zkCli.sh 连接该成员，并在它的日志中查找原因。',
     refusesClients: '“客户端”页会显示哪台主机的连接过多。',
     breakingConnections:
       '{why, select, answer {可能的原因是响应超过了客户端的 jute.maxbuffer：客户端随后会关闭连接。} other {常见原因是请求超过了成员的 jute.maxbuffer：成员随后会关闭连接，并在日志中记录其长度。}}如果不是，请检查网络以及该客户端的长时间停顿。',

@@ -55,7 +55,7 @@ test.each([
     });
     expect(english).toContain(
       `The console cannot reach ${name}:${moved.port}, although it is ${known === 'session' ? 'working' : 'part of the quorum'}: ${name} now resolves to 127.0.0.99 instead of ` +
-        `127.0.0.1, and nothing answers there. ${proof} Its host name does not resolve to a working address. Check DNS.`,
+        `127.0.0.1, and nothing answers there. ${proof} Check the member’s address, and the network path from the console to its client port. Its host name does not resolve to a working address. Check DNS.`,
     );
     expect(chinese).toContain(`${name} 现在解析为 127.0.0.99（此前为 127.0.0.1）`);
     expect(problem.since).toBeGreaterThanOrEqual(movedAt);
