@@ -12,7 +12,7 @@ import { futureFrom } from '@/lib/config/retention-clock';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
-import { quorumAddressesIn } from '../identity/evidence';
+import { quorumAddressesIn } from '../assignment/evidence';
 import { Landmarks } from './landmarks';
 import { journalDatabase } from '../databases/journal-database';
 import { writeLater } from '../databases/write-batch';

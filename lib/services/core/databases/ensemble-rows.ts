@@ -3,9 +3,9 @@ import { randomUUID } from 'node:crypto';
 import { parseStored } from '@/lib/base/stored-json';
 import { parseZxid } from '@/lib/protocol/zxid';
 import type { Db } from '@/lib/store/sqlite/driver';
-import type { Assignment } from '../identity/assignment';
-import { ensembleState, freeKey, hasAddressOf, idInKey, type Ensemble } from '../identity/ensemble';
-import { quorumAddressesIn, type Evidence } from '../identity/evidence';
+import type { Assignment } from '../assignment/assignment';
+import { ensembleState, freeKey, hasAddressOf, idInKey, type Ensemble } from '../assignment/ensemble';
+import { quorumAddressesIn, type Evidence } from '../assignment/evidence';
 import { tablesWithJournalKeys } from './journal-keys';
 import { storedStrings } from './stored-values';
 

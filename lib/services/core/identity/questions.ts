@@ -5,9 +5,9 @@ import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings, ConsoleSettings } from '@/lib/config/settings';
 import { ensembleRegistry } from '../databases/ensembles';
-import type { Ensemble } from './ensemble';
-import { areRelated } from './evidence';
-import { differInRules, protectionsOf } from './inherited-rules';
+import type { Ensemble } from '../assignment/ensemble';
+import { areRelated } from '../assignment/evidence';
+import { differInRules, protectionsOf } from '../assignment/inherited-rules';
 
 /** The doubts that only a person can settle. A doubt on which neither stored data nor a rule depends is not asked. */
 

@@ -13,7 +13,7 @@ import { hasTunnel } from '../clusters/dialer';
 import { firstOutcome } from '../clusters/first-outcome';
 import { oldestTopLevel } from '../clusters/landmarks';
 import { clusterSession, type SessionRoute } from '../clusters/sessions';
-import { hasStartTime, issuerOf, quorumAddressesIn, type Evidence } from './evidence';
+import { hasStartTime, issuerOf, quorumAddressesIn, type Evidence } from '../assignment/evidence';
 
 /** Asks a cluster's members for the facts that identify them. */
 

@@ -11,10 +11,10 @@ import { ensembleRegistry } from '../databases/ensembles';
 import { journalDatabase } from '../databases/journal-database';
 import { noteOwnSession } from '../databases/own-sessions';
 import { every } from '../periodic/every';
-import type { Assignment, Findings } from './assignment';
-import { areInDoubt, entryOf, hasAddressOf, type Ensemble } from './ensemble';
-import { areOfOneProcess, areRelated, compareEvidence, type Evidence } from './evidence';
-import { differInRules, protectionsOf, withInheritedRules } from './inherited-rules';
+import type { Assignment, Findings } from '../assignment/assignment';
+import { areInDoubt, entryOf, hasAddressOf, type Ensemble } from '../assignment/ensemble';
+import { areOfOneProcess, areRelated, compareEvidence, type Evidence } from '../assignment/evidence';
+import { differInRules, protectionsOf, withInheritedRules } from '../assignment/inherited-rules';
 import { readEvidence, visit, visitLimits } from './read-evidence';
 
 /** Collects the evidence for the assignment: before a new address comes into use, and with each new session. */

@@ -12,7 +12,7 @@ import { ensembleRegistry } from '../databases/ensembles';
 import { journalDatabase } from '../databases/journal-database';
 import { journalKey } from '../databases/journal-keys';
 import { writeOrCatchUp } from '../disk/disk-state';
-import type { Ensemble } from '../identity/ensemble';
+import type { Ensemble } from '../assignment/ensemble';
 
 /**
  * Detects the credentials of systems such as Kafka on demand, without depending on a lens scan. A root is never

@@ -18,7 +18,7 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 import { clusterOfKey, tablesWithJournalKeys } from '@/lib/services/core/databases/journal-keys';
 import { allowances } from '@/lib/services/core/disk/allowances';
 import { checkDiskIfInDoubt, consoleFolder } from '@/lib/services/core/disk/disk-state';
-import { idInKey } from '@/lib/services/core/identity/ensemble';
+import { idInKey } from '@/lib/services/core/assignment/ensemble';
 import { volumeOf } from '@/lib/store/files/reserve';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { pagesOf } from '@/lib/store/sqlite/pages';

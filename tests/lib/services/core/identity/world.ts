@@ -1,4 +1,4 @@
-import type { Evidence, Landmark } from '@/lib/services/core/identity/evidence';
+import type { Evidence, Landmark } from '@/lib/services/core/assignment/evidence';
 import type { Random } from '../../../../sim/random';
 
 /** A model of ensembles that age, restart and are copied, and of what their members would report to the console. */
