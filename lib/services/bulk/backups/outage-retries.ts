@@ -10,6 +10,14 @@ const settleMs = minuteMs;
 /** The probes may see the outage later than the backup did. */
 const noticeMs = 2 * minuteMs;
 
+interface Named {
+  readonly cluster: { readonly id: string };
+  readonly name: string;
+}
+
+/** A schedule's id changes when its cluster is recognized as a known ensemble, which may be how the outage ends. */
+const keyOf = ({ cluster, name }: Named): string => JSON.stringify([cluster.id, name]);
+
 interface Waiting {
   readonly failedAt: number;
   readonly isOut: () => boolean;
@@ -20,20 +28,20 @@ export class OutageRetries {
   private readonly waiting = new Map<string, Waiting>();
 
   /** `isOut` returns whether the outage that failed the run lasts. It is null if the run succeeded, or had another cause. */
-  noteRun(id: string, now: number, isOut: (() => boolean) | null): void {
-    if (isOut === null) this.waiting.delete(id);
-    else this.waiting.set(id, { failedAt: now, isOut, outAt: isOut() ? now : null });
+  noteRun(schedule: Named, now: number, isOut: (() => boolean) | null): void {
+    if (isOut === null) this.waiting.delete(keyOf(schedule));
+    else this.waiting.set(keyOf(schedule), { failedAt: now, isOut, outAt: isOut() ? now : null });
   }
 
-  isDue(id: string, now: number): boolean {
-    const one = this.waiting.get(id);
+  isDue(schedule: Named, now: number): boolean {
+    const one = this.waiting.get(keyOf(schedule));
     if (one === undefined) return false;
     if (one.isOut()) one.outAt = now;
     return one.outAt !== null && Math.abs(now - one.outAt) >= settleMs;
   }
 
-  isPending(id: string, now: number): boolean {
-    const one = this.waiting.get(id);
+  isPending(schedule: Named, now: number): boolean {
+    const one = this.waiting.get(keyOf(schedule));
     return one !== undefined && (one.outAt !== null || Math.abs(now - one.failedAt) < noticeMs);
   }
 }

@@ -1,7 +1,6 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
-import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import type { SubtreeBackupProgress } from '@/lib/data/backup/make';
@@ -38,9 +37,15 @@ const runCount = singleton('backupRunCount', () => ({ ended: null as number | nu
 /** Returns how many backups have ended, or null before the scheduler starts. It does not start the scheduler. */
 export const endedBackups = (): number | null => runCount().ended;
 
+/** Looks the cluster up each time, because a reload may replace it during the outage. */
+function isOut(id: string): boolean {
+  const cluster = consoleHost().settings.clusters.find((one) => one.id === id);
+  return cluster !== undefined && isClusterOut(cluster);
+}
+
 /** Returns the test for the outage in which a run failed, or null. */
 function outageBehind({ cluster, localFolder }: Schedule, run: StoredBackupRun): (() => boolean) | null {
-  if (run.wasUnreachable === true) return () => !hasEnded(cluster) && isClusterOut(cluster);
+  if (run.wasUnreachable === true) return () => isOut(cluster.id);
   const isOnOwnDisk = localFolder.startsWith(defaultBackupFolder());
   return run.fault !== null && isOnOwnDisk && checkDiskIfInDoubt() !== null
     ? () => fullDisk() !== null
@@ -106,7 +111,7 @@ class Scheduler {
     const due = schedules.flatMap((schedule) => {
       if (this.runningBySchedule.has(schedule.id)) return [];
       if (this.requested.has(schedule.id)) return [{ schedule, at: 0 }];
-      if (this.retries.isDue(schedule.id, clock.now())) return [{ schedule, at: 1 }];
+      if (this.retries.isDue(schedule, clock.now())) return [{ schedule, at: 1 }];
       const { calendar, changedAt, correctedAt } = schedule;
       const at = dueAt(calendar, this.historyOf(schedule), changedAt, correctedAt);
       return at !== null && at <= clock.now() ? [{ schedule, at }] : [];
@@ -148,17 +153,17 @@ class Scheduler {
   }
 
   private report(schedule: Schedule, run: StoredBackupRun): void {
-    const [{ id, cluster }, { fault }] = [schedule, run];
+    const [{ cluster }, { fault }] = [schedule, run];
     if (this.isStopped) return;
     runCount().ended! += 1;
-    this.retries.noteRun(id, clock.now(), outageBehind(schedule, run));
+    this.retries.noteRun(schedule, clock.now(), outageBehind(schedule, run));
     if (fault === null) this.backups.of(cluster).succeeded();
     else this.backups.of(cluster).countFailure(fault);
   }
 
   /** Whether its last backup failed in an outage, and is about to run again. */
-  isCatchingUp({ id }: Schedule): boolean {
-    return this.retries.isPending(id, clock.now());
+  isCatchingUp(schedule: Schedule): boolean {
+    return this.retries.isPending(schedule, clock.now());
   }
 
   private saveRun({ id, cluster, settings }: Schedule, run: StoredBackupRun): void {

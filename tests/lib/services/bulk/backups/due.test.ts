@@ -85,17 +85,31 @@ test('reports a failed backup, a late backup or a missing file as a problem', ()
   expect(problemOf(daily, good(day(1)), seen(day(1, 4), { files: null }))).toBeNull();
 });
 
+const out = { id: 'aaaaaaaa', cluster: { id: 'c' }, name: 'out' };
+const up = { ...out, name: 'up' };
+
 test('a backup that failed in an outage runs again a minute after it, and is a problem if there was none', () => {
   const retries = new OutageRetries();
   let now = 0;
-  retries.noteRun('out', 0, () => now > 0 && now <= 90 * minuteMs);
-  retries.noteRun('up', 0, () => false);
-  const isDueAt = (minute: number) => retries.isDue('out', (now = minute * minuteMs));
+  retries.noteRun(out, 0, () => now > 0 && now <= 90 * minuteMs);
+  retries.noteRun(up, 0, () => false);
+  const isDueAt = (minute: number) => retries.isDue(out, (now = minute * minuteMs));
   expect([1, 90, 90.5, 91].map(isDueAt)).toEqual([false, false, false, true]);
-  expect(retries.isDue('up', hourMs)).toBe(false);
-  expect(['out', 'up'].map((id) => retries.isPending(id, hourMs))).toEqual([true, false]);
-  retries.noteRun('out', 92 * minuteMs, null);
-  expect([isDueAt(93), retries.isPending('out', 93 * minuteMs)]).toEqual([false, false]);
+  expect(retries.isDue(up, hourMs)).toBe(false);
+  expect([out, up].map((one) => retries.isPending(one, hourMs))).toEqual([true, false]);
+  retries.noteRun(out, 92 * minuteMs, null);
+  expect([isDueAt(93), retries.isPending(out, 93 * minuteMs)]).toEqual([false, false]);
+});
+
+test('the retry survives a new id of its schedule, and does not pass to another cluster', () => {
+  const retries = new OutageRetries();
+  let isOut = true;
+  retries.noteRun(out, 0, () => isOut);
+  isOut = false;
+  const recognized = { ...out, id: 'bbbbbbbb' };
+  const schedules = [recognized, { ...out, cluster: { id: 'other' } }];
+  expect(schedules.map((one) => retries.isPending(one, 40_000))).toEqual([true, false]);
+  expect(schedules.map((one) => retries.isDue(one, minuteMs))).toEqual([true, false]);
 });
 
 test('a manual schedule runs once, is retried if that fails, and is never late', () => {
