@@ -12,7 +12,7 @@ import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { consoleProblems, recordConsoleProblems } from './console-problems';
 import { isApprovalKind } from './approval-alerts';
 import { allConditions, conditionOf } from './conditions';
-import { ongoingOutage } from './ongoing-outage';
+import { ongoingConsoleOutage, ongoingOutage } from './ongoing-outage';
 import { keyOf, noCluster, type Condition } from './rounds';
 import { activeSilences, type ClusterSilence } from './silences';
 import { disabledAmong } from './stored-data-problems';
@@ -79,6 +79,7 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
   const silences = readSilences(now);
   const silenced = new Set(silences?.map(keyOf));
   const isSilenced = (condition: Condition): boolean => silenced.has(keyOf(condition));
+  const isConsoleOut = ongoingConsoleOutage(own);
   const isUnread = ({ cluster, kind }: Condition): boolean =>
     cluster !== noCluster && (!diagnosed.has(cluster) || (isOverloaded && !isApprovalKind(kind)));
   return activeTargets().map(({ name, target: { clusters: named }, delivery }) => {
@@ -99,7 +100,8 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
     return delivery.deliver([...ofConsole, ...conditions], now, isSilenced, {
       lacksEvidence: (condition) =>
         isUnread(condition) || (condition.kind === withheld?.kind && condition.target === name),
-      isInOutage: (condition) => diagnosed.get(condition.cluster)?.(condition) === true,
+      isInOutage: (condition) =>
+        isConsoleOut(condition) || diagnosed.get(condition.cluster)?.(condition) === true,
       silences,
     });
   });

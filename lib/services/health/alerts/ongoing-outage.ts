@@ -34,3 +34,9 @@ export function ongoingOutage(
   return ({ kind, member }) =>
     !isApprovalKind(kind) && (isClusterOut || (member !== null && affected.has(member)));
 }
+
+/** The same for an alert of the console. `own` are the console's problems. */
+export const ongoingConsoleOutage =
+  (own: readonly Pick<Condition, 'kind'>[]) =>
+  (alert: Condition): boolean =>
+    alert.kind === 'consoleDiskFilling' && own.some(({ kind }) => kind === 'consoleDiskFull');

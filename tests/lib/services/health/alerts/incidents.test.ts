@@ -1,6 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ongoingOutage, type MemberState } from '@/lib/services/health/alerts/ongoing-outage';
+import {
+  ongoingConsoleOutage,
+  ongoingOutage,
+  type MemberState,
+} from '@/lib/services/health/alerts/ongoing-outage';
 import { AlertRounds, keyOf, type Condition, type Notice } from '@/lib/services/health/alerts/rounds';
 
 /** The lifecycle of alerts, judged by what really happens to three members and by what one receiver knows. */
@@ -178,4 +182,30 @@ test('an outage keeps no request for approval open, and no alert of a cluster th
   const ofSilent = { ...alerts[1]!, member: silent.name };
   expect(ongoingOutage([serving, silent], [])(ofSilent)).toBe(true);
   expect(ongoingOutage([serving, { ...silent, isRemoved: true }], [])(ofSilent)).toBe(false);
+});
+
+test('a filling disk is not resolved while it is full', () => {
+  const filling = { ...problem('consoleDiskFilling', null, 'warn'), cluster: '' };
+  const full = { ...problem('consoleDiskFull', null), cluster: '' };
+  const alerts = new AlertRounds([], 0);
+  let now = 0;
+  const sentDuring = (own: readonly Condition[]): string[] =>
+    Array.from({ length: 30 }).flatMap(() => {
+      now += 10_000;
+      alerts.update(
+        own,
+        now,
+        () => false,
+        (one) => (ongoingConsoleOutage(own)(one) ? 'outage' : 'ended'),
+      );
+      const notices = alerts.waiting();
+      alerts.markSent(notices);
+      return notices.map(({ status, condition }) => `${status} ${condition.kind}`);
+    });
+  expect([[filling], [full], [filling], []].map(sentDuring)).toEqual([
+    ['firing consoleDiskFilling'],
+    ['firing consoleDiskFull'],
+    ['resolved consoleDiskFull'],
+    ['resolved consoleDiskFilling'],
+  ]);
 });
