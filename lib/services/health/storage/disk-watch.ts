@@ -15,6 +15,7 @@ import {
   onDiskChange,
   type FullDisk,
 } from '@/lib/services/core/disk/disk-state';
+import { resumeRecorders } from '@/lib/services/history/recorder/recorder-health';
 import { fillingOf, type Filling } from './filling';
 
 /** Checks the console's disk in the background. */
@@ -56,6 +57,7 @@ export function startDiskWatch(): void {
     // The journal has counted its entries without the large tables.
     if (full === null && wasPartial) journal.drop();
     report(full);
+    if (full === null) resumeRecorders();
   });
   const trend: number[] = [];
   let checks = 0;

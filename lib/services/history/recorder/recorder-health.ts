@@ -1,5 +1,6 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { fullDisk } from '@/lib/services/core/disk/disk-state';
 import { isClusterOut } from '@/lib/services/core/probes/quorum-now';
@@ -17,4 +18,12 @@ export function recorderInterruption(cluster: ClusterSettings): RecorderInterrup
     return null;
   }
   return recorder.interruptions.read(clock.now(), recorder.reading);
+}
+
+/** Starts the recorders that an error has ended. A pause that protects the leader is stored, so it still applies. */
+export function resumeRecorders(): void {
+  for (const { id } of consoleHost().settings.clusters) {
+    const recorder = clusterRecorder.made(id);
+    if (recorder?.state === 'failed' && recorder.reading.fault === 'ended') recorder.scheduleCheck(0);
+  }
 }

@@ -132,7 +132,7 @@ export class ClusterRecorder {
     this.scheduleCheck(0);
   }
 
-  private scheduleCheck(delayMs: number): void {
+  scheduleCheck(delayMs: number): void {
     this.loop?.runIn(delayMs);
   }
 
