@@ -1,13 +1,12 @@
 import 'server-only';
 import { statSync } from 'node:fs';
 import { ApiError, isApiError } from '@/lib/api/errors';
-import { formatBytes } from '@/lib/base/format';
 import { consoleHost } from '@/lib/config/host';
 import { volumeOf } from '@/lib/store/files/reserve';
 import { diskFailureCode } from '@/lib/store/sqlite/disk-failure';
 import { causeOf, checkDisk, checkDiskIfInDoubt, consoleFolder, type DiskCause } from './disk-state';
 
-/** The error for anything that the console's disk cannot store. It names the cause, the folder and the free space. */
+/** The error for anything that the console's disk cannot store. It names the cause and the folder. */
 
 const causes: Readonly<Record<DiskCause, readonly [cause: string, next: string]>> = {
   space: ["the console's disk is full", 'Free some space there, or enlarge the volume.'],
@@ -20,8 +19,8 @@ const causes: Readonly<Record<DiskCause, readonly [cause: string, next: string]>
 export function diskRefusal(outcome: string, why: DiskCause, cause?: unknown): ApiError {
   const folder = consoleHost().settings.dataDir;
   const freeBytes = volumeOf(consoleFolder())?.freeBytes ?? null;
-  const free = freeBytes === null ? '' : `, ${formatBytes(freeBytes, 'en')} free`;
-  const message = `${outcome}, because ${causes[why][0]} (${folder}${free}). ${causes[why][1]}`;
+  // The text omits the free space, which is that of the released reserve and would contradict it.
+  const message = `${outcome}, because ${causes[why][0]} (${folder}). ${causes[why][1]}`;
   return new ApiError('NOT_KEPT', message, { cause: why, folder, freeBytes }, { cause });
 }
 
