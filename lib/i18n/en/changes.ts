@@ -121,6 +121,7 @@ export const changes = {
     title: 'Recent changes',
     empty: 'No changes yet',
     emptyPeriod: 'No changes in this period',
-    notRecorded: 'Changes by other clients are not recorded. Start the recorder on the Changes page.',
+    notRecorded:
+      'Changes by other clients are not recorded. To start the recorder or see its state, open the Changes page.',
   },
 } as const;

@@ -120,6 +120,6 @@ export const changes: Translation<typeof source> = {
     title: '最近的变更',
     empty: '暂无变更',
     emptyPeriod: '此时段没有变更',
-    notRecorded: '其他客户端的变更未被记录。可在“变更”页启动记录器。',
+    notRecorded: '其他客户端的变更未被记录。可在“变更”页启动记录器或查看其状态。',
   },
 };
