@@ -1,5 +1,6 @@
 'use client';
 
+import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { RefreshControl } from '@/components/ui/refresh-control';
@@ -12,6 +13,10 @@ import { ClusterCosts } from './cluster-costs';
 import { ProcessPanel } from './process-panel';
 import { PurposeTable } from './purpose-table';
 import { TasksPanel } from './tasks-panel';
+
+const ConsoleProblems = dynamic(() => import('./console-problems').then((module) => module.ConsoleProblems), {
+  ssr: false,
+});
 
 export function ConsolePage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('console');
@@ -55,8 +60,10 @@ function Version({ report: { version, commit, node } }: { readonly report: Conso
 }
 
 function Report({ report }: { readonly report: ConsoleResponse }) {
+  const { problems = [] } = report;
   return (
     <>
+      {problems.length > 0 && <ConsoleProblems problems={problems} />}
       <ClusterCosts report={report} />
       <TasksPanel tasks={report.tasks} />
       <PurposeTable report={report} />

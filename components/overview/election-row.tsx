@@ -1,13 +1,13 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { ProblemRow, type Disclosure } from '@/components/ui/problem-row';
 import { buttonClass } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { leaderChangeValues } from '@/lib/api/departure-figures';
 import type { LeaderTerm, OverviewResponse } from '@/lib/api/overview';
 import { pagePaths } from '@/lib/queries/paths';
-import { ProblemRow, type Disclosure } from './problem-row';
 
 /** An election explains errors that clients have just seen. Older ones are on the Members page. */
 const recentMs = 900_000;

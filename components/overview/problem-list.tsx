@@ -3,6 +3,7 @@
 import dynamic from 'next/dynamic';
 import { useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
+import { ProblemRow, type Disclosure } from '@/components/ui/problem-row';
 import { useProblemText } from '@/components/ui/problem-text';
 import { lastingBlindGroups, type BlindGroup } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
@@ -11,7 +12,6 @@ import type { Problem } from '@/lib/api/problems';
 import { useCauseLine, useOriginLine } from './cause-line';
 import type { ProblemDetailsProps } from './problem-details';
 import { ElectionRow, recentElection } from './election-row';
-import { ProblemRow, type Disclosure } from './problem-row';
 
 const ProblemDetails = dynamic(() => import('./problem-details').then((module) => module.ProblemDetails), {
   ssr: false,

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { sessionState } from './clusters';
 import { epochMs } from './common';
+import { problem } from './problems';
 
 /** GET /api/console: the console's own status and the load that it causes. */
 
@@ -83,6 +84,8 @@ export const consoleResponse = z.object({
   clusters: z.array(clusterCost),
   /** True if `cluster` was given and there are more clusters than these. */
   omitsClusters: z.boolean().optional(),
+  /** The console's own problems. Present if `cluster` was given. */
+  problems: z.array(problem).optional(),
   process: z.object({
     residentBytes: z.int(),
     heapBytes: z.int(),

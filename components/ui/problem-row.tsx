@@ -3,8 +3,8 @@
 import { ChevronRight, Info, OctagonAlert, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { cx } from '@/components/ui/cx';
-import { Time } from '@/components/ui/time';
+import { cx } from './cx';
+import { Time } from './time';
 import type { Problem } from '@/lib/api/problems';
 
 const styles = {
