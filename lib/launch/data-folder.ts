@@ -27,8 +27,9 @@ export function lockDataFolder(dataDir: string): () => void {
   } catch (cause) {
     database?.close();
     const { code, message } = cause as NodeJS.ErrnoException;
-    // SQLite's errors have an empty code, and messages that are not meant for users.
-    const reason = code || `${path.join(folder, 'hold.db')} cannot be opened for writing`;
+    // The driver's error for such a file is not meant for users.
+    const isUnopened = !code || code === 'SQLITE_CANTOPEN';
+    const reason = isUnopened ? `${path.join(folder, 'hold.db')} cannot be opened for writing` : code;
     if (String(code).startsWith('SQLITE_BUSY') || /locked/.test(message)) {
       throw new StartupError(
         `The data folder ${dataDir} is in use by another Zoodeck (process ${readHolder(holderFile)}). ` +

@@ -191,7 +191,7 @@ export const problems: Translation<typeof source> = {
       '{serves, select, yes {它仍在为客户端提供服务，但没有投票权。} other {集群不依赖它。}}除非即将加入该成员，请把控制台和所有客户端的连接字符串改为 {connect}',
     restartStopped: '原因见“成员”页。可在该页继续或结束重启。',
     identityUnknown:
-      '{reason, select, noAnswer {新地址上还没有成员应答。请检查地址，或} mayBeCopy {它也可能是恢复出来的副本。请} other {它的根节点为空或不可读。请}}在“设置”中回答该问题（需要 settings 权限）。在此之前，两者的脱敏和审批规则都会生效。',
+      '{reason, select, noAnswer {新地址上还没有成员应答。请检查地址，或} mayBeCopy {它也可能是恢复出来的副本。请} other {它的根 znode 为空或不可读。请}}在“设置”中回答该问题（需要 settings 权限）。在此之前，两者的脱敏和审批规则都会生效。',
     loginFailed:
       '登录成功之前，控制台无法读写 znode。{method, select, kerberos {请在“成员”页测试 Kerberos，找出失败的步骤。} other {请检查 zoodeck.yaml 中该集群的凭据。}}',
     strangers:

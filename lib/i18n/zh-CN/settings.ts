@@ -38,7 +38,7 @@ export const settings: Translation<typeof source> = {
       other: '{other} 的地址',
       noAnswer: '新地址上还没有成员应答。有成员应答后，控制台也许能自行识别。',
       mayBeCopy: '两者很相似，但恢复出来的副本也是如此。',
-      noEvidence: '根节点为空或不可读，控制台没有可比较的内容。',
+      noEvidence: '根 znode 为空或不可读，控制台没有可比较的内容。',
       paused:
         '回答之前，原有的计划、历史和撤销暂不可用，其脱敏和审批规则仍然生效。如果是同一个集群，它们将恢复。此操作无法撤销。',
       guarded: '回答之前，各自的脱敏和审批规则对两者都生效。如果是同一个集群，这些规则将继续生效。',

@@ -49,6 +49,8 @@ const harmless = [
   'DELETE clusters/[cluster]/backups/[id]/run',
   'DELETE clusters/[cluster]/backups/[id]/files/[name]',
   'PUT clusters/[cluster]/recorder',
+  'POST settings/archive',
+  'POST settings/storage/deletions',
   'PUT clusters/[cluster]/recovery-retention',
   'POST clusters/[cluster]/recovery-builds',
   'DELETE clusters/[cluster]/recovery-builds/[id]',
