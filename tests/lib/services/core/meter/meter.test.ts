@@ -69,6 +69,7 @@ test('the Prometheus output has unique families, cumulative buckets and escaped 
       ...{ eventLoopP99Ms: 2, eventLoopLongestMs: 17_000 },
     },
     databases: [{ name: 'metrics', bytes: 99, kept: true }],
+    tasks: [] as ConsoleResponse['tasks'],
     limits: {} as ConsoleResponse['limits'],
     retention: {} as ConsoleResponse['retention'],
   } as ConsoleResponse;
