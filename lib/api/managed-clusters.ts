@@ -202,6 +202,8 @@ const identityQuestion = z.object({
   isInUse: z.boolean(),
   /** Its schedules, history and undo wait for the answer. Its masks and approval rules apply in any case. */
   pausesWork: z.boolean(),
+  /** Whether one has masks or approval rules from the other, which the answer `different` removes. */
+  sharesRules: z.boolean(),
   /** `noAnswer`: no member has answered yet. `mayBeCopy`: they resemble each other. `noEvidence`: an empty or closed root. */
   reason: z.enum(['noAnswer', 'mayBeCopy', 'noEvidence']),
 });

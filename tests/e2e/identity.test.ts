@@ -44,6 +44,8 @@ test('the problem of an unknown address leads to its question, which is answered
   const question = page.getByRole('heading', { name: 'Is orders still the same ensemble?' });
   await question.waitFor();
   await page.getByText(member.address, { exact: true }).waitFor();
+  // Without masks or approval rules, no answer can remove any.
+  expect(await page.getByText('removes the other ensemble').count()).toBe(0);
   expect(await axeFaults(page)).toEqual([]);
   await page.getByRole('button', { name: 'Same ensemble' }).press('Enter');
   await question.waitFor({ state: 'detached' });

@@ -1,7 +1,9 @@
 'use client';
 
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { AlertDialog } from '@/components/ui/dialog';
 import { Panel } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
@@ -33,19 +35,24 @@ interface QuestionProps {
   readonly other: string;
 }
 
-function Question({ question, cluster, other }: QuestionProps) {
+function Question({ question, cluster, other: otherName }: QuestionProps) {
   const t = useTranslations('settings.clusters.identity');
   const saving = useIdentityAnswer(cluster.id);
   const toast = useToast();
+  const [isConfirming, setConfirming] = useState(false);
   const name = cluster.label;
+  const other = question.isInUse ? otherName : t('removed', { id: otherName });
   const hasMoved = question.id === cluster.id;
   const save = async (answer: IdentityAnswer['answer']): Promise<void> => {
     if ((await saving.mutateAsync({ ensemble: question.ensemble, answer }).catch(() => null)) === null)
       return;
+    setConfirming(false);
     toast({ tone: 'good', title: t('saved', { name }) });
     // The focused button has gone with its question.
-    document.querySelector<HTMLElement>('main')?.focus();
+    requestAnimationFrame(() => document.querySelector<HTMLElement>('main')?.focus());
   };
+  const choose = (answer: IdentityAnswer['answer']): void =>
+    answer === 'different' && question.sharesRules ? setConfirming(true) : void save(answer);
   return (
     <Panel title={hasMoved ? t('titleMoved', { name }) : t('title', { name, other })}>
       <div className="flex flex-col gap-2">
@@ -57,15 +64,31 @@ function Question({ question, cluster, other }: QuestionProps) {
         </dl>
         <p className="text-warn-text">{t(question.reason)}</p>
         <p className="text-ink-2">{t(question.pausesWork ? 'paused' : 'guarded')}</p>
+        {question.sharesRules && <p className="text-ink-2">{t('dropsRules', { name })}</p>}
         <div className="flex flex-wrap gap-2">
           {(['same', 'different'] as const).map((answer) => (
-            <Button key={answer} disabled={saving.isPending} onClick={() => void save(answer)}>
+            <Button key={answer} disabled={saving.isPending} onClick={() => choose(answer)}>
               {t(answer)}
             </Button>
           ))}
         </div>
-        {saving.error !== null && <ErrorNote error={saving.error} />}
+        {saving.error !== null && !isConfirming && <ErrorNote error={saving.error} />}
       </div>
+      {isConfirming && (
+        <AlertDialog
+          open
+          danger
+          onOpenChange={setConfirming}
+          title={t('confirmTitle')}
+          confirm={t('different')}
+          busy={saving.isPending}
+          onConfirm={() => void save('different')}
+        >
+          <p className="mb-2">{t('dropsRules', { name })}</p>
+          <p>{t('confirmText')}</p>
+          {saving.error !== null && <ErrorNote error={saving.error} className="mt-2" />}
+        </AlertDialog>
+      )}
     </Panel>
   );
 }

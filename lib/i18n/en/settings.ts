@@ -42,6 +42,12 @@ export const settings = {
         'Until you answer, the earlier schedules, history and undo are set aside, and their masks and approval rules apply. If it is the same ensemble, they return. This cannot be reversed.',
       guarded:
         'Until you answer, the masks and approval rules of each apply to both. If it is the same ensemble, they go on applying.',
+      removed: '{id} (removed)',
+      dropsRules:
+        '“Different ensemble” removes the other ensemble’s masks and approval rules from {name}, and the reverse.',
+      confirmTitle: 'Remove the inherited masks and approval rules?',
+      confirmText:
+        'If it is the same ensemble or a copy of it, masked values become visible, and changes need no approval.',
       same: 'Same ensemble',
       different: 'Different ensemble',
       saved: 'Saved the answer for {name}',

@@ -42,6 +42,10 @@ export const settings: Translation<typeof source> = {
       paused:
         '回答之前，原有的计划、历史和撤销暂不可用，其脱敏和审批规则仍然生效。如果是同一个集群，它们将恢复。此操作无法撤销。',
       guarded: '回答之前，各自的脱敏和审批规则对两者都生效。如果是同一个集群，这些规则将继续生效。',
+      removed: '{id}（已移除）',
+      dropsRules: '选择“不同的集群”后，另一个集群的脱敏和审批规则不再对 {name} 生效，反之亦然。',
+      confirmTitle: '移除继承的脱敏和审批规则？',
+      confirmText: '如果它其实是同一个集群或其副本，脱敏的值将变为可见，更改也不再需要审批。',
       same: '同一个集群',
       different: '不同的集群',
       saved: '已保存对 {name} 的回答',

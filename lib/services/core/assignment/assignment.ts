@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { RuleScope } from '@/lib/access/roles';
 import { isSameSetting } from '@/lib/config/same-setting';
-import { freeKey, hasAddressOf, type Ensemble, type Entry } from './ensemble';
+import { areInDoubt, freeKey, hasAddressOf, type Ensemble, type Entry } from './ensemble';
 import { areRelated, compareEvidence, isProvenSame, type Evidence, type Timing } from './evidence';
 import { differInRules } from './inherited-rules';
 
@@ -304,6 +304,14 @@ class Planner {
   private accept({ id, identity, isSame }: Answer): void {
     const [record, other] = [this.chosen.get(id), this.records.find((one) => one.identity === identity)];
     if (record === undefined || other === undefined) return;
+    // The answer is about the ensembles, so it holds for all their entries.
+    const kinOf = ({ family }: Draft): Draft[] =>
+      record.family === other.family ? [] : this.records.filter((one) => one.family === family);
+    for (const own of kinOf(record))
+      for (const theirs of kinOf(other).filter((one) => areInDoubt(own, one))) {
+        if (!isSame) this.separate(own, theirs);
+        else if (own === record) this.settle(own, theirs);
+      }
     if (!isSame) return this.separate(record, other);
     this.settle(record, other);
     if (this.canTakeOver(record, other)) this.takeOver(record, other);

@@ -16,6 +16,24 @@ function reasonOf({ evidence }: Ensemble, other: Ensemble): IdentityQuestion['re
   return other.evidence !== null && areRelated(other.evidence, evidence) ? 'mayBeCopy' : 'noEvidence';
 }
 
+interface Doubt extends Pick<IdentityQuestion, 'pausesWork' | 'sharesRules'> {
+  readonly one: Ensemble;
+  readonly other: Ensemble;
+}
+
+/** One answer settles the rules of two ensembles. Stored data returns to each cluster separately. */
+function oncePerEnsemble(doubts: readonly Doubt[]): Doubt[] {
+  const pairs = groupBy(doubts, ({ one, other }) => [one.family, other.family].sort().join());
+  return [...pairs.values()].flatMap((ofPair) => {
+    const pausing = groupBy(
+      ofPair.filter(({ pausesWork }) => pausesWork),
+      ({ one }) => one.key,
+    );
+    const groups = pausing.size > 0 ? [...pausing.values()] : [ofPair];
+    return groups.map((group) => group.find(({ one, other }) => one.id === other.id) ?? group[0]!);
+  });
+}
+
 function findQuestions(
   { clusters, access }: ConsoleSettings,
   ensembles: readonly Ensemble[],
@@ -25,27 +43,37 @@ function findQuestions(
   const families = groupBy(ensembles, ({ family }) => family);
   const inherits = (heir: Ensemble, { family }: Ensemble): boolean =>
     heir.family !== family && families.get(family)!.some((one) => differInRules(rules, heir, one));
-  const questions = new Map<string, IdentityQuestion>();
+  const doubts: Doubt[] = [];
   for (const holder of ensembles)
     for (const doubted of [...holder.doubts, ...holder.lookalikes].flatMap(
       (one) => byIdentity.get(one) ?? [],
     )) {
       const [one, other] = ids.has(holder.key) ? [holder, doubted] : [doubted, holder];
-      const isInUse = ids.has(other.key);
-      const pausesWork = !isInUse && other.chroot === one.chroot;
-      const isPaused = pausesWork && one.doubts.includes(other.identity);
-      if (!ids.has(one.key) || !(isPaused || inherits(one, other) || inherits(other, one))) continue;
-      questions.set([one.identity, other.identity].sort().join(), {
-        cluster: one.key,
-        ensemble: other.identity,
-        id: other.id,
-        connect: `${other.members.join(',')}${other.chroot}`,
-        isInUse,
-        pausesWork,
-        reason: reasonOf(one, other),
-      });
+      if (!ids.has(one.key)) continue;
+      const pausesWork = !ids.has(other.key) && other.chroot === one.chroot;
+      const sharesRules = inherits(one, other) || inherits(other, one);
+      if (sharesRules || (pausesWork && one.doubts.includes(other.identity)))
+        doubts.push({ one, other, pausesWork, sharesRules });
     }
-  return [...questions.values()];
+  return oncePerEnsemble(doubts).map(({ one, other, pausesWork, sharesRules }) => {
+    const active = families
+      .get(other.family)!
+      .filter(({ key }) => ids.has(key) && other.family !== one.family);
+    const isKnown = other.id === one.id || ids.has(other.key);
+    const shown = isKnown
+      ? other
+      : (active.find(({ chroot }) => chroot === one.chroot) ?? active[0] ?? other);
+    return {
+      cluster: one.key,
+      ensemble: (pausesWork ? other : shown).identity,
+      id: shown.id,
+      connect: `${shown.members.join(',')}${shown.chroot}`,
+      isInUse: ids.has(shown.key),
+      pausesWork,
+      sharesRules,
+      reason: reasonOf(one, other),
+    };
+  });
 }
 
 /** Keyed by the list of records, which each change replaces. Every diagnosis reads it. */
