@@ -11,6 +11,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { pathError } from '@/lib/protocol/path';
 import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
+import { awaitsItsRows } from '@/lib/services/core/databases/ensembles';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { BackupStore, type FileContent } from './backup-store';
 import { mayAccessBackup } from './access';
@@ -73,6 +74,7 @@ function storageOf(cluster: ClusterSettings, { destination, folder = '' }: Backu
 
 /** Leaves out the stored schedules that cannot be used, and adds their errors to `unusable`. */
 export function schedulesOf(cluster: ClusterSettings, unusable: Error[] = []): Schedule[] {
+  if (awaitsItsRows(cluster.id)) return [];
   const store = backupStore();
   const make = (origin: Schedule['origin'], settings: BackupSettings, changedAt?: number): Schedule[] => {
     const calendar = BackupCalendar.of(settings.when, settings.timeZone);

@@ -14,8 +14,11 @@ import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
 import { quorumAddressesIn } from '../assignment/evidence';
 import { Landmarks } from './landmarks';
+import { awaitsItsRows } from '../databases/ensembles';
 import { journalDatabase } from '../databases/journal-database';
 import { writeLater } from '../databases/write-batch';
+import { journalMigrations } from '@/lib/store/schemas/journal-schema';
+import { openDatabase } from '@/lib/store/sqlite/open';
 import type { Db } from '@/lib/store/sqlite/driver';
 
 /**
@@ -221,17 +224,34 @@ export class Lineage {
   }
 }
 
+/** Stands in while the stored lineage is under another id. It must neither replace that one nor vouch for the past. */
+class PausedLineage extends Lineage {
+  constructor(private readonly id: string) {
+    super(openDatabase(':memory:', journalMigrations), id, () => undefined);
+  }
+
+  override requireSame(_at: number, what: string): void {
+    throw new ApiError(
+      'DISK_FULL',
+      `${what} cannot be used until the stored data of ${this.id} has moved to this id. That needs room on the console's disk.`,
+    );
+  }
+}
+
 /** The lineage is stored in the journal's database, so it is lost with the journal. */
 export const lineageOf = perCluster(
   'lineages',
-  (cluster: string) =>
-    new Lineage(journalDatabase(), cluster, ({ at, from, to }, isLoss) => {
+  (cluster: string): Lineage => {
+    const db = journalDatabase();
+    if (awaitsItsRows(cluster)) return new PausedLineage(cluster);
+    return new Lineage(db, cluster, ({ at, from, to }, isLoss) => {
       consoleHost().log.warn(
         { event: 'clusterSetBack', cluster, from, to },
         'the zxid of a cluster went back',
       );
       if (isLoss)
         new EventStore(metricsDatabase()).add(cluster, { at, kind: 'setBack', member: null, from, to });
-    }),
+    });
+  },
   'forget',
 );

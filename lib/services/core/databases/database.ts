@@ -1,13 +1,12 @@
 import 'server-only';
-import path from 'node:path';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase as openAny } from '@/lib/store/sqlite/open';
-import { openOrWait } from '@/lib/store/sqlite/open-or-wait';
 import { watchDatabase } from '../disk/disk-state';
 import { keepClusterRowsAssigned } from './ensembles';
 import { journalDatabase } from './journal-database';
+import { metricsFile, openMetricsFile } from './metrics-file';
 import { flushWrites } from './write-batch';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 
@@ -19,8 +18,6 @@ import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 export function openDatabase(file: string, migrations = metricsMigrations): Db {
   return openAny(file, migrations);
 }
-
-const largeTables = ['samples', 'minutes', 'keyPoints', 'loadPeriods', 'usageSummaries', 'folderSizes'];
 
 const durability = singleton('databaseKept', () => ({ kept: true }));
 
@@ -35,13 +32,13 @@ export function metricsAreDurable(): boolean {
  * so that the console still shows members and recent metrics.
  */
 export const metricsDatabase = singleton<Db>('database', () => {
-  const { settings, log } = consoleHost();
-  const file = path.join(settings.dataDir, 'console', 'metrics.db');
+  const { log } = consoleHost();
+  const file = metricsFile();
   // It knows which ensemble each cluster is.
   journalDatabase();
   let db: Db;
   try {
-    db = openOrWait(file, { migrations: metricsMigrations, largeTables, canShrink: true });
+    db = openMetricsFile();
     watchDatabase(db);
   } catch (error) {
     durability().kept = false;

@@ -11,7 +11,7 @@ import { storedStrings } from './stored-values';
 
 /**
  * Each database notes in its table `ensembles` whose rows are under which key, so it can catch up by itself after a
- * crash or a full disk. Only the journal's database has the records' state.
+ * crash or a full disk. The journal's database has the records' state. The other has a copy, whose evidence may be older.
  */
 
 interface Row extends Pick<Ensemble, 'key' | 'members' | 'chroot'> {
@@ -96,6 +96,13 @@ export function readEnsembles(db: Db): Ensemble[] {
   });
 }
 
+export const readCopies = (db: Db): Ensemble[] =>
+  rowsOf(db).flatMap(({ identity, state, ...row }) =>
+    identity === null || state === null
+      ? []
+      : { ...row, identity, ...parseStored(ensembleState, state, 'ensemble') },
+  );
+
 /** For records whose key and address are unchanged. */
 export function writeStates(db: Db, ensembles: readonly Ensemble[]): void {
   const update = db.prepare('UPDATE ensembles SET state = ? WHERE key = ?');
@@ -105,16 +112,24 @@ export function writeStates(db: Db, ensembles: readonly Ensemble[]): void {
 const tablesByCluster = `SELECT tables.name FROM sqlite_schema AS tables, pragma_table_info(tables.name) AS columns
   WHERE tables.type = 'table' AND columns.name = 'cluster'`;
 
+/** Returns the tables whose rows move when an id changes. */
+export const tablesWithIds = (db: Db): string[] =>
+  (db.prepare(tablesByCluster).all() as { name: string }[])
+    .map(({ name }) => name)
+    .filter((name) => !tablesWithJournalKeys.includes(name));
+
+/** Whether a merge has left only a recorder's folder under this key. */
+export const isKeyOfFolder = (key: string): boolean => /#[\da-f-]{36}$/.test(key);
+
 /** The columns whose JSON names clusters. */
 const references: Readonly<Record<string, string>> = { jobs: 'facts', comparisons: 'settings' };
-const referenceTo = (key: string): string => `"cluster":${JSON.stringify(key)}`;
+export const referenceTo = (key: string): string => `"cluster":${JSON.stringify(key)}`;
 
 class RowMover {
   private readonly tables: readonly string[];
 
   constructor(private readonly db: Db) {
-    const names = (db.prepare(tablesByCluster).all() as { name: string }[]).map(({ name }) => name);
-    this.tables = names.filter((name) => !tablesWithJournalKeys.includes(name));
+    this.tables = tablesWithIds(db);
   }
 
   /** If both keys have a row that must be unique, the one that is there already wins a merge. */
@@ -126,7 +141,7 @@ class RowMover {
       if (isMerge && table === 'recorderFolders')
         this.db
           .prepare('UPDATE recorderFolders SET cluster = ? WHERE cluster = ?')
-          .run(`#${randomUUID()}`, from);
+          .run(`${idInKey(from)}#${randomUUID()}`, from);
       if (isMerge) this.db.prepare(`DELETE FROM ${table} WHERE cluster = ?`).run(from);
       const column = references[table];
       if (column === undefined) continue;
@@ -179,15 +194,19 @@ function ownersOf(
 
 /**
  * Moves the rows of every table that has a column `cluster` to the keys of the assignment. Writes nothing if they are
- * there. `before` are the records as they were read.
+ * there. `before` are the records as they were read. `onMoves` first gets the keys that rows leave or arrive at.
  */
-export function writeAssignment(db: Db, assignment: Assignment, before: readonly Ensemble[]): void {
-  const hasState = isJournal(db);
+export function writeAssignment(
+  db: Db,
+  assignment: Assignment,
+  before: readonly Ensemble[],
+  onMoves: (keys: string[]) => void,
+): void {
   const rows = rowsOf(db);
   const owners = ownersOf(rows, assignment, before);
   const byIdentity = new Map(assignment.ensembles.map((one) => [one.identity, one]));
   const merges = new Map(assignment.merges.map((merge) => [merge.from.identity, merge]));
-  const wanted = assignment.ensembles.map((one): Row => ({ ...one, state: hasState ? stateOf(one) : null }));
+  const wanted = assignment.ensembles.map((one): Row => ({ ...one, state: stateOf(one) }));
   const wantedKeys = new Set(wanted.map(({ key }) => key));
   const keys = new Set([...wantedKeys, ...rows.map(({ key }) => key)]);
   const spareKey = (key: string): string => {
@@ -199,9 +218,10 @@ export function writeAssignment(db: Db, assignment: Assignment, before: readonly
     const merge = merges.get(owners.get(row) ?? '');
     const owner = byIdentity.get(merge?.into ?? owners.get(row) ?? '');
     const to = owner?.key ?? (wantedKeys.has(row.key) ? spareKey(row.key) : row.key);
-    if (owner === undefined) wanted.push({ ...row, key: to });
+    if (owner === undefined) wanted.push({ ...row, key: to, state: null });
     return to === row.key && merge === undefined ? [] : [{ from: row.key, to, merge, owner }];
   });
+  onMoves(moves.flatMap(({ from, to }) => [from, to]));
   const textOf = ({ key, members, chroot, identity, state }: Row) => [
     key,
     JSON.stringify(members),
@@ -218,7 +238,8 @@ export function writeAssignment(db: Db, assignment: Assignment, before: readonly
     const direct: typeof moves = [];
     const staged: typeof moves = [];
     for (const move of moves) {
-      if (hasState && move.merge !== undefined) mover.mergeJournal(move.from, move.merge.from, move.owner!);
+      if (move.merge !== undefined && isJournal(db))
+        mover.mergeJournal(move.from, move.merge.from, move.owner!);
       db.prepare('DELETE FROM ensembles WHERE key = ?').run(move.from);
       // Keys may be swapped, so rows wait under a spare key until their own is free.
       if (move.merge === undefined && !sources.has(move.to)) direct.push(move);

@@ -1,6 +1,7 @@
 import 'server-only';
 import { consoleHost, onStop } from '@/lib/config/host';
-import { onSettingsChange } from '@/lib/config/live-settings';
+import { onSettingsChange, reapplySettings } from '@/lib/config/live-settings';
+import { isSameSetting } from '@/lib/config/same-setting';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import type { Db } from '@/lib/store/sqlite/driver';
@@ -9,8 +10,17 @@ import { assign, type Assignment, type Findings, type Merge } from '../assignmen
 import { entryOf, hasAddressOf, type Ensemble } from '../assignment/ensemble';
 import { protectionsOf } from '../assignment/inherited-rules';
 import { every } from '../periodic/every';
-import { isJournal, readEnsembles, withLineage, writeAssignment, writeStates } from './ensemble-rows';
+import {
+  isJournal,
+  readEnsembles,
+  tablesWithIds,
+  withLineage,
+  writeAssignment,
+  writeStates,
+} from './ensemble-rows';
 import { setJournalKeys } from './journal-keys';
+import { recoverEnsembles } from './metrics-file';
+import { WithheldRows } from './withheld-rows';
 
 /**
  * Stored rows belong to an ensemble, but callers know only its cluster id, which can change or be reused: `--connect`
@@ -31,6 +41,10 @@ class Registry {
   private asRead: readonly Ensemble[] = [];
   /** Null if the databases are up to date, and otherwise the merges that they have missed, as on a full disk. */
   private unwritten: readonly Merge[] | null = null;
+  private readonly withheld = new Map<Db, WithheldRows>();
+  /** The clusters whose rows have arrived, until they have started again. */
+  private readonly restarting = new Set<string>();
+  private isStopped = false;
   private readonly retries = every(
     'ensembleStoring',
     () => (this.unwritten === null ? null : retryMs),
@@ -39,18 +53,24 @@ class Registry {
 
   constructor() {
     onStop('work', this.retries.stop);
+    onStop('work', () => void (this.isStopped = true));
     onSettingsChange(({ added }) => {
       const ids = new Set(added.map(({ id }) => id));
       this.isWaiting = false;
       this.reassign((id) => ids.has(id));
+      const configured = new Set(consoleHost().settings.clusters.map(({ id }) => id));
+      for (const key of this.restarting)
+        if (ids.has(key) || !configured.has(key)) this.restarting.delete(key);
     }, 'first');
   }
 
   open(db: Db): void {
     if (isJournal(db)) {
-      this.ensembles = this.asRead = readEnsembles(db);
+      const stored = readEnsembles(db);
+      this.ensembles = this.asRead = stored.length > 0 ? stored : recoverEnsembles();
       this.journal = db;
     } else this.metrics = db;
+    this.withheld.set(db, new WithheldRows(db, tablesWithIds(db)));
     this.unwritten ??= [];
     if (!this.isWaiting) this.reassign(() => false);
   }
@@ -88,15 +108,25 @@ class Registry {
           'stored data has another cluster id',
         );
     }
-    if (this.unwritten === null && merges.length === 0 && changed.every(isInPlace) && this.tryStates(changed))
+    if (
+      this.unwritten === null &&
+      merges.length === 0 &&
+      changed.every(isInPlace) &&
+      this.tryStates(changed, old)
+    )
       return;
     this.unwritten = [...(this.unwritten ?? []), ...merges];
     this.tryWriting();
   }
 
-  private tryStates(changed: readonly Ensemble[]): boolean {
+  private tryStates(changed: readonly Ensemble[], old: ReadonlyMap<string, Ensemble>): boolean {
+    // Each session brings new evidence, which is not worth a write to the copy.
+    const copied = changed.filter(
+      (one) => !isSameSetting({ ...old.get(one.identity), evidence: null }, { ...one, evidence: null }),
+    );
     try {
       if (changed.length > 0) writeStates(this.journal!, changed);
+      if (copied.length > 0 && this.metrics !== null) writeStates(this.metrics, copied);
       return true;
     } catch {
       return false;
@@ -124,8 +154,38 @@ class Registry {
     this.unwritten = null;
   }
 
-  writeTo(db: Db): void {
-    writeAssignment(db, { ensembles: this.ensembles, merges: this.unwritten ?? [] }, this.asRead);
+  private writeTo(db: Db): void {
+    const rows = this.withheld.get(db)!;
+    const assignment = { ensembles: this.ensembles, merges: this.unwritten ?? [] };
+    const before = rows.keys;
+    let misplaced = before;
+    rows.keys = new Set();
+    try {
+      writeAssignment(db, assignment, this.asRead, (keys) => (misplaced = new Set(keys)));
+    } catch (error) {
+      Object.assign(rows, { keys: misplaced, cause: error });
+      throw error;
+    } finally {
+      this.restart([...before].filter((key) => !rows.keys.has(key)));
+    }
+  }
+
+  /** What these clusters have in memory was built without their rows. */
+  private restart(keys: readonly string[]): void {
+    if (keys.length === 0 || this.isStopped) return;
+    for (const key of keys) this.restarting.add(key);
+    reapplySettings(() => [...this.restarting]).catch((err: unknown) =>
+      consoleHost().log.error({ event: 'clustersNotResumed', err }, 'paused clusters did not start again'),
+    );
+  }
+
+  isPaused(key: string): boolean {
+    const rows = this.journal === null ? undefined : this.withheld.get(this.journal);
+    return rows?.keys.has(key) === true || this.restarting.has(key);
+  }
+
+  get withholdsRows(): boolean {
+    return [...this.withheld.values()].some(({ keys }) => keys.size > 0);
   }
 
   forget(key: string): void {
@@ -144,6 +204,9 @@ export const ensembleRegistry = singleton<Registry>('ensembles', () => {
 
 /** Assigns the rows now, and after each change of the settings. Open the journal's database first. */
 export const keepClusterRowsAssigned = (db: Db): void => ensembleRegistry().open(db);
+
+/** Whether the cluster's stored rows are not under its id yet. It starts again when they are. */
+export const awaitsItsRows = (cluster: string): boolean => ensembleRegistry().isPaused(cluster);
 
 /** Returns the name of the cluster's folder in buckets. */
 export const bucketFolderName = (cluster: string): string =>

@@ -5,7 +5,18 @@ import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { HistoryReader } from '@/lib/data/history/reader';
 import { journalSafely } from './journal';
+import { awaitsItsRows } from '../databases/ensembles';
 import { journalDatabase } from '../databases/journal-database';
+
+/** The folder that a cluster uses, even if its row could not be written. */
+export const usedFolder = perCluster(
+  'usedRecorderFolder',
+  (_: string) => ({ name: null as string | null }),
+  'forget',
+);
+
+/** Never exists, so it reads as a cluster without a recording. */
+const noFolder = '.none';
 
 /**
  * A configured id can later refer to another ensemble (`databases/ensembles.ts`), so the folder name is stored in a row
@@ -13,6 +24,7 @@ import { journalDatabase } from '../databases/journal-database';
  */
 function folderName(id: string): string {
   const db = journalDatabase();
+  if (awaitsItsRows(id)) return noFolder;
   const row = db.prepare('SELECT folder FROM recorderFolders WHERE cluster = ?').get(id) as
     | { folder: string }
     | undefined;
@@ -22,8 +34,11 @@ function folderName(id: string): string {
       ({ folder }) => folder,
     ),
   );
-  let folder = id;
+  for (const other of consoleHost().settings.clusters)
+    if (other.id !== id) taken.add(usedFolder.made(other.id)?.name ?? noFolder);
+  let folder = usedFolder(id).name ?? id;
   for (let count = 2; taken.has(folder); count += 1) folder = `${id}-${count}`;
+  usedFolder(id).name = folder;
   // A full disk must not hide what was recorded.
   journalSafely(() => db.prepare('INSERT INTO recorderFolders VALUES (?, ?)').run(id, folder));
   return folder;

@@ -8,7 +8,7 @@ import { clusterSession } from '../clusters/sessions';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { recordedHistoryOf } from '../journal/recorded-history';
 import { belowChroot, fromChroot } from '../clusters/chroot';
-import { ensembleRegistry } from '../databases/ensembles';
+import { awaitsItsRows, ensembleRegistry } from '../databases/ensembles';
 import { journalDatabase } from '../databases/journal-database';
 import { journalKey } from '../databases/journal-keys';
 import { writeOrCatchUp } from '../disk/disk-state';
@@ -69,9 +69,11 @@ export function rememberSecretRoots(cluster: ClusterSettings, roots: readonly Le
   );
 }
 
-/** Reads nothing, so it covers only the roots that were recognised before. */
+/** Reads nothing, so it covers only the roots that were recognised before. While those are unknown, any may be one. */
 export const isKnownSecret = (cluster: ClusterSettings, path: string): boolean =>
-  possibleRoots(fromChroot(cluster, path)).some((root) => knownRoots(cluster).has(keyOf(cluster, root)));
+  possibleRoots(fromChroot(cluster, path)).some(
+    (root) => awaitsItsRows(cluster.id) || knownRoots(cluster).has(keyOf(cluster, root)),
+  );
 
 /** Returns the cluster and the other present or former entries for its members. */
 function entriesOf({ id, chroot }: ClusterSettings): Entry[] {
@@ -142,6 +144,7 @@ export class SystemSecrets {
       (await isSystemAt({ ...root, path: inSource }, sourceHas))
     )
       return true;
+    if (entriesOf(cluster).some(({ key }) => awaitsItsRows(key))) return true;
     const isSystem =
       isKnownToAnyEntry(cluster, root) || (await isSystemAt(root, (path) => everExisted(cluster, path)));
     if (isSystem) remember(cluster, [root]);

@@ -12,6 +12,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { listSegments } from '@/lib/data/history/segments';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { consoleFolder } from '@/lib/services/core/disk/disk-state';
+import { usedFolder } from '@/lib/services/core/journal/recorded-history';
 import { updateFile } from '@/lib/store/files/durable-file';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { databaseUsage, deviceOf, namesIn, totalOf, usageOf, type Usage } from './folder-usage';
@@ -41,6 +42,10 @@ export async function recorderFolderKeys(): Promise<Map<string, string>> {
   const names = await namesIn(parent);
   const rows = journalDatabase().prepare('SELECT folder, cluster FROM recorderFolders').raw().all();
   const keys = new Map(rows as [string, string][]);
+  for (const { id } of consoleHost().settings.clusters) {
+    const name = usedFolder.made(id)?.name ?? null;
+    if (name !== null) keys.set(name, id);
+  }
   const owners = new Set(keys.values());
   // A folder without a row goes to the cluster of its name, unless that has another one.
   const keyOf = (name: string): string => keys.get(name) ?? (owners.has(name) ? `${name}#folder` : name);

@@ -28,7 +28,7 @@ function savedIds(): string[] | null {
 /** Returns a test for the keys of stored data. While the records are in doubt, nothing counts as removed. */
 export function removalTest(): (key: string) => boolean {
   const saved = savedIds();
-  if (saved === null || !journalIsDurable()) return () => false;
+  if (saved === null || !journalIsDurable() || ensembleRegistry().withholdsRows) return () => false;
   const unused = new Set(unusedEnsembles().map(({ key }) => key));
   const inUse = new Set([
     ...saved,

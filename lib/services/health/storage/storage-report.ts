@@ -1,4 +1,5 @@
 import 'server-only';
+import path from 'node:path';
 import { ApiError } from '@/lib/api/errors';
 import {
   storageKinds,
@@ -13,6 +14,7 @@ import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import { currentAuditContext } from '@/lib/services/core/audit/context';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
+import { isKeyOfFolder } from '@/lib/services/core/databases/ensemble-rows';
 import { ensembleRegistry } from '@/lib/services/core/databases/ensembles';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { clusterOfKey, tablesWithJournalKeys } from '@/lib/services/core/databases/journal-keys';
@@ -123,17 +125,17 @@ function measureRows(): Promise<Measurement> {
 export async function clusterStorage(): Promise<ClusterStorageResponse> {
   journalDatabase();
   const { at, metrics, history } = await measureRows();
-  const recorded = new Map(
-    (await recorderFolders()).map((one) => [one.key, one.changes.bytes + one.restore.bytes]),
-  );
+  const folders = await recorderFolders();
+  const recorded = new Map(folders.map((one) => [one.key, one.changes.bytes + one.restore.bytes]));
+  const folderNames = new Map(folders.map(({ key, folder }) => [key, path.basename(folder)]));
   const labels = new Map(consoleHost().settings.clusters.map(({ id, label }) => [id, label]));
   const members = new Map(ensembleRegistry().ensembles.map((one) => [one.key, one.members]));
   const isRemoved = removalTest();
   const keys = new Set([labels, members, metrics, history, recorded].flatMap((byKey) => [...byKey.keys()]));
-  keys.delete('');
+  for (const key of keys) if (key === '' || (isKeyOfFolder(key) && !recorded.get(key))) keys.delete(key);
   const clusters = [...keys].map((key): ClusterStorage => ({
     key,
-    label: labels.get(key) ?? (idInKey(key) || key),
+    label: labels.get(key) ?? (idInKey(key) || (folderNames.get(key) ?? key)),
     members: [...(members.get(key) ?? [])],
     state: labels.has(key) ? 'active' : isRemoved(key) ? 'removed' : 'inactive',
     metrics: metrics.get(key) ?? 0,

@@ -419,7 +419,7 @@ export async function setRecorder(
   // New subtrees take effect at the next start.
   if (subtrees !== undefined) await recorder.stop();
   choose(cluster, on, subtrees ?? chosenSubtrees(cluster));
-  if (on) recorder.start();
+  if (on) startIfWanted(cluster);
   else {
     await recorder.stop();
     // This lets an operator end a pause after fixing its cause.

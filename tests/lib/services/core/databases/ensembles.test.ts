@@ -1,11 +1,17 @@
 import { afterEach, expect, test } from 'vitest';
-import { setConfiguredSettings } from '@/lib/config/live-settings';
+import { reapplySettings, setConfiguredSettings } from '@/lib/config/live-settings';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { ensembleRegistry, forgetEnsemble, unusedEnsembles } from '@/lib/services/core/databases/ensembles';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { checkDisk } from '@/lib/services/core/disk/disk-state';
+import { identityQuestions } from '@/lib/services/core/identity/questions';
+import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
+import { recorderFolderKeys } from '@/lib/services/health/storage/recorder-folders';
+import { clusterStorage } from '@/lib/services/health/storage/storage-report';
+import { rulesWith } from '@/tests/support/people';
 import { JournalStore } from '@/lib/services/core/journal/journal-store';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
@@ -13,7 +19,7 @@ import { identitiesMigration } from '@/lib/store/schemas/ensembles-schema';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase } from '@/lib/store/sqlite/open';
 import { cluster, startServices, type ServicesHost } from '@/tests/support/console-host';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 
@@ -189,4 +195,100 @@ test('a removed cluster is listed as unused, unless another one may be the same'
   await restart([cluster('main', [3])]);
   journalDatabase();
   expect(ensembleRegistry().ensembles.map(({ key }) => key)).toEqual(['main', 'main#1']);
+});
+
+const maskingShop = rulesWith([{ name: 'all', who: ['*'], can: ['all'] }], {
+  masked: [{ clusters: ['shop'], paths: ['/secret'] }],
+});
+
+test('the former ids that rules name survive a damaged journal', async () => {
+  const swapped = [cluster('shop', [2]), cluster('moved', [1])];
+  host = startServices([cluster('shop', [1])], undefined, maskingShop);
+  use('shop', 'first');
+  await configure(...swapped);
+  const keptAs = `${host.dataDir}-next`;
+  await host.stop({ keptAs });
+  for (const end of ['-wal', '-shm'])
+    rmSync(path.join(keptAs, 'console', `changes.db${end}`), { force: true });
+  writeFileSync(path.join(keptAs, 'console', 'changes.db'), 'damaged'.repeat(1000));
+  host = startServices(swapped, keptAs, maskingShop);
+  journalDatabase();
+  expect(ensembleRegistry().ensembles.find(({ key }) => key === 'moved')?.names).toEqual(['shop', 'moved']);
+});
+
+const setWritable = (isWritable: boolean): void => {
+  for (const db of [journalDatabase(), metricsDatabase()]) db.exec(`PRAGMA query_only = ${!isWritable}`);
+};
+
+test('rows that cannot move belong to no cluster, and follow their ensemble when they can', async () => {
+  host = startServices([cluster('shop', [1]), cluster('other', [3])]);
+  use('shop', 'first');
+  use('other', 'third');
+  const folder = recorderFolder({ id: 'shop' });
+  setWritable(false);
+  await configure(cluster('shop', [2]), cluster('moved', [1]), cluster('other', [3]));
+  expect([stored('shop'), stored('moved'), stored('other')]).toEqual([[], ['first'], all('third')]);
+  expect(journalDatabase().prepare('SELECT cluster FROM notes').all()).toEqual([{ cluster: 'other' }]);
+  expect(recorderFolder({ id: 'shop' })).not.toBe(folder);
+  expect(lineageOf('shop').newestZxid).toBe(0n);
+  const paused = lineageOf('moved');
+  expect(() => paused.requireSame(1, 'The change')).toThrow('has moved to this id');
+  setWritable(true);
+  expect(() => use('shop', 'second')).toThrow('readonly');
+  checkDisk();
+  await reapplySettings();
+  paused.observe(2n);
+  paused.keep();
+  expect(stored('moved')).toEqual(all('first'));
+  expect([lineageOf('moved').newestZxid, recorderFolder({ id: 'moved' })]).toEqual([5n, folder]);
+  lineageOf('moved').requireSame(1, 'The change');
+});
+
+test('a recorder folder whose row could not be written belongs to its cluster', async () => {
+  host = startServices([cluster('main', [1])]);
+  use('main', 'first');
+  recorderFolder({ id: 'main' });
+  await configure(cluster('main', [2]));
+  setWritable(false);
+  const folder = recorderFolder({ id: 'main' });
+  setWritable(true);
+  mkdirSync(folder, { recursive: true });
+  expect((await recorderFolderKeys()).get(folder)).toBe('main');
+});
+
+test.each([false, true])(
+  'a mistaken address leaves a storage row only if it has a recording: %s',
+  async (hasRecording) => {
+    host = startServices([cluster('main', [1])]);
+    use('main', 'first');
+    recorderFolder({ id: 'main' });
+    await configure(cluster('main', [2]));
+    const folder = recorderFolder({ id: 'main' });
+    if (hasRecording) {
+      mkdirSync(folder, { recursive: true });
+      writeFileSync(path.join(folder, 'state'), 'recorded');
+    }
+    await configure(cluster('main', [1]));
+    const rows = (await clusterStorage()).clusters.map(({ label, state }) => `${label} ${state}`);
+    expect(rows).toEqual(hasRecording ? ['main active', 'main removed'] : ['main active']);
+  },
+);
+
+test('one question names the active entry of another ensemble, and its answer holds for all entries', async () => {
+  const chroots = ['side', 'deep'].map((id) => cluster(id, [1], { chroot: `/${id}` }));
+  host = startServices([...chroots, cluster('shop', [1])], undefined, maskingShop);
+  journalDatabase();
+  await configure(cluster('shop', [1]), cluster('copy', [2]));
+  const registry = ensembleRegistry();
+  const doubts = registry.ensembles.flatMap(({ chroot, identity }) => (chroot === '' ? [] : identity));
+  registry.adopt({
+    ensembles: registry.ensembles.map((one) => (one.key === 'copy' ? { ...one, doubts } : one)),
+    merges: [],
+  });
+  expect(identityQuestions()).toMatchObject([
+    { cluster: 'copy', id: 'shop', isInUse: true, sharesRules: true },
+  ]);
+  registry.findings = { answer: { id: 'copy', identity: identityQuestions()[0]!.ensemble, isSame: false } };
+  await reapplySettings();
+  expect(identityQuestions()).toEqual([]);
 });

@@ -1,0 +1,72 @@
+import 'server-only';
+import type { Db, Statement } from '@/lib/store/sqlite/driver';
+import { referenceTo } from './ensemble-rows';
+
+/**
+ * If rows cannot move to their ensemble's id, as on a full disk, they are under the id of another one. Dozens of stores
+ * read by id, so the connection itself withholds them: reads find nothing, and writes fail as the move did.
+ */
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !ArrayBuffer.isView(value);
+
+export class WithheldRows {
+  keys: ReadonlySet<string> = new Set();
+  /** Why the rows could not move. */
+  cause: unknown = null;
+
+  /** `tables` are those whose column `cluster` has ids. */
+  constructor(db: Db, tables: readonly string[]) {
+    const prepare = db.prepare.bind(db);
+    const namesTable = new RegExp(`\\b(${tables.join('|')})\\b`);
+    db.prepare = (sql) => (namesTable.test(sql) ? this.guarded(prepare(sql), sql) : prepare(sql));
+  }
+
+  private isNamedIn(value: unknown): boolean {
+    if (typeof value === 'string') return this.keys.has(value);
+    return isRecord(value) && Object.values(value).some((one) => this.isNamedIn(one));
+  }
+
+  /** The jobs and comparisons of other clusters can name an id too. */
+  private isReferredTo(json: unknown): boolean {
+    return typeof json === 'string' && [...this.keys].some((key) => json.includes(referenceTo(key)));
+  }
+
+  /** Returns the parameters with a text that matches no row in place of each withheld id. */
+  private hidden(value: unknown): unknown {
+    if (!this.isNamedIn(value)) return value;
+    if (Array.isArray(value)) return value.map((one) => this.hidden(one));
+    if (!isRecord(value)) return '#withheld';
+    return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, this.hidden(one)]));
+  }
+
+  private guarded(inner: Statement, sql: string): Statement {
+    const isOff = (): boolean => this.keys.size === 0;
+    const checked = (parameters: unknown[]): unknown[] => {
+      if (isOff() || !this.isNamedIn(parameters)) return parameters;
+      if (/\b(INSERT|UPDATE|DELETE)\b/.test(sql)) throw this.cause;
+      return this.hidden(parameters) as unknown[];
+    };
+    const isShown = (row: unknown): boolean =>
+      isOff() ||
+      !isRecord(row) ||
+      !(this.isNamedIn(row.cluster) || this.isReferredTo(row.facts ?? row.settings));
+    const statement: Statement = {
+      run: (...parameters) => inner.run(...checked(parameters)),
+      get: (...parameters) => [inner.get(...checked(parameters))].find(isShown),
+      all(...parameters) {
+        const rows = inner.all(...checked(parameters));
+        return isOff() ? rows : rows.filter(isShown);
+      },
+      iterate(...parameters) {
+        const rows = inner.iterate(...checked(parameters));
+        return isOff() ? rows : [...rows].filter(isShown).values();
+      },
+      raw() {
+        inner.raw();
+        return statement;
+      },
+    };
+    return statement;
+  }
+}
