@@ -4,8 +4,9 @@ import { Copy, EyeOff, FolderPlus, Gauge, Lock, Repeat, Replace, Undo2, Zap } fr
 import { useTranslations } from 'use-intl';
 import { CertaintyNote } from '@/components/ui/certainty-note';
 import { MissingParts } from '@/components/ui/missing-parts';
+import { useNow } from '@/components/ui/now';
 import { useDisplay } from '@/components/ui/display';
-import { formatBytes, formatDuration, formatList, formatNumber } from '@/lib/base/format';
+import { formatBytes, formatDuration, formatList, formatNumber, formatTime } from '@/lib/base/format';
 import { Skeleton } from '@/components/ui/panel';
 import { AclChangeFacts } from './acl-change-facts';
 import { jobOpNames } from './op-names';
@@ -45,6 +46,7 @@ export function JobFacts({ view }: { readonly view: JobView }) {
   return (
     <div className="flex flex-col gap-3 text-sm">
       <Summary view={view} />
+      <Archived view={view} />
       {view.lockout.length > 0 && (
         <p className="rounded-base bg-danger-soft px-3 py-2 text-danger-text">
           {t('lockout', { permissions: formatList(view.lockout, locale) })}
@@ -113,6 +115,22 @@ export function JobFacts({ view }: { readonly view: JobView }) {
       {tenseOf(view) === 'ahead' && <Quotas quotas={view.quotas} />}
     </div>
   );
+}
+
+/** Says that a restore of the console may have lost a part of this job, or of the job that it undoes. */
+function Archived({ view: { archivedAt, undoneArchivedAt } }: { readonly view: JobView }) {
+  return (
+    <>
+      {archivedAt !== undefined && <ArchivedNote text="job" at={archivedAt} />}
+      {undoneArchivedAt !== undefined && <ArchivedNote text="undo" at={undoneArchivedAt} />}
+    </>
+  );
+}
+
+function ArchivedNote({ text, at }: { readonly text: 'job' | 'undo'; readonly at: number }) {
+  const t = useTranslations('jobs.archived');
+  const time = formatTime(at, useNow(), useDisplay().zone);
+  return <p className="rounded-base bg-warn-soft px-3 py-2 text-warn-text">{t(text, { time })}</p>;
 }
 
 function Origin({ view: { kind, restoredTo, source, zxid = null } }: { readonly view: JobView }) {
@@ -260,7 +278,8 @@ function Forecast({ view }: { readonly view: JobView }) {
   const { leastSeconds } = view;
   const coverage = undoCoverage(view);
   // A single change can also be undone from its history.
-  const needsOthers = !view.mayUndo && view.kind !== 'change' && ['all', 'some'].includes(coverage);
+  const needsOthers =
+    !view.mayUndo && view.kind !== 'change' && ['all', 'some', 'partial'].includes(coverage);
   const { isAtomic } = jobKindOf(ruleKindOf(view.kind, view));
   const t = useTranslations('jobs');
   const { locale } = useDisplay();

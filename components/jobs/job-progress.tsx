@@ -21,10 +21,11 @@ export function JobProgress({ view }: { readonly view: JobView }) {
   const left =
     view.leastSeconds >= shownSecondsMin ? formatDuration(view.leastSeconds * 1_000, locale) : null;
   const counts = { done: formatNumber(view.done, locale), items: formatNumber(view.items, locale) };
+  const least = view.archivedAt === undefined ? counts : { ...counts, done: t('archived.atLeast', counts) };
   const status = {
     running: t('running', counts),
-    cancelled: t('stopped', counts),
-    interrupted: t('interrupted', counts),
+    cancelled: t('stopped', least),
+    interrupted: t('interrupted', least),
     failed: view.items === 0 ? '' : t('failed', counts),
     done: t('finished', counts),
     planning: '',

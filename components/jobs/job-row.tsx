@@ -47,6 +47,7 @@ export function JobRow({ view, onOpen }: { readonly view: JobView; readonly onOp
 
 function useDetail(view: JobView): string {
   const t = useTranslations('jobs.list');
+  const archived = useTranslations('jobs.archived');
   const changeAction = useChangeAction();
   const undoneText = useUndoneText();
   const { zone } = useDisplay();
@@ -66,6 +67,7 @@ function useDetail(view: JobView): string {
     isPartial
       ? t('progress', { done, count: items })
       : undoes === undefined && view.copy === null && items > 1 && t('count', { count: items }),
+    view.archivedAt !== undefined && view.state !== 'done' && archived('row'),
     (view.skipped?.children ?? 0) > 0 && t('skipped', { count: view.skipped!.children }),
     faultCount > 0 && t('faults', { count: faultCount }),
     approval?.asked.note ?? by.reason ?? proposal?.note,

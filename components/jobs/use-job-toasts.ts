@@ -19,7 +19,7 @@ interface DoneOptions {
 }
 
 export const offersUndo = (view: JobView): boolean =>
-  view.mayUndo && view.kind !== 'restore' && ['all', 'some'].includes(undoCoverage(view));
+  view.mayUndo && view.kind !== 'restore' && ['all', 'some', 'partial'].includes(undoCoverage(view));
 
 /** Reports the end of a job in a toast. The functions keep working after their component is gone. */
 export function useJobToasts() {

@@ -15,11 +15,12 @@ export function confirmOf(plan: Pick<JobView, 'kind' | 'path' | 'roots' | 'ops'>
 }
 
 /** Returns how much of a job can be undone, or how little the history keeps of it. */
-export function undoCoverage({ undo, ops, items, lostCount, kind, ephemeralCount }: JobView) {
+export function undoCoverage({ undo, ops, items, lostCount, kind, ephemeralCount, archivedAt }: JobView) {
   // Undoing a create or an ACL change needs no stored values.
   const needsValues = ops.delete > 0 || ops.set > 0;
   if (undo.kept !== 'all' && (undo.kept !== 'versions' || needsValues)) return undo.kept;
   const lost = lostCount + (jobKindOf(kind).ephemerals === 'delete' ? ephemeralCount : 0);
+  if (archivedAt !== undefined && lost < items) return 'partial';
   return lost === 0 ? 'all' : lost < items ? 'some' : 'none';
 }
 
@@ -56,6 +57,7 @@ function hasWarnings(plan: JobView): boolean {
   return (
     counts.some((count) => count > 0) ||
     plan.temporaryAcls?.opensToAnyone === true ||
+    plan.undoneArchivedAt !== undefined ||
     undoCoverage(plan) !== 'all'
   );
 }

@@ -303,10 +303,14 @@ export const jobView = z.object({
       bytes: z.int(),
       /** The job is too large in total, so none of its values is stored. */
       isTooLarge: z.boolean(),
-      /** The detail stored per znode: everything, everything except the value, only the path, or nothing. */
-      kept: z.enum(['all', 'versions', 'names', 'nothing']).default('all'),
+      /** The detail stored per znode: everything, everything except the value, only the path, or nothing. With `archivedAt`, `partial` replaces `all`. */
+      kept: z.enum(['all', 'partial', 'versions', 'names', 'nothing']).default('all'),
     })
     .default({ bytes: 0, isTooLarge: false, kept: 'all' }),
+  /** The job was unfinished in a restored archive of this time. It may have made changes that `done` and its undo lack. */
+  archivedAt: z.number().optional(),
+  /** For an undo: the `archivedAt` of the job that it undoes, so it may leave some of that job's changes. */
+  undoneArchivedAt: z.number().optional(),
   /** Permissions that the console itself would lose; running needs `allowLockout`. */
   lockout: lockoutPermissions,
   aclChange: aclChangeFacts.optional(),

@@ -14,10 +14,11 @@ const accept = (
 ): AcceptedPlan[] => plans.map(([sql, step]) => ({ sql, step, reason }));
 
 export const acceptedPlans: readonly AcceptedPlan[] = [
-  ...accept('It runs during a restore, before the console starts.', [
-    'idToken = NULL WHERE ended IS NULL',
-    'SCAN logins',
-  ]),
+  ...accept(
+    'It runs during a restore, before the console starts.',
+    ['idToken = NULL WHERE ended IS NULL', 'SCAN logins'],
+    ["json_insert(facts, '$.archivedAt'", 'SCAN jobs'],
+  ),
   ...accept(
     'The caller passes a range with a limited number of rows.',
     ['FROM audit WHERE +at BETWEEN ? AND ? AND seq <= ?', '(rowid<?)'],

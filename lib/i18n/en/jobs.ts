@@ -96,8 +96,15 @@ export const jobs = {
   quotaChanges:
     'This includes {quotas, plural, =0 {quota data} one {# quota} other {# quotas}}, stored in {znodes, plural, one {# znode} other {# znodes}} under /zookeeper/quota.',
   quotaChangesUnsaved: 'A plan that changes quotas cannot be saved as a file.',
+  archived: {
+    job: 'The console was restored from its archive of {time}, in which this job was unfinished. The job may have run further than the archive shows. Undo does not cover those changes.',
+    undo: 'This undo may be incomplete. The console was restored from its archive of {time}, in which the job was unfinished. Changes that the job made between the archive and the restore are not undone.',
+    atLeast: 'at least {done}',
+    row: 'may have run further',
+  },
   undo: {
     all: 'You can undo this job later.',
+    partial: 'You can undo only the changes that the history has.',
     some: 'You can undo this job later, except for the znodes listed below.',
     none: 'You cannot undo this job.',
     byOthers: 'Your roles do not let you undo this job. Someone with the “jobs” permission can.',

@@ -88,8 +88,15 @@ export const jobs: Translation<typeof source> = {
   quotaChanges:
     '其中包括{quotas, plural, =0 {配额数据} other { # 个配额}}，存储在 /zookeeper/quota 下的 {znodes, plural, other {#}} 个 znode 中。',
   quotaChangesUnsaved: '修改配额的计划无法保存为文件。',
+  archived: {
+    job: '控制台已从保存于 {time} 的归档恢复，此任务在该归档中尚未完成。任务的实际进度可能超过归档中的记录，超出部分的变更无法撤销。',
+    undo: '此次撤销可能不完整。控制台已从保存于 {time} 的归档恢复，原任务在该归档中尚未完成。原任务在归档之后、恢复之前所做的变更不会被撤销。',
+    atLeast: '至少 {done}',
+    row: '实际进度可能更多',
+  },
   undo: {
     all: '此任务之后可以撤销。',
+    partial: '只能撤销变更历史中有记录的变更。',
     some: '此任务之后可以撤销，但下方列出的 znode 除外。',
     none: '此任务无法撤销。',
     byOthers: '您的角色无法撤销此任务，拥有“jobs”权限的用户可以撤销。',

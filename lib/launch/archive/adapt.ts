@@ -32,6 +32,7 @@ export function adaptData(staging: string, manifest: Manifest, dataDir: string):
     if (known === undefined) continue;
     requireKnownSchema(file, name, known);
     if (name === journalName) moveSchedules(file, manifest.dataDir, dataDir);
+    if (name === journalName) markUnfinishedJobs(file, Date.parse(manifest.at));
     if (name === 'console/access.db') endLogins(file);
   }
 }
@@ -53,6 +54,21 @@ function endLogins(file: string): void {
   const db = connectDatabase(file);
   try {
     db.exec(`UPDATE logins SET ended = ${Date.now()}, idToken = NULL WHERE ended IS NULL`);
+  } catch (error) {
+    if (!(error as Error).message.includes('no such table')) throw error;
+  } finally {
+    db.close();
+  }
+}
+
+/** Whatever could still run may have done so after the archive was made. The mark of an earlier restore stays. */
+function markUnfinishedJobs(file: string, archivedAt: number): void {
+  const db = connectDatabase(file);
+  try {
+    db.exec(
+      `UPDATE jobs SET facts = json_insert(facts, '$.archivedAt', ${archivedAt}) WHERE json_valid(facts)
+         AND (state IN ('planned', 'waiting', 'running', 'interrupted') OR (state = 'cancelled' AND head IS NOT NULL))`,
+    );
   } catch (error) {
     if (!(error as Error).message.includes('no such table')) throw error;
   } finally {

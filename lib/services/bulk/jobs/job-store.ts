@@ -29,6 +29,8 @@ export const itemsKeptMax = 3_000_000;
 /** Small jobs do not count towards that limit, so that a huge one cannot displace those of other clusters. It is the condition of an index. */
 const isLarge = 'items > 100';
 const isUnderWay = `state IN (${underWay.map((state) => `'${state}'`).join(', ')})`;
+/** Only the job knows that a restore made its undo partial, so it stays as long as its entry in the history. */
+const warnsOfUndo = `(instr(facts, '"archivedAt":') > 0 AND EXISTS (SELECT 1 FROM changes WHERE changes.id = jobs.head))`;
 
 /** The subtrees of one cluster that a job involves. */
 export interface Touched {
@@ -208,6 +210,7 @@ export class JobStore {
            UNION ALL SELECT id FROM (
              SELECT id, items, sum(items) OVER (${newestFirst}, id) AS total FROM jobs INDEXED BY largeJobs
              WHERE ${isLarge} AND NOT ${isUnderWay}) WHERE total > ${itemsKeptMax} AND total > items)
+           AND NOT ${warnsOfUndo}
          RETURNING id`,
       )
       .all([cluster, this.futureFrom()]);

@@ -202,7 +202,9 @@ export const jobUndoPlanner: Planner<JobRequestOf<'restore'>> = {
   },
   facts(_, { job }) {
     const head = journal().head(job);
-    return head === null ? {} : { undoes: undoesEntry(head.row) };
+    if (head === null) return {};
+    const undoneArchivedAt = jobs().store.get(job)?.facts.archivedAt;
+    return { undoes: undoesEntry(head.row), ...(undoneArchivedAt !== undefined && { undoneArchivedAt }) };
   },
   roots: ({ job }) => [jobToUndo(job).path],
   plan: (_, { job }, plan) => planJobUndo(job, plan),

@@ -90,6 +90,8 @@ export function viewOf(job: JobRecord): JobView {
   const partialChild = cleanup?.partial?.path;
   return {
     ...facts,
+    ...(facts.archivedAt !== undefined &&
+      facts.undo.kept === 'all' && { undo: { ...facts.undo, kept: 'partial' } }),
     ...(cleanup !== undefined && { skipped: cleanup.skipped }),
     ...(partialChild !== undefined && { partialChild }),
     // A quota above the caller's subtree also counts other users' znodes.
