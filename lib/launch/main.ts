@@ -27,6 +27,7 @@ import { StartProgress } from './start-progress';
 import { stopSignal } from './stop-signal';
 import { refuseEnsembleData } from './upgrade-data';
 import { userDataDir } from './user-data';
+import { recordDatabases } from '@/lib/store/files/known-databases';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 
 /**
@@ -99,6 +100,7 @@ async function run(
     process.kill(process.pid, 'SIGTERM');
   });
   refuseInterruptedRestore(settings.dataDir, builder.start);
+  recordDatabases(settings.dataDir, Date.now());
   tryWrite(() => rmSync(snapshotsFolder(settings.dataDir), { recursive: true, force: true }));
   const hooks = new StartHooks();
   const server = new ConsoleServer(hostOf(version, builder, settings, log, hooks), options.dev);

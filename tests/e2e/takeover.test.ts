@@ -100,7 +100,9 @@ archive: { destination: offsite, key: { secretEnv: KEY } }
   const { page } = await openPageAs(browser, first, 'ann');
   await page.goto(`${first.url}/settings/clusters`);
   await page.getByText('Last archive:').waitFor();
-  await page.getByRole('button', { name: 'Save archive' }).click();
+  await page.getByRole('button', { name: 'Save archive', disabled: false }).press('Enter');
+  await page.getByRole('status').getByText('Archive saved.').waitFor();
+  expect(await page.locator(':focus').textContent()).toBe('Save archive');
   await before.when<ArchiveStatus>('/settings/archive', ({ last }) => last!.at >= filledAt);
   await closePages();
   await first.child.kill();
@@ -113,7 +115,7 @@ archive: { destination: offsite, key: { secretEnv: KEY } }
     env,
   });
   onTestFinished(() => second.stop());
-  expect(second.child.output()).toMatch(/restored an archive that is \d+ minutes old/);
+  expect(second.child.output()).toMatch(/restored an archive that is \d.* old/);
   await expect(new ConsoleApi(second.url).withCookie(cookie).get('/clusters')).rejects.toThrow(
     'LOGIN_REQUIRED',
   );
@@ -129,7 +131,10 @@ archive: { destination: offsite, key: { secretEnv: KEY } }
   await undo('/kept');
   expect((await read()).data).toBe(base64('old'));
   await expect(undo('/changed')).rejects.toThrow(': 409');
-  expect(await api.get(orders(`jobs/${plan}`))).toMatchObject({ state: 'waiting' });
+  expect(await api.get(orders(`jobs/${plan}`))).toMatchObject({
+    state: 'waiting',
+    undo: { kept: 'partial' },
+  });
   await second.advance(45_000);
   await expect.poll(() => JSON.stringify(hook.take()), { timeout: 60_000 }).toContain('consoleRestored');
   const [schedule] = (await api.get<BackupsResponse>(orders('backups'))).schedules;
@@ -143,7 +148,7 @@ archive: { destination: offsite, key: { secretEnv: KEY } }
     const opened = await openPageAs(browser, second, 'ann', screen);
     await opened.page.goto(`${second.url}/settings/clusters`);
     await opened.page
-      .getByText(/The data folder was restored at .* that was .* old|从 .*前的归档恢复/)
+      .getByText(/The data folder was restored at .* archive of \d{4}-.* old|该归档保存于 \d{4}-.*比恢复早/)
       .waitFor();
     expect([await axeFaults(opened.page), await overflowOf(opened.page), opened.faults]).toEqual([[], 0, []]);
   }

@@ -133,7 +133,7 @@ test('the first archive is saved by itself, is encrypted, and restores without i
   expect(fs.readdirSync(at('new/backups'))).toHaveLength(1);
   expect(accounts().logins.find(login)).toBeNull();
   expect(consoleProblems().map((one) => sentenceOf(one))).toEqual([
-    expect.stringMatching(/restored an archive that was \d.* old/),
+    expect.stringMatching(/restored from its archive of \d{4}-.* UTC/),
   ]);
   await start('new');
   startArchives();
@@ -205,6 +205,24 @@ test('a folder that is not mounted is a problem, and no first installation', asy
   expect([kinds(), archiveMetricsText()]).toEqual([['archiveFailing'], expect.stringContaining('failing 1')]);
   fs.renameSync(at('unmounted'), folder);
   expect([await save(), kinds()]).toEqual([null, []]);
+});
+
+test('commands do not keep an empty folder from being restored, and a first user is no reason to ignore archives', async () => {
+  const addToken = (data: string) => zoodeck(['token', 'add', 'ci', '--can', 'read', '--data', at(data)]);
+  addToken('old');
+  await start('old');
+  expect(logged).toEqual(['noArchive']);
+  await save('saved');
+
+  zoodeck(['user', 'list', '--data', at('new')]);
+  zoodeck(['audit', 'verify', '--data', at('new')]);
+  await restore('new');
+  expect(noteIn('new')).toBe('saved');
+
+  addToken('early');
+  await expect(restore('early')).rejects.toThrow(`delete ${at('early/console')} and start again`);
+  fs.renameSync(folder, at('unmounted'));
+  await expect(restore('early')).rejects.toThrow('cannot be checked for archives');
 });
 
 test('a failure of the writer leaves no file, and names its cause', async () => {

@@ -17,6 +17,9 @@ import { segmentFile } from '@/lib/data/history/segments';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { loadFormClusters } from '@/lib/services/entry/managed-clusters/activation';
 import { startBackgroundWork } from '@/lib/services/start';
+import { clock as consoleClock } from '@/lib/config/clock';
+import { databaseProblems } from '@/lib/services/health/alerts/stored-data-problems';
+import { readKnownDatabases, recordDatabases } from '@/lib/store/files/known-databases';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { startInProcess, type InProcessServer } from '../support/in-process';
@@ -240,6 +243,29 @@ test('a database that cannot be opened is reported, and so is one that is damage
   received = [];
   rmSync(stored('metrics.db'));
   expect((await notice('firing', 'databaseDamaged')).text).toContain('metrics.db was removed');
+});
+
+test('a database that was lost while the console was stopped is reported for a day', async () => {
+  // The launcher does this before each start.
+  const record = (): void => recordDatabases(path.join(dir, 'data'), consoleClock.now());
+  await start();
+  await until(
+    'the record of the databases',
+    () => readKnownDatabases(host.dataDir).present.includes('changes.db') || undefined,
+  );
+  await restart(record);
+  expect(databaseProblems()).toEqual([]);
+  const loseHistory = (foundAt: number): void => {
+    record();
+    for (const end of ['', '-wal', '-shm']) rmSync(stored(`changes.db${end}`), { force: true });
+    recordDatabases(path.join(dir, 'data'), foundAt);
+  };
+  await restart(() => loseHistory(consoleClock.now()));
+  expect((await notice('firing', 'databaseDamaged')).text).toContain('changes.db was lost');
+  await restart(record);
+  expect(databaseProblems()).toMatchObject([{ target: 'changes.db', tone: 'danger' }]);
+  await restart(() => loseHistory(consoleClock.now() - 25 * 3_600_000));
+  expect(databaseProblems()).toEqual([]);
 });
 
 test('alerts, health and metrics work while the tables that they read are damaged', async () => {

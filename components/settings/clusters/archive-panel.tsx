@@ -5,11 +5,12 @@ import type { ReactNode } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { useDisplay } from '@/components/ui/display';
 import { Panel } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { ArchiveStatus, RestoredArchive } from '@/lib/api/archive';
-import { formatBytes, formatDuration } from '@/lib/base/format';
+import { formatAbsolute, formatBytes, formatDuration } from '@/lib/base/format';
 import { useArchiveSave, useArchiveStatus } from '@/lib/queries/archive';
 
 /** Shows the console's last archive and its last restore. A console that has neither shows nothing. */
@@ -21,6 +22,7 @@ export function ArchivePanel() {
     return error === null ? null : <ErrorNote error={error} onRetry={() => void refetch()} />;
   const { location, isSaving, failure, sharedSince, pinned, restored } = data;
   if (location === null && restored === null) return null;
+  const isBusy = isSaving || save.isPending;
   return (
     <Panel flush>
       <div className="flex items-center gap-2.5 px-3 py-2">
@@ -29,10 +31,17 @@ export function ArchivePanel() {
           <h2 className="text-sm font-medium">
             {t('title')} <span className="font-mono text-xs font-normal wrap-anywhere">{location}</span>
           </h2>
-          <p className="text-xs text-ink-3">{location === null ? t('off') : <LastArchive {...data} />}</p>
+          <p className="text-xs text-ink-3">
+            {location === null ? (
+              t('off')
+            ) : (
+              <LastArchive {...data} isSaved={save.isSuccess && failure === null} />
+            )}
+          </p>
         </div>
         {location !== null && (
-          <Button busy={isSaving || save.isPending} onClick={() => save.mutate()}>
+          // A disabled button would lose the focus.
+          <Button aria-disabled={isBusy || undefined} onClick={() => isBusy || save.mutate()}>
             {t('save')}
           </Button>
         )}
@@ -58,7 +67,7 @@ export function ArchivePanel() {
   );
 }
 
-function LastArchive({ last, nextAt, isSaving }: ArchiveStatus) {
+function LastArchive({ last, nextAt, isSaving, isSaved }: ArchiveStatus & { readonly isSaved: boolean }) {
   const t = useTranslations('settings.archive');
   const locale = useLocale();
   return (
@@ -66,7 +75,7 @@ function LastArchive({ last, nextAt, isSaving }: ArchiveStatus) {
       {last === null
         ? t('none')
         : t.rich('last', { time: () => <Time at={last.at} />, size: formatBytes(last.bytes, locale) })}{' '}
-      <span role="status">{isSaving && t('saving')}</span>
+      <span role="status">{isSaving ? t('saving') : isSaved && t('saved')}</span>{' '}
       {!isSaving &&
         nextAt !== null &&
         t.rich('next', { time: () => <Time at={nextAt} ageClassName="hidden" /> })}
@@ -76,11 +85,12 @@ function LastArchive({ last, nextAt, isSaving }: ArchiveStatus) {
 
 function Restored({ at, archiveAt, skipped }: RestoredArchive) {
   const t = useTranslations('settings.archive');
-  const locale = useLocale();
+  const { locale, zone } = useDisplay();
   return (
     <Note icon={History} className="text-ink-2">
       {t.rich(at < archiveAt ? 'restoredNoAge' : 'restored', {
         time: () => <Time at={at} />,
+        savedAt: formatAbsolute(archiveAt, locale, zone).replace(/\.\d+/, ''),
         age: formatDuration(Math.max(0, at - archiveAt), locale),
       })}{' '}
       {skipped.length > 0 && t('skipped', { names: skipped.join(', ') })}

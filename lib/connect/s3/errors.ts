@@ -75,7 +75,7 @@ function reasonOf(
     return 'the server rejected the signature; check secretAccessKey and region';
   if (code === 'ExpiredToken' || code === 'InvalidToken')
     return 'the session token has expired or is not valid; renew sessionToken';
-  if (code === 'NoSuchBucket') return `the bucket ${bucket} does not exist; create it`;
+  if (code === 'NoSuchBucket') return `the bucket ${bucket} does not exist; check its name, or create it`;
   if (code === 'InvalidObjectState') return 'the backup is in an archive storage class; retrieve it first';
   if (code === 'BadDigest') return 'the file was damaged on its way to the server';
   if (status === 401 || status === 403) {

@@ -136,7 +136,7 @@ export const problems = {
     historyDamaged: 'A file of the recorded history is damaged',
     clusterTaskFailing: task.is,
     databaseDamaged:
-      'The console’s database {target} {how, select, damaged {is damaged} removed {was removed or replaced while in use} other {cannot be opened, so new data is only in memory}}',
+      'The console’s database {target} {how, select, damaged {is damaged} removed {was removed or replaced while in use} missing {was lost, and has been replaced by an empty one} other {cannot be opened, so new data is only in memory}}',
     clusterFileLost: 'The console’s file {target} is missing, damaged or replaced',
     clustersDisabled:
       'The console does not monitor {clusters}: {why, select, secretsLost {clusters.key cannot decrypt the stored secrets} hostNotAllowed {manage.hosts does not allow the address} other {another cluster has the same members}}',
@@ -166,8 +166,7 @@ export const problems = {
     consoleOverloaded: 'The console is overloaded, so its data may be out of date',
     archiveFailing: 'The console cannot save the archive of its own data',
     archiveShared: 'Another console saves its archives to the same location',
-    consoleRestored:
-      'The console started with an empty data folder, and restored an archive{hasAge, select, yes { that was {value} old} other {}}',
+    consoleRestored: 'The console has been running on data restored from its archive of {savedAt}',
     configurationInvalid:
       'The configuration file is invalid{atLine, select, no {} other { at line {atLine}}}, so the previous settings still apply',
     alertTargetFailing: `The alert target “{target}” is failing{partly, select, yes { for {value} of its {against} addresses} other {}}: ${targetFailure}`,
@@ -287,7 +286,7 @@ export const problems = {
       '{how, select, setAside {The recorder set it aside as {file} and continues, so the history has a gap. Delete the file to end this problem, or wait a day.} other {Check the console’s disk. Then stop the recorder, delete {file}, and start it again. The changes in that file are lost.}}',
     clusterTaskFailing: task.next,
     databaseDamaged:
-      '{how, select, removed {New data is lost at the next start.} unopened {The console’s log has the error. Fix it and restart the console.} other {Check the disk.}} To replace the file, stop the console and restore an archive, or move the file away to start without its {what, select, metrics {metrics and events} access {users, tokens and audit log} other {change history, schedules and checks}}.',
+      '{how, select, missing {If you did not remove it on purpose, stop the console, and put the file back or restore an archive from before the loss. This problem ends after a day.} other {{how, select, removed {New data is lost at the next start.} unopened {The console’s log has the error. Fix it and restart the console.} other {Check the disk.}} To replace the file, stop the console and restore an archive, or move the file away to start without its {what, select, metrics {metrics and events} access {users, tokens and audit log} other {change history, schedules and checks}}.}}',
     clusterFileLost:
       '{what, select, key {The next start would disable the added clusters that have secrets. Put the file back, or save each of them again in Settings.} other {The next start would fail, or lose the added clusters. Put the file back, or save one of them again in Settings.}}',
     clustersDisabled:
@@ -318,11 +317,11 @@ export const problems = {
     consoleOverloaded:
       'Members may be healthy even if the console cannot read them. Until it recovers, missing readings neither raise nor resolve alerts. {cause, select, resources {Raise the console’s limit of open files} other {Give the console more CPU}}, or split the clusters between several consoles.',
     archiveFailing:
-      '{reason, select, no {Users with the settings permission can see the cause.} other {{reason}}} The console retries by itself.',
+      '{reason, select, no {The cause is in the console’s log, and in Settings for users with the settings permission.} other {{reason}}} The console retries by itself.',
     archiveShared:
       'Stop one of the consoles, or give each its own archive.name. Until then, no old archive is deleted, and a restore may use the data of either one.',
     consoleRestored:
-      '{skipped, select, 0 {} other {It skipped newer archives that it could not use ({skipped}). }}Later changes to the console’s own data are lost. Remove again the users and tokens that were removed since, and make sure that the earlier console stays stopped.',
+      'The console started with an empty data folder{hasAge, select, yes {, and the archive was then {value} old} other {}}. {skipped, select, 0 {} other {The console skipped newer archives that it could not use ({skipped}). }}Later changes to the console’s own data are lost. Remove again the users and tokens that were removed since, and make sure that the earlier console stays stopped.',
     configurationInvalid:
       '{errors, select, no {Users with the settings permission can see the errors.} other {{errors}}} Fix the file, and the console applies it within 10 seconds.',
     alertTargetFailing:

@@ -73,15 +73,17 @@ export const settings = {
     last: 'Last archive: <time></time>, {size}.',
     next: 'Next: <time></time>',
     saving: 'Saving…',
+    saved: 'Archive saved.',
     save: 'Save archive',
     failed: 'The last archive failed.',
     shared:
       'Another console saves its archives to this location. Stop one of them, or give each its own archive.name.',
     pinned:
       'A database or key of this console was lost. These earlier archives are kept until you delete them: {names}',
-    restored: 'The data folder was restored at <time></time> from an archive that was {age} old.',
+    restored:
+      'The data folder was restored at <time></time> from the archive of {savedAt}, which was then {age} old.',
     restoredNoAge:
-      'The data folder was restored at <time></time>. The archive’s age is unknown, because a clock was wrong.',
+      'The data folder was restored at <time></time> from the archive of {savedAt}. The archive’s age is unknown, because a clock was wrong.',
     skipped: 'These newer archives could not be used: {names}',
   },
   storage: {

@@ -130,7 +130,7 @@ export const problems: Translation<typeof source> = {
     historyDamaged: '已记录的历史中有文件损坏',
     clusterTaskFailing: task.is,
     databaseDamaged:
-      '控制台的数据库 {target} {how, select, damaged {已损坏} removed {在使用中被删除或替换} other {无法打开，新数据仅保存在内存中}}',
+      '控制台的数据库 {target} {how, select, damaged {已损坏} removed {在使用中被删除或替换} missing {已丢失，并已被空数据库取代} other {无法打开，新数据仅保存在内存中}}',
     clusterFileLost: '控制台的文件 {target} 丢失、损坏或被替换',
     clustersDisabled:
       '控制台未在监控 {clusters}：{why, select, secretsLost {clusters.key 无法解密已存储的密码或密钥} hostNotAllowed {manage.hosts 不允许该地址} other {另一个集群具有相同的成员}}',
@@ -160,7 +160,7 @@ export const problems: Translation<typeof source> = {
     consoleOverloaded: '控制台过载，显示的数据可能已过时',
     archiveFailing: '控制台无法保存自身数据的归档',
     archiveShared: '另一个控制台正在向同一位置保存归档',
-    consoleRestored: '控制台启动时数据目录为空，已从{hasAge, select, yes { {value}前的} other {}}归档恢复',
+    consoleRestored: '控制台正在使用从归档恢复的数据，该归档保存于 {savedAt}',
     configurationInvalid: '配置文件{atLine, select, no {} other {第 {atLine} 行}}有误，仍在使用之前的设置',
     alertTargetFailing: `告警目标“{target}”{partly, select, yes {的 {against} 个地址中有 {value} 个} other {}}发送失败：${targetFailure}`,
     heartbeatFailing: `心跳 URL 请求失败：${targetFailure}`,
@@ -271,7 +271,7 @@ export const problems: Translation<typeof source> = {
       '{how, select, setAside {记录器已将其改名为 {file} 并继续记录，因此历史有缺口。删除该文件或等待一天后，此问题即结束。} other {请检查控制台的磁盘，然后停止记录器，删除 {file}，再重新启动记录器。该文件中的变更会丢失。}}',
     clusterTaskFailing: task.next,
     databaseDamaged:
-      '{how, select, removed {新数据会在下次启动时丢失。} unopened {具体错误见控制台日志。请排除后重启控制台。} other {请检查磁盘。}}如需替换该文件，请停止控制台并恢复归档；也可以移走该文件，但会失去其中的{what, select, metrics {指标和事件} access {用户、令牌和审计日志} other {变更历史、计划和检查}}。',
+      '{how, select, missing {如果不是有意删除，请停止控制台，然后放回该文件或恢复丢失之前的归档。此问题会在一天后自动结束。} other {{how, select, removed {新数据会在下次启动时丢失。} unopened {具体错误见控制台日志。请排除后重启控制台。} other {请检查磁盘。}}如需替换该文件，请停止控制台并恢复归档；也可以移走该文件，但会失去其中的{what, select, metrics {指标和事件} access {用户、令牌和审计日志} other {变更历史、计划和检查}}。}}',
     clusterFileLost:
       '{what, select, key {下次启动时，带密码或密钥的已添加集群将被停用。请放回该文件，或在设置中逐个重新保存这些集群。} other {下次启动会失败，或丢失已添加的集群。请放回该文件，或在设置中重新保存其中任一集群。}}',
     clustersDisabled:
@@ -298,11 +298,11 @@ export const problems: Translation<typeof source> = {
     consoleOverloaded:
       '控制台读不到成员时，成员仍可能是正常的。恢复之前，缺失的读数既不会触发告警，也不会解除告警。{cause, select, resources {请提高控制台的打开文件数上限} other {请为控制台增加 CPU}}，或将集群分给多个控制台。',
     archiveFailing:
-      '{reason, select, no {拥有 settings 权限的用户可以查看原因。} other {{reason} }}控制台会自动重试。',
+      '{reason, select, no {原因见控制台日志；拥有 settings 权限的用户也可以在“设置”中查看。} other {{reason} }}控制台会自动重试。',
     archiveShared:
       '请停止其中一个控制台，或为每个控制台设置不同的 archive.name。在此之前不会删除旧归档，恢复时可能使用其中任一控制台的数据。',
     consoleRestored:
-      '{skipped, select, 0 {} other {已跳过 {skipped} 个无法使用的较新归档。}}控制台自身数据在此之后的变更已丢失。请重新删除此后删除过的用户和令牌，并确保原控制台保持停止。',
+      '控制台启动时数据目录为空{hasAge, select, yes {，恢复时距归档保存已过去 {value}} other {}}。{skipped, select, 0 {} other {已跳过 {skipped} 个无法使用的较新归档。}}控制台自身数据在此之后的变更已丢失。请重新删除此后删除过的用户和令牌，并确保原控制台保持停止。',
     configurationInvalid:
       '{errors, select, no {拥有 settings 权限的用户可以查看具体错误。} other {{errors} }}修正文件后，控制台会在 10 秒内应用。',
     alertTargetFailing:

@@ -68,12 +68,14 @@ export const settings: Translation<typeof source> = {
     last: '最近的归档：<time></time>，{size}。',
     next: '下次：<time></time>',
     saving: '正在保存…',
+    saved: '归档已保存。',
     save: '保存归档',
     failed: '最近一次归档失败。',
     shared: '另一个控制台正在向此位置保存归档。请停止其中一个，或为每个控制台设置不同的 archive.name。',
     pinned: '本控制台的数据库或密钥曾经丢失。以下较早的归档会一直保留，直到手动删除：{names}',
-    restored: '数据目录于 <time></time> 从 {age}前的归档恢复。',
-    restoredNoAge: '数据目录于 <time></time> 从归档恢复。由于时钟有误，无法确定归档的保存时间。',
+    restored: '数据目录于 <time></time> 从归档恢复。该归档保存于 {savedAt}，比恢复早 {age}。',
+    restoredNoAge:
+      '数据目录于 <time></time> 从归档恢复。该归档保存于 {savedAt}。由于时钟有误，无法确定它比恢复早多久。',
     skipped: '以下较新的归档无法使用：{names}',
   },
   storage: {

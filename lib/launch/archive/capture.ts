@@ -33,7 +33,7 @@ const attemptsMax = 10;
 
 const temporaryFolders = /^console\/(uploads|comparisons|opened-snapshots|recovery-builds|archive-staging)$/;
 const temporaryFiles =
-  /(\.db-(wal|shm|journal)|\.db\.new|\.(part|tmp|unfinished|pid|damaged)|\/zoodeck\.lock|\/server\.log[^/]*)$/;
+  /(\.db-(wal|shm|journal)|\.db\.new|\.(part|tmp|unfinished|pid|damaged)|^console\/databases\.json|\/zoodeck\.lock|\/server\.log[^/]*)$/;
 
 const isDatabase = (name: string): boolean => name.endsWith('.db');
 const isLog = (name: string): boolean => /\/log\.[0-9a-f]+$/.test(name);

@@ -14,11 +14,13 @@ import { filesAt } from './capture';
 export async function restoreEmptyFolder(inputs: ConfigInputs, log: Log): Promise<void> {
   if (inputs.file?.content.archive === undefined && !inputs.env.ZOODECK_ARCHIVE_FOLDER) return;
   const dataDir = dataDirOf(inputs);
-  if (filesAt(dataDir, 'console').length > 0 && !existsSync(restoreMarkOf(dataDir))) return;
+  const files = existsSync(restoreMarkOf(dataDir)) ? [] : filesAt(dataDir, 'console');
+  // Commands such as `user add` create this database. A console that has run leaves more.
+  if (files.some((name) => name !== 'console/access.db')) return;
   const settings = resolvePart((collect) =>
     archiveOf(inputs, dataDir, destinationsOf(inputs, collect), collect),
   );
   if (settings?.restore !== true) return;
-  const { restoreAtStart } = await import('./restore-at-start');
-  await restoreAtStart(settings, dataDir, log);
+  const { requireFirstInstallation, restoreAtStart } = await import('./restore-at-start');
+  await (files.length === 0 ? restoreAtStart : requireFirstInstallation)(settings, dataDir, log);
 }

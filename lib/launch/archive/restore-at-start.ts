@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
+import path from 'node:path';
 import { archivesAmong, keyIdOf, type StoredArchive } from '@/lib/archive/series';
 import { archiveStoreOf, type ArchiveStore } from '@/lib/archive/store';
+import { formatDuration } from '@/lib/base/format';
 import type { ArchiveSettings } from '@/lib/config/archive-settings';
 import type { Log } from '@/lib/config/log';
 import { restoreMarkOf } from '../data-folder';
@@ -14,6 +16,35 @@ import { restoreArchive } from './restore';
  * has no archive. After any other failure it exits, and its service manager tries again.
  */
 
+const retryAdvice =
+  'If the cause is temporary, change nothing: the next start tries again, and systemd or Kubernetes repeats the start.';
+const startEmptyAdvice =
+  'To start without the earlier data, set archive.restore to false and choose another archive.name.';
+
+const logNoArchive = (log: Log, { location }: ArchiveStore): void =>
+  log.warn({ event: 'noArchive', location }, 'there is no archive, so this is a new installation');
+
+/** For a folder that has only what commands stored. A restore would discard that, and a start would ignore the archives. */
+export async function requireFirstInstallation(
+  settings: ArchiveSettings,
+  dataDir: string,
+  log: Log,
+): Promise<void> {
+  const store = archiveStoreOf(settings);
+  const unused = `No console has run in the data folder ${dataDir}`;
+  const archives = await listArchives(store).catch((cause: Error) => {
+    throw new StartupError(
+      `${unused}, and ${store.location} cannot be checked for archives. ${cause.message}\n${retryAdvice}\n${startEmptyAdvice}`,
+      { cause },
+    );
+  });
+  if (archives.length === 0) return logNoArchive(log, store);
+  throw new StartupError(
+    `${unused}, and ${store.location} has archives. They were not restored, because a command such as "user add" has written to the folder.\n` +
+      `To restore the newest archive, delete ${path.join(dataDir, 'console')} and start again.\n${startEmptyAdvice}`,
+  );
+}
+
 export async function restoreAtStart(settings: ArchiveSettings, dataDir: string, log: Log): Promise<void> {
   const store = archiveStoreOf(settings);
   try {
@@ -21,7 +52,7 @@ export async function restoreAtStart(settings: ArchiveSettings, dataDir: string,
   } catch (cause) {
     throw new StartupError(
       `The data folder ${dataDir} is empty, and cannot be restored from ${store.location}. ${(cause as Error).message}\n` +
-        'To start without the earlier data, set archive.restore to false and choose another archive.name.',
+        `${retryAdvice}\n${startEmptyAdvice}`,
       { cause },
     );
   }
@@ -35,8 +66,7 @@ async function restoreNewest(
 ): Promise<void> {
   const { location } = store;
   const archives = await listArchives(store);
-  if (archives.length === 0)
-    return log.warn({ event: 'noArchive', location }, 'there is no archive, so this is a new installation');
+  if (archives.length === 0) return logNoArchive(log, store);
   const skipped: string[] = [];
   const reasons: string[] = [];
   for (const archive of archives) {
@@ -50,7 +80,7 @@ async function restoreNewest(
       const age =
         ageSeconds < 0
           ? 'whose age is unknown because a clock was wrong'
-          : `that is ${Math.round(ageSeconds / 60)} minutes old`;
+          : `that is ${formatDuration(ageSeconds * 1_000, 'en')} old`;
       const fields = {
         event: 'archiveRestored',
         location,

@@ -3,7 +3,7 @@ import { userInfo } from 'node:os';
 import { Command } from 'commander';
 import type { Role } from '@/lib/access/roles';
 import { Audit } from '@/lib/access/accounts/audit';
-import { openAccounts } from '@/lib/access/accounts/database';
+import { accountMigrations, accountsFile, openAccounts } from '@/lib/access/accounts/database';
 import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
 import { accountNameMax, isAccountName } from '@/lib/base/account';
@@ -12,7 +12,10 @@ import { bundledClusterId, connectedClusterId, dataDirOf } from '@/lib/config/re
 import { readStoredClusters } from '@/lib/config/stored-clusters';
 import { StartupError } from '../startup-error';
 import { configInputs, withoutStack } from '../read-config';
+import { recordDatabases } from '@/lib/store/files/known-databases';
 import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
+import type { Db } from '@/lib/store/sqlite/driver';
+import { openDatabase } from '@/lib/store/sqlite/open';
 
 export interface CliContext {
   /** The command prefix that users type, such as `zoodeck`. */
@@ -93,15 +96,25 @@ function systemUser(): string | null {
   }
 }
 
+/** Only a command that adds something creates the database, because a folder that has one is not restored at start. */
+export function openCliAccounts(dataDir: string, { mayCreate = false } = {}): Db {
+  if (statSync(accountsFile(dataDir), { throwIfNoEntry: false }) === undefined) {
+    if (!mayCreate) return openDatabase(':memory:', accountMigrations);
+    recordDatabases(dataDir, Date.now());
+  }
+  return openAccounts(dataDir);
+}
+
 export async function withAccounts<T>(
   dataDir: string,
   work: (accounts: Accounts) => T | Promise<T>,
+  options: { readonly mayCreate?: boolean } = {},
 ): Promise<T> {
   const by = systemUser();
   becomeOwner(dataDir);
   const db = (() => {
     try {
-      return openAccounts(dataDir);
+      return openCliAccounts(dataDir, options);
     } catch (cause) {
       const { code, message } = cause as NodeJS.ErrnoException;
       throw new StartupError(`The accounts in ${dataDir} cannot be opened (${code || message}).`, { cause });

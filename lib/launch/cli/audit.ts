@@ -1,7 +1,14 @@
 import { Command } from 'commander';
 import { Audit } from '@/lib/access/accounts/audit';
-import { openAccounts } from '@/lib/access/accounts/database';
-import { collect, command, readCliConfig, print, printToStderr, type CliContext } from './accounts';
+import {
+  collect,
+  command,
+  openCliAccounts,
+  readCliConfig,
+  print,
+  printToStderr,
+  type CliContext,
+} from './accounts';
 
 interface Options {
   readonly config?: string;
@@ -21,7 +28,7 @@ export function auditCommand(context: CliContext): Command {
 
 function verifyAudit(context: CliContext, options: Options): void {
   const { dataDir } = readCliConfig(context, options);
-  const db = openAccounts(dataDir);
+  const db = openCliAccounts(dataDir);
   try {
     const { lines, first, last, fault } = new Audit(db).check(options.has);
     print(fault === null ? `${lines} lines, none is missing.` : `${fault}.`);

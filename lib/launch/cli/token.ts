@@ -99,18 +99,22 @@ async function addToken(context: CliContext, given: string, options: Options): P
   const name = checkedName('The name', given);
   const ends = parseExpiry(options.ends ?? '90d', Date.now());
   const limits = limitsOf(options.can, options.on, clusters);
-  await withAccounts(dataDir, ({ tokens, note }) => {
-    const text = tokens.add({ name, owner: null, groups: [], limits, ends });
-    if (text === null)
-      throw new StartupError(
-        `The token "${name}" already exists. Remove it first: ${context.start} token remove ${name}`,
+  await withAccounts(
+    dataDir,
+    ({ tokens, note }) => {
+      const text = tokens.add({ name, owner: null, groups: [], limits, ends });
+      if (text === null)
+        throw new StartupError(
+          `The token "${name}" already exists. Remove it first: ${context.start} token remove ${name}`,
+        );
+      note('token add', name);
+      print(text);
+      printToStderr(
+        `This is shown only once. It ${ends === null ? 'does not expire' : `expires ${formatUtcMinute(ends)} UTC`}.`,
       );
-    note('token add', name);
-    print(text);
-    printToStderr(
-      `This is shown only once. It ${ends === null ? 'does not expire' : `expires ${formatUtcMinute(ends)} UTC`}.`,
-    );
-  });
+    },
+    { mayCreate: true },
+  );
   const names = roleSubjectsOf({ user: null, groups: [], token: name });
   if (!roles.some((role) => isAssignedTo(role, names)))
     printToStderr(

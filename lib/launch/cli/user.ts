@@ -45,14 +45,18 @@ async function addUser(context: CliContext, given: string, options: Options): Pr
   const name = checkedName('The name', given);
   const groups = options.group?.map((group) => checkedName('A group', group));
   const password = await readPassword(name);
-  await withAccounts(dataDir, async ({ users, note }) => {
-    const before = users.find(name);
-    const next = groups ?? before?.groups ?? [];
-    await users.set(name, password, next);
-    note('user add', name);
-    const inGroups = next.length === 0 ? 'no groups' : next.join(', ');
-    printToStderr(`${before === null ? 'Added' : 'Changed'} ${name} (${inGroups}) in ${dataDir}.`);
-  });
+  await withAccounts(
+    dataDir,
+    async ({ users, note }) => {
+      const before = users.find(name);
+      const next = groups ?? before?.groups ?? [];
+      await users.set(name, password, next);
+      note('user add', name);
+      const inGroups = next.length === 0 ? 'no groups' : next.join(', ');
+      printToStderr(`${before === null ? 'Added' : 'Changed'} ${name} (${inGroups}) in ${dataDir}.`);
+    },
+    { mayCreate: true },
+  );
   if (!hasUsers)
     printToStderr('The configuration does not let users log in yet. Add to it: login: { users: true }');
 }

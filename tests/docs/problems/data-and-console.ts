@@ -192,7 +192,8 @@ export const dataAndConsoleProblems = {
   databaseDamaged: {
     subject: 'console',
     meaning: 'The console cannot rely on `changes.db`, `access.db` or `metrics.db`.',
-    evidence: "The file fails SQLite's `quick_check`, cannot be opened, or was removed while in use.",
+    evidence:
+      "The file fails SQLite's `quick_check`, cannot be opened, or was removed while in use. A file that is missing at a start is reported for a day.",
     severity: 'Critical, or a warning for `metrics.db`.',
     advice:
       "Read the error in the console's log, and check the disk. Then [replace the database](../deploy/background-tasks.md#replace-a-damaged-database).",
@@ -243,7 +244,7 @@ export const dataAndConsoleProblems = {
     meaning: 'The console started with an empty data folder, and restored an archive.',
     evidence: 'The restore was less than an hour ago.',
     severity: warning,
-    values: { skipped: '0' },
+    values: { skipped: '0', hasAge: 'no' },
     more: 'See [After a restore](../deploy/takeover.md#after-a-restore).',
   },
   configurationInvalid: {

@@ -57,7 +57,8 @@ export async function saveArchive(
   // Otherwise a console that started empty would become the one that the next restore finds.
   if (archives.some((one) => one.installation !== installation))
     throw new Error(
-      `${location} has archives of another console. Choose another archive.name, or move those archives.`,
+      `${location} has archives of another console. If they are this console's own, stop it, empty its data folder ` +
+        'and start it again, which restores them. Otherwise choose another archive.name, or move those archives.',
     );
   const key = settings.keys[0]!;
   const [at, marks, accountsMark] = [clock.now(), dataMarks(), accounts().checksum()];

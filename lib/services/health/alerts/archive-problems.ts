@@ -30,6 +30,7 @@ export function consoleRestoredProblems(): ProblemOf<'consoleRestored'>[] {
   const restored = summary()?.restored;
   if (!restored?.isAtStart || Math.abs(clock.now() - restored.at) > restoreShownMs) return [];
   const ageMs = restored.at - restored.archiveAt;
-  const words = { hasAge: ageMs < 0 ? 'no' : 'yes', skipped: String(restored.skipped.length) };
+  const savedAt = `${new Date(restored.archiveAt).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+  const words = { savedAt, hasAge: ageMs < 0 ? 'no' : 'yes', skipped: String(restored.skipped.length) };
   return [{ ...common, kind: 'consoleRestored', since: restored.at, value: Math.max(0, ageMs), words }];
 }

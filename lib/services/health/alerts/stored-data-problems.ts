@@ -22,8 +22,9 @@ function databasesInMemory(): string[] {
 }
 
 export function databaseProblems(): ProblemOf<'databaseDamaged'>[] {
-  const damaged = damagedDatabases();
-  const unopened = databasesInMemory()
+  const inMemory = databasesInMemory();
+  const damaged = damagedDatabases().filter(({ name, how }) => how !== 'missing' || !inMemory.includes(name));
+  const unopened = inMemory
     .filter((name) => !damaged.some((one) => one.name === name))
     .map((name) => ({ name, how: 'unopened', since: trackedPeriods(noCluster).startedAt }));
   return [...damaged, ...unopened].map(({ name, how, since }) => ({

@@ -12,6 +12,7 @@ import { isSegmentName, isSetAsideName } from '@/lib/data/history/segments';
 import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
 import { every } from '@/lib/services/core/periodic/every';
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
+import { databaseNames, readKnownDatabases, recordDatabases } from '@/lib/store/files/known-databases';
 import type { IntegrityResult } from '@/lib/store/sqlite/integrity';
 import { IntegrityPlan, type SeenFile } from './integrity-plan';
 
@@ -25,11 +26,12 @@ const everyMs = 15_000;
 const timeShare = 1 / 100;
 /** Nothing repairs a file that a recorder has set aside, so its problem ends by itself. */
 const setAsideShownMs = dayMs;
-const databaseNames = ['changes.db', 'access.db', 'metrics.db'];
+/** An empty database has replaced the missing one, so this problem also ends by itself. */
+const missingShownMs = dayMs;
 
 export interface DamagedDatabase {
   readonly name: string;
-  readonly how: 'damaged' | 'removed';
+  readonly how: 'damaged' | 'removed' | 'missing';
   readonly since: number;
 }
 
@@ -75,6 +77,7 @@ class DatabaseChecks {
   private readonly removedSince = new Map<string, number>();
   private readonly histories = new Map<string, readonly Seen[]>();
   private readonly folder = path.join(consoleHost().settings.dataDir, 'console');
+  private readonly missingAt = readKnownDatabases(path.dirname(this.folder)).missingAt;
   private child: ChildProcess | null = null;
   private isStopped = false;
   private restUntil = 0;
@@ -102,6 +105,9 @@ class DatabaseChecks {
       else this.removedSince.delete(name);
       if (seen !== null && !this.removedSince.has(name)) found.push(seen);
     }
+    // A database that is gone while in use is left for the next start to find.
+    if (this.removedSince.size === 0 && !this.isStopped)
+      recordDatabases(path.dirname(this.folder), clock.now());
     return found;
   }
 
@@ -150,7 +156,10 @@ class DatabaseChecks {
     return databaseNames.flatMap((name): DamagedDatabase[] => {
       const removed = this.removedSince.get(name);
       const since = removed ?? this.plan.damagedSince(path.join(this.folder, name));
-      return since === null ? [] : [{ name, how: removed === undefined ? 'damaged' : 'removed', since }];
+      if (since !== null) return [{ name, how: removed === undefined ? 'damaged' : 'removed', since }];
+      const missingAt = this.missingAt[name];
+      if (missingAt === undefined || Math.abs(clock.now() - missingAt) > missingShownMs) return [];
+      return [{ name, how: 'missing', since: missingAt }];
     });
   }
 
