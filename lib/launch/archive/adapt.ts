@@ -24,7 +24,7 @@ const schemas: readonly (readonly [name: RegExp, migrations: readonly string[]])
   [/^console\/recorder\/.*\/changes-\d+\.db$/, segmentMigrations],
 ];
 
-export function adaptData(staging: string, manifest: Manifest, dataDir: string): void {
+export function adaptData(staging: string, manifest: Manifest, dataDir: string, keepsLogins: boolean): void {
   for (const { name } of manifest.files) {
     const file = path.join(staging, name);
     if (/^[^/]+\/zoo\.cfg$/.test(name)) movePaths(file, manifest.dataDir, dataDir);
@@ -33,7 +33,7 @@ export function adaptData(staging: string, manifest: Manifest, dataDir: string):
     requireKnownSchema(file, name, known);
     if (name === journalName) moveSchedules(file, manifest.dataDir, dataDir);
     if (name === journalName) markUnfinishedJobs(file, Date.parse(manifest.at));
-    if (name === 'console/access.db') endLogins(file);
+    if (name === 'console/access.db' && !keepsLogins) endLogins(file);
   }
 }
 

@@ -29,6 +29,8 @@ export interface RestoreOptions {
   readonly dataDir: string;
   readonly force: boolean;
   readonly signal?: AbortSignal;
+  /** A file of `zoodeck backup` keeps them, so that a planned move or upgrade logs nobody out. */
+  readonly keepsLogins?: boolean;
   /** Set if the console restores by itself. Only `console` must then be empty, and other folders that have data stay. */
   readonly atStart?: { readonly skipped: readonly string[] };
 }
@@ -91,7 +93,7 @@ async function replaceData(
         'or add --force, which moves the present data to a folder beside the restored data.',
     );
   await unpack(archive, files, staging, signal);
-  adaptData(staging, { ...archive.manifest, files }, dataDir);
+  adaptData(staging, { ...archive.manifest, files }, dataDir, options.keepsLogins === true);
   noteRestore(staging, {
     at: Date.now(),
     archiveAt: Date.parse(archive.manifest.at),

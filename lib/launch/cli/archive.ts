@@ -81,7 +81,8 @@ async function restore(
   const { dataDir } = readCliConfig(context, options);
   // The owner of the data folder may not be allowed to open the archive and its key.
   let openArchive: Parameters<typeof restoreArchive>[0];
-  if (await beginsWith(file, encryptedStart)) {
+  const isEncrypted = await beginsWith(file, encryptedStart);
+  if (isEncrypted) {
     const [keys, source] = [keysOf(context, file, options), await open(file)];
     openArchive = async (copy) => {
       await decryptTo(copy, source.createReadStream(), { label: file, keys, signal });
@@ -95,6 +96,7 @@ async function restore(
   const { manifest, kept } = await restoreArchive(openArchive, {
     dataDir,
     force: options.force === true,
+    keepsLogins: !isEncrypted,
     signal,
   });
   print(`Restored the data of ${formatUtcMinute(Date.parse(manifest.at))} UTC to ${dataDir}.`);
