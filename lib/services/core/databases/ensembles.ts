@@ -80,10 +80,17 @@ class Registry {
     const byId = new Map(entries.map((entry) => [entry.id, entry]));
     const known = this.ensembles.map((one) => {
       const stays = byId.has(one.key) && hasAddressOf(one, byId.get(one.key)!);
-      return stays || one.key.includes('#') ? one : withLineage(this.journal!, one);
+      if (stays || one.key.includes('#')) return one;
+      // Members that gave no session may still have answered four-letter words.
+      const hasAnswered = one.isChecked || this.hasSamples(one.key);
+      return withLineage(this.journal!, hasAnswered === one.isChecked ? one : { ...one, isChecked: true });
     });
     const rules = settings.access.login === null ? null : protectionsOf(settings.access);
     return assign(known, { ...findings, entries, rules, mayMerge });
+  }
+
+  private hasSamples(key: string): boolean {
+    return this.metrics?.prepare('SELECT 1 FROM sources WHERE cluster = ?').get(key) !== undefined;
   }
 
   private reassign(mayMerge: (id: string) => boolean): void {
