@@ -120,7 +120,8 @@ test('D6: no password of the console or of a member reaches a browser, a file or
   search('cookies', JSON.stringify(await page.context().cookies()));
   await close();
   const folder = path.join(console.dataDir, 'console');
-  for (const name of await readdir(folder)) search(name, await readFile(path.join(folder, name), 'latin1'));
+  for (const entry of await readdir(folder, { recursive: true, withFileTypes: true }))
+    if (entry.isFile()) search(entry.name, await readFile(path.join(entry.parentPath, entry.name), 'latin1'));
   search('log', console.child.output());
   expect(found).toEqual([]);
   expect(searched).toBeGreaterThan(150);
