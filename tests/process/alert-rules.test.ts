@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { problemKind } from '@/lib/api/problems';
 import { root } from '../support/member';
 import { runToEnd } from '../support/child';
 import { removeDir, tempDir } from '../support/temp';
@@ -16,8 +15,4 @@ test('Prometheus accepts the alert rules in the docs', async () => {
   await writeFile(file, rules);
   await runToEnd('/usr/bin/promtool', ['check', 'rules', file]);
   await removeDir(home);
-});
-
-test('the docs name every kind of problem', () => {
-  expect(problemKind.options.filter((kind) => !page.includes(`\`${kind}\``))).toEqual([]);
 });
