@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { expect, test } from 'vitest';
+import { test } from 'vitest';
 import { root } from '../support/member';
 import { runToEnd } from '../support/child';
 import { removeDir, tempDir } from '../support/temp';

@@ -17,7 +17,7 @@ function adaptHistory(): void {
   const { dataDir } = consoleHost().settings;
   const files = [{ name: 'console/changes.db', bytes: 0, sha256: '' }];
   const at = new Date(archivedAt).toISOString();
-  adaptData(dataDir, { format: archiveFormat, version: 1, at, dataDir, files }, dataDir);
+  adaptData(dataDir, { format: archiveFormat, version: 1, at, dataDir, files }, dataDir, false);
 }
 
 test('a job that was unfinished in a restored archive, and its undo, do not claim to be complete', async () => {
