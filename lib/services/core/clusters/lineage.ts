@@ -224,7 +224,7 @@ export class Lineage {
   }
 }
 
-/** Stands in while the stored lineage is under another id. It must neither replace that one nor vouch for the past. */
+/** A substitute while the stored lineage is under another id. It must neither replace that one nor vouch for the past. */
 class PausedLineage extends Lineage {
   constructor(private readonly id: string) {
     super(openDatabase(':memory:', journalMigrations), id, () => undefined);
