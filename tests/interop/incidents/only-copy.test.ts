@@ -78,7 +78,12 @@ test('a console that starts after the loss protects the only copy, and rebuilds 
   expect((await ensemble.client().getChildren('/app')).value.children).toHaveLength(300);
 
   // The console has now seen all members in sync, so even a stopped leader needs no comparison.
-  await viewWhen('all serve', ({ members }) => members.every(({ state }) => state === 'serving'));
+  // The console's session can show a member as serving before a probe has read it, so wait for its zxid in the new epoch.
+  const epochIn = (zxid: string | null | undefined): bigint => BigInt(zxid ?? 0) >> 32n;
+  const lostEpoch = epochIn(stopped.members[0]!.lastServed?.zxid);
+  await viewWhen('all serve', ({ members }) =>
+    members.every(({ state, lastServed }) => state === 'serving' && epochIn(lastServed?.zxid) > lostEpoch),
+  );
   const leader = await ensemble.leader();
   await leader.kill();
   await viewWhen('it can be started', ({ members }) => {
