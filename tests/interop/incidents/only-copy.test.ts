@@ -5,6 +5,7 @@ import { choiceOf, type Query } from '@/components/recovery/choice';
 import { firstSteps, stepsOf, verdictOf, type Step } from '@/components/recovery/steps';
 import type { RecoveryResponse } from '@/lib/api/recovery';
 import { openAcl } from '@/lib/protocol/data';
+import { clusterProber } from '@/lib/services/core/probes/prober';
 import { runToEnd } from '../../support/child';
 import { callRoute, cluster, startServices } from '../../support/console-host';
 import { MixedEnsemble, type EnsembleMember } from '../../support/ensemble-members';
@@ -55,7 +56,8 @@ test('a console that starts after the loss protects the only copy, and rebuilds 
   await fill(ensemble, first.id, '/brokers', 3);
 
   const ports = ensemble.members.map(({ port }) => port);
-  const host = startServices([cluster('shop', ports)]);
+  const shop = cluster('shop', ports);
+  const host = startServices([shop]);
   onTestFinished(() => host.stop());
   expect((await untilFirst('shop', 'memberDown')).english).toContain('copy its folders and compare them');
   const serving = await viewWhen('a member fails', ({ situation }) => situation === 'memberFailing');
@@ -84,6 +86,9 @@ test('a console that starts after the loss protects the only copy, and rebuilds 
   await viewWhen('all serve', ({ members }) =>
     members.every(({ state, lastServed }) => state === 'serving' && epochIn(lastServed?.zxid) > lostEpoch),
   );
+  // A reading from the moment at which a member began to serve can lack its count of elections.
+  await clusterProber(shop).refresh(0);
+  await clusterProber(shop).refresh(0);
   const leader = await ensemble.leader();
   await leader.kill();
   await viewWhen('it can be started', ({ members }) => {
