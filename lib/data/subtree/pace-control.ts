@@ -8,6 +8,8 @@ export interface Pace {
   readonly writesPerSecond: number;
   /** The reads that are sent together. A request of another client may have to wait for all of them. */
   readonly batchSize: number;
+  /** The operations of one transaction. A member applies them in one piece. */
+  readonly transactionSize: number;
 }
 
 /** A member's reply to `srvr`. Its counters run since the member started. */
@@ -46,9 +48,10 @@ const clamp = (value: number, least: number, most: number): number => Math.min(m
 function paceAt(readsPerSecond: number): Pace {
   return {
     readsPerSecond,
-    writesPerSecond: clamp(readsPerSecond / 2, Math.min(readsPerSecond, rates.busy), 10_000),
+    writesPerSecond: Math.max(readsPerSecond / 2, Math.min(readsPerSecond, rates.busy)),
     // Apache's members throttle all clients from 250 outstanding requests in an ensemble of five.
     batchSize: clamp(Math.round(readsPerSecond / 125), 8, 240),
+    transactionSize: clamp(Math.round(readsPerSecond / 30), 32, 1_000),
   };
 }
 

@@ -63,6 +63,16 @@ class LoadWatch implements LoadGauge {
     return this.pace.batchSize;
   }
 
+  /** Returns the number of operations for the next transaction. Updates the pace first, if that is due. */
+  async transactionSize(backlog: number): Promise<number> {
+    await this.batchSize(backlog);
+    return this.pace.transactionSize;
+  }
+
+  noteWrite({ count }: { readonly count: number; readonly roundTripMs: number }): void {
+    this.noteBatch({ count, bytes: 0, roundTripMs: 0 });
+  }
+
   noteBatch({ count, bytes, roundTripMs }: Parameters<LoadGauge['noteBatch']>[0]): void {
     this.recent = { count: this.recent.count + count, at: performance.now() };
     if (roundTripMs > 0) this.control.noteRoundTrip(roundTripMs);

@@ -102,7 +102,9 @@ test('a scan that starts on busy members keeps a low read and write rate', () =>
     fc.property(member, (given) => {
       const [busy] = simulate(given, [{ forMs: 3_000, othersPerSecond: 3_000 }]);
       expect(new Set(busy!.map((pace) => JSON.stringify(pace)))).toEqual(
-        new Set([JSON.stringify({ readsPerSecond: 500, writesPerSecond: 500, batchSize: 8 })]),
+        new Set([
+          JSON.stringify({ readsPerSecond: 500, writesPerSecond: 500, batchSize: 8, transactionSize: 32 }),
+        ]),
       );
     }),
   );
