@@ -69,6 +69,14 @@ class LoadWatch implements LoadGauge {
     return this.pace.transactionSize;
   }
 
+  /** Sends one transaction of `count` operations, and measures how long the members take. */
+  async timeWrite<T>(count: number, send: () => Promise<T>): Promise<T> {
+    const sentAt = performance.now();
+    const reply = await send();
+    this.noteWrite({ count, roundTripMs: performance.now() - sentAt });
+    return reply;
+  }
+
   noteWrite({ count }: { readonly count: number; readonly roundTripMs: number }): void {
     this.noteBatch({ count, bytes: 0, roundTripMs: 0 });
   }
