@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
+import { parseStored } from '@/lib/base/stored-json';
 import { replaceFile } from './durable-file';
 
 /**
@@ -21,7 +22,7 @@ const fileOf = (dataDir: string): string => path.join(dataDir, 'console', 'datab
 
 export function readKnownDatabases(dataDir: string): KnownDatabases {
   try {
-    return knownDatabases.parse(JSON.parse(readFileSync(fileOf(dataDir), 'utf8')));
+    return parseStored(knownDatabases, readFileSync(fileOf(dataDir), 'utf8'), 'list of databases');
   } catch {
     return { present: [], missingAt: {} };
   }

@@ -5,17 +5,12 @@ import {
   ResponseBodyError,
   WWWAuthenticateChallengeError,
 } from 'openid-client';
+import { causeChain } from '@/lib/base/cause-chain';
 import { clock } from '@/lib/config/clock';
 import { oneLine } from '@/lib/services/core/access/one-line';
 import { ProviderLoginError } from './provider-login-error';
 
 const reasonLengthMax = 500;
-
-function chainOf(error: unknown): readonly Error[] {
-  const chain: Error[] = [];
-  for (let link = error; link instanceof Error && chain.length < 8; link = link.cause) chain.push(link);
-  return chain;
-}
 
 /** Whether the provider rejects the console's client credentials, rather than the user. */
 export function isClientRefused(error: unknown): boolean {
@@ -29,7 +24,7 @@ export function isClientRefused(error: unknown): boolean {
 function detailOf(error: unknown): string {
   if (isClientRefused(error))
     return 'the provider refuses the client: clientId or its secret is wrong, or it needs a different authentication method';
-  const texts = chainOf(error).map((link) => {
+  const texts = causeChain(error).map((link) => {
     const { expected, body } = (link.cause ?? {}) as { expected?: unknown; body?: { issuer?: unknown } };
     const compared =
       body?.issuer === undefined ? '' : ` (expected ${String(expected)}, it says ${String(body.issuer)})`;
@@ -45,13 +40,13 @@ function isUnavailable(error: unknown): boolean {
     return true;
   // fetch reports a network failure as a TypeError. TypeErrors for invalid arguments have a code.
   if (error instanceof TypeError) return !('code' in error);
-  const status = chainOf(error).map(({ cause }) => (cause as { status?: unknown } | undefined)?.status);
+  const status = causeChain(error).map(({ cause }) => (cause as { status?: unknown } | undefined)?.status);
   return status.some((code) => typeof code === 'number' && code >= 500);
 }
 
 /** If the token was rejected for its time, returns when it was issued, in seconds since 1970. */
 function issuedAt(error: unknown): number | null {
-  for (const { cause } of chainOf(error)) {
+  for (const { cause } of causeChain(error)) {
     const { claims, now } = (cause ?? {}) as { claims?: { iat?: unknown }; now?: unknown };
     if (typeof now === 'number' && typeof claims?.iat === 'number') return claims.iat;
   }
