@@ -21,8 +21,13 @@ const retryAdvice =
 const startEmptyAdvice =
   'To start without the earlier data, set archive.restore to false and choose another archive.name.';
 
-const logNoArchive = (log: Log, { location }: ArchiveStore): void =>
-  log.warn({ event: 'noArchive', location }, 'there is no archive, so this is a new installation');
+/** A bucket has no folders, so a mistyped prefix or name cannot be distinguished from a first installation. */
+const logNoArchive = (log: Log, { location }: ArchiveStore, dataDir: string): void =>
+  log.warn(
+    { event: 'noArchive', location },
+    `there is no archive in ${location}, so the console starts as a new installation. If you expected a restore, stop the console, ` +
+      `correct archive.name and the folder or the destination's prefix, delete ${path.join(dataDir, 'console')} and start again`,
+  );
 
 /** For a folder that has only what commands stored. A restore would discard that, and a start would ignore the archives. */
 export async function requireFirstInstallation(
@@ -38,7 +43,7 @@ export async function requireFirstInstallation(
       { cause },
     );
   });
-  if (archives.length === 0) return logNoArchive(log, store);
+  if (archives.length === 0) return logNoArchive(log, store, dataDir);
   throw new StartupError(
     `${unused}, and ${store.location} has archives. They were not restored, because a command such as "user add" has written to the folder.\n` +
       `To restore the newest archive, delete ${path.join(dataDir, 'console')} and start again.\n${startEmptyAdvice}`,
@@ -66,7 +71,7 @@ async function restoreNewest(
 ): Promise<void> {
   const { location } = store;
   const archives = await listArchives(store);
-  if (archives.length === 0) return logNoArchive(log, store);
+  if (archives.length === 0) return logNoArchive(log, store, dataDir);
   const skipped: string[] = [];
   const reasons: string[] = [];
   for (const archive of archives) {
