@@ -3,11 +3,12 @@ import { singleton } from '@/lib/config/singleton';
 import type { Db } from '@/lib/store/sqlite/driver';
 
 /**
- * The tables `changes` and `jobItems` are too large to rewrite when a cluster's id changes or is reused. So their
- * column `cluster` has a key that stays with the ensemble. It is the ensemble's first id, unless that was taken.
+ * These tables are too large to rewrite when a cluster's id changes or is reused. So their column `cluster`
+ * has a key that stays with the ensemble. It is the ensemble's first id, unless that was taken.
  */
 
-export const tablesWithJournalKeys: readonly string[] = ['changes', 'jobItems'];
+export const clientTables: readonly string[] = ['seenClients', 'sessionClients'];
+export const tablesWithJournalKeys: readonly string[] = ['changes', 'jobItems', ...clientTables];
 
 interface Keys {
   readonly byCluster: ReadonlyMap<string, string>;

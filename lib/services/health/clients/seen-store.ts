@@ -1,7 +1,14 @@
 import 'server-only';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { clientTables, journalKey } from '@/lib/services/core/databases/journal-keys';
 import type { Registration } from '@/lib/lenses/registrations';
-import { deleteStep, inSteps, scatteredStepRows, stepRows } from '@/lib/services/core/databases/steps';
+import {
+  clustersIn,
+  deleteStep,
+  inSteps,
+  scatteredStepRows,
+  stepRows,
+} from '@/lib/services/core/databases/steps';
 
 /** Stores the address and the application of each session, so that a client keeps its name after it has left. */
 
@@ -23,6 +30,7 @@ const countedRows = clientsKeptMax / 10;
 export function storeClients(cluster: string, clients: readonly SeenClient[]): void {
   if (clients.length === 0) return;
   const db = journalDatabase();
+  const key = journalKey(db, cluster);
   const insert = db.prepare(
     `INSERT INTO seenClients (cluster, session, at, address, nameEn, nameZh, path, root) VALUES (?, ?, ?, ?, ?, ?, ?, ?)
        ON CONFLICT (cluster, session) DO UPDATE SET at = max(at, excluded.at),
@@ -32,7 +40,7 @@ export function storeClients(cluster: string, clients: readonly SeenClient[]): v
   db.transaction(() => {
     for (const { session, at, address, registration } of clients) {
       const { name, path = null, root = null } = registration ?? {};
-      insert.run(cluster, session, at, address, name?.en ?? null, name?.zh ?? null, path, root);
+      insert.run(key, session, at, address, name?.en ?? null, name?.zh ?? null, path, root);
     }
   })();
 }
@@ -40,6 +48,7 @@ export function storeClients(cluster: string, clients: readonly SeenClient[]): v
 /** Deletes the clients that were last seen before a time, and the oldest ones beyond the limit. */
 export async function pruneClients(cluster: string, before: number): Promise<void> {
   const db = journalDatabase();
+  const key = journalKey(db, cluster);
   const skip = db.prepare(
     `SELECT at, session FROM seenClients WHERE cluster = ? AND (at, session) < (?, ?)
      ORDER BY at DESC, session DESC LIMIT 1 OFFSET ?`,
@@ -50,13 +59,24 @@ export async function pruneClients(cluster: string, before: number): Promise<voi
   };
   let counted = 0;
   await inSteps(db, () => {
-    oldestKept = skip.get(cluster, oldestKept!.at, oldestKept!.session, countedRows - 1) as typeof oldestKept;
+    oldestKept = skip.get(key, oldestKept!.at, oldestKept!.session, countedRows - 1) as typeof oldestKept;
     counted += countedRows;
     return oldestKept !== undefined && counted < clientsKeptMax;
   });
   const expired = { table: 'seenClients', key: 'cluster, session', where: 'cluster = ? AND at < ?' };
   await inSteps(db, () =>
-    deleteStep(db, expired, [cluster, Math.max(before, oldestKept?.at ?? 0)], scatteredStepRows),
+    deleteStep(db, expired, [key, Math.max(before, oldestKept?.at ?? 0)], scatteredStepRows),
+  );
+}
+
+/** Deletes a few clients of any cluster that were last seen before a time. Returns whether there may be more. */
+export function dropClientsBefore(at: number): boolean {
+  const where = `cluster IN (${clustersIn('seenClients')}) AND at < ?`;
+  return deleteStep(
+    journalDatabase(),
+    { table: 'seenClients', key: 'cluster, session', where },
+    [at],
+    scatteredStepRows,
   );
 }
 
@@ -76,13 +96,14 @@ export interface StoredClient extends SeenClient {
 /** Returns a lookup by session. It includes what the recorder and the members' audit logs know. */
 export function storedClients(cluster: string): (session: string) => StoredClient | null {
   const db = journalDatabase();
+  const key = journalKey(db, cluster);
   const ofSeen = db.prepare('SELECT * FROM seenClients WHERE cluster = ? AND session = ?');
   const ofRecorded = db.prepare(
     'SELECT at, address, user FROM sessionClients WHERE cluster = ? AND session = ?',
   );
   return (session) => {
-    const seen = ofSeen.get(cluster, session) as Row | undefined;
-    const recorded = ofRecorded.get(cluster, session) as
+    const seen = ofSeen.get(key, session) as Row | undefined;
+    const recorded = ofRecorded.get(key, session) as
       | Pick<StoredClient, 'at' | 'address' | 'user'>
       | undefined;
     if (seen === undefined && recorded === undefined) return null;
@@ -99,7 +120,6 @@ export function storedClients(cluster: string): (session: string) => StoredClien
   };
 }
 
-const clientTables = ['seenClients', 'sessionClients'];
 const atAddress = (table: string): string =>
   `SELECT session, at FROM ${table} INDEXED BY ${table}ByAddress WHERE cluster = ? AND address = ?`;
 
@@ -109,13 +129,14 @@ const atAddress = (table: string): string =>
  */
 export async function storedSessionsAt(cluster: string, spellings: readonly string[]): Promise<string[]> {
   const db = journalDatabase();
+  const key = journalKey(db, cluster);
   const times = new Map<string, number>();
   for (const table of clientTables) {
     const page = db.prepare(`${atAddress(table)} AND session > ? ORDER BY session LIMIT ${stepRows}`).raw();
     for (const address of spellings) {
       let after = '';
       await inSteps(db, () => {
-        const rows = page.all([cluster, address, after]) as [session: string, at: number][];
+        const rows = page.all([key, address, after]) as [session: string, at: number][];
         for (const [session, at] of rows) times.set(session, Math.max(at, times.get(session) ?? 0));
         after = rows.at(-1)?.[0] ?? after;
         return rows.length === stepRows;
@@ -126,9 +147,11 @@ export async function storedSessionsAt(cluster: string, spellings: readonly stri
 }
 
 export function isStoredAddress(cluster: string, spellings: readonly string[]): boolean {
+  const db = journalDatabase();
+  const key = journalKey(db, cluster);
   for (const table of clientTables) {
-    const first = journalDatabase().prepare(`${atAddress(table)} LIMIT 1`);
-    if (spellings.some((address) => first.get(cluster, address) !== undefined)) return true;
+    const first = db.prepare(`${atAddress(table)} LIMIT 1`);
+    if (spellings.some((address) => first.get(key, address) !== undefined)) return true;
   }
   return false;
 }

@@ -12,7 +12,9 @@ import { asPurpose } from '@/lib/services/core/meter/meter';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { clusterConnections, type ConnectionReading } from '@/lib/services/ensemble/sessions/session-reading';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { journalKey } from '@/lib/services/core/databases/journal-keys';
 import { deleteStep, inSteps, scatteredStepRows } from '@/lib/services/core/databases/steps';
+import { reportedWrite } from '@/lib/services/core/periodic/write-tasks';
 
 /**
  * Stores the client address of each session. Members only report it while the client is connected, and users only ask
@@ -43,8 +45,9 @@ export function noteClients(cluster: string, clients: readonly KnownClient[], at
        ON CONFLICT (cluster, session) DO UPDATE SET at = max(at, excluded.at),
          address = coalesce(address, excluded.address), user = coalesce(excluded.user, user)`,
   );
+  const key = journalKey(db, cluster);
   db.transaction(() => {
-    for (const { session, address, user } of clients) insert.run(cluster, session, atMs, address, user);
+    for (const { session, address, user } of clients) insert.run(key, session, atMs, address, user);
   })();
 }
 
@@ -87,7 +90,7 @@ class SessionTracker {
     } catch (error) {
       const { log } = consoleHost();
       log.warn(
-        { event: 'clientsNotNoted', cluster: cluster.id, err: error },
+        { event: 'sessionClientsFailed', cluster: cluster.id, err: error },
         'client addresses could not be stored',
       );
     }
@@ -95,18 +98,15 @@ class SessionTracker {
 
   private note({ at, connections }: ConnectionReading): void {
     const fresh = [...connections].filter(([id]) => at - (this.written.get(id) ?? -Infinity) > dayMs);
+    if (fresh.length === 0) return;
+    const clients = fresh.map(([id, { address }]) => ({
+      session: formatSessionId(id),
+      address: hostOf(address),
+      user: null,
+    }));
+    reportedWrite('sessionClients', () => noteClients(this.cluster.id, clients, at));
     if (this.written.size + fresh.length > knownMax) this.written.clear();
     for (const [id] of fresh) this.written.set(id, at);
-    if (fresh.length === 0) return;
-    noteClients(
-      this.cluster.id,
-      fresh.map(([id, { address }]) => ({
-        session: formatSessionId(id),
-        address: hostOf(address),
-        user: null,
-      })),
-      at,
-    );
   }
 
   /** Deletes old clients. They are kept as long as their changes. */
@@ -117,7 +117,12 @@ class SessionTracker {
     const db = journalDatabase();
     const expired = { table: 'sessionClients', key: 'cluster, session', where: 'cluster = ? AND at < ?' };
     await inSteps(db, () =>
-      deleteStep(db, expired, [id, retentionNow() - (history.days + 1) * dayMs], scatteredStepRows),
+      deleteStep(
+        db,
+        expired,
+        [journalKey(db, id), retentionNow() - (history.days + 1) * dayMs],
+        scatteredStepRows,
+      ),
     );
   }
 
@@ -139,9 +144,10 @@ const trackerOf = perCluster(
 export const noteSessions = (cluster: ClusterSettings): void => trackerOf(cluster).look();
 
 export function clientOf(cluster: string, session: string): SessionClient | null {
-  const row = journalDatabase()
+  const db = journalDatabase();
+  const row = db
     .prepare('SELECT address, user FROM sessionClients WHERE cluster = ? AND session = ?')
-    .get(cluster, session) as SessionClient | undefined;
+    .get(journalKey(db, cluster), session) as SessionClient | undefined;
   return row === undefined ? null : { address: row.address, user: row.user };
 }
 
@@ -154,10 +160,11 @@ export function withoutPort(client: string): string {
 
 /** Returns the sessions of clients at an address, which may have a port. */
 export function sessionsOf(cluster: string, client: string): string[] {
+  const db = journalDatabase();
   // One text passes from SQLite much faster than thousands of rows.
-  const [row] = journalDatabase()
+  const [row] = db
     .prepare('SELECT group_concat(session) AS sessions FROM sessionClients WHERE cluster = ? AND address = ?')
-    .all(cluster, withoutPort(client)) as { sessions: string | null }[];
+    .all(journalKey(db, cluster), withoutPort(client)) as { sessions: string | null }[];
   return row?.sessions?.split(',') ?? [];
 }
 
