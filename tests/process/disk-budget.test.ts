@@ -173,6 +173,23 @@ test.each(['new', 'earlier'])(
   },
 );
 
+test('clients that fill the history lose their oldest names, and newer undo data stays', async () => {
+  await start([kept]);
+  const db = journalDatabase();
+  const addClients = (clients: number, at: number): void => {
+    db.exec(`WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers LIMIT ${clients})
+      INSERT INTO seenClients (cluster, session, at, path) SELECT 'kept', '${at} ' || n, ${at}, hex(randomblob(400)) FROM numbers`);
+    checkpoint(db);
+  };
+  for (let days = 10; days > 0; days -= 1) addClients(4_000, Date.now() - days * dayMs - hourMs);
+  addEntries('kept', 20);
+  await applyBudget();
+  const olderThan = (days: number): number =>
+    count(db, `seenClients WHERE at < ${Date.now() - days * dayMs}`);
+  expect(olderThan(10)).toBeLessThan(4_000);
+  expect([olderThan(1) - olderThan(6), count(db, 'changes')]).toEqual([20_000, 20]);
+});
+
 test('metrics and a recording make room for each other, and raw samples go before the minutes', async () => {
   await start([kept]);
   addSamples('kept', 700);

@@ -1,5 +1,5 @@
 import 'server-only';
-import { minuteMs } from '@/lib/base/duration';
+import { dayMs, minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
 import { underWay } from '@/lib/services/bulk/jobs/job-store';
 import { jobs } from '@/lib/services/bulk/jobs/registry';
@@ -7,10 +7,12 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { journal, pendingChangeIds } from '@/lib/services/core/journal/journal';
 import type { Db } from '@/lib/store/sqlite/driver';
+import { dropClientsBefore } from '../clients/seen-store';
 
 /**
- * Deletes history in the order of least loss: plans that never ran, and then the oldest entries with their jobs. It
- * spares the jobs that are not finished, the job that ran last, and the changes that are being sent.
+ * Deletes history in the order of least loss: plans that never ran, and then the oldest entries with their jobs and
+ * the clients that had left by then. It spares the jobs that are not finished, the job that ran last, and the changes that
+ * are being sent.
  */
 
 /** A step must fit into the reserve of a full disk. */
@@ -21,6 +23,7 @@ const planKeptMs = 10 * minuteMs;
 
 interface Entry {
   readonly id: number;
+  readonly at: number;
   readonly job: string | null;
   readonly bytes: number;
 }
@@ -64,6 +67,11 @@ function isUnfinished(db: Db, job: string): boolean {
   return jobs().busy.has(job) || (row !== undefined && underWay.some((state) => state === row.state));
 }
 
+/** Clients that reconnect all the time can fill the database, and must not displace every undo. Those of the last day stay. */
+function* clientsBefore(at: number): Generator<Iterable<void>> {
+  while (dropClientsBefore(Math.min(at, clock.now() - dayMs))) yield [undefined];
+}
+
 /** Each inner generator deletes something that must go as a whole, in short steps. */
 export function* oldestHistory(): Generator<Iterable<void>> {
   const db = journalDatabase();
@@ -81,10 +89,13 @@ export function* oldestHistory(): Generator<Iterable<void>> {
   const { newest } = db.prepare('SELECT coalesce(max(id), 0) AS newest FROM changes').get() as {
     newest: number;
   };
-  const next = db.prepare('SELECT id, job, bytes FROM changes WHERE id > ? AND id < ? ORDER BY id LIMIT ?');
+  const next = db.prepare(
+    'SELECT id, at, job, bytes FROM changes WHERE id > ? AND id < ? ORDER BY id LIMIT ?',
+  );
   for (let after = 0; ;) {
     const rows = within(next.all(after, newest, stepRowsMax) as Entry[]);
     const [first] = rows;
+    yield* clientsBefore(first?.at ?? Infinity);
     if (first === undefined) return;
     const end = rows.findIndex(({ job }) => job !== first.job);
     const same = end < 0 ? rows : rows.slice(0, end);
