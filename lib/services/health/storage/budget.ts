@@ -20,7 +20,7 @@ import { allocate, budgetOf, type Consumer } from './allocation';
 import { diskReading } from './disk-watch';
 import { deviceOf } from './folder-usage';
 import { databaseFile, takeInventory, type Inventory } from './inventory';
-import { ageOut, noteRetention, trimChanges, type RecorderFolder } from './recorder-folders';
+import { ageOut, noteOwner, noteRetention, trimChanges, type RecorderFolder } from './recorder-folders';
 import { removalTest } from './removed-clusters';
 import { rebuildIfSmall, shrink, trimHistory, trimMetrics } from './trimming';
 
@@ -137,6 +137,7 @@ async function allow({ bytes, usedBytes, inventory }: Budget): Promise<Map<Recor
 
 async function limitRecorder(one: RecorderFolder, bytes: number): Promise<void> {
   const { cluster, folder, changes } = one;
+  noteOwner(one);
   if (cluster !== null) {
     await noteRetention(folder, cluster);
     clusterRecorder.made(cluster.id)?.applyRetention();

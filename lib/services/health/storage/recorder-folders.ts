@@ -10,9 +10,16 @@ import { consoleHost } from '@/lib/config/host';
 import { retentionNow } from '@/lib/config/retention-clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { listSegments } from '@/lib/data/history/segments';
-import { journalDatabase } from '@/lib/services/core/databases/journal-database';
-import { consoleFolder } from '@/lib/services/core/disk/disk-state';
-import { usedFolder } from '@/lib/services/core/journal/recorded-history';
+import type { Ensemble } from '@/lib/services/core/assignment/ensemble';
+import { ensembleRegistry } from '@/lib/services/core/databases/ensembles';
+import {
+  keyWithoutOwner,
+  ownerFileName,
+  recorderFolderNames,
+  recorderOwners,
+  recordersFolder,
+  writeOwnerFile,
+} from '@/lib/services/core/databases/recorder-owners';
 import { updateFile } from '@/lib/store/files/durable-file';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { databaseUsage, deviceOf, namesIn, totalOf, usageOf, type Usage } from './folder-usage';
@@ -25,6 +32,8 @@ export interface RecorderFolder {
   readonly key: string;
   /** Null if no cluster uses it. */
   readonly cluster: ClusterSettings | null;
+  /** Null if it is unknown, or if the rows that name it have not moved to its id yet. */
+  readonly ensemble: Ensemble | null;
   readonly device: number | null;
   readonly changes: Usage;
   /** Snapshots and logs, and the small files of the recorder's state. */
@@ -32,38 +41,39 @@ export interface RecorderFolder {
 }
 
 const retentionName = 'retention.json';
+const notRestoreData = ['changes', retentionName, ownerFileName];
 const storedRetention = z.object({ days: z.number().positive(), notBefore: z.number().default(0) });
 /** A folder of an earlier release does not say how long it was meant to stay, so its owner gets time to notice. */
 const graceMs = 7 * dayMs;
 
 /** Returns the key of the ensemble for each folder that exists. */
-export async function recorderFolderKeys(): Promise<Map<string, string>> {
-  const parent = path.join(consoleFolder(), 'recorder');
-  const names = await namesIn(parent);
-  const rows = journalDatabase().prepare('SELECT folder, cluster FROM recorderFolders').raw().all();
-  const keys = new Map(rows as [string, string][]);
-  for (const { id } of consoleHost().settings.clusters) {
-    const name = usedFolder.made(id)?.name ?? null;
-    if (name !== null) keys.set(name, id);
-  }
+export function recorderFolderKeys(): Map<string, string> {
+  const keys = recorderOwners();
   const owners = new Set(keys.values());
-  // A folder without a row goes to the cluster of its name, unless that has another one.
-  const keyOf = (name: string): string => keys.get(name) ?? (owners.has(name) ? `${name}#folder` : name);
-  return new Map(
-    names.filter((name) => !name.startsWith('.')).map((name) => [path.join(parent, name), keyOf(name)]),
-  );
+  // A folder that names no owner goes to the cluster of its name, unless that has another one.
+  const keyOf = (name: string): string => keys.get(name) ?? (owners.has(name) ? keyWithoutOwner(name) : name);
+  return new Map(recorderFolderNames().map((name) => [path.join(recordersFolder(), name), keyOf(name)]));
 }
 
 export async function recorderFolders(): Promise<RecorderFolder[]> {
+  // These are read together, because ids can change while the folders are measured.
+  const keys = recorderFolderKeys();
   const clusters = new Map(consoleHost().settings.clusters.map((one) => [one.id, one]));
+  const registry = ensembleRegistry();
+  const ensembles = new Map(registry.withholdsRows ? [] : registry.ensembles.map((one) => [one.key, one]));
   const found: RecorderFolder[] = [];
-  for (const [folder, key] of await recorderFolderKeys()) {
-    const others = (await namesIn(folder)).filter((name) => name !== 'changes' && name !== retentionName);
+  for (const [folder, key] of keys) {
+    const others = (await namesIn(folder)).filter((name) => !notRestoreData.includes(name));
     const restore = totalOf(await Promise.all(others.map((name) => usageOf(path.join(folder, name)))));
     const [changes, device] = [await usageOf(path.join(folder, 'changes')), await deviceOf(folder)];
-    found.push({ folder, key, cluster: clusters.get(key) ?? null, device, changes, restore });
+    const [cluster, ensemble] = [clusters.get(key) ?? null, ensembles.get(key) ?? null];
+    found.push({ folder, key, cluster, ensemble, device, changes, restore });
   }
   return found;
+}
+
+export function noteOwner({ folder, ensemble }: RecorderFolder): void {
+  if (ensemble !== null) tryWrite(() => writeOwnerFile(folder, ensemble));
 }
 
 function writeRetention(folder: string, retention: z.input<typeof storedRetention>): void {

@@ -65,7 +65,7 @@ export async function deleteRemovedData(key: string): Promise<void> {
   const wasRecorded = ensembleRegistry().ensembles.some((one) => one.key === key);
   requireRemoved();
   // Files go first, because deleting them needs no room.
-  for (const [folder, owner] of await recorderFolderKeys()) {
+  for (const [folder, owner] of recorderFolderKeys()) {
     requireRemoved();
     if (owner === key) await rm(folder, { recursive: true, force: true });
   }

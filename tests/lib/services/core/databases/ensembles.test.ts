@@ -8,7 +8,11 @@ import { ensembleRegistry, forgetEnsemble, unusedEnsembles } from '@/lib/service
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { checkDisk } from '@/lib/services/core/disk/disk-state';
 import { identityQuestions } from '@/lib/services/core/identity/questions';
+import { submit } from '@/lib/services/core/identity/recognize';
 import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
+import { storeClients, storedClients } from '@/lib/services/health/clients/seen-store';
+import { clientOf, noteClients } from '@/lib/services/history/recorder/session-clients';
+import { applyBudget } from '@/lib/services/health/storage/budget';
 import { recorderFolderKeys } from '@/lib/services/health/storage/recorder-folders';
 import { clusterStorage } from '@/lib/services/health/storage/storage-report';
 import { rulesWith } from '@/tests/support/people';
@@ -19,7 +23,7 @@ import { identitiesMigration } from '@/lib/store/schemas/ensembles-schema';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase } from '@/lib/store/sqlite/open';
 import { cluster, startServices, type ServicesHost } from '@/tests/support/console-host';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 
@@ -39,6 +43,19 @@ async function restart(
   await host.stop({ keptAs });
   between(keptAs);
   host = startServices(clusters, keptAs);
+}
+
+const lose =
+  (...databases: string[]) =>
+  (dataDir: string): void => {
+    for (const name of databases)
+      for (const end of ['', '-wal', '-shm'])
+        rmSync(path.join(dataDir, 'console', `${name}.db${end}`), { force: true });
+  };
+
+async function answerSame(id: string): Promise<void> {
+  const answer = { id, identity: identityQuestions(id)[0]!.ensemble, isSame: true };
+  await reapplySettings((next) => submit({ answer }, next));
 }
 
 const actor = { address: null, name: null, reason: null };
@@ -70,6 +87,18 @@ function stored(id: string): string[] {
   ];
 }
 
+function meet(id: string, session: string, address: string): void {
+  storeClients(id, [
+    { session, at: 1, address: null, registration: { name: { en: address, zh: '' }, path: '/', root: '/' } },
+  ]);
+  noteClients(id, [{ session, address, user: null }]);
+}
+
+const met = (id: string, session: string) => [
+  storedClients(id)(session)?.registration?.name.en,
+  clientOf(id, session)?.address,
+];
+
 const all = (text: string): string[] => [text, text, text];
 const rowsWritten = (db: Db): number => (db.prepare('SELECT total_changes() AS n').get() as { n: number }).n;
 
@@ -95,6 +124,24 @@ test('an ensemble keeps its rows under a new id, and two that swap their ids swa
   expect([stored('z'), stored('x')]).toEqual([all('second'), all('first')]);
 });
 
+test('clients stay with their ensembles, and those of a temporary record are added', async () => {
+  host = startServices([cluster('x', [1]), cluster('y', [2])]);
+  use('x', 'first');
+  meet('x', '0x1', 'first');
+  await configure(cluster('x', [2]), cluster('y', [1]));
+  expect([met('x', '0x1'), met('y', '0x1')]).toEqual([
+    [undefined, undefined],
+    ['first', 'first'],
+  ]);
+  await configure(cluster('y', [3]));
+  meet('y', '0x2', 'second');
+  await answerSame('y');
+  expect([met('y', '0x1'), met('y', '0x2')]).toEqual([
+    ['first', 'first'],
+    ['second', 'second'],
+  ]);
+});
+
 test('a different chroot has rows of its own, and so have two IDs with the same members', async () => {
   host = startServices([cluster('read', [1]), cluster('write', [1])]);
   use('read', 'first');
@@ -111,7 +158,7 @@ test('correcting an address that never answered keeps the rows', async () => {
   expect(ensembleRegistry().ensembles.map(({ doubts }) => doubts)).toEqual([[]]);
 });
 
-test('the number of rows that another address or id writes does not depend on the journal', async () => {
+test('the number of rows that another address or id writes does not depend on the journal or the clients', async () => {
   host = startServices([cluster('main', [1])]);
   use('main', 'first');
   const change = {
@@ -124,6 +171,7 @@ test('the number of rows that another address or id writes does not depend on th
     after: null,
   } as const;
   new JournalStore(journalDatabase()).addAll(Array.from({ length: 500 }, () => change));
+  for (let session = 0; session < 20; session += 1) meet('main', `0x${session}`, 'first');
   const written = async (...clusters: ClusterSettings[]): Promise<number> => {
     const before = rowsWritten(journalDatabase());
     await configure(...clusters);
@@ -176,10 +224,7 @@ test('the rows of an earlier release return to their ensembles, also from a park
 test('metrics stay with their ensembles when the journal is lost', async () => {
   host = startServices([cluster('main', [1])]);
   use('main', 'first');
-  await restart([cluster('main', [2])], (dataDir) => {
-    for (const end of ['', '-wal', '-shm'])
-      rmSync(path.join(dataDir, 'console', `changes.db${end}`), { force: true });
-  });
+  await restart([cluster('main', [2])], lose('changes'));
   expect(stored('main')).toEqual([]);
   use('main', 'second');
   await configure(cluster('main', [1]));
@@ -253,7 +298,55 @@ test('a recorder folder whose row could not be written belongs to its cluster', 
   const folder = recorderFolder({ id: 'main' });
   setWritable(true);
   mkdirSync(folder, { recursive: true });
-  expect((await recorderFolderKeys()).get(folder)).toBe('main');
+  expect(recorderFolderKeys().get(folder)).toBe('main');
+});
+
+function record(id: string, text: string): void {
+  mkdirSync(recorderFolder({ id }), { recursive: true });
+  writeFileSync(path.join(recorderFolder({ id }), 'state'), text);
+}
+
+const recorded = (id: string): string => readFileSync(path.join(recorderFolder({ id }), 'state'), 'utf8');
+
+test.each([[['changes']], [['changes', 'metrics']]])(
+  'recordings stay with swapped, renamed and removed ensembles after the loss of %j',
+  async (databases) => {
+    const ids = ['x', 'y', 'old', 'gone'];
+    host = startServices(ids.map((id, index) => cluster(id, [index + 1])));
+    for (const id of ids) {
+      use(id, id);
+      record(id, `first ${id}`);
+    }
+    const clusters = [cluster('x', [2]), cluster('y', [1]), cluster('new', [3]), cluster('gone', [5])];
+    await configure(...clusters);
+    await applyBudget();
+    await restart(clusters, lose(...databases));
+    expect([...recorderFolderKeys().values()]).toEqual([expect.stringMatching(/^gone#/), 'new', 'y', 'x']);
+    expect(['x', 'y', 'new'].map(recorded)).toEqual(['first y', 'first x', 'first old']);
+    expect(() => recorded('gone')).toThrow('ENOENT');
+    await configure(cluster('back', [4]));
+    expect(recorded('back')).toBe('first gone');
+  },
+);
+
+test('a recording that was set aside returns after the loss of the journal, if the ensemble is the same', async () => {
+  host = startServices([cluster('main', [1])]);
+  use('main', 'first');
+  record('main', 'first');
+  await applyBudget();
+  await restart([cluster('main', [2])], lose('changes'));
+  record('main', 'second');
+  await answerSame('main');
+  expect(recorded('main')).toBe('first');
+});
+
+test('the budget leaves alone what is not the folder of a recorder', async () => {
+  host = startServices([cluster('main', [1])]);
+  const parent = path.dirname(recorderFolder({ id: 'main' }));
+  for (const name of ['lost+found', 'main.bak']) mkdirSync(path.join(parent, name), { recursive: true });
+  writeFileSync(path.join(parent, 'notes'), 'text');
+  await applyBudget();
+  expect(readdirSync(parent, { recursive: true }).sort()).toEqual(['lost+found', 'main.bak', 'notes']);
 });
 
 test.each([false, true])(
@@ -263,11 +356,8 @@ test.each([false, true])(
     use('main', 'first');
     recorderFolder({ id: 'main' });
     await configure(cluster('main', [2]));
-    const folder = recorderFolder({ id: 'main' });
-    if (hasRecording) {
-      mkdirSync(folder, { recursive: true });
-      writeFileSync(path.join(folder, 'state'), 'recorded');
-    }
+    recorderFolder({ id: 'main' });
+    if (hasRecording) record('main', 'recorded');
     await configure(cluster('main', [1]));
     const rows = (await clusterStorage()).clusters.map(({ label, state }) => `${label} ${state}`);
     expect(rows).toEqual(hasRecording ? ['main active', 'main removed'] : ['main active']);
