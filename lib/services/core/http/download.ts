@@ -1,5 +1,6 @@
 import 'server-only';
 import { consoleHost } from '@/lib/config/host';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /** The delay before the connection is aborted, so that the last bytes, which explain the failure, get sent. */
 const lastBytesMs = 500;
@@ -23,10 +24,13 @@ export function downloadOf(
   const writer = writable.getWriter();
   let gone = false;
   writer.closed.catch(() => (gone = true));
-  void make(
-    (part) => writer.write(typeof part === 'string' ? encoder.encode(part) : part),
-    () => gone,
-  )
+  const slice = new TimeSlice();
+  const emit = async (part: string | Uint8Array): Promise<void> => {
+    await writer.write(typeof part === 'string' ? encoder.encode(part) : part);
+    // A fast reader never makes the writer wait.
+    await slice.yieldIfDue();
+  };
+  void make(emit, () => gone)
     .then(() => writer.close())
     .catch(async (error: unknown) => {
       if (gone) return;
