@@ -7,6 +7,7 @@ import { currentActor, type Actor, type Author } from '../access/actor';
 import { nameOf } from '../access/person';
 import { currentAuditContext } from './context';
 import { storeOrHold } from './held-lines';
+import { reportedWrite } from '../periodic/write-tasks';
 
 /** Adds lines to the audit log. The caller, address and reason come from the request. */
 
@@ -37,10 +38,10 @@ function tokenOf({ person }: Actor): { readonly token?: string } {
   return { token: person.facts.token };
 }
 
-/** A failure is logged and does not fail the request. */
+/** A failure is reported and does not fail the request. */
 export function writeAuditLine(entry: AuditEntry): void {
   try {
-    storeOrHold(entry);
+    reportedWrite('audit', () => storeOrHold(entry));
   } catch (error) {
     consoleHost().log.error(
       { event: 'auditFailed', act: entry.act, err: error },

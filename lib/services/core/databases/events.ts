@@ -3,6 +3,7 @@ import type { ClusterEvent } from '@/lib/api/overview';
 import { consoleHost } from '@/lib/config/host';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { clustersIn, deleteStep } from './steps';
+import { reportedWrite } from '../periodic/write-tasks';
 
 /** Stores member and session events. A database error (a full disk) loses the event, but does not fail the caller. */
 
@@ -30,9 +31,10 @@ export class EventStore {
 
   add(cluster: string, event: ClusterEvent): void {
     try {
-      this.db
-        .prepare('INSERT INTO events (cluster, at, kind, member, before, after) VALUES (?, ?, ?, ?, ?, ?)')
-        .run(cluster, event.at, event.kind, event.member, event.from, event.to);
+      const sql = 'INSERT INTO events (cluster, at, kind, member, before, after) VALUES (?, ?, ?, ?, ?, ?)';
+      reportedWrite('events', () =>
+        this.db.prepare(sql).run(cluster, event.at, event.kind, event.member, event.from, event.to),
+      );
     } catch (error) {
       this.onError(error);
     }

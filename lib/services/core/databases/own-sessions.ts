@@ -5,6 +5,7 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { journalDatabase } from './journal-database';
 import type { Db, Statement } from '@/lib/store/sqlite/driver';
+import { reportedWrite } from '../periodic/write-tasks';
 
 /**
  * The console's current and past sessions, and their writes that have no history entry (samples, guided scenes).
@@ -38,11 +39,11 @@ class StoredIds {
     const { cluster } = this;
     this.lookedUp.delete(id);
     try {
-      this.sql.insert(journalDatabase()).run(cluster, id);
+      reportedWrite('ownWrites', () => this.sql.insert(journalDatabase()).run(cluster, id));
     } catch (error) {
       this.unstored.add(id);
       consoleHost().log.error(
-        { event: 'ownWritesNotKept', cluster, err: error },
+        { event: 'ownWritesFailed', cluster, err: error },
         'a session or write of the console could not be stored',
       );
     }

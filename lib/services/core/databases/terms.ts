@@ -3,6 +3,7 @@ import { parseStoredOrNull } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { writeLater } from './write-batch';
+import { reportedWrite } from '../periodic/write-tasks';
 
 /** Stores leader terms, limited by age and by count per cluster. A database error loses only the record. */
 
@@ -35,18 +36,20 @@ export class TermStore {
   /** Adds a term, or updates the one with the same start and leader. */
   put(cluster: string, { term, seenAt }: StoredTerm): void {
     try {
-      this.db
-        .prepare(
-          `INSERT INTO terms (cluster, leader, epoch, started, startedExact, ended, seen, gap, gapExact, departure)
+      reportedWrite('terms', () =>
+        this.db
+          .prepare(
+            `INSERT INTO terms (cluster, leader, epoch, started, startedExact, ended, seen, gap, gapExact, departure)
            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
            ON CONFLICT (cluster, started, leader) DO UPDATE SET
              epoch = excluded.epoch, ended = excluded.ended, seen = excluded.seen, departure = excluded.departure`,
-        )
-        .run(
-          ...[cluster, term.leader, term.epoch, term.from, Number(term.fromExact), term.to, seenAt],
-          ...[term.withoutLeaderMs, Number(term.withoutExact)],
-          term.departure && JSON.stringify(term.departure),
-        );
+          )
+          .run(
+            ...[cluster, term.leader, term.epoch, term.from, Number(term.fromExact), term.to, seenAt],
+            ...[term.withoutLeaderMs, Number(term.withoutExact)],
+            term.departure && JSON.stringify(term.departure),
+          ),
+      );
     } catch (error) {
       this.onError(error);
     }

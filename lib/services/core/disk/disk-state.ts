@@ -5,7 +5,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import { holdReserve, probeWrite, releaseReserve, volumeOf, type Volume } from '@/lib/store/files/reserve';
-import { diskFailureCode, tryWrite } from '@/lib/store/sqlite/disk-failure';
+import { diskFailureCode, isDiskFailure, tryWrite } from '@/lib/store/sqlite/disk-failure';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { accessOf } from '@/lib/store/sqlite/open-or-wait';
 
@@ -44,6 +44,8 @@ class DiskState {
   readonly databases = new Set<Db>();
   /** Each stores what waited in memory, and throws if it cannot. */
   readonly catchUps = new Map<string, () => void>();
+  /** Why one of them had to wait again at the last check. */
+  catchUpError: unknown = null;
   onChange: ((full: FullDisk | null) => void) | null = null;
   isChecking = false;
 }
@@ -103,15 +105,27 @@ function findCause(own: DiskState): DiskCause | null {
   return cause;
 }
 
-function catchUp({ catchUps }: DiskState): void {
+function catchUp(own: DiskState): void {
+  const { catchUps } = own;
+  own.catchUpError = null;
   for (const [name, store] of [...catchUps]) {
     try {
-      if (!tryWrite(store)) continue;
+      store();
     } catch (error) {
+      if (isDiskFailure(error)) {
+        own.catchUpError = error;
+        continue;
+      }
       consoleHost().log.error({ event: 'catchUpFailed', name, err: error }, 'a delayed write failed');
     }
     if (catchUps.get(name) === store) catchUps.delete(name);
   }
+}
+
+/** Throws if writes still wait although the disk has room, as when one database has become read-only. */
+export function requireCaughtUp(): void {
+  const { full, catchUpError } = state();
+  if (full === null && catchUpError !== null) throw catchUpError;
 }
 
 /** Probes the disk, releases or restores the reserve, and stores what had to wait. */

@@ -23,6 +23,7 @@ import { isDiskFailure, tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { catchUpLater, checkDisk } from '../disk/disk-state';
 import { asDiskRefusal, requireDiskRoom } from '../disk/refusal';
 import { allowances } from '../disk/allowances';
+import { reportedWrite } from '../periodic/write-tasks';
 
 /** Returns this process's journal, which is written before and after each change. */
 
@@ -62,7 +63,7 @@ function noteChange({ isStart, cluster, path, kind, outcome, ...change }: Journa
 export function journalFirst<T>(write: (store: JournalStore) => T): T {
   requireDiskRoom();
   try {
-    return write(journal());
+    return reportedWrite('journal', () => write(journal()));
   } catch (cause) {
     const { log, settings } = consoleHost();
     log.error(
@@ -80,10 +81,10 @@ export function journalFirst<T>(write: (store: JournalStore) => T): T {
   }
 }
 
-/** Writes to the journal after a change. A failure is only logged. */
+/** Writes to the journal after a change. A failure is only reported. */
 export function journalSafely<T>(write: (store: JournalStore) => T): T | null {
   try {
-    return write(journal());
+    return reportedWrite('journal', () => write(journal()));
   } catch (error) {
     consoleHost().log.error({ event: 'journalFailed', err: error }, 'a change could not be journalled');
     return null;

@@ -17,6 +17,7 @@ import { countThatFits, firstOfEachCluster, send, type Addressed, type MessageTa
 import { saveSentAlerts, type Receiver, receiversOf, loadSentAlerts } from './sent-alerts';
 import { noteExpiredByUser, type ClusterSilence } from './silences';
 import { writeOrCatchUp } from '@/lib/services/core/disk/disk-state';
+import { reportedWrite } from '@/lib/services/core/periodic/write-tasks';
 
 /** Sends notices to one target until it accepts them. Each recipient of an e-mail is tracked separately. */
 
@@ -273,10 +274,11 @@ export class Delivery {
 
   private save({ receiver, rounds }: Channel): void {
     try {
-      writeOrCatchUp(`alerts ${receiver.key}`, () => saveSentAlerts(receiver.key, rounds.sentAlerts()));
+      const save = (): void => saveSentAlerts(receiver.key, rounds.sentAlerts());
+      reportedWrite('sentAlerts', () => writeOrCatchUp(`alerts ${receiver.key}`, save));
     } catch (error) {
       const text = 'sent alerts could not be kept, and may be sent again after a restart';
-      consoleHost().log.error({ event: 'alertsNotKept', err: error }, text);
+      consoleHost().log.error({ event: 'sentAlertsFailed', err: error }, text);
     }
   }
 }

@@ -13,6 +13,7 @@ import {
   checkDiskIfInDoubt,
   consoleFolder,
   onDiskChange,
+  requireCaughtUp,
   type FullDisk,
 } from '@/lib/services/core/disk/disk-state';
 import { resumeRecorders } from '@/lib/services/history/recorder/recorder-health';
@@ -70,7 +71,10 @@ export function startDiskWatch(): void {
     own.filling = filling && { ...filling, since: own.filling?.since ?? clock.now() };
   };
   check();
-  const loop = every('disk', everyMs, check);
+  const loop = every('disk', everyMs, () => {
+    check();
+    requireCaughtUp();
+  });
   onStop('work', () => {
     loop.stop();
     // There may be room by now for what waits in memory.

@@ -80,7 +80,7 @@ test('sends an alert once even if it cannot be stored, and stores it with the ne
   );
   const delivery = await started(0, [problem('noLeader')]);
   await delivery.deliver([problem('noLeader')], 40_000, never);
-  expect([taken, host.warnings]).toEqual([['firing a noLeader'], ['alertsNotKept']]);
+  expect([taken, host.warnings]).toEqual([['firing a noLeader'], ['sentAlertsFailed']]);
   journalDatabase().exec('DROP TRIGGER full');
   const both = [problem('noLeader'), problem('hangs')];
   for (const now of [50_000, 80_000]) await delivery.deliver(both, now, never);
