@@ -1,6 +1,11 @@
 import { Cron } from 'croner';
+import { LRUCache } from 'lru-cache';
 import { cronLineOf, parseBackupTimes } from '@/lib/base/backup-times';
+import { entriesUpTo } from '@/lib/base/lru-limit';
 import { ZoneTime } from '@/lib/base/zone-time';
+
+/** Building a calendar takes a millisecond, and every round of the scheduler needs those of all clusters. */
+const calendars = new LRUCache<string, BackupCalendar | string>(entriesUpTo(1_000));
 
 /**
  * Computes the run times of a schedule in a time zone. A time that daylight saving skips runs right after the gap, and
@@ -16,6 +21,13 @@ export class BackupCalendar {
 
   /** Returns the calendar, or an error message. */
   static of(when: string, timeZone: string): BackupCalendar | string {
+    const key = JSON.stringify([when, timeZone]);
+    const calendar = calendars.get(key) ?? BackupCalendar.build(when, timeZone);
+    calendars.set(key, calendar);
+    return calendar;
+  }
+
+  private static build(when: string, timeZone: string): BackupCalendar | string {
     const times = parseBackupTimes(when);
     if (typeof times === 'string') return times;
     if (!isTimeZone(timeZone))

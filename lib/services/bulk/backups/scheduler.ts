@@ -15,6 +15,8 @@ import { OutageRetries } from './outage-retries';
 import { runBackup } from './run';
 import { backupStore, defaultBackupFolder, schedulesOf, type Schedule } from './schedules';
 import type { UploadProgress } from './upload';
+import { reportedWrite } from '@/lib/services/core/periodic/write-tasks';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /** Runs backups when they are due or requested, one at a time per cluster. An upload does not hold up the next one. */
 
@@ -71,14 +73,19 @@ class Scheduler {
     this.loop.runIn(0);
   }
 
-  private startDue(): void {
+  private async startDue(): Promise<void> {
     const stored = backupStore().clustersWithSchedules();
     const scheduled = consoleHost().settings.clusters.filter(
       ({ id, backups }) => backups.length > 0 || stored.has(id),
     );
     this.scheduling.keep(scheduled);
     this.backups.keep(scheduled);
-    for (const cluster of scheduled) this.startDueOn(cluster);
+    const slice = new TimeSlice();
+    for (const cluster of scheduled) {
+      // A reload may have replaced it meanwhile.
+      if (consoleHost().settings.clusters.includes(cluster)) this.startDueOn(cluster);
+      await slice.yieldIfDue();
+    }
   }
 
   /** Checks that the files still exist, for the overview. Buckets charge for requests, so they are left alone. */
@@ -169,11 +176,11 @@ class Scheduler {
   private saveRun({ id, cluster, settings }: Schedule, run: StoredBackupRun): void {
     this.unsavedRuns.delete(id);
     try {
-      backupStore().addRun(cluster.id, settings.name, run);
+      reportedWrite('backupResults', () => backupStore().addRun(cluster.id, settings.name, run));
     } catch (error) {
       this.unsavedRuns.set(id, run);
       consoleHost().log.error(
-        { event: 'backupNotNoted', err: error },
+        { event: 'backupResultsFailed', err: error },
         'the result of a backup could not be stored',
       );
     }

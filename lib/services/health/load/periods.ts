@@ -49,8 +49,8 @@ const sessionsMax = 3;
 
 function busiestSessions(entries: readonly LoadEntry[]): [string, number][] {
   const counts = new Map<string, number>();
-  for (const [id, count] of entries.flatMap(({ sessions = [] }) => sessions))
-    counts.set(id, (counts.get(id) ?? 0) + count);
+  for (const { sessions = [] } of entries)
+    for (const session of sessions) counts.set(session[0], (counts.get(session[0]) ?? 0) + session[1]);
   return [...counts].sort(([, left], [, right]) => right - left).slice(0, sessionsMax);
 }
 
@@ -70,6 +70,9 @@ export function mergeEntries(entries: readonly LoadEntry[]): LoadEntry[] {
 export function mergePeriods(periods: readonly LoadPeriod[]): LoadPeriod {
   const { from, calm } = periods[0]!;
   const gaps = new Map(periods.flatMap((period) => period.gaps).map((gap) => [gap.join(' '), gap]));
+  // A week has 100,000 entries, for which `flatMap` is too slow.
+  const entries: LoadEntry[] = [];
+  for (const period of periods) entries.push(...period.entries);
   return {
     from,
     to: periods.at(-1)!.to,
@@ -78,7 +81,7 @@ export function mergePeriods(periods: readonly LoadPeriod[]): LoadPeriod {
     total: sumOf(periods, ({ total }) => total),
     named: sumOf(periods, ({ named }) => named),
     own: sumOf(periods, ({ own }) => own),
-    entries: mergeEntries(periods.flatMap(({ entries }) => entries)),
+    entries: mergeEntries(entries),
     gaps: [...gaps.values()],
     ...(calm && { calm }),
   };
