@@ -11,19 +11,30 @@ export const isApiUrl = (url: string): boolean => /^\/api(\/|\?|$)/.test(url);
 /** Where MCP clients look for OAuth after a 401. They show the message of the response to their user. */
 const oauthPaths = /^\/(?:\.well-known(?:\/|$)|(?:register|authorize|token)$)/;
 
-/** Matches the paths of the build's API routes. `root` contains `.next`. */
-export function apiRoutesIn(root: string): RegExp {
-  const file = path.join(root, '.next', 'server', 'app-paths-manifest.json');
-  const routes = Object.keys(JSON.parse(readFileSync(file, 'utf8')) as object)
-    .filter(isApiUrl)
-    .map((route) =>
-      route
-        .replace(/\/route$/, '')
-        .replace(/\[\.{3}\w+\]|\[\w+\]|\./g, (part) =>
-          part === '.' ? '\\.' : part.startsWith('[.') ? '.+' : '[^/]+',
-        ),
+export interface BuiltRoute {
+  /** As in `app`, such as `/api/clusters/[cluster]`. */
+  readonly name: string;
+  readonly pattern: RegExp;
+  readonly file: string;
+}
+
+/** Returns the build's routes and pages. `root` contains `.next`. */
+export function builtRoutesIn(root: string): BuiltRoute[] {
+  const folder = path.join(root, '.next', 'server');
+  const manifest = readFileSync(path.join(folder, 'app-paths-manifest.json'), 'utf8');
+  return Object.entries(JSON.parse(manifest) as Record<string, string>).map(([entry, file]) => {
+    const name = entry.replace(/\/\(\w+\)|\/(route|page)$/g, '') || '/';
+    const source = name.replace(/\[\.{3}\w+\]|\[\w+\]|\./g, (part) =>
+      part === '.' ? '\\.' : part.startsWith('[.') ? '.+' : '[^/]+',
     );
-  return new RegExp(`^(?:${routes.join('|')})$`);
+    return { name, pattern: new RegExp(`^${source}$`), file: path.join(folder, file) };
+  });
+}
+
+/** Matches the paths of the build's API routes. */
+export function apiRoutesIn(root: string): RegExp {
+  const routes = builtRoutesIn(root).filter(({ name }) => isApiUrl(name));
+  return new RegExp(routes.map(({ pattern }) => pattern.source).join('|'));
 }
 
 /** Has no dot segments, and no doubled or trailing slashes. So it never names another host, as `//host` would. */

@@ -17,6 +17,7 @@ import { createHttpServer } from './http-server';
 import { startNext, type NextApp } from './next-app';
 import { refuse } from './refuse';
 import { encodingOf, headerWithPrefix, rewriteResponse } from './rewrite';
+import { RouteLoader } from './route-loader';
 import type { Admitted, StartProgress } from './start-progress';
 import { StaticFiles } from './static-files';
 
@@ -63,6 +64,8 @@ export class ConsoleServer {
   async serve(root: string, mayServe: Promise<unknown>): Promise<void> {
     const { host, dev } = this;
     const app = await startNext(root, dev, host.settings);
+    const routes = dev ? null : new RouteLoader(root);
+    await routes?.runCommonModules();
     await mayServe;
     // Only hot reloading in development uses WebSockets. Without a listener, Node ignores upgrade requests.
     if (dev) {
@@ -72,7 +75,7 @@ export class ConsoleServer {
         else socket.destroy();
       });
     }
-    await this.listen(nextHandler(app, root, dev, host.settings.basePath));
+    await this.listen(nextHandler(app, root, routes, host.settings.basePath));
     this.app = app;
   }
 
@@ -117,8 +120,9 @@ export class ConsoleServer {
   }
 }
 
-/** Rewrites each URL to the base path that Next was built with. */
-function nextHandler(app: NextApp, root: string, dev: boolean, basePath: string): Responder {
+/** Rewrites each URL to the base path that Next was built with. `routes` is null in development. */
+function nextHandler(app: NextApp, root: string, routes: RouteLoader | null, basePath: string): Responder {
+  const dev = routes === null;
   const handle = app.getRequestHandler();
   const built = dev ? basePath : builtBasePath;
   const files = dev ? null : new StaticFiles(root);
@@ -128,6 +132,7 @@ function nextHandler(app: NextApp, root: string, dev: boolean, basePath: string)
     const url = resolveAddress(response, admitted, apiRoutes);
     if (url === null) return;
     if ((await files?.serve(request, response, url, prefix)) === true) return;
+    await routes?.compile(url);
     if (!dev && !isApiUrl(url)) {
       rewriteResponse(response, prefix, encodingOf(request.headers['accept-encoding']));
       // Rewriting needs the whole, uncompressed response. It is compressed afterwards.

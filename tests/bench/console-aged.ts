@@ -1,9 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { cp, rename } from 'node:fs/promises';
+import { cp, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { dayMs } from '@/lib/base/duration';
+import { syncFileNow } from '@/lib/store/files/durable-file';
+import { databaseNames } from '@/lib/store/files/known-databases';
 import {
   agedConfig,
   descriptionFile,
@@ -109,6 +111,14 @@ async function writes(running: RunningConsole, aged: AgedFolder): Promise<void> 
   await sleep(downloadMs);
 }
 
+/** Swaps the ids of the busiest cluster and another one, so that the rows of both move. */
+async function swapIds({ url, dataDir }: RunningConsole, aged: AgedFolder): Promise<void> {
+  const [first = [], second = [], ...rest] = aged.clusters;
+  const config = agedConfig({ ...aged, clusters: [second, first, ...rest] });
+  await writeFile(path.join(dataDir, '..', 'zoodeck.yaml'), config);
+  await new ConsoleApi(url).withToken(aged.tokens.admin).send('POST', '/settings/reload');
+}
+
 /** Runs a console on the folder, at a date that is `aheadMs` later. */
 async function onConsole(
   folder: string,
@@ -153,6 +163,8 @@ export async function benchAged(prepared?: string): Promise<Line[]> {
         clusters: await unusedAddresses(50),
       });
     else await cp(prepared, folder, { recursive: true });
+    // The console's first checkpoint would otherwise wait for the whole file.
+    for (const name of databaseNames) syncFileNow(path.join(folder, 'console', name));
     const aged = JSON.parse(readFileSync(descriptionFile(folder), 'utf8')) as AgedFolder;
     const member = await startMember('zoodeck');
     stops.push(() => member.stop());
@@ -172,6 +184,7 @@ export async function benchAged(prepared?: string): Promise<Line[]> {
       await one('after the start', () => sleep(pruningMs / 5)),
       ...(await requests(running, aged, stalls)),
       await one('edits and plans that prune', () => writes(running, aged)),
+      await one('two clusters swap their ids', () => swapIds(running, aged)),
     ]);
     const later = await onConsole(folder, aged, stalls, 7 * dayMs, async () => [
       await one('start and pruning after a week of downtime', () => sleep(pruningMs)),
