@@ -25,6 +25,15 @@ export function parseStored<Value>(schema: z.ZodType<Value>, text: string, subje
   throw damaged(path.length === 0 ? message : `${path.join('.')}: ${message}`);
 }
 
+/** Like `parseStored`, for rows that often repeat the text of the one before. They then share the value, so do not change it. */
+export function storedReader<Value>(schema: z.ZodType<Value>, subject: string): (text: string) => Value {
+  let last: { readonly text: string; readonly value: Value } | undefined;
+  return (text) => {
+    if (last?.text !== text) last = { text, value: parseStored(schema, text, subject) };
+    return last.value;
+  };
+}
+
 /** Reads each row, so that a damaged one does not hide the others. Its error is added to `unusable`. */
 export function usableRows<Row, Value>(
   rows: readonly Row[],

@@ -30,9 +30,19 @@ export const statBytes = 68;
 
 /** Returns the Stat of a newly created znode, as far as it follows from the zxid. The times are unknown. */
 export function createdStat(zxid: bigint, dataLength: number, ephemeralOwner = 0n): Stat {
-  const times = { ctime: 0n, mtime: 0n };
-  const counts = { version: 0, cversion: 0, aversion: 0, numChildren: 0, dataLength };
-  return { czxid: zxid, mzxid: zxid, pzxid: zxid, ephemeralOwner, ...times, ...counts };
+  return {
+    czxid: zxid,
+    mzxid: zxid,
+    pzxid: zxid,
+    ephemeralOwner,
+    ctime: 0n,
+    mtime: 0n,
+    version: 0,
+    cversion: 0,
+    aversion: 0,
+    numChildren: 0,
+    dataLength,
+  };
 }
 
 /** A node's metadata as stored in snapshots: 60 bytes. Here `cversion` counts only creates of children. */

@@ -27,6 +27,7 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     ['FROM audit WHERE seq > ? AND seq <= ?', '(rowid>? AND rowid<?)'],
     ['AND seq > ? AND seq <= ?', 'jobItems_1 (job=? AND seq>? AND seq<?)'],
     ['DELETE FROM jobItems WHERE job = ? AND seq <= ?', '(job=? AND seq<?)'],
+    ['SELECT total(bytes) AS bytes FROM changes WHERE head = 0', '(head=? AND id>? AND id<?)'],
     ['DELETE FROM changes WHERE head = 1 AND id <= ?', '(head=? AND id<?)'],
   ),
   ...accept(

@@ -6,7 +6,7 @@ import { sources } from '../support/sources';
 // themselves.
 const reads = new RegExp(
   [
-    /\.getData\(|\bread(Parts|Latest)\(|\bpreviewItem\(|\bdata: true\b/, // From members
+    /\.getData\(|\bread(Parts|Latest)\(|\b[rR]eader\.read(New|ToDelete|Values)\(|\.readValues\(|\bdata: true\b/, // From members
     /\.images\(\)|\bkeptChangeOf\(/, // From a recorder
     /journal\(\)\s*\.(get|findItem|jobItems)\(|\bitems\.(all|get|next)\(/, // From the journal and from plans
     /\bcreateReadStream\(|\bopenFileSide\(/, // From files
@@ -21,8 +21,11 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'tree/edit/acl',
     'tree/edit/data',
     'tree/edit/delete-node',
-    'bulk/jobs/apply',
+    'bulk/jobs/apply-chunk',
+    'bulk/jobs/cleanup/cleanup-writer',
     'bulk/jobs/job-run',
+    'bulk/jobs/state-reader',
+    'bulk/jobs/upcoming-items',
     'core/journal/image',
     'core/journal/observe',
     'history/recorder/watch-recorder',

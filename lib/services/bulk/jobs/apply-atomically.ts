@@ -10,14 +10,12 @@ import {
   failureForCode,
   notDone,
   operationOf,
-  prepareItem,
-  sendTogether,
   sent,
   type AppliedItem,
-  type ChunkContext,
   type ItemFailure,
   type PreparedItem,
 } from './apply';
+import { prepareItems, type ChunkContext } from './apply-chunk';
 import type { JobItem } from './job-items';
 
 /** Sets values in one transaction. Unlike `applyChunk`, it sends none of them if one cannot be set. */
@@ -56,9 +54,7 @@ export async function applyAtomically(
   context: ChunkContext,
 ): Promise<AppliedItem[]> {
   // Only copies and ACLs can fail to be prepared.
-  const items = (await context.window.map(planned, (item) =>
-    prepareItem(client, item, context),
-  )) as PreparedItem[];
+  const items = (await prepareItems(client, planned, context)) as PreparedItem[];
   const verdicts = items.map(checkItem);
   const sending = items.filter((_, index) => verdicts[index] === 'send');
   const failures: Failures = new Map(
@@ -80,7 +76,7 @@ export async function applyAtomically(
     if (planned[0]!.args.undoes !== undefined)
       return [
         ...items.filter((one) => !sending.includes(one)).map(alreadyDone),
-        ...(await sendTogether(client, sending)),
+        ...(await context.sender.send(client, sending)),
       ];
     const fault = { code: 'TOO_LARGE', message: `The transaction is too large: ${error.message}.` };
     return items.map((one) => notDone(one, fault));

@@ -64,10 +64,13 @@ export class ImportAncestors {
     return this.frames.at(-1) ?? null;
   }
 
-  push({ path, cversion }: Pick<TargetNode, 'path' | 'cversion'>, ancestor: Ancestor): void {
+  push(
+    { path, cversion }: Pick<TargetNode, 'path' | 'cversion'>,
+    { canBeParent, isNew, acl }: Ancestor,
+  ): void {
     const parent = this.frames.at(-1);
     if (parent !== undefined) parent.children += 1;
-    this.frames.push({ ...ancestor, path, cversion: cversion ?? null, children: 0 });
+    this.frames.push({ canBeParent, isNew, acl, path, cversion: cversion ?? null, children: 0 });
   }
 
   end(): void {
@@ -75,7 +78,7 @@ export class ImportAncestors {
   }
 
   private pop(): void {
-    const { cversion, children, ...frame } = this.frames.pop()!;
-    this.onEnd(frame, cversion === null ? 0 : counterInFile(cversion, children));
+    const frame = this.frames.pop()!;
+    this.onEnd(frame, frame.cversion === null ? 0 : counterInFile(frame.cversion, frame.children));
   }
 }

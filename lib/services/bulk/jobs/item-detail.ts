@@ -7,9 +7,9 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { readParts } from '@/lib/services/core/journal/image';
+import { imageOf, readParts } from '@/lib/services/core/journal/image';
 import { journal } from '@/lib/services/core/journal/journal';
-import { previewItem } from './apply';
+import { afterOf, beforeOf, checkItem, prepareItem, type ItemFailure } from './apply';
 import type { JobItem } from './job-items';
 import { JobGate } from './job-gate';
 import { findJob, jobs } from './registry';
@@ -33,13 +33,29 @@ export async function readItem(cluster: ClusterSettings, id: string, seq: number
     return { item: row, isKnown, before, after, fault: null, ...substitutionsIn(after, item) };
   }
   const session = clusterSession(findCluster(item.cluster));
-  const preview = await withApiErrors(session, item.path, () =>
-    previewItem(session.use(), item, (source) =>
-      readParts(clusterSession(findCluster(source.cluster)).use(), source.path),
-    ),
-  );
+  const preview = await withApiErrors(session, item.path, () => previewItem(item));
   const [before, after] = await gated(gate, item, preview.before, preview.after);
   return { item: row, isKnown: true, before, after, fault: preview.fault, ...substitutionsIn(after, item) };
+}
+
+interface Preview {
+  readonly before: NodeImage | null;
+  readonly after: NodeImage | null;
+  /** Why the item would fail now. */
+  readonly fault: ItemFailure | null;
+}
+
+/** Returns what the item would change now, without writing. */
+async function previewItem(item: JobItem): Promise<Preview> {
+  const read = ({ cluster, path }: Pick<JobItem, 'cluster' | 'path'>) =>
+    readParts(clusterSession(findCluster(cluster)).use(), path);
+  const { source } = item.args;
+  const [now, from] = await Promise.all([read(item), source === undefined ? null : read(source)]);
+  const one = prepareItem(item, now, from);
+  if ('code' in one) return { before: now === null ? null : imageOf(now), after: null, fault: one };
+  const verdict = checkItem(one);
+  const fault = typeof verdict === 'string' ? null : verdict;
+  return { before: beforeOf(one), after: afterOf(one, null), fault };
 }
 
 /** Substitutions quote the value, so they are hidden with it. */

@@ -2,13 +2,15 @@ import 'server-only';
 import type { AclEntry } from '@/lib/api/common';
 import type { Substitution } from '@/lib/api/comparisons';
 import type { FinishOp, ItemOp, JobItemRow, JobOp } from '@/lib/api/jobs';
-import { parseStored } from '@/lib/base/stored-json';
+import { storedReader } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
+import type { Acl } from '@/lib/protocol/data';
 import type { NodeKind } from '@/lib/protocol/owners';
 
 import { clusterOfKey, journalKey } from '@/lib/services/core/databases/journal-keys';
-import { countWithin } from '@/lib/services/core/databases/within-bytes';
+import { countOfSizesWithin, countWithin } from '@/lib/services/core/databases/within-bytes';
 import type { Db } from '@/lib/store/sqlite/driver';
+import { prepareForRows, type RunForRows } from '@/lib/store/sqlite/many-rows';
 import { storedItemArgs } from './stored-job';
 import { inSteps, stepRows } from '@/lib/services/core/databases/steps';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -36,11 +38,16 @@ const byState = 'jobItems INDEXED BY jobItemsByState';
 const pageRows = 1_000;
 const dropBytesMax = 16 * 2 ** 20;
 
+/** Items do not store the size of smaller values that they read. */
+export const largeReadBytes = 1_024;
+
 export interface ItemArgs {
   /** The expected data version for a set or a delete, or the ACL version for an ACL change. */
   readonly version?: number;
   /** The expected ACL version, for a delete. */
   readonly aversion?: number;
+  /** For a delete: the ACL with that version, which saves reading it again for the journal. */
+  readonly seenAcl?: readonly Acl[];
   /** For a cleanup by age: these show whether a child was created since the plan, even if it is gone again. */
   readonly cversion?: number;
   readonly numChildren?: number;
@@ -50,7 +57,7 @@ export interface ItemArgs {
   readonly acl?: readonly AclEntry[];
   /** For an ACL change: the znode may end with its session at any time, which is no failure. */
   readonly isEphemeral?: boolean;
-  /** The bytes of other or older values that running this item reads. Set if that is a lot. */
+  /** The bytes of other or older values that running this item reads. Set above `largeReadBytes`. */
   readonly reads?: number;
   /** The kind of znode to create, or that a delete removes. The default is persistent. */
   readonly kind?: NodeKind;
@@ -130,26 +137,25 @@ export class JobItems {
   /** The sweep has passed the jobs up to this id. */
   private sweptTo = '';
 
-  constructor(private readonly db: Db) {}
+  private readonly insert: RunForRows;
+
+  constructor(private readonly db: Db) {
+    this.insert = prepareForRows(
+      db,
+      `INSERT OR FAIL INTO jobItems (job, state, seq, cluster, op, path, args, data)
+       SELECT ?, ${pending}, * FROM (VALUES (?, ?, ?, ?, ?, ?))`,
+    );
+  }
 
   add(job: string, items: readonly (JobItem | FinishStep)[]): void {
-    const insert = this.db.prepare(
-      `INSERT INTO jobItems (job, seq, cluster, op, path, args, data, state) VALUES (?, ?, ?, ?, ?, ?, ?, ${pending})`,
-    );
+    const keyOf = (cluster: string): string => journalKey(this.db, cluster);
+    const rows = items.map((item) => {
+      const { seq, cluster, op, path, args } = item;
+      const stored = JSON.stringify(withSource(args, keyOf));
+      return [seq, keyOf(cluster), op, path, stored, ('data' in item && item.data) || null];
+    });
     this.db.transaction(() => {
-      for (const item of items) {
-        const { seq, cluster, op, path, args } = item;
-        const stored = JSON.stringify(withSource(args, (id) => journalKey(this.db, id)));
-        insert.run(
-          job,
-          seq,
-          journalKey(this.db, cluster),
-          op,
-          path,
-          stored,
-          ('data' in item && item.data) || null,
-        );
-      }
+      this.insert(rows, job);
       this.db.prepare('UPDATE jobs SET items = items + ? WHERE id = ?').run(items.length, job);
     })();
   }
@@ -194,15 +200,14 @@ export class JobItems {
   }
 
   /** Returns the next pending changes, up to the first step. `bytes` limits the total size of their data, but never excludes the first one. */
-  next(job: string, limit: number, bytes: number): JobItem[] {
-    const first = (columns: string, count: number) =>
-      this.db
-        .prepare(
-          `SELECT ${columns} FROM ${byState} WHERE job = ? AND state = ${pending} ORDER BY seq LIMIT ?`,
-        )
-        .all(job, count);
-    const sizes = first('length(data) AS bytes', limit) as { bytes: number | null }[];
-    const rows = first('seq, cluster, op, path, args, data', countWithin(sizes, bytes)) as StoredItem[];
+  next(job: string, limit: number, bytes: number, after = -1): JobItem[] {
+    const from = `FROM ${byState} WHERE job = ? AND state = ${pending} AND seq > ? ORDER BY seq LIMIT ?`;
+    const sizes = this.db
+      .prepare(`SELECT group_concat(bytes) AS sizes FROM (SELECT coalesce(length(data), 0) AS bytes ${from})`)
+      .get(job, after, limit);
+    const rows = this.db
+      .prepare(`SELECT seq, cluster, op, path, args, data ${from}`)
+      .all(job, after, countOfSizesWithin(sizes, bytes)) as StoredItem[];
     const end = rows.findIndex(isStep);
     return (end < 0 ? rows : rows.slice(0, end)).map((row) => itemOf(this.db, row));
   }
@@ -210,17 +215,17 @@ export class JobItems {
   /** Stores the results. Each item must be settled only once. */
   settle(job: string, results: readonly ItemResult[]): void {
     const update = this.db.prepare(
-      'UPDATE jobItems SET state = ?, code = ?, message = ?, data = NULL WHERE job = ? AND seq = ?',
+      `UPDATE OR FAIL jobItems SET state = ?, code = ?, message = ?, data = NULL
+       WHERE job = ? AND seq IN (SELECT value FROM json_each(?))`,
     );
-    const failed = results.filter(({ fault }) => fault !== null).length;
+    const done = results.filter(({ fault }) => fault === null).map(({ seq }) => seq);
     this.db.transaction(() => {
-      for (const { seq, fault } of results) {
-        const state = fault === null ? succeeded : failedState;
-        update.run(state, fault?.code ?? null, fault?.message ?? null, job, seq);
-      }
+      update.run(succeeded, null, null, job, JSON.stringify(done));
+      for (const { seq, fault } of results)
+        if (fault !== null) update.run(failedState, fault.code, fault.message, job, `[${seq}]`);
       this.db
         .prepare('UPDATE jobs SET done = done + ?, faults = faults + ? WHERE id = ?')
-        .run(results.length - failed, failed, job);
+        .run(done.length, results.length - done.length, job);
     })();
   }
 
@@ -400,19 +405,24 @@ export class JobItems {
   }
 }
 
-const withSource = (args: ItemArgs, clusterOf: (cluster: string) => string): ItemArgs =>
-  args.source === undefined
-    ? args
-    : { ...args, source: { ...args.source, cluster: clusterOf(args.source.cluster) } };
+function withSource(args: ItemArgs, clusterOf: (cluster: string) => string): ItemArgs {
+  if (args.source === undefined) return args;
+  const cluster = clusterOf(args.source.cluster);
+  return cluster === args.source.cluster ? args : { ...args, source: { ...args.source, cluster } };
+}
+
+const argsFrom = storedReader(storedItemArgs, 'job item');
 
 function itemOf<Op>(
   db: Db,
-  { args, data, ...row }: StoredItem<Op>,
+  { seq, cluster, op, path, args, data }: StoredItem<Op>,
 ): Omit<JobItem, 'op'> & { readonly op: Op } {
   return {
-    ...row,
-    cluster: clusterOfKey(db, row.cluster),
-    args: withSource(parseStored(storedItemArgs, args, 'job item'), (key) => clusterOfKey(db, key)),
+    seq,
+    cluster: clusterOfKey(db, cluster),
+    op,
+    path,
+    args: withSource(argsFrom(args), (key) => clusterOfKey(db, key)),
     data: data === null ? null : Buffer.from(data),
   };
 }

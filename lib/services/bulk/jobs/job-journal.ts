@@ -11,7 +11,8 @@ import {
   type Outcome,
   type SentChange,
 } from '@/lib/services/core/journal/outcome-of';
-import type { JournalStore, NewChange, Settled } from '@/lib/services/core/journal/journal-store';
+import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
+import type { AppliedEntries, NewChange, Settled } from '@/lib/services/core/journal/entry-writer';
 import type { AppliedItem, PendingItem } from './apply';
 import type { JobItem } from './job-items';
 import type { JobRecord } from './job-store';
@@ -98,6 +99,7 @@ export class JobJournal {
   settle(results: readonly AppliedItem[]): void {
     if (this.kept === 'nothing') return;
     const settled: Settled[] = [];
+    const applied = new Map<JournaledWrite, AppliedEntries['entries'][number][]>();
     const dropped: number[] = [];
     const added: NewChange[] = [];
     for (const result of results) {
@@ -105,16 +107,20 @@ export class JobJournal {
       const open = this.open.get(key);
       this.open.delete(key);
       if (open !== undefined && result.how === 'gone') dropped.push(open.id);
-      else if (open !== undefined)
+      else if (open !== undefined && result.place !== undefined && result.fault === null) {
+        if (!applied.has(result.place)) applied.set(result.place, []);
+        applied.get(result.place)!.push({ id: open.id, after: this.imageOf(result.after) });
+      } else if (open !== undefined)
         settled.push({ id: open.id, ...this.settlementOf(result, this.sent.has(key) ? null : open) });
       else if (result.fault !== null || result.how === 'sent')
         added.push(this.entryOf(result.item, { ...result, ...this.settlementOf(result, null) }));
     }
     this.sent.clear();
-    journalOutcome((journal: JournalStore) => {
+    journalOutcome((journal) => {
+      journal.settleApplied([...applied].map(([sent, entries]) => ({ sent, entries })));
       journal.settleAll(settled);
       journal.drop(dropped);
-      journal.addAll(added);
+      if (added.length > 0) journal.addAll(added);
     });
   }
 

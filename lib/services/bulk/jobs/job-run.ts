@@ -5,14 +5,17 @@ import { isConnectionFault } from '@/lib/client/faults';
 import { roundTrip } from '@/lib/client/presence';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isDescendant } from '@/lib/protocol/path';
-import { readParts } from '@/lib/services/core/journal/image';
+import type { ImageParts } from '@/lib/services/core/journal/image';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { requireAllowed } from '@/lib/services/core/access/decide';
 import { restorerIn } from '@/lib/services/core/acls/identities';
 import { meter } from '@/lib/services/core/meter/meter';
-import { applyChunk, dependencyFailure, type AppliedItem } from './apply';
+import { dependencyFailure, type AppliedItem } from './apply';
+import { applyChunk } from './apply-chunk';
 import { applyAtomically } from './apply-atomically';
-import { withFirstChildren } from './expiring-parents';
+import { ItemSender } from './item-sender';
+import { StateReader } from './state-reader';
+import { UpcomingItems } from './upcoming-items';
 import { FinishRun } from './finish-run';
 import { JobJournal } from './job-journal';
 import type { ItemResult, JobItem } from './job-items';
@@ -20,8 +23,6 @@ import type { JobRecord, JobStore } from './job-store';
 import { requireItems } from './touched';
 import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
-import { countWithin } from '@/lib/services/core/databases/within-bytes';
-import { ReadWindow } from '@/lib/data/subtree/read-window';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 
 /**
@@ -30,14 +31,6 @@ import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
  * that were already applied count as done.
  */
 
-/**
- * The limits of a chunk: znodes, and bytes of the values that it writes or reads. A chunk is journaled as a unit, and
- * split into as many transactions as jute.maxbuffer requires.
- */
-const chunkItems: Record<JobItem['op'], number> = { delete: 200, create: 100, set: 100, acl: 16 };
-const chunkBytes = 4_000_000;
-/** Copies read their values when they run, so their chunks are limited by count. */
-const chunkCopies = 16;
 /** This many failed znodes indicate a general problem, so the job stops. */
 export const faultsMax = 100;
 
@@ -51,24 +44,15 @@ export interface RunContext {
   readonly cancelled: () => boolean;
 }
 
-/** Returns the leading items that form one chunk: same cluster, same operation, and within the limits. */
-function chunkOf(items: readonly JobItem[]): JobItem[] {
-  const [first] = items;
-  if (first === undefined) return [];
-  const limit = first.args.source === undefined ? chunkItems[first.op] : chunkCopies;
-  const within = countWithin(
-    items.map(({ args }) => ({ bytes: args.reads ?? 0 })),
-    chunkBytes,
-  );
-  const end = items.findIndex(
-    (item, at) => at >= limit || at >= within || item.op !== first.op || item.cluster !== first.cluster,
-  );
-  return end < 0 ? [...items] : items.slice(0, end);
-}
-
 /** A plan lists only its first losses, so beyond those any znode may be one. */
 function mayBeUnreadable({ facts: { lost, lostCount } }: JobRecord, path: string): boolean {
   return lostCount > lost.length || lost.some((one) => one.path === path && one.why === 'unreadable');
+}
+
+/** Both keep what they learn about a cluster during the run. */
+interface Link {
+  readonly reader: StateReader;
+  readonly sender: ItemSender;
 }
 
 export class JobRun {
@@ -79,7 +63,8 @@ export class JobRun {
   /** After a lost reply, in this run or an earlier one, the next member may not have that write yet. */
   private mayBeBehind = true;
   private readonly journal: JobJournal;
-  private readonly window = new ReadWindow();
+  private readonly upcoming: UpcomingItems;
+  private readonly links = new Map<string, Link>();
 
   private readonly ruleKind: JobKind;
   private readonly isAtomic: boolean;
@@ -88,6 +73,7 @@ export class JobRun {
     this.ruleKind = ruleKindOf(context.job.kind, context.job.facts);
     this.isAtomic = jobKindOf(this.ruleKind).isAtomic === true;
     this.journal = new JobJournal(context.job);
+    this.upcoming = new UpcomingItems(context.store.items, context.job.id, this.isAtomic);
   }
 
   async run(): Promise<JobState> {
@@ -98,65 +84,69 @@ export class JobRun {
     const finish = new FinishRun(this.context);
     for (;;) {
       if (cancelled()) return 'cancelled';
-      const failedSteps = await finish.runNext();
+      const failedSteps = this.upcoming.isLoaded ? null : await finish.runNext();
       this.faults += failedSteps ?? 0;
       if (failedSteps !== null) continue;
-      const next = store.items.next(job.id, chunkItems.delete, this.isAtomic ? Infinity : chunkBytes);
-      const [first] = next;
+      const first = this.upcoming.first();
       if (first === undefined) return this.faults === 0 ? 'done' : 'failed';
       // A move deletes the source only after everything was copied.
       if (isMove && first.op === 'delete' && this.faults > 0) return 'failed';
       const cluster = this.context.clusterOf(first.cluster);
+      const chunk = await this.pacedChunk(cluster, first.op);
+      if (cancelled()) return 'cancelled';
       // The cluster may have become read-only since the run began, and its actor may have lost permissions.
       requireAllowed(cluster, 'prepare');
-      const load = loadWatchOf(cluster);
-      const { items, done, faults } = store.counts(job.id);
-      // A transaction costs each member a disk write, so even on a busy ensemble it has more znodes than a batch of reads.
-      const chunk = this.isAtomic
-        ? next
-        : withFirstChildren(chunkOf(next.slice(0, 4 * (await load.batchSize(items - done - faults)))), next);
       requireItems(chunk, job.actor, this.ruleKind);
-      await pacesOf(cluster).writes.wait(chunk.length * (first.op === 'delete' ? deleteCost : 1));
       await this.perform(cluster, chunk);
-      load.noteBatch({ count: chunk.length, bytes: 0, roundTripMs: 0 });
       if (this.faults < faultsMax) continue;
       await finish.runRest();
       return 'failed';
     }
   }
 
+  /** The wait comes before the reads, so that the writes follow them at once. */
+  private async pacedChunk(cluster: ClusterSettings, op: JobItem['op']): Promise<readonly JobItem[]> {
+    const { job, store, cancelled } = this.context;
+    const { items, done, faults } = store.counts(job.id);
+    const load = loadWatchOf(cluster);
+    const size = await load.transactionSize(items - done - faults);
+    // Each ACL is a request of its own.
+    const chunk = this.upcoming.take(op === 'acl' ? Math.min(size, load.pace.batchSize) : size);
+    await pacesOf(cluster).writes.wait(chunk.length * (op === 'delete' ? deleteCost : 1), cancelled);
+    return chunk;
+  }
+
   private async perform(cluster: ClusterSettings, chunk: readonly JobItem[]): Promise<void> {
-    const blocked = chunk.filter((item) => this.failedDependencyOf(item) !== null);
-    const ready = chunk.filter((item) => !blocked.includes(item));
-    const results: AppliedItem[] = blocked.map((item) => ({
-      item,
-      fault: dependencyFailure(this.failedDependencyOf(item) ?? ''),
-      how: 'not' as const,
-      before: null,
-      after: null,
-    }));
+    const ready: JobItem[] = [];
+    const results: AppliedItem[] = [];
+    for (const item of chunk) {
+      const failed = this.failedDependencyOf(item);
+      if (failed === null) ready.push(item);
+      else results.push({ item, fault: dependencyFailure(failed), how: 'not', before: null, after: null });
+    }
     if (ready.length > 0) results.push(...(await this.apply(cluster, ready)));
     this.settle(cluster, results);
   }
 
   private apply(cluster: ClusterSettings, items: readonly JobItem[]): Promise<AppliedItem[]> {
-    const { job, cancelled, clusterOf } = this.context;
+    const { job, cancelled } = this.context;
     return withReconnectRetry(cluster, cancelled, async (client) => {
-      // Members do not check the czxid, so the console must compare it with the leader's state.
-      if (this.mayBeBehind || items[0]!.op !== 'create') await client.sync(items[0]!.path);
+      // Members do not check the czxid, so the console must compare it with the leader's state. A new session may
+      // connect to a replaced cluster, so wait for a reply before checking that.
+      await (this.mayBeBehind || items[0]!.op !== 'create' ? client.sync(items[0]!.path) : roundTrip(client));
       this.mayBeBehind = false;
-      // A new session may connect to a replaced cluster, so wait for a reply before checking that.
-      await roundTrip(client);
       await lineageOf(cluster.id).requireSameSince(job.at, 'The plan');
       const hasTemporaryAcl = items.some(({ args }) => args.temporaryAcl !== undefined);
       const restorer = hasTemporaryAcl ? await restorerIn(cluster, client) : undefined;
       try {
         return await (this.isAtomic ? applyAtomically : applyChunk)(client, items, {
-          source: ({ cluster: of, path }) =>
-            withReconnectRetry(clusterOf(of), cancelled, (at) => readParts(at, path)),
-          begin: (sending) => this.journal.begin(sending),
+          ...this.linkTo(cluster),
+          readSources: (copies) => this.readSources(copies),
+          begin: (sending) => {
+            this.journal.begin(sending);
+            this.upcoming.loadMeanwhile();
+          },
           keepsImages: this.journal.keepsImages,
-          window: this.window,
           wasUnreadable: (path) => mayBeUnreadable(job, path),
           wasSent: (item) => this.journal.wasSent(item),
           restorer,
@@ -166,6 +156,31 @@ export class JobRun {
         throw error;
       }
     });
+  }
+
+  private linkTo(cluster: ClusterSettings): Link {
+    const link = this.links.get(cluster.id) ?? {
+      reader: new StateReader(cluster),
+      sender: new ItemSender(cluster),
+    };
+    this.links.set(cluster.id, link);
+    return link;
+  }
+
+  /** A job copies from one cluster. */
+  private async readSources(items: readonly JobItem[]): Promise<(ImageParts | null)[]> {
+    const { clusterOf, cancelled } = this.context;
+    const wanted = items.flatMap(({ args: { source, reads } }) =>
+      source === undefined ? [] : { cluster: source.cluster, path: source.path, bytes: reads },
+    );
+    if (wanted.length === 0) return [];
+    const from = clusterOf(wanted[0]!.cluster);
+    // The rate of writes covers only the reads on the same cluster.
+    if (from.id !== items[0]!.cluster) await pacesOf(from).scans.wait(wanted.length, cancelled);
+    const { reader } = this.linkTo(from);
+    const values = await withReconnectRetry(from, cancelled, (client) => reader.readValues(client, wanted));
+    let next = 0;
+    return items.map(({ args }) => (args.source === undefined ? null : values[next++]!));
   }
 
   private failedDependencyOf(item: JobItem): string | null {

@@ -11,7 +11,7 @@ import { asActor, currentActor, type Actor } from '@/lib/services/core/access/ac
 import { currentAuditContext, type AuditContext } from '@/lib/services/core/audit/context';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { journalFirst, journalOutcome } from '@/lib/services/core/journal/journal';
-import type { Settlement } from '@/lib/services/core/journal/journal-store';
+import type { Settlement } from '@/lib/services/core/journal/entry-writer';
 import { lostRace } from '@/lib/services/core/journal/recreated';
 import { asApiError } from '@/lib/services/core/clusters/failures';
 import { findCluster } from '@/lib/services/core/clusters/find';

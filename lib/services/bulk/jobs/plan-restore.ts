@@ -10,7 +10,7 @@ import { journal } from '@/lib/services/core/journal/journal';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
-import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
+import type { JobEntry } from '@/lib/services/core/journal/journal-store';
 import { lastingChangesOf } from './cleanup/lasting-changes';
 import type { ItemArgs, NewItem } from './job-items';
 import { NewKinds } from './new-kinds';
@@ -39,7 +39,7 @@ function kindOf({ ephemeralOwner }: NodeImage): Pick<ItemArgs, 'kind'> {
 }
 
 /** Returns the item that undoes a change, or null if the earlier state was not kept or the console cannot restore it. */
-export function inverseOf({ cluster, row, before, after }: JournalEntry): NewItem | null {
+export function inverseOf({ cluster, row, before, after }: JobEntry): NewItem | null {
   const { path } = row;
   const value = before?.data ?? null;
   const data = value === null ? null : Buffer.from(value, 'base64');
@@ -104,7 +104,7 @@ async function planJobUndo(job: string, plan: PlanBuilder): Promise<void> {
 }
 
 /** Returns the item that undoes a change. If that is impossible, records the reason in the plan and returns null. */
-function itemOf(change: JournalEntry, plan: PlanBuilder): ItemToCheck | null {
+function itemOf(change: JobEntry, plan: PlanBuilder): ItemToCheck | null {
   const { row, before, after } = change;
   // A counter cannot go back, and it ends with its znode.
   if (row.kind === 'counter') return null;
@@ -115,8 +115,10 @@ function itemOf(change: JournalEntry, plan: PlanBuilder): ItemToCheck | null {
   const item = wasEphemeral ? null : inverseOf(change);
   if (item === null) plan.skip(row.path, wasEphemeral ? 'ephemeral' : 'notKept');
   if (item === null && row.kind === 'delete') plan.parents.counters.noteOmitted(row.path);
-  const leftAcl = row.kind === 'acl' ? after?.acl : null;
-  return item && { ...item, args: { ...item.args, undoes: row.id }, ...(leftAcl && { leftAcl }) };
+  if (item === null) return null;
+  // Planning spends much of its time on copying objects, and these two are new.
+  Object.assign(item.args, { undoes: row.id });
+  return row.kind === 'acl' && after?.acl ? { ...item, leftAcl: after.acl } : item;
 }
 
 interface Target {
@@ -129,6 +131,11 @@ export async function targetOf(cluster: ClusterSettings, plan: PlanBuilder): Pro
   await plan.quotas.loadQuotas(cluster, tree);
   const forecast = await RestoreForecast.of(cluster, tree, plan.cancelled);
   return { forecast, kinds: new NewKinds(cluster, plan) };
+}
+
+async function withSupportedKind(item: NewItem, kinds: NewKinds): Promise<NewItem> {
+  const { kind, ...args } = item.args;
+  return { ...item, args: { ...args, ...(await kinds.argsOf(kind!)) } };
 }
 
 /** Checks items against the current tree and adds them to the plan. They must be in execution order. */
@@ -149,9 +156,10 @@ export async function addCheckedItems(
       if (loss !== null) plan.noteLoss(item.path, loss);
       const bytes = item.data?.byteLength ?? 0;
       plan.facts.bytes += bytes;
-      const { kind, ...args } = item.args;
-      const made = kind === undefined ? {} : await kinds.argsOf(kind);
-      const planned = plan.add({ ...item, args: { ...args, ...made } }, bytes - held);
+      const planned = plan.add(
+        item.args.kind === undefined ? item : await withSupportedKind(item, kinds),
+        bytes - held,
+      );
       if (planned === null && item.op === 'create') plan.parents.counters.noteOmitted(item.path);
     } else plan.skip(item.path, outlook);
   }

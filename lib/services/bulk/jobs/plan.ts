@@ -15,6 +15,7 @@ import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { JournalForecast } from './journal-forecast';
 import {
+  largeReadBytes,
   lastStage,
   stages,
   stageSize,
@@ -51,9 +52,6 @@ export interface Planned {
 /** The limits of a batch for the store: items, and bytes of their values. */
 const batchItems = 1_000;
 const batchBytes = 8 * 1_048_576;
-
-/** Smaller values do not count towards the size of a chunk. */
-const largeReadBytes = 16_384;
 
 /** How many skipped creates are remembered, in order to skip their descendants. */
 const absentMax = 100_000;
@@ -189,7 +187,8 @@ export class PlanBuilder {
     this.counts[stage] = count + 1;
     const seq = isReversed ? (stage + 1) * stageSize - 1 - count : stage * stageSize + count;
     const reads = bytesRead(item, bytes);
-    this.batch.push({ ...item, args: reads > largeReadBytes ? { ...item.args, reads } : item.args, seq });
+    const args = reads > largeReadBytes ? { ...item.args, reads } : item.args;
+    this.batch.push({ seq, cluster, op, path, args, data: item.data ?? null });
     this.quotas.grow(item, bytes, stage);
     this.facts.ops[op] += 1;
     if (op === 'create' && stage !== lastStage) this.parents.noteCreate(item, seq);

@@ -77,13 +77,14 @@ export class RestoreForecast {
     const forecasts: ItemForecast[] = [];
     for (let at = 0; at < items.length && !this.cancelled(); at += batchItems) {
       const batch = items.slice(at, at + batchItems);
-      const found = await readZnodes(
-        this.tree,
-        batch.map(({ path }) => path),
-        { acl: true },
-      );
-      for (const [index, given] of batch.entries()) {
-        const node = found[index] ?? null;
+      // Below a znode that the plan creates, nothing exists that it has not created itself.
+      const paths = batch
+        .filter(({ op, path }) => op !== 'create' || this.planned.get(parentPath(path)) !== true)
+        .map(({ path }) => path);
+      const nodes = await readZnodes(this.tree, paths, { acl: true });
+      const found = new Map(paths.map((path, index) => [path, nodes[index]]));
+      for (const given of batch) {
+        const node = found.get(given.path) ?? null;
         const item = this.withCurrentVersion(given, node);
         const stat = node && (node.stat ?? 'hidden');
         if (node !== null) this.acls.noteExisting(node.path, node.acl);
@@ -104,8 +105,10 @@ export class RestoreForecast {
    * A later change and its undo raise the ACL's version, but leave the same ACL. The item then expects the present
    * version, so that a change after the plan is still a conflict. Hidden digests may differ although they look the same.
    */
-  private withCurrentVersion({ leftAcl, ...item }: ItemToCheck, node: WalkedZnode | null): NewItem {
-    if (leftAcl === undefined || item.args.czxid === undefined || !node?.stat || !node.acl) return item;
+  private withCurrentVersion(given: ItemToCheck, node: WalkedZnode | null): NewItem {
+    if (given.leftAcl === undefined) return given;
+    const { leftAcl, ...item } = given;
+    if (item.args.czxid === undefined || !node?.stat || !node.acl) return item;
     const changes = diffAcl(this.acls.asStored(leftAcl), aclView(node.acl));
     if (hiddenDigest(node.acl) !== null || changes.some(({ kind }) => kind !== 'same')) return item;
     return { ...item, args: { ...item.args, version: node.stat.aversion } };

@@ -46,6 +46,7 @@ export const storedError = jobView.shape.error;
 export const storedItemArgs = z.looseObject({
   version: z.int().optional(),
   aversion: z.int().optional(),
+  seenAcl: z.array(z.object({ perms: z.int(), scheme: z.string(), id: z.string() })).optional(),
   cversion: z.int().optional(),
   numChildren: z.int().optional(),
   czxid: z.string().optional(),

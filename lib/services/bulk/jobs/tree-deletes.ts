@@ -1,6 +1,7 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { IrreversibleReason } from '@/lib/api/jobs';
+import { hiddenDigest } from '@/lib/protocol/acl';
 import type { Acl, Stat } from '@/lib/protocol/data';
 import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
 import type { WalkPosition, WalkedZnode } from '@/lib/data/subtree/walk';
@@ -13,6 +14,9 @@ import { zxidsOf, type Planned, type PlanBuilder } from './plan';
  * Plans deletes in walk order, parents first. If a znode turns out to stay, the deletes of its ancestors are removed
  * again. The state of a znode is keyed weakly by its position in the walk, and is freed with it.
  */
+
+/** A longer ACL is read again when the job runs, to keep the plan small. */
+const seenEntriesMax = 8;
 
 interface Found {
   readonly acl: readonly Acl[] | null;
@@ -53,11 +57,14 @@ export class TreeDeletes {
       parent === undefined ? await acls.parentAllows(path, 'DELETE') : acls.grants(parent.acl, 'DELETE');
     if (!isAllowed) plan.noteDenied(path);
     const kind = nodeKindOf(stat.ephemeralOwner);
+    const { czxid, mzxid } = zxidsOf(stat);
     const args = {
       version: stat.version,
       aversion: stat.aversion,
-      ...zxidsOf(stat),
-      ...((kind.kind === 'container' || kind.kind === 'ttl') && { kind }),
+      czxid,
+      mzxid,
+      seenAcl: this.isWorthStoring(acl) ? acl : undefined,
+      kind: kind.kind === 'container' || kind.kind === 'ttl' ? kind : undefined,
       ...this.moreArgs?.(stat),
     };
     const planned = plan.addFound({ cluster: cluster.id, op: 'delete', path, args }, -stat.dataLength);
@@ -65,6 +72,12 @@ export class TreeDeletes {
     const loss = isEphemeral(stat.ephemeralOwner) ? null : await this.lossOf(path, stat, acl);
     if (loss !== null) plan.noteLoss(path, loss);
     this.found.set(place, { acl, planned, isLost: loss !== null });
+  }
+
+  private isWorthStoring(acl: WalkedZnode['acl']): acl is readonly Acl[] {
+    const { kept } = this.plan.facts.undo;
+    if (acl === null || acl.length > seenEntriesMax || hiddenDigest(acl) !== null) return false;
+    return kept === 'all' || kept === 'versions';
   }
 
   private async lossOf(

@@ -10,3 +10,12 @@ export function countWithin(rows: readonly { readonly bytes: number | null }[], 
   });
   return end < 0 ? rows.length : end;
 }
+
+/** Like `countWithin`, for a row with `group_concat(bytes) AS sizes`, which the driver returns much faster than as many rows. */
+export function countOfSizesWithin(row: unknown, bytesMax: number): number {
+  const sizes = (row as { sizes: string | null }).sizes?.split(',') ?? [];
+  return countWithin(
+    sizes.map((bytes) => ({ bytes: Number(bytes) })),
+    bytesMax,
+  );
+}

@@ -1,5 +1,6 @@
 import 'server-only';
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
+import { LRUCache } from 'lru-cache';
 import { journalAclEntriesMax, journalValueBytesMax, type NodeImage } from '@/lib/api/changes';
 import type { AclEntry } from '@/lib/api/common';
 import { nextSequence } from '@/lib/base/sequence-numbers';
@@ -8,13 +9,15 @@ import type { Acl, Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { aclView } from '@/lib/protocol/acl';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
-import { dataView, statView } from '../clusters/views';
+import { formatSessionId } from '@/lib/protocol/session-id';
+import { formatZxid } from '@/lib/protocol/zxid';
+import { dataView } from '../clusters/views';
 import type { CreateContext, IntendedResult } from './outcome-of';
 
 /** An image is a znode's state at one time, in the form that the journal stores. */
 
 function sha256(bytes: Uint8Array | string): string {
-  return createHash('sha256').update(bytes).digest('hex');
+  return hash('sha256', bytes);
 }
 
 /** The hash does not depend on the order of the entries. */
@@ -48,27 +51,45 @@ export function partsOf({ stat, data, acl, readable }: WalkedZnode): ImageParts 
   return { stat, data: readable ? data : 'noAuth', acl };
 }
 
+/** The znodes of a job have few different ACLs. */
+const aclImages = new LRUCache<string, Pick<NodeImage, 'acl' | 'aclHash'>>({
+  maxSize: 100_000,
+  sizeCalculation: (_, key) => key.length + 100,
+});
+
+function aclImageOf(acl: readonly Acl[] | null): Pick<NodeImage, 'acl' | 'aclHash'> {
+  if (acl === null) return { acl: null, aclHash: null };
+  let key = '';
+  for (const { perms, scheme, id } of acl) key += `${perms} ${scheme.length} ${id.length} ${scheme}${id}`;
+  const known = aclImages.get(key);
+  if (known !== undefined) return known;
+  const entries = aclView(acl);
+  const image = { acl: entries.length > journalAclEntriesMax ? null : entries, aclHash: aclHash(entries) };
+  aclImages.set(key, image);
+  return image;
+}
+
 export function imageOf({ stat, data, acl }: ImageParts): NodeImage {
   const hidden = data === 'noAuth';
   const bytes = hidden ? null : data;
   const tooLarge = (bytes?.byteLength ?? 0) > journalValueBytesMax;
-  const view = stat === null ? null : statView(stat);
-  const entries = acl === null ? null : aclView(acl);
-  const counter = stat === null ? 0 : nextSequence(stat);
-  return {
-    ...(counter > 0 && { counter }),
+  const aclImage = aclImageOf(acl);
+  const image: NodeImage & { counter?: number } = {
     data: tooLarge ? null : dataView(bytes),
     dataOmitted: hidden ? 'noAuth' : tooLarge ? 'tooLarge' : null,
-    dataLength: bytes?.byteLength ?? view?.dataLength ?? 0,
+    dataLength: bytes?.byteLength ?? stat?.dataLength ?? 0,
     dataHash: dataHash(bytes),
-    acl: entries === null || entries.length > journalAclEntriesMax ? null : entries,
-    aclHash: entries === null ? null : aclHash(entries),
-    version: view?.version ?? null,
-    aversion: view?.aversion ?? null,
-    czxid: view?.czxid ?? null,
-    mzxid: view?.mzxid ?? null,
-    ephemeralOwner: view?.ephemeralOwner ?? null,
+    acl: aclImage.acl,
+    aclHash: aclImage.aclHash,
+    version: stat?.version ?? null,
+    aversion: stat?.aversion ?? null,
+    czxid: stat && formatZxid(stat.czxid),
+    mzxid: stat && formatZxid(stat.mzxid),
+    ephemeralOwner: stat && formatSessionId(stat.ephemeralOwner),
   };
+  const counter = stat === null ? 0 : nextSequence(stat);
+  if (counter > 0) image.counter = counter;
+  return image;
 }
 
 /** Returns the sequence counter, or 0 if it is not known. It is stored but not in the API, because it counts hidden children. */

@@ -3,23 +3,24 @@ import {
   keptBytesMax,
   keptEntriesMax,
   keptJobBytesMax,
-  type ChangeKind,
-  type ChangeOutcome,
   type ChangeRow,
   type ChangesQuery,
-  type CopyEndpoints,
   type NodeImage,
 } from '@/lib/api/changes';
 
 import { firstIdAt, nextChangeId } from '@/lib/data/history/change-ids';
-import { formatSessionId } from '@/lib/protocol/session-id';
-import { formatZxid } from '@/lib/protocol/zxid';
-import type { Author } from '../access/actor';
-import type { JournaledWrite } from '../clusters/journaled-writes';
-import { journalKey, withClusterId } from '../databases/journal-keys';
-import { countWithin } from '../databases/within-bytes';
+import { clusterOfKey, journalKey, withClusterId } from '../databases/journal-keys';
+import { countOfSizesWithin } from '../databases/within-bytes';
+import {
+  EntryWriter,
+  type AppliedEntries,
+  type Growth,
+  type NewChange,
+  type Settled,
+  type Settlement,
+} from './entry-writer';
 import { imageFingerprint, type IntendedResult, type SentChange } from './outcome-of';
-import { imageFrom, storedImage, type StoredImage } from './stored-image';
+import { imageFrom, type StoredImage } from './stored-image';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { copyFrom, intendedFrom } from './stored-change';
 import { candidatesOf } from './page-candidates';
@@ -29,46 +30,6 @@ import { batchBytesMax, oldestJobBut, oldestListed, oldestOfJob } from './oldest
  * Stores the journal. An entry is written with an unknown outcome before its change is sent, and is settled when the
  * reply arrives. So a crash in between leaves an accurate entry.
  */
-
-export interface NewChange {
-  readonly cluster: string;
-  readonly at: number;
-  readonly path: string;
-  readonly kind: ChangeKind;
-  readonly actor: Author;
-  readonly job?: string | null;
-  /** The job's summary row, which lists show. */
-  readonly isJobHead?: boolean;
-  /** Set on the summary row of a copy or move. */
-  readonly copy?: CopyEndpoints | null;
-  readonly items?: number | null;
-  readonly undoes?: number | null;
-  readonly restoredTo?: number | null;
-  readonly before: NodeImage | null;
-  readonly after: NodeImage | null;
-  /** The intended result of a single change. */
-  readonly intended?: IntendedResult;
-  readonly outcome?: ChangeOutcome;
-  readonly code?: string | null;
-  readonly message?: string | null;
-}
-
-export interface Settlement {
-  readonly outcome: ChangeOutcome;
-  readonly code?: string | null;
-  readonly message?: string | null;
-  readonly path?: string;
-  readonly after?: NodeImage | null;
-  /** Removes the stored `before`, because it belongs to another znode than the one that was written. */
-  readonly dropsBefore?: boolean;
-  readonly items?: number | null;
-  /** The write's session and zxid. */
-  readonly sent?: JournaledWrite;
-}
-
-export interface Settled extends Settlement {
-  readonly id: number;
-}
 
 export type UnsettledItem = Pick<ChangeRow, 'id' | 'kind' | 'path'> & {
   readonly cluster: string;
@@ -80,6 +41,11 @@ export interface JournalEntry {
   readonly row: ChangeRow;
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
+}
+
+/** The part of an entry that its undo needs. */
+export interface JobEntry extends Omit<JournalEntry, 'row'> {
+  readonly row: Pick<ChangeRow, 'id' | 'at' | 'path' | 'kind' | 'outcome' | 'code' | 'undoes'>;
 }
 
 export interface UnsettledChange extends JournalEntry {
@@ -115,8 +81,6 @@ interface Size {
   entries: number;
 }
 
-/** The approximate size of a row and its indexes, without its texts. */
-const rowBytes = 300;
 /** Pruning stops at this share of the limit, so that it does not run for every new entry. */
 const pruneTo = 0.95;
 
@@ -131,6 +95,7 @@ export class JournalStore {
   private readonly items: Size;
   private dropped: number;
   private lastId: number;
+  private readonly writer: EntryWriter;
 
   constructor(
     private readonly db: Db,
@@ -138,6 +103,7 @@ export class JournalStore {
     private readonly onEvent: (change: JournalEvent) => void = () => undefined,
     private readonly futureFrom: () => number = () => Infinity,
   ) {
+    this.writer = new EntryWriter(db);
     const totals = db.prepare(
       'SELECT count(*) AS entries, coalesce(sum(bytes), 0) AS bytes FROM changes WHERE head = ?',
     );
@@ -157,48 +123,8 @@ export class JournalStore {
   /** Adds the changes atomically, and returns their ids in order. */
   addAll(changes: readonly NewChange[]): number[] {
     this.leaveFutureIds();
-    const insert = this.db.prepare(
-      `INSERT INTO changes (id, cluster, at, path, kind, head, address, name, reason, outcome, code, message, job, items,
-         undoes, before, after, bytes, intended, copy, restoredTo)
-         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-    );
-    const added: Readonly<Record<0 | 1, Size>> = {
-      0: { bytes: 0, entries: 0 },
-      1: { bytes: 0, entries: 0 },
-    };
-    const ids = this.db.transaction(() =>
-      changes.map((change) => {
-        const before = storedImage(change.before);
-        const after = storedImage(change.after);
-        const bytes = rowBytes + change.path.length + (before?.length ?? 0) + (after?.length ?? 0);
-        const head = (change.job ?? null) === null || change.isJobHead === true ? 1 : 0;
-        added[head].bytes += bytes;
-        added[head].entries += 1;
-        const { address, name, reason } = change.actor;
-        this.lastId = nextChangeId(this.lastId, change.at, 'console');
-        insert.run(
-          ...[
-            this.lastId,
-            journalKey(this.db, change.cluster),
-            change.at,
-            change.path,
-            change.kind,
-            head,
-            address,
-            name,
-            reason,
-          ],
-          ...[change.outcome ?? 'unknown', change.code ?? null, change.message ?? null, change.job ?? null],
-          ...[change.items ?? null, change.undoes ?? null, before, after, bytes],
-          change.intended === undefined ? null : JSON.stringify(change.intended),
-          (change.copy ?? null) === null ? null : JSON.stringify(change.copy),
-          change.restoredTo ?? null,
-        );
-        return this.lastId;
-      }),
-    )() as number[];
-    this.count(0, added[0].bytes, added[0].entries);
-    this.count(1, added[1].bytes, added[1].entries);
+    const ids = changes.map(({ at }) => (this.lastId = nextChangeId(this.lastId, at, 'console')));
+    this.write(() => this.writer.insert(ids, changes));
     this.prune();
     changes.forEach((change, index) => {
       if (change.isJobHead === true && change.kind !== 'createPath') this.emitEvent(ids[index]!, true);
@@ -230,38 +156,25 @@ export class JournalStore {
 
   /** Updates the entries atomically. */
   settleAll(settled: readonly Settled[]): void {
-    const update = this.db.prepare(
-      `UPDATE changes SET outcome = ?, code = ?, message = ?, path = coalesce(?, path),
-         after = coalesce(?, after), items = coalesce(?, items), bytes = bytes + ?, session = coalesce(?, session),
-         zxid = coalesce(?, zxid) WHERE id = ? RETURNING head`,
-    );
-    const heads: number[] = [];
-    const grown: [head: 0 | 1, bytes: number][] = [];
-    this.db.transaction(() => {
-      for (const one of settled) {
-        const { id, outcome, code = null, message = null, path = null, items = null, sent } = one;
-        if (one.dropsBefore) this.db.prepare('UPDATE changes SET before = NULL WHERE id = ?').run(id);
-        const stored = storedImage(one.after ?? null);
-        const length = stored?.length ?? 0;
-        const session = (sent?.session ?? null) === null ? null : formatSessionId(sent!.session!);
-        const zxid = (sent?.zxid ?? null) === null ? null : formatZxid(sent!.zxid!);
-        const txn = [session, zxid] as const;
-        const row = update.get(outcome, code, message, path, stored, items, length, ...txn, id) as
-          | { head: 0 | 1 }
-          | undefined;
-        if (row !== undefined) grown.push([row.head, length]);
-        if (row?.head === 1) heads.push(id);
-      }
-    })();
-    // Counted after the commit, which fails on a full disk.
-    for (const [head, bytes] of grown) this.count(head, bytes, 0);
-    for (const id of heads) this.emitEvent(id, false);
+    if (settled.length === 0) return;
+    for (const { id, head } of this.write(() => this.writer.settle(settled)))
+      if (head === 1) this.emitEvent(id, false);
+  }
+
+  settleApplied(transactions: readonly AppliedEntries[]): void {
+    if (transactions.length > 0)
+      this.write(() => transactions.flatMap((one) => this.writer.settleApplied(one)));
   }
 
   drop(ids: readonly number[]): void {
-    const remove = this.db.prepare('DELETE FROM changes WHERE id = ? RETURNING head, bytes');
-    const rows = this.db.transaction(() => ids.flatMap((id) => remove.get(id) ?? []))();
-    for (const { head, bytes } of rows as { head: 0 | 1; bytes: number }[]) this.count(head, -bytes, -1);
+    if (ids.length > 0) this.write(() => this.writer.drop(ids));
+  }
+
+  /** The sizes are counted after the commit, which fails on a full disk. */
+  private write<Row extends Growth>(work: () => Row[]): Row[] {
+    const growths = this.db.transaction(work)();
+    for (const { head, bytes, entries } of growths) this.count(head, bytes, entries);
+    return growths;
   }
 
   /** Drops entries to free space, which lists then mention. */
@@ -324,14 +237,20 @@ export class JournalStore {
   }
 
   /** Returns a job's entries with ids below `before`, newest first, up to `limit` and the batch size limit. */
-  jobItems(job: string, before: number, limit: number): JournalEntry[] {
-    const where = 'WHERE c.job = ? AND c.head = 0 AND c.id < ? ORDER BY c.id DESC LIMIT ?';
-    const sizes = this.db.prepare(`SELECT c.bytes FROM changes c ${where}`).all(job, before, limit);
-    const count = countWithin(sizes as { bytes: number }[], batchBytesMax);
+  jobItems(job: string, before: number, limit: number): JobEntry[] {
+    const from = 'FROM changes WHERE job = ? AND head = 0 AND id < ? ORDER BY id DESC LIMIT ?';
+    const sizes = this.db
+      .prepare(`SELECT group_concat(bytes) AS sizes FROM (SELECT bytes ${from})`)
+      .get(job, before, limit);
     const rows = this.db
-      .prepare(`SELECT ${columns}, c.before, c.after FROM changes c ${where}`)
-      .all(job, before, count) as (StoredRow & StoredImages)[];
-    return rows.map((row) => entryOf(this.db, row));
+      .prepare(`SELECT id, cluster, at, path, kind, outcome, code, undoes, before, after ${from}`)
+      .all(job, before, countOfSizesWithin(sizes, batchBytesMax)) as (StoredRow & StoredImages)[];
+    return rows.map(({ id, cluster, at, path, kind, outcome, code, undoes, before: was, after }) => ({
+      cluster: clusterOfKey(this.db, cluster),
+      row: { id, at, path, kind, outcome, code, undoes },
+      before: imageFrom(was),
+      after: imageFrom(after),
+    }));
   }
 
   findItem(

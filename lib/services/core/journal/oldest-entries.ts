@@ -4,6 +4,8 @@ import { countWithin } from '../databases/within-bytes';
 /** Chooses the entries that the journal deletes next, in batches that do not block the console. */
 
 const batchEntriesMax = 200;
+/** The entries of a job are next to each other, so deleting them touches fewer pages. */
+const batchItemsMax = 2_000;
 /** The size limit for a batch of entries. */
 export const batchBytesMax = 16 * 1_048_576;
 
@@ -32,7 +34,7 @@ export function oldestListed(
 /** Returns the ids of a batch of a job's per-znode entries. */
 export function oldestOfJob(db: Db, job: string): number[] {
   const select = db.prepare('SELECT id, bytes FROM changes WHERE head = 0 AND job = ? ORDER BY id LIMIT ?');
-  return withinBatch(select.all(job, batchEntriesMax) as SizedEntry[]).map(({ id }) => id);
+  return withinBatch(select.all(job, batchItemsMax) as SizedEntry[]).map(({ id }) => id);
 }
 
 /** Returns the oldest other job with per-znode entries. A resumed job may be the oldest itself, with too many to step over. */

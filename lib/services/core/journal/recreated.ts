@@ -5,7 +5,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { Stat } from '@/lib/protocol/data';
 import { parseZxid } from '@/lib/protocol/zxid';
 import { imageOf, type ImageParts } from './image';
-import type { Settlement } from './journal-store';
+import type { Settlement } from './entry-writer';
 
 /**
  * ZooKeeper checks only the version of a write, and a recreated znode starts at version 0 again. The console compares

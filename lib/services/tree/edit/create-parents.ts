@@ -21,7 +21,7 @@ import {
   settlementOf,
   pendingChangeIds,
 } from '@/lib/services/core/journal/journal';
-import type { Settlement } from '@/lib/services/core/journal/journal-store';
+import type { Settlement } from '@/lib/services/core/journal/entry-writer';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { asJournaled, type JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';

@@ -4,7 +4,6 @@ import { isConnectionFault } from '@/lib/client/faults';
 import { jutemaxbufferDefault } from '@/lib/client/session-client';
 import { roundTrip } from '@/lib/client/presence';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { ReadWindow } from '@/lib/data/subtree/read-window';
 import type { ErrorName } from '@/lib/protocol/errors';
 import { failureOf } from '@/lib/protocol/multi';
 import { requireAllowed } from '@/lib/services/core/access/decide';
@@ -13,10 +12,8 @@ import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { alwaysAcceptedBytes, requestLimit } from '@/lib/services/core/clusters/request-limit';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
-import { readParts, type ImageParts } from '@/lib/services/core/journal/image';
 import { journalSafely } from '@/lib/services/core/journal/journal';
 import { meter } from '@/lib/services/core/meter/meter';
 import type { AppliedItem } from '../apply';
@@ -24,6 +21,7 @@ import { imageBefore } from '../image-before';
 import type { JobItem } from '../job-items';
 import { JobJournal } from '../job-journal';
 import { deleteCost, type RunContext } from '../job-run';
+import { StateReader } from '../state-reader';
 import { requireItems } from '../touched';
 import type { CleanupStore } from './cleanup-store';
 import { mayBePlanned, type ReadItem } from './planned-children';
@@ -47,11 +45,6 @@ export interface Refusal {
 /** The connection was lost during a transaction. The job finds out what happened, and checks the rest again. */
 export class LostTransaction extends Error {}
 
-async function readStat(client: ZooKeeperClient, path: string): Promise<ImageParts | null> {
-  const stat = await shownStat(client, path);
-  return stat === null ? null : { stat: stat === 'hidden' ? null : stat, data: 'noAuth', acl: null };
-}
-
 const resultOf = (item: JobItem, how: AppliedItem['how']): AppliedItem => ({
   item,
   how,
@@ -62,7 +55,7 @@ const resultOf = (item: JobItem, how: AppliedItem['how']): AppliedItem => ({
 
 export class CleanupWriter {
   readonly journal: JobJournal;
-  readonly window = new ReadWindow();
+  readonly reader: StateReader;
   private losses = 0;
   private requestBytesMax = jutemaxbufferDefault;
 
@@ -71,6 +64,7 @@ export class CleanupWriter {
     readonly store: CleanupStore,
   ) {
     this.journal = new JobJournal(context.job);
+    this.reader = new StateReader(this.cluster);
   }
 
   get cluster(): ClusterSettings {
@@ -113,7 +107,6 @@ export class CleanupWriter {
   ): AsyncGenerator<ReadItem[]> {
     const { cluster } = this;
     const hasValues = purpose === 'values' || (purpose === 'deletes' && this.journal.keepsImages);
-    const read = hasValues ? readParts : readStat;
     for (let from = 0; from < seqs.length;) {
       const next = this.store.items(seqs.slice(from, from + (await this.batchZnodes())));
       const sizes = next.map(({ args }) => ({ bytes: hasValues ? (args.reads ?? 0) : 0 }));
@@ -121,11 +114,8 @@ export class CleanupWriter {
       from += items.length;
       if (purpose === 'deletes') await pacesOf(cluster).writes.wait(items.length * deleteCost);
       else await pacesOf(cluster).scans.wait(items.length * (hasValues ? 2 : 1));
-      const reads = await this.synced((client) =>
-        this.window.map(items, async (item) => ({ item, now: await read(client, item.path) })),
-      );
-      loadWatchOf(cluster).noteBatch({ count: items.length, bytes: 0, roundTripMs: 0 });
-      yield reads;
+      const states = await this.synced((client) => this.reader.readToDelete(client, items, hasValues));
+      yield items.map((item, at) => ({ item, now: states[at]! }));
     }
   }
 

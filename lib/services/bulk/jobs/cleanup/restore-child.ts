@@ -7,7 +7,9 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { ancestorPaths, parentPath } from '@/lib/protocol/path';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { journalSafely } from '@/lib/services/core/journal/journal';
-import { applyChunk, type ItemFailure } from '../apply';
+import type { ItemFailure } from '../apply';
+import { applyChunk } from '../apply-chunk';
+import { ItemSender } from '../item-sender';
 import { itemStates, type JobItem } from '../job-items';
 import type { CleanupStore, ItemOutline, PartialChild, SavedZnode, Settlement, Skip } from './cleanup-store';
 import { batchValueBytes, type CleanupWriter } from './cleanup-writer';
@@ -154,7 +156,8 @@ class ChildRestore {
 
   /** Returns the failures by item. */
   private async create(items: readonly JobItem[]): Promise<Map<number, ItemFailure>> {
-    const { journal, window, cluster, synced } = this.writer;
+    const { journal, reader, cluster, synced } = this.writer;
+    const sender = new ItemSender(cluster);
     const faults = new Map<number, ItemFailure>();
     // The children of a znode that another client has just created fail with it, and are tried again.
     for (let left = items; left.length > 0;) {
@@ -162,10 +165,10 @@ class ChildRestore {
       const chunk = left;
       const results = await synced((client) =>
         applyChunk(client, chunk, {
-          source: () => Promise.resolve(null),
+          reader,
+          sender,
           begin: (sending) => journal.begin(sending),
           keepsImages: journal.keepsImages,
-          window,
         }),
       );
       journal.settle(results);

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { openAcl, permissions } from '@/lib/protocol/data';
-import { applyChunk } from '@/lib/services/bulk/jobs/apply';
+import { applyChunk } from '@/lib/services/bulk/jobs/apply-chunk';
+import { ItemSender } from '@/lib/services/bulk/jobs/item-sender';
 import type { JobItem } from '@/lib/services/bulk/jobs/job-items';
-import { ReadWindow } from '@/lib/data/subtree/read-window';
+import { StateReader } from '@/lib/services/bulk/jobs/state-reader';
+import { findCluster } from '@/lib/services/core/clusters/find';
 import { cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 
@@ -30,11 +32,11 @@ test.each([true, false])(
     ];
     const applied = await applyChunk(client, items, {
       ...{
-        source: () => Promise.resolve(null),
         begin: () => undefined,
         keepsImages,
         wasUnreadable: (path) => path === `${root}/hidden`,
-        window: new ReadWindow(),
+        reader: new StateReader(findCluster('c')),
+        sender: new ItemSender(findCluster('c')),
       },
     });
     const byPath = new Map(applied.map(({ item, how, fault }) => [item.path, [how, fault?.code]]));

@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import type { JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -7,6 +7,7 @@ import { JobRun } from '@/lib/services/bulk/jobs/job-run';
 import { readJob, reportOf } from '@/lib/services/bulk/jobs/read-jobs';
 import { jobs } from '@/lib/services/bulk/jobs/registry';
 import { findCluster } from '@/lib/services/core/clusters/find';
+import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import {
   cleanupOf,
@@ -97,21 +98,23 @@ test('a child is skipped if the plan has only a part of it', async () => {
   expect(await childrenOf('/part/t')).toEqual(['a', 'b']);
 });
 
-/** Removes what earlier releases did not store, and runs one chunk as they did. */
+/** Removes what earlier releases did not store, and runs a chunk of 100 items as they did. */
 async function beginAsEarlierRelease({ id }: JobView): Promise<void> {
   const { store } = jobs();
   journalDatabase()
     .prepare(
-      `UPDATE jobItems SET args = json_remove(args, '$.cversion', '$.numChildren', '$.reads') WHERE job = ?`,
+      `UPDATE jobItems SET args = json_remove(args, '$.cversion', '$.numChildren', '$.reads', '$.seenAcl') WHERE job = ?`,
     )
     .run(id);
   const record = store.get(id)!;
+  const size = vi.spyOn(loadWatchOf(findCluster(record.cluster)), 'transactionSize').mockResolvedValue(100);
   await new JobRun({
     job: record,
     store,
     clusterOf: findCluster,
     cancelled: () => store.counts(id).done > 0,
   }).run();
+  size.mockRestore();
   store.put({ ...record, state: 'interrupted' });
 }
 

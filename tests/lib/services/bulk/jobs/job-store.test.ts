@@ -28,8 +28,9 @@ test('finds the next and the failed items through an index, without scanning the
     (sql) => prepare(`EXPLAIN QUERY PLAN ${sql}`).all('job', 10) as { detail: string }[],
   );
   expect(plans).toHaveLength(3);
-  for (const [step, ...more] of plans) {
-    expect(step?.detail).toContain('jobItemsByState (job=? AND state=?)');
+  for (const steps of plans) {
+    const [step, ...more] = steps.filter(({ detail }) => !detail.includes('(subquery-1)'));
+    expect(step?.detail).toContain('jobItemsByState (job=? AND state=?');
     expect(more).toEqual([]);
   }
   db.close();

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { changesQuery, type NodeImage } from '@/lib/api/changes';
-import { JournalStore, type NewChange } from '@/lib/services/core/journal/journal-store';
+import type { NewChange } from '@/lib/services/core/journal/entry-writer';
+import { JournalStore } from '@/lib/services/core/journal/journal-store';
 import { planUndo } from '@/lib/services/history/changes/undo-plan';
 import { aclHash, imageOf } from '@/lib/services/core/journal/image';
 import { openDatabase } from '@/lib/services/core/databases/database';
