@@ -17,7 +17,7 @@ import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 /** Reads a whole import file before anything is planned, because its last line may show that it is invalid. */
 
 /** The number of znodes to stage before offering to yield to the event loop. */
-const stagedAtOnce = 100;
+const stagedAtOnce = 256;
 
 export type { ImportFile };
 
@@ -53,7 +53,9 @@ async function stage(
   };
   let [hasNodes, hasAcls] = [false, false];
   for await (const part of parseFile('importParts', { file, options: { name, keepTop, asItIs } })) {
-    const nodes = part.nodes.flatMap((one) => subtree.take(one.node).map((node) => ({ ...one, node })));
+    const nodes = part.nodes.flatMap((one) =>
+      subtree.take(one.node).map((node) => ({ node, line: one.line })),
+    );
     hasNodes ||= nodes.length > 0;
     hasAcls ||= nodes.some(({ node }) => node.acl !== null);
     for (let at = 0; at < nodes.length; at += stagedAtOnce) {

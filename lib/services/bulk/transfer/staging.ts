@@ -2,12 +2,13 @@ import 'server-only';
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { parseStoredOrNull } from '@/lib/base/stored-json';
+import { storedReader } from '@/lib/base/stored-json';
 import { parentPath } from '@/lib/protocol/path';
 
-import { countWithin } from '@/lib/services/core/databases/within-bytes';
+import { countOfSizesWithin } from '@/lib/services/core/databases/within-bytes';
 import { importError, type ImportNode } from '@/lib/data/imports/imported';
 import { connectDatabase, type Db } from '@/lib/store/sqlite/driver';
+import { prepareForRows } from '@/lib/store/sqlite/many-rows';
 import { makePrivateFolder } from './uploads';
 import { storedAcl, storedNodeKind } from '@/lib/services/core/databases/stored-values';
 
@@ -17,7 +18,7 @@ import { storedAcl, storedNodeKind } from '@/lib/services/core/databases/stored-
  */
 
 /** The limits of a page: znodes, and bytes of their values. A page always has at least one znode. */
-const pageNodes = 64;
+const pageNodes = 500;
 const pageBytes = 16 * 1_048_576;
 const pathsPage = 1_000;
 
@@ -45,12 +46,7 @@ interface Row {
   readonly key: string;
   readonly data: Buffer | null;
   readonly acl: string | null;
-  readonly more: string | null;
-}
-
-interface SizedRow {
-  readonly key: string;
-  readonly bytes: number | null;
+  readonly more: string;
 }
 
 export interface FoundNode {
@@ -72,24 +68,31 @@ export class Staging {
     makePrivateFolder(path.dirname(file));
     this.db = connectDatabase(file);
     this.db.exec(`${pragmas} ${schema} BEGIN`);
-    this.insert = this.db.prepare('INSERT INTO nodes (key, line, data, acl, more) VALUES (?, ?, ?, ?, ?)');
+    this.insert = prepareForRows(
+      this.db,
+      'INSERT OR FAIL INTO nodes (key, line, data, acl, more) VALUES (?, ?, ?, ?, ?)',
+    );
     this.findNode = this.db.prepare('SELECT 1 FROM nodes WHERE key >= ? AND key < ? LIMIT 1');
     this.findUnread = this.db.prepare('SELECT 1 FROM unread WHERE key = ?');
   }
 
   add(nodes: readonly FoundNode[]): void {
-    for (const { node, line = null } of nodes) {
-      const { path: at, data, acl, ...more } = node;
-      const rest = Object.keys(more).length === 0 ? null : JSON.stringify(more);
-      try {
-        this.insert.run(keyOf(at), line, data, acl === null ? null : JSON.stringify(acl), rest);
-      } catch (error) {
-        if (String((error as { code?: unknown }).code).startsWith('SQLITE_CONSTRAINT'))
-          throw importError(`${JSON.stringify(at.slice(0, 200))} appears twice`, line ?? undefined);
-        throw error;
-      }
-      this.count += 1;
+    const rows = nodes.map(
+      ({ node: { path: at, data, acl, isNot, kind, quota, cversion, isFolder }, line = null }) => {
+        const more = JSON.stringify({ isNot, kind, quota, cversion, isFolder });
+        return [keyOf(at), line, data, acl === null ? null : JSON.stringify(acl), more];
+      },
+    );
+    try {
+      this.insert(rows);
+    } catch (error) {
+      if (!String((error as { code?: unknown }).code).startsWith('SQLITE_CONSTRAINT')) throw error;
+      // The rows before the duplicate were stored.
+      const { last } = this.db.prepare('SELECT max(rowid) AS last FROM nodes').get() as { last: number };
+      const { node, line } = nodes[last - this.count]!;
+      throw importError(`${JSON.stringify(node.path.slice(0, 200))} appears twice`, line);
     }
+    this.count += nodes.length;
   }
 
   addUnread(paths: readonly string[]): void {
@@ -127,14 +130,17 @@ export class Staging {
   }
 
   *pages(): Generator<readonly ImportNode[]> {
-    const from = 'FROM nodes WHERE key >= ? ORDER BY key LIMIT';
-    const sizes = this.db.prepare(`SELECT key, length(data) AS bytes ${from} ${pageNodes + 1}`);
-    const values = this.db.prepare(`SELECT key, data, acl, more ${from} ?`);
-    for (let first: string | undefined = ''; first !== undefined;) {
-      const sized = sizes.all(first) as SizedRow[];
-      const count = Math.min(pageNodes, countWithin(sized, pageBytes));
-      if (count > 0) yield (values.all(first, count) as Row[]).map(nodeOf);
-      first = sized[count]?.key;
+    const from = 'FROM nodes WHERE key >= ? ORDER BY key LIMIT ?';
+    const sizes = this.db.prepare(
+      `SELECT group_concat(bytes) AS sizes FROM (SELECT coalesce(length(data), 0) AS bytes ${from})`,
+    );
+    const values = this.db.prepare(`SELECT key, data, acl, more ${from}`);
+    for (let first = ''; ;) {
+      const rows = values.all(first, countOfSizesWithin(sizes.get(first, pageNodes), pageBytes)) as Row[];
+      if (rows.length === 0) return;
+      yield rows.map(nodeOf);
+      // No key lies between a path and the beginning of its children's keys.
+      first = keyOf(`${rows.at(-1)!.key}/`);
     }
   }
 
@@ -144,11 +150,14 @@ export class Staging {
   }
 }
 
+const aclFrom = storedReader(storedAcl, 'ACL');
+const detailsFrom = storedReader(storedDetails, 'znode');
+
 function nodeOf({ key, data, acl, more }: Row): ImportNode {
   return {
     path: pathOf(key),
     data: data === null ? null : Buffer.from(data),
-    acl: parseStoredOrNull(storedAcl, acl, 'ACL'),
-    ...parseStoredOrNull(storedDetails, more, 'znode'),
+    acl: acl === null ? null : aclFrom(acl),
+    ...detailsFrom(more),
   };
 }
