@@ -7,6 +7,7 @@ import { benchConsole, consoleFigures, type ConsoleFigure } from './console';
 import { chartRows, type ChartRow } from './console-charts';
 import { benchEnsembles } from './ensemble';
 import { benchFailover } from './failover';
+import { benchLargeJobs } from './jobs';
 import { benchMemory } from './memory';
 import { benchRecorder, recorderFigures, type RecorderFigure } from './recorder';
 import { benchRecover } from './recover';
@@ -37,6 +38,7 @@ const parts = [
   'tools',
   'backups',
   'console',
+  'jobs',
   'recorder',
   'trees',
   'recover',
@@ -96,7 +98,7 @@ const command = new Command('bench')
   .option('--only <server>', 'one of the servers: apache or zoodeck', kind)
   .option(
     '--nodes <number>',
-    'znodes of the parts memory, start, snapshot, resync, backups, console, trees and recover',
+    'znodes of the parts memory, start, snapshot, resync, backups, console, jobs, trees and recover',
     positive,
     1_000_000,
   )
@@ -140,7 +142,7 @@ const command = new Command('bench')
   .option('--browsers <number>', 'browsers on the console then', positive, 200)
   .option('--gigabytes <number>', 'length of the log of the part tools', positive, 2)
   .option('--release <commit>', 'the earlier release that the part trees also measures', '92849a03')
-  .option('--no-peers', 'leave that release and zkCli out of the part trees')
+  .option('--no-peers', 'leave that release and zkCli out of the parts trees and jobs')
   .parse();
 const options = command.opts<{
   rounds: number;
@@ -188,6 +190,7 @@ const consoleTable = chosen.includes('console')
       installations: options.installation ?? chartRows,
     })
   : null;
+const jobsTable = chosen.includes('jobs') ? await benchLargeJobs(options) : null;
 const recorderTable = chosen.includes('recorder')
   ? await benchRecorder({ ...options, kinds, figures: options.recorded ?? recorderFigures })
   : null;
@@ -198,11 +201,12 @@ console.log(
   `${cpu.length} × ${cpu[0]?.model ?? 'processor'}, ${(totalmem() / 2 ** 30).toFixed(0)} GiB, Linux ${release()}, ` +
     `Node ${process.versions.node}; medians of ${options.rounds} rounds\n`,
 );
-const ownTables: readonly Part[] = ['tools', 'backups', 'console', 'recorder', 'trees', 'recover'];
+const ownTables: readonly Part[] = ['tools', 'backups', 'console', 'jobs', 'recorder', 'trees', 'recover'];
 if (chosen.some((name) => !ownTables.includes(name))) console.log(results.markdown());
 if (toolsTable !== null) console.log(`\n${toolsTable}`);
 if (backupsTable !== null) console.log(`\n${backupsTable}`);
 if (consoleTable !== null) console.log(`\n${consoleTable}`);
+if (jobsTable !== null) console.log(`\n${jobsTable}`);
 if (recorderTable !== null) console.log(`\n${recorderTable}`);
 if (treesTable !== null) console.log(`\n${treesTable}`);
 if (recoverTable !== null) console.log(`\n${recoverTable}`);

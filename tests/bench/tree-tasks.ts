@@ -77,7 +77,7 @@ export class TreeConsole {
   }
 
   /** Returns the duration of the work in milliseconds, while another user keeps reading a znode. */
-  private async timed(work: () => Promise<void>): Promise<number> {
+  async timed(work: () => Promise<void>): Promise<number> {
     const ended = new AbortController();
     const other = (async () => {
       while (!ended.signal.aborted) {
