@@ -222,7 +222,8 @@ describe('storage and retention', () => {
     const store = new SampleStore(metricsDatabase());
     store.add('main', [row(0, { znodes: 5 })]);
     expect(store.samples('main', start, start)).toHaveLength(1);
-    expect(told).toEqual(['metricsNotKept']);
+    // The journal is new too, so it looks in the same file for the ensembles that it may have lost.
+    expect(told).toEqual(['ensemblesNotRecovered', 'metricsNotKept']);
     expect(await stopHooks.run()).toEqual([]);
     await removeDir(folder);
   });
