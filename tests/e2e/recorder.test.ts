@@ -43,10 +43,13 @@ async function zkCli(...lines: string[]): Promise<void> {
   const shell = run(program, args);
   shell.child.stdin!.write(`${lines.join('\n')}\n`);
   const session = await until('the console knows where the shell is', async () => {
-    const reply = await fetch(`${stage.console.url}/api/clusters/prod/changes?by=all&limit=1`);
-    const [last] = ((await reply.json()) as ChangesResponse).changes;
-    const { session = null, client = null } = last ?? {};
-    return session !== null && client !== null && !shells.has(session) ? session : undefined;
+    const reply = await fetch(`${stage.console.url}/api/clusters/prod/changes?by=others`);
+    const { changes } = (await reply.json()) as ChangesResponse;
+    // The last change may be another's: zkCli exits without closing its session, so its ephemerals are deleted later.
+    const sessions = changes.flatMap(
+      ({ session = null, client = null }) => (client === null ? null : session) ?? [],
+    );
+    return sessions.find((one) => !shells.has(one));
   });
   shells.add(session);
   shell.child.stdin!.end();
