@@ -83,13 +83,14 @@ test('a console that starts after the loss protects the only copy, and rebuilds 
   // The console's session can show a member as serving before a probe has read it, so wait for its zxid in the new epoch.
   const epochIn = (zxid: string | null | undefined): bigint => BigInt(zxid ?? 0) >> 32n;
   const lostEpoch = epochIn(stopped.members[0]!.lastServed?.zxid);
-  await viewWhen('all serve', ({ members }) =>
+  const allSeen = await viewWhen('all serve', ({ members }) =>
     members.every(({ state, lastServed }) => state === 'serving' && epochIn(lastServed?.zxid) > lostEpoch),
   );
-  // A reading from the moment at which a member began to serve can lack its count of elections.
-  await clusterProber(shop).refresh(0);
-  await clusterProber(shop).refresh(0);
+  // The leader must be seen after both followers, or they could have lost their data between its last reading and their first.
   const leader = await ensemble.leader();
+  const readAt = ({ members }: RecoveryResponse): number => members[leader.id - 1]!.lastServed!.at;
+  await clusterProber(shop).refresh(0);
+  await viewWhen('the leader was read again', (view) => readAt(view) > readAt(allSeen));
   await leader.kill();
   await viewWhen('it can be started', ({ members }) => {
     const { state, advice } = members[leader.id - 1]!;
