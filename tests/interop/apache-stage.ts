@@ -14,6 +14,13 @@ import { until } from '../support/wait';
 
 /** Three of Apache's members, for the accidents of tests/sim/advice. */
 
+/**
+ * Not 3.8.0: its follower can acknowledge the writes that it lacked before it acknowledges the new leader (ZOOKEEPER-4685).
+ * If the leader needs that follower for its quorum, as it often does here, the election fails, and so may the next ones.
+ */
+const release = 'apache 3.8';
+const outputCharsMax = 6_000;
+
 function send(client: ZooKeeperClient, { op, path: at }: Write): Promise<unknown> {
   const data = Buffer.from('value');
   if (op === 'setData') return client.setData(at, data, -1);
@@ -87,7 +94,7 @@ export class ApacheStage implements Stage {
 
   async start(ids: readonly number[]): Promise<void> {
     for (const id of ids) {
-      const [program, ...words] = apacheCommand(this.places[id - 1]!.config);
+      const [program, ...words] = apacheCommand(this.places[id - 1]!.config, { release, printsLog: true });
       this.children.set(id, startChild(program, words));
     }
   }
@@ -102,12 +109,25 @@ export class ApacheStage implements Stage {
   }
 
   /** A follower still reports its mode for a moment after its leader has gone. */
-  leader(): Promise<number> {
-    const find = async (): Promise<number | undefined> => {
+  async leader(): Promise<number> {
+    const what = `members ${this.running.join()} serve`;
+    const hasExited = (id: number): boolean => !this.children.get(id)!.running();
+    const find = async (): Promise<number | null | undefined> => {
+      if (this.running.some(hasExited)) return null;
       const modes = await this.modes();
       return modes.includes(undefined) ? undefined : this.running[modes.indexOf('leader')];
     };
-    return until(`members ${this.running.join()} serve`, find, 120_000);
+    const leader = await until(what, find, 120_000).catch((error: Error) => {
+      throw new Error(`${error.message}\n${this.lastOutput(this.running)}`, { cause: error });
+    });
+    if (leader !== null) return leader;
+    throw new Error(`${what}: a member has exited\n${this.lastOutput(this.running.filter(hasExited))}`);
+  }
+
+  private lastOutput(ids: readonly number[]): string {
+    return ids
+      .map((id) => `member ${id}:\n${this.children.get(id)!.output().slice(-outputCharsMax)}`)
+      .join('\n');
   }
 
   async write(writes: readonly Write[]): Promise<Write[]> {

@@ -38,11 +38,12 @@ async function stage(
     zooCfg({ ...config, 'admin.enableServer': false, ...lines(others) }),
   );
   const start = (flags: readonly string[] = []) => {
-    const [java, ...args] = apacheCommand(path.join(dir, 'zoo.cfg'), { release: 'apache 3.9', flags });
-    const child = startChild(
-      java,
-      args.map((arg) => arg.replace('slf4j-nop', 'slf4j-simple')),
-    );
+    const [java, ...args] = apacheCommand(path.join(dir, 'zoo.cfg'), {
+      release: 'apache 3.9',
+      flags,
+      printsLog: true,
+    });
+    const child = startChild(java, args);
     onTestFinished(async () => void (await child.kill()));
     const kinds = () => analyseLog(child.output(), Date.now()).messages.map(({ kind }) => kind);
     const shows = (kind: string) => expect.poll(kinds, { timeout: 120_000, message: kind }).toContain(kind);

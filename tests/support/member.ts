@@ -130,16 +130,21 @@ function shortLivedWith(release: Release | 'apache' = 'apache'): string[] {
     : shortLived;
 }
 
+interface ApacheOptions extends Pick<MemberOptions, 'flags' | 'heapMb'> {
+  readonly release?: Release | 'apache';
+  /** Prints the server's log. It then starts more slowly, because the cached classes do not fit its class path. */
+  readonly printsLog?: boolean;
+}
+
 /** The command that starts Apache's server with a configuration file. */
-export function apacheCommand(
-  configFile: string,
-  options: Pick<MemberOptions, 'flags' | 'heapMb'> & { readonly release?: Release | 'apache' } = {},
-): [string, ...string[]] {
+export function apacheCommand(configFile: string, options: ApacheOptions = {}): [string, ...string[]] {
   const { heapMb, flags = [] } = options;
   const machine =
     heapMb === undefined ? ['-Xmx512m', ...shortLivedWith(options.release)] : [`-Xmx${heapMb}m`];
   const main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
-  return ['java', ...machine, ...flags, '-cp', classPathOf(options.release), main, configFile];
+  const logger = options.printsLog === true ? 'slf4j-simple' : 'slf4j-nop';
+  const classPath = classPathOf(options.release).replace('slf4j-nop', logger);
+  return ['java', ...machine, ...flags, '-cp', classPath, main, configFile];
 }
 
 /** The command that runs one of Apache's tools by its class. */
