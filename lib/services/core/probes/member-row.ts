@@ -1,7 +1,7 @@
 import { memberRole, type BlindSpot, type ClusterEvent, type MemberView } from '@/lib/api/overview';
 import { isInFuture } from '@/lib/base/clock-history';
 import { epochOf } from '@/lib/protocol/zxid';
-import { type ProbeReading, startOf, unread, uptimeSlackMs } from './reading';
+import { closes, type ProbeReading, startOf, unread, uptimeSlackMs } from './reading';
 import type { TimeLag } from './zxid-clock';
 
 /** Tracks a member over time: its row in the overview, and the events between two readings. */
@@ -23,6 +23,8 @@ export interface MemberRow {
   readonly starts: readonly number[];
   /** Set while several members answer at this address, as behind a load balancer: when that was last shown. */
   readonly sharedAt: number | null;
+  /** It closed the last two probes without an answer. A running member does so once when it loses its quorum. */
+  readonly keepsClosing?: boolean;
   /** While a jump host is failing: the last reading that reached the member. */
   readonly beforeHop?: ProbeReading | null;
 }
@@ -135,6 +137,7 @@ export function advanceMemberRow(
       // The starts before a rebuild say nothing about the member with its new data.
       starts: isRebuiltBetween(row.lastZxid, reading.zxid) ? starts.slice(-1) : starts,
       sharedAt,
+      keepsClosing: before !== null && closes(before) && closes(reading),
       beforeHop: isHopDown ? known : null,
     },
     events,

@@ -3,7 +3,7 @@ import type { Member } from '@/lib/base/connection-string';
 import { type EnsembleConfig, serverOfMember } from './ensemble-config';
 import type { MemberRow } from './member-row';
 import type { OwnList } from './own-list';
-import type { ProbeReading } from './reading';
+import { closes, type ProbeReading } from './reading';
 import type { Silence } from './silence';
 
 /** Turns readings into observations: typed facts with a source and a time. It draws no conclusion. Pure. */
@@ -154,8 +154,6 @@ export interface ObservedMember {
 export const sourceOf = ({ source }: ProbeReading): EvidenceSource =>
   source === 'client' || source === 'none' ? 'connection' : source;
 
-export const closes = ({ blindSpots }: ProbeReading): boolean =>
-  blindSpots.some(({ what }) => what === 'closes');
 const isQuiet = (reading: ProbeReading): boolean =>
   !reading.up || reading.silence !== undefined || closes(reading);
 

@@ -175,6 +175,10 @@ export function readingOf(
 
 export const isShared = ({ sharedAt = null }: Pick<ProbeReading, 'sharedAt'>): boolean => sharedAt !== null;
 
+/** Whether the member accepted the probe's connection, and closed it without an answer. */
+export const closes = ({ blindSpots }: ProbeReading): boolean =>
+  blindSpots.some(({ what }) => what === 'closes');
+
 /** Whether the counters of two readings may be those of different members. */
 export const isSwitchBetween = (
   before: Pick<ProbeReading, 'at'>,

@@ -76,12 +76,13 @@ export function withChanges(record: ElectionRecord, times: readonly number[]): E
   };
 }
 
-function stopsAndStarts({ counters }: ElectionRecord, { name, reading, since, starts }: MemberRow): number[] {
+function stopsAndStarts({ counters }: ElectionRecord, row: MemberRow): number[] {
+  const { name, reading, since, starts, keepsClosing } = row;
   if (reading === null) return [];
   const before = counters[name];
   if (!reading.up && isUnconnectable(reading)) return [...starts, since];
   // A proxy accepts and closes connections while its member is down.
-  const isClosed = before === undefined && reading.blindSpots.some(({ what }) => what === 'closes');
+  const isClosed = before === undefined && keepsClosing === true;
   const isReset =
     before !== undefined &&
     ((reading.elections ?? Infinity) < before.elections ||

@@ -1,6 +1,5 @@
 import type { NonServingMember } from '@/lib/services/core/probes/not-serving';
 import {
-  closes,
   hasNoLeader,
   isTimeout,
   type Observation,
@@ -8,6 +7,7 @@ import {
   sourceOf,
 } from '@/lib/services/core/probes/observations';
 import type { Availability, JudgedMember } from '@/lib/services/core/probes/quorum';
+import { closes } from '@/lib/services/core/probes/reading';
 import type { Silence } from '@/lib/services/core/probes/silence';
 import type { Cause, Hypothesis } from './candidates';
 

@@ -13,6 +13,11 @@ import { Random } from '../../../../sim/random';
 import { factsWith } from '../../../../support/facts';
 import { forSeeds } from './readings-model';
 
+const closed: Partial<ProbeReading> = {
+  ...{ role: 'unknown', source: 'client', zxid: null },
+  blindSpots: [{ what: 'closes', message: '', enableWith: null }],
+};
+
 /** Three members and a console that probes them. A restart takes less time than lies between two probes. */
 class Scene {
   private now = 1_000_000;
@@ -67,7 +72,15 @@ class Scene {
     }
   }
 
-  private probe(): void {
+  /** The member closes the connections of the next probes without an answer. */
+  closeProbes(index: number, count: number): void {
+    for (let left = count; left > 0; left -= 1) {
+      this.now += 1_000;
+      this.probe(index);
+    }
+  }
+
+  private probe(closing?: number): void {
     const { now, configVersion } = this;
     this.rows = this.rows.map((row, index) => {
       const { elections, servesSince } = this.members[index]!;
@@ -77,6 +90,7 @@ class Scene {
         role: index === this.leader ? 'leader' : 'follower',
         zxid: formatZxid((BigInt(this.epoch) << 32n) + 9n),
         ...(this.hasCounters && { elections, answerBytes: 0, uptimeMs: now - servesSince }),
+        ...(index === closing && closed),
       };
       return advanceMemberRow(row, reading).row;
     });
@@ -135,6 +149,20 @@ test('rolling restarts in any order and reconfigs are no problem, also while the
       expect(scene.verdict.problems, seed).toEqual([]);
     }
   });
+});
+
+test('one closed probe does not explain an election, but a proxy that keeps closing them does', () => {
+  const problemsAfter = (closedProbes: number) => {
+    const scene = new Scene(new Random(1), false);
+    for (const index of [0, 1, 0]) {
+      scene.closeProbes(index, closedProbes);
+      scene.elect(2);
+      scene.wait(30_000);
+    }
+    return scene.verdict.problems;
+  };
+  expect(problemsAfter(1)).toMatchObject([{ value: 3, isCertain: true }]);
+  expect(problemsAfter(2)).toEqual([]);
 });
 
 test('elections while the console is stopped are a problem if counters rule out restarts, and otherwise unchecked', () => {
