@@ -6,6 +6,7 @@ import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { SpeedNote } from '@/components/ui/speed-note';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { Panel } from '@/components/ui/panel';
 import { useReadablePath } from '@/components/ui/readable-path';
@@ -149,7 +150,12 @@ function LastRun({ schedule }: { readonly schedule: BackupSchedule }) {
     return <span role="status">{t('uploading', { sent, total })}</span>;
   }
   if (running !== null)
-    return <span role="status">{t('running', { count: formatNumber(running.nodes, locale) })}</span>;
+    return (
+      <>
+        <span role="status">{t('running', { count: formatNumber(running.nodes, locale) })}</span>
+        <SpeedNote speed={running.speed} />
+      </>
+    );
   if (asked) return t('asked');
   if (last === null) return t('never');
   return (

@@ -10,6 +10,7 @@ import { useDisplay } from '@/components/ui/display';
 import { Panel } from '@/components/ui/panel';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { Segmented } from '@/components/ui/segmented';
+import { SpeedNote } from '@/components/ui/speed-note';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import type { Certainty } from '@/lib/api/certainty';
@@ -92,6 +93,7 @@ function Progress({ view, onStop }: { readonly view: ComparisonView; readonly on
         {max !== null && (
           <ProgressBar label={t('progress')} value={Math.min(max, value)} max={Math.max(1, max)} />
         )}
+        <SpeedNote speed={view.speed} />
       </div>
     </Panel>
   );

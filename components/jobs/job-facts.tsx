@@ -6,6 +6,7 @@ import { CertaintyNote } from '@/components/ui/certainty-note';
 import { MissingParts } from '@/components/ui/missing-parts';
 import { useNow } from '@/components/ui/now';
 import { useDisplay } from '@/components/ui/display';
+import { SpeedNote } from '@/components/ui/speed-note';
 import { formatBytes, formatDuration, formatList, formatNumber, formatTime } from '@/lib/base/format';
 import { Skeleton } from '@/components/ui/panel';
 import { AclChangeFacts } from './acl-change-facts';
@@ -20,7 +21,7 @@ import { undoCoverage } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
 
 /** Shows the progress of planning: the znodes read so far, and the total if it is known. */
-export function Planning({ read, expected }: Pick<JobView, 'read' | 'expected'>) {
+export function Planning({ read, expected, speed }: Pick<JobView, 'read' | 'expected' | 'speed'>) {
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
   const counts = { read: formatNumber(read, locale), expected: formatNumber(expected ?? 0, locale) };
@@ -34,6 +35,7 @@ export function Planning({ read, expected }: Pick<JobView, 'read' | 'expected'>)
       ) : (
         <ProgressBar label={t('progress')} value={Math.min(read, expected)} max={expected} />
       )}
+      <SpeedNote speed={speed} />
     </div>
   );
 }

@@ -2,7 +2,8 @@
 
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
-import { formatDuration, formatNumber } from '@/lib/base/format';
+import { SpeedNote } from '@/components/ui/speed-note';
+import { formatNumber } from '@/lib/base/format';
 import { useCodeText } from '@/components/ui/use-code-text';
 import type { JobView } from '@/lib/api/jobs';
 import { ProgressBar } from '@/components/ui/progress-bar';
@@ -10,16 +11,11 @@ import { ReadablePath } from '@/components/ui/readable-path';
 import { isPartialCopy } from './job-subject';
 import { useFaultText } from './use-fault-text';
 
-/** Shorter durations are not worth showing. */
-const shownSecondsMin = 20;
-
 export function JobProgress({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const codeText = useCodeText();
   const faultText = useFaultText();
   const { locale } = useDisplay();
-  const left =
-    view.leastSeconds >= shownSecondsMin ? formatDuration(view.leastSeconds * 1_000, locale) : null;
   const counts = { done: formatNumber(view.done, locale), items: formatNumber(view.items, locale) };
   const least = view.archivedAt === undefined ? counts : { ...counts, done: t('archived.atLeast', counts) };
   const status = {
@@ -51,8 +47,8 @@ export function JobProgress({ view }: { readonly view: JobView }) {
       )}
       <p role="status" className="tnum text-sm text-ink-2">
         {status}
-        {view.state === 'running' && left !== null && ` · ${t('leftAtLeast', { time: left })}`}
       </p>
+      <SpeedNote speed={view.speed} unit="changes" />
       {view.faults.length > 0 && (
         <ul aria-label={t('faults')} className="max-h-40 overflow-auto text-xs" tabIndex={0}>
           {view.faults.map((fault, index) => (

@@ -115,7 +115,9 @@ export function JobWindow(props: JobWindowProps) {
         {view?.state !== 'done' && props.warnings}
         {error !== null && <ErrorNote error={error} onRetry={onRetry} />}
         {(isApiError(error, 'NODE_EXISTS') || view?.error?.code === 'NODE_EXISTS') && requestForm?.ifTaken}
-        {isPlanning && <Planning read={view?.read ?? 0} expected={view?.expected ?? null} />}
+        {isPlanning && (
+          <Planning read={view?.read ?? 0} expected={view?.expected ?? null} speed={view?.speed} />
+        )}
         {view !== undefined && view.state !== 'planning' && <JobBody {...props} view={view} form={form} />}
         {[step.error, form.decision.error, downloads.error].map(
           (failure, index) => failure !== null && <ErrorNote key={index} error={failure} />,

@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { saveText } from '@/components/ui/save-text';
+import { SpeedNote } from '@/components/ui/speed-note';
 import { ErrorNote } from '@/components/ui/states';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
 import { ApiError, type ApiErrorCode } from '@/lib/api/errors';
@@ -37,6 +38,7 @@ export function SearchStatus({ search, isReplacing }: SearchStatusProps) {
           <IconButton icon={Download} label={t('csv')} onClick={() => save(view)} />
         )}
       </div>
+      <SpeedNote speed={view?.speed} className="pb-0.5" />
       {view !== undefined && <Notes view={view} isReplacing={isReplacing} />}
       {view?.source === 'recorder' && <TreeOriginNote origin={view} />}
       {error && <ErrorNote error={error} className="my-1" />}

@@ -6,6 +6,7 @@ import { useTranslations } from 'use-intl';
 import { avoidControls } from '@/components/ui/avoid-controls';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { SpeedNote } from '@/components/ui/speed-note';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { MissingParts } from '@/components/ui/missing-parts';
 import { ReadablePath } from '@/components/ui/readable-path';
@@ -57,6 +58,7 @@ function ExportRow({ item }: { readonly item: FollowedExport }) {
           {t.rich(`titles.${state}`, { path: () => <ReadablePath path={path} /> })}
         </p>
         {view !== undefined && <Amount view={view} />}
+        <SpeedNote speed={view?.speed} />
         {view !== undefined && (!isOver || state === 'done') && <TreeOriginNote origin={view} />}
         {state === 'done' && <MissingParts missing={view?.missing ?? []} />}
         {state === 'done' && (view?.unread ?? 0) > 0 && (

@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { NoAccess } from '@/components/editing/no-access';
 import { Page, Skeleton } from '@/components/ui/panel';
 import { RefreshControl } from '@/components/ui/refresh-control';
+import { SpeedNote } from '@/components/ui/speed-note';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { isApiError } from '@/lib/api/errors';
 import { useUsage } from '@/lib/queries/usage';
@@ -55,6 +56,7 @@ export function UsagePage({ cluster }: { readonly cluster: string }) {
             />
           )}
         </div>
+        <SpeedNote speed={run?.speed} className="w-full text-right" />
       </header>
       <div className="flex flex-col gap-3">
         {run !== null && !isRunning && (

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { aclEntry, epochMs, partError, znodePath } from './common';
 import { sizesRequest } from './sizes';
+import { workSpeed } from './speed';
 import { treeOrigin } from './tree-origin';
 
 /**
@@ -53,6 +54,7 @@ export const aclScanView = z.object({
   isOverLimit: z.boolean().describe('It stopped at the limit of the request'),
   startedAt: epochMs,
   expected: z.int().nullable().describe('The total number of znodes, if it is known'),
+  speed: workSpeed,
   znodes: z.int(),
   enforcement: z
     .enum(['enforced', 'skipped', 'unknown'])

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { epochMs, hexId, znodePath } from './common';
 import { backupKeepMax, backupNameMax, backupPathsMax } from './limits';
+import { workSpeed } from './speed';
 
 /**
  * Scheduled backups. GET /backups lists the schedules and their files, and POST creates a schedule. On /backups/:id,
@@ -108,7 +109,12 @@ export const backupSchedule = backupSettings.extend({
   folder: z.string(),
   /** The backup in progress, with the number of znodes read so far, and then the bytes uploaded. */
   running: z
-    .object({ at: epochMs, nodes: z.int(), upload: z.object({ sent: z.int(), bytes: z.int() }).nullable() })
+    .object({
+      at: epochMs,
+      nodes: z.int(),
+      speed: workSpeed,
+      upload: z.object({ sent: z.int(), bytes: z.int() }).nullable(),
+    })
     .nullable(),
   /** A backup was requested, and is queued behind another backup of the cluster. */
   asked: z.boolean(),

@@ -3,6 +3,7 @@ import { certainty } from './certainty';
 import { nodeImage } from './changes';
 import { epochMs, partError, znodePath } from './common';
 import { comparisonRulesMax } from './limits';
+import { workSpeed } from './speed';
 import { treeOrigin } from './tree-origin';
 
 /**
@@ -92,6 +93,7 @@ export const comparisonView = z.object({
   state: z.enum(['running', 'done', 'stopped', 'failed']),
   /** Both sides have been read, and their znodes are being compared. */
   isComparing: z.boolean(),
+  speed: workSpeed,
   left: sideView,
   right: sideView,
   rules: comparisonRules,

@@ -9,6 +9,7 @@ import { epochMs, hexId, znodePath } from './common';
 import { substitution } from './comparisons';
 import { jobKinds } from './job-kinds';
 import { childAge } from './job-requests';
+import { workSpeed } from './speed';
 import { treeOrigin } from './tree-origin';
 
 /**
@@ -230,6 +231,7 @@ export const jobView = z.object({
   items: z.int(),
   /** The minimum remaining run time, at the console's highest rate. */
   leastSeconds: z.int(),
+  speed: workSpeed,
   unchanged: z.int(),
   bytes: z.int(),
   ephemeralCount: z.int(),

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { searchSyntaxes } from '@/lib/base/search-pattern';
 import { epochMs, hexId, partError, znodePath } from './common';
+import { workSpeed } from './speed';
 import { treeOrigin } from './tree-origin';
 
 /**
@@ -81,6 +82,7 @@ export const searchView = z.object({
     .nullable()
     .describe('The number of znodes below the path, including itself. Null if unknown'),
   results: z.array(searchResult),
+  speed: workSpeed,
   /** The search ended at `searchResultsMax` matches. */
   full: z.boolean(),
   limited: z.boolean().describe('The search ended at `readMax`'),

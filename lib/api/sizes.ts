@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { epochMs, partError, znodePath } from './common';
+import { workSpeed } from './speed';
 import { treeOrigin } from './tree-origin';
 
 /**
@@ -33,6 +34,7 @@ export const sizesView = z.object({
   startedAt: epochMs,
   /** The total number of znodes, or null if it is unknown. */
   expected: z.int().nullable(),
+  speed: workSpeed,
   /** Znodes whose children the console may not read. */
   unreadable: z.int(),
   total: subtreeSize,

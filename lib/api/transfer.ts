@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { backupPart } from './backups';
 import { epochMs, znodePath } from './common';
 import { jobRootsMax } from './limits';
+import { workSpeed } from './speed';
 import { treeOrigin } from './tree-origin';
 
 const exportPaths = z.array(znodePath).max(jobRootsMax);
@@ -43,6 +44,7 @@ export const exportView = z.object({
   error: z.object({ code: z.string(), message: z.string() }).nullable(),
   /** What a file in the format `backup` or `jsonl` lacks. It is known once the download has begun. */
   missing: z.array(backupPart),
+  speed: workSpeed,
   ...treeOrigin.shape,
 });
 export type ExportView = z.infer<typeof exportView>;

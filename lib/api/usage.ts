@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { epochMs, hexId, partError, znodePath } from './common';
+import { workSpeed } from './speed';
 import { treeOrigin } from './tree-origin';
 
 /** GET /usage returns what the latest measurement knows about a subtree. It reads no znodes: POST /sizes does that. */
@@ -77,6 +78,7 @@ export const usageView = z.object({
       state: z.enum(['running', 'stopped', 'failed']),
       read: z.int(),
       expected: z.int().nullable(),
+      speed: workSpeed,
       error: partError.nullable(),
     })
     .nullable()

@@ -18,6 +18,7 @@ import { benchSessions, benchWatches } from './standing';
 import { benchStart } from './start';
 import { Results } from './table';
 import { benchTools } from './tools';
+import { benchPace } from './tree-harm';
 import { benchTrees } from './trees';
 
 /**
@@ -41,6 +42,7 @@ const parts = [
   'jobs',
   'recorder',
   'trees',
+  'pace',
   'recover',
 ] as const;
 type Part = (typeof parts)[number];
@@ -195,13 +197,23 @@ const recorderTable = chosen.includes('recorder')
   ? await benchRecorder({ ...options, kinds, figures: options.recorded ?? recorderFigures })
   : null;
 const treesTable = chosen.includes('trees') ? await benchTrees(options) : null;
+const paceTable = chosen.includes('pace') ? await benchPace(options) : null;
 const recoverTable = chosen.includes('recover') ? await benchRecover(options) : null;
 const cpu = cpus();
 console.log(
   `${cpu.length} × ${cpu[0]?.model ?? 'processor'}, ${(totalmem() / 2 ** 30).toFixed(0)} GiB, Linux ${release()}, ` +
     `Node ${process.versions.node}; medians of ${options.rounds} rounds\n`,
 );
-const ownTables: readonly Part[] = ['tools', 'backups', 'console', 'jobs', 'recorder', 'trees', 'recover'];
+const ownTables: readonly Part[] = [
+  'tools',
+  'backups',
+  'console',
+  'jobs',
+  'recorder',
+  'trees',
+  'pace',
+  'recover',
+];
 if (chosen.some((name) => !ownTables.includes(name))) console.log(results.markdown());
 if (toolsTable !== null) console.log(`\n${toolsTable}`);
 if (backupsTable !== null) console.log(`\n${backupsTable}`);
@@ -209,4 +221,5 @@ if (consoleTable !== null) console.log(`\n${consoleTable}`);
 if (jobsTable !== null) console.log(`\n${jobsTable}`);
 if (recorderTable !== null) console.log(`\n${recorderTable}`);
 if (treesTable !== null) console.log(`\n${treesTable}`);
+if (paceTable !== null) console.log(`\n${paceTable}`);
 if (recoverTable !== null) console.log(`\n${recoverTable}`);

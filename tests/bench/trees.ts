@@ -172,9 +172,9 @@ class TreesBench {
       }
       await this.onConsole(member, 'members', this.now, async (tree) => {
         await this.backupAndCompare(tree, this.now);
-        const { ratio, znodesPerSecond } = await scanHarm(tree, member);
+        const { p99, znodesPerSecond } = await scanHarm(tree, member);
         const what = `another client's p99 while a busy member is scanned (${znodesPerSecond.toFixed(0)} znodes a second)`;
-        this.others.push([what, '', `${ratio.toFixed(2)} times${ratio > 1.2 ? ' ✗' : ''}`, '1.2 times']);
+        this.others.push([what, '', ...p99]);
       });
     });
   }

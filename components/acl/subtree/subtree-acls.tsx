@@ -7,6 +7,7 @@ import { cx } from '@/components/ui/cx';
 import { Skeleton } from '@/components/ui/panel';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { saveText } from '@/components/ui/save-text';
+import { SpeedNote } from '@/components/ui/speed-note';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
@@ -126,7 +127,7 @@ function Verdict({ view }: { readonly view: AclScanView }) {
   );
 }
 
-function Progress({ view: { znodes: read, expected } }: { readonly view: AclScanView }) {
+function Progress({ view: { znodes: read, expected, speed } }: { readonly view: AclScanView }) {
   const t = useTranslations('aclScan.run');
   const total = expected === null ? null : Math.max(expected, read);
   return (
@@ -135,6 +136,7 @@ function Progress({ view: { znodes: read, expected } }: { readonly view: AclScan
         {total === null ? t('read', { read }) : t('readOf', { read, total })}
       </p>
       {total !== null && <ProgressBar label={t('progress')} value={read} max={total} />}
+      <SpeedNote speed={speed} />
     </div>
   );
 }

@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
+import { SpeedNote } from '@/components/ui/speed-note';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { SizesView } from '@/lib/api/sizes';
@@ -41,6 +42,7 @@ export function SubtreeSizes({ sizes }: { readonly sizes: ReturnType<typeof useS
           </Button>
         )}
       </span>
+      <SpeedNote speed={view?.speed} className="w-full text-right" />
       {view?.state === 'done' && <Total view={view} />}
       {view?.state === 'failed' && (
         <p role="alert" className="w-full text-sm text-danger-text">

@@ -1,159 +1,255 @@
+import { allowanceMs, MemberLoad, type LoadReport } from './member-load';
+import { UsualLatency, type Burst } from './usual-latency';
+
 /**
- * Decides how fast bulk work may read and write, from the members' reports and the console's own round trips. It slows
- * down at once, and speeds up in steps. Pure: the caller passes the time.
+ * Decides how bulk work reads and writes. Bulk work sends one burst at a time, so a request of another client waits
+ * for at most the rest of one burst. Its p99 therefore stays within the allowance if bursts are short, or if long ones
+ * are rare. The sizes keep bursts short, and the rate keeps long ones rare. Pure: the caller passes the time.
  */
 
 export interface Pace {
   readonly readsPerSecond: number;
   readonly writesPerSecond: number;
-  /** The reads that are sent together. A request of another client may have to wait for all of them. */
+  /** The reads that are sent together. */
   readonly batchSize: number;
   /** The operations of one transaction. A member applies them in one piece. */
   readonly transactionSize: number;
+  /** Why it is below the fastest pace. `small` work is not measured. */
+  readonly reason: 'clients' | 'overload' | 'small' | null;
 }
 
-/** A member's reply to `srvr`. Its counters run since the member started. */
-export interface LoadReport {
-  readonly atMs: number;
-  readonly received: number;
-  readonly connections: number;
-  readonly outstanding: number;
-  readonly averageLatencyMs: number;
-  /** Bounds on how many of the received requests were the console's, apart from a constant. */
-  readonly own: { readonly least: number; readonly most: number };
-}
-
-/** Reads per second. `unknown` applies to small amounts of work, and if no member reports its load. */
-const rates = { idle: 200_000, unknown: 8_000, busy: 500, least: 250 };
-/** Requests of other clients per second, on all members. */
-const othersPerSecond = { idle: 50, busy: 500 };
-/** On a busy ensemble, bulk work adds this share to the other clients' requests, but at least `rates.busy`. */
-const busyShare = 0.05;
-/** Idle sessions send pings, and nobody waits for those. */
-const pingsPerSecond = 0.2;
-/** A member counts four-letter words as requests, including the report itself. */
-const wordsPerReport = 2;
-/** Any of these means that a member is congested. */
-const congested = { outstanding: 10, latencyMs: 50, extraRoundTripMs: 50 };
-/** The average latency of fewer requests says little. */
-const latencySamplesMin = 20;
-const growth = 5;
-/** The usual round trip follows a lasting change by this share in each step. */
-const roundTripDrift = 0.05;
-/** Older reports are ignored. */
-const reportValidMs = 4_000;
+const rates = { most: 200_000, least: 250, resting: 500 };
+/**
+ * A burst should take `targetShare` of the allowance. Below `least`, a burst's time hardly depends on its size. Apache's members throttle all clients from 250 outstanding
+ * requests in an ensemble of five.
+ */
+const sizes = {
+  read: { least: 32, usual: 64, most: 240, targetShare: 0.4 },
+  write: { least: 16, usual: 100, most: 1_000, targetShare: 0.6 },
+};
+/** With these steps, about one burst in six takes longer than its target. */
+const sizing = { up: 1.05, down: 0.8 };
+/** The jitter of a long link hides the members' time, so sizes stay at one operation per ms of it, up to this many. */
+const distantSizeMax = 128;
+/**
+ * The debt is the time in which another client's request would have waited longer than the allowance. It is repaid at
+ * less than 1 % of the time, and each `halvingMs` of it halve the rate.
+ */
+const debt = { repaidShare: 0.008, halvingMs: 10, creditMs: 20 };
+/** Writes fill a member's heap, and so cause its long pauses. A single pause during reads is more likely chance. */
+const excessMaxMs = { read: 15, write: 150 };
+/** Members serve other clients between the reads of a batch, so only a pause within it delays them. */
+const interleavedMs = 3;
+const debtAt = (perSecond: number): number => Math.log2(rates.most / perSecond) * debt.halvingMs;
+const debtMaxMs = debtAt(rates.least) + 30;
+/** While a member's queue is longer than usual, each decision divides the rate by this. */
+const backOff = 5;
+/** Fewer requests a second are those of monitoring. */
+const othersPerSecondMin = 5;
+/** If other clients keep the disk busy for this share of the time, their p99 already includes a wait for it. */
+const sharedDiskShare = 0.03;
+/** Small transactions show how much of the time is the disk's. */
+const smallWrites = { first: 3, everyCount: 8, leastMs: 1_000, mostMs: 8_000 };
+/** It is longer than the longest pause between two transactions. */
+const decisionValidMs = 10_000;
+const reportValidMs = 5_000;
 
 const clamp = (value: number, least: number, most: number): number => Math.min(most, Math.max(least, value));
 
-function paceAt(readsPerSecond: number): Pace {
-  return {
-    readsPerSecond,
-    writesPerSecond: Math.max(readsPerSecond / 2, Math.min(readsPerSecond, rates.busy)),
-    // Apache's members throttle all clients from 250 outstanding requests in an ensemble of five.
-    batchSize: clamp(Math.round(readsPerSecond / 125), 8, 240),
-    transactionSize: clamp(Math.round(readsPerSecond / 30), 32, 1_000),
-  };
-}
+export const fastestPace: Pace = {
+  readsPerSecond: rates.most,
+  writesPerSecond: rates.most / 2,
+  batchSize: sizes.read.most,
+  transactionSize: sizes.write.most,
+  reason: null,
+};
 
-export const fastestPace = paceAt(rates.idle);
-export const defaultPace = paceAt(rates.unknown);
+export const defaultPace: Pace = {
+  readsPerSecond: 8_000,
+  writesPerSecond: 4_000,
+  batchSize: sizes.read.usual,
+  transactionSize: sizes.write.usual,
+  reason: 'small',
+};
 
-interface MemberLoad {
-  readonly report: LoadReport;
-  /** Null until there are two reports. */
-  readonly othersPerSecond: number | null;
-  readonly isCongested: boolean;
-}
-
-/** Members round their average, so that of an interval follows only if the interval has enough weight in it. */
-function latencyBetween(before: LoadReport, after: LoadReport): number {
-  const count = after.received - before.received;
-  if (count < latencySamplesMin) return 0;
-  // Older releases report whole milliseconds. Newer ones report four decimals, which are sometimes all zero.
-  const precision = [before, after].every((one) => Number.isInteger(one.averageLatencyMs)) ? 1 : 0.0001;
-  if ((precision * after.received) / count > congested.latencyMs / 5) return after.averageLatencyMs;
-  return (after.averageLatencyMs * after.received - before.averageLatencyMs * before.received) / count;
-}
-
-function loadOf(before: LoadReport | undefined, report: LoadReport): MemberLoad {
-  const isQueued = report.outstanding - (report.own.most - report.own.least) >= congested.outstanding;
-  // A restart resets the counters.
-  if (before === undefined || report.received < before.received || report.atMs <= before.atMs)
-    return { report, othersPerSecond: null, isCongested: isQueued };
-  const others = report.received - before.received - (report.own.most - before.own.least) - wordsPerReport;
-  const perSecond = (others * 1_000) / (report.atMs - before.atMs) - report.connections * pingsPerSecond;
-  return {
-    report,
-    othersPerSecond: Math.max(0, perSecond),
-    isCongested: isQueued || latencyBetween(before, report) >= congested.latencyMs,
-  };
-}
-
-function rateBeside(others: number): number {
-  const { idle, busy } = othersPerSecond;
-  if (others >= busy) return clamp(others * busyShare, rates.busy, rates.unknown);
-  const share = Math.log(Math.max(others, idle) / idle) / Math.log(busy / idle);
-  return rates.idle * (rates.busy / rates.idle) ** share;
-}
-
-export class PaceControl {
+/** The state of one stretch of bulk work. */
+class Stretch {
   private readonly members = new Map<string, MemberLoad>();
-  private current = defaultPace;
-  private decidedAtMs = -Infinity;
-  /** Whether `current` is only a guess, which the next decision may exceed by any factor. */
-  private isGuess = true;
-  private usualRoundTripMs = Infinity;
-  /** The shortest round trip since the last decision. Longer ones may be the console's own delays. */
-  private roundTripMs = Infinity;
+  private readonly usual = new UsualLatency();
+  private readonly size = { read: sizes.read.usual, write: sizes.write.usual };
+  private owed = { ms: 0, atMs: 0 };
+  private transactions = 0;
+  private lastSmall = { transactions: 0, atMs: -Infinity };
+  private countSinceDecision = 0;
+  private perSecond = 0;
+  /** Without reports, other clients may be there. */
+  private others: 'unknown' | 'none' | 'present' | 'overloaded' = 'unknown';
+  private readsWaitForWrites = false;
+  private othersWritesPerSecond = 0;
+  decidedAtMs = -Infinity;
 
-  paceAt(nowMs: number): Pace {
-    return nowMs - this.decidedAtMs > reportValidMs ? defaultPace : this.current;
+  get needsReport(): boolean {
+    return this.others === 'unknown' && this.members.size > 0;
   }
 
-  /** Whether one more report would replace a guess. */
-  get needsReport(): boolean {
-    return this.isGuess && this.members.size > 0;
+  paceAt(nowMs: number): Pace {
+    if (this.others === 'none') return fastestPace;
+    const readsPerSecond = Math.round(
+      clamp(rates.most / 2 ** (this.debtMs(nowMs) / debt.halvingMs), rates.least, rates.most),
+    );
+    const isOverloaded = this.others === 'overloaded';
+    const transactionSize = isOverloaded ? sizes.write.least : this.transactionSize(nowMs);
+    return {
+      readsPerSecond,
+      writesPerSecond: Math.max(rates.least, readsPerSecond / 2),
+      batchSize: Math.round(clamp(readsPerSecond / 30, 8, this.size.read)),
+      transactionSize,
+      reason: isOverloaded ? 'overload' : 'clients',
+    };
+  }
+
+  private transactionSize(nowMs: number): number {
+    const { usual, lastSmall } = this;
+    const isFrequent = this.transactions - lastSmall.transactions >= smallWrites.everyCount;
+    const isSmallDue = nowMs - lastSmall.atMs >= (isFrequent ? smallWrites.leastMs : smallWrites.mostMs);
+    if (isSmallDue || usual.smallWriteCount < smallWrites.first) return sizes.write.least;
+    // No transaction is short enough, so the fewest do the least harm.
+    return this.isDiskTooSlow ? sizes.write.most : Math.round(this.size.write);
+  }
+
+  /** Whether other clients wait for the disk only because of bulk work. */
+  private get isDiskHarmful(): boolean {
+    const busyShare = (this.othersWritesPerSecond * this.usual.diskMs) / 1_000;
+    return this.readsWaitForWrites && busyShare < sharedDiskShare;
+  }
+
+  /** The usual wait for the disk. A write may have to wait for the previous one. */
+  private get diskWaitMs(): number {
+    return this.isDiskHarmful ? 0 : 2 * this.usual.diskMs;
+  }
+
+  private get isDiskTooSlow(): boolean {
+    return this.isDiskHarmful && this.usual.diskMs > allowanceMs(this.usual.readMs);
+  }
+
+  private debtMs(nowMs: number): number {
+    return Math.max(-debt.creditMs, this.owed.ms - (nowMs - this.owed.atMs) * debt.repaidShare);
+  }
+
+  private owe(ms: number, atMs: number): void {
+    this.owed = { ms: Math.min(debtMaxMs, ms), atMs };
+  }
+
+  noteBurst(measured: Burst): void {
+    const { usual } = this;
+    const { kind, count, endedAtMs } = measured;
+    const isSmallWrite = kind === 'write' && count <= 2 * sizes.write.least;
+    const burst = usual.note(measured, isSmallWrite);
+    this.countSinceDecision += count;
+    if (kind === 'write') this.transactions += 1;
+    if (isSmallWrite) this.lastSmall = { transactions: this.transactions, atMs: endedAtMs };
+    if (this.others === 'none') return;
+    const sharesDisk = kind === 'write' && !this.isDiskHarmful;
+    const usualMs = sharesDisk ? Math.max(usual.writeMs, usual.readMs + this.diskWaitMs) : usual.readMs;
+    const { idleMs } = burst;
+    const firstMs = Math.min(burst.firstMs ?? 0, idleMs);
+    const heldMs = kind === 'write' ? idleMs : Math.max(firstMs, idleMs - interleavedMs);
+    const excessMs = clamp(heldMs - usualMs - allowanceMs(usualMs), 0, excessMaxMs[kind]);
+    this.owe(this.debtMs(endedAtMs) + excessMs, endedAtMs);
+    this.resize(
+      burst,
+      sharesDisk
+        ? usual.writeMs
+        : burst.firstMs === undefined
+          ? usual.readMs
+          : Math.max(usual.linkMs, firstMs),
+    );
+  }
+
+  /** A size falls only if the members certainly took too long, and exceeds the usual one only if they certainly did not. */
+  private resize({ kind, count, totalMs, idleMs }: Burst, fixedMs: number): void {
+    const { linkMs, diskMs } = this.usual;
+    const { least, usual, most, targetShare } = sizes[kind];
+    const size = this.size[kind];
+    const limitMs = Math.max(
+      fixedMs + targetShare * allowanceMs(fixedMs - linkMs),
+      kind === 'write' ? linkMs + diskMs + 1 : 0,
+    );
+    const grows = count * 2 >= size && (size < usual || totalMs <= limitMs);
+    const factor = idleMs > limitMs ? sizing.down : grows ? sizing.up : 1;
+    this.size[kind] = clamp(size * factor, clamp(linkMs, least, distantSizeMax), most);
   }
 
   noteReport(member: string, report: LoadReport): void {
-    const before = this.members.get(member)?.report;
-    const isRecent = before !== undefined && report.atMs - before.atMs <= reportValidMs;
-    this.members.set(member, loadOf(isRecent ? before : undefined, report));
+    const load = this.members.get(member) ?? new MemberLoad();
+    load.note(report, {
+      transactions: this.transactions,
+      isResting: this.perSecond <= rates.resting,
+      diskWaitMs: this.diskWaitMs,
+    });
+    this.members.set(member, load);
   }
 
-  noteRoundTrip(ms: number): void {
-    this.roundTripMs = Math.min(this.roundTripMs, ms);
+  decide(nowMs: number): void {
+    this.perSecond = (this.countSinceDecision * 1_000) / Math.max(1, nowMs - this.decidedAtMs);
+    this.countSinceDecision = 0;
+    this.decidedAtMs = nowMs;
+    for (const [name, { latest }] of this.members)
+      if (nowMs - latest.atMs > reportValidMs) this.members.delete(name);
+    const loads = [...this.members.values()];
+    const measured = loads.flatMap((load) => load.othersPerSecond ?? []);
+    const isAlone = measured.reduce((sum, others) => sum + others, 0) < othersPerSecondMin;
+    this.others = measured.length === 0 ? 'unknown' : isAlone ? 'none' : 'present';
+    this.readsWaitForWrites = measured.length > 0 && loads.some(({ latest }) => latest.readsWaitForWrites);
+    this.othersWritesPerSecond = Math.max(0, ...loads.map((load) => load.othersWritesPerSecond));
+    if (loads.some(({ state }) => state === 'overloaded')) {
+      this.others = 'overloaded';
+      this.owe(debtAt(rates.least) + debt.halvingMs, nowMs);
+    } else if (this.others === 'none') this.owe(-debt.creditMs, nowMs);
+    else if (loads.some(({ state }) => state === 'slower'))
+      this.owe(Math.max(this.debtMs(nowMs), debtAt(Math.max(rates.least, this.perSecond / backOff))), nowMs);
+  }
+}
+
+/** Starts again after a pause in the work, because the load and the link may have changed. */
+export class PaceControl {
+  private stretch: Stretch | null = null;
+  private usedAtMs = -Infinity;
+
+  private activeAt(nowMs: number): Stretch | null {
+    return nowMs - this.usedAtMs > decisionValidMs ? null : this.stretch;
+  }
+
+  private use(nowMs: number): Stretch {
+    this.stretch = this.activeAt(nowMs) ?? new Stretch();
+    this.usedAtMs = nowMs;
+    return this.stretch;
+  }
+
+  paceAt(nowMs: number): Pace {
+    return this.activeAt(nowMs)?.paceAt(nowMs) ?? defaultPace;
+  }
+
+  /** Whether one more report would show if there are other clients. */
+  get needsReport(): boolean {
+    return this.stretch?.needsReport === true;
+  }
+
+  /** Call this before each round of reports. Only bursts of such measured work count. */
+  beginRound(nowMs: number): void {
+    this.use(nowMs);
+  }
+
+  noteBurst(burst: Burst): void {
+    this.activeAt(burst.endedAtMs)?.noteBurst(burst);
+  }
+
+  noteReport(member: string, report: LoadReport): void {
+    this.use(report.atMs).noteReport(member, report);
   }
 
   /** Call this after each round of reports, even if no member replied. */
   decide(nowMs: number): void {
-    if (nowMs - this.decidedAtMs > reportValidMs) {
-      this.isGuess = true;
-      this.current = defaultPace;
-      this.usualRoundTripMs = Infinity;
-    }
-    for (const [name, { report }] of this.members)
-      if (nowMs - report.atMs > reportValidMs) this.members.delete(name);
-    const loads = [...this.members.values()];
-    const measured = loads.flatMap((load) => load.othersPerSecond ?? []);
-    const isCongested = this.isRoundTripSlow() || loads.some((load) => load.isCongested);
-    const before = this.current.readsPerSecond;
-    let rate = loads.length > 0 ? rates.busy : rates.unknown;
-    if (measured.length > 0) rate = rateBeside(measured.reduce((sum, others) => sum + others, 0));
-    // A single pause of an otherwise idle member costs little, and lasting congestion leads to the lowest rate.
-    if (isCongested) rate = Math.max(rates.least, Math.min(rate, before, rates.unknown) / growth);
-    else if (!this.isGuess) rate = Math.min(rate, before * growth);
-    this.isGuess &&= !isCongested && measured.length === 0;
-    this.current = paceAt(rate);
-    this.decidedAtMs = nowMs;
-  }
-
-  private isRoundTripSlow(): boolean {
-    const latest = this.roundTripMs;
-    this.roundTripMs = Infinity;
-    if (latest === Infinity) return false;
-    const extraMs = Math.max(0, latest - this.usualRoundTripMs);
-    this.usualRoundTripMs = Math.min(latest, this.usualRoundTripMs + extraMs * roundTripDrift);
-    return extraMs >= congested.extraRoundTripMs;
+    this.use(nowMs).decide(nowMs);
   }
 }

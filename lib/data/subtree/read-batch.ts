@@ -3,6 +3,8 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import { statBytes, type Acl, type Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
+import { startBurst } from './burst-timer';
+import type { Burst } from './usual-latency';
 
 /**
  * Reads a batch of znodes from a member in three steps: Stats, values, and lists of children. The Stats come first,
@@ -112,11 +114,14 @@ export class BatchReader {
   requests = 0;
   /** The bytes of the values that were read. */
   bytes = 0;
-  roundTripMs = 0;
+  private roundTripMs = 0;
   private valueBytesMax = valueBytes.least;
   private isMultiReadRefused = false;
 
-  constructor(private readonly juteMaxBuffer: number) {}
+  constructor(
+    private readonly juteMaxBuffer: number,
+    private readonly onBurst: (burst: Burst) => void,
+  ) {}
 
   private async each<Op extends keyof ReadReplies>(
     client: ZooKeeperClient,
@@ -131,7 +136,10 @@ export class BatchReader {
 
   /** Reads the Stats with `op`. Older members answer `exists` even if the ACL forbids everything else. */
   async readStats(client: ZooKeeperClient, reads: readonly ZnodeRead[], op: 'exists' | 'getACL' | 'getData') {
+    if (reads.length === 0) return;
+    const end = startBurst('read', reads.length);
     this.roundTripMs = (await this.each(client, op, reads)).roundTripMs;
+    this.onBurst(end(this.roundTripMs));
     const hidden = op === 'exists' ? [] : reads.filter(({ stat, isMissing }) => stat === null && !isMissing);
     if (hidden.length > 0) await this.each(client, 'exists', hidden);
   }
@@ -154,7 +162,7 @@ export class BatchReader {
   /** The znodes must have their Stats. */
   async readValues(client: ZooKeeperClient, reads: readonly ZnodeRead[]): Promise<void> {
     if (reads.length === 0) return;
-    const beganAt = performance.now();
+    const end = startBurst('read', reads.length);
     const groups =
       client.hasMultiRead && !this.isMultiReadRefused
         ? multiReadGroups(client, reads, this.juteMaxBuffer)
@@ -165,9 +173,11 @@ export class BatchReader {
       ...groups.map((group) => this.readTogether(client, group)),
       this.each(client, 'getData', single),
     ]);
+    const burst = end();
+    this.onBurst(burst);
     const bytes = reads.reduce((sum, { data }) => sum + (data?.byteLength ?? 0), 0);
     this.bytes += bytes;
-    const tookMs = performance.now() - beganAt - this.roundTripMs;
+    const tookMs = burst.totalMs - this.roundTripMs;
     if (tookMs > valuesMs.slow) this.valueBytesMax = Math.max(valueBytes.least, this.valueBytesMax / 2);
     else if (tookMs < valuesMs.quick && bytes * 2 >= this.valueBytesMax)
       this.valueBytesMax = Math.min(valueBytes.most, this.valueBytesMax * 2);

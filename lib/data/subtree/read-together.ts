@@ -55,6 +55,6 @@ export class StatsReader {
       stats.set(paths[at]!, result.stat);
       bytes += result.stat.dataLength;
     });
-    load?.noteBatch({ count: paths.length, bytes, roundTripMs: 0 });
+    load?.noteBatch({ count: paths.length, bytes });
   }
 }

@@ -7,6 +7,7 @@ import type { Pacer } from './pace';
 import { defaultPace } from './pace-control';
 import { partStat } from './part-stat';
 import { BatchReader, readList, unreadZnode, type ZnodeRead } from './read-batch';
+import type { Burst } from './usual-latency';
 
 /**
  * Reads subtrees from the members, parents first, in paced batches. The queue holds only the names of the siblings along
@@ -40,8 +41,8 @@ export interface WalkedZnode {
 export interface LoadGauge {
   /** Returns how many znodes to read next. `backlog` is the number that is known to be left. */
   batchSize(backlog: number): Promise<number>;
-  /** `roundTripMs` is 0 if it was not measured. */
-  noteBatch(batch: { readonly count: number; readonly bytes: number; readonly roundTripMs: number }): void;
+  noteBatch(batch: { readonly count: number; readonly bytes: number }): void;
+  noteBurst(burst: Burst): void;
 }
 
 /** Sends requests to a member. `run` may retry after a connection loss. */
@@ -166,7 +167,9 @@ class MembersWalk {
     private readonly reader: TreeReader,
     private readonly options: TreeWalkOptions,
   ) {
-    this.batches = new BatchReader(reader.juteMaxBuffer ?? jutemaxbufferDefault);
+    this.batches = new BatchReader(reader.juteMaxBuffer ?? jutemaxbufferDefault, (burst) =>
+      reader.load?.noteBurst(burst),
+    );
   }
 
   async next(): Promise<WalkedZnode[]> {
@@ -183,7 +186,7 @@ class MembersWalk {
     await reads.wait(cost);
     const { bytes } = batches;
     const { found, postponed } = await run((client) => this.read(client, places));
-    load?.noteBatch({ count: places.length, bytes: batches.bytes - bytes, roundTripMs: batches.roundTripMs });
+    load?.noteBatch({ count: places.length, bytes: batches.bytes - bytes });
     this.fitting = postponed.length > 0 ? (places.length - postponed.length) * 2 : this.fitting * 2;
     waiting.putBack(postponed);
     for (const { place, children } of found.toReversed())

@@ -62,6 +62,17 @@ export const common = {
     quotas: 'No quotas',
     quotasHint: 'Quotas are missing from this file.',
   },
+  speed: {
+    znodes: '{rate, number} znodes/s',
+    changes: '{rate, number} changes/s',
+    left: 'about {time} left',
+    limits: {
+      clients: 'slowed to protect other clients’ latency',
+      overload: 'slowed because a member is overloaded',
+      members: 'limited by the members or the network',
+      console: 'limited by the console',
+    },
+  },
   treeOrigin: {
     recorder: 'Read from the recorder’s copy at zxid {zxid}',
     copy: 'Read from a copy of the tree',

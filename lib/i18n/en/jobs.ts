@@ -116,7 +116,6 @@ export const jobs = {
       'You cannot undo this job, because it has too many znodes for the history. Its report lists them. Export them first if you may need them again.',
   },
   takes: 'The job takes at least {time}.',
-  leftAtLeast: 'at least {time} left',
   unmasked:
     '{count, plural, one {# masked value} other {# masked values}} may not be masked at the new path, so that everyone who can read it sees the secret.',
   madePersistent:

@@ -64,6 +64,17 @@ export const common: Translation<typeof source> = {
     quotas: '不含配额',
     quotasHint: '此文件不含配额。',
   },
+  speed: {
+    znodes: '每秒 {rate, number} 个 znode',
+    changes: '每秒 {rate, number} 项变更',
+    left: '约剩 {time}',
+    limits: {
+      clients: '为避免增加其他客户端的延迟，已降速',
+      overload: '有成员过载，已降速',
+      members: '受成员或网络限制',
+      console: '受控制台限制',
+    },
+  },
   treeOrigin: {
     recorder: '读取自记录器的副本，截至 zxid {zxid}',
     copy: '读取自数据树的副本',

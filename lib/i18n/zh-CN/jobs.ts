@@ -106,7 +106,6 @@ export const jobs: Translation<typeof source> = {
       '此任务无法撤销：znode 数量过多，变更历史无法逐一列出；任务报告会列出它们。如以后可能需要这些 znode，请先导出。',
   },
   takes: '至少需要 {time}。',
-  leftAtLeast: '至少还需 {time}',
   unmasked:
     '{count, plural, other {#}} 个已脱敏的值在新路径下可能不再脱敏，所有可读取该路径的人都能看到明文。',
   madePersistent:

@@ -65,6 +65,7 @@ class AclScan extends Run {
       isOverLimit,
       startedAt,
       expected,
+      speed: this.speedAt(fold.znodes, expected, origin),
       enforcement,
       znodes: fold.znodes,
       findings: fold.findings(),

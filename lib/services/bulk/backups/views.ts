@@ -6,20 +6,22 @@ import type {
   BackupsResponse,
   BucketBackups,
 } from '@/lib/api/backups';
+import type { WorkSpeed } from '@/lib/api/speed';
 import { systemTimeZone } from '@/lib/config/backup-calendar';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { missingPartsOf } from '@/lib/data/backup/format';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { currentPermissions } from '@/lib/services/core/access/decide';
-import { dueAt, problemOf, type BackupRunHistory } from './due';
+import { speedOf } from '@/lib/services/core/running/speed';
+import { dueAt, problemOf, type BackupRunHistory, type StoredBackupRun } from './due';
 import { accessibleFiles } from './files';
 import { lastFolderListing, readFolder, type FolderListing } from './listings';
 import { mayAccessBackup } from './access';
 import { clusterReplacedAt, keptFilesOf } from './retention';
 import { bucketFolderOf } from './s3/bucket-folder';
 import { destinations, locationOf } from './s3/destinations';
-import { backupScheduler } from './scheduler';
+import { backupScheduler, type RunningBackup } from './scheduler';
 import {
   accessibleBuckets,
   accessibleSchedules,
@@ -63,6 +65,14 @@ function problemView(
   return { ...problem, message: isOwn ? problem.message : null };
 }
 
+/** The previous backup is the best estimate of the total, because counting would cost the members a scan. */
+function speedOfBackup(running: RunningBackup, last: StoredBackupRun | null): WorkSpeed | undefined {
+  const { cluster, progress, upload } = running;
+  if (upload !== null) return undefined;
+  const total = last?.fault === null ? last.nodes : null;
+  return speedOf(running, { done: progress.nodes, total, clusters: [cluster] });
+}
+
 async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
   const { id, cluster, destination, origin, settings, calendar, changedAt, correctedAt } = schedule;
   const scheduler = backupScheduler();
@@ -81,7 +91,12 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
     folder: schedule.location,
     id,
     origin,
-    running: running && { at: running.at, nodes: running.progress.nodes, upload: running.upload },
+    running: running && {
+      at: running.at,
+      nodes: running.progress.nodes,
+      speed: speedOfBackup(running, history.last),
+      upload: running.upload,
+    },
     asked,
     last:
       history.last !== null && mayAccessBackup(currentPermissions(cluster.id), history.last.paths)

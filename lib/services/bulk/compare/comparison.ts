@@ -6,6 +6,7 @@ import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { limitHeapGrowth } from '@/lib/services/core/meter/large-fleet';
 import { Run } from '@/lib/services/core/running/run';
+import { speedOf, type WorkProgress } from '@/lib/services/core/running/speed';
 import { openTree } from '@/lib/services/core/trees/source';
 import { diskFull } from '../transfer/uploads';
 import { classifyPairs, Tally } from './classify';
@@ -59,8 +60,21 @@ export class Comparison extends Run {
       error,
       ...originOf([sides.left.state, sides.right.state]),
       isComparing: isRead && state === 'running',
+      speed: this.isRunning && !isRead ? speedOf(this, this.reading) : undefined,
       left: { ...sides.left.state },
       right: { ...sides.right.state },
+    };
+  }
+
+  private get reading(): WorkProgress {
+    const sides = Object.values(this.sides);
+    const [left, right] = [this.sides.left.state, this.sides.right.state];
+    return {
+      done: left.read + right.read,
+      total: left.expected === null || right.expected === null ? null : left.expected + right.expected,
+      clusters: sides.flatMap(({ cluster, state }) =>
+        state.source === 'members' ? (cluster?.id ?? []) : [],
+      ),
     };
   }
 

@@ -100,7 +100,7 @@ export class FinishRun {
     const wait = async (count: number): Promise<void> => {
       // The pace follows the members' load only while it is asked for batches.
       await load.batchSize((left -= count));
-      load.noteBatch({ count, bytes: 0, roundTripMs: 0 });
+      load.noteBatch({ count, bytes: 0 });
       await pacesOf(cluster).writes.wait(count);
       this.requirePermitted(cluster, step);
     };

@@ -53,6 +53,7 @@ export type JobFacts = Omit<
   | 'resumable'
   | 'items'
   | 'leastSeconds'
+  | 'speed'
   | 'done'
   | 'faultCount'
   | 'faults'

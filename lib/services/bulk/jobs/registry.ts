@@ -11,8 +11,9 @@ import { isSamePerson } from '@/lib/services/core/access/second-person';
 import { fastestPace } from '@/lib/data/subtree/pace-control';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { journal } from '@/lib/services/core/journal/journal';
+import { speedOf } from '@/lib/services/core/running/speed';
 import { deleteCost } from './job-run';
-import { JobStore, type JobRecord } from './job-store';
+import { JobStore, type JobFacts, type JobRecord } from './job-store';
 import { hasJobPermission, mayUndoJob, seesJob } from './touched';
 import type { PlanBuilder } from './plan';
 import { futureFrom } from '@/lib/config/retention-clock';
@@ -73,6 +74,18 @@ function leastSecondsOf(left: number, deletes: number): number {
   return Math.ceil((left - Math.min(left, deletes) * (1 - deleteCost)) / fastestPace.writesPerSecond);
 }
 
+/** A plan counts the znodes that it has read, and a run its changes. */
+function speedOfJob(job: JobRecord, facts: JobFacts, settled: number, items: number): JobView['speed'] {
+  const active = jobs().busy.get(job.id);
+  if (active === undefined) return undefined;
+  const clusters = [job.cluster, facts.copy?.from.cluster ?? job.cluster];
+  if (job.state === 'running') return speedOf(active, { done: settled, total: items, clusters });
+  if (job.state !== 'planning') return undefined;
+  const speed = speedOf(active, { done: facts.read, total: facts.expected, clusters });
+  // The plan of an import may read nothing.
+  return facts.read === 0 ? undefined : speed;
+}
+
 /** The author of the undone changes reveals which znodes that client uses. */
 function visibleScope(job: JobRecord, scope: UndoScope): UndoScope {
   if (hasJobPermission(job, 'clients')) return scope;
@@ -111,6 +124,7 @@ export function viewOf(job: JobRecord): JobView {
       left + (done === 0 ? (facts.counterSteps?.numbers ?? 0) : 0),
       facts.ops.delete,
     ),
+    speed: speedOfJob(job, facts, items - left, items),
     by: job.actor ?? backgroundActor,
     mayDecide: job.state === 'waiting' && mayDecide(job),
     mayUndo: job.state !== 'planning' && mayUndoJob(job),

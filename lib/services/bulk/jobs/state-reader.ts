@@ -29,7 +29,9 @@ export class StateReader {
   private readonly created = new LRUCache<string, number>({ max: parentsMax });
 
   constructor(private readonly cluster: ClusterSettings) {
-    this.batches = new BatchReader(cluster.juteMaxBuffer ?? knownRequestLimit(cluster.id));
+    this.batches = new BatchReader(cluster.juteMaxBuffer ?? knownRequestLimit(cluster.id), (burst) =>
+      loadWatchOf(cluster).noteBurst(burst),
+    );
   }
 
   async read(client: ZooKeeperClient, paths: readonly string[], hasValues: boolean): Promise<States> {
@@ -118,7 +120,7 @@ export class StateReader {
     for (let from = 0; from < reads.length;) {
       const batch = reads.slice(from, from + (await load.batchSize(reads.length - from)));
       await read(batch);
-      load.noteBatch({ count: batch.length, bytes: 0, roundTripMs: 0 });
+      load.noteBatch({ count: batch.length, bytes: 0 });
       from += batch.length;
     }
   }

@@ -19,6 +19,7 @@ export const storedFacts = jobView
     resumable: true,
     items: true,
     leastSeconds: true,
+    speed: true,
     done: true,
     faultCount: true,
     faults: true,

@@ -67,7 +67,19 @@ export class ExportRun extends Run {
   get view(): ExportView {
     const { id, path, startedAt: at, progress, error, missing, origin } = this;
     const state = this.state === 'running' && !this.isFetched ? 'waiting' : this.state;
-    return { id, path, at, state, ...progress, error, missing, source: origin.source, zxid: origin.zxid };
+    const speed = this.speedAt(progress.nodes, null, origin);
+    return {
+      id,
+      path,
+      at,
+      state,
+      ...progress,
+      speed,
+      error,
+      missing,
+      source: origin.source,
+      zxid: origin.zxid,
+    };
   }
 
   override get isRunning(): boolean {

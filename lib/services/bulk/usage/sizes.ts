@@ -36,6 +36,7 @@ export async function sizesResponse(measurement: Measurement): Promise<Response>
     state,
     startedAt,
     expected,
+    speed: measurement.speedAt(fold.znodes, expected, origin),
     error,
     source: origin.source,
     // As in all replies, a user with partial access does not learn when others write.

@@ -95,7 +95,15 @@ function runView(run: Measurement | undefined): UsageView['run'] {
   if (run.isOverLimit && !run.isRunning) return null;
   const { id, path, state, expected, error, fold } = run;
   run.share();
-  return { id, path, state, expected, error, read: fold.znodes };
+  return {
+    id,
+    path,
+    state,
+    expected,
+    error,
+    read: fold.znodes,
+    speed: run.speedAt(fold.znodes, expected, run.origin),
+  };
 }
 
 export function readUsage(cluster: ClusterSettings, query: UsageQuery): UsageView {

@@ -2,12 +2,15 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import type { PartError } from '@/lib/api/common';
 import { isApiError } from '@/lib/api/errors';
+import type { WorkSpeed } from '@/lib/api/speed';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import type { TreeOrigin } from '@/lib/data/subtree/source';
 import { callerKey } from '../access/caller';
 import { asApiError } from '../clusters/failures';
 import { clusterSession } from '../clusters/sessions';
+import { speedOf } from './speed';
 
 /** A task that a user started on a cluster. Subclasses add their results and views. */
 export abstract class Run {
@@ -28,6 +31,12 @@ export abstract class Run {
 
   get isRunning(): boolean {
     return this.state === 'running';
+  }
+
+  /** The speed of a walk that has read `done` znodes. The recorder's copy does not depend on the members' pace. */
+  speedAt(done: number, total: number | null, { source }: TreeOrigin): WorkSpeed | undefined {
+    const clusters = source === 'members' ? [this.cluster.id] : [];
+    return this.isRunning ? speedOf(this, { done, total, clusters }) : undefined;
   }
 
   /** Whether the caller may read the results, which depend on the permissions of the user who started the run. */

@@ -73,6 +73,7 @@ class Search extends Run {
       pattern,
       error,
       results: [...this.results],
+      speed: this.speedAt(read, expected, origin),
       ...origin,
     };
   }

@@ -1,121 +1,154 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { defaultPace, fastestPace, PaceControl, type Pace } from '@/lib/data/subtree/pace-control';
+import { defaultPace, fastestPace, PaceControl } from '@/lib/data/subtree/pace-control';
+import { PaceModel, type Conditions } from './pace-model';
 
-/** Simulates a scan that shares one member with other clients. The member's counters include both. */
+type Given = Partial<Conditions>;
 
-interface Phase {
-  readonly forMs: number;
-  readonly othersPerSecond?: number;
-  readonly outstanding?: number;
-  readonly latencyMs?: number;
-  readonly roundTripMs?: number;
-  readonly isSilent?: boolean;
+const kind = fc.constantFrom<Conditions['kind']>('read', 'write');
+const microseconds = (min: number, max: number) => fc.integer({ min, max }).map((value) => value / 1_000);
+const member = fc.record({ kind, operationMs: microseconds(10, 50) });
+
+/** Checks a claim for random conditions and seeds. */
+function forAll<Drawn extends Given>(
+  drawn: fc.Arbitrary<Drawn>,
+  fixed: Given,
+  check: (model: PaceModel, given: Drawn) => void,
+): void {
+  const property = fc.property(drawn, fc.integer({ min: 1, max: 2 ** 31 - 2 }), (given, seed) => {
+    let state = seed;
+    const random = (): number => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647;
+    check(new PaceModel(random, { ...given, ...fixed }), given);
+  });
+  fc.assert(property, { numRuns: 4 });
 }
 
-const member = fc.record({
-  capacityPerSecond: fc.integer({ min: 5_000, max: 300_000 }),
-  receivedBefore: fc.integer({ min: 0, max: 10_000_000 }),
-  connections: fc.integer({ min: 1, max: 2_000 }),
-  roundTripMs: fc.integer({ min: 1, max: 80 }),
-  leadMs: fc.integer({ min: 2_000, max: 5_000 }),
+/** Runs the work, checks the other clients' p99, and returns the rate. */
+function harmlessRate(model: PaceModel, ms = 8_000): number {
+  const usualMs = model.rest(8_000);
+  model.run(1_000);
+  const { p99Ms, perSecond } = model.run(ms);
+  expect(p99Ms).toBeLessThanOrEqual(usualMs + Math.max(5, usualMs * 0.2));
+  return perSecond;
+}
+
+test('without other clients, work runs at full speed, whatever the link, the disk and idle sessions', () => {
+  const upTo = (max: number) => fc.integer({ min: 1, max });
+  const drawn = fc.record({ kind, linkMs: upTo(80), diskMs: upTo(50), idleSessions: upTo(2_000) });
+  forAll(drawn, { othersPerSecond: 0 }, (model) => {
+    model.run(700);
+    for (let step = 0; step < 5; step += 1) expect(model.run(1_000).pace).toEqual(fastestPace);
+  });
 });
-type Member = typeof member extends fc.Arbitrary<infer Value> ? Value : never;
 
-const stepMs = 10;
+test('beside other clients, work keeps their p99 and at least half of its speed, even without reports', () => {
+  const othersPerSecond = fc.integer({ min: 50, max: 2_000 });
+  const drawn = fc.record({
+    kind,
+    operationMs: microseconds(10, 50),
+    othersPerSecond,
+    hasReports: fc.boolean(),
+  });
+  forAll(drawn, {}, (model, { operationMs }) => {
+    expect(harmlessRate(model)).toBeGreaterThan(500 / operationMs);
+  });
+});
 
-/** Returns the pace at each step of each phase. */
-function simulate(given: Member, phases: readonly Phase[]): Pace[][] {
+test('the usual latency does not drift up under lasting work', () => {
+  forAll(member, { othersPerSecond: 200 }, (model) => {
+    model.run(40_000);
+    expect(model.run(5_000).p99Ms).toBeLessThan(5.2);
+  });
+});
+
+test('a client that appears suddenly has its p99 within a second', () => {
+  forAll(member, { othersPerSecond: 0 }, (model) => {
+    model.run(3_000);
+    model.run(1_000, { othersPerSecond: 300 });
+    expect(model.run(3_000).p99Ms).toBeLessThan(5.2);
+  });
+});
+
+test('work backs off within a second when latency rises, and speeds up again when it falls', () => {
+  const trouble = fc.oneof(
+    fc.record({ delayMs: fc.integer({ min: 15, max: 200 }) }),
+    fc.record({ leaderQueue: fc.integer({ min: 20, max: 90 }) }),
+  );
+  forAll(
+    fc.tuple(member, trouble).map(([given, rise]) => ({ ...given, rise })),
+    { leaderQueue: 1 },
+    (model, { rise }) => {
+      const before = model.run(2_000).perSecond;
+      model.run(1_000, rise);
+      expect(model.run(1_000).perSecond).toBeLessThan(before / 4);
+      model.run(30_000, { delayMs: 0, leaderQueue: 1 });
+      expect(model.run(1_000).perSecond).toBeGreaterThan(before * 0.7);
+    },
+  );
+});
+
+test('a lasting queue that does not shrink when work slows down becomes the usual one', () => {
+  forAll(member, { leaderQueue: 1, othersPerSecond: 100 }, (model) => {
+    model.run(1_000);
+    model.run(35_000, { leaderQueue: 30 });
+    expect(model.run(1_000).perSecond).toBeGreaterThan(10_000);
+  });
+});
+
+test('work on an overloaded ensemble keeps the lowest rate from the start, and never stops', () => {
+  forAll(fc.record({ kind, leaderQueue: fc.integer({ min: 100, max: 1_000 }) }), {}, (model) => {
+    const { perSecond, pace } = model.run(20_000);
+    expect(perSecond).toBeCloseTo(250, -1);
+    expect(pace.reason).toBe('overload');
+  });
+});
+
+test("the console's own stalls do not count as harm, and do not hide it", () => {
+  const stall = fc.record({ share: microseconds(10, 1_000), ms: fc.integer({ min: 10, max: 200 }) });
+  forAll(fc.record({ kind, stall }), {}, (model) => {
+    harmlessRate(model);
+    expect(model.run(100).pace.readsPerSecond).toBe(fastestPace.readsPerSecond);
+  });
+});
+
+test('a distant member is not taken for a slow one', () => {
+  forAll(member, { linkMs: 80 }, (model) => void expect(harmlessRate(model)).toBeGreaterThan(600));
+});
+
+test('if reads wait for a slow disk, transactions are large and rare', () => {
+  const drawn = fc.record({ diskMs: fc.integer({ min: 7, max: 20 }), operationMs: microseconds(5, 10) });
+  forAll(drawn, { kind: 'write', othersPerSecond: 300 }, (model) => {
+    model.run(20_000);
+    expect(model.run(90_000).p99Ms).toBeLessThan(5.2);
+  });
+});
+
+test('a slow disk does not slow a job if other clients never wait for it, or do so anyway', () => {
+  const cases = fc.constantFrom<Given>({ readsWaitForWrites: false }, { othersWritesPerSecond: 20 });
+  const drawn = fc
+    .tuple(cases, fc.integer({ min: 7, max: 50 }))
+    .map(([given, diskMs]) => ({ ...given, diskMs }));
+  forAll(drawn, { kind: 'write', operationMs: 0.01 }, (model, { diskMs }) => {
+    model.run(12_000);
+    expect(model.run(3_000).perSecond).toBeGreaterThan(80_000 / (diskMs + 5));
+  });
+});
+
+test("pauses that writes cause stay too rare for other clients' p99", () => {
+  const pause = fc.record({
+    everyWrites: fc.integer({ min: 10_000, max: 50_000 }),
+    ms: fc.integer({ min: 20, max: 100 }),
+  });
+  forAll(fc.record({ pause }), { kind: 'write', operationMs: 0.015, othersPerSecond: 200 }, (model) => {
+    model.run(20_000);
+    expect(harmlessRate(model, 120_000)).toBeGreaterThan(600);
+  });
+});
+
+test('small work, and work after a long pause, has the default pace', () => {
   const control = new PaceControl();
-  let [now, dueAt, own, received] = [0, 0, 0, given.receivedBefore];
-  let latencySum = received * 0.4;
-  return phases.map((phase) =>
-    Array.from({ length: Math.round(phase.forMs / stepMs) }, () => {
-      const { othersPerSecond = 0, outstanding = 0, latencyMs = 0.4, roundTripMs = 0 } = phase;
-      if (now >= dueAt) {
-        const averageLatencyMs = Number((latencySum / Math.max(1, received)).toFixed(4));
-        const counts = { received: Math.round(received), connections: given.connections, outstanding };
-        const report = { atMs: now, ...counts, averageLatencyMs, own: { least: own, most: own } };
-        if (phase.isSilent !== true) control.noteReport('zk1', report);
-        control.decide(now);
-        dueAt = now + (control.needsReport ? 150 : 400);
-      }
-      const pace = control.paceAt(now);
-      const sent = Math.round((Math.min(pace.readsPerSecond, given.capacityPerSecond) * stepMs) / 1_000);
-      // Each session pings every ten seconds.
-      const all = sent + ((othersPerSecond + given.connections / 10) * stepMs) / 1_000;
-      own += sent;
-      received += all;
-      latencySum += all * latencyMs;
-      control.noteRoundTrip(given.roundTripMs + roundTripMs);
-      now += stepMs;
-      return pace;
-    }),
-  );
-}
-
-const after = (ms: number, paces: readonly Pace[]): number[] =>
-  paces.slice(ms / stepMs).map(({ readsPerSecond }) => readsPerSecond);
-
-test('a scan is not slowed by its own requests or by pings of idle sessions', () => {
-  fc.assert(
-    fc.property(member, (given) => {
-      const [idle] = simulate(given, [{ forMs: 10_000 }]);
-      expect(Math.min(...after(200, idle!))).toBe(fastestPace.readsPerSecond);
-    }),
-  );
-});
-
-const trouble = fc.oneof(
-  fc.record({ othersPerSecond: fc.integer({ min: 1_000, max: 100_000 }) }),
-  fc.record({ outstanding: fc.integer({ min: 10, max: 1_000 }) }),
-  fc.record({ latencyMs: fc.integer({ min: 60, max: 2_000 }) }),
-  fc.record({ roundTripMs: fc.integer({ min: 200, max: 2_000 }) }),
-);
-
-/** One report has an average latency that is a whole number. */
-const wholeAverage: [Member, { latencyMs: number }] = [
-  { capacityPerSecond: 199_950, receivedBefore: 1_801_239, connections: 1, roundTripMs: 1, leadMs: 4_985 },
-  { latencyMs: 63 },
-];
-
-test('a scan backs off within a second, never stops, and speeds up again', () => {
-  fc.assert(
-    fc.property(member, trouble, (given, load) => {
-      const [, busy, idle] = simulate(given, [
-        { forMs: given.leadMs },
-        { forMs: 4_000, ...load },
-        { forMs: 5_000 },
-      ]);
-      const allowed = 'othersPerSecond' in load ? Math.max(500, load.othersPerSecond / 20) : 1_600;
-      expect(Math.max(...after(1_000, busy!))).toBeLessThanOrEqual(allowed);
-      if (!('othersPerSecond' in load)) expect(after(2_000, busy!)[0]).toBe(250);
-      expect(Math.min(...after(0, busy!))).toBeGreaterThanOrEqual(250);
-      expect(idle!.at(-1)).toEqual(fastestPace);
-    }),
-    { examples: [wholeAverage] },
-  );
-});
-
-test('a scan that starts on busy members keeps a low read and write rate', () => {
-  fc.assert(
-    fc.property(member, (given) => {
-      const [busy] = simulate(given, [{ forMs: 3_000, othersPerSecond: 3_000 }]);
-      expect(new Set(busy!.map((pace) => JSON.stringify(pace)))).toEqual(
-        new Set([
-          JSON.stringify({ readsPerSecond: 500, writesPerSecond: 500, batchSize: 8, transactionSize: 32 }),
-        ]),
-      );
-    }),
-  );
-});
-
-test('uses the default pace when there are no load reports', () => {
-  fc.assert(
-    fc.property(member, (given) => {
-      const silent = { forMs: 5_000, isSilent: true };
-      const [first, , later] = simulate(given, [silent, { forMs: given.leadMs }, silent]);
-      expect([first!.at(-1), later!.at(-1)]).toEqual([defaultPace, defaultPace]);
-    }),
-  );
+  expect(control.paceAt(0)).toEqual(defaultPace);
+  control.decide(0);
+  expect(control.paceAt(5_000).reason).toBe('clients');
+  expect(control.paceAt(11_000)).toEqual(defaultPace);
 });

@@ -172,7 +172,11 @@ test('a lost connection in the middle of a batch loses no znode', async () => {
 
 test('a member that limits multiRead is read with single requests', async () => {
   await plant(direct, Object.fromEntries(Array.from({ length: 200 }, (_, at) => [`/tiny/n${at}`, 'v'])));
-  const load = { batchSize: () => Promise.resolve(200), noteBatch: () => undefined };
+  const load = {
+    batchSize: () => Promise.resolve(200),
+    noteBatch: () => undefined,
+    noteBurst: () => undefined,
+  };
   const values = [];
   for await (const nodes of walkTree(
     { run: (work) => work(client), reads: new Pacer(1e9), load },

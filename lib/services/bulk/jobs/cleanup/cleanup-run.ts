@@ -63,7 +63,7 @@ export class CleanupRun {
   private async deleteChildren(): Promise<void> {
     const { writer, store, context } = this;
     const roomOf = async () => ({
-      znodes: await writer.batchZnodes(),
+      znodes: await writer.transactionZnodes(),
       requestBytes: await writer.transactionBytes(),
       valueBytes: batchValueBytes,
     });

@@ -77,12 +77,20 @@ export class CleanupWriter {
     return Math.max(limit - headerBytes, limit / 2);
   }
 
-  /** A transaction costs each member a disk write, so even on a busy ensemble it has more znodes than a scan's batch. */
+  /** Returns how many deletes fit into one transaction at the current pace. */
+  async transactionZnodes(): Promise<number> {
+    return Math.min(batchZnodesMax, await loadWatchOf(this.cluster).transactionSize(this.left));
+  }
+
+  /** Each batch of reads begins with a sync, so it has more znodes than a scan's batch. */
   async batchZnodes(): Promise<number> {
+    return Math.min(batchZnodesMax, 4 * (await loadWatchOf(this.cluster).batchSize(this.left)));
+  }
+
+  private get left(): number {
     const { job, store } = this.context;
     const { items, done, faults } = store.counts(job.id);
-    const left = items - done - faults - this.store.progress.skipped.znodes;
-    return Math.min(batchZnodesMax, 4 * (await loadWatchOf(this.cluster).batchSize(left)));
+    return items - done - faults - this.store.progress.skipped.znodes;
   }
 
   /** Runs requests on a member that has the leader's state, and retries them after a lost connection. */
@@ -139,8 +147,12 @@ export class CleanupWriter {
       const client = clusterSession(cluster).use();
       store.update({ sending: items.map(({ seq }) => seq) });
       journal.begin(sending);
-      const { value, zxid } = await client
-        .tryMulti(items.map(({ path, args }) => ({ op: 'delete', path, version: args.version ?? 0 })))
+      const { value, zxid } = await loadWatchOf(cluster)
+        .timeWrite(items.length, () =>
+          client.tryMulti(
+            items.map(({ path, args }) => ({ op: 'delete', path, version: args.version ?? 0 })),
+          ),
+        )
         .catch((error: unknown) => this.lose(error));
       this.losses = 0;
       const failed = failureOf(value);

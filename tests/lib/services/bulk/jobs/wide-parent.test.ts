@@ -67,18 +67,13 @@ async function startRecorder(): Promise<void> {
 
 test('bulk work adapts to the load that a real member reports, excluding its own requests', async () => {
   const load = loadWatchOf(findCluster('direct'));
-  const rate = async () => {
-    await load.batchSize(nodes);
-    return load.pace.readsPerSecond;
-  };
   const beside = (from: ZooKeeperClient) => async () => {
     await from.readEach('exists', Array<string>(1_000).fill(wide));
-    return rate();
+    await load.batchSize(nodes);
+    return load.pace;
   };
-  await expect
-    .poll(beside(clusterSession(findCluster('direct')).use()), patiently)
-    .toBe(fastestPace.readsPerSecond);
-  await expect.poll(beside(client), patiently).toBeLessThanOrEqual(8_000);
+  await expect.poll(beside(clusterSession(findCluster('direct')).use()), patiently).toEqual(fastestPace);
+  await expect.poll(beside(client), patiently).toMatchObject({ reason: 'clients' });
 });
 
 test('without a recorder, a child list too large to fetch fails with advice to start one', async () => {
