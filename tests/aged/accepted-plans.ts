@@ -56,7 +56,7 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     ['SET ⟦references[table]⟧ = replace(', ''],
     ['UPDATE jobItems SET cluster = ? WHERE cluster = ?', ''],
     ['UPDATE changes SET cluster = ? WHERE cluster = ?', '(cluster=?)'],
-    ['Clients SET cluster = ? WHERE cluster = ?', '(cluster=?)'],
+    ['UPDATE OR REPLACE ', '(cluster=?)'],
   ),
   ...accept(
     'It visits any table along its primary key, in ranges of at most 2,000 rows (health/storage/cluster-rows.ts).',

@@ -12,8 +12,7 @@ import { countOfSizesWithin, countWithin } from '@/lib/services/core/databases/w
 import type { Db } from '@/lib/store/sqlite/driver';
 import { prepareForRows, type RunForRows } from '@/lib/store/sqlite/many-rows';
 import { storedItemArgs } from './stored-job';
-import { inSteps, stepRows } from '@/lib/services/core/databases/steps';
-import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { inSteps, stepRows, writeInSteps } from '@/lib/services/core/databases/steps';
 
 /** The items of all jobs. There may be millions, so each query reads a bounded range of an index. */
 
@@ -364,8 +363,7 @@ export class JobItems {
     if (this.isSweeping) return;
     this.isSweeping = true;
     try {
-      const slice = new TimeSlice();
-      while (this.db.open && this.sweepStep()) await slice.yieldIfDue();
+      await writeInSteps(this.db, () => this.sweepStep());
     } catch (error) {
       // For example, the disk is full. The sweep is retried when the next job is pruned.
       consoleHost().log.warn(

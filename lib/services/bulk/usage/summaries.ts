@@ -8,7 +8,7 @@ import { keptTimes, summaryAgeMaxMs } from '@/lib/data/subtree/usage/growth';
 import type { TreeUsage } from '@/lib/data/subtree/usage/subtree';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { packSummary, unpackSummary } from './summary-format';
-import { deleteStep, inSteps } from '@/lib/services/core/databases/steps';
+import { deleteStep, writeInSteps } from '@/lib/services/core/databases/steps';
 
 /** Stores summaries of complete measurements. They include all znodes, so readers must apply the caller's roles. */
 
@@ -76,5 +76,7 @@ export function storeSummary(
 export function deleteExpiredSummaries(): Promise<void> {
   const db = metricsDatabase();
   const expired = { table: 'usageSummaries', key: 'rowid', where: 'at < ?' };
-  return inSteps(db, () => deleteStep(db, expired, [retentionNow() - summaryAgeMaxMs], summariesPerStep));
+  return writeInSteps(db, () =>
+    deleteStep(db, expired, [retentionNow() - summaryAgeMaxMs], summariesPerStep),
+  );
 }

@@ -6,7 +6,7 @@ import type { Db } from '@/lib/store/sqlite/driver';
 import type { Assignment } from '../assignment/assignment';
 import { ensembleState, freeKey, hasAddressOf, idInKey, type Ensemble } from '../assignment/ensemble';
 import { quorumAddressesIn, type Evidence } from '../assignment/evidence';
-import { clientTables, tablesWithJournalKeys } from './journal-keys';
+import { sessionTables, tablesWithJournalKeys } from './journal-keys';
 import { storedStrings } from './stored-values';
 
 /**
@@ -160,7 +160,7 @@ class RowMover {
       )
       .run(...keys, key, referenceTo(key));
     this.db.prepare('UPDATE changes SET cluster = ? WHERE cluster = ?').run(...keys);
-    for (const table of clientTables)
+    for (const table of sessionTables)
       this.db.prepare(`UPDATE OR REPLACE ${table} SET cluster = ? WHERE cluster = ?`).run(...keys);
   }
 }

@@ -7,8 +7,13 @@ import type { Db } from '@/lib/store/sqlite/driver';
  * has a key that stays with the ensemble. It is the ensemble's first id, unless that was taken.
  */
 
-export const clientTables: readonly string[] = ['seenClients', 'sessionClients'];
-export const tablesWithJournalKeys: readonly string[] = ['changes', 'jobItems', ...clientTables];
+export const sessionTables: readonly string[] = [
+  'seenClients',
+  'sessionClients',
+  'ownSessions',
+  'untoldWrites',
+];
+export const tablesWithJournalKeys: readonly string[] = ['changes', 'jobItems', ...sessionTables];
 
 interface Keys {
   readonly byCluster: ReadonlyMap<string, string>;

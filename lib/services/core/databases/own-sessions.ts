@@ -6,6 +6,7 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { journalDatabase } from './journal-database';
 import type { Db, Statement } from '@/lib/store/sqlite/driver';
 import { reportedWrite } from '../periodic/write-tasks';
+import { journalKey } from './journal-keys';
 
 /**
  * The console's current and past sessions, and their writes that have no history entry (samples, guided scenes).
@@ -26,10 +27,14 @@ class StoredIds {
     private readonly sql: { readonly find: (db: Db) => Statement; readonly insert: (db: Db) => Statement },
   ) {}
 
+  private get key(): string {
+    return journalKey(journalDatabase(), this.cluster);
+  }
+
   has(id: string): boolean {
     if (this.unstored.has(id)) return true;
     const isStored =
-      this.lookedUp.get(id) ?? this.sql.find(journalDatabase()).get(this.cluster, id) !== undefined;
+      this.lookedUp.get(id) ?? this.sql.find(journalDatabase()).get(this.key, id) !== undefined;
     if (this.lookedUp.size >= lookedUpMax) this.lookedUp.clear();
     this.lookedUp.set(id, isStored);
     return isStored;
@@ -39,7 +44,7 @@ class StoredIds {
     const { cluster } = this;
     this.lookedUp.delete(id);
     try {
-      reportedWrite('ownWrites', () => this.sql.insert(journalDatabase()).run(cluster, id));
+      reportedWrite('ownWrites', () => this.sql.insert(journalDatabase()).run(this.key, id));
     } catch (error) {
       this.unstored.add(id);
       consoleHost().log.error(

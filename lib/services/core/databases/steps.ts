@@ -1,3 +1,5 @@
+import { statSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { Db } from '@/lib/store/sqlite/driver';
 
@@ -14,6 +16,37 @@ export async function inSteps(db: Db, step: () => boolean | void): Promise<void>
   for (let hasMore = true; hasMore && db.open;) {
     hasMore = step() === true;
     await slice.yieldIfDue();
+  }
+}
+
+/** A little more than the size to which a write-ahead log shrinks. */
+const logBytesMax = 10 * 2 ** 20;
+const logPollMs = 200;
+
+function isLogHeldBack(db: Db): boolean {
+  const [main] = db.prepare('PRAGMA database_list').all() as { file: string }[];
+  if (main!.file === '') return false;
+  const log = statSync(/*turbopackIgnore: true*/ `${main!.file}-wal`, { throwIfNoEntry: false });
+  if ((log?.size ?? 0) <= logBytesMax) return false;
+  const [row] = db.prepare('PRAGMA wal_checkpoint(PASSIVE)').all() as { log: number; checkpointed: number }[];
+  return row!.checkpointed < row!.log;
+}
+
+/**
+ * While another process reads the database, as the integrity check and archives do, its write-ahead log only grows. Mass
+ * deletions would add gigabytes, and the checkpoint afterwards would block for seconds.
+ */
+export async function waitForLongReaders(db: Db): Promise<void> {
+  while (db.open && isLogHeldBack(db)) await sleep(logPollMs, undefined, { ref: false });
+}
+
+/** Like `inSteps`, for steps that write. */
+export async function writeInSteps(db: Db, step: () => boolean | void): Promise<void> {
+  const slice = new TimeSlice();
+  for (let hasMore = true; hasMore && db.open;) {
+    hasMore = step() === true;
+    await slice.yieldIfDue();
+    await waitForLongReaders(db);
   }
 }
 

@@ -113,13 +113,13 @@ export async function readMetrics(
     query.series === ''
       ? []
       : await store.read(asSampled ? 'samples' : 'minutes', cluster.id, from - gapMs, to);
+  const slice = new TimeSlice();
   const byMember = groupBy(rows, (row) => row.member);
   const sizes = query.series === '' ? [] : new FolderStore(db).list(cluster.id, from - readingGapMs, to);
   const sizesByMember = groupBy(sizes, (row) => row.member);
   const times = timesOf(grid);
   const events = new EventStore(db).list(cluster.id, { from, to, limit: marksMax });
   const members: MetricsResponse['members'] = [];
-  const slice = new TimeSlice();
   for (const member of cluster.members) {
     await slice.yieldIfDue();
     const name = memberName(member);
@@ -130,6 +130,7 @@ export async function readMetrics(
     const folders = folderSeriesOf(sizesByMember.get(name) ?? [], grid, isGap);
     members.push({ name, series: selected({ ...sampled, ...folders }, query) });
   }
+  await slice.yieldIfDue();
   return {
     from,
     to,

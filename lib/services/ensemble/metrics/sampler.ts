@@ -26,7 +26,7 @@ import { KeyStore } from './key-store';
 import { keepKeys } from './keys';
 import { ProbeCursor, type ProbeFindings } from './probe-findings';
 import { SampleStore } from './sample-store';
-import { inSteps } from '@/lib/services/core/databases/steps';
+import { writeInSteps } from '@/lib/services/core/databases/steps';
 
 /** Samples every cluster at regular intervals, whether or not a page is open. */
 
@@ -153,7 +153,7 @@ export class Sampler {
       () => samples.coarsen(safeNow),
       ...this.pruned.map((store) => () => store.prune(safeNow, end)),
     ];
-    for (const step of steps) await inSteps(samples.db, step);
+    for (const step of steps) await writeInSteps(samples.db, step);
   }
 }
 

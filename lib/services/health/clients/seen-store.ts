@@ -1,6 +1,6 @@
 import 'server-only';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
-import { clientTables, journalKey } from '@/lib/services/core/databases/journal-keys';
+import { journalKey } from '@/lib/services/core/databases/journal-keys';
 import type { Registration } from '@/lib/lenses/registrations';
 import {
   clustersIn,
@@ -8,6 +8,7 @@ import {
   inSteps,
   scatteredStepRows,
   stepRows,
+  writeInSteps,
 } from '@/lib/services/core/databases/steps';
 
 /** Stores the address and the application of each session, so that a client keeps its name after it has left. */
@@ -64,7 +65,7 @@ export async function pruneClients(cluster: string, before: number): Promise<voi
     return oldestKept !== undefined && counted < clientsKeptMax;
   });
   const expired = { table: 'seenClients', key: 'cluster, session', where: 'cluster = ? AND at < ?' };
-  await inSteps(db, () =>
+  await writeInSteps(db, () =>
     deleteStep(db, expired, [key, Math.max(before, oldestKept?.at ?? 0)], scatteredStepRows),
   );
 }
@@ -120,6 +121,7 @@ export function storedClients(cluster: string): (session: string) => StoredClien
   };
 }
 
+const clientTables = ['seenClients', 'sessionClients'];
 const atAddress = (table: string): string =>
   `SELECT session, at FROM ${table} INDEXED BY ${table}ByAddress WHERE cluster = ? AND address = ?`;
 

@@ -20,7 +20,7 @@ import { LoadStore, type LoadKind } from './load-store';
 import { RequestLevel, WordBudget, type RequestCount, type Waits } from './pace';
 import { PathPeriods } from './path-periods';
 import type { LoadPeriod } from './periods';
-import { inSteps } from '@/lib/services/core/databases/steps';
+import { writeInSteps } from '@/lib/services/core/databases/steps';
 
 /** Summarizes the load of each cluster. It runs right after the probes, so that their totals match its readings. */
 
@@ -124,7 +124,7 @@ export function startCollectingLoad(): void {
   forEachCluster((cluster) => isFrozen(cluster) || collectors(cluster));
   const loop = every('pruneLoad', hourMs, () => {
     const db = metricsDatabase();
-    return inSteps(db, () => new LoadStore(db).prune(retentionNow()));
+    return writeInSteps(db, () => new LoadStore(db).prune(retentionNow()));
   });
   // A console that is restarted often must prune too.
   loop.runIn(restEveryMs.least);

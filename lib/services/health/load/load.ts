@@ -5,6 +5,7 @@ import { windowOf, type metricsQuery } from '@/lib/api/metrics';
 import { groupBy } from '@/lib/base/group-by';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { currentVisibility } from '@/lib/services/core/access/visibility';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
@@ -19,6 +20,7 @@ import {
   entriesMax,
   loadWithin,
   mergeEntries,
+  mergePeriods,
   slackOf,
   sumOf,
   type LoadPeriod,
@@ -40,8 +42,19 @@ const nothing: LoadPeriod = {
   gaps: [],
 };
 
+const mergedAtOnce = 500;
+/** Only the periods at the ends of a range may count in part. */
+const endPeriods = 2;
+
+/** A busy week has 10,000 periods, so the inner ones are added up in steps. */
 async function summaryOf(cluster: string, kind: LoadKind, range: TimeRange): Promise<LoadPeriod> {
-  return loadWithin(await new LoadStore(metricsDatabase()).list(cluster, kind, range), range) ?? nothing;
+  const periods = await new LoadStore(metricsDatabase()).list(cluster, kind, range);
+  const slice = new TimeSlice();
+  for (let at = endPeriods; at + mergedAtOnce + endPeriods <= periods.length; at += 1) {
+    periods.splice(at, mergedAtOnce, mergePeriods(periods.slice(at, at + mergedAtOnce)));
+    await slice.yieldIfDue();
+  }
+  return loadWithin(periods, range) ?? nothing;
 }
 
 const spanOf = ({ from, to, knownMs }: LoadPeriod): LoadSpan | null =>

@@ -70,9 +70,6 @@ export function mergeEntries(entries: readonly LoadEntry[]): LoadEntry[] {
 export function mergePeriods(periods: readonly LoadPeriod[]): LoadPeriod {
   const { from, calm } = periods[0]!;
   const gaps = new Map(periods.flatMap((period) => period.gaps).map((gap) => [gap.join(' '), gap]));
-  // A week has 100,000 entries, for which `flatMap` is too slow.
-  const entries: LoadEntry[] = [];
-  for (const period of periods) entries.push(...period.entries);
   return {
     from,
     to: periods.at(-1)!.to,
@@ -81,7 +78,7 @@ export function mergePeriods(periods: readonly LoadPeriod[]): LoadPeriod {
     total: sumOf(periods, ({ total }) => total),
     named: sumOf(periods, ({ named }) => named),
     own: sumOf(periods, ({ own }) => own),
-    entries: mergeEntries(entries),
+    entries: mergeEntries(periods.flatMap(({ entries }) => entries)),
     gaps: [...gaps.values()],
     ...(calm && { calm }),
   };

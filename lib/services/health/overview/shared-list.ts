@@ -37,7 +37,7 @@ const keptMs = {
 };
 const limits = () => (isLargeFleet() ? keptMs.largeFleet : keptMs.usual);
 /** How long building blocks other requests. The slices grow while a caller waits, because on a busy console each pause is long. */
-const sliceMs = { first: 5, most: 320 };
+const sliceMs = { first: 5, most: 160 };
 
 /** What something was built from, compared by identity, and when. */
 interface Stamp {

@@ -5,7 +5,7 @@ import { parseStored } from '@/lib/base/stored-json';
 
 import type { Period } from './periods';
 import type { Db } from '@/lib/store/sqlite/driver';
-import { clustersIn, inSteps } from '@/lib/services/core/databases/steps';
+import { clustersIn, writeInSteps } from '@/lib/services/core/databases/steps';
 
 /** Stores problems with their start and end, limited by age and by count per cluster. */
 
@@ -79,7 +79,7 @@ export class PeriodStore {
       `DELETE FROM problems WHERE cluster = ? AND began <= (
          SELECT began FROM problems WHERE cluster = ? ORDER BY began DESC LIMIT 1 OFFSET ?)`,
     );
-    return inSteps(this.db, () => {
+    return writeInSteps(this.db, () => {
       const cluster = clusters.pop()?.name;
       if (cluster === undefined) return false;
       expired.run(cluster, now - problemsKeptMs);

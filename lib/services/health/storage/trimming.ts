@@ -4,6 +4,7 @@ import { hourMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { waitForLongReaders } from '@/lib/services/core/databases/steps';
 import { consoleFolder, fullDisk } from '@/lib/services/core/disk/disk-state';
 import { dropOldestSamples } from '@/lib/services/ensemble/metrics/oldest-samples';
 import { volumeOf } from '@/lib/store/files/reserve';
@@ -21,6 +22,7 @@ const mebibyte = 2 ** 20;
 export async function betweenSteps(db: Db): Promise<void> {
   if (fullDisk() !== null) emptyLog(db);
   await setImmediate();
+  await waitForLongReaders(db);
 }
 
 /** Each of the `units` is deleted as a whole. Returns false if the database is still too large after the last one. */

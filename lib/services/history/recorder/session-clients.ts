@@ -13,7 +13,7 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { clusterConnections, type ConnectionReading } from '@/lib/services/ensemble/sessions/session-reading';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { journalKey } from '@/lib/services/core/databases/journal-keys';
-import { deleteStep, inSteps, scatteredStepRows } from '@/lib/services/core/databases/steps';
+import { deleteStep, scatteredStepRows, writeInSteps } from '@/lib/services/core/databases/steps';
 import { reportedWrite } from '@/lib/services/core/periodic/write-tasks';
 
 /**
@@ -116,7 +116,7 @@ class SessionTracker {
     const { id, history } = this.cluster;
     const db = journalDatabase();
     const expired = { table: 'sessionClients', key: 'cluster, session', where: 'cluster = ? AND at < ?' };
-    await inSteps(db, () =>
+    await writeInSteps(db, () =>
       deleteStep(
         db,
         expired,

@@ -6,6 +6,7 @@ import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { ensembleRegistry, forgetEnsemble, unusedEnsembles } from '@/lib/services/core/databases/ensembles';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { isOwnSession, noteOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { checkDisk } from '@/lib/services/core/disk/disk-state';
 import { identityQuestions } from '@/lib/services/core/identity/questions';
 import { submit } from '@/lib/services/core/identity/recognize';
@@ -128,14 +129,18 @@ test('clients stay with their ensembles, and those of a temporary record are add
   host = startServices([cluster('x', [1]), cluster('y', [2])]);
   use('x', 'first');
   meet('x', '0x1', 'first');
+  noteOwnSession('x', 7n);
   await configure(cluster('x', [2]), cluster('y', [1]));
   expect([met('x', '0x1'), met('y', '0x1')]).toEqual([
     [undefined, undefined],
     ['first', 'first'],
   ]);
+  expect([isOwnSession('x', 7n), isOwnSession('y', 7n)]).toEqual([false, true]);
   await configure(cluster('y', [3]));
   meet('y', '0x2', 'second');
+  noteOwnSession('y', 8n);
   await answerSame('y');
+  expect([isOwnSession('y', 7n), isOwnSession('y', 8n)]).toEqual([true, true]);
   expect([met('y', '0x1'), met('y', '0x2')]).toEqual([
     ['first', 'first'],
     ['second', 'second'],
