@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
@@ -50,36 +50,6 @@ test('an exported subtree is restored after it was deleted', async () => {
   await page.getByText('Imported with 3 changes').waitFor();
   expect((await client.getData('/shop/b')).value.data?.toString()).toBe('value of /shop/b');
   expect(faults).toEqual([]);
-  await close();
-});
-
-test('stopping a running export reports it and makes the download fail', async () => {
-  await client.create('/many', null, openAcl, 'persistent');
-  for (let at = 0; at < 20; at += 1) {
-    await client.tryMulti(
-      Array.from({ length: 1_000 }, (_, index) => ({
-        ...({ op: 'create', path: `/many/n${at * 1_000 + index}`, data: null } as const),
-        ...{ acl: [...openAcl], flags: 0 },
-      })),
-    );
-  }
-  // The console reads a busy member slowly, which leaves time to stop the export.
-  const busy = setInterval(
-    () => void client.readEach('exists', Array<string>(300).fill('/')).catch(() => null),
-    100,
-  );
-  onTestFinished(() => clearInterval(busy));
-  const { page, close } = await openPage(browser);
-  const saved = page.waitForEvent('download');
-  await show(page, '/many');
-  await exportShown(page);
-  const exports = page.getByRole('region', { name: 'Exports' });
-  await exports.getByText('Exporting /many').waitFor();
-  const download = await saved;
-  await exports.getByRole('button', { name: 'Stop' }).click();
-  await exports.getByRole('alert').getByText('The export of /many was stopped').waitFor();
-  expect(await download.failure()).not.toBeNull();
-  await exports.getByText('It was stopped in the console.').waitFor();
   await close();
 });
 

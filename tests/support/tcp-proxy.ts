@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { FrameReader } from '@/lib/client/framing';
 import { startRelay, type Relay } from './relay';
 
@@ -7,6 +8,8 @@ export interface TcpProxy extends Relay {
   readonly accepted: () => number;
   /** While on, drops the member's responses. Client requests still arrive. */
   swallowReplies(on: boolean): void;
+  /** Delays the member's responses, as a distant network does. */
+  delayReplies(ms: number): void;
   /** While on, nothing passes in either direction, on old or new connections, as with a hung host. */
   hang(on: boolean): void;
   /** While on, rejects new connections with a reset. */
@@ -50,7 +53,7 @@ function refusal(chunk: Buffer, codes: readonly number[]): Buffer | null {
 }
 
 export async function startTcpProxy(targetPort: number, host?: string): Promise<TcpProxy> {
-  const state = { swallow: false, hang: false, refuse: false, accepted: 0, cutsAbove: 0 };
+  const state = { swallow: false, hang: false, refuse: false, accepted: 0, cutsAbove: 0, delayMs: 0 };
   let refused: readonly number[] = [];
   let burstMax: number | null = null;
   let cutOp: number | null = null;
@@ -66,6 +69,7 @@ export async function startTcpProxy(targetPort: number, host?: string): Promise<
       let burstAt = 0;
       const frames = new FrameReader(100_000_000, 0);
       const member = open();
+      let delayed: Promise<unknown> | null = null;
       client.on('data', (chunk) => {
         const reply = refusal(chunk, refused);
         if (reply !== null) return void client.end(reply);
@@ -91,7 +95,11 @@ export async function startTcpProxy(targetPort: number, host?: string): Promise<
           state.cutsAbove += 1;
           return relay.cut();
         }
-        if (!state.hang && !state.swallow) client.write(chunk);
+        if (state.hang || state.swallow) return;
+        if (state.delayMs === 0 && delayed === null) return void client.write(chunk);
+        delayed = Promise.all([delayed, sleep(state.delayMs)]).then(
+          () => client.writable && client.write(chunk),
+        );
       });
     },
     host,
@@ -100,6 +108,7 @@ export async function startTcpProxy(targetPort: number, host?: string): Promise<
     ...relay,
     accepted: () => state.accepted,
     swallowReplies: (on) => void (state.swallow = on),
+    delayReplies: (ms) => void (state.delayMs = ms),
     hang: (on) => void (state.hang = on),
     refuse: (on) => void (state.refuse = on),
     cutAtReplyTo: (code) => void (cutOp = code),

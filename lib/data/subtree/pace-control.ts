@@ -25,19 +25,21 @@ const rates = { most: 200_000, least: 250, resting: 500 };
  */
 const sizes = {
   read: { least: 32, usual: 64, most: 240, targetShare: 0.4 },
-  write: { least: 16, usual: 100, most: 1_000, targetShare: 0.6 },
+  write: { least: 16, usual: 100, most: 1_000, targetShare: 0.5 },
 };
 /** With these steps, about one burst in six takes longer than its target. */
-const sizing = { up: 1.05, down: 0.8 };
+const sizing = { up: 1.05, down: 0.8, inDoubt: 0.98 };
 /** The jitter of a long link hides the members' time, so sizes stay at one operation per ms of it, up to this many. */
 const distantSizeMax = 128;
 /**
  * The debt is the time in which another client's request would have waited longer than the allowance. It is repaid at
  * less than 1 % of the time, and each `halvingMs` of it halve the rate.
  */
-const debt = { repaidShare: 0.008, halvingMs: 10, creditMs: 20 };
+const debt = { repaidShare: 0.007, halvingMs: 10, creditMs: 20 };
 /** Writes fill a member's heap, and so cause its long pauses. A single pause during reads is more likely chance. */
 const excessMaxMs = { read: 15, write: 150 };
+/** After a long burst, the limit of reads is at most this many times the rate that was reached. */
+const headroom = { read: 4, write: 3 };
 /** Members serve other clients between the reads of a batch, so only a pause within it delays them. */
 const interleavedMs = 3;
 const debtAt = (perSecond: number): number => Math.log2(rates.most / perSecond) * debt.halvingMs;
@@ -155,28 +157,33 @@ class Stretch {
     const firstMs = Math.min(burst.firstMs ?? 0, idleMs);
     const heldMs = kind === 'write' ? idleMs : Math.max(firstMs, idleMs - interleavedMs);
     const excessMs = clamp(heldMs - usualMs - allowanceMs(usualMs), 0, excessMaxMs[kind]);
-    this.owe(this.debtMs(endedAtMs) + excessMs, endedAtMs);
-    this.resize(
-      burst,
-      sharesDisk
-        ? usual.writeMs
-        : burst.firstMs === undefined
-          ? usual.readMs
-          : Math.max(usual.linkMs, firstMs),
-    );
+    // A limit far above the rate that the work reaches would have to fall for long before it had an effect.
+    const bindingMs =
+      excessMs > 0 && this.perSecond > 0 ? debtAt(this.perSecond * headroom[kind]) : -Infinity;
+    const owedMs = Math.max(this.debtMs(endedAtMs), Math.min(bindingMs, debtAt(defaultPace.readsPerSecond)));
+    this.owe(owedMs + excessMs, endedAtMs);
+    const replyMs = burst.firstMs === undefined ? usual.readMs : Math.max(usual.linkMs, firstMs);
+    this.resize(burst, kind === 'read' ? replyMs : sharesDisk ? usual.writeMs : usual.linkMs);
   }
 
-  /** A size falls only if the members certainly took too long, and exceeds the usual one only if they certainly did not. */
+  /** A size falls fast if the members certainly took too long, and stays above the usual one only if they certainly did not. */
   private resize({ kind, count, totalMs, idleMs }: Burst, fixedMs: number): void {
-    const { linkMs, diskMs } = this.usual;
+    const { linkMs, writeMs } = this.usual;
     const { least, usual, most, targetShare } = sizes[kind];
     const size = this.size[kind];
     const limitMs = Math.max(
       fixedMs + targetShare * allowanceMs(fixedMs - linkMs),
-      kind === 'write' ? linkMs + diskMs + 1 : 0,
+      kind === 'write' ? writeMs + 1 : 0,
     );
     const grows = count * 2 >= size && (size < usual || totalMs <= limitMs);
-    const factor = idleMs > limitMs ? sizing.down : grows ? sizing.up : 1;
+    const factor =
+      idleMs > limitMs
+        ? sizing.down
+        : grows
+          ? sizing.up
+          : totalMs > limitMs && size > usual
+            ? sizing.inDoubt
+            : 1;
     this.size[kind] = clamp(size * factor, clamp(linkMs, least, distantSizeMax), most);
   }
 

@@ -44,7 +44,7 @@ export class UsualLatency {
 
   /** The time of a slow transaction with few operations. */
   get writeMs(): number {
-    return Math.max(this.readMs, quantile(this.smallWrites, 0.85));
+    return Math.max(this.linkMs, quantile(this.smallWrites, 0.85));
   }
 
   /** The part of a transaction's time that no smaller size can save. */

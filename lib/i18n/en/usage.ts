@@ -35,9 +35,9 @@ export const usage = {
     title: 'This subtree is too large to measure automatically',
     stored: 'These figures are from a summary taken at <time></time>',
     sparse: 'The measurement at <time></time> kept only the largest parts of this subtree',
-    cost: 'Measuring reads the Stat of every znode from the members, and slows down when they are busy.',
+    cost: 'Measuring reads the Stat of every znode from the members, and slows down if other clients’ latency rises.',
     costOf:
-      'Measuring reads the Stats of about {znodes, number} znodes from the members, and slows down when they are busy.',
+      'Measuring reads the Stats of about {znodes, number} znodes from the members, and slows down if other clients’ latency rises.',
     recorder: 'With the recorder, it takes seconds and puts no load on them.',
     start: 'Measure subtree',
     setUpRecorder: 'Set up recorder',

@@ -120,7 +120,7 @@ test('with a recorder, lists, plans, checks and lenses read no znode from the me
   });
 });
 
-// On a busy machine the job falls to its slowest pace, at which the deletes alone take 80 s.
+// On a busy machine the job may fall to its slowest pace, at which the deletes alone take 80 s.
 test('empties a parent that is too wide for members to list, using the recorder’s copy', async () => {
   // The console remembers that this list was too large, and does not ask the member for it again.
   proxy.cutAboveBytes(100_000);
