@@ -7,7 +7,7 @@ export const workSpeed = z
     secondsLeft: z
       .int()
       .nullable()
-      .describe('At the average rate of the last 20 s. Null if the total is unknown, or nothing advances'),
+      .describe('At the average rate of the last 20 s. Null if the total is unknown, or too little was done'),
     limitedBy: z
       .enum(['clients', 'overload', 'members', 'console'])
       .nullable()

@@ -14,9 +14,8 @@ import { exportShown } from './znode-menu';
 /** Tests long work on a distant member, which leaves time to watch and to stop it. */
 
 const znodes = 30_000;
-const distantMs = 700;
-/** The delay begins suddenly, so the console may also take it for a rise of other clients' latency. */
-const limited = '(limited by the members or the network|slowed to protect other clients’ latency)';
+const distantMs = 400;
+const limited = 'limited by the members or the network';
 
 let member: Member;
 let proxy: TcpProxy;
@@ -69,6 +68,8 @@ test('a search shows its rate, the time left and its limit until it ends', async
 test('a job shows its speed while it plans and while it runs', async () => {
   const { page, close } = await openPage(browser);
   const from = { cluster: 'far', paths: ['/many'] };
+  // The plan counts the znodes only if the member's version is known.
+  await fetch(`${running.url}/api/clusters/far/overview`);
   proxy.delayReplies(distantMs);
   const { id } = await askJobs('', { kind: 'copyTree', from, to: '/copy' });
   await page.goto(running.url + pagePaths.jobs('far', id));

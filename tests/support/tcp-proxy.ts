@@ -8,7 +8,7 @@ export interface TcpProxy extends Relay {
   readonly accepted: () => number;
   /** While on, drops the member's responses. Client requests still arrive. */
   swallowReplies(on: boolean): void;
-  /** Delays the member's responses, as a distant network does. */
+  /** Delays the member's responses, as a distant network does. Four-letter words are not delayed. */
   delayReplies(ms: number): void;
   /** While on, nothing passes in either direction, on old or new connections, as with a hung host. */
   hang(on: boolean): void;
@@ -96,7 +96,8 @@ export async function startTcpProxy(targetPort: number, host?: string): Promise<
           return relay.cut();
         }
         if (state.hang || state.swallow) return;
-        if (state.delayMs === 0 && delayed === null) return void client.write(chunk);
+        const isWord = client.bytesRead <= 'srvr\n'.length;
+        if (isWord || (state.delayMs === 0 && delayed === null)) return void client.write(chunk);
         delayed = Promise.all([delayed, sleep(state.delayMs)]).then(
           () => client.writable && client.write(chunk),
         );

@@ -119,6 +119,11 @@ class Stretch {
     return this.isDiskTooSlow ? sizes.write.most : Math.round(this.size.write);
   }
 
+  /** Fast work also advances slowly while a member pauses, so the limit must have fallen too. */
+  private get isResting(): boolean {
+    return this.perSecond <= rates.resting && this.owed.ms >= debtAt(2 * rates.resting);
+  }
+
   /** Whether other clients wait for the disk only because of bulk work. */
   private get isDiskHarmful(): boolean {
     const busyShare = (this.othersWritesPerSecond * this.usual.diskMs) / 1_000;
@@ -146,7 +151,7 @@ class Stretch {
     const { usual } = this;
     const { kind, count, endedAtMs } = measured;
     const isSmallWrite = kind === 'write' && count <= 2 * sizes.write.least;
-    const burst = usual.note(measured, isSmallWrite);
+    const burst = usual.note(measured, { isSmallWrite, isResting: this.isResting });
     this.countSinceDecision += count;
     if (kind === 'write') this.transactions += 1;
     if (isSmallWrite) this.lastSmall = { transactions: this.transactions, atMs: endedAtMs };
@@ -191,7 +196,7 @@ class Stretch {
     const load = this.members.get(member) ?? new MemberLoad();
     load.note(report, {
       transactions: this.transactions,
-      isResting: this.perSecond <= rates.resting,
+      isResting: this.isResting,
       diskWaitMs: this.diskWaitMs,
     });
     this.members.set(member, load);

@@ -13,6 +13,12 @@ export interface Burst {
   readonly firstMs?: number | undefined;
 }
 
+interface BurstContext {
+  readonly isSmallWrite: boolean;
+  /** Bulk work is too slow to be the cause of a longer wait. */
+  readonly isResting: boolean;
+}
+
 /** After a pause of this length, the queue that the previous burst caused is gone. */
 const rest = { leastMs: 10, factor: 4 };
 const waitsKept = { count: 200, ms: 30_000 };
@@ -57,13 +63,13 @@ export class UsualLatency {
   }
 
   /** Returns the burst without the time that it waited for one of the other kind, because a session is served in order. */
-  note(burst: Burst, isSmallWrite: boolean): Burst {
+  note(burst: Burst, { isSmallWrite, isResting }: BurstContext): Burst {
     const { previous } = this;
     this.previous = burst;
     const { kind, endedAtMs, totalMs, idleMs, firstMs } = burst;
     const pauseMs = endedAtMs - totalMs - (previous?.endedAtMs ?? -Infinity) + this.linkMs;
     const isRested =
-      pauseMs >= Math.max(rest.leastMs, rest.factor * ((previous?.totalMs ?? 0) - this.linkMs));
+      isResting || pauseMs >= Math.max(rest.leastMs, rest.factor * ((previous?.totalMs ?? 0) - this.linkMs));
     if (firstMs !== undefined && firstMs <= idleMs + sendingMs)
       this.quickestMs = Math.min(this.quickestMs, firstMs);
     if (firstMs !== undefined && isRested) this.noteWait(endedAtMs, Math.min(firstMs, idleMs));

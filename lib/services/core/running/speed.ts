@@ -9,6 +9,8 @@ import { pacesOf } from '../clusters/paces';
 
 /** The time left follows a longer average, because the pace falls at once and recovers over seconds. */
 const windowMs = { least: 1_000, rate: 3_000, left: 20_000 };
+/** The top levels of a tree take a round trip for each few znodes, and say nothing about the rest. */
+const forecastCountMin = 100;
 const sampleEveryMs = 250;
 /** Something limits the work if it takes at least this share of the time. */
 const limitingShare = 0.25;
@@ -79,7 +81,8 @@ export function speedOf(work: object, progress: WorkProgress): WorkSpeed | undef
   return {
     perSecond: Math.round(rateBetween(from, now) * 10) / 10,
     // Work that has passed its expected total has no known end.
-    secondsLeft: left >= 0 && average > 0 ? Math.ceil(left / average) : null,
+    secondsLeft:
+      left >= 0 && now.done - samples[0]!.done >= forecastCountMin ? Math.ceil(left / average) : null,
     limitedBy: limitBetween(from, now, progress.clusters),
   };
 }

@@ -95,6 +95,17 @@ test('a lasting queue that does not shrink when work slows down becomes the usua
   });
 });
 
+test('a link that has become slower for good does not keep reads at their smallest batch', () => {
+  forAll(
+    fc.integer({ min: 30, max: 300 }).map((ms) => ({ ms, kind: 'read' as const })),
+    { othersPerSecond: 100 },
+    (model, { ms }) => {
+      model.run(1_000);
+      expect(model.run(40_000, { delayMs: ms }).pace.batchSize).toBeGreaterThanOrEqual(32);
+    },
+  );
+});
+
 test('work on an overloaded ensemble keeps the lowest rate from the start, and never stops', () => {
   forAll(fc.record({ kind, leaderQueue: fc.integer({ min: 100, max: 1_000 }) }), {}, (model) => {
     const { perSecond, pace } = model.run(20_000);
