@@ -106,6 +106,9 @@ function isAtDepth(place: WalkPosition, { depth }: TreeWalkOptions): boolean {
 const needsList = (place: WalkPosition, options: TreeWalkOptions): boolean =>
   !isAtDepth(place, options) || options.sight?.seesBelow(place.path) === false;
 
+const isSameAcl = (one: Stat | null, other: Stat | null): boolean =>
+  one?.czxid === other?.czxid && one?.aversion === other?.aversion;
+
 function foundOf(place: WalkPosition, read: ZnodeRead, options: TreeWalkOptions): Found {
   const { path, stat, acl, data } = read;
   const part = options.sight?.seesBelow(path) === false ? options.sight : null;
@@ -209,6 +212,7 @@ class MembersWalk {
       needsList(places[at]!, options),
     );
     const reads = candidates.slice(0, count);
+    const firstStats = reads.map(({ stat }) => stat);
     if (data && !isDirect) {
       const known = reads.filter(({ stat }) => stat !== null);
       const masked = isMasked === undefined ? [] : await Promise.all(known.map(({ path }) => isMasked(path)));
@@ -225,6 +229,10 @@ class MembersWalk {
       client,
       reads.filter((_, at) => needsList(places[at]!, options)),
     );
+    // Values and lists bring newer Stats. Plans rely on the ACL being the one whose version they store.
+    const outdated = acl ? reads.filter(({ stat }, at) => !isSameAcl(firstStats[at]!, stat)) : [];
+    for (const read of outdated) read.acl = null;
+    if (outdated.length > 0) await batches.readStats(client, outdated, 'getACL');
     const passed = wanted
       .filter((place) => isPassed(place) && !isAtDepth(place, options))
       .map((place) => passThrough(client, place, sight!));
