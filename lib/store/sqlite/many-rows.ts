@@ -9,8 +9,8 @@ const rowPattern = /(?<=VALUES )\([?, ]+\)/;
 export type RunForRows = (rows: readonly (readonly unknown[])[], ...shared: readonly unknown[]) => void;
 
 /**
- * `sql` has one row, `VALUES (?, …)`, which is repeated. The `shared` parameters are those before it. Run the result in a
- * transaction, if all rows must succeed together.
+ * `sql` has one row, `VALUES (?, …)`, which is repeated. The `shared` parameters are those before it. Run the result in an
+ * immediate transaction: a statement that finds the file locked stays active, and prevents every commit until its next run.
  */
 export function prepareForRows(db: Db, sql: string): RunForRows {
   const statements = new Map<number, Statement>();

@@ -153,10 +153,11 @@ export class JobItems {
       const stored = JSON.stringify(withSource(args, keyOf));
       return [seq, keyOf(cluster), op, path, stored, ('data' in item && item.data) || null];
     });
-    this.db.transaction(() => {
+    const add = this.db.transaction(() => {
       this.insert(rows, job);
       this.db.prepare('UPDATE jobs SET items = items + ? WHERE id = ?').run(items.length, job);
-    })();
+    });
+    add.immediate();
   }
 
   remove(job: string, seqs: readonly number[]): void {

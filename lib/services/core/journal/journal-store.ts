@@ -172,7 +172,7 @@ export class JournalStore {
 
   /** The sizes are counted after the commit, which fails on a full disk. */
   private write<Row extends Growth>(work: () => Row[]): Row[] {
-    const growths = this.db.transaction(work)();
+    const growths = this.db.transaction(work).immediate();
     for (const { head, bytes, entries } of growths) this.count(head, bytes, entries);
     return growths;
   }

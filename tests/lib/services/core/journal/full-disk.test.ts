@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import path from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import * as acl from '@/app/api/clusters/[cluster]/acl/route';
 import * as undo from '@/app/api/clusters/[cluster]/changes/[id]/undo/route';
@@ -9,6 +10,7 @@ import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { JobView } from '@/lib/api/jobs';
+import { consoleHost } from '@/lib/config/host';
 import { openAcl } from '@/lib/protocol/data';
 import { settleUnknownOutcomes } from '@/lib/services/core/journal/unsettled';
 import { changeKinds, treeOf, type Ask } from '../../../../support/change-kinds';
@@ -17,6 +19,9 @@ import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import type { RouteHandler } from '@/lib/services/http';
+import { jobs as registry } from '@/lib/services/bulk/jobs/registry';
+import { journal } from '@/lib/services/core/journal/journal';
+import { connectDatabase } from '@/lib/store/sqlite/driver';
 
 /**
  * Simulates a full disk by limiting SQLite's page count, which causes the same error. Values are random so that the
@@ -33,7 +38,7 @@ const fillDisk = (): void => {
 const freeDisk = (): void => void journalDatabase().exec('PRAGMA max_page_count = 1000000');
 afterEach(freeDisk);
 
-const valueOf = async (path: string) => (await scene.client.getData(path)).value.data?.length;
+const valueOf = async (at: string) => (await scene.client.getData(at)).value.data?.length;
 const look = (id: string, moving: string) =>
   until(`no longer ${moving}`, async () => {
     const view = (await callRoute(job.GET, 'GET', 'c', { params: { id } })).body as JobView;
@@ -91,6 +96,24 @@ test('an outcome that could not be stored on a full disk is resolved later', asy
   expect(outcome).toBe('done');
   const undone = await callRoute(undo.POST, 'POST', 'c', { params: { id: String(id) }, body: {} });
   expect([undone.status, await valueOf('/later')]).toEqual([200, 3]);
+});
+
+test('writes that find the file locked by another program do not prevent later commits', () => {
+  const actor = { address: null, name: null, reason: null };
+  const entry = { cluster: 'c', at: 1, path: '/a', kind: 'set', actor, before: null, after: null } as const;
+  const [db, entries, { items }] = [journalDatabase(), journal(), registry().store];
+  const other = connectDatabase(path.join(consoleHost().settings.dataDir, 'console', 'changes.db'));
+  db.exec('PRAGMA busy_timeout = 0');
+  other.exec('BEGIN IMMEDIATE');
+  expect(() => entries.addAll(Array(8).fill(entry))).toThrow('locked');
+  expect(() => items.add('job', [{ seq: 0, cluster: 'c', op: 'set', path: '/a', args: {} }])).toThrow(
+    'locked',
+  );
+  other.exec('ROLLBACK');
+  db.exec('PRAGMA busy_timeout = 2000');
+  const id = entries.add({ ...entry, outcome: 'failed' });
+  expect(other.prepare('SELECT path FROM changes WHERE id = ?').all([id])).toEqual([{ path: '/a' }]);
+  other.close();
 });
 
 test('a job stops before changes that it cannot journal, and resumes once there is space', async () => {
