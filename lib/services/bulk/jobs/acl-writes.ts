@@ -10,7 +10,7 @@ import { aclMayGrant, permissionsLostUnder, type Identity } from '@/lib/services
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { expectedReads } from './expected-reads';
 import { aclLoss } from './losses';
-import { zxidsOf, type PlanBuilder } from './plan';
+import { aclReadsOf, zxidsOf, type PlanBuilder } from './plan';
 import type { Planner } from './planner';
 import { isSystem, requireExists } from './request-checks';
 
@@ -80,6 +80,7 @@ export class AclWrites {
       version: stat.aversion,
       acl,
       ...zxidsOf(stat),
+      ...aclReadsOf(stat),
       ...(isEphemeral(stat.ephemeralOwner) && { isEphemeral: true }),
     };
     const item = { cluster: cluster.id, op: 'acl', path, args } as const;

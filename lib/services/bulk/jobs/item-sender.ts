@@ -120,8 +120,10 @@ export class ItemSender {
     let room = Math.min(this.bytesMax, limit / 2);
     const end = items.findIndex((one, at) => ((room -= bytesOf(one, chroot)) < 0 || at >= size) && at > 0);
     if (end < 0) return items;
-    const all = items.slice(0, end + 1).map(({ item }) => item);
-    return items.slice(0, Math.min(end, withFirstChildren(all.slice(0, end), all).length));
+    const all = items.map(({ item }) => item);
+    // A container's first child may exceed the usual bytes, unless the members may have refused them.
+    const most = this.bytesMax < transactionBytesMax ? end : size;
+    return items.slice(0, Math.min(most, withFirstChildren(all.slice(0, end), all).length));
   }
 
   /** Members close the connection if their jute.maxbuffer is lower than the console assumes. */

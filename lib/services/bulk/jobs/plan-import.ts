@@ -22,7 +22,7 @@ import { pruneTrees } from './import-deletes';
 import { ImportQuotas } from './import-quotas';
 import { aclLoss, valueLoss } from './losses';
 import { NewKinds } from './new-kinds';
-import type { PlanBuilder } from './plan';
+import { aclReadsOf, type PlanBuilder } from './plan';
 import { backupTimeOf, uploadedFile } from '../transfer/uploads';
 import { isPlanFile, planSaved } from './plan-file';
 import type { Planner } from './planner';
@@ -203,7 +203,7 @@ class ImportComparison {
       plan.facts.bytes += bytes;
     }
     if (!sameAcl && acl !== null) {
-      const args = { version: now.stat.aversion, czxid, acl };
+      const args = { version: now.stat.aversion, czxid, acl, ...aclReadsOf(now.stat) };
       plan.addFound({ cluster, op: 'acl', path, args });
       const loss = aclLoss(now.acl);
       if (loss !== null) plan.noteLoss(path, loss);

@@ -306,6 +306,10 @@ function bytesRead({ op, args, data }: NewItem, bytes: number): number {
   return (data?.byteLength ?? 0) - bytes;
 }
 
+/** An ACL change reads the value for the journal. */
+export const aclReadsOf = ({ dataLength }: Stat): Pick<ItemArgs, 'reads'> =>
+  dataLength > largeReadBytes ? { reads: dataLength } : {};
+
 export function zxidsOf(stat: Stat): Required<Pick<ItemArgs, 'czxid' | 'mzxid'>> {
   return { czxid: formatZxid(stat.czxid), mzxid: formatZxid(stat.mzxid) };
 }

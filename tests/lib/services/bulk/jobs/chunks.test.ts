@@ -1,15 +1,19 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { aclView } from '@/lib/protocol/acl';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { isDescendant } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { ItemSender } from '@/lib/services/bulk/jobs/item-sender';
 import type { JobItem } from '@/lib/services/bulk/jobs/job-items';
+import { jobs } from '@/lib/services/bulk/jobs/registry';
 import { StateReader } from '@/lib/services/bulk/jobs/state-reader';
+import { UpcomingItems } from '@/lib/services/bulk/jobs/upcoming-items';
 import { findCluster } from '@/lib/services/core/clusters/find';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { readParts } from '@/lib/services/core/journal/image';
 import { cluster } from '../../../../support/console-host';
+import { plan, run } from '../../../../support/import-jobs';
 import { serviceScene } from '../../../../support/service-scene';
 
 // A job skips reads and groups writes. It must get the same results as one request for each znode.
@@ -87,6 +91,44 @@ test('uses the ACL of the plan only while the znode still has it', async () => {
     expect(stats).toEqual(expected.map((one) => one?.stat));
   });
   await fc.assert(property, runs);
+});
+
+test('a new container is in one transaction with its first child, even with a large one', async () => {
+  const root = await newRoot();
+  const acl = aclView(openAcl);
+  const items = [
+    { item: itemOf('create', `${root}/box`, { acl, kind: { kind: 'container' } }), data: null },
+    { item: itemOf('create', `${root}/box/large`, { acl }), data: Buffer.alloc(1_200) },
+    { item: itemOf('create', `${root}/box/next`, { acl }), data: null },
+  ].map((one) => ({ ...one, now: null }));
+  const results = await new ItemSender(findCluster('c')).send(scene.client, items);
+  const [box, large, next] = results.map(({ place }) => place!.zxid!);
+  expect([large, next]).toEqual([box, box! + 1n]);
+});
+
+test('the chunks of an ACL change are limited by the values that it reads for the journal', async () => {
+  const root = await newRoot();
+  const value = Buffer.alloc(900_000);
+  for (const name of 'abcde') await scene.client.create(`${root}/${name}`, value, openAcl, 'persistent');
+  const { id } = await plan({ kind: 'aclTree', paths: [root], acl: aclView(readOnly) });
+  const upcoming = new UpcomingItems(jobs().store.items, id, false);
+  upcoming.first();
+  expect(upcoming.take(100).filter(({ path }) => path !== root)).toHaveLength(4);
+});
+
+test('the undo of a delete restores an ACL that was set while the plan read the znode', async () => {
+  const root = await newRoot(['/a']);
+  const client = clusterSession(findCluster('c')).use();
+  const readEach = client.readEach.bind(client);
+  const acl = [...openAcl, { scheme: 'ip', id: '192.0.2.1', perms: permissions.READ }];
+  const spy = vi.spyOn(client, 'readEach').mockImplementation(async (op, read) => {
+    if (op === 'getChildren2' && read.includes(root)) await scene.client.setACL(root, acl, -1);
+    return readEach(op, read);
+  });
+  const planned = await plan({ kind: 'deleteTree', paths: [root] }).finally(() => spy.mockRestore());
+  expect(await run(planned, root.slice(1))).toMatchObject({ state: 'done', done: 2 });
+  await run(await plan({ kind: 'restore', job: planned.id }));
+  expect((await scene.client.getACL(root)).value.acl).toEqual(acl);
 });
 
 test.each(['create', 'delete'] as const)(
