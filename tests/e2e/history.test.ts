@@ -2,9 +2,13 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { JobView } from '@/lib/api/jobs';
 import { ZooKeeperClient } from '@/lib/client/client';
+import { JuteReader } from '@/lib/jute/reader';
 import { openAcl } from '@/lib/protocol/data';
+import { readMultiRequest } from '@/lib/protocol/multi';
+import { ops } from '@/lib/protocol/ops';
 import { startMember, type Member } from '../support/member';
 import { otherClient } from '../support/other-client';
+import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
 import { until } from '../support/wait';
 import { Writer } from '../support/writer';
 import { axeFaults } from './axe';
@@ -15,21 +19,26 @@ import { chooseAction, exportShown } from './znode-menu';
 // Tests the history in the browser: what changed, why, and undo. One server is configured as two clusters, one of which
 // requires reasons.
 let member: Member;
+let proxy: TcpProxy;
 let stage: Stage;
 let writer: Writer;
 beforeAll(async () => {
   member = await startMember('zoodeck');
+  proxy = await startTcpProxy(member.port);
   writer = new Writer(member.port);
   const config = [
     'userHeader: X-Forwarded-User',
     'clusters:',
-    `  - { id: plain, connect: "${member.address}" }`,
-    `  - { id: strict, connect: "${member.address}", requireReason: true }`,
+    `  - { id: plain, connect: "127.0.0.1:${proxy.port}" }`,
+    `  - { id: strict, connect: "127.0.0.1:${proxy.port}", requireReason: true }`,
     '',
   ].join('\n');
   stage = await setStage([member], { config });
 });
-afterAll(() => stage?.stop());
+afterAll(async () => {
+  await stage?.stop();
+  await proxy?.stop();
+});
 
 async function changeValue(page: Page, path: string, text: string): Promise<void> {
   await replaceValue(page, path, text);
@@ -213,6 +222,19 @@ async function createMany(parent: string): Promise<void> {
   client.close();
 }
 
+/** Kills the console while it waits for a transaction, once more than `count` changes are done. */
+function killAfter(count: number): Promise<void> {
+  let sent = 0;
+  return new Promise((resolve) =>
+    proxy.onFrame((frame) => {
+      if (frame.length < 8 || frame.readInt32BE(0) <= 0 || frame.readInt32BE(4) !== ops.multi.code) return;
+      if (sent <= count) return void (sent += readMultiRequest(new JuteReader(frame.subarray(8))).length);
+      proxy.onFrame(() => undefined);
+      resolve(stage.console.killAndRestart());
+    }),
+  );
+}
+
 test('a deletion of 20,000 znodes interrupted by kill -9 resumes and reports every znode', async () => {
   await createMany('/doomed');
   const api = `${stage.console.url}/api/clusters/plain/jobs`;
@@ -224,9 +246,7 @@ test('a deletion of 20,000 znodes interrupted by kill -9 resumes and reports eve
   const { id } = await send(api, { kind: 'deleteTree', paths: ['/doomed'] });
   const read = async () => (await (await fetch(`${api}/${id}`)).json()) as JobView;
   await until('it is planned', async () => ((await read()).state === 'planned' ? true : undefined), 60_000);
-  await send(`${api}/${id}`, { confirm: 'doomed' });
-  await until('it is on its way', async () => ((await read()).done > 1000 ? true : undefined), 30_000, 20);
-  await stage.console.killAndRestart();
+  await Promise.all([killAfter(1000), send(`${api}/${id}`, { confirm: 'doomed' })]);
 
   const { page, faults, close } = await stage.open();
   const dialog = page.getByRole('dialog');

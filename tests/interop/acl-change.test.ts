@@ -17,6 +17,7 @@ import { AclWorld, aclWorldFlags, digestOf, isAllowed, logins } from '../support
 import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { MixedEnsemble } from '../support/ensemble-members';
+import { holdTransaction } from '../support/held-work';
 import { plan, run } from '../support/import-jobs';
 import { describeMatrix } from '../support/matrix';
 import { startMember, type Member } from '../support/member';
@@ -207,8 +208,11 @@ describeMatrix(['apache', 'apache 3.4', 'apache 3.9'] as const, { long: ['apache
     const [grant, revoke] = [logins.alice, anonymous].map((login) => [{ ...identityOf(login), permissions }]);
     const planned = await plan({ kind: 'aclChange', paths: ['/stopped'], grant, revoke });
     const params = { id: planned.id };
-    await callRoute(job.POST, 'POST', 'c', { params, body: { allowLockout: true } });
+    const release = await holdTransaction('c', 0, () =>
+      callRoute(job.POST, 'POST', 'c', { params, body: { allowLockout: true } }),
+    );
     await callRoute(job.DELETE, 'DELETE', 'c', { params });
+    release();
     const stopped = await until('the job has stopped', async () => {
       const view: JobView = (await callRoute(job.GET, 'GET', 'c', { params })).body;
       return view.state === 'running' ? undefined : view;

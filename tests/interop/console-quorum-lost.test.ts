@@ -10,6 +10,7 @@ import { journal } from '@/lib/services/core/journal/journal';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { MixedEnsemble } from '../support/ensemble-members';
+import { holdTransaction } from '../support/held-work';
 import { describeMatrix, testMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { startEnsemble } from '../support/test-ensemble';
@@ -93,13 +94,13 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('on three members of %s', (ki
       plan({ kind: 'aclTree', paths: ['/acl'], acl: readers }),
       plan({ kind: 'copyTree', from: { cluster: kind, paths: ['/from'] }, to: '/to', into: false }),
     ]);
-    for (const id of ids) expect((await run(id)).status).toBe(200);
-    await until('all are on their way', async () =>
-      (await Promise.all(ids.map(read))).every(({ done }) => done > 0) ? true : undefined,
-    );
+    const releases = [];
+    for (const id of ids)
+      releases.push(await holdTransaction(kind, 1, async () => expect((await run(id)).status).toBe(200)));
     const leader = await ensemble.leader();
     const killed = [leader, ensemble.members.find((member) => member !== leader)!];
     await Promise.all(killed.map((member) => member.kill()));
+    for (const release of releases) release();
 
     const stopped = await Promise.all(ids.map((id) => ended(id, 'running')));
     for (const view of stopped) {

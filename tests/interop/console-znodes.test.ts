@@ -21,6 +21,7 @@ import {
   type CallOptions,
   type ServicesHost,
 } from '../support/console-host';
+import { holdTransaction } from '../support/held-work';
 import { describeMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { until } from '../support/wait';
@@ -284,8 +285,11 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     );
     const plan = await planned(['/stopped']);
     const params = { id: plan.id };
-    await callRoute(job.POST, 'POST', kind, { params, body: { confirm: 'stopped' } });
+    const release = await holdTransaction(kind, 0, () =>
+      callRoute(job.POST, 'POST', kind, { params, body: { confirm: 'stopped' } }),
+    );
     await callRoute(job.DELETE, 'DELETE', kind, { params });
+    release();
     const stopped = await ended(plan.id);
     expect(stopped).toMatchObject({ state: 'cancelled', items: 2_001, faults: [] });
     expect(stopped.done).toBeLessThan(2_000);

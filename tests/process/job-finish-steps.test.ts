@@ -6,13 +6,16 @@ import * as commands from '@/app/api/clusters/[cluster]/jobs/[id]/commands/route
 import * as items from '@/app/api/clusters/[cluster]/jobs/[id]/items/route';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import type { ChangeRow } from '@/lib/api/changes';
+import { fastestPace } from '@/lib/data/subtree/pace-control';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { ops } from '@/lib/protocol/ops';
 import { formatZxid } from '@/lib/protocol/zxid';
+import { faultsMax } from '@/lib/services/bulk/jobs/job-run';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { deleteNode } from '@/lib/services/tree/edit/delete-node';
 import { callRoute } from '../support/console-host';
+import { holdTransaction } from '../support/held-work';
 import { plan, run } from '../support/import-jobs';
 import { itemPath, makeQueue, nextNumber, worldAcl } from '../support/queue-trees';
 import { completed } from '../support/restore-methods';
@@ -63,16 +66,13 @@ test.each([
     await scene.client.setACL(from, worldAcl(READ), -1);
     const planned = await plan(copying(from, to), cluster);
     const params = { id: planned.id };
-    const stopped = new Promise((resolve) => {
-      const remove = scene.client.onWatch(({ path }) => {
-        if (path !== to) return;
-        remove();
-        resolve(callRoute(job.DELETE, 'DELETE', cluster, { params }));
-      });
-    });
-    await scene.client.exists(to, true);
-    expect(await run(planned)).toMatchObject({ state: 'cancelled', resumable: true });
-    await stopped;
+    const [stopped] = await Promise.all([
+      run(planned),
+      holdTransaction(cluster, 0, () => Promise.resolve()).then((release) =>
+        callRoute(job.DELETE, 'DELETE', cluster, { params }).finally(release),
+      ),
+    ]);
+    expect(stopped).toMatchObject({ state: 'cancelled', resumable: true });
     expect(await aclAt(to)).toEqual([...worldAcl(READ), { ...own, perms: CREATE | DELETE | ADMIN }]);
     expect(await run(planned)).toMatchObject({ state: 'done', faults: [] });
     expect([await aclAt(to), await nextNumber(scene.client, to)]).toEqual([worldAcl(READ), 1_500]);
@@ -96,11 +96,13 @@ test.each(['multi', 'setACL'] as const)(
 );
 
 test('a job that gives up still sets the final ACLs', async () => {
-  await makeQueue(scene.client, '/failing', 300, 300);
+  // It gives up at the end of a chunk.
+  const length = faultsMax + fastestPace.transactionSize;
+  await makeQueue(scene.client, '/failing', length, length);
   await scene.client.setACL('/failing', worldAcl(READ), -1);
   const planned = await plan(copying('/failing', '/failed'));
   await scene.client.multi(
-    Array.from({ length: 300 }, (_, at) => ({ op: 'delete', path: itemPath('/failing', at), version: -1 })),
+    Array.from({ length }, (_, at) => ({ op: 'delete', path: itemPath('/failing', at), version: -1 })),
   );
   const ended = await run(planned);
   expect([ended.state, ended.done + ended.faultCount < ended.items]).toEqual(['failed', true]);

@@ -70,6 +70,7 @@ export async function startTcpProxy(targetPort: number, host?: string): Promise<
       const frames = new FrameReader(100_000_000, 0);
       const member = open();
       let delayed: Promise<unknown> | null = null;
+      for (const socket of [client, member]) socket.setNoDelay(true);
       client.on('data', (chunk) => {
         const reply = refusal(chunk, refused);
         if (reply !== null) return void client.end(reply);

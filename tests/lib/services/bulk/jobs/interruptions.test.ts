@@ -8,6 +8,7 @@ import type { JobView } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { openAcl } from '@/lib/protocol/data';
 import { callRoute, cluster } from '../../../../support/console-host';
+import { holdScan, holdTransaction } from '../../../../support/held-work';
 import { serviceScenePerTest } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
@@ -46,22 +47,28 @@ async function plan(of: string, path: string): Promise<string> {
   const { body } = await callRoute(jobs.POST, 'POST', of, { body: { kind: 'deleteTree', paths: [path] } });
   return body.id as string;
 }
-/** Starts a deletion and waits until it is partly done. */
-async function begin(of: string, path: string): Promise<string> {
+/** Starts a deletion, and calls `interrupt` just before its second transaction. */
+async function begin(of: string, path: string, interrupt: () => void): Promise<string> {
   await makeTree(path);
   const id = await plan(of, path);
   await ended(of, id, 'planning');
-  expect(await run(of, id, path.slice(1))).toMatchObject({ status: 200 });
-  await until('it is on its way', async () => ((await read(of, id)).done > 0 ? true : undefined));
+  const release = await holdTransaction(of, 1, async () =>
+    expect(await run(of, id, path.slice(1))).toMatchObject({ status: 200 }),
+  );
+  interrupt();
+  release();
   return id;
 }
+const makeReadOnly = (): void => void (settings.readOnly = true);
 const left = async (path: string) => (await scene.client.exists(path)).value?.numChildren ?? null;
 
 test('a job that is cancelled during planning never runs', async () => {
   await makeTree('/read');
-  const id = await plan('turning', '/read');
+  let id = '';
+  const release = await holdScan('turning', 100, async () => (id = await plan('turning', '/read')));
   await until('reading has begun', async () => ((await read('turning', id)).read > 0 ? true : undefined));
   await stop('turning', id);
+  release();
   const stopped = await ended('turning', id, 'planning');
   expect(stopped).toMatchObject({ state: 'cancelled', resumable: false, done: 0 });
   expect(stopped.read).toBeLessThan(children);
@@ -71,8 +78,7 @@ test('a job that is cancelled during planning never runs', async () => {
 });
 
 test('making a cluster read-only interrupts the job, which can be resumed afterwards', async () => {
-  const id = await begin('turning', '/turn');
-  settings.readOnly = true;
+  const id = await begin('turning', '/turn', makeReadOnly);
   try {
     const stopped = await ended('turning', id, 'running');
     expect(stopped).toMatchObject({
@@ -94,8 +100,7 @@ test('making a cluster read-only interrupts the job, which can be resumed afterw
 });
 
 test('an interrupted job can be cancelled, and the journal records its progress', async () => {
-  const id = await begin('turning', '/give');
-  settings.readOnly = true;
+  const id = await begin('turning', '/give', makeReadOnly);
   const stopped = await ended('turning', id, 'running');
   settings.readOnly = false;
   const underWay = async () =>
@@ -120,9 +125,10 @@ test('continues on a new session after expiry, without losing or repeating opera
   await callRoute(node.POST, 'POST', 'lossy', {
     body: { path: '/mark', data: null, mode: 'ephemeral', acl: null },
   });
-  const id = await begin('lossy', '/expire');
-  scene.proxy.refuse(true);
-  scene.proxy.cut();
+  const id = await begin('lossy', '/expire', () => {
+    scene.proxy.refuse(true);
+    scene.proxy.cut();
+  });
   await until(
     'its session is over',
     async () => ((await scene.client.exists('/mark')).value === null ? true : undefined),

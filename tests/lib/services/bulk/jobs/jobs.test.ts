@@ -10,6 +10,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { ops } from '@/lib/protocol/ops';
 import { connectTo } from '../../../../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import { holdTransaction } from '../../../../support/held-work';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
 import { startTcpProxy, type TcpProxy } from '../../../../support/tcp-proxy';
 import { removeDir, tempDir } from '../../../../support/temp';
@@ -239,8 +240,11 @@ test('a discarded plan does not run, and a stopped job keeps its reason and can 
 
   const begun = await plan({ kind: 'deleteTree', paths: ['/halved'] });
   const headers = { 'x-zoodeck-reason': 'spring' };
-  await callRoute(job.POST, 'POST', 'a', { params: { id: begun.id }, body: { confirm: 'halved' }, headers });
+  const release = await holdTransaction('a', 0, () =>
+    callRoute(job.POST, 'POST', 'a', { params: { id: begun.id }, body: { confirm: 'halved' }, headers }),
+  );
   await callRoute(job.DELETE, 'DELETE', 'a', { params: { id: begun.id } });
+  release();
   const stopped = await follow(begun.id, 'running');
   expect(stopped).toMatchObject({ state: 'cancelled', resumable: true, by: { reason: 'spring' } });
   expect(stopped.done).toBeLessThan(stopped.items);

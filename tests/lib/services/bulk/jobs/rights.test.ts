@@ -8,6 +8,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { connectTo } from '../../../../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import { holdTransaction } from '../../../../support/held-work';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
 import { asUser, loginWith } from '../../../../support/people';
 import { removeDir, tempDir } from '../../../../support/temp';
@@ -132,11 +133,9 @@ test('a job stops when its token is revoked, and the token’s owner can resume 
   const deploy = { authorization: `Bearer ${text}` };
   const { body } = await ask(deploy, { kind: 'deleteTree', paths: ['/orders/many'] });
   await settled(deploy, body.id);
-  await run(deploy, body.id, 'many');
-  await until('it is on its way', async () =>
-    (await read(everybody.ann, body.id)).body.done > 0 ? true : undefined,
-  );
+  const release = await holdTransaction('a', 1, () => run(deploy, body.id, 'many'));
   tokens.remove('deploy', 'ann');
+  release();
   const ended = await settled(everybody.ann, body.id);
   expect(ended).toMatchObject({ state: 'interrupted', error: { code: 'FORBIDDEN' }, resumable: true });
   expect(ended.done).toBeLessThan(children);

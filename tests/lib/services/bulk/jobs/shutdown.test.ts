@@ -4,7 +4,9 @@ import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import type { JobView } from '@/lib/api/jobs';
 import { consoleHost } from '@/lib/config/host';
 import { openAcl } from '@/lib/protocol/data';
+import { jobs as registry } from '@/lib/services/bulk/jobs/registry';
 import { callRoute, cluster } from '../../../../support/console-host';
+import { holdTransaction } from '../../../../support/held-work';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
@@ -21,10 +23,15 @@ test('a shutdown stores a running job as interrupted, with exactly the changes t
   const params = { id: planned.body.id as string };
   const read = async (): Promise<JobView> => (await callRoute(job.GET, 'GET', 'c', { params })).body;
   await until('the job is planned', async () => (await read()).state === 'planned' || undefined);
-  await callRoute(job.POST, 'POST', 'c', { params, body: { confirm: 'tree' } });
-  await until('the job has made changes', async () => (await read()).done > 0 || undefined);
+  const release = await holdTransaction('c', 1, () =>
+    callRoute(job.POST, 'POST', 'c', { params, body: { confirm: 'tree' } }),
+  );
+  const active = registry().busy.get(params.id)!;
 
-  expect(await consoleHost().stopHooks.run()).toEqual([]);
+  const stopping = consoleHost().stopHooks.run();
+  await until('the job is asked to stop', () => active.stopAsked || undefined);
+  release();
+  expect(await stopping).toEqual([]);
 
   const left = (await scene.client.exists('/tree')).value!.numChildren;
   expect(await read()).toMatchObject({ state: 'interrupted', resumable: true, done: children - left });
