@@ -27,6 +27,8 @@ export class StateReader {
   private readonly batches: BatchReader;
   /** The number of children that this run has created, by parent. */
   private readonly created = new LRUCache<string, number>({ max: parentsMax });
+  /** Set once a value is larger than planned. Members do not limit the reply of a `multiRead`, so Stats come first then. */
+  private hasGrown = false;
 
   constructor(private readonly cluster: ClusterSettings) {
     this.batches = new BatchReader(cluster.juteMaxBuffer ?? knownRequestLimit(cluster.id), (burst) =>
@@ -77,7 +79,12 @@ export class StateReader {
     const reads = wanted.map(({ path, bytes = largeReadBytes }) =>
       Object.assign(unreadZnode(path), { stat: createdStat(0n, bytes) }),
     );
-    await this.inBatches(reads, (batch) => this.addValues(client, batch));
+    await this.inBatches(reads, async (batch) => {
+      const expected = batch.map(({ stat }) => stat!.dataLength);
+      if (this.hasGrown) await this.batches.readStats(client, batch, 'exists');
+      await this.addValues(client, batch);
+      this.hasGrown ||= batch.some(({ data }, at) => (data?.byteLength ?? 0) > expected[at]!);
+    });
     return reads.map((read) => stateOf(read.data === undefined ? { ...read, stat: null } : read));
   }
 

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { aclView } from '@/lib/protocol/acl';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { isDescendant } from '@/lib/protocol/path';
@@ -129,6 +129,22 @@ test('the undo of a delete restores an ACL that was set while the plan read the 
   expect(await run(planned, root.slice(1))).toMatchObject({ state: 'done', done: 2 });
   await run(await plan({ kind: 'restore', job: planned.id }));
   expect((await scene.client.getACL(root)).value.acl).toEqual(acl);
+});
+
+test('reads Stats before values once a value is larger than the plan saw', async () => {
+  const root = await newRoot(['/a', '/b']);
+  const wanted = ['/a', '/b'].map((path) => ({ path: root + path, bytes: undefined }));
+  const reader = new StateReader(findCluster('c'));
+  const readEach = vi.spyOn(scene.client, 'readEach');
+  onTestFinished(() => readEach.mockRestore());
+  const readsStats = async (): Promise<boolean> => {
+    readEach.mockClear();
+    await reader.readValues(scene.client, wanted);
+    return readEach.mock.calls.some(([op]) => op === 'exists');
+  };
+  expect([await readsStats(), await readsStats()]).toEqual([false, false]);
+  await scene.client.setData(`${root}/b`, Buffer.alloc(1_025), -1);
+  expect([await readsStats(), await readsStats()]).toEqual([false, true]);
 });
 
 test.each(['create', 'delete'] as const)(
