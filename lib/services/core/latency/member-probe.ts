@@ -44,6 +44,8 @@ export class MemberProbe implements SessionLedger {
   readonly zxids = new Set<bigint>();
   readonly roundTrip = new RoundTrip();
   private readonly results: Record<ProbeKind, readonly Measurement[]> = { read: [], sync: [], write: [] };
+  /** Resolves when `zxids` has the write that is on its way. */
+  writing: Promise<void> | null = null;
   private pending: Request | null = null;
   private check: 0 | 1 = 0;
 
@@ -68,6 +70,12 @@ export class MemberProbe implements SessionLedger {
   /** Does nothing while an earlier request is waiting, because the member answers them in order. */
   async time(kind: ProbeKind, connection: ProbeConnection, sample: number): Promise<void> {
     if (this.pending !== null) return;
+    const measured = this.measure(kind, connection, sample);
+    if (kind === 'write') this.writing = measured.finally(() => (this.writing = null));
+    await (this.writing ?? measured);
+  }
+
+  private async measure(kind: ProbeKind, connection: ProbeConnection, sample: number): Promise<void> {
     const body = kind === 'write' ? checks[this.check] : kind === 'read' ? read : sync;
     const request = (this.pending = { kind, sample, from: clock.now(), timer: new RequestTimer() });
     const reply = await connection.request(codes[kind], body);

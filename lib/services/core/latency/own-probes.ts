@@ -39,3 +39,7 @@ export function hasOnlyProbeWrites(cluster: ClusterSettings, from: bigint, to: b
     if (!all.some(({ zxids }) => zxids.has(zxid))) return false;
   return from <= to;
 }
+
+/** Another session can see the zxid of a write probe before the probe has its reply. */
+export const pendingProbeWrites = (cluster: ClusterSettings): Promise<void>[] =>
+  [...memberProbes(cluster).values()].flatMap(({ writing }) => writing ?? []);

@@ -3,9 +3,10 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { waitAtMost } from '@/lib/config/wait-at-most';
 import { TreeVersions, type TreePosition } from '@/lib/data/subtree/tree-versions';
 import { parseZxid } from '@/lib/protocol/zxid';
-import { hasOnlyProbeWrites } from '../latency/own-probes';
+import { hasOnlyProbeWrites, pendingProbeWrites } from '../latency/own-probes';
 import type { MemberRow } from '../probes/member-row';
 import { clusterProber } from '../probes/prober';
 
@@ -18,6 +19,8 @@ import { clusterProber } from '../probes/prober';
 export const readingAgeMaxMs = 15_000;
 /** Every reply has the member's zxid. A missing znode has no ACL that could refuse the request. */
 const missingPath = '/zookeeper/zoodeck-missing';
+/** After this time, a write probe without a reply counts as a change. */
+const probeWaitMs = 200;
 
 const versionsOf = perCluster(
   'treeVersions',
@@ -31,6 +34,8 @@ const versionsOf = perCluster(
 /** Returns the version of the tree that the session reads now. It costs one request. */
 export async function currentTreeVersion(cluster: ClusterSettings, client: ZooKeeperClient): Promise<number> {
   const { zxid } = await client.exists(missingPath);
+  const writes = pendingProbeWrites(cluster);
+  if (writes.length > 0) await waitAtMost(probeWaitMs, Promise.allSettled(writes));
   const position = { source: String(client.status.sessionId), low: zxid, high: zxid };
   return versionsOf(cluster).session.at(zxid > 0n ? position : null);
 }
