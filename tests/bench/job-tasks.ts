@@ -1,6 +1,11 @@
+import { createWriteStream } from 'node:fs';
+import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createGzip } from 'node:zlib';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
-import { openAcl } from '@/lib/protocol/data';
+import { backupText } from '@/lib/data/backup/write';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
+import { createdStat, openAcl } from '@/lib/protocol/data';
 import type { MultiOp } from '@/lib/protocol/multi';
 import { connectTo } from '../support/connect';
 import type { Ask } from './console-backups';
@@ -10,7 +15,7 @@ import { post } from './tree-tasks';
 
 const perParent = 1_000;
 const valueBytes = 100;
-const pollMs = 50;
+const pollMs = 200;
 
 const valueOf = (parent: number, child: number): Buffer =>
   Buffer.from(`${parent}/${child}`.padEnd(valueBytes, '.'));
@@ -34,6 +39,28 @@ export async function createTree(port: number, root: string, nodes: number): Pro
   const seconds = (performance.now() - began) / 1_000;
   await client.close();
   return seconds;
+}
+
+/** Writes the backup of such a tree. That is much quicker than reading it from the member. */
+export async function writeBackup(file: string, nodes: number): Promise<void> {
+  const znode = (path: string, data: Buffer | null, children = 0): WalkedZnode => ({
+    ...{ path, data, place: { path, parent: null }, readable: true, acl: openAcl },
+    stat: { ...createdStat(1n, data?.length ?? 0), cversion: children, numChildren: children },
+  });
+  async function* tree(): AsyncGenerator<WalkedZnode[]> {
+    yield [znode('/m', null, parentsOf(nodes))];
+    for (let parent = 0; parent < parentsOf(nodes); parent += 1) {
+      const at = `/m/p${parent}`;
+      const children = Array.from({ length: perParent }, (_, n) => znode(`${at}/n${n}`, valueOf(parent, n)));
+      yield [znode(at, null, perParent), ...children];
+    }
+  }
+  const source = { cluster: 'bench', root: '/m', hasKinds: false, quotas: null, nodes: tree() };
+  await pipeline(
+    backupText(source, { nodes: 0, unread: 0, bytes: 0 }),
+    createGzip(),
+    createWriteStream(file),
+  );
 }
 
 /** Throws unless the tree has all its znodes and the right values in a sample, or is absent if `nodes` is 0. */

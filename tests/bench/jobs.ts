@@ -1,11 +1,10 @@
 import path from 'node:path';
 import type { JobRequest } from '@/lib/api/jobs';
-import { runZkData } from '../support/big-log';
 import { runToEnd } from '../support/child';
 import { apacheCliCommand, startMember, type Member } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { uploaded } from './console-backups';
-import { checkTree, createTree, timeJob, type TimedJob } from './job-tasks';
+import { checkTree, createTree, timeJob, writeBackup, type TimedJob } from './job-tasks';
 import { TreeConsole } from './tree-tasks';
 
 /** Measures the console's jobs on one idle Apache member, beside a plain client and zkCli. The times include the plan. */
@@ -17,6 +16,8 @@ export interface JobsOptions {
 }
 
 const hourMs = 3_600_000;
+const warmUpNodes = 200_000;
+const otherEveryMs = 200;
 
 async function deleteAll({ address, port }: Member, root: string): Promise<number> {
   const [program, ...args] = apacheCliCommand(address, ['deleteall', root]);
@@ -39,7 +40,7 @@ async function measure(member: Member, file: string, { nodes, peers }: JobsOptio
     console.error(rows.at(-1));
   };
   // The first tree lets Java compile the member's code.
-  await createTree(member.port, '/first', nodes);
+  await createTree(member.port, '/first', peers ? nodes : Math.min(nodes, warmUpNodes));
   const plain = await createTree(member.port, '/m', nodes);
   note('a plain client creates them, in transactions of 1,000', plain);
   const cli = peers ? await deleteAll(member, '/first') : null;
@@ -50,7 +51,8 @@ async function measure(member: Member, file: string, { nodes, peers }: JobsOptio
     confirm?: string,
   ): Promise<TimedJob> => {
     let timed!: TimedJob;
-    await tree.timed(async () => void (timed = await timeJob(tree.ask, request, confirm)));
+    await tree.timed(async () => void (timed = await timeJob(tree.ask, request, confirm)), otherEveryMs);
+    console.error(`so far: ${tree.peakMb.toFixed(0)} MiB, ${tree.longestWaitMs.toFixed(0)} ms`);
     return timed;
   };
   const noteCreated = async (
@@ -87,11 +89,7 @@ async function measure(member: Member, file: string, { nodes, peers }: JobsOptio
         '/copy',
         await job(() => ({ kind: 'restore', job: view.id })),
       );
-    const { code, output } = await runZkData(
-      ['backup', '/m', '--server', member.address, '--file', file],
-      256,
-    );
-    if (code !== 0) throw new Error(output);
+    await writeBackup(file, nodes);
     const restore = async (): Promise<JobRequest> => {
       const upload = await uploaded(tree.ask, file);
       return { kind: 'import', path: '/restored', upload, overwrite: true, prune: false, keepTop: false };

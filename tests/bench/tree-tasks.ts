@@ -77,14 +77,14 @@ export class TreeConsole {
   }
 
   /** Returns the duration of the work in milliseconds, while another user keeps reading a znode. */
-  async timed(work: () => Promise<void>): Promise<number> {
+  async timed(work: () => Promise<void>, pauseMs = pollMs): Promise<number> {
     const ended = new AbortController();
     const other = (async () => {
       while (!ended.signal.aborted) {
         const sent = performance.now();
         await this.otherRequest();
         this.longestWaitMs = Math.max(this.longestWaitMs, performance.now() - sent);
-        await sleep(pollMs);
+        await sleep(pauseMs);
       }
     })();
     const began = performance.now();

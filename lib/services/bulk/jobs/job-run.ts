@@ -1,4 +1,5 @@
 import 'server-only';
+import { setImmediate } from 'node:timers/promises';
 import { jobKindOf, ruleKindOf, type JobKind } from '@/lib/api/job-kinds';
 import type { JobState } from '@/lib/api/jobs';
 import { isConnectionFault } from '@/lib/client/faults';
@@ -125,7 +126,7 @@ export class JobRun {
       else results.push({ item, fault: dependencyFailure(failed), how: 'not', before: null, after: null });
     }
     if (ready.length > 0) results.push(...(await this.apply(cluster, ready)));
-    this.settle(cluster, results);
+    await this.settle(cluster, results);
   }
 
   private apply(cluster: ClusterSettings, items: readonly JobItem[]): Promise<AppliedItem[]> {
@@ -192,9 +193,12 @@ export class JobRun {
     return null;
   }
 
-  private settle(cluster: ClusterSettings, results: readonly AppliedItem[]): void {
+  /** Other requests need several turns of the event loop, so each turn has only one of the large writes. */
+  private async settle(cluster: ClusterSettings, results: readonly AppliedItem[]): Promise<void> {
     const { job, store } = this.context;
+    await setImmediate();
     this.journal.settle(results);
+    await setImmediate();
     for (const { item, fault } of results) {
       if (fault === null) continue;
       this.faults += 1;

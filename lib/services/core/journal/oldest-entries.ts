@@ -5,7 +5,7 @@ import { countWithin } from '../databases/within-bytes';
 
 const batchEntriesMax = 200;
 /** The entries of a job are next to each other, so deleting them touches fewer pages. */
-const batchItemsMax = 2_000;
+const batchItemsMax = 1_000;
 /** The size limit for a batch of entries. */
 export const batchBytesMax = 16 * 1_048_576;
 
