@@ -12,6 +12,7 @@ import type { Backlogs } from './backlogs';
 import type { PortKind } from './client-port';
 import { FrameReader } from './frame-reader';
 import type { OutputPool } from './output-pool';
+import { Inflow, type ReadBatcher } from './read-batcher';
 import { sendPieces } from './send-pieces';
 
 /**
@@ -39,6 +40,7 @@ export interface ConnectionHost {
   readonly clock: Clock;
   readonly pool: OutputPool;
   readonly backlogs: Backlogs;
+  readonly batcher: ReadBatcher | null;
   readonly nowMs: number;
   /** The connections with output from the current event, and those to close after it. */
   readonly dirty: ClientConnection[];
@@ -61,6 +63,9 @@ export class ClientConnection implements ClientIo {
   readonly acceptedMs: number;
   private readonly reader: FrameReader;
   private readonly io: SocketIo;
+  private readonly inflow: Inflow;
+  /** The frames handled since the last read was reported to the batcher. */
+  private frames = 0;
   private out: JuteWriter | null = null;
   private isDirty = false;
   private ended = false;
@@ -90,6 +95,7 @@ export class ClientConnection implements ClientIo {
     this.client = new Client(this, remoteAddress, eventMeter, pipeline.mayRead, subject);
     listener.pipeline.connected(this.client);
     this.io = new SocketIo(socket);
+    this.inflow = new Inflow(this.io);
     this.io.read((chunk) => this.received(chunk));
     socket.on('drain', () => listener.handle(() => this.drained()));
     socket.on('error', () => socket.destroy());
@@ -105,7 +111,11 @@ export class ClientConnection implements ClientIo {
     if (this.ended) return;
     this.reader.push(chunk);
     if (this.client.phase === 'new' && this.isFourLetterWord()) return;
-    this.listener.handleRequests(this);
+    const { listener } = this;
+    const overlaps = this.client.outstanding > 0;
+    listener.handleRequests(this);
+    listener.batcher?.noteRead(this.inflow, this.frames, overlaps, listener.nowMs);
+    this.frames = 0;
   }
 
   /** Answers a four-letter word if the connection starts with one. Returns true if there is nothing to pump. */
@@ -146,6 +156,7 @@ export class ClientConnection implements ClientIo {
         this.fullSinceMs = null;
         break;
       }
+      this.frames += 1;
       const { bytes, start, end } = this.reader;
       const { nowMs } = this.listener;
       const waitedMs = this.fullSinceMs === null ? 0 : nowMs - this.fullSinceMs;

@@ -15,6 +15,7 @@ import {
   type PortKind,
 } from './client-port';
 import { OutputPool } from './output-pool';
+import { ReadBatcher } from './read-batcher';
 
 /**
  * Manages the connections of the client ports. Every event (a received chunk, a log sync, a tick) runs in the same
@@ -47,6 +48,7 @@ export class ClientListener implements ConnectionHost {
   readonly clock: Clock;
   readonly pool = new OutputPool();
   readonly backlogs: Backlogs;
+  readonly batcher: ReadBatcher | null;
   readonly dirty: ClientConnection[] = [];
   readonly ending: ClientConnection[] = [];
   /** Monotonic time of the event being handled. */
@@ -69,6 +71,7 @@ export class ClientListener implements ConnectionHost {
     this.stats = parts.stats;
     this.clock = parts.clock;
     this.backlogs = new Backlogs(parts.settings.unreadBytesMax);
+    this.batcher = parts.settings.readBatching ? new ReadBatcher(parts.clock) : null;
     const { watch_bytes: watchBytes } = parts.metrics.counters;
     this.eventMeter = {
       eventSent: (bytes) => {

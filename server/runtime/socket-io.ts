@@ -1,4 +1,4 @@
-import { writeSync } from 'node:fs';
+import { readSync, writeSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { TLSSocket } from 'node:tls';
@@ -14,7 +14,11 @@ import { TLSSocket } from 'node:tls';
 
 interface Handle {
   readonly fd?: number;
+  /** Whether the stream wants data. */
+  readonly reading?: boolean;
   useUserBuffer?(buffer: Buffer): void;
+  readStart(): void;
+  readStop(): void;
 }
 
 const shared = Buffer.allocUnsafeSlow(64 * 1024);
@@ -24,6 +28,8 @@ const handleOf = (socket: Socket): Handle | null => (socket as { _handle?: Handl
 export class SocketIo {
   /** −1 if only the stream may be used. */
   private readonly fd: number;
+  /** Passes on the first bytes of the shared buffer. Null if only the stream reads. */
+  private take: ((length: number) => boolean) | null = null;
 
   constructor(private readonly socket: Socket) {
     this.fd = socket instanceof TLSSocket ? -1 : (handleOf(socket)?.fd ?? -1);
@@ -39,17 +45,47 @@ export class SocketIo {
       symbols.find(({ description }) => description === name),
     );
     if (this.fd < 0 || !handle?.useUserBuffer || !buffer || !callback) return;
-    const take = (length: number): boolean => {
+    this.take = (length: number): boolean => {
       const chunk = Buffer.allocUnsafe(length);
       shared.copy(chunk, 0, 0, length);
-      if (!socket.readableFlowing || socket.readableLength > 0) return socket.push(chunk);
+      if (!this.isFlowing) return socket.push(chunk);
       received(chunk);
       return true;
     };
     // With these fields set, the socket's own three methods would stop and start reading regardless of buffered data.
     const { pause, resume, read } = Readable.prototype;
-    Object.assign(socket, { [buffer]: shared, [callback]: take, pause, resume, read });
+    Object.assign(socket, { [buffer]: shared, [callback]: this.take, pause, resume, read });
     handle.useUserBuffer(shared);
+  }
+
+  private get isFlowing(): boolean {
+    return this.socket.readableFlowing === true && this.socket.readableLength === 0;
+  }
+
+  /** Until `stopPolling`, only `poll` reads, and arriving data does not wake the process. Returns false if it cannot. */
+  startPolling(): boolean {
+    const handle = handleOf(this.socket);
+    if (this.take === null || !handle?.reading || !this.isFlowing) return false;
+    // `reading` stays set, so the stream does not start the handle again.
+    handle.readStop();
+    return true;
+  }
+
+  /** Reads once. Returns false if the socket is paused, ended or broken, which the stream must handle. */
+  poll(): boolean {
+    // A destroyed socket has closed its descriptor, and a file may have reused the number.
+    if (this.socket.destroyed || !this.isFlowing) return false;
+    let length: number;
+    try {
+      length = readSync(this.fd, shared, 0, shared.length, null);
+    } catch (error) {
+      return (error as NodeJS.ErrnoException).code === 'EAGAIN';
+    }
+    return length > 0 && this.take!(length);
+  }
+
+  stopPolling(): void {
+    handleOf(this.socket)?.readStart();
   }
 
   /** Sends the first `length` bytes. They must stay unchanged while the socket's `writableLength` is above 0. */

@@ -233,6 +233,10 @@ export const load: SettingTexts['load'] = {
       'The size of unread answers and events, in KiB, that all clients may have together.',
       'Only the bundled server has this setting. Beyond the limit it closes the connections with the most unread data.',
     ],
+    readBatching: [
+      'Whether a busy server reads the requests of fast, pipelining clients only every 4 ms, to save CPU time.',
+      'Only the bundled server has this setting. Turn it off if these clients need the lowest latency.',
+    ],
   },
 };
 
