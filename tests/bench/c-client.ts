@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { runToEnd } from '../support/child';
 import { root } from '../support/member';
 import { LoadConnection } from './load-connection';
-import { cpuMs } from './proc';
+import { cpuMs, readsAndWrites } from './proc';
 import { deleteTemplate } from './requests';
 import {
   connectionsCount,
@@ -21,27 +21,36 @@ import {
 
 /** Runs c-client.c against the tree that `prepare` creates. */
 
+/** Apache's C library has two builds. An event loop sends at an even pace, and threads send in bursts. */
+const libraries = {
+  'single-threaded': ['-l:libzookeeper_st.so.2'],
+  multithreaded: ['-DTHREADED', '-lzookeeper_mt'],
+} as const;
+export type ClientLibrary = keyof typeof libraries;
+
 export interface ClientLoad {
   readonly workload: (typeof workloads)[number];
   /** One connection with one outstanding request. Latency is measured only in this mode. */
   readonly isAlone: boolean;
 }
 
-const binary = path.join(root, 'tests/.tmp/bench-c-client');
+const binaryOf = (library: string): string => path.join(root, `tests/.tmp/bench-c-client-${library}`);
 
 export async function buildClient(): Promise<void> {
   const source = path.join(root, 'tests/bench/c-client.c');
-  await runToEnd('gcc', ['-Wall', '-O2', '-DTHREADED', '-o', binary, source, '-lzookeeper_mt']);
+  for (const [library, flags] of Object.entries(libraries))
+    await runToEnd('gcc', ['-Wall', '-O2', '-o', binaryOf(library), source, ...flags]);
 }
 
 export async function runClient(
   target: Target,
+  library: ClientLibrary,
   { workload, isAlone }: ClientLoad,
   warmMs: number,
   measureMs: number,
-): Promise<Throughput & Latency> {
+): Promise<Throughput & Latency & { readonly serverCalls: number }> {
   const args = [workload, ...(isAlone ? [1, 1] : [connectionsCount, outstanding]), ...target.ports];
-  const child = spawn(binary, args.map(String), { stdio: ['pipe', 'pipe', 'inherit'] });
+  const child = spawn(binaryOf(library), args.map(String), { stdio: ['pipe', 'pipe', 'inherit'] });
   // If the client has exited, the missing output line reports it.
   child.stdin.on('error', () => {});
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
@@ -54,7 +63,9 @@ export async function runClient(
     await sleep(ms);
     child.stdin.write('\n');
     const [done = 0, p50Ms = 0, p99Ms = 0] = await numbers();
-    return { done, p50Ms, p99Ms, atMs: performance.now(), cpuMs: cpuOf(target), ownMs: cpuMs(child.pid!) };
+    const calls = target.pids.reduce((sum, pid) => sum + readsAndWrites(pid), 0);
+    const ownMs = cpuMs(child.pid!);
+    return { done, p50Ms, p99Ms, calls, ownMs, atMs: performance.now(), cpuMs: cpuOf(target) };
   };
   await readAfter(0);
   const before = await readAfter(warmMs);
@@ -66,6 +77,7 @@ export async function runClient(
     opsPerSecond: (done * 1000) / (after.atMs - before.atMs),
     serverCpuUs: ((after.cpuMs - before.cpuMs) * 1000) / done,
     generatorCpuUs: ((after.ownMs - before.ownMs) * 1000) / done,
+    serverCalls: (after.calls - before.calls) / done,
     p50Ms,
     p99Ms,
   };

@@ -1,5 +1,5 @@
 import { startMember, type MemberKind } from '../support/member';
-import { buildClient, runClient, type ClientLoad } from './c-client';
+import { buildClient, runClient, type ClientLibrary, type ClientLoad } from './c-client';
 import { startThree } from './ensemble';
 import { apacheHeapMb } from './memory';
 import { untilIdle } from './proc';
@@ -8,12 +8,13 @@ import type { Results } from './table';
 import { prepare, throughput, workloads, type Target } from './throughput';
 
 /**
- * Sends the same operations to the same servers in two ways: with Apache's C client (one packet per request), and
- * batched by the benchmark's own load generator. Both kinds of server keep running and take the load in turn.
+ * Sends the same operations to the same servers in three ways: with both builds of Apache's C client (one packet per
+ * request), and batched by the benchmark's own load generator. Both kinds of server keep running and take the load in
+ * turn.
  */
 
 interface Case extends ClientLoad {
-  readonly isPacked: boolean;
+  readonly sender: ClientLibrary | 'packed';
 }
 
 interface Running {
@@ -26,10 +27,14 @@ const firstWarmMs = 2_500;
 const warmMs = 500;
 
 const cases: readonly Case[] = [
-  ...[true, false].flatMap((isPacked) =>
-    workloads.map((workload) => ({ workload, isAlone: false, isPacked })),
+  ...(['packed', 'multithreaded', 'single-threaded'] as const).flatMap((sender) =>
+    workloads.map((workload) => ({ workload, isAlone: false, sender })),
   ),
-  ...(['set', 'get'] as const).map((workload) => ({ workload, isAlone: true, isPacked: false })),
+  ...(['set', 'get'] as const).map((workload): Case => ({
+    workload,
+    isAlone: true,
+    sender: 'single-threaded',
+  })),
 ];
 
 async function start(kind: MemberKind, size: 1 | 3): Promise<Running> {
@@ -52,16 +57,18 @@ async function measure(
   load: Case,
   ms: number,
 ): Promise<void> {
-  const { workload, isAlone, isPacked } = load;
-  const real = isPacked ? null : await runClient(target, load, warmMs, ms);
+  const { workload, isAlone, sender } = load;
+  const real = sender === 'packed' ? null : await runClient(target, sender, load, warmMs, ms);
   const { opsPerSecond, serverCpuUs, generatorCpuUs } =
     real ?? (await throughput(target, workload, warmMs, ms));
   const members = target.ports.length === 1 ? 'one member' : 'three members';
-  const what = `${members}, ${isPacked ? 'packed' : 'C client'}${isAlone ? ', one outstanding' : ''}: ${labels[workload]}`;
+  const what = `${members}, ${sender}${isAlone ? ', one outstanding' : ''}: ${labels[workload]}`;
   console.error(
     `${what}, ${kind}: ${opsPerSecond.toFixed(0)} ops/s, server ${serverCpuUs.toFixed(1)} µs, client ${generatorCpuUs.toFixed(1)} µs`,
   );
   results.add(`${what}, CPU per operation`, 'µs', false, kind, serverCpuUs);
+  if (real !== null)
+    results.add(`${what}, reads and writes per operation`, 'calls', false, kind, real.serverCalls);
   if (real === null || !isAlone) return results.add(what, 'ops/s', true, kind, opsPerSecond);
   results.add(`${what}, p50`, 'ms', false, kind, real.p50Ms);
   results.add(`${what}, p99`, 'ms', false, kind, real.p99Ms);
@@ -75,9 +82,9 @@ async function benchSize(results: Results, options: ServerBenchOptions, size: 1 
     for (const { target } of running.values()) {
       await prepare(target);
       for (const load of chosen)
-        await (load.isPacked
+        await (load.sender === 'packed'
           ? throughput(target, load.workload, 0, firstWarmMs)
-          : runClient(target, load, 0, firstWarmMs));
+          : runClient(target, load.sender, load, 0, firstWarmMs));
     }
     const pids = [...running.values()].flatMap(({ target }) => target.pids);
     for (let round = 0; round < options.rounds; round += 1) {
@@ -94,7 +101,12 @@ async function benchSize(results: Results, options: ServerBenchOptions, size: 1 
   }
 }
 
-export async function benchClients(results: Results, options: ServerBenchOptions): Promise<void> {
+export async function benchClients(
+  results: Results,
+  options: ServerBenchOptions & { readonly members?: string },
+): Promise<void> {
   await buildClient();
-  for (const size of [1, 3] as const) await benchSize(results, options, size);
+  for (const size of [1, 3] as const)
+    if (options.members === undefined || options.members === String(size))
+      await benchSize(results, options, size);
 }

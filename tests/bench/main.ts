@@ -1,5 +1,5 @@
 import { cpus, release, totalmem } from 'node:os';
-import { Command, InvalidArgumentError } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { memberKinds, type MemberKind } from '../support/member';
 import { benchBackups } from './backups';
 import { benchClients } from './clients';
@@ -109,6 +109,7 @@ const command = new Command('bench')
     `of the parts server and clients, again for more: ${serverLoads.join(', ')} (default: all)`,
     load,
   )
+  .addOption(new Option('--members <number>', 'of the part clients (default: both)').choices(['1', '3']))
   .option(
     '--figure <name>',
     `of the console, again for more: ${consoleFigures.join(', ')} (default: all)`,
@@ -152,6 +153,7 @@ const options = command.opts<{
   nodes: number;
   gigabytes: number;
   load?: ServerLoad[];
+  members?: string;
   figure?: ConsoleFigure[];
   installation?: ChartRow[];
   baseline?: string;

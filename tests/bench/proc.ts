@@ -32,6 +32,12 @@ export function writtenBytes(pid: number): number {
   return Number(/^wchar: (\d+)$/m.exec(readFileSync(`/proc/${pid}/io`, 'utf8'))?.[1] ?? NaN);
 }
 
+/** The process's system calls that have read or written a file or socket. */
+export function readsAndWrites(pid: number): number {
+  const counts = readFileSync(`/proc/${pid}/io`, 'utf8').matchAll(/^sysc[rw]: (\d+)$/gm);
+  return [...counts].reduce((sum, [, count]) => sum + Number(count), 0);
+}
+
 const idleShare = 0.2;
 const idleWindowMs = 1_000;
 const idleWithinMs = 120_000;
