@@ -5,6 +5,7 @@ import path from 'node:path';
 import type next from 'next';
 import type nextConfig from 'next/dist/server/config';
 import type { ConsoleSettings } from '@/lib/config/settings';
+import { limitHeapGrowth } from './heap-growth';
 
 export type NextApp = ReturnType<typeof next>;
 
@@ -12,6 +13,7 @@ export type NextApp = ReturnType<typeof next>;
 export async function startNext(root: string, dev: boolean, settings: ConsoleSettings): Promise<NextApp> {
   // next.config.js reads this, because responses are not rewritten in development.
   if (dev) process.env.ZOODECK_DEV_BASE_PATH = settings.basePath;
+  else limitHeapGrowth();
   const requireFrom = createRequire(path.join(root, 'package.json'));
   if (!dev) await setBuiltConfig(root, requireFrom);
   const create = requireFrom('next') as typeof next;

@@ -11,7 +11,7 @@ const smallestChars = 3_000;
 /** `import()` does not work in a cached script. The exceptions are types in comments. */
 const dynamicImport = /\bimport\((?!\)|'[^']*'\)[}[]|['"][^'"]*['"]\)\.(?!then|catch))/;
 
-/** V8 rejects bytecode from other flags, and the console changes this one (lib/services/core/meter/large-fleet.ts). */
+/** V8 rejects bytecode from other flags, and the console changes this one (lib/launch/heap-growth.ts). */
 function withFirstFlags(/** @type {number} */ firstTag, /** @type {() => any} */ work) {
   if (cachedDataVersionTag() === firstTag) return work();
   setFlagsFromString('--heap-growing-percent=0');

@@ -4,7 +4,6 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { TreeSource } from '@/lib/data/subtree/source';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { limitHeapGrowth } from '@/lib/services/core/meter/large-fleet';
 import { Run } from '@/lib/services/core/running/run';
 import { speedOf, type WorkProgress } from '@/lib/services/core/running/speed';
 import { openTree } from '@/lib/services/core/trees/source';
@@ -119,7 +118,6 @@ export class Comparison extends Run {
   }
 
   async compare(): Promise<void> {
-    limitHeapGrowth();
     const { left, right } = this.sides;
     const others = [left.cluster, right.cluster].filter((one) => one !== null && one !== this.cluster);
     const releases = others.map((one) => clusterSession(one!).hold());

@@ -3,7 +3,6 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { membersSource, type TreeSource } from '@/lib/data/subtree/source';
 import { treeReader } from '../clusters/walk';
-import { limitHeapGrowth } from '../meter/large-fleet';
 import { openCopy } from './copy-source';
 
 /** Returns the socket at which a process serves the cluster's tree (server/net/copy-server.ts), or null. */
@@ -18,7 +17,6 @@ export const hasTreeCopy = (cluster: ClusterSettings): boolean =>
 
 /** Opens a cluster's tree for bulk reads: the recorder's copy if it is up to date, and otherwise the members. */
 export async function openTree(cluster: ClusterSettings, cancelled: () => boolean): Promise<TreeSource> {
-  limitHeapGrowth();
   const reader = treeReader(cluster, cancelled);
   for (const provider of copyProviders().values()) {
     const socket = provider(cluster);

@@ -8,7 +8,6 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { clusterProbe, type Turn } from '@/lib/services/core/latency/cluster-probe';
 import { memberProbes } from '@/lib/services/core/latency/own-probes';
-import { isLargeFleet, limitHeapGrowth } from '@/lib/services/core/meter/large-fleet';
 import { overload } from '@/lib/services/core/meter/overload';
 import { processFigures } from '@/lib/services/core/meter/process-figures';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
@@ -193,7 +192,6 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
 const runningSampler = singleton('sampler', () => {
   processFigures();
   overload();
-  if (isLargeFleet()) limitHeapGrowth();
   const { settings, log } = consoleHost();
   const db = metricsDatabase();
   const sampler = new Sampler(settings.sampleEveryMs, new SampleStore(db), [
@@ -212,7 +210,6 @@ const runningSampler = singleton('sampler', () => {
     for (const { id } of removed) sampler.remove(id);
     sampler.setInterval(consoleHost().settings.sampleEveryMs);
     sampler.add(added.map(sampled));
-    if (isLargeFleet()) limitHeapGrowth();
   });
   onStop('work', () => sampler.stop());
   return sampler;
