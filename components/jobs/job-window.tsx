@@ -141,8 +141,8 @@ function JobBody({
     <>
       <JobProposal view={view} />
       <JobApproval view={view} />
-      {/* A failure comes first, because the plan can be long. */}
-      {state === 'failed' && <JobProgress view={view} />}
+      {/* Progress and failures come first, because the plan can be long. */}
+      {!isAhead(view) && !wasDeclined && <JobProgress view={view} />}
       {/* A job that failed before it had any items shows only its error. */}
       {(items > 0 || view.error === null) && <JobFacts view={view} />}
       {(form.canRun || state === 'waiting') && view.aclChange !== undefined && (
@@ -155,7 +155,6 @@ function JobBody({
       {form.canRun && <RunFields view={view} form={form} />}
       {view.mayDecide && <CommentField form={form} />}
       {state === 'planned' && items > 0 && <JobCommands cluster={cluster} id={id} />}
-      {!isAhead(view) && !wasDeclined && state !== 'failed' && <JobProgress view={view} />}
       {state === 'running' && <p className="text-xs text-ink-3">{t('goesOn')}</p>}
     </>
   );
