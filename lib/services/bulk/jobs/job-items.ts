@@ -132,9 +132,9 @@ export interface ItemsQuery {
 }
 
 export class JobItems {
-  private isSweeping = false;
-  /** The sweep has passed the jobs up to this id. */
-  private sweptTo = '';
+  private sweeping: Promise<void> | null = null;
+  /** The sweep has passed the jobs up to this id. Null once it has passed all. */
+  private sweptTo: string | null = null;
 
   private readonly insert: RunForRows;
 
@@ -358,13 +358,20 @@ export class JobItems {
       .all(job, limit) as { op: ItemOp; path: string }[];
   }
 
-  /** Deletes the items of pruned jobs in batches. If the database closes, a later sweep deletes the rest. */
-  async sweep(): Promise<void> {
+  /**
+   * Deletes the items of pruned jobs in batches. A sweep that is running starts over, and both callers wait for it. If the
+   * database closes, a later sweep deletes the rest.
+   */
+  sweep(): Promise<void> {
     this.sweptTo = '';
-    if (this.isSweeping) return;
-    this.isSweeping = true;
+    return (this.sweeping ??= this.sweepAll());
+  }
+
+  private async sweepAll(): Promise<void> {
     try {
-      await writeInSteps(this.db, () => this.sweepStep());
+      // Another sweep may be requested between the last step and the end of this one.
+      do await writeInSteps(this.db, () => this.sweepStep());
+      while (this.sweptTo !== null && this.db.open);
     } catch (error) {
       // For example, the disk is full. The sweep is retried when the next job is pruned.
       consoleHost().log.warn(
@@ -372,7 +379,7 @@ export class JobItems {
         'items of old jobs could not be dropped',
       );
     } finally {
-      this.isSweeping = false;
+      this.sweeping = null;
     }
   }
 
@@ -388,9 +395,8 @@ export class JobItems {
       )
       .all([this.sweptTo]) as { job: string | null; isKept: number }[];
     const { job, isKept } = row!;
-    if (job === null) return false;
-    if (isKept === 1 || !this.dropBatch(job)) this.sweptTo = job;
-    return true;
+    if (job === null || isKept === 1 || !this.dropBatch(job)) this.sweptTo = job;
+    return job !== null;
   }
 
   /** Returns whether the job may have more items. */
