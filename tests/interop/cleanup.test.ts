@@ -4,7 +4,15 @@ import type { JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { journal } from '@/lib/services/core/journal/journal';
-import { cleanupOf, contentsOf, journaledDeletes, raceCleanup, smallLimit, table } from '../support/cleanups';
+import {
+  cleanupOf,
+  contentsOf,
+  journaledDeletes,
+  raceCleanup,
+  smallLimit,
+  table,
+  within,
+} from '../support/cleanups';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { plan, run } from '../support/import-jobs';
@@ -92,6 +100,27 @@ test('a lock stops the deletion of a large child at once, and its queues work af
     items: 2,
     code: 'CHILDREN_SKIPPED',
   });
+});
+
+test('a large child is restored although the last reply about the previous one was lost', async () => {
+  await plant(client, { ...table('/lastreply/a', 40), ...table('/lastreply/b', 40) });
+  const before = await contentsOf(client, '/lastreply');
+  const planned = await plan(await cleanupOf('/lastreply'));
+  let locked = '';
+  proxy.before = async ({ isTransaction, bytes }) => {
+    if (!isTransaction || bytes < 200 || locked !== '') return 'pass';
+    const left = await childrenOf('/lastreply');
+    if (left.length === 2) return 'loseReply';
+    locked = `/lastreply/${left[0]}`;
+    await client.create(`${locked}/locks/lock`, null, openAcl, 'ephemeral');
+    return 'pass';
+  };
+  const ended = await run(planned, 'lastreply');
+  await client.delete(`${locked}/locks/lock`, -1);
+  expect(await contentsOf(client, locked)).toEqual(within(before, locked));
+  expect(ended).toMatchObject({ state: 'done', done: 84, skipped: { listed: [{ path: locked }] } });
+  expect(ended.skipped!.listed[0]!.restored).toBeGreaterThan(0);
+  expect(ended.partialChild).toBeUndefined();
 });
 
 test('a child that fits into one transaction loses nothing if it is locked at the last instant', async () => {

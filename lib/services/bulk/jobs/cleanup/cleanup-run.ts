@@ -13,7 +13,7 @@ import {
   type PlannedChild,
   type ReadItem,
 } from './planned-children';
-import { restoreChild } from './restore-child';
+import { endPartial, restoreChild } from './restore-child';
 
 /**
  * Runs a cleanup by age. Each child is compared with the plan just before it is deleted, and is deleted completely or
@@ -40,7 +40,9 @@ export class CleanupRun {
       try {
         await writer.settleLost();
         const { partial } = store.progress;
-        if (partial !== null && (partial.skip !== null || context.cancelled()))
+        // The child's last transaction was applied, but its reply was lost or the console stopped.
+        if (partial?.skip === null && !store.isPending(partial.last)) await endPartial(store);
+        else if (partial !== null && (partial.skip !== null || context.cancelled()))
           await restoreChild(writer, { why: 'stopped', znode: partial.path });
         await this.deleteChildren();
         break;

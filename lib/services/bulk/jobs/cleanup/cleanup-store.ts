@@ -83,6 +83,11 @@ export class CleanupStore {
       .all(this.job, seq) as ItemOutline[];
   }
 
+  isPending(seq: number): boolean {
+    const query = `SELECT 1 FROM jobItems WHERE job = ? AND seq = ? AND state = ${itemStates.pending}`;
+    return this.db.prepare(query).get(this.job, seq) !== undefined;
+  }
+
   /** Yields the items of a child in any state, parents first. */
   *pagesOf({ path, first, last }: PartialChild): Generator<ItemOutline[]> {
     const query = this.db.prepare(
