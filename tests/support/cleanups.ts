@@ -149,6 +149,7 @@ export async function raceCleanup(
   expect(await contentsOf(client, root), `seed ${seed}`).toEqual(kept);
   expect(ended).toMatchObject({ state: 'done', done: gone.length, faultCount: 0, resumable: false });
   expect(ended.skipped!.listed.map(({ path }) => path).sort()).toEqual([...changed].sort());
+  expect(ended.partialChild).toBeUndefined();
   expect(ended.skipped!.znodes).toBe(planned.items - gone.length);
   expect(journaledDeletes(ended)).toEqual(gone);
   const undo = await plan({ kind: 'restore', job: ended.id });
