@@ -109,7 +109,8 @@ export class Database {
     const asOf = new Txn(ops.closeSession.code, 0n, 0, tree.lastZxid, tree.lastZxidHigh, tree.lastZxidLow, 0);
     tree.dropOrphans((sessionId) => this.sessions.get(sessionId) !== undefined, asOf);
     this.sessions.restartTimers(this.nowMs());
-    this.markExact();
+    // A follower's snapshot can be ahead of its log. Its tree is then fuzzy until the leader has sent the rest.
+    if (this.comparableFrom === never) this.markExact();
   }
 
   /** Declares that the tree is no longer fuzzy (it has no effects of later transactions), so digests can be compared. */

@@ -4,6 +4,7 @@ import { checkAllOpsHandled, ops } from '@/lib/protocol/ops';
 import { eventTypes } from '@/lib/protocol/proto';
 import { AclCache, openAclId } from './acl-cache';
 import { compareHalves, highHalf, highInt, lowHalf } from '@/lib/base/ints';
+import { descendantsSince, forEachDescendant } from './descendants';
 import { column, NodeStore, noSlot, rootSlot } from './node-store';
 import { ownerKind, type ExtendedTypes, type OwnerKind } from '@/lib/protocol/owners';
 import { Quotas, quotaOwner } from './quota';
@@ -282,8 +283,13 @@ export class DataTree {
     const { path } = txn;
     const slot = txn.prepared && txn.slot !== noSlot ? txn.slot : this.nodes.find(path);
     if (slot === noSlot || slot === rootSlot) return this.deleteMissing(txn);
-    // Only a damaged log can cause this. The delete would orphan the children.
-    if (this.nodes.get(slot, column.numChildren) > 0) return errorCodes.NOTEMPTY;
+    if (this.nodes.get(slot, column.numChildren) > 0) {
+      // Apache's snapshots can have znodes that were created after this delete. Replay creates them again.
+      const later = descendantsSince(this.nodes, slot, txn.zxid);
+      // Only a damaged log can cause this. The delete would orphan the children.
+      if (later === null) return errorCodes.NOTEMPTY;
+      for (const below of later) this.deleteAsPartOf(below, txn);
+    }
     const parent = this.nodes.get(slot, column.parent);
     const dataLength = Math.max(this.nodes.get(slot, column.dataLength), 0);
     const acl = this.acl(slot);
@@ -360,13 +366,13 @@ export class DataTree {
 
   /** Deletes the ephemerals that the txn lists, and all others of the session, because older logs list none. */
   private closeSession(txn: Txn): number {
-    for (const path of txn.paths ?? []) this.deleteEphemeral(path, txn);
-    for (const path of [...this.ephemerals(txn.clientId)]) this.deleteEphemeral(path, txn);
+    for (const path of txn.paths ?? []) this.deleteAsPartOf(path, txn);
+    for (const path of [...this.ephemerals(txn.clientId)]) this.deleteAsPartOf(path, txn);
     return 0;
   }
 
-  private deleteEphemeral(path: string, closing: Txn): void {
-    const part = closing.part(ops.delete.code);
+  private deleteAsPartOf(path: string, txn: Txn): void {
+    const part = txn.part(ops.delete.code);
     part.path = path;
     this.delete(part);
   }
@@ -376,7 +382,7 @@ export class DataTree {
     const orphans = [...this.ephemeralsOf]
       .filter(([owner]) => !alive(owner))
       .flatMap(([, paths]) => [...paths]);
-    for (const path of orphans) this.deleteEphemeral(path, asOf);
+    for (const path of orphans) this.deleteAsPartOf(path, asOf);
     return orphans.length;
   }
 
@@ -426,14 +432,7 @@ export class DataTree {
     const top = this.nodes.find(path);
     if (top === noSlot) return 0;
     let count = 0;
-    const waiting = [top];
-    for (let at = waiting.pop(); at !== undefined; at = waiting.pop()) {
-      let child = this.nodes.get(at, column.firstChild);
-      for (; child !== noSlot; child = this.nodes.get(child, column.next)) {
-        count += 1;
-        waiting.push(child);
-      }
-    }
+    forEachDescendant(this.nodes, top, () => (count += 1));
     return count;
   }
 }

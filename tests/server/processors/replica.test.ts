@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
 import type { Acl } from '@/lib/protocol/data';
@@ -8,8 +8,9 @@ import { createRequest, setAclRequest } from '@/lib/protocol/proto';
 import { Database } from '@/server/processors/database';
 import { SessionTracker } from '@/server/session/session-tracker';
 import type { DataTree } from '@/server/tree/data-tree';
-import { column } from '@/server/tree/node-store';
+import { column, noSlot } from '@/server/tree/node-store';
 import { nodeCrc } from '@/server/tree/tree-digest';
+import { TreeWalk } from '@/server/tree/tree-snapshot';
 import { Stage, type TestClient } from './stage';
 
 /**
@@ -184,6 +185,87 @@ describe('for any requests and any batching of disk syncs', () => {
     });
     fc.assert(property, { numRuns: 400 });
   });
+});
+
+/** Apache's members walk by path, list each node's children when they write it, and do not omit new nodes. */
+function beginApacheSnapshot(database: Database): SnapshotInTheMaking {
+  const { nodes } = database.tree;
+  const walk = Object.assign(new TreeWalk(database.tree), {
+    zxidHigh: 2 ** 31 - 1,
+    slots: (function* below(path: string): Generator<number> {
+      const slot = nodes.find(path);
+      if (slot === noSlot) return;
+      const children = [...nodes.walk()].filter((one) => nodes.get(one, column.parent) === slot);
+      const paths = children.map((one) => nodes.path(one));
+      yield slot;
+      for (const child of paths) yield* below(child);
+    })(''),
+  } as object);
+  return {
+    cursor: { ...database.beginSnapshot(), writeNodes: (writer, count) => walk.write(writer, count) },
+    writer: new JuteWriter(),
+  };
+}
+
+test("the log rebuilds the tree from Apache's snapshots, which can have later znodes of the same name", () => {
+  const writes = fc.array(fc.tuple(fc.constantFrom('create', 'create', 'delete', 'set', 'clear'), path), {
+    maxLength: 12,
+    size: 'max',
+  });
+  const property = fc.property(
+    fc.subarray(names),
+    fc.array(writes, { minLength: 3, maxLength: 8 }),
+    (existing, rounds) => {
+      const stage = new Stage();
+      const writer = stage.session();
+      for (const name of existing) writer.create(name);
+      stage.log.sync();
+      const snapshot = beginApacheSnapshot(stage.database);
+      for (const round of rounds) {
+        for (const [kind, name] of round) {
+          stage.wallMs += 7;
+          const subtree = names.filter((one) => one.startsWith(name));
+          if (kind === 'create') for (const one of subtree) writer.create(one);
+          else if (kind === 'clear') for (const one of subtree.toReversed()) writer.delete(one, -1);
+          else if (kind === 'delete') writer.delete(name, -1);
+          else writer.setData(name, String(stage.wallMs), -1);
+        }
+        stage.log.sync();
+        snapshot.cursor.writeNodes(snapshot.writer, 1);
+      }
+      while (snapshot.cursor.writeNodes(snapshot.writer, 1)) continue;
+      const { tree } = restored(snapshot, stage.log.entries);
+      expect(describeTree(tree)).toEqual(describeTree(stage.database.tree));
+      expect(tree.digest.value).toBe(digestFromScratch(tree));
+    },
+  );
+  fc.assert(property, { numRuns: 400 });
+});
+
+test('digests are compared only from the end of a snapshot that is ahead of the log', () => {
+  const stage = new Stage();
+  const writer = stage.session();
+  writer.create('/a');
+  stage.log.sync();
+  const snapshot = { cursor: stage.database.beginSnapshot(), writer: new JuteWriter() };
+  const logged = stage.log.entries.length;
+  writer.create('/b');
+  writer.setData('/a', 'later', -1);
+  stage.log.sync();
+  while (snapshot.cursor.writeNodes(snapshot.writer, 1)) continue;
+  // A follower applies what a quorum has committed, even before its own log has it.
+  const database = restored(snapshot, []);
+  database.recovered();
+  replayed(stage.log.entries.slice(logged), database);
+  expect(describeTree(database.tree)).toEqual(describeTree(stage.database.tree));
+
+  const mismatched = vi.fn<(zxid: bigint) => void>();
+  database.onDigestMismatch = mismatched;
+  writer.create('/lost');
+  writer.create('/c');
+  stage.log.sync();
+  database.replay(stage.log.entries.at(-1)!);
+  expect(mismatched).toHaveBeenCalledExactlyOnceWith(stage.database.lastApplied);
 });
 
 test('recovery deletes the ephemerals of sessions that no longer exist', () => {
