@@ -14,6 +14,8 @@ const forecastCountMin = 100;
 const sampleEveryMs = 250;
 /** Something limits the work if it takes at least this share of the time. */
 const limitingShare = 0.25;
+/** The console also serves other requests, and short bursts cost it more time for each znode. */
+const consoleShare = { usual: 0.5, shortened: 0.8 };
 
 export interface WorkProgress {
   readonly done: number;
@@ -51,9 +53,10 @@ function limitBetween(from: Sample, to: Sample, clusters: readonly string[]): Wo
   const reasons = watches.map(({ pace }) => pace.reason);
   if (reasons.includes('overload')) return 'overload';
   if (held >= limitingShare) return reasons.includes('clients') ? 'clients' : null;
-  if (Math.max(waited, active) < limitingShare) return null;
-  if (active > waited) return 'console';
-  return watches.some(({ isShortened }) => isShortened) ? 'clients' : 'members';
+  const isShortened = watches.some((watch) => watch.isShortened);
+  if (active > waited && active >= consoleShare[isShortened ? 'shortened' : 'usual']) return 'console';
+  if (isShortened && Math.max(waited, active) >= limitingShare) return 'clients';
+  return waited >= limitingShare ? 'members' : null;
 }
 
 /** Slow work pauses for seconds between two transactions, so a window reaches back at least to the last advance. */

@@ -63,4 +63,9 @@ test('names the limit that took most of the time', async () => {
   expect(limitAfter(() => (time.activeMs += 800))).toBe('console');
   expect(limitAfter(() => (load.waitedMs += 800))).toBe('members');
   expect(limitAfter(() => (pacesOf(settings).writes.heldMs += 800))).toBe('clients');
+  expect(limitAfter(() => (time.activeMs += 400))).toBeNull();
+  load.isShortened = true;
+  expect(limitAfter(() => (time.activeMs += 600))).toBe('clients');
+  expect(limitAfter(() => (time.activeMs += 900))).toBe('console');
+  load.isShortened = false;
 });
