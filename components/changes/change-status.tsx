@@ -31,8 +31,9 @@ export function UndoneLink({ cluster, change }: { readonly cluster: string; read
 /** A change that succeeded has no badge. */
 export function OutcomeBadge({ change }: { readonly change: ChangeRow }) {
   const t = useTranslations('changes.status');
-  const { outcome, message, recorded } = change;
+  const { outcome, code, message, recorded } = change;
   if (outcome === 'done') return null;
+  if (code === 'STOPPED') return <Badge title={message ?? undefined}>{t('stopped')}</Badge>;
   const isUncertain = recorded?.uncertain === true;
   const [icon, tone] =
     outcome === 'failed' ? ([CircleX, 'danger'] as const) : ([CircleHelp, 'warn'] as const);

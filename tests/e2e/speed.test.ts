@@ -84,6 +84,8 @@ test('a job shows its speed while it plans and while it runs', async () => {
   await dialog.getByText(/^[\d,.]+ changes\/s · about .+ left/).waitFor();
   await dialog.getByRole('button', { name: 'Stop' }).click();
   await expect.poll(() => askJobs(`/${id}`), { timeout: 60_000 }).toMatchObject({ state: 'cancelled' });
+  await page.goto(running.url + pagePaths.changes('far'));
+  await page.locator('[data-change]').filter({ hasText: '/copy' }).getByText('Stopped').waitFor();
   await close();
 });
 

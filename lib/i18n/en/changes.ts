@@ -30,6 +30,7 @@ export const changes = {
   },
   status: {
     failed: 'Failed',
+    stopped: 'Stopped',
     unknown: 'Unknown',
     uncertain: 'Uncertain',
     uncertainWhy: 'This member logged the change, but its files do not show that the ensemble committed it.',

@@ -33,6 +33,7 @@ export const changes: Translation<typeof source> = {
   },
   status: {
     failed: '失败',
+    stopped: '已停止',
     unknown: '结果未知',
     uncertain: '不确定',
     uncertainWhy: '此成员已将该变更写入日志，但其文件无法证明集群已提交该变更。',

@@ -36,6 +36,7 @@ import {
   findJob,
   isOwnJob,
   isResumable,
+  isUndone,
   jobs,
   planning,
   unsavedJobs,
@@ -331,6 +332,7 @@ async function work(
   try {
     saveJob(store, ended);
     settleHead(store, ended, sent);
+    if (undoneEntryOf(ended) !== null) discardUndone(store, ended.cluster);
   } catch (error) {
     consoleHost().log.error(
       { event: 'jobNotKept', job: job.id, err: error },
@@ -343,6 +345,20 @@ async function work(
   }
 }
 
+/** An interrupted job needs no attention after its undo, unless it still has a partly deleted child. */
+function discardUndone(store: JobStore, cluster: string): void {
+  for (const job of store.listUnderWay(cluster))
+    if (job.state === 'interrupted' && isUndone(job) && store.cleanupOf(job.id).progress.partial === null)
+      discard(store, job);
+}
+
+function discard(store: JobStore, job: JobRecord): JobRecord {
+  const cancelled: JobRecord = { ...job, state: 'cancelled' };
+  store.put(cancelled);
+  settleHead(store, cancelled);
+  return cancelled;
+}
+
 function settleHead(store: JobStore, { id, head, state }: JobRecord, sent?: JournaledWrite): void {
   if (head === null) return;
   const { items, done, faults } = store.counts(id);
@@ -352,7 +368,11 @@ function settleHead(store: JobStore, { id, head, state }: JobRecord, sent?: Jour
   const result: Settlement =
     state === 'done' || (raced > 0 && applied === items)
       ? { outcome: 'done' }
-      : { outcome: 'failed', message: `${applied} of ${items} znodes; ${state}.` };
+      : {
+          outcome: 'failed',
+          code: state === 'cancelled' ? 'STOPPED' : null,
+          message: `${applied} of ${items} znodes; ${state}.`,
+        };
   const { children } = store.cleanupOf(id).progress.skipped;
   const skips = { code: 'CHILDREN_SKIPPED', message: `Skipped children: ${children}.` };
   const note = raced > 0 ? { code: lostRace.code } : children > 0 && state === 'done' && skips;
@@ -374,9 +394,7 @@ export function stopJob(cluster: ClusterSettings, id: string): JobView {
     begin(cluster, job, currentActor());
     busy.get(id)!.stopAsked = true;
   } else if (job.state === 'planned' || job.state === 'interrupted' || job.state === 'waiting') {
-    const cancelled: JobRecord = { ...job, state: 'cancelled' };
-    store.put(cancelled);
-    settleHead(store, cancelled);
+    const cancelled = discard(store, job);
     if (job.state === 'waiting') noteApproval('withdrawApproval', cancelled);
   }
   return readJob(cluster, id);

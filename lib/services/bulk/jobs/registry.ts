@@ -64,9 +64,12 @@ export const planning = singleton('planning', () => new Map<string, PlanBuilder>
 /** Job results that could not be stored, as on a full disk. They stay until the job resumes or the console stops. */
 export const unsavedJobs = singleton('unkeptJobs', () => new Map<string, JobRecord>());
 
+export const isUndone = ({ cluster, head }: JobRecord): boolean =>
+  head !== null && journal().undoneBy(cluster, head) !== null;
+
 /** A job that was stopped during planning has an incomplete plan. One that has run was reviewed and confirmed. */
 export function isResumable(job: JobRecord): boolean {
-  return job.state === 'interrupted' || (job.state === 'cancelled' && job.head !== null);
+  return job.state === 'interrupted' || (job.state === 'cancelled' && job.head !== null && !isUndone(job));
 }
 
 /** Estimates the minimum remaining time. Deletes run last, and cost less. */
@@ -129,7 +132,7 @@ export function viewOf(job: JobRecord): JobView {
     mayDecide: job.state === 'waiting' && mayDecide(job),
     mayUndo: job.state !== 'planning' && mayUndoJob(job),
     isOwn: isOwnJob(job),
-    isUndone: job.head !== null && journal().undoneBy(job.cluster, job.head) !== null,
+    isUndone: isUndone(job),
     resumable: isResumable(job) && (left > 0 || partialChild !== undefined),
     sample: store.items.sample(job.id, jobListedMax),
     faults: store.items.faults(job.id, jobListedMax),

@@ -115,10 +115,26 @@ test('an interrupted job can be cancelled, and the journal records its progress'
   expect(body.changes).toMatchObject([
     {
       outcome: 'failed',
+      code: 'STOPPED',
       items: stopped.done,
       message: `${stopped.done} of ${children + 1} znodes; cancelled.`,
     },
   ]);
+});
+
+test('an interrupted job is over after its undo, and cannot be resumed', async () => {
+  const id = await begin('turning', '/back', makeReadOnly);
+  await ended('turning', id, 'running');
+  settings.readOnly = false;
+  const undo = (await callRoute(jobs.POST, 'POST', 'turning', { body: { kind: 'restore', job: id } })).body
+    .id;
+  await ended('turning', undo, 'planning');
+  await run('turning', undo, 'back');
+  expect((await ended('turning', undo, 'running')).state).toBe('done');
+  const over = { state: 'cancelled', isUndone: true, resumable: false };
+  expect(await read('turning', id)).toMatchObject(over);
+  expect((await run('turning', id, 'back')).body).toMatchObject(over);
+  expect(await left('/back')).toBe(children);
 });
 
 test('continues on a new session after expiry, without losing or repeating operations', async () => {
