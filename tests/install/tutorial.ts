@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { onTestFinished } from 'vitest';
 import { followTutorial } from '../e2e/tutorial';
 import { launchBrowser } from '../support/browser';
@@ -10,7 +11,14 @@ export async function followTutorialAs(user: ChildOptions, ownEnsemble: string):
   const [port, serverPort] = [await freePort(), await ensemblePorts()];
   const zoodeck = startChild(
     'zoodeck',
-    ['--data', 'tutorial', '--port', String(port), '--server-port', String(serverPort)],
+    [
+      '--data',
+      path.join(user.env!.HOME!, 'tutorial'),
+      '--port',
+      String(port),
+      '--server-port',
+      String(serverPort),
+    ],
     user,
   );
   onTestFinished(async () => void (await zoodeck.stop(20_000)));
