@@ -1,8 +1,11 @@
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import type { JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { consoleHost } from '@/lib/config/host';
+import { defaultPace } from '@/lib/data/subtree/pace-control';
 import { openAcl, permissions } from '@/lib/protocol/data';
+import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
 import { journal } from '@/lib/services/core/journal/journal';
 import {
   cleanupOf,
@@ -40,7 +43,17 @@ beforeAll(async () => {
   ]);
   client = connectTo(member.port);
 });
-afterEach(() => void (proxy.before = null));
+// Measured sizes follow the machine's load. They decide the order of a plan, and so what each transaction deletes.
+beforeEach(() => {
+  for (const load of consoleHost().settings.clusters.map((one) => loadWatchOf(one))) {
+    vi.spyOn(load, 'batchSize').mockResolvedValue(defaultPace.batchSize);
+    vi.spyOn(load, 'transactionSize').mockResolvedValue(defaultPace.transactionSize);
+  }
+});
+afterEach(() => {
+  proxy.before = null;
+  vi.restoreAllMocks();
+});
 afterAll(async () => {
   await client?.close();
   await host?.stop();
@@ -65,7 +78,14 @@ async function race(from: number, count: number): Promise<void> {
 }
 
 test('each child is whole or gone when another client interferes and replies are lost', () => race(1, 3));
-test('each child is whole or gone with more seeds', { ...inLongTier, timeout: 900_000 }, () => race(100, 30));
+test(
+  'each child is whole or gone with more seeds, at the measured pace',
+  { ...inLongTier, timeout: 900_000 },
+  () => {
+    vi.restoreAllMocks();
+    return race(100, 30);
+  },
+);
 
 test('a lock stops the deletion of a large child at once, and its queues work after the restore', async () => {
   await plant(client, { ...table('/locked/t', 150), '/locked/other': '' });
