@@ -2,14 +2,12 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vi
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import type { JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
-import { consoleHost } from '@/lib/config/host';
-import { defaultPace } from '@/lib/data/subtree/pace-control';
 import { openAcl, permissions } from '@/lib/protocol/data';
-import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
 import { journal } from '@/lib/services/core/journal/journal';
 import {
   cleanupOf,
   contentsOf,
+  fixBatchSizes,
   journaledDeletes,
   raceCleanup,
   smallLimit,
@@ -43,13 +41,7 @@ beforeAll(async () => {
   ]);
   client = connectTo(member.port);
 });
-// Measured sizes follow the machine's load. They decide the order of a plan, and so what each transaction deletes.
-beforeEach(() => {
-  for (const load of consoleHost().settings.clusters.map((one) => loadWatchOf(one))) {
-    vi.spyOn(load, 'batchSize').mockResolvedValue(defaultPace.batchSize);
-    vi.spyOn(load, 'transactionSize').mockResolvedValue(defaultPace.transactionSize);
-  }
-});
+beforeEach(fixBatchSizes);
 afterEach(() => {
   proxy.before = null;
   vi.restoreAllMocks();

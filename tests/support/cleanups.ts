@@ -1,9 +1,12 @@
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import type { JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { consoleHost } from '@/lib/config/host';
+import { defaultPace } from '@/lib/data/subtree/pace-control';
 import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { isWithin } from '@/lib/protocol/path';
+import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
 import { journal } from '@/lib/services/core/journal/journal';
 import { Random } from '../sim/random';
 import { plan, run } from './import-jobs';
@@ -15,6 +18,14 @@ import { until } from './wait';
 
 /** About 60 deletes fit into a transaction. */
 export const smallLimit = { juteMaxBuffer: 3_500 };
+
+/** Measured sizes follow the machine's load. They decide the order of a plan, and so what each transaction deletes. */
+export function fixBatchSizes(): void {
+  for (const load of consoleHost().settings.clusters.map((one) => loadWatchOf(one))) {
+    vi.spyOn(load, 'batchSize').mockResolvedValue(defaultPace.batchSize);
+    vi.spyOn(load, 'transactionSize').mockResolvedValue(defaultPace.transactionSize);
+  }
+}
 
 /** The value and the ACL of each znode, by path. */
 export type Contents = Record<string, string>;

@@ -12,6 +12,7 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 import {
   cleanupOf,
   contentsOf,
+  fixBatchSizes,
   journaledDeletes,
   raceCleanup,
   smallLimit,
@@ -42,7 +43,10 @@ beforeAll(async () => {
   host = startServices([settings, cluster('direct', [server.port])]);
   client = connectTo(server.port);
 });
-afterEach(() => void (proxy.before = null));
+afterEach(() => {
+  proxy.before = null;
+  vi.restoreAllMocks();
+});
 afterAll(async () => {
   await client?.close();
   await host?.stop();
@@ -54,6 +58,7 @@ afterAll(async () => {
 const childrenOf = async (path: string) => (await client.getChildren(path)).value.children.sort();
 
 test('each child is whole or gone when another client interferes', async () => {
+  fixBatchSizes();
   const { skipped } = await raceCleanup(client, proxy, { seed: 1, losses: 0 });
   expect(skipped!.children).toBeGreaterThan(0);
 });
