@@ -11,7 +11,7 @@ process.env.REGISTRY_CA_CERTS ??= process.env.NODE_EXTRA_CA_CERTS ?? '';
 delete process.env.NODE_EXTRA_CA_CERTS;
 
 /** Test files run in parallel. They share only the machine, and tests/support/ports.ts gives them separate ports. */
-function project({ step, timeoutMs, sharesModules = false, ...own }: Project) {
+function project({ step, timeoutMs, sharesModules = false, hasOwnProcess = false, ...own }: Project) {
   const setup = ['property-settings'];
   if (!sharesModules) setup.push('fresh-modules');
   if (own.name.startsWith('e2e')) setup.push('failed-pages');
@@ -20,7 +20,7 @@ function project({ step, timeoutMs, sharesModules = false, ...own }: Project) {
     test: {
       ...own,
       // V8 keeps the counters of each copy of a module, so with coverage a reused worker would get slower with each file.
-      isolate: !sharesModules && process.argv.includes('--coverage.enabled'),
+      isolate: hasOwnProcess || (!sharesModules && process.argv.includes('--coverage.enabled')),
       tags: [{ name: 'long', description: 'Rows of a matrix that only the long tier runs.' }],
       testTimeout: timeoutMs,
       hookTimeout: timeoutMs,

@@ -7,6 +7,8 @@ export interface Project {
   readonly timeoutMs: number;
   /** The files of a worker share one process. Without this, each of them gets new modules (tests/support/fresh-modules.ts). */
   readonly sharesModules?: boolean;
+  /** Each file gets a new process. */
+  readonly hasOwnProcess?: boolean;
   readonly env?: Readonly<Record<string, string>>;
 }
 

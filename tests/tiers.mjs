@@ -1,5 +1,7 @@
 // Which test files belong to which vitest project, and which projects to which tier (docs/develop/testing.md).
+import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { projectFiles, root } from './support/project-files.mjs';
 
 /** Files whose `apache` is the newest release; elsewhere it is Debian's. */
 const newest = [
@@ -14,6 +16,11 @@ const apart = [
   'tests/lib/config/live-settings.test.ts',
   'tests/lib/launch/config-reloader.test.ts',
 ];
+
+/** Fake timers would also run whatever an earlier file left in the process, such as a client that keeps reconnecting. */
+const fakeTimers = projectFiles().filter(
+  (file) => /\.test\.tsx?$/.test(file) && readFileSync(`${root}/${file}`, 'utf8').includes('useFakeTimers('),
+);
 
 const makesNetworks = 'tests/e2e/outages.test.ts';
 const comparesLatencies = 'tests/e2e/incidents.test.ts';
@@ -34,12 +41,13 @@ export const projects = [
     name: 'unit',
     step: 'node',
     include: ['tests/{rules,server,components,lib}/**/*.test.{ts,tsx}'],
-    exclude: apart,
+    exclude: [...apart, ...fakeTimers],
     timeoutMs: 90_000,
     // Loading the modules again for each file would take longer than its tests.
     sharesModules: true,
   },
-  { name: 'unit-apart', step: 'node', include: apart, timeoutMs: 90_000 },
+  { name: 'unit-apart', step: 'node', include: apart, exclude: fakeTimers, timeoutMs: 90_000 },
+  { name: 'unit-timers', step: 'node', include: fakeTimers, timeoutMs: 90_000, hasOwnProcess: true },
   {
     name: 'sim',
     step: 'node',
