@@ -25,6 +25,12 @@ export class SharedReading<Reading> {
     if (this.pending !== null) return this.pending;
     if (this.last !== null && Math.abs(now - this.startedAt) < this.everyMs)
       return Promise.resolve(this.last);
+    return this.renew(now);
+  }
+
+  /** Reads again even if the last result is recent, so the caller must pace itself. A read in progress is shared. */
+  renew(now: number): Promise<Reading> {
+    if (this.pending !== null) return this.pending;
     this.startedAt = now;
     this.pending = this.read()
       .then((reading) => (this.last = reading))

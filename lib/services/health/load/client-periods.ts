@@ -83,7 +83,8 @@ export class ClientPeriods {
     if (rows.every(({ reading }) => reading?.up !== true))
       return { lists, gaps: rows.map(({ name }) => [name, 'unanswered']) };
     if (!this.budget.take(rows.length, now)) return null;
-    const { members } = await clusterConnections(cluster).fresh(now);
+    // An older list would move the requests since then into the next period.
+    const { members } = await clusterConnections(cluster).renew(now);
     const gaps: MemberGap[] = [];
     for (const { source, answer } of members) {
       if (answer === null) gaps.push([source.member, gapReasonOf(cluster.id, source)]);

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { firstRow } from '@/lib/services/core/probes/member-row';
 import { unread } from '@/lib/services/core/probes/reading';
+import { clusterConnections } from '@/lib/services/ensemble/sessions/session-reading';
 import { ClientPeriods } from '@/lib/services/health/load/client-periods';
 import { WordBudget } from '@/lib/services/health/load/pace';
 import { cluster, startServices } from '../../../../support/console-host';
@@ -8,7 +9,7 @@ import { HostClient } from '../../../../support/host-client';
 import { startInProcess } from '../../../../support/in-process';
 import { removeDir, tempDir } from '../../../../support/temp';
 
-test('requests are counted once if the probe of their member answers after its list of connections', async () => {
+async function startRounds() {
   const folder = await tempDir('load');
   const server = await startInProcess(folder);
   const main = cluster('main', [server.port]);
@@ -31,6 +32,18 @@ test('requests are counted once if the probe of their member answers after its l
     return periods.advance(step, [row], { busyMs: 8_000, restMs: 28_000 });
   };
   await round(0, 0, 0, 0);
+  return { main, round };
+}
+
+test('a period has all its requests, also if the connections were read for another purpose just before', async () => {
+  const { main, round } = await startRounds();
+  await clusterConnections(main).fresh(9_200);
+  expect(await round(10_000, 10_000, 20, 20)).toMatchObject([{ total: 20, named: 20 }]);
+  expect(await round(20_000, 20_000, 5, 5)).toMatchObject([{ total: 5, named: 5 }]);
+});
+
+test('requests are counted once if the probe of their member answers after its list of connections', async () => {
+  const { round } = await startRounds();
   expect(await round(10_000, 0, 20, 0)).toMatchObject([{ total: 20, named: 20 }]);
   expect(await round(20_000, 10_000, 20, 20)).toMatchObject([{ total: 20, named: 20 }]);
   expect(await round(30_000, 30_000, 0, 25)).toMatchObject([{ total: 5, named: 0 }]);
