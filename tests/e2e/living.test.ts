@@ -39,11 +39,12 @@ async function seeLockMove(page: Page): Promise<void> {
 test('one click starts the sample, the lock changes holder, and a program’s source is shown', async () => {
   const { page, faults, close } = await openOverview();
   await page.setViewportSize({ width: 1280, height: 720 });
-  const guideTop = async () => (await page.getByRole('button', { name: 'Open the guide' }).boundingBox())!.y;
-  const before = await guideTop();
+  const card = page.locator('section', { has: page.getByRole('button', { name: 'Open the guide' }) });
+  const cardTop = async () => (await card.boundingBox())!.y;
+  const before = await cardTop();
   await page.getByRole('button', { name: 'Start the sample' }).click();
   await seeLockMove(page);
-  expect(Math.abs((await guideTop()) - before)).toBeLessThan(30);
+  expect(await cardTop()).toBe(before);
   expect(await page.getByRole('list', { name: 'Problems' }).count()).toBe(0);
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   await page.getByRole('button', { name: 'Program: Lock' }).click();
