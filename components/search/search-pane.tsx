@@ -23,7 +23,7 @@ import { useLiveSearch, type LiveSearch } from '@/lib/queries/searches';
 import { SearchForm } from './search-form';
 import { SearchResults, type ChosenResult } from './search-results';
 import { SearchStatus } from './search-status';
-import { requestOf, useSearchChoice } from './use-search-choice';
+import { keepInHistory, requestOf, useSearchChoice } from './use-search-choice';
 
 export interface SearchPaneProps {
   readonly cluster: ClusterView;
@@ -43,7 +43,10 @@ export function SearchPane({ cluster, selected, onSelect }: SearchPaneProps) {
   const { view } = search;
   useAddress(view?.id ?? null, field);
   useRefreshAfterJobs(cluster.id, search);
-  const [chosen, onChoose] = useChosen(selected, onSelect);
+  const [chosen, onChoose] = useChosen(selected, (path, isInValue) => {
+    keepInHistory(choice);
+    onSelect(path, isInValue);
+  });
   const { excluded, onToggle, refusalAt, replace } = useReplace(cluster, search, choice.replace ?? '');
   const replacement = useDeferredValue(replace === null ? null : choice.replace);
   const toFirst = (): void => {

@@ -1,6 +1,6 @@
 'use client';
 
-import { parseAsBoolean, parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
+import { createSerializer, parseAsBoolean, parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
 import type { SearchRequest } from '@/lib/api/searches';
 import { patternError, searchSyntaxes, type SearchPattern } from '@/lib/base/search-pattern';
 import { pathError } from '@/lib/protocol/path';
@@ -25,6 +25,17 @@ const params = {
 export const useSearchChoice = () => useQueryStates(params, { throttleMs: 200 });
 
 export type SearchChoice = ReturnType<typeof useSearchChoice>[0];
+
+const serialize = createSerializer(params);
+
+/**
+ * Writes the form into the current history entry at once. An update that is still throttled would go into the next
+ * entry, and Back would lose it. The router ignores this write, because the entry's state is unchanged.
+ */
+export function keepInHistory(choice: SearchChoice): void {
+  const url = serialize(location.href, { ...choice, path: undefined });
+  if (url !== location.href) history.replaceState(history.state, '', url);
+}
 
 export const patternOf = ({ text, syntax, case: matchCase }: SearchChoice): SearchPattern => ({
   text,

@@ -107,6 +107,7 @@ test('a draft is shared with the editor, and a conflict during the review drops 
   await page.keyboard.type('9090');
   await row(page, port).getByRole('button', { name: port }).click();
   await page.getByRole('textbox').getByText('9090').waitFor();
+  await page.waitForURL(({ searchParams }) => searchParams.get('path') === `/conflict/shop/${port}`);
   await page.goBack();
   await page.reload();
   await shows(page, level, 'WARN');

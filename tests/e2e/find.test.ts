@@ -171,12 +171,16 @@ test('on a phone, a service is found, and a replacement by menu waits for approv
   await chooseAction(page, 'Tools', 'Search below');
   await button(page, 'Regular expression').tap();
   await searchField(page).fill('db-(\\d)');
+  await status(page, /^4 found/);
+  // The address is updated at intervals, so it lacks a replacement that is typed right after an update.
+  await page.waitForURL(/run=/);
   await page.getByLabel('Replace with', { exact: true }).fill('mysql-$1');
   await results(page).locator('ins', { hasText: 'mysql-1' }).first().tap();
   await page
     .getByRole('textbox', { name: /^Value of/ })
     .locator('mark', { hasText: 'db-1' })
     .waitFor();
+  await page.waitForURL(({ searchParams }) => searchParams.has('path'));
   await page.goBack();
   await button(page, 'Replace in 4 values…').tap();
   await page.getByRole('dialog').getByRole('button', { name: 'Request approval' }).tap();

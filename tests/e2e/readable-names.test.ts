@@ -132,6 +132,7 @@ test('the value toolbar copies the stored text, and view choices last across zno
   await chooseForValue(page, 'Wrap lines');
   await page.getByRole('treeitem', { name: 'payments' }).click();
   await valueText(page, payments).waitFor();
+  await page.waitForURL(({ searchParams }) => searchParams.get('path') === payments);
   await page.reload();
   await valueText(page, payments).getByText('604800000').waitFor();
   expect(await valueText(page, payments).locator('[data-line]').count()).toBe(1);

@@ -33,6 +33,7 @@ test('a note is added, removed and restored, and the timeline is copied as Markd
   await page.goto(`${stage.console.url}/c/main/metrics?range=1h`);
   await page.getByRole('button', { name: 'Timeline' }).click();
   await page.getByText('Nothing happened in this range').waitFor();
+  await page.waitForURL(/view=timeline/);
   await loadSample(stage.console.url, 'main');
   await page.reload();
   const list = page.getByRole('list', { name: 'Timeline' });
