@@ -172,10 +172,12 @@ test('on a phone, a service is found, and a replacement by menu waits for approv
   await button(page, 'Regular expression').tap();
   await searchField(page).fill('db-(\\d)');
   await status(page, /^4 found/);
-  // The address is updated at intervals, so it lacks a replacement that is typed right after an update.
   await page.waitForURL(/run=/);
+  // The address is updated by a timer, so it still lacks the replacement when the result is opened.
+  await page.clock.pauseAt(Date.now() + 20_000);
   await page.getByLabel('Replace with', { exact: true }).fill('mysql-$1');
   await results(page).locator('ins', { hasText: 'mysql-1' }).first().tap();
+  await page.clock.resume();
   await page
     .getByRole('textbox', { name: /^Value of/ })
     .locator('mark', { hasText: 'db-1' })
