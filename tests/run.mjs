@@ -37,5 +37,6 @@ await Promise.all([
   run.inTurn([...(needsConsole ? [buildStep] : []), ...chosen(typecheck)]),
   run.inTurn(chosen(lint, format, deadcode)),
 ]);
-if (files.length > 0) await run.inTurn([vitestStep('tests', files, { hasCoverage: flags.coverage })]);
+if (files.length > 0)
+  await run.inTurn([vitestStep('tests', files, { hasCoverage: flags.coverage, rows: '!long' })]);
 run.finish();

@@ -32,7 +32,7 @@ const buildsImage = 'tests/install/image.test.ts';
 const runsKubernetes = 'tests/install/cluster.test.ts';
 const buildsFromGit = ['tests/install/project.test.ts', 'tests/install/release.test.ts'];
 
-/** A limit only ends a test that hangs. Beside the others, a system test can take several times as long as alone. */
+/** A limit only ends a test that hangs. Beside the others, a test can take several times as long as alone. */
 const hangMs = 480_000;
 
 /** @type {import('./tiers.d.mts').Project[]} */
@@ -42,12 +42,12 @@ export const projects = [
     step: 'node',
     include: ['tests/{rules,server,components,lib}/**/*.test.{ts,tsx}'],
     exclude: [...apart, ...fakeTimers],
-    timeoutMs: 90_000,
+    timeoutMs: hangMs,
     // Loading the modules again for each file would take longer than its tests.
     sharesModules: true,
   },
-  { name: 'unit-apart', step: 'node', include: apart, exclude: fakeTimers, timeoutMs: 90_000 },
-  { name: 'unit-timers', step: 'node', include: fakeTimers, timeoutMs: 90_000, hasOwnProcess: true },
+  { name: 'unit-apart', step: 'node', include: apart, exclude: fakeTimers, timeoutMs: hangMs },
+  { name: 'unit-timers', step: 'node', include: fakeTimers, timeoutMs: hangMs, hasOwnProcess: true },
   {
     name: 'sim',
     step: 'node',
@@ -55,7 +55,7 @@ export const projects = [
     exclude: [moreSeeds],
     timeoutMs: 900_000,
   },
-  { name: 'api', step: 'node', include: ['tests/api/**/*.test.ts'], timeoutMs: 120_000 },
+  { name: 'api', step: 'node', include: ['tests/api/**/*.test.ts'], timeoutMs: hangMs },
 
   {
     name: 'process',
@@ -106,7 +106,7 @@ export const projects = [
   },
   { name: 'field-heavy', step: 'heavy', include: [hasDeadlines], timeoutMs: hangMs },
 
-  // The long tier also runs some rows of the system tier's files (tests/support/matrix.ts).
+  // The long tier also runs some rows of the other tiers' files (tests/support/matrix.ts).
   { name: 'sim-more', step: 'seeds', include: [moreSeeds], timeoutMs: 5_400_000 },
   { name: 'process-releases', step: 'releases', include: [otherReleases], timeoutMs: hangMs },
   { name: 'install-image', step: 'image', include: [buildsImage], timeoutMs: hangMs },

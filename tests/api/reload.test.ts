@@ -103,4 +103,4 @@ clusters:
   writeFileSync(file, `${config('/new', '/open')}  - { id: third, conect: '127.0.0.1:1' }\n`);
   const status = await ann.when<ConfigurationStatus>('/settings/reload', ({ invalid }) => invalid !== null);
   expect(status.invalid!.issues).toMatchObject([{ line: 10 }, { line: 10 }]);
-}, 300_000);
+});

@@ -4,6 +4,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
+import { inLongTier } from '../support/matrix';
 import { Writer } from '../support/writer';
 import { axeFaults, axeFaultsLightAndDark } from './axe';
 import { sharedPage } from './navigation';
@@ -95,12 +96,12 @@ test('killing the leader shows the election live, and the member rejoins', async
   const pid = await readFile(path.join(console.dataDir, name, 'zookeeper_server.pid'), 'utf8');
   process.kill(Number(pid), 'SIGKILL');
   const leaders = page.getByRole('list', { name: 'Leaders' });
-  await leaders.getByText('epoch 2').waitFor({ timeout: 30_000 });
+  await leaders.getByText('epoch 2').waitFor();
   // The member is restarted at once. Whether the console sees it down in between, or only restarted, depends on the
   // timing of the next probe.
   const away = page.getByText(new RegExp(`^${before} (is back|restarted)$`));
-  await away.waitFor({ timeout: 30_000 });
-  await page.getByText('4 of 4 up').waitFor({ timeout: 30_000 });
+  await away.waitFor();
+  await page.getByText('4 of 4 up').waitFor();
   // The list and the table name the same leader, which can be the killed member if it came back in time.
   const after = await leaders.getByRole('listitem').first().innerText();
   expect(after).toContain(await leaderShown(page));
@@ -133,7 +134,7 @@ describe('each page works with the bundled ensemble, and is accessible in light 
   );
 });
 
-describe('each page fits 390 pixels, in Chinese too', () => {
+describe('each page fits 390 pixels, in Chinese too', inLongTier, () => {
   const visit = sharedPage(() =>
     openPage(browser, { viewport: { width: 390, height: 844 }, locale: 'zh-CN' }),
   );

@@ -133,7 +133,7 @@ describe('wrong, unreachable or restricted members', () => {
           .filter({ hasText: /^zookeeper/ })
           .waitFor();
         await go(page, pagePaths.sessions(name));
-        await page.getByText(address).first().waitFor({ timeout: 45_000 });
+        await page.getByText(address).first().waitFor();
         await page
           .getByRole('grid', { name: 'Sessions' })
           .getByText(members.get('apache')!.address)

@@ -6,6 +6,7 @@ import { JuteReader } from '@/lib/jute/reader';
 import { openAcl } from '@/lib/protocol/data';
 import { readMultiRequest } from '@/lib/protocol/multi';
 import { ops } from '@/lib/protocol/ops';
+import { inLongTier } from '../support/matrix';
 import { startMember, type Member } from '../support/member';
 import { otherClient } from '../support/other-client';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
@@ -235,46 +236,50 @@ function killAfter(count: number): Promise<void> {
   );
 }
 
-test('a deletion of 20,000 znodes interrupted by kill -9 resumes and reports every znode', async () => {
-  await createMany('/doomed');
-  const api = `${stage.console.url}/api/clusters/plain/jobs`;
-  const send = async (url: string, body: object): Promise<JobView> => {
-    const headers = { 'content-type': 'application/json', origin: stage.console.url };
-    const reply = await fetch(url, { method: 'POST', headers, body: JSON.stringify(body) });
-    return (await reply.json()) as JobView;
-  };
-  const { id } = await send(api, { kind: 'deleteTree', paths: ['/doomed'] });
-  const read = async () => (await (await fetch(`${api}/${id}`)).json()) as JobView;
-  await until('it is planned', async () => ((await read()).state === 'planned' ? true : undefined), 60_000);
-  await Promise.all([killAfter(1000), send(`${api}/${id}`, { confirm: 'doomed' })]);
+test(
+  'a deletion of 20,000 znodes interrupted by kill -9 resumes and reports every znode',
+  inLongTier,
+  async () => {
+    await createMany('/doomed');
+    const api = `${stage.console.url}/api/clusters/plain/jobs`;
+    const send = async (url: string, body: object): Promise<JobView> => {
+      const headers = { 'content-type': 'application/json', origin: stage.console.url };
+      const reply = await fetch(url, { method: 'POST', headers, body: JSON.stringify(body) });
+      return (await reply.json()) as JobView;
+    };
+    const { id } = await send(api, { kind: 'deleteTree', paths: ['/doomed'] });
+    const read = async () => (await (await fetch(`${api}/${id}`)).json()) as JobView;
+    await until('it is planned', async () => ((await read()).state === 'planned' ? true : undefined), 60_000);
+    await Promise.all([killAfter(1000), send(`${api}/${id}`, { confirm: 'doomed' })]);
 
-  const { page, faults, close } = await stage.open();
-  const dialog = page.getByRole('dialog');
-  await page.goto(pageUrl(stage.console.url, 'plain', 'overview'));
-  await page.getByRole('link', { name: '1 job interrupted' }).click();
-  await page.getByRole('button', { name: 'Delete: /doomed' }).click();
-  await dialog.getByText(/^Interrupted after /).waitFor();
-  const half = await read();
-  expect(half.done).toBeGreaterThan(1000);
-  expect(half.done).toBeLessThan(doomed);
-  expect(await axeFaults(page)).toEqual([]);
-  await dialog.getByLabel('Type doomed to confirm').fill('doomed');
-  await dialog.getByRole('button', { name: 'Resume' }).click();
-  await dialog.getByText('20,000 of 20,000 done').waitFor({ timeout: 120_000 });
-  expect(await writer.exists('/doomed')).toBe(false);
-  const lines = (await (await fetch(`${api}/${id}/report`)).text()).trim().split(/\r?\n/);
-  expect(lines.filter((line) => /\bdone\b/.test(line))).toHaveLength(doomed);
-  // Every znode has a history entry, including those of the interrupted batch, so the whole job can be undone.
-  const back = await send(api, { kind: 'restore', job: id });
-  const planned = await until(
-    'the way back is planned',
-    async () => {
-      const view = (await (await fetch(`${api}/${back.id}`)).json()) as JobView;
-      return view.state === 'planning' ? undefined : view;
-    },
-    60_000,
-  );
-  expect(planned).toMatchObject({ state: 'planned', items: doomed, left: [] });
-  expect(faults).toEqual([]);
-  await close();
-}, 300_000);
+    const { page, faults, close } = await stage.open();
+    const dialog = page.getByRole('dialog');
+    await page.goto(pageUrl(stage.console.url, 'plain', 'overview'));
+    await page.getByRole('link', { name: '1 job interrupted' }).click();
+    await page.getByRole('button', { name: 'Delete: /doomed' }).click();
+    await dialog.getByText(/^Interrupted after /).waitFor();
+    const half = await read();
+    expect(half.done).toBeGreaterThan(1000);
+    expect(half.done).toBeLessThan(doomed);
+    expect(await axeFaults(page)).toEqual([]);
+    await dialog.getByLabel('Type doomed to confirm').fill('doomed');
+    await dialog.getByRole('button', { name: 'Resume' }).click();
+    await dialog.getByText('20,000 of 20,000 done').waitFor({ timeout: 120_000 });
+    expect(await writer.exists('/doomed')).toBe(false);
+    const lines = (await (await fetch(`${api}/${id}/report`)).text()).trim().split(/\r?\n/);
+    expect(lines.filter((line) => /\bdone\b/.test(line))).toHaveLength(doomed);
+    // Every znode has a history entry, including those of the interrupted batch, so the whole job can be undone.
+    const back = await send(api, { kind: 'restore', job: id });
+    const planned = await until(
+      'the way back is planned',
+      async () => {
+        const view = (await (await fetch(`${api}/${back.id}`)).json()) as JobView;
+        return view.state === 'planning' ? undefined : view;
+      },
+      60_000,
+    );
+    expect(planned).toMatchObject({ state: 'planned', items: doomed, left: [] });
+    expect(faults).toEqual([]);
+    await close();
+  },
+);

@@ -104,7 +104,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
       const range = page.getByRole('group', { name: 'Range' });
       expect(await range.locator('[tabindex="0"]').allInnerTexts()).toEqual(['15 min']);
       const before = await lines.first().getAttribute('d');
-      await expect.poll(() => lines.first().getAttribute('d'), { timeout: 30_000 }).not.toBe(before);
+      await expect.poll(() => lines.first().getAttribute('d')).not.toBe(before);
     }));
 
   test('the time cursor from the pointer or keyboard appears on every chart', () =>

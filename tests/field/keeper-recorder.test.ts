@@ -25,20 +25,12 @@ describe('all clients’ changes on ClickHouse Keeper', () => {
 
   test('are recorded with a recursive watch', async () => {
     await start('new');
-    await until(
-      'a watch records',
-      async () => ((await view('new')).state === 'level' ? true : undefined),
-      20_000,
-    );
+    await until('a watch records', async () => ((await view('new')).state === 'level' ? true : undefined));
     expect(await view('new')).toMatchObject({ source: 'watch', fault: 'keeper' });
   });
 
   test('need a release with recursive watches', async () => {
     await start('old');
-    await until(
-      'the reason',
-      async () => ((await view('old')).fault === 'noWatches' ? true : undefined),
-      20_000,
-    );
+    await until('the reason', async () => ((await view('old')).fault === 'noWatches' ? true : undefined));
   });
 });

@@ -6,12 +6,8 @@ import { runFuzz, targets } from './fuzz-run';
 const cases = 50_000;
 const seed = 1;
 
-test(
-  'no damaged frame, file, config or query crashes the server, leaks a session or loses a write',
-  { timeout: 120_000 },
-  async () => {
-    const { failures, done } = await runFuzz({ cases, seed });
-    expect(failures.map(({ error, replay }) => `${error.message}; again: ${replay}`)).toEqual([]);
-    expect([...done.keys()].sort()).toEqual(targets.map(({ name }) => name).sort());
-  },
-);
+test('no damaged frame, file, config or query crashes the server, leaks a session or loses a write', async () => {
+  const { failures, done } = await runFuzz({ cases, seed });
+  expect(failures.map(({ error, replay }) => `${error.message}; again: ${replay}`)).toEqual([]);
+  expect([...done.keys()].sort()).toEqual(targets.map(({ name }) => name).sort());
+});

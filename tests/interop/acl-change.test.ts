@@ -19,7 +19,7 @@ import { callRoute, cluster, startServices, type ServicesHost } from '../support
 import { MixedEnsemble } from '../support/ensemble-members';
 import { holdTransaction } from '../support/held-work';
 import { plan, run } from '../support/import-jobs';
-import { describeMatrix } from '../support/matrix';
+import { describeMatrix, testMatrix } from '../support/matrix';
 import { startMember, type Member } from '../support/member';
 import { plant } from '../support/plant';
 import { until } from '../support/wait';
@@ -168,7 +168,7 @@ describeMatrix(['apache', 'apache 3.4', 'apache 3.9'] as const, { long: ['apache
     await member?.stop();
   });
 
-  test.each(seeds)(
+  testMatrix(seeds, { long: seeds.slice(1).map(String) })(
     'changes and their undos agree with real operations as each identity (seed %i)',
     async (seed) => {
       const world = await AclWorld.plant(member.port, `/seed-${seed}`, seed, kind !== 'apache 3.4');

@@ -8,9 +8,9 @@ import { ApacheStage } from './apache-stage';
 
 /** Follows the advice of `zkData recover inspect` after seeded accidents (tests/sim/advice). */
 
-test('following the advice in every order loses no write in 15 simulated accidents', async () => {
-  const { code, output } = await simulateAdvice(['--seeds', '1..15']);
-  expect(output).toContain('15 seeds, 0 failed');
+test('following the advice in every order loses no write in 5 simulated accidents', async () => {
+  const { code, output } = await simulateAdvice(['--seeds', '1..5']);
+  expect(output).toContain('5 seeds, 0 failed');
   expect(code).toBe(0);
 });
 

@@ -152,7 +152,7 @@ export class ApacheStage implements Stage {
       const before = logs();
       for (const [id, { pid }] of this.children) if (id !== leader) process.kill(pid, 'SIGSTOP');
       send(client, write).catch(() => {});
-      await until('the leader logs the write', async () => !logs().equals(before) || undefined, 30_000);
+      await until('the leader logs the write', async () => !logs().equals(before) || undefined);
       await this.stop(this.running);
     });
   }

@@ -24,7 +24,7 @@ beforeAll(async () => {
   - { id: c, connect: '127.0.0.1:${proxy.port}', juteMaxBuffer: 16384, adminServer: false, metricsProvider: false }
 `;
   deck = await startConsole({ config });
-}, 360_000);
+});
 afterAll(async () => {
   await client?.close();
   await deck?.stop();

@@ -85,7 +85,7 @@ describe('the client', () => {
       (await watcher.exists('/mortal')).value === null ? true : undefined,
     );
     proxy.refuse(false);
-    await until('it is back', () => (attached.length === 2 ? true : undefined), 20_000);
+    await until('it is back', () => (attached.length === 2 ? true : undefined));
     expect(attached).toEqual([true, true]);
     expect(client.status.sessionId).not.toBe(sessionId);
     const events: string[] = [];

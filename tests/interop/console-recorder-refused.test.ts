@@ -58,30 +58,18 @@ test.each([
   ['secured', 'tls'],
 ])('the quorum port of the cluster "%s" is reported with the fault %s', async (id, fault) => {
   await turn(id, true);
-  await until(
-    `the fault ${fault}`,
-    async () => ((await view(id)).fault === fault ? true : undefined),
-    25_000,
-  );
+  await until(`the fault ${fault}`, async () => ((await view(id)).fault === fault ? true : undefined));
   await turn(id, false);
   expect(await view(id)).toMatchObject({ state: 'off', fault: null });
 });
 
 test('falls back to a watch if the quorum port is closed', async () => {
   await turn('closed', true);
-  await until(
-    'the fault',
-    async () => ((await view('closed')).fault === 'closed' ? true : undefined),
-    25_000,
-  );
-  const told = await until(
-    'a watch records',
-    async () => {
-      const one = await view('closed');
-      return one.source === 'watch' && one.state === 'level' ? one : undefined;
-    },
-    25_000,
-  );
+  await until('the fault', async () => ((await view('closed')).fault === 'closed' ? true : undefined));
+  const told = await until('a watch records', async () => {
+    const one = await view('closed');
+    return one.source === 'watch' && one.state === 'level' ? one : undefined;
+  });
   expect(told).toMatchObject({ fault: 'closed', addresses: [expect.stringMatching(/^127/)] });
 });
 

@@ -13,7 +13,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { callRoute } from '../support/console-host';
-import { describeMatrix } from '../support/matrix';
+import { describeMatrix, inLongTier } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { recordedConsole, type RecordedConsole } from '../support/recorded-console';
 import { until } from '../support/wait';
@@ -166,7 +166,7 @@ describe('large undo jobs', () => {
   const scene = recordedConsole('zoodeck', {}, undefined, 'large');
   const { newest, plan, run } = undoing('large', scene);
 
-  test('restores all 10,000 znodes that one transaction deleted, but no ephemerals', async () => {
+  test('restores all 10,000 znodes that one transaction deleted, but no ephemerals', inLongTier, async () => {
     const { client } = scene;
     await client.create('/large', null, openAcl, 'persistent');
     const paths = Array.from({ length: 10_000 }, (_, index) => `/large/${index}`);

@@ -64,7 +64,7 @@ test.each([
       await stage.open('a');
       stage.send('a', 'createTTL', { ...node('/ttl'), ttl: -1n });
       if (ends) {
-        await until('the server ended', () => (member.child.running() ? undefined : true), 30_000);
+        await until('the server ended', () => (member.child.running() ? undefined : true));
       } else {
         await stage.receive('a');
         expect(stage.lines.at(-1)).toMatch(/BADARGUMENTS\(-8\)$/);

@@ -326,7 +326,7 @@ test.each(directions)(
     await until(
       'the lonely leader logs a transaction',
       () => logged(third, '/only-here') || undefined,
-      30_000,
+      undefined,
       5,
     );
     await third.kill();

@@ -56,7 +56,7 @@ const mixtures: [string, readonly MemberKind[]][] = [
   ['Apache’s that ours leads', ['apache', 'apache', 'zoodeck', 'apache']],
 ];
 
-testMatrix(mixtures, { long: ['Apache’s'] })(
+testMatrix(mixtures, { long: ['Apache’s', 'ours that Apache’s leads'] })(
   'members join, change role and ports, and leave (%s)',
   async (_name, kinds) => {
     const ensemble = await startReconfigurable(kinds, { joiners: [4] });

@@ -48,7 +48,12 @@ async function sendAndLeave(kind: 'apache' | 'zoodeck', settings: Record<string,
       );
       return { made: made! - 6, stale: stale!, dropped: dropped! };
     };
-    await until('the first is done', async () => ((await figures()).made > 0 ? true : undefined), 30_000, 2);
+    await until(
+      'the first is done',
+      async () => ((await figures()).made > 0 ? true : undefined),
+      undefined,
+      2,
+    );
     stage.drop('b');
     let last = -1;
     return await until(`what ${kind} makes of it has ended`, async () => {

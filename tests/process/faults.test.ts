@@ -3,6 +3,7 @@ import { faultNames, type FaultName } from '../faults/nemesis';
 import { FaultRun } from '../faults/fault-run';
 import { MemberNetwork } from '../faults/network';
 import { startChild } from '../support/child';
+import { inLongTier } from '../support/matrix';
 import type { MemberKind } from '../support/member';
 import { RawConnection } from '../support/raw-connection';
 import { until } from '../support/wait';
@@ -30,7 +31,6 @@ const mixed: readonly FaultName[] = [
   'many ephemerals',
   'rolling',
 ];
-const testMs = 240_000;
 
 let run: FaultRun | null = null;
 let broken = false;
@@ -55,16 +55,11 @@ async function expectPromisesKept(
   expect(result.elections).toBeGreaterThan(0);
 }
 
-test(
-  'three Zoodeck members keep all guarantees under injected faults',
-  () => expectPromisesKept(['zoodeck', 'zoodeck', 'zoodeck'], ours),
-  testMs,
-);
+test('three Zoodeck members keep all guarantees under injected faults', () =>
+  expectPromisesKept(['zoodeck', 'zoodeck', 'zoodeck'], ours));
 
-test(
-  'two Zoodeck members and one Apache member keep all guarantees under injected faults',
-  () => expectPromisesKept(['zoodeck', 'zoodeck', 'apache'], mixed),
-  testMs,
+test('two Zoodeck members and one Apache member keep all guarantees under injected faults', inLongTier, () =>
+  expectPromisesKept(['zoodeck', 'zoodeck', 'apache'], mixed),
 );
 
 test('the test network silently drops packets in one direction until it is healed', async () => {

@@ -15,7 +15,7 @@ import { until } from '../support/wait';
 let running: RunningConsole;
 beforeAll(async () => {
   running = await startConsole();
-}, 300_000);
+});
 afterAll(() => running?.stop());
 
 /** Sends a raw request, as simple non-browser clients do, and returns the whole response. */

@@ -123,24 +123,20 @@ const runs = Object.keys(transientFaults).flatMap((name) =>
   (['large', 'small'] as const).map((size) => ({ name, size })),
 );
 
-test(
-  'a file is uploaded, listed, downloaded and deleted although each request fails once',
-  { timeout: 120_000 },
-  async () => {
-    const run = async ({ name, size }: (typeof runs)[number]) =>
-      expect(await lifeOfFile(size, name, () => true)).toEqual(expect.arrayContaining(actionsOf[size]));
-    await pMap(
-      runs.filter(({ name }) => !(name in stalls)),
-      run,
-      { concurrency: 6 },
-    );
-  },
-);
+test('a file is uploaded, listed, downloaded and deleted although each request fails once', async () => {
+  const run = async ({ name, size }: (typeof runs)[number]) =>
+    expect(await lifeOfFile(size, name, () => true)).toEqual(expect.arrayContaining(actionsOf[size]));
+  await pMap(
+    runs.filter(({ name }) => !(name in stalls)),
+    run,
+    { concurrency: 6 },
+  );
+});
 
 // Stalls need a short timeout, which healthy requests would exceed beside the other faults' transfers.
 test(
   'a file is uploaded, listed, downloaded and deleted although each kind of request stalls once',
-  { timeout: 120_000 },
+  inLongTier,
   async () => {
     const run = async ({ name, size }: (typeof runs)[number]) =>
       expect(await lifeOfFile(size, name, (_, isNew) => isNew)).toEqual(

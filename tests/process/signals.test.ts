@@ -8,6 +8,7 @@ import { serverCommand, ServerProcess } from '@/lib/launch/server-process';
 import { zooCfg } from '@/lib/launch/zoo-cfg';
 import { type Child, runToEnd, startChild } from '../support/child';
 import { consoleEnv } from '../support/console-env';
+import { testMatrix } from '../support/matrix';
 import { root } from '../support/member';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -27,7 +28,7 @@ beforeAll(async () => {
   home = await tempDir('signals');
   data = path.join(home, 'data');
   ports = (await freePorts(2)) as [number, number];
-}, 300_000);
+});
 afterEach(async () => {
   // Processes left by a failed case would make all later cases fail.
   for (const pid of running === null ? [] : [running.launcher, running.server]) {
@@ -86,7 +87,9 @@ async function stopsInOrder({ child, launcher, server }: Processes): Promise<voi
 }
 
 describe.each(['SIGTERM', 'SIGHUP', 'SIGKILL'] as const)('on %s, everything shuts down cleanly', (signal) => {
-  test.each(['npm', 'shell', 'launcher'] as const)('sent to the %s', async (name) => {
+  testMatrix(['npm', 'shell', 'launcher'] as const, {
+    long: signal === 'SIGTERM' ? [] : ['shell', 'launcher'],
+  })('sent to the %s', async (name) => {
     const processes = await npmStart();
     process.kill(processes[name], signal);
     await stopsInOrder(processes);
@@ -106,11 +109,14 @@ test.each(['SIGINT', 'SIGTERM'] as const)(
   },
 );
 
-test.each(['SIGTERM', 'SIGKILL'] as const)('%s to npx stops the command that it runs', async (signal) => {
-  const processes = await start('npx', 'zoodeck');
-  process.kill(processes.npm, signal);
-  await stopsInOrder(processes);
-});
+testMatrix(['SIGTERM', 'SIGKILL'] as const, { long: ['SIGKILL'] })(
+  '%s to npx stops the command that it runs',
+  async (signal) => {
+    const processes = await start('npx', 'zoodeck');
+    process.kill(processes.npm, signal);
+    await stopsInOrder(processes);
+  },
+);
 
 test('a console under nohup keeps running without its terminal and npm until it is stopped', async () => {
   const processes = await start('bash', '-c', 'nohup "$0" "$@"', 'npm', 'start', '--');

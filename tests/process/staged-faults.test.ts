@@ -42,14 +42,10 @@ async function roleOf({ clientPort }: BundledMember): Promise<string> {
 }
 const roles = () => Promise.all(members.map(roleOf));
 const untilRoles = (what: string, holds: (now: readonly string[]) => boolean) =>
-  until(
-    what,
-    async () => {
-      const now = await roles();
-      return holds(now) ? now : undefined;
-    },
-    30_000,
-  );
+  until(what, async () => {
+    const now = await roles();
+    return holds(now) ? now : undefined;
+  });
 const isWhole = (now: readonly string[]): boolean =>
   now.toSorted().join() === 'follower,follower,leader,observer';
 const leader = async (): Promise<BundledMember> => members[(await roles()).indexOf('leader')]!;

@@ -31,7 +31,7 @@ beforeAll(async () => {
     encoding: 'utf8',
   });
   if (build.status !== 0) throw new Error(`the build failed:\n${build.stdout}${build.stderr}`);
-}, 300_000);
+});
 afterEach(async () => {
   for (const child of running.splice(0)) await child.stop(20_000);
 });

@@ -72,7 +72,7 @@ test(
     start('--exec', '(sleep 3; kill "$(cat "$UNITS/$ZK_MEMBER.pid")") &', '--json');
     for (const index of [0, 1, 2]) {
       const member = await requested(index);
-      await until('it has stopped', () => (member.running ? undefined : true), 30_000);
+      await until('it has stopped', () => (member.running ? undefined : true));
       expect(requests()).toHaveLength(index + 1);
       await member.start();
     }
@@ -95,7 +95,7 @@ test('the script of docs/server/migration.md can be run again after an interrupt
   await writePids();
   const replace = async (index: number) => {
     const member = await requested(index);
-    await until('it has stopped', () => (member.running ? undefined : true), 30_000);
+    await until('it has stopped', () => (member.running ? undefined : true));
     await member.start();
     return member.address;
   };

@@ -47,12 +47,14 @@ test('CI does not run the long tier, or install what only that tier needs', () =
 });
 
 // Otherwise a row would run in two tiers, or in none.
-test('only files of the system tier have rows for the long tier, and the runner finds each of them', () => {
+test('only files of the fast and system tiers have rows for the long tier, and the runner finds each of them', () => {
   const own = ['tests/support/matrix.ts', 'tests/rules/tiers.test.ts'];
   const tagging = sources(/^tests\/.*\.tsx?$/)
     .filter(({ file, text }) => !own.includes(file) && /support\/matrix'|tags: \[?'long'/.test(text))
     .map(({ file }) => file);
-  const shared = files.filter(({ tiers }) => tiers.join() === 'system,long').map(({ file }) => file);
+  const shared = files
+    .filter(({ tiers }) => /^(fast|system),long$/.test(tiers.join()))
+    .map(({ file }) => file);
   expect(tagging.length).toBeGreaterThan(0);
   expect(tagging).toEqual(shared.sort());
 });

@@ -75,8 +75,8 @@ async function runFiles(tier, files) {
     names.flatMap((name) => {
       const own = files.filter(({ step }) => step === name);
       const wrap = canUnshare && steps[name].hasOwnNetwork ? ownNetwork : [];
-      // Both tiers run the steps of the system tier, each with its own rows.
-      const rows = steps[name].tier === 'system' ? { system: '!long', long: 'long' }[tier] : undefined;
+      // The long tier also runs the steps of the other tiers, with its own rows.
+      const rows = steps[name].tier === 'long' ? undefined : { system: '!long', long: 'long' }[tier];
       return own.length === 0 ? [] : [vitestStep(name, own, { wrap, rows })];
     });
 
@@ -91,6 +91,7 @@ async function runFiles(tier, files) {
     if (countWith('releases') >= 10) await run.inTurn([classArchivesStep]);
     // The seed runs use the idle time of all other steps.
     const seeds = run.inTurn(chosen('seeds'));
+    await run.inTurn(chosen('node'));
     // Some server and image tests create networks, so no browser may run at the same time.
     await sideBySide([['servers', 'releases'], ['image']]);
     await sideBySide([['browser'], ['field', 'background']], canUnshare);

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { failuresOf } from '../lib/services/health/diagnosis/generated/clients/experience';
 import { simulate, simulateAdvice, simulateClients } from './simulate';
 
-test('340 more seeds lose no acknowledged write, keep one history, and recover after the faults', async () => {
-  const { code, output } = await simulate(['--seeds', '61..400'], { hasLowPriority: true });
-  expect(output).toContain('340 seeds, 0 failed');
+test('375 more seeds lose no acknowledged write, keep one history, and recover after the faults', async () => {
+  const { code, output } = await simulate(['--seeds', '26..400'], { hasLowPriority: true });
+  expect(output).toContain('375 seeds, 0 failed');
   expect(code).toBe(0);
 });
 
@@ -16,15 +16,15 @@ test('every pair of sizes with every leader loses no write, and ends or is refus
   expect(code).toBe(0);
 });
 
-test('90 more seeds of the client and the recipes pass', async () => {
-  const { code, output } = await simulateClients(['--seeds', '41..130'], { hasLowPriority: true });
-  expect(output).toContain('90 seeds, 0 failed');
+test('110 more seeds of the client and the recipes pass', async () => {
+  const { code, output } = await simulateClients(['--seeds', '21..130'], { hasLowPriority: true });
+  expect(output).toContain('110 seeds, 0 failed');
   expect(code).toBe(0);
 });
 
-test('following the advice in every order loses no write in 235 more accidents', async () => {
-  const { code, output } = await simulateAdvice(['--seeds', '16..250'], { hasLowPriority: true });
-  expect(output).toContain('235 seeds, 0 failed');
+test('following the advice in every order loses no write in 245 more accidents', async () => {
+  const { code, output } = await simulateAdvice(['--seeds', '6..250'], { hasLowPriority: true });
+  expect(output).toContain('245 seeds, 0 failed');
   expect(code).toBe(0);
 });
 

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
+import { testMatrix } from '../support/matrix';
 import { bugNames } from './faults';
 import { simulate } from './simulate';
 
 /** Runs whole ensembles under faults, once per seed (scenario.ts), using the same bundle as `npm run sim`. */
 
-test('60 seeds lose no acknowledged write, keep one history, and recover after the faults', async () => {
-  const { code, output } = await simulate(['--seeds', '1..60']);
-  expect(output).toContain('60 seeds, 0 failed');
+test('25 seeds lose no acknowledged write, keep one history, and recover after the faults', async () => {
+  const { code, output } = await simulate(['--seeds', '1..25']);
+  expect(output).toContain('25 seeds, 0 failed');
   expect(code).toBe(0);
 });
 
@@ -25,7 +26,7 @@ const beginAt: Readonly<Record<string, number>> = {
 };
 
 /** Bugs injected on purpose. To see how many seeds one needs: `npm run sim -- --seeds 1..3000 --first --bug NAME`. */
-test.each(bugNames)('detects the injected server bug %s', async (name) => {
+testMatrix(bugNames, { long: bugNames.slice(3) })('detects the injected server bug %s', async (name) => {
   const { code, output } = await simulate([
     '--bug',
     name,

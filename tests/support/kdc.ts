@@ -98,7 +98,7 @@ export async function startKdc(options: KdcOptions = {}): Promise<Kdc> {
           socket.once('connect', () => (socket.destroy(), resolve(true))).once('error', reject);
         });
       },
-      20_000,
+      undefined,
       10,
     );
   };

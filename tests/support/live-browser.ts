@@ -53,7 +53,7 @@ export class Browser {
     return until(
       `an event ${name}`,
       () => this.messages.find((message) => message.name === name && matches(message.data)),
-      30_000,
+      undefined,
       5,
     );
   }

@@ -85,20 +85,16 @@ export async function startMailServer(options: MailServerOptions): Promise<MailS
     await child.stop();
     await removeDir(dir);
   };
-  await until(
-    `Exim listens (${child.output()})`,
-    () => {
-      if (!child.running()) throw new Error(child.output());
-      return new Promise<true>((resolve, reject) => {
-        const socket = net.connect(port, host);
-        socket.once('error', reject).once('data', () => {
-          socket.destroy();
-          resolve(true);
-        });
+  await until(`Exim listens (${child.output()})`, () => {
+    if (!child.running()) throw new Error(child.output());
+    return new Promise<true>((resolve, reject) => {
+      const socket = net.connect(port, host);
+      socket.once('error', reject).once('data', () => {
+        socket.destroy();
+        resolve(true);
       });
-    },
-    20_000,
-  ).catch(async (error: unknown) => {
+    });
+  }).catch(async (error: unknown) => {
     await stop();
     throw new Error(child.output(), { cause: error });
   });

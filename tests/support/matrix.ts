@@ -1,7 +1,7 @@
 import { describe, test } from 'vitest';
 
 /**
- * Tests that repeat for several servers or releases. The long tier runs the rows that `long` names, and the system tier all others.
+ * Tests that repeat for several servers, releases or seeds. The long tier runs the rows that `long` names, and the file's own tier all others.
  * `npm run test:long` finds the files that have such rows by their import of this module (tests/runner/files.mjs).
  */
 
@@ -20,7 +20,7 @@ function withOptions<Row>(rows: readonly Row[], { long }: Split): [unknown[], { 
   const names = table.map(([name]) => String(name));
   const unknown = long.find((name) => !names.includes(name));
   if (unknown !== undefined) throw new Error(`The matrix has no row "${unknown}".`);
-  if (names.every((name) => long.includes(name))) throw new Error('The system tier must keep one row.');
+  if (names.every((name) => long.includes(name))) throw new Error('One row must stay outside the long tier.');
   return table.map((cells, index) => [cells, long.includes(names[index]!) ? inLongTier : {}]);
 }
 

@@ -128,7 +128,7 @@ async function keptIsThere(count: number): Promise<void> {
   connection.socket.destroy();
 }
 
-test('100,000 mutated frames affect only their own connections', { timeout: 60_000 }, async () => {
+test('100,000 mutated frames affect only their own connections', async () => {
   const random = randomFrom(seed);
   const keeper = await open();
   const create = (path: string, value: string, xid: number) =>
@@ -156,11 +156,7 @@ test('100,000 mutated frames affect only their own connections', { timeout: 60_0
   keeper.socket.destroy();
 
   expect(server.view.metrics.counters.digest_mismatches_count.value).toBe(0);
-  await until(
-    'nothing is in flight',
-    () => (server.view.outstandingRequests() === 0 ? true : undefined),
-    5_000,
-  );
+  await until('nothing is in flight', () => (server.view.outstandingRequests() === 0 ? true : undefined));
   await keptIsThere(kept);
 
   const digest = server.database.tree.digest.value;

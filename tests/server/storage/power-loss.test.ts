@@ -126,7 +126,7 @@ test('recovers every acknowledged write and keeps writing, whichever sectors sur
       last = zxid;
     }
   }
-}, 180_000);
+});
 
 test.each([1, 4, 5, 6, 7, 8, 11, 12, 13])(
   'starts if the lost sector held only the first %i bytes of a batch',

@@ -97,7 +97,7 @@ test('recovers the complete transactions from every prefix of a log, then writes
       fs.rmSync(dataDir, { recursive: true });
     }
   }
-}, 180_000);
+});
 
 /** Whether a prefix of `length` bytes holds a non-zero byte of its cut entry: the first bytes of a checksum are zeros. */
 function hasBytes(bytes: Buffer, offsets: readonly number[], length: number): boolean {
@@ -123,7 +123,7 @@ test('detects a flipped bit anywhere in an acknowledged entry', async () => {
       );
     }
   }
-}, 180_000);
+});
 
 test('rejects an entry with a damaged length without allocating that much memory', async () => {
   const dataDir = await written(3);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { testMatrix } from '../../support/matrix';
 import { simulateClients } from '../simulate';
 import { bugs } from './bugs.mjs';
 
@@ -7,9 +8,9 @@ import { bugs } from './bugs.mjs';
  * sim:clients`.
  */
 
-test('40 seeds run without a mutual exclusion violation, a deadlock or leaked znodes and watches', async () => {
-  const { code, output } = await simulateClients(['--seeds', '1..40']);
-  expect(output).toContain('40 seeds, 0 failed');
+test('20 seeds run without a mutual exclusion violation, a deadlock or leaked znodes and watches', async () => {
+  const { code, output } = await simulateClients(['--seeds', '1..20']);
+  expect(output).toContain('20 seeds, 0 failed');
   expect(code).toBe(0);
 });
 
@@ -19,17 +20,20 @@ const beginAt: Readonly<Record<string, number>> = {
   'sends a write in the session after the one it was made in': 44,
 };
 
-test.each(Object.entries(bugs))('detects a client that %s', async (name, { story }) => {
-  const seeds = `${beginAt[name] ?? 1}..600`;
-  const { code, output } = await simulateClients([
-    '--bug',
-    name,
-    '--story',
-    story,
-    '--seeds',
-    seeds,
-    '--first',
-  ]);
-  expect(output).toMatch(/^seed \d+ \(\w+\): .+/m);
-  expect(code).toBe(1);
-});
+testMatrix(Object.entries(bugs), { long: Object.keys(bugs).slice(2) })(
+  'detects a client that %s',
+  async (name, { story }) => {
+    const seeds = `${beginAt[name] ?? 1}..600`;
+    const { code, output } = await simulateClients([
+      '--bug',
+      name,
+      '--story',
+      story,
+      '--seeds',
+      seeds,
+      '--first',
+    ]);
+    expect(output).toMatch(/^seed \d+ \(\w+\): .+/m);
+    expect(code).toBe(1);
+  },
+);

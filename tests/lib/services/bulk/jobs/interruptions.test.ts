@@ -145,10 +145,8 @@ test('continues on a new session after expiry, without losing or repeating opera
     scene.proxy.refuse(true);
     scene.proxy.cut();
   });
-  await until(
-    'its session is over',
-    async () => ((await scene.client.exists('/mark')).value === null ? true : undefined),
-    30_000,
+  await until('its session is over', async () =>
+    (await scene.client.exists('/mark')).value === null ? true : undefined,
   );
   expect((await read('lossy', id)).state).toBe('running');
   scene.proxy.refuse(false);

@@ -50,7 +50,7 @@ const settled = ({ id }: JobView) =>
       const view = (await callRoute(job.GET, 'GET', 'c', { headers, params: { id } })).body as JobView;
       return ['planning', 'running'].includes(view.state) ? undefined : view;
     },
-    20_000,
+    undefined,
     2,
   );
 const plan = async (body: object) => settled((await request(body)).body);

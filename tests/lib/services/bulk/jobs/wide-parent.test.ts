@@ -134,4 +134,4 @@ test('empties a parent that is too wide for members to list, using the recorderâ
   const view = await until('the copy is up to date', planned, patiently.timeout);
   expect(await run(view, 'p0')).toMatchObject({ state: 'done', done: nodes, source: 'recorder' });
   expect((await client.exists(wide)).value?.numChildren).toBe(0);
-}, 240_000);
+});

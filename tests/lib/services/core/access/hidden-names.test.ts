@@ -103,7 +103,7 @@ beforeAll(async () => {
   words.push(...traces);
   for (const user of [operator, ann]) await scene.startOwnWork(user, files);
   tools = (await operator.mcp('tools/list', {})).tools;
-}, 300_000);
+});
 afterAll(async () => {
   for (const client of clients) client.close();
   await host?.stop();

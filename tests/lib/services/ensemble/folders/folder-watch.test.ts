@@ -81,4 +81,4 @@ test('reports growing folders as one problem after a day, across a restart, unti
 
   await readAfter(0.2, 256 * 1_048_576);
   expect(reported()).toEqual([]);
-}, 120_000);
+});

@@ -25,11 +25,14 @@ test('the console is ready once every cluster was sampled, reachable or not, and
   const first = await callRoute(getHealth, 'GET', '');
   expect(first.status).toBe(200);
   expect(healthResponse.parse(first.body)).toMatchObject({ ready: false, status: 'degraded' });
-  const ready = await vi.waitFor(async () => {
-    const response = await ask(getReady);
-    expect(response.status).toBe(200);
-    return (await response.json()) as HealthResponse;
-  }, 10_000);
+  const ready = await vi.waitFor(
+    async () => {
+      const response = await ask(getReady);
+      expect(response.status).toBe(200);
+      return (await response.json()) as HealthResponse;
+    },
+    { timeout: 60_000 },
+  );
   expect(ready.status).toBe('ok');
   expect(ready.clusters.map(({ id, sampling }) => [id, sampling])).toEqual([
     ['here', true],
@@ -40,11 +43,14 @@ test('the console is ready once every cluster was sampled, reachable or not, and
 
 test('reports request counts by purpose without exposing secrets', async () => {
   startBackgroundWork();
-  const report = await vi.waitFor(async () => {
-    const reply = consoleResponse.parse((await callRoute(getConsole, 'GET', '')).body);
-    expect(reply.clusters[0]!.probeMs).not.toBeNull();
-    return reply;
-  }, 10_000);
+  const report = await vi.waitFor(
+    async () => {
+      const reply = consoleResponse.parse((await callRoute(getConsole, 'GET', '')).body);
+      expect(reply.clusters[0]!.probeMs).not.toBeNull();
+      return reply;
+    },
+    { timeout: 60_000 },
+  );
   const probes = report.clusters[0]!.requests.find(({ purpose }) => purpose === 'probe')!;
   expect(probes.total).toBeGreaterThan(0);
   const response = await ask(getMetrics);
