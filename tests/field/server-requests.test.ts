@@ -81,7 +81,7 @@ test.each<[string, readonly MemberKind[]]>([
   const ensemble = await ensembleOf(kinds);
   const [own, leader] = [ensemble.member(2), ensemble.member(3)];
   const asking = startScript('eph.py', leader.port, 5_000, 500);
-  expect(await asking.exited).toBe(0);
+  expect(await asking.exited, asking.output()).toBe(0);
   expect(asking.output()).toMatch(/^ephemerals 5000 errors 0 .*\ncloseSession \(\d+, \d+, 0\)$/m);
   const client = ensemble.client([2]);
   await client.sync('/');

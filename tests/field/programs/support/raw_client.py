@@ -1,5 +1,6 @@
 """A minimal client that sends any bytes, including requests that libraries refuse to send."""
 
+import select
 import socket
 import struct
 import time
@@ -29,6 +30,7 @@ def multi_header(op, is_done=False):
 
 OPEN = acl(31, 'world', 'anyone')
 MULTI_END = multi_header(-1, True)
+PING = struct.pack('>ii', -2, 11)
 
 
 class RawClient:
@@ -46,7 +48,7 @@ class RawClient:
                 if time.time() > end:
                     raise
                 time.sleep(0.2)
-        self.xid, self.events = 0, []
+        self.xid, self.events, self.keepalives = 0, [], 0
 
     def frame(self, data):
         self.link.sendall(buffer(data))
@@ -65,11 +67,23 @@ class RawClient:
         self.xid += 1
         self.frame(struct.pack('>ii', self.xid, op) + body)
 
+    def wait(self):
+        """Pings during a silence, as libraries do. ZooKeeper 3.8.0 can hold a commit until its next request."""
+        for _ in range(30):
+            if self.received or select.select([self.link], [], [], 2)[0]:
+                return
+            self.frame(PING)
+            self.keepalives += 1
+
     def reply(self):
         """The next reply. Watch events that come before it are kept for `poll`."""
         while True:
+            self.wait()
             data = self.read()
             xid, zxid, error = struct.unpack('>iqi', data[:16])
+            if xid == -2 and self.keepalives > 0:
+                self.keepalives -= 1
+                continue
             if xid != -1:
                 return Reply(xid, zxid, error, data[16:])
             kind, _, length = struct.unpack('>iii', data[16:28])
@@ -100,7 +114,7 @@ class RawClient:
 
     def poll(self):
         """The watch events that arrived before the reply to a ping."""
-        self.frame(struct.pack('>ii', -2, 11))
+        self.frame(PING)
         self.reply()
         events, self.events = self.events, []
         return events
