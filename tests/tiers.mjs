@@ -22,6 +22,13 @@ const fakeTimers = projectFiles().filter(
   (file) => /\.test\.tsx?$/.test(file) && readFileSync(`${root}/${file}`, 'utf8').includes('useFakeTimers('),
 );
 
+/** Browser tests of features beyond the tree, roles, charts, watches and ACLs. CI tests their services, and opens every page. */
+const lessUsed = [
+  ...['assistants', 'backups', 'clients', 'compare', 'exports', 'fleet', 'heartbeat', 'identity', 'imports'],
+  ...['intended-loss', 'lens-systems', 'lenses', 'protobuf', 'snapshots', 'speed', 'storage', 'terms'],
+  ...['timeline', 'usage'],
+].map((name) => `tests/e2e/${name}.test.ts`);
+
 const makesNetworks = 'tests/e2e/outages.test.ts';
 const comparesLatencies = 'tests/e2e/incidents.test.ts';
 const hasDeadlines = 'tests/field/console-backend.test.ts';
@@ -90,13 +97,12 @@ export const projects = [
     name: 'e2e',
     step: 'browser',
     include: ['tests/e2e/**/*.test.ts', installedInBrowser],
-    exclude: [makesNetworks, comparesLatencies],
+    exclude: [makesNetworks, comparesLatencies, ...lessUsed],
     timeoutMs: hangMs,
     // The files of a worker share Playwright, one Chromium and the tests' support.
     sharesModules: true,
   },
   { name: 'e2e-outages', step: 'outages', include: [makesNetworks], timeoutMs: hangMs },
-  { name: 'e2e-alone', step: 'alone', include: [comparesLatencies], timeoutMs: hangMs },
   {
     name: 'field',
     step: 'field',
@@ -108,6 +114,8 @@ export const projects = [
 
   // The long tier also runs some rows of the other tiers' files (tests/support/matrix.ts).
   { name: 'sim-more', step: 'seeds', include: [moreSeeds], timeoutMs: 5_400_000 },
+  { name: 'e2e-more', step: 'features', include: lessUsed, timeoutMs: hangMs, sharesModules: true },
+  { name: 'e2e-alone', step: 'alone', include: [comparesLatencies], timeoutMs: hangMs },
   { name: 'process-releases', step: 'releases', include: [otherReleases], timeoutMs: hangMs },
   { name: 'install-image', step: 'image', include: [buildsImage], timeoutMs: hangMs },
   { name: 'install-git', step: 'background', include: buildsFromGit, timeoutMs: hangMs },
@@ -139,7 +147,8 @@ export const steps = {
   // These programs move hundreds of megabytes within deadlines of their own, so they need a processor to themselves.
   heavy: { tier: 'system', workers: 1, hasOwnNetwork: true },
   // The console blames a member only if it answers several times slower than the others. On an overloaded machine all are slow.
-  alone: { tier: 'system', workers: 1 },
+  alone: { tier: 'long', workers: 1 },
+  features: { tier: 'long', workers: Math.min(cores, 6) },
   releases: { tier: 'long', workers: 1 },
   // Its pods have networks of their own.
   cluster: { tier: 'long', workers: 1, hasOwnNetwork: true },

@@ -94,7 +94,13 @@ async function runFiles(tier, files) {
     await run.inTurn(chosen('node'));
     // Some server and image tests create networks, so no browser may run at the same time.
     await sideBySide([['servers', 'releases'], ['image']]);
-    await sideBySide([['browser'], ['field', 'background']], canUnshare);
+    await sideBySide(
+      [
+        ['browser', 'features'],
+        ['field', 'background'],
+      ],
+      canUnshare,
+    );
     await sideBySide([['heavy'], ['outages']], canUnshare);
     await run.inTurn(chosen('alone', 'cluster'));
     await seeds;
