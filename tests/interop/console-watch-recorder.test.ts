@@ -43,10 +43,14 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('a standalone server of %s', 
   const rowsOf = async (path: string): Promise<ChangeRow[]> =>
     (await callRoute(changes.GET, 'GET', kind, { query: { by: 'all', path } })).body.changes;
   const untilRows = (path: string, kinds: string[]) =>
-    until(`${path}: ${kinds.join()}`, async () => {
-      const rows = (await rowsOf(path)).filter((row) => row.kind !== 'gap');
-      return rows.map((row) => row.kind).join() === kinds.join() ? rows : undefined;
-    });
+    until(
+      `${path}: ${kinds.join()}`,
+      async () => {
+        const rows = (await rowsOf(path)).filter((row) => row.kind !== 'gap');
+        return rows.map((row) => row.kind).join() === kinds.join() ? rows : undefined;
+      },
+      20_000,
+    );
 
   test('reports that it records with a watch because the server is standalone', async () => {
     expect(await untilLevel()).toMatchObject({ source: 'watch', fault: 'standalone', addresses: [] });

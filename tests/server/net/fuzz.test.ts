@@ -156,7 +156,11 @@ test('100,000 mutated frames affect only their own connections', async () => {
   keeper.socket.destroy();
 
   expect(server.view.metrics.counters.digest_mismatches_count.value).toBe(0);
-  await until('nothing is in flight', () => (server.view.outstandingRequests() === 0 ? true : undefined));
+  await until(
+    'nothing is in flight',
+    () => (server.view.outstandingRequests() === 0 ? true : undefined),
+    5_000,
+  );
   await keptIsThere(kept);
 
   const digest = server.database.tree.digest.value;

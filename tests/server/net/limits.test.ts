@@ -53,7 +53,7 @@ const createOf = (path: string, data: Buffer): Buffer =>
   proto.createRequest.encode({ path, data, acl: [...openAcl], flags: 0 });
 
 const closedWith = (text: string) =>
-  until(`the log says: ${text}`, () => server.logged.find((line) => line.includes(text)));
+  until(`the log says: ${text}`, () => server.logged.find((line) => line.includes(text)), 5_000);
 
 test('a frame above jute.maxbuffer closes its connection and logs one line', async () => {
   await start();

@@ -35,7 +35,7 @@ async function startRounds() {
   return { main, round };
 }
 
-test('a period has all its requests, also if the connections were read for another purpose just before', async () => {
+test('a period has all its requests, even if the connections were read for another purpose just before', async () => {
   const { main, round } = await startRounds();
   await clusterConnections(main).fresh(9_200);
   expect(await round(10_000, 10_000, 20, 20)).toMatchObject([{ total: 20, named: 20 }]);
