@@ -1,5 +1,6 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { callerValidator } from '@/lib/services/core/access/caller';
 import { requireCurrent } from '@/lib/services/core/clusters/require-current';
 import { liveHub } from './feeds';
@@ -11,7 +12,7 @@ const unreadBytesMax = 65_536;
 /** A stream authenticated by a proxy ends after this time. Browsers reconnect automatically. */
 const proxyMs = 600_000;
 /** Shared by all clusters, because they share the browser's connections. */
-const heldStreams = new HeldStreams();
+const heldStreams = singleton('heldStreams', () => new HeldStreams());
 
 /** Returns the response of GET /events: server-sent events until either side closes it. */
 export function eventStream(
@@ -23,7 +24,7 @@ export function eventStream(
   let stream: LiveStream | null = null;
   let sink: StreamSink | null = null;
   const mayRead = callerValidator(request, proxyMs, cluster.id);
-  const release = heldStreams.hold(request.headers.get('cookie'));
+  const release = heldStreams().hold(request.headers.get('cookie'));
   let open = true;
   const detach = () => {
     if (sink !== null) stream?.detach(sink);
