@@ -1,16 +1,21 @@
-import type { BrowserContextOptions, Page } from 'playwright-core';
+import { rmSync } from 'node:fs';
+import { dirname } from 'node:path';
+import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { closePages, openPage, sharedBrowser, type WatchedPage } from '../support/browser';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { joinPath } from '@/lib/protocol/path';
+import { closePages, openPage, sharedBrowser, type PageOptions, type WatchedPage } from '../support/browser';
 import { startConsole, type ConsoleOptions, type RunningConsole } from '../support/console';
 import { memberKinds, startMember, type Member, type MemberKind } from '../support/member';
+import { otherClient } from '../support/other-client';
 import { Writer } from '../support/writer';
 import { pageUrl } from './pages';
 
 /** A console, the members behind it, and a browser. */
 export interface Stage {
   readonly console: RunningConsole;
-  /** A page in a context of its own. */
-  open(options?: BrowserContextOptions, expected?: readonly RegExp[]): Promise<WatchedPage>;
+  /** A page without cookies, storage or history. */
+  open(options?: PageOptions, expected?: readonly RegExp[]): Promise<WatchedPage>;
   /** Stops the members too. */
   stop(): Promise<void>;
 }
@@ -55,13 +60,57 @@ export async function setScene(): Promise<Scene> {
   return { ...stage, members, writers };
 }
 
+let shared: Promise<Scene> | undefined;
+
+/** Its processes are killed when the worker exits (tests/support/child.ts). */
+async function setSceneUntilExit(): Promise<Scene> {
+  const scene = await setScene();
+  process.once('exit', () => {
+    for (const { dataDir } of [scene.console, ...Object.values(scene.members)])
+      rmSync(dirname(dataDir), { recursive: true, force: true, maxRetries: 3 });
+  });
+  return scene;
+}
+
+async function deleteBelow(client: ZooKeeperClient, parent: string): Promise<void> {
+  const paths = (await client.getChildren(parent)).value.children.map((name) => joinPath(parent, name));
+  await Promise.all(
+    paths
+      .filter((path) => path !== '/zookeeper')
+      .map(async (path) => {
+        await deleteBelow(client, path);
+        await client.delete(path, -1);
+      }),
+  );
+}
+
+/**
+ * The scene that the files of a worker share, and that ends with it. `stop` only deletes the znodes. Use `setScene` for
+ * tests that change the console's settings, or that need an empty history.
+ */
+export async function sharedScene(): Promise<Scene> {
+  const scene = await (shared ??= setSceneUntilExit());
+  const stop = async () => {
+    await closePages();
+    const clean = shared;
+    // If a znode cannot be deleted, the next file gets a new scene.
+    shared = undefined;
+    for (const { port } of Object.values(scene.members)) {
+      const client = otherClient(port);
+      await deleteBelow(client, '/').finally(() => client.close());
+    }
+    shared = clean;
+  };
+  return { ...scene, stop };
+}
+
 /** Runs `work` on the tree page with a znode open. Fails on any unexpected browser error. */
 export async function inTree(
   scene: Scene,
   cluster: string,
   path: string,
   work: (page: Page) => Promise<void>,
-  options: BrowserContextOptions = {},
+  options: PageOptions = {},
   expected: readonly RegExp[] = [],
 ): Promise<void> {
   const { page, faults, close } = await scene.open(options, expected);
