@@ -1,85 +1,137 @@
-import { fileURLToPath } from 'node:url';
+import { readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { projects, steps, type Project } from './tests/tiers.mjs';
+import { canUnshare, ownNetworkPool } from './tests/runner/own-network';
+import { projectFiles, root } from './tests/support/project-files.mjs';
 
-const root = fileURLToPath(new URL('.', import.meta.url));
-const alias = { '@': root.replace(/\/$/, ''), 'server-only': `${root}tests/support/server-only.ts` };
+// A project says how its files run. tests/suites.mjs says which command runs them.
+
+const alias = { '@': root, 'server-only': `${root}/tests/support/server-only.ts` };
 
 // Reading these certificates can double the time that Node needs to start. Only npm needs them (tests/support/packed.ts).
 process.env.REGISTRY_CA_CERTS ??= process.env.NODE_EXTRA_CA_CERTS ?? '';
 delete process.env.NODE_EXTRA_CA_CERTS;
 
-/** Test files run in parallel. They share only the machine, and tests/support/ports.ts gives them separate ports. */
-function project({ step, timeoutMs, sharesModules = false, hasOwnProcess = false, ...own }: Project) {
-  const setup = ['property-settings'];
-  if (!sharesModules) setup.push('fresh-modules');
-  if (own.name.startsWith('e2e')) setup.push('failed-pages');
-  return {
-    resolve: { alias },
-    test: {
-      ...own,
-      // V8 keeps the counters of each copy of a module, so with coverage a reused worker would get slower with each file.
-      isolate: hasOwnProcess || (!sharesModules && process.argv.includes('--coverage.enabled')),
-      tags: [{ name: 'long', description: 'Rows of a matrix that only the long tier runs.' }],
-      testTimeout: timeoutMs,
-      hookTimeout: timeoutMs,
-      maxWorkers: steps[step]!.workers,
-      // If one vitest command names projects from several steps, the steps run one after another.
-      sequence: { groupOrder: Object.keys(steps).indexOf(step) },
-      setupFiles: setup.map((name) => `${root}tests/support/${name}.ts`),
-      environment: 'node' as const,
-      // Generous, because a busy machine is slow. It only limits how long a failing poll takes.
-      expect: { poll: { timeout: 60_000, interval: 100 } },
-    },
-  };
-}
+const globs = (...names: string[]): string[] => names.map((name) => `tests/${name}.test.ts`);
+
+/** Fake timers would also run whatever an earlier file left in the process, and a mock needs new modules. */
+const needOwnProcess = projectFiles().filter(
+  (file) =>
+    file.endsWith('.test.ts') &&
+    /\bvi\.(useFakeTimers|mock|doMock|resetModules)\(/.test(readFileSync(`${root}/${file}`, 'utf8')),
+);
+
+const alone = globs(
+  // The console blames a member only if it answers several times slower than the others. On a busy machine, all are slow.
+  'e2e/incidents',
+  // These programs move hundreds of megabytes within deadlines of their own.
+  'field/console-backend',
+  // It creates networks, and needs the machine's own for the npm registry.
+  'install/image',
+);
+
+/** These listen on fixed ports, or create networks. Chromium aborts its requests when the networks of its machine change. */
+const needOwnNetwork = globs('field/*', 'lenses/long/*', 'e2e/outages', 'install/cluster', 'process/faults');
+const inBrowser = globs('e2e/*', 'install/installed');
 
 /**
- * Test files that are slow for their size, which is what vitest sorts by. They start first: if one started last, it
- * would run alone while the other worker is idle.
+ * The phases run one after the other. They have more workers than cores, because many tests wait half of their time. Still
+ * more would slow each down, until deadlines of the product pass.
  */
-const longest = [
+const cores = availableParallelism();
+const phases = {
+  node: { maxWorkers: Math.min(cores + 2, 8), sequence: { groupOrder: 1 } },
+  system: { maxWorkers: Math.min(cores + 1, 8), sequence: { groupOrder: 2 } },
+  alone: { maxWorkers: 1, sequence: { groupOrder: 3 } },
+};
+
+const setup = (...names: string[]): string[] =>
+  ['property-settings', ...names].map((name) => `tests/support/${name}.ts`);
+
+const projects = [
+  {
+    name: 'unit',
+    ...phases.node,
+    include: globs('{components,faults,fuzz,lib,rules,server,sim}/**/*'),
+    exclude: [...needOwnProcess, ...globs('sim/more-seeds')],
+    // Loading the modules again for each file would take longer than its tests.
+    isolate: false,
+    setupFiles: setup('reset-after-file'),
+  },
+  { name: 'unit-isolated', ...phases.node, include: needOwnProcess },
+  {
+    name: 'unit-dom',
+    ...phases.node,
+    include: ['tests/**/*.test.tsx'],
+    environment: './tests/support/dom/environment.ts',
+    isolate: false,
+    setupFiles: setup('reset-after-file', 'dom/setup'),
+  },
+  {
+    name: 'servers',
+    ...phases.system,
+    include: globs('{api,install,interop,lenses,process}/**/*', 'sim/more-seeds'),
+    exclude: [...inBrowser, ...needOwnNetwork, ...alone],
+  },
+  {
+    name: 'browser',
+    ...phases.system,
+    include: inBrowser,
+    exclude: [...needOwnNetwork, ...alone],
+    // The files of a worker share Playwright and one Chromium.
+    isolate: false,
+    setupFiles: setup('failed-pages'),
+  },
+  {
+    name: 'network',
+    ...(canUnshare ? { ...phases.system, pool: ownNetworkPool } : phases.alone),
+    include: needOwnNetwork,
+    exclude: alone,
+  },
+  { name: 'alone', ...phases.alone, include: alone },
+];
+
+/** Files that take minutes. If one started last, it would run while the other workers are idle. */
+const longest = globs(
   'sim/seeds',
   'sim/clients/seeds',
-  'api/releases',
-  'server/storage/power-loss',
-  'server/net/fuzz',
-  'fuzz/fuzz',
-  'process/signals',
-  'process/faults',
-  'process/start',
-  'process/many-connections',
-  'process/proxies-configured',
-  'interop/conformance/conformance',
-  'interop/console-quorum-lost',
-  'interop/incidents/clients',
-  'interop/ensemble-mixed',
-  'interop/migration',
-  'interop/quorum-security',
-  'interop/cluster-replaced',
-  'interop/read-only',
-  'e2e/guide',
-  'e2e/hostile-names',
-  'e2e/hostile-pages',
-  'e2e/pages',
+  'sim/more-seeds',
+  'install/release',
+  'install/project',
+  'install/cluster',
   'install/installed',
-];
+  'interop/everyday/everyday',
+  'interop/ensemble-mixed',
+  'process/faults',
+);
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rankOf = ({ moduleId }: TestSpecification): number => {
-      const index = longest.findIndex((name) => moduleId.endsWith(`/tests/${name}.test.ts`));
-      return index < 0 ? longest.length : index;
-    };
-    return (await super.sort(files)).sort((one, other) => rankOf(one) - rankOf(other));
+    const isLong = ({ moduleId }: TestSpecification) => longest.some((file) => moduleId.endsWith(file));
+    const sorted = await super.sort(files);
+    return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
   }
 }
+
+/** A limit only ends a test that hangs. Beside the others, a test can take several times as long as alone. */
+const hangMs = 900_000;
 
 export default defineConfig({
   test: {
     sequence: { sequencer: LongestFirst },
-    projects: projects.map(project),
+    globalSetup: 'tests/support/build-bundles.mjs',
+    projects: projects.map((own) => ({
+      resolve: { alias },
+      test: {
+        tags: [{ name: 'extended', description: 'See tests/support/extended.ts.' }],
+        testTimeout: hangMs,
+        hookTimeout: hangMs,
+        expect: { poll: { timeout: 60_000, interval: 100 } },
+        setupFiles: setup(),
+        ...own,
+      },
+    })),
     coverage: {
       provider: 'v8',
       // With this list, the report also has the files that no test loads.

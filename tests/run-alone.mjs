@@ -1,13 +1,11 @@
 // `npm run test:alone`: runs each unit test without the other tests of its file, as `vitest -t` does (docs/develop/testing.md).
 import { createVitest } from 'vitest/node';
-import { buildBundles } from '../lib/launch/build.mjs';
 import { readCommandLine, refuse } from './runner/command-line.mjs';
 
 const { filters } = readCommandLine(`Usage: npm run test:alone -- [PART OF A PATH...]
 
 Runs each unit test alone. Of a table of tests, it runs the last row.`);
 
-await buildBundles();
 const vitest = await createVitest('test', {
   watch: false,
   project: ['unit*'],

@@ -1,42 +1,127 @@
-// `npm test`: every test that needs only Node (docs/develop/testing.md).
-import { chooseFiles, readCommandLine } from './runner/command-line.mjs';
-import { Run } from './runner/run.mjs';
-import { bin, buildStep, commandStep, vitestStep } from './runner/steps.mjs';
+// `npm test` and `npm run test:all` (docs/develop/testing.md).
+import { readCommandLine, refuse } from './runner/command-line.mjs';
+import { install, missingFor, needs } from './runner/needs.mjs';
+import { Report } from './runner/report.mjs';
+import { checks, currentShare, select, shareCount, subjects } from './runner/selection.mjs';
+import { runCommands, runFiles, runOnImageNode } from './runner/steps.mjs';
+import { suites } from './suites.mjs';
 
-const usage = `Usage: npm test -- [FILTER...]
-       npm run coverage -- [FILTER...]
+const suiteLines = Object.entries(suites).map(
+  ([name, { about, share }]) => `    ${name.padEnd(13)}${(share ? `share-${share}` : '').padEnd(9)}${about}`,
+);
+const usage = `Usage: npm test -- [--list] [FILTER...]
+       npm run test:all -- [--install] [--available] [--list] [FILTER...]
 
-Runs every test that needs only Node. A filter is one of:
-  a check            build, typecheck, lint, format, deadcode
-  a project          unit, sim, api
-  a part of a path   such as server/storage
+\`npm test\` runs the suite fast. With filters, it runs only what needs nothing but Node.
+\`npm run test:all\` runs every check and suite, or those of its filters.
 
-\`npm run coverage\` also writes a report into coverage/. Without a filter, it runs the project unit.`;
+  --install     install what the chosen suites need
+  --available   leave out the suites whose needs this machine does not meet
+  --list        print the chosen checks and files, and run nothing
 
-const { flags, filters } = readCommandLine(usage, ['coverage']);
-// The other projects run the product in child processes, which coverage cannot see.
-if (flags.coverage && filters.length === 0) filters.push('unit');
-const [typecheck, deadcode, lint, format] = [
-  commandStep('typecheck', ['npm', 'run', '--silent', 'typecheck']),
-  commandStep('deadcode', [bin('knip')]),
-  commandStep('lint', [bin('oxlint')]),
-  commandStep('format', [bin('oxfmt'), '--check']),
-];
-const checks = [buildStep, typecheck, deadcode, lint, format].map(({ name }) => name);
-const fileFilters = filters.filter((filter) => !checks.includes(filter));
-const files = filters.length > 0 && fileFilters.length === 0 ? [] : await chooseFiles('fast', fileFilters);
-const chosen = (...steps) => steps.filter(({ name }) => filters.length === 0 || filters.includes(name));
+A filter is one of:
+  a check            ${checks.join(', ')}, or checks for all of them
+  a share            share-1 to share-${shareCount}, or share for that of this commit
+  a part of a path   such as server/storage or e2e/tree
+  a suite            its name wins over a folder's, which you then write with a slash
 
-// Only the API tests need the console. Others run the server's bundles, which take a second to build.
-const needsConsole = chosen(buildStep).length > 0 || files.some(({ project }) => project === 'api');
-if (!needsConsole && files.length > 0) await (await import('../lib/launch/build.mjs')).buildBundles();
+${suiteLines.join('\n')}`;
 
-const run = new Run();
-// The build generates types, which are checked together with the sources.
-await Promise.all([
-  run.inTurn([...(needsConsole ? [buildStep] : []), ...chosen(typecheck)]),
-  run.inTurn(chosen(lint, format, deadcode)),
-]);
-if (files.length > 0)
-  await run.inTurn([vitestStep('tests', files, { hasCoverage: flags.coverage, rows: '!long' })]);
-run.finish();
+const { flags, filters } = readCommandLine(usage, ['all', 'install', 'available', 'list']);
+
+function choose() {
+  const everything = flags.all ? ['checks', ...Object.keys(suites)] : ['fast'];
+  try {
+    return select(filters.length === 0 ? everything : filters, { isNodeOnly: !flags.all });
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    return refuse(error.message, 2);
+  }
+}
+
+/** The suite for whose sake a file runs. */
+const suiteFor = ({ suite, tags }) => (tags === 'extended' ? 'extended' : suite);
+const suitesUsedBy = (chosen) => [...new Set([...chosen.suites, ...chosen.files.map(suiteFor)])];
+const isSystem = (suite) => !suites[suite].isNodeOnly;
+
+/** What the end of a run says about the tests that did not run. */
+const notes = [];
+
+function noteOtherShares(chosen) {
+  if (filters.includes('share')) notes.push(`This checkout has ${currentShare()}.`);
+  const others = subjects.filter((name) => !chosen.suites.includes(name));
+  if (others.length > 0 && filters.some((filter) => /^share(-\d+)?$/.test(filter)))
+    notes.push(`Left out, because they are in other shares: ${others.join(', ')}.`);
+}
+
+/** Leaves out the suites that cannot run here. Ends the process if one of them must run, or if nothing is left. */
+function available(chosen) {
+  const unmet = suitesUsedBy(chosen).filter((name) => missingFor(name).length > 0);
+  for (const name of unmet) console.log(`For ${name}, this machine lacks: ${missingFor(name).join(', ')}.`);
+  // Most checkouts have no sample files beside them.
+  const leftOut = unmet.filter(
+    (name) => flags.available || (name === 'samples' && !needs.samples.condition.isMet()),
+  );
+  if (leftOut.length > 0)
+    notes.push(`Left out, because this machine lacks their needs: ${leftOut.join(', ')}.`);
+  const rest = {
+    checks: chosen.checks,
+    suites: chosen.suites.filter((name) => !leftOut.includes(name)),
+    files: chosen.files.filter((one) => !leftOut.includes(suiteFor(one))),
+  };
+  if (Object.values(rest).flat().length === 0) refuse('\nNo test is left to run.');
+  // A file that was chosen by its path is tried anyway, because it may need less than its suite.
+  if (!flags.list && unmet.some((name) => rest.suites.includes(name)))
+    refuse(
+      '\nNo test was run. As root on Debian 12, add --install. To run the other suites, add --available.',
+    );
+  return rest;
+}
+
+function list(chosen) {
+  for (const name of chosen.checks) console.log(name);
+  for (const one of chosen.files) console.log(`${one.file}: ${suiteFor(one)}`);
+  if (chosen.suites.includes('node-24'))
+    for (const { file } of select(['core']).files) console.log(`${file}: node-24`);
+  for (const note of notes) console.log(note);
+}
+
+async function run(wanted, report) {
+  const needsBuild =
+    suitesUsedBy(wanted).some(isSystem) || wanted.files.some(({ file }) => file.startsWith('tests/api/'));
+  const [, isBuilt] = await Promise.all([
+    flags.install && install(suitesUsedBy(wanted)),
+    runCommands(needsBuild ? ['build'] : [], report),
+    runCommands(
+      wanted.checks.filter((name) => name !== 'typecheck'),
+      report,
+    ),
+  ]);
+  const chosen = flags.install ? available(wanted) : wanted;
+  // The archives only pay off in a run with dozens of JVMs.
+  const hasManyJvms = chosen.files.filter(({ suite }) => isSystem(suite)).length > 20;
+  await Promise.all([
+    // The build generates types, which are checked together with the sources.
+    runCommands(
+      chosen.checks.filter((name) => name === 'typecheck'),
+      report,
+    ),
+    runCommands(isBuilt && hasManyJvms ? ['class archives'] : [], report),
+  ]);
+  if (isBuilt && chosen.files.length > 0) await runFiles(chosen.files, report);
+  if (isBuilt && chosen.suites.includes('node-24')) await runOnImageNode(report);
+}
+
+const wanted = choose();
+noteOtherShares(wanted);
+if (flags.list) list(available(wanted));
+else {
+  if (filters.includes('share')) console.log(notes[0]);
+  const report = new Report();
+  await run(flags.install ? wanted : available(wanted), report);
+  const { passed, failures } = report;
+  // The runner that started this one on another Node prints the summary.
+  if (process.send === undefined) report.finish(notes);
+  else process.send({ passed, failures }, () => process.disconnect());
+  process.exitCode = failures.length === 0 && passed > 0 ? 0 : 1;
+}

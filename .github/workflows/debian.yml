@@ -1,11 +1,11 @@
-# The system tier and the long tier need Debian 12 and root. They mount disks and create networks, so the container is privileged.
+# The system tests need Debian 12 and root. They mount disks and create networks, so the container is privileged.
 name: Tests on Debian
 
 on:
   workflow_call:
     inputs:
-      script:
-        description: The npm script of the tier.
+      filter:
+        description: A suite or a share (docs/develop/testing.md).
         type: string
         required: true
 
@@ -13,15 +13,11 @@ permissions:
   contents: read
 
 jobs:
-  tier:
+  tests:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 24]
+    timeout-minutes: 90
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:20-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v6
@@ -31,6 +27,6 @@ jobs:
         with:
           init-shell: none
       - run: npm ci
-      - run: npm run "$SCRIPT" -- --install
+      - run: npm run test:all -- --install "$FILTER"
         env:
-          SCRIPT: ${{ inputs.script }}
+          FILTER: ${{ inputs.filter }}

@@ -9,13 +9,10 @@ permissions:
 
 jobs:
   tests:
-    uses: ./.github/workflows/test.yml
-
-  long:
-    uses: ./.github/workflows/long.yml
+    uses: ./.github/workflows/all.yml
 
   draft:
-    needs: [tests, long]
+    needs: tests
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:

@@ -1,8 +1,6 @@
 name: Tests
 
 on:
-  push:
-    branches: [main]
   pull_request:
   workflow_call:
 
@@ -14,7 +12,7 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  fast:
+  node:
     runs-on: ubuntu-24.04
     timeout-minutes: 40
     strategy:
@@ -31,8 +29,9 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+      - run: npm run test:all -- checks slow
 
-  system:
+  core:
     uses: ./.github/workflows/debian.yml
     with:
-      script: test:system
+      filter: core

@@ -1,14 +1,11 @@
 import type { ReactNode } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
-import { IntlProvider } from 'use-intl';
 import { expect, test } from 'vitest';
 import { shownLatency } from '@/components/ui/current-latency';
 import { slowestLatency } from '@/lib/base/slowest-latency';
-import { DisplayProvider } from '@/components/ui/display';
 import { LatencyValue, unmeasuredReason } from '@/components/ui/latency-value';
 import type { CurrentLatency, LatencyFigure } from '@/lib/api/latency';
-import { messagesFor } from '@/lib/i18n/messages';
 import { member } from './member-views';
+import { renderComponent } from '../support/dom/render';
 
 const none: CurrentLatency = { read: null, write: null, sync: null };
 const probe = (ms: number, more: Partial<LatencyFigure> = {}): LatencyFigure => ({
@@ -17,12 +14,8 @@ const probe = (ms: number, more: Partial<LatencyFigure> = {}): LatencyFigure => 
 });
 
 function rendered(content: ReactNode): [text: string, title: string | undefined] {
-  const html = renderToStaticMarkup(
-    <IntlProvider locale="en" messages={messagesFor('en')} timeZone="UTC">
-      <DisplayProvider value={{ zone: 'UTC' }}>{content}</DisplayProvider>
-    </IntlProvider>,
-  );
-  return [html.replace(/<[^>]*>/g, ''), /title="([^"]*)"/.exec(html)?.[1]];
+  const { container } = renderComponent(content);
+  return [container.textContent, container.querySelector<HTMLElement>('[title]')?.title];
 }
 
 const writeCell = (latency: Partial<CurrentLatency>) =>
@@ -30,7 +23,7 @@ const writeCell = (latency: Partial<CurrentLatency>) =>
 
 test('a figure names its source and period, and a lower bound is marked', () => {
   expect(writeCell({ write: probe(0, { source: 'member', count: 1_200 }), sync: probe(5) })).toEqual([
-    '10 s avg &lt; 1 ms',
+    '10 s avg < 1 ms',
     'The average of 1,200 writes that the member counted in the 10 s until 00:00:29.',
   ]);
   expect(writeCell({ write: probe(9_800, { atLeast: true }) })).toEqual([

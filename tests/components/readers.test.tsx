@@ -1,9 +1,7 @@
-import { renderToStaticMarkup } from 'react-dom/server';
-import { IntlProvider } from 'use-intl';
 import { expect, test } from 'vitest';
 import { ReadersReport } from '@/components/changes/readers';
 import type { Coverage, ReadingSource } from '@/lib/api/reading';
-import { messagesFor } from '@/lib/i18n/messages';
+import { renderedText } from '../support/dom/render';
 
 const counts = { again: 0, notified: 0, since: 0, gone: 0, unknown: 2 };
 
@@ -18,13 +16,12 @@ function reportOf(
 ): string {
   const coverage: Coverage = sources?.some(({ fault }) => fault !== null) ? 'failed' : 'complete';
   const after = sources && { at: 2_000, sources, coverage };
-  return renderToStaticMarkup(
-    <IntlProvider locale={locale} messages={messagesFor(locale)} timeZone="UTC">
-      <ReadersReport
-        cluster="a"
-        data={{ path: '/a', before: 1_000, beforeSources, after, counts, readers: [] }}
-      />
-    </IntlProvider>,
+  return renderedText(
+    <ReadersReport
+      cluster="a"
+      data={{ path: '/a', before: 1_000, beforeSources, after, counts, readers: [] }}
+    />,
+    locale,
   );
 }
 

@@ -1,11 +1,9 @@
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
-import { renderToStaticMarkup } from 'react-dom/server';
-import { IntlProvider } from 'use-intl';
 import { expect, test } from 'vitest';
 import { ScanPanel } from '@/components/locks/scan-panel';
 import type { ScanView } from '@/lib/api/locks';
-import { messagesFor } from '@/lib/i18n/messages';
 import { apiQuery } from '@/lib/queries/api';
+import { renderedText } from '../support/dom/render';
 
 const done: ScanView = {
   id: 's',
@@ -22,18 +20,16 @@ const done: ScanView = {
 };
 
 function panelOf(scan: ScanView): string {
-  const client = new QueryClient();
+  const client = new QueryClient({ defaultOptions: { queries: { enabled: false } } });
   client.setQueryData(
     apiQuery('GET clusters/[cluster]/lock-scans/[id]', { cluster: 'a', id: 's' }).queryKey,
     scan,
   );
   const ignore = (): void => undefined;
-  return renderToStaticMarkup(
-    <IntlProvider locale="en" messages={messagesFor('en')} timeZone="UTC">
-      <QueryClientProvider client={client}>
-        <ScanPanel cluster="a" id="s" shown={null} onOpen={ignore} onClose={ignore} />
-      </QueryClientProvider>
-    </IntlProvider>,
+  return renderedText(
+    <QueryClientProvider client={client}>
+      <ScanPanel cluster="a" id="s" shown={null} onOpen={ignore} onClose={ignore} />
+    </QueryClientProvider>,
   );
 }
 

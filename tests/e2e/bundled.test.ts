@@ -4,7 +4,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
-import { inLongTier } from '../support/matrix';
+import { extended } from '../support/extended';
 import { Writer } from '../support/writer';
 import { axeFaults, axeFaultsLightAndDark } from './axe';
 import { sharedPage } from './navigation';
@@ -134,7 +134,7 @@ describe('each page works with the bundled ensemble, and is accessible in light 
   );
 });
 
-describe('each page fits 390 pixels, in Chinese too', inLongTier, () => {
+describe('each page fits 390 pixels, in Chinese too', extended, () => {
   const visit = sharedPage(() =>
     openPage(browser, { viewport: { width: 390, height: 844 }, locale: 'zh-CN' }),
   );

@@ -3,7 +3,6 @@ import type { ChecksResponse } from '@/lib/api/checks';
 import type { OverviewResponse } from '@/lib/api/overview';
 import type { TimelineResponse } from '@/lib/api/timeline';
 import { pagePaths } from '@/lib/queries/paths';
-import { testMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { axeFaults } from './axe';
 import { pageUrl, problemsOn } from './pages';
@@ -13,7 +12,7 @@ let scene: Scene;
 beforeAll(async () => void (scene = await setScene()));
 afterAll(() => scene?.stop());
 
-testMatrix(memberKinds, { long: ['zoodeck'] })(
+test.each(memberKinds)(
   'a check previews its failures before saving, and then becomes a problem (%s)',
   async (kind) => {
     for (const path of ['/app', '/app/a', '/app/a/leader', '/app/<b>'])

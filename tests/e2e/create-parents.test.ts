@@ -2,12 +2,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { until } from '../support/wait';
 import { axeFaults } from './axe';
 import { pageUrl } from './pages';
-import { setScene, type Scene } from './scene';
+import { sharedScene, type Scene } from './scene';
 
 // Tests creating a znode together with its missing parents.
 let scene: Scene;
 beforeAll(async () => {
-  scene = await setScene();
+  scene = await sharedScene();
 });
 afterAll(async () => {
   await scene?.stop();

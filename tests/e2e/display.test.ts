@@ -1,12 +1,12 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pageUrl } from './pages';
-import { setScene, type Scene } from './scene';
+import { sharedScene, type Scene } from './scene';
 
 // Tests display settings: the time zone of shown times, and automatic refresh.
 let scene: Scene;
 beforeAll(async () => {
-  scene = await setScene();
+  scene = await sharedScene();
 });
 afterAll(async () => {
   await scene?.stop();

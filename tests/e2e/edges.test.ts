@@ -10,7 +10,6 @@ import { openAcl } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { createChildren, otherClient } from '../support/other-client';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
@@ -217,7 +216,7 @@ describe('wrong, unreachable or restricted members', () => {
   });
 });
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('a tree on %s', (kind) => {
+describe.each(memberKinds)('a tree on %s', (kind) => {
   const client = () => clients.get(kind)!;
 
   test('labels null data and unreadable children', async () => {

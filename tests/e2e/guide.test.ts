@@ -6,7 +6,6 @@ import type { ClustersResponse } from '@/lib/api/clusters';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
-import { inLongTier } from '../support/matrix';
 import { until } from '../support/wait';
 import { Writer } from '../support/writer';
 import { axeFaultsLightAndDark } from './axe';
@@ -82,75 +81,63 @@ const ownPart: { readonly [Id in SceneId]?: (page: Page) => Promise<void> } = {
   },
 };
 
-test(
-  'every scene is played by keyboard, shows its facts and leaves everything as it was',
-  inLongTier,
-  async () => {
-    const { page, faults, close } = await openPage(browser, {}, [/status of 4\d\d/]);
-    await page.goto(pageUrl(console.url, cluster, 'overview'));
-    await page.getByText('4 of 4 up').waitFor();
-    await page.keyboard.press('Control+k');
-    await page.keyboard.type('ZooKeeper at work');
-    await page.getByRole('option', { name: 'See ZooKeeper at work' }).waitFor();
-    await page.keyboard.press('Enter');
-    const panel = page.getByRole('complementary', { name: texts.title });
-    await panel.getByRole('heading', { name: texts.title }).waitFor();
-    expect(await axeFaultsLightAndDark(page)).toEqual([]);
-    await press(page, texts.scenes[sceneIds[0]!].title);
-    for (const [index, id] of sceneIds.entries()) {
-      const { title, act, why } = texts.scenes[id];
-      await panel.getByRole('heading', { name: title }).waitFor();
-      await press(page, act);
-      if (ownPart[id] !== undefined) {
-        await panel.getByText(`${guidePath} exists`).waitFor();
-        await ownPart[id](page);
-      }
-      await panel.getByText(why).waitFor({ timeout: 60_000 });
-      expect(await panel.getByRole('log').getByRole('listitem').count()).toBe(sceneOf(id).moments.length);
-      expect(await panel.getByRole('log').innerText()).not.toMatch(/[{}]/);
-      await until(`all is as before ${id}`, isAsBefore, 30_000);
-      const next = sceneIds[index + 1];
-      if (next !== undefined) await press(page, `Next: ${texts.scenes[next].title}`);
+test('every scene is played by keyboard, shows its facts and leaves everything as it was', async () => {
+  const { page, faults, close } = await openPage(browser, {}, [/status of 4\d\d/]);
+  await page.goto(pageUrl(console.url, cluster, 'overview'));
+  await page.getByText('4 of 4 up').waitFor();
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('ZooKeeper at work');
+  await page.getByRole('option', { name: 'See ZooKeeper at work' }).waitFor();
+  await page.keyboard.press('Enter');
+  const panel = page.getByRole('complementary', { name: texts.title });
+  await panel.getByRole('heading', { name: texts.title }).waitFor();
+  expect(await axeFaultsLightAndDark(page)).toEqual([]);
+  await press(page, texts.scenes[sceneIds[0]!].title);
+  for (const [index, id] of sceneIds.entries()) {
+    const { title, act, why } = texts.scenes[id];
+    await panel.getByRole('heading', { name: title }).waitFor();
+    await press(page, act);
+    if (ownPart[id] !== undefined) {
+      await panel.getByText(`${guidePath} exists`).waitFor();
+      await ownPart[id](page);
     }
-    // The position in the guide survives a reload, and the guide can be closed.
-    await page.reload();
-    await panel.getByRole('heading', { name: texts.scenes[sceneIds.at(-1)!].title }).waitFor();
-    await panel.getByRole('button', { name: texts.close }).press('Enter');
-    await panel.waitFor({ state: 'detached' });
-    expect(faults).toEqual([]);
-    await close();
-  },
-);
+    await panel.getByText(why).waitFor({ timeout: 60_000 });
+    expect(await panel.getByRole('log').getByRole('listitem').count()).toBe(sceneOf(id).moments.length);
+    expect(await panel.getByRole('log').innerText()).not.toMatch(/[{}]/);
+    await until(`all is as before ${id}`, isAsBefore, 30_000);
+    const next = sceneIds[index + 1];
+    if (next !== undefined) await press(page, `Next: ${texts.scenes[next].title}`);
+  }
+  // The position in the guide survives a reload, and the guide can be closed.
+  await page.reload();
+  await panel.getByRole('heading', { name: texts.scenes[sceneIds.at(-1)!].title }).waitFor();
+  await panel.getByRole('button', { name: texts.close }).press('Enter');
+  await panel.waitFor({ state: 'detached' });
+  expect(faults).toEqual([]);
+  await close();
+});
 
-test(
-  'a console killed during the quorum scene restores the full ensemble on its next start',
-  inLongTier,
-  async () => {
-    await call('guide', 'POST', { scene: 'quorum' });
-    await until('the majority is gone', async () => {
-      const { run } = await call<{ run: { moments: unknown[] } }>('guide');
-      return run.moments.length >= 2 || undefined;
-    });
-    await console.killAndRestart();
-    await until('all is as before', isAsBefore, 60_000);
-  },
-);
+test('a console killed during the quorum scene restores the full ensemble on its next start', async () => {
+  await call('guide', 'POST', { scene: 'quorum' });
+  await until('the majority is gone', async () => {
+    const { run } = await call<{ run: { moments: unknown[] } }>('guide');
+    return run.moments.length >= 2 || undefined;
+  });
+  await console.killAndRestart();
+  await until('all is as before', isAsBefore, 60_000);
+});
 
-test(
-  'a console killed during the configuration scene restores the value on its next start',
-  inLongTier,
-  async () => {
-    const writer = new Writer(console.serverPort);
-    const path = '/zoodeck-sample/live/configuration';
-    const text = async () => (await writer.data(path)).text;
-    const before = await text();
-    await call('living', 'POST');
-    await call('guide', 'POST', { scene: 'configuration' });
-    await until('the value is another one', async () => (await text()) !== before || undefined);
-    await console.killAndRestart();
-    await until('the value is as before', async () => (await text()) === before || undefined, 60_000);
-  },
-);
+test('a console killed during the configuration scene restores the value on its next start', async () => {
+  const writer = new Writer(console.serverPort);
+  const path = '/zoodeck-sample/live/configuration';
+  const text = async () => (await writer.data(path)).text;
+  const before = await text();
+  await call('living', 'POST');
+  await call('guide', 'POST', { scene: 'configuration' });
+  await until('the value is another one', async () => (await text()) !== before || undefined);
+  await console.killAndRestart();
+  await until('the value is as before', async () => (await text()) === before || undefined, 60_000);
+});
 
 test('only the bundled cluster has scenes, even if another cluster has the same members', async () => {
   const connected = await startConsole({ connect: `127.0.0.1:${console.serverPort}` });

@@ -6,7 +6,7 @@ import { JuteReader } from '@/lib/jute/reader';
 import { openAcl } from '@/lib/protocol/data';
 import { readMultiRequest } from '@/lib/protocol/multi';
 import { ops } from '@/lib/protocol/ops';
-import { inLongTier } from '../support/matrix';
+import { extended } from '../support/extended';
 import { startMember, type Member } from '../support/member';
 import { otherClient } from '../support/other-client';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
@@ -238,7 +238,7 @@ function killAfter(count: number): Promise<void> {
 
 test(
   'a deletion of 20,000 znodes interrupted by kill -9 resumes and reports every znode',
-  inLongTier,
+  extended,
   async () => {
     await createMany('/doomed');
     const api = `${stage.console.url}/api/clusters/plain/jobs`;

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Child } from '../support/child';
 import { fourLetter } from '../support/four-letter';
 import { startLocks } from '../support/locks';
@@ -13,7 +13,6 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { pagePaths } from '@/lib/queries/paths';
-import { describeMatrix } from '../support/matrix';
 
 // Tests how an operator finds lock holders in the browser, with real kazoo locks on Apache's server and on ours.
 let scene: Scene;
@@ -67,7 +66,7 @@ async function goByPalette(page: Page, path: string): Promise<void> {
   await page.getByRole('tab', { name: 'Stat' }).waitFor();
 }
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
+describe.each(memberKinds)('against %s', (kind) => {
   /**
    * Returns the session id and znode name at a position in the lock's queue (the holder by default), according to the
    * server's `dump`.

@@ -1,6 +1,5 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pagePaths } from '@/lib/queries/paths';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { until } from '../support/wait';
 import { harmless, setHostileScene, type HostileScene } from './hostile-scene';
@@ -15,7 +14,7 @@ afterAll(async () => {
   await hostile?.stop();
 });
 
-describeMatrix(memberKinds, { long: ['apache'] })('against %s', (kind) => {
+describe.each(memberKinds)('against %s', (kind) => {
   // Each name is tested on only one of the two servers, because the console's handling does not depend on the server.
   const own = joinedHostileNames.filter((_, index) => index % 2 === memberKinds.indexOf(kind));
 

@@ -1,7 +1,6 @@
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pagePaths } from '@/lib/queries/paths';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { harmless, hostileImage, setHostileScene, type HostileScene } from './hostile-scene';
 import { hostileNames, hostileValues } from './hostile-znodes';
@@ -17,7 +16,7 @@ afterAll(async () => {
   await hostile?.stop();
 });
 
-describeMatrix(memberKinds, { long: ['apache'] })('against %s', (kind) => {
+describe.each(memberKinds)('against %s', (kind) => {
   // Each value is tested on only one of the two servers, and one server's pages on a phone, because the console's
   // handling does not depend on the server.
   const isApache = kind === 'apache';

@@ -6,13 +6,13 @@ import type { MemberKind } from '../support/member';
 import { until } from '../support/wait';
 import { axeFaultsLightAndDark } from './axe';
 import { screens, overflowOf } from './pages';
-import { inTree as workInTree, readOnlyCluster, setScene, type Scene } from './scene';
+import { inTree as workInTree, readOnlyCluster, sharedScene, type Scene } from './scene';
 import { menuItem, treeRow as row } from './znode-menu';
 
 // Tests selecting many znodes in the tree, by pointer and by keyboard, and bulk actions on them.
 let scene: Scene;
 beforeAll(async () => {
-  scene = await setScene();
+  scene = await sharedScene();
 });
 afterAll(async () => {
   await scene?.stop();

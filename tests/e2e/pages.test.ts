@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { describeMatrix, inLongTier } from '../support/matrix';
+import { describeMatrix, extended } from '../support/extended';
 import { memberKinds } from '../support/member';
 import { axeFaultsLightAndDark } from './axe';
 import { sharedPage } from './navigation';
@@ -60,7 +60,7 @@ test.each([
 test.each(pageNames)(
   '%s loads against Apache’s server, is accessible, fits 390 pixels and renders in Chinese',
   async (name) => {
-    const { page, faults, close } = await scene.open();
+    const { page, faults, close } = await scene.open({ isCold: true });
     const url = pageUrl(scene.console.url, 'apache', name);
     await page.goto(url);
     await landmarks[name](page).first().waitFor();
@@ -75,7 +75,7 @@ test.each(pageNames)(
 );
 
 // bundled.test.ts checks their accessibility against our server.
-describe('each page loads its data from our server', inLongTier, () => {
+describe('each page loads its data from our server', extended, () => {
   const visit = sharedPage(() => scene.open());
 
   test.each(pageNames)('%s', (name) =>
@@ -83,7 +83,7 @@ describe('each page loads its data from our server', inLongTier, () => {
   );
 });
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
+describeMatrix(memberKinds, { extended: ['zoodeck'] })('against %s', (kind) => {
   const visit = sharedPage(() => scene.open());
 
   test('the overview shows the member’s state', () =>

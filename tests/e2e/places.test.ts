@@ -3,12 +3,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { bookmarksMax } from '@/lib/base/saved-paths';
 import { axeFaultsLightAndDark } from './axe';
 import { overflowOf, pageUrl, screens } from './pages';
-import { setScene, type Scene } from './scene';
+import { sharedScene, type Scene } from './scene';
 
 // Bookmarks and recent paths, kept in the browser.
 let scene: Scene;
 beforeAll(async () => {
-  scene = await setScene();
+  scene = await sharedScene();
 });
 afterAll(async () => {
   await scene?.stop();

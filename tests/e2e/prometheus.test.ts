@@ -1,13 +1,12 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { MetricRange, MetricsResponse } from '@/lib/api/metrics';
 import { pagePaths } from '@/lib/queries/paths';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { runToEnd, startChild, type Child } from '../support/child';
 import { startConsole, type RunningConsole } from '../support/console';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member, type MemberKind } from '../support/member';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -128,7 +127,7 @@ async function znodes(kind: MemberKind, range: MetricRange): Promise<readonly (n
   return told[0]!.series.znodes ?? [];
 }
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('for %s', (kind) => {
+describe.each(memberKinds)('for %s', (kind) => {
   test('draws the weeks before the console started, and names Prometheus as their source', async () => {
     const told = await znodes(kind, '30d');
     expect(told.filter((value) => value === weeksBefore[kind]).length).toBeGreaterThan(300);

@@ -2,12 +2,12 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { axeFaultsLightAndDark } from './axe';
 import { beginEdit, overflowOf, pageUrl, screens, valueText } from './pages';
-import { inTree, readOnlyCluster, setScene, type Scene } from './scene';
+import { inTree, readOnlyCluster, sharedScene, type Scene } from './scene';
 
 // Tests the read-only view of values, and how editing starts from it.
 let scene: Scene;
 beforeAll(async () => {
-  scene = await setScene();
+  scene = await sharedScene();
 });
 afterAll(async () => {
   await scene?.stop();

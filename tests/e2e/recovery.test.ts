@@ -10,7 +10,6 @@ import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { runToEnd } from '../support/child';
 import { askerOf, startConsole, type RunningConsole } from '../support/console';
 import { MixedEnsemble, type EnsembleMember } from '../support/ensemble-members';
-import { inLongTier } from '../support/matrix';
 import { root } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
@@ -84,74 +83,70 @@ const seenZxid = () =>
     return members.every((one) => one.lastServed?.zxid === zxid && one.dataDir !== null) ? zxid : undefined;
   });
 
-test(
-  'the guided recovery repairs a member, notices an empty ensemble, and rebuilds it',
-  inLongTier,
-  async () => {
-    const [first, second, third] = ensemble.members as [EnsembleMember, EnsembleMember, EnsembleMember];
-    const { page, faults } = await openPage(await sharedBrowser(), {}, [/ERR_|Failed to load resource/]);
-    await seenZxid();
+test('the guided recovery repairs a member, notices an empty ensemble, and rebuilds it', async () => {
+  const [first, second, third] = ensemble.members as [EnsembleMember, EnsembleMember, EnsembleMember];
+  const { page, faults } = await openPage(await sharedBrowser(), {}, [/ERR_|Failed to load resource/]);
+  await seenZxid();
 
-    await first.kill();
-    await page.goto(`${running.url}/c/main/overview`);
-    await page.locator('[data-verdict]').getByRole('link', { name: 'Guided recovery' }).click();
-    await says(page, 'memberFailing');
-    await reaches(page, 'others', 'done');
-    await reaches(page, 'stop', 'done');
-    await reaches(page, 'start', 'waiting');
-    expect(await commandsOf(page, 'compare')).toEqual([]);
-    await runStep(page, 'backup');
-    await runStep(page, 'setAside');
-    await sh((await commandsOf(page, 'start'))[0]!, first);
-    await reaches(page, 'start', 'done');
-    await runStep(page, 'verify');
-    const [stopFirst] = await commandsOf(page, 'stop');
+  await first.kill();
+  await page.goto(`${running.url}/c/main/overview`);
+  await page.locator('[data-verdict]').getByRole('link', { name: 'Guided recovery' }).click();
+  await says(page, 'memberFailing');
+  await reaches(page, 'others', 'done');
+  await reaches(page, 'stop', 'done');
+  await reaches(page, 'start', 'waiting');
+  expect(await commandsOf(page, 'compare')).toEqual([]);
+  await runStep(page, 'backup');
+  await runStep(page, 'setAside');
+  await sh((await commandsOf(page, 'start'))[0]!, first);
+  await reaches(page, 'start', 'done');
+  await runStep(page, 'verify');
+  const [stopFirst] = await commandsOf(page, 'stop');
 
-    const zxid = await seenZxid();
-    await Promise.all([second.kill(), third.kill()]);
-    await says(page, 'noQuorum');
-    await reaches(page, 'stopAll', 'waiting');
-    await page.getByText('Two empty members can elect a leader without the data.').waitFor();
-    await sh(stopFirst!, first);
-    await reaches(page, 'stopAll', 'done');
+  const zxid = await seenZxid();
+  await Promise.all([second.kill(), third.kill()]);
+  await says(page, 'noQuorum');
+  await reaches(page, 'stopAll', 'waiting');
+  await page.getByText('Two empty members can elect a leader without the data.').waitFor();
+  await sh(stopFirst!, first);
+  await reaches(page, 'stopAll', 'done');
 
-    // The classic mistake: starting two members with empty data folders.
-    await Promise.all([second, third].map((member) => member.wipe().then(() => member.start())));
-    await says(page, 'empty');
-    await reaches(page, 'startAll', 'failed');
-    await expect.poll(problemKinds, { timeout: 60_000 }).toContain('dataLost');
-    await Promise.all([second.kill(), third.kill()]);
-    await reaches(page, 'stopAll', 'done');
+  // The classic mistake: starting two members with empty data folders.
+  await Promise.all([second, third].map((member) => member.wipe().then(() => member.start())));
+  await says(page, 'empty');
+  await reaches(page, 'startAll', 'failed');
+  await expect.poll(problemKinds, { timeout: 60_000 }).toContain('dataLost');
+  await Promise.all([second.kill(), third.kill()]);
+  await reaches(page, 'stopAll', 'done');
 
-    const address = page.url();
-    await page.goto('about:blank');
-    await running.killAndRestart();
-    await page.goto(address);
-    await says(page, 'afterLoss');
-    await page.getByRole('row').filter({ hasText: first.address }).getByText(zxid, { exact: true }).waitFor();
-    const out = path.join(home, 'out');
-    await page.getByLabel('Output folder').fill(out);
-    await page
-      .locator('[data-step=install] code')
-      .filter({ hasText: `${out}/3` })
-      .waitFor();
-    expect(await axeFaults(page)).toEqual([]);
-    await runStep(page, 'backup');
-    await runStep(page, 'inspect');
-    await reaches(page, 'build', 'unseen');
-    await runStep(page, 'build');
-    await runStep(page, 'install');
-    await reaches(page, 'startAll', 'waiting');
-    const starts = await commandsOf(page, 'startAll');
-    await Promise.all(starts.map((command, index) => sh(command, ensemble.members[index])));
-    await says(page, 'recovered');
-    for (const step of ['stopAll', 'build', 'startAll']) await reaches(page, step, 'done');
-    await runStep(page, 'verify');
+  const address = page.url();
+  await page.goto('about:blank');
+  await running.killAndRestart();
+  await page.goto(address);
+  await says(page, 'afterLoss');
+  await page.getByRole('row').filter({ hasText: first.address }).getByText(zxid, { exact: true }).waitFor();
+  const out = path.join(home, 'out');
+  await page.getByLabel('Output folder').fill(out);
+  await page
+    .locator('[data-step=install] code')
+    .filter({ hasText: `${out}/3` })
+    .waitFor();
+  expect(await axeFaults(page)).toEqual([]);
+  await runStep(page, 'backup');
+  await runStep(page, 'inspect');
+  await reaches(page, 'build', 'unseen');
+  await runStep(page, 'build');
+  await runStep(page, 'install');
+  await reaches(page, 'startAll', 'waiting');
+  const starts = await commandsOf(page, 'startAll');
+  await Promise.all(starts.map((command, index) => sh(command, ensemble.members[index])));
+  await says(page, 'recovered');
+  for (const step of ['stopAll', 'build', 'startAll']) await reaches(page, step, 'done');
+  await runStep(page, 'verify');
 
-    expect((await ensemble.client().getChildren('/app')).value.children).toHaveLength(20);
-    const kept = (await readdir(first.dataDir)).flatMap((name) => /^version-2\.\D*/.exec(name) ?? []);
-    expect(kept.sort()).toEqual(['version-2.', 'version-2.', 'version-2.copy-', 'version-2.copy-']);
-    expect(await problemKinds()).not.toContain('dataLost');
-    expect(faults).toEqual([]);
-  },
-);
+  expect((await ensemble.client().getChildren('/app')).value.children).toHaveLength(20);
+  const kept = (await readdir(first.dataDir)).flatMap((name) => /^version-2\.\D*/.exec(name) ?? []);
+  expect(kept.sort()).toEqual(['version-2.', 'version-2.', 'version-2.copy-', 'version-2.copy-']);
+  expect(await problemKinds()).not.toContain('dataLost');
+  expect(faults).toEqual([]);
+});

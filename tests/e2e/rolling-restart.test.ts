@@ -12,7 +12,6 @@ import type { RunningConsole } from '../support/console';
 import type { EnsembleMember, MixedEnsemble } from '../support/ensemble-members';
 import { hiddenEnsemble } from '../support/hidden-ensemble';
 import { HiddenNetwork } from '../support/hidden-network';
-import { inLongTier } from '../support/matrix';
 import { until } from '../support/wait';
 import { axeFaults } from './axe';
 import { pageUrl, problemsOn } from './pages';
@@ -146,76 +145,68 @@ test('three Apache members restart through a jump host under load, and no write 
 /** The second plan. One test pauses it at its second step, and the next test continues from there. */
 let held: { readonly order: string[]; readonly first: EnsembleMember; readonly second: EnsembleMember };
 
-test(
-  'a restart shows its progress on other pages, and a member within its time limit sends no alert',
-  inLongTier,
-  async () => {
-    const leader = await ensemble.leader();
-    const [first, second] = ensemble.members.filter((member) => member !== leader) as [
-      EnsembleMember,
-      EnsembleMember,
-    ];
-    staysDown.add(second);
-    const { page, faults, close } = await open();
-    held = { order: await begin(page), first, second };
-    const turn = page.getByRole('status').filter({ hasText: /Step 2 of 3: restarting|Stopped at/ });
-    expect(await turn.textContent(long)).toContain(`restarting ${second.address}`);
-    await expect.poll(() => second.running, long).toBe(false);
+test('a restart shows its progress on other pages, and a member within its time limit sends no alert', async () => {
+  const leader = await ensemble.leader();
+  const [first, second] = ensemble.members.filter((member) => member !== leader) as [
+    EnsembleMember,
+    EnsembleMember,
+  ];
+  staysDown.add(second);
+  const { page, faults, close } = await open();
+  held = { order: await begin(page), first, second };
+  const turn = page.getByRole('status').filter({ hasText: /Step 2 of 3: restarting|Stopped at/ });
+  expect(await turn.textContent(long)).toContain(`restarting ${second.address}`);
+  await expect.poll(() => second.running, long).toBe(false);
 
-    const progress = 'Rolling restart by sam, step 2 of 3';
-    await visit(page, 'overview');
-    const health = page.getByRole('region', { name: 'Health' });
-    await health.getByText('Working, with one member restarting').waitFor(long);
-    await health.getByText('Writes stop if one more voter fails.').waitFor();
-    await page.getByRole('main').getByText(progress).waitFor();
-    await page.getByRole('link', { name: `${second.address}, Restarting` }).waitFor();
-    expect(await page.locator('[data-problem=memberDown]').count()).toBe(0);
-    await page.locator('.skeleton').first().waitFor({ state: 'detached' });
-    expect(await axeFaults(page)).toEqual([]);
+  const progress = 'Rolling restart by sam, step 2 of 3';
+  await visit(page, 'overview');
+  const health = page.getByRole('region', { name: 'Health' });
+  await health.getByText('Working, with one member restarting').waitFor(long);
+  await health.getByText('Writes stop if one more voter fails.').waitFor();
+  await page.getByRole('main').getByText(progress).waitFor();
+  await page.getByRole('link', { name: `${second.address}, Restarting` }).waitFor();
+  expect(await page.locator('[data-problem=memberDown]').count()).toBe(0);
+  await page.locator('.skeleton').first().waitFor({ state: 'detached' });
+  expect(await axeFaults(page)).toEqual([]);
 
-    // This check fails later than the member went down, so an alert for the member would arrive first. The console's
-    // clock cannot be advanced here: the plan would take the jump for a restart of the other members.
-    const added = await page.request.post(`${running.url}/api/clusters/hidden/checks`, {
-      headers: { origin: running.url },
-      data: { name: 'Orders has a leader', path: '/orders/leader', expect: { exists: true } },
-    });
-    expect(added.ok()).toBe(true);
-    await visit(page, 'metrics');
-    await page.getByRole('link', { name: progress }).click();
-    await page.getByText(`Step 2 of 3: restarting ${second.address}`).waitFor();
-    await expect.poll(() => alerts.map(({ kind }) => kind), long).toContain('check');
-    const outages = ['memberDown', 'outOfReach', 'notJoined', 'notServing', 'crashLoop', 'noLeader'];
-    expect(alerts.filter(({ kind }) => outages.includes(kind))).toEqual([]);
-    expect(faults).toEqual([]);
-    await close();
-  },
-);
+  // This check fails later than the member went down, so an alert for the member would arrive first. The console's
+  // clock cannot be advanced here: the plan would take the jump for a restart of the other members.
+  const added = await page.request.post(`${running.url}/api/clusters/hidden/checks`, {
+    headers: { origin: running.url },
+    data: { name: 'Orders has a leader', path: '/orders/leader', expect: { exists: true } },
+  });
+  expect(added.ok()).toBe(true);
+  await visit(page, 'metrics');
+  await page.getByRole('link', { name: progress }).click();
+  await page.getByText(`Step 2 of 3: restarting ${second.address}`).waitFor();
+  await expect.poll(() => alerts.map(({ kind }) => kind), long).toContain('check');
+  const outages = ['memberDown', 'outOfReach', 'notJoined', 'notServing', 'crashLoop', 'noLeader'];
+  expect(alerts.filter(({ kind }) => outages.includes(kind))).toEqual([]);
+  expect(faults).toEqual([]);
+  await close();
+});
 
-test(
-  'the plan stops if a second member is killed, and a restarted console does not resume it',
-  inLongTier,
-  async () => {
-    const { order, first, second } = held;
-    const { page, close } = await open();
-    await visit(page, 'members');
-    staysDown.add(first);
-    await first.kill();
-    await page.getByText(`${first.address} went down, and it was not its turn`).waitFor(long);
-    expect(await axeFaults(page)).toEqual([]);
+test('the plan stops if a second member is killed, and a restarted console does not resume it', async () => {
+  const { order, first, second } = held;
+  const { page, close } = await open();
+  await visit(page, 'members');
+  staysDown.add(first);
+  await first.kill();
+  await page.getByText(`${first.address} went down, and it was not its turn`).waitFor(long);
+  expect(await axeFaults(page)).toEqual([]);
 
-    await page.getByRole('button', { name: 'Continue restart…' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Continue restart' }).click();
-    await page.getByText(`Step 2 of 3: restarting ${second.address}`).waitFor();
-    await running.killAndRestart();
-    await visit(page, 'overview');
-    await problemsOn(page)
-      .getByText(`stopped after 1 of 3 members, and ${second.address} has not returned`)
-      .waitFor(long);
-    await visit(page, 'members');
-    await page.getByText('The console stopped while the plan ran').waitFor();
-    await page.getByRole('button', { name: 'End restart' }).click();
-    await page.getByText(`${second.address} has not returned from its last restart`).waitFor();
-    expect(commands()).toEqual(order.slice(0, 2));
-    await close();
-  },
-);
+  await page.getByRole('button', { name: 'Continue restart…' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Continue restart' }).click();
+  await page.getByText(`Step 2 of 3: restarting ${second.address}`).waitFor();
+  await running.killAndRestart();
+  await visit(page, 'overview');
+  await problemsOn(page)
+    .getByText(`stopped after 1 of 3 members, and ${second.address} has not returned`)
+    .waitFor(long);
+  await visit(page, 'members');
+  await page.getByText('The console stopped while the plan ran').waitFor();
+  await page.getByRole('button', { name: 'End restart' }).click();
+  await page.getByText(`${second.address} has not returned from its last restart`).waitFor();
+  expect(commands()).toEqual(order.slice(0, 2));
+  await close();
+});

@@ -3,12 +3,12 @@ import { pages } from '@/components/layout/pages';
 import { shortcutTable } from '@/components/ui/shortcuts';
 import { axeFaultsLightAndDark } from './axe';
 import { pageUrl, screens } from './pages';
-import { setScene, type Scene } from './scene';
+import { sharedScene, type Scene } from './scene';
 
 // Tests the keyboard shortcuts dialog.
 let scene: Scene;
 beforeAll(async () => {
-  scene = await setScene();
+  scene = await sharedScene();
 });
 afterAll(async () => {
   await scene?.stop();

@@ -10,7 +10,6 @@ import { digestId } from '@/lib/services/core/acls/digest';
 import { closePages, sharedBrowser } from '../support/browser';
 import { startConsole } from '../support/console';
 import { base64, ConsoleApi, zoodeck } from '../support/console-api';
-import { inLongTier } from '../support/matrix';
 import { startMember } from '../support/member';
 import { otherClient } from '../support/other-client';
 import { s3Keys, startSeaweedFs } from '../support/seaweedfs';
@@ -55,35 +54,32 @@ async function fill(api: ConsoleApi, connect: string): Promise<{ token: string; 
   return { token: text, plan: id };
 }
 
-test(
-  'a new console takes over from a bucket after the old one was killed and its folder deleted',
-  inLongTier,
-  async () => {
-    const [s3, member, hook, browser] = await Promise.all([
-      startSeaweedFs(),
-      startMember('apache'),
-      startWebhook(),
-      sharedBrowser(),
-    ]);
-    const client = otherClient(member.port, 30_000);
-    onTestFinished(async () => {
-      client.close();
-      await Promise.all([closePages(), s3.stop(), member.stop(), hook.stop()]);
-    });
-    const closed = [{ scheme: 'digest', id: digestId('app', 'hunter2'), perms: 31 }];
-    await client.create('/kept', Buffer.from('old'), closed, 'persistent');
-    await client.create(
-      '/changed',
-      Buffer.from('old'),
-      [{ scheme: 'world', id: 'anyone', perms: 31 }],
-      'persistent',
-    );
-    const env = {
-      KEY: zoodeck(['archive-key']),
-      ID: s3Keys.admin.accessKeyId,
-      SECRET: s3Keys.admin.secretAccessKey,
-    };
-    const configWith = (masked: string): string => `
+test('a new console takes over from a bucket after the old one was killed and its folder deleted', async () => {
+  const [s3, member, hook, browser] = await Promise.all([
+    startSeaweedFs(),
+    startMember('apache'),
+    startWebhook(),
+    sharedBrowser(),
+  ]);
+  const client = otherClient(member.port, 30_000);
+  onTestFinished(async () => {
+    client.close();
+    await Promise.all([closePages(), s3.stop(), member.stop(), hook.stop()]);
+  });
+  const closed = [{ scheme: 'digest', id: digestId('app', 'hunter2'), perms: 31 }];
+  await client.create('/kept', Buffer.from('old'), closed, 'persistent');
+  await client.create(
+    '/changed',
+    Buffer.from('old'),
+    [{ scheme: 'world', id: 'anyone', perms: 31 }],
+    'persistent',
+  );
+  const env = {
+    KEY: zoodeck(['archive-key']),
+    ID: s3Keys.admin.accessKeyId,
+    SECRET: s3Keys.admin.secretAccessKey,
+  };
+  const configWith = (masked: string): string => `
 login: { users: true }
 roles: [{ name: everything, who: ['*'], can: [all] }]
 approval: [{ paths: ['/guarded/**'] }]
@@ -94,71 +90,66 @@ backupDestinations:
   - { name: offsite, endpoint: 'http://127.0.0.1:${s3.port}', bucket: backups, accessKeyId: { secretEnv: ID }, secretAccessKey: { secretEnv: SECRET } }
 archive: { destination: offsite, key: { secretEnv: KEY } }
 `;
-    const first = await startConsole({ config: configWith(''), env });
-    onTestFinished(() => first.stop());
-    await addUsers(first, { ann: [] });
-    const cookie = await new ConsoleApi(first.url).logIn('ann', passwordOf('ann'));
-    const before = await loggedIn(first.url);
-    const { token, plan } = await fill(before, member.address);
-    const filledAt = Date.now();
-    const { page } = await openPageAs(browser, first, 'ann');
-    await page.goto(`${first.url}/settings/clusters`);
-    await page.getByText('Last archive:').waitFor();
-    await page.getByRole('button', { name: 'Save archive', disabled: false }).press('Enter');
-    await page.getByRole('status').getByText('Archive saved.').waitFor();
-    expect(await page.locator(':focus').textContent()).toBe('Save archive');
-    await before.when<ArchiveStatus>('/settings/archive', ({ last }) => last!.at >= filledAt);
-    await closePages();
-    await first.child.kill();
-    rmSync(first.dataDir, { recursive: true, force: true, maxRetries: 20 });
-    await client.setData('/changed', Buffer.from('later'), -1);
+  const first = await startConsole({ config: configWith(''), env });
+  onTestFinished(() => first.stop());
+  await addUsers(first, { ann: [] });
+  const cookie = await new ConsoleApi(first.url).logIn('ann', passwordOf('ann'));
+  const before = await loggedIn(first.url);
+  const { token, plan } = await fill(before, member.address);
+  const filledAt = Date.now();
+  const { page } = await openPageAs(browser, first, 'ann');
+  await page.goto(`${first.url}/settings/clusters`);
+  await page.getByText('Last archive:').waitFor();
+  await page.getByRole('button', { name: 'Save archive', disabled: false }).press('Enter');
+  await page.getByRole('status').getByText('Archive saved.').waitFor();
+  expect(await page.locator(':focus').textContent()).toBe('Save archive');
+  await before.when<ArchiveStatus>('/settings/archive', ({ last }) => last!.at >= filledAt);
+  await closePages();
+  await first.child.kill();
+  rmSync(first.dataDir, { recursive: true, force: true, maxRetries: 20 });
+  await client.setData('/changed', Buffer.from('later'), -1);
 
-    // Only the archive has the cluster that this rule names.
-    const second = await startConsole({
-      config: configWith("{ clusters: [orders], paths: ['/secret'] }"),
-      env,
-    });
-    onTestFinished(() => second.stop());
-    expect(second.child.output()).toMatch(/restored an archive that is \d.* old/);
-    await expect(new ConsoleApi(second.url).withCookie(cookie).get('/clusters')).rejects.toThrow(
-      'LOGIN_REQUIRED',
-    );
-    const reader = new ConsoleApi(second.url).withToken(token);
-    const read = () => reader.get<{ data: string }>(orders('node?path=/kept&sync=1'));
-    expect((await until('the cluster answers', read)).data).toBe(base64('new'));
+  // Only the archive has the cluster that this rule names.
+  const second = await startConsole({
+    config: configWith("{ clusters: [orders], paths: ['/secret'] }"),
+    env,
+  });
+  onTestFinished(() => second.stop());
+  expect(second.child.output()).toMatch(/restored an archive that is \d.* old/);
+  await expect(new ConsoleApi(second.url).withCookie(cookie).get('/clusters')).rejects.toThrow(
+    'LOGIN_REQUIRED',
+  );
+  const reader = new ConsoleApi(second.url).withToken(token);
+  const read = () => reader.get<{ data: string }>(orders('node?path=/kept&sync=1'));
+  expect((await until('the cluster answers', read)).data).toBe(base64('new'));
 
-    const api = await loggedIn(second.url);
-    const undo = async (path: string): Promise<unknown> => {
-      const { changes } = await api.get<ChangesResponse>(orders(`changes?path=${path}`));
-      return api.send('POST', orders(`changes/${changes.find(({ name }) => name === 'ann')!.id}/undo`));
-    };
-    await undo('/kept');
-    expect((await read()).data).toBe(base64('old'));
-    await expect(undo('/changed')).rejects.toThrow(': 409');
-    expect(await api.get(orders(`jobs/${plan}`))).toMatchObject({
-      state: 'waiting',
-      undo: { kept: 'partial' },
-    });
-    await second.advance(45_000);
-    await expect.poll(() => JSON.stringify(hook.take()), { timeout: 60_000 }).toContain('consoleRestored');
-    const [schedule] = (await api.get<BackupsResponse>(orders('backups'))).schedules;
-    await api.send('POST', orders(`backups/${schedule!.id}`));
-    await api.when<BackupsResponse>(orders('backups'), ({ schedules: [one] }) => one!.files.length === 2);
-    const { lines } = await api.get<AuditPage>('/audit?format=json&act=archiveRestore');
-    expect(lines).toMatchObject([{ who: 'console', details: { isAtStart: true, skipped: [] } }]);
-    expect(zoodeck(['audit', 'verify', '--data', second.dataDir])).toContain('none is missing');
+  const api = await loggedIn(second.url);
+  const undo = async (path: string): Promise<unknown> => {
+    const { changes } = await api.get<ChangesResponse>(orders(`changes?path=${path}`));
+    return api.send('POST', orders(`changes/${changes.find(({ name }) => name === 'ann')!.id}/undo`));
+  };
+  await undo('/kept');
+  expect((await read()).data).toBe(base64('old'));
+  await expect(undo('/changed')).rejects.toThrow(': 409');
+  expect(await api.get(orders(`jobs/${plan}`))).toMatchObject({
+    state: 'waiting',
+    undo: { kept: 'partial' },
+  });
+  await second.advance(45_000);
+  await expect.poll(() => JSON.stringify(hook.take()), { timeout: 60_000 }).toContain('consoleRestored');
+  const [schedule] = (await api.get<BackupsResponse>(orders('backups'))).schedules;
+  await api.send('POST', orders(`backups/${schedule!.id}`));
+  await api.when<BackupsResponse>(orders('backups'), ({ schedules: [one] }) => one!.files.length === 2);
+  const { lines } = await api.get<AuditPage>('/audit?format=json&act=archiveRestore');
+  expect(lines).toMatchObject([{ who: 'console', details: { isAtStart: true, skipped: [] } }]);
+  expect(zoodeck(['audit', 'verify', '--data', second.dataDir])).toContain('none is missing');
 
-    for (const screen of screens) {
-      const opened = await openPageAs(browser, second, 'ann', screen);
-      await opened.page.goto(`${second.url}/settings/clusters`);
-      await opened.page
-        .getByText(/The data folder was restored at .* archive of \d{4}-.* old|该归档保存于 \d{4}-.*比恢复早/)
-        .waitFor();
-      expect([await axeFaults(opened.page), await overflowOf(opened.page), opened.faults]).toEqual([
-        [],
-        0,
-        [],
-      ]);
-    }
-  },
-);
+  for (const screen of screens) {
+    const opened = await openPageAs(browser, second, 'ann', screen);
+    await opened.page.goto(`${second.url}/settings/clusters`);
+    await opened.page
+      .getByText(/The data folder was restored at .* archive of \d{4}-.* old|该归档保存于 \d{4}-.*比恢复早/)
+      .waitFor();
+    expect([await axeFaults(opened.page), await overflowOf(opened.page), opened.faults]).toEqual([[], 0, []]);
+  }
+});

@@ -2,15 +2,15 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pagePaths } from '@/lib/queries/paths';
 import { runToEnd } from '../support/child';
-import { describeMatrix } from '../support/matrix';
+import { describeMatrix } from '../support/extended';
 import { memberKinds } from '../support/member';
 import { axeFaultsLightAndDark } from './axe';
 import { replaceValue } from './pages';
-import { inTree, setScene, type Scene } from './scene';
+import { inTree, sharedScene, type Scene } from './scene';
 
 let scene: Scene;
 beforeAll(async () => {
-  scene = await setScene();
+  scene = await sharedScene();
 });
 afterAll(() => scene?.stop());
 
@@ -39,7 +39,7 @@ async function runCopied(within: Locator): Promise<void> {
   await runToEnd('sh', ['-c', await copied()], { env });
 }
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('on %s', (kind) => {
+describeMatrix(memberKinds, { extended: ['zoodeck'] })('on %s', (kind) => {
   test('the terminal completes paths, reads, watches, writes and keeps a history', async () => {
     const writer = scene.writers[kind];
     const { page, faults, close } = await scene.open({}, [/status of 404.*shop%2Fnew/]);

@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Page } from 'playwright-core';
-import { describeMatrix } from '../support/matrix';
+import { describeMatrix } from '../support/extended';
 import { memberKinds, type MemberKind } from '../support/member';
 import { until } from '../support/wait';
 import { beginEdit, pageUrl, replaceValue, valueText } from './pages';
-import { setScene, type Scene } from './scene';
+import { sharedScene, type Scene } from './scene';
 
 // Tests browsing and editing znodes in the browser, against Apache's server and ours.
 let scene: Scene;
 beforeAll(async () => {
-  scene = await setScene();
+  scene = await sharedScene();
 });
 afterAll(async () => {
   await scene?.stop();
@@ -79,7 +79,7 @@ test('selecting a znode just before leaving does not cancel the navigation, and 
   });
 });
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
+describeMatrix(memberKinds, { extended: ['zoodeck'] })('against %s', (kind) => {
   const writer = () => scene.writers[kind];
 
   test('the tree can be navigated by keyboard only', async () => {

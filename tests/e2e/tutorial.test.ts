@@ -2,10 +2,9 @@ import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { afterAll, onTestFinished } from 'vitest';
+import { afterAll, onTestFinished, test } from 'vitest';
 import { closePages, sharedBrowser } from '../support/browser';
 import { startConsole } from '../support/console';
-import { testMatrix } from '../support/matrix';
 import { root, startMember } from '../support/member';
 import { followTutorial } from './tutorial';
 
@@ -17,7 +16,7 @@ const pauseMs = (file: string) =>
 
 afterAll(closePages);
 
-testMatrix(['en', 'zh-CN'] as const, { long: ['en'] })('the tutorial works in %s', async (language) => {
+test.each(['en', 'zh-CN'] as const)('the tutorial works in %s', async (language) => {
   const [running, own] = await Promise.all([startConsole({ ensemble: true }), startMember('apache')]);
   onTestFinished(async () => void (await Promise.all([running.stop(), own.stop()])));
   const onPicture = async (page: Page, file: string) => {

@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import { expect } from 'vitest';
-import { testMatrix } from '../support/matrix';
+import { expect, test } from 'vitest';
 import { runPythonCase } from './python-case';
 
 /** Runs programs that do normal work through the console's routes while a failure occurs. */
@@ -9,9 +8,7 @@ import { runPythonCase } from './python-case';
 const folder = path.join(import.meta.dirname, 'programs/backend');
 const programs = readdirSync(folder).filter((name) => name.endsWith('.py'));
 
-const long = ['big-delete.py', 'burst-of-changes.py', 'move-of-many-ephemerals.py'];
-
-testMatrix(programs, { long })('%s', async (name) => {
+test.each(programs)('%s', async (name) => {
   const output = await runPythonCase(path.join(folder, name));
   expect(output).toMatch(/^right: /m);
 });

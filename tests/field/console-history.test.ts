@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import { expect } from 'vitest';
-import { testMatrix } from '../support/matrix';
+import { expect, test } from 'vitest';
 import { runPythonCase } from './python-case';
 
 /**
@@ -15,24 +14,7 @@ const programs = ['programs/history', 'programs/company'].flatMap((folder) =>
     .map((name) => `${path.basename(folder)}/${name}`),
 );
 
-/** CI keeps all programs about permissions and secrets, and some of each other subject. */
-const long = [
-  'clocks-differ',
-  'comparison-outside-recorded-subtrees',
-  'long-list-of-wrong-kinds',
-  'many-rules-for-a-large-value',
-  'one-write-among-many',
-  'read-in-a-busy-minute',
-  'recreated-during-a-gap',
-  'restore-to-a-busy-minute',
-  'sync-with-many-ignored-fields',
-  'two-consoles-in-containers',
-  'undo-of-a-busy-session',
-  'undo-of-a-session-older-than-the-history',
-  'yaml-with-many-keys',
-].map((name) => `history/${name}.py`);
-
-testMatrix(programs, { long })('%s', async (name) => {
+test.each(programs)('%s', async (name) => {
   const output = await runPythonCase(path.join(import.meta.dirname, 'programs', name), { PATIENCE: '3' });
   expect(output).toMatch(/^right: /m);
 });

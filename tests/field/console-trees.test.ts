@@ -4,7 +4,6 @@ import { startLearningLimits } from '@/lib/services/core/probes/member-limits';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster } from '../support/console-host';
 import { exported, plan, run, upload } from '../support/import-jobs';
-import { inLongTier } from '../support/matrix';
 import { startMember } from '../support/member';
 import { freePorts } from '../support/ports';
 import { serviceScene } from '../support/service-scene';
@@ -72,18 +71,14 @@ test('own-export-over-11-mib: imports a large export unchanged', async () => {
   expect(view).toMatchObject({ state: 'planned', items: 0, unchanged: 25 });
 });
 
-test(
-  'over-100000-znodes: exports, imports and deletes a large tree',
-  { ...inLongTier, timeout: 400_000 },
-  async () => {
-    await fill('many-children', scene.server.port);
-    const file = await exported('/flat', 'backup');
-    const { id } = await upload(file);
-    const copy = await plan({ kind: 'import', path: '/flat', upload: id, overwrite: true, prune: false });
-    expect(copy).toMatchObject({ items: 0, unchanged: 101_001 });
-    const deletion = await plan({ kind: 'deleteTree', paths: ['/flat'] });
-    expect(deletion.ops.delete).toBe(101_001);
-    expect(await run(deletion, 'flat')).toMatchObject({ state: 'done' });
-    expect(await isThere('/flat')).toBe(false);
-  },
-);
+test('over-100000-znodes: exports, imports and deletes a large tree', { timeout: 400_000 }, async () => {
+  await fill('many-children', scene.server.port);
+  const file = await exported('/flat', 'backup');
+  const { id } = await upload(file);
+  const copy = await plan({ kind: 'import', path: '/flat', upload: id, overwrite: true, prune: false });
+  expect(copy).toMatchObject({ items: 0, unchanged: 101_001 });
+  const deletion = await plan({ kind: 'deleteTree', paths: ['/flat'] });
+  expect(deletion.ops.delete).toBe(101_001);
+  expect(await run(deletion, 'flat')).toMatchObject({ state: 'done' });
+  expect(await isThere('/flat')).toBe(false);
+});

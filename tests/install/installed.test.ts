@@ -12,7 +12,7 @@ import { launchBrowser, openPage } from '../support/browser';
 import { type Child, type ChildOptions, runToEnd, startChild } from '../support/child';
 import { HiddenNetwork } from '../support/hidden-network';
 import * as java from '../support/java-stores';
-import { inLongTier } from '../support/matrix';
+import { extended } from '../support/extended';
 import { root } from '../support/member';
 import { installPacked, userOf } from '../support/packed';
 import { ensemblePorts, freePort } from '../support/ports';
@@ -89,7 +89,7 @@ test('Chromium opens every page of the installed console', async () => {
   }
 });
 
-test('the tutorial works with the package', inLongTier, () => followTutorialAs(user, members.join(',')));
+test('the tutorial works with the package', extended, () => followTutorialAs(user, members.join(',')));
 
 test('the installed console loads every route, and reports the commit that was packed', async () => {
   // The document is generated from all routes.
@@ -140,7 +140,7 @@ test('a program uses the installed client and recipes with their types', async (
   expect(await run(process.execPath, path.join(project, 'main.js'), members[0]!)).toBe('true 1\ntrue 1\n');
 });
 
-test('zkRolling restarts each member of the ensemble in turn', inLongTier, async () => {
+test('zkRolling restarts each member of the ensemble in turn', extended, async () => {
   const first = members[0]!.split(':')[1];
   const replace = `kill -9 $(cat zk$((\${ZK_MEMBER##*:} - ${first} + 1))/zookeeper_server.pid)`;
   const said = await runToEnd('zkRolling', ['--connect', members.join(','), '--exec', replace], {

@@ -1,10 +1,9 @@
-import { afterEach, beforeEach, expect } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { oldestNode } from '@/lib/launch/node-version.mjs';
 import { pageUrl } from '../e2e/pages';
 import { type Child, runToEnd, startChild } from '../support/child';
-import { testMatrix } from '../support/matrix';
 import { root } from '../support/member';
-import { newestNode, nodeOfVersion } from '../support/node-versions';
+import { newestNode, nodeOfVersion } from '../support/node-versions.mjs';
 import { userEnv } from '../support/packed';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -48,7 +47,7 @@ async function expectItServes(here: {
 
 const versions = [`${oldestNode.join('.')}.0`, newestNode];
 
-testMatrix(versions, { long: [newestNode] })('`npm start` on Node %s', async (version) => {
+test.each(versions)('`npm start` on Node %s', async (version) => {
   const env = { ...userEnv, PATH: `${await nodeOfVersion(version)}:${process.env.PATH}` };
   expect(await runToEnd('node', ['--version'], { cwd: root, env })).toMatch(new RegExp(`^v${version}\\.?`));
   await expectItServes({ cwd: root, env });

@@ -7,7 +7,7 @@ import manifest from '@/package.json';
 import { pageUrl } from '../e2e/pages';
 import { type Child, type ChildOptions, runToEnd, startChild } from '../support/child';
 import { root } from '../support/member';
-import { newestNode, nodeOfVersion } from '../support/node-versions';
+import { newestNode, nodeOfVersion } from '../support/node-versions.mjs';
 import { userEnv, userOf } from '../support/packed';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -55,7 +55,7 @@ beforeAll(async () => {
   const repository = path.join(folder, 'zoodeck.git');
   await commitCheckout(repository);
   const install = ['install', '--allow-git=root', `git+${pathToFileURL(repository).href}`, types];
-  await runToEnd('npm', install, { cwd: folder, env, timeoutMs: 1_800_000, hasLowPriority: true });
+  await runToEnd('npm', install, { cwd: folder, env, timeoutMs: 1_800_000 });
   const bin = path.join(folder, 'node_modules/.bin');
   user = { ...(await userOf(path.join(folder, 'home'), bin)), cwd: folder };
   const [port, serverPort] = await freePorts(2);

@@ -9,7 +9,7 @@ import { removeDir, tempDir } from '../support/temp';
 let folder: string;
 
 const run = (command: string, ...args: string[]) =>
-  runToEnd(command, args, { cwd: folder, timeoutMs: 1_800_000, hasLowPriority: true });
+  runToEnd(command, args, { cwd: folder, timeoutMs: 1_800_000 });
 const release = (version: string) => run('npm', 'run', '--silent', 'release', '--', version);
 const read = (file: string) => readFile(path.join(folder, file), 'utf8');
 

@@ -17,7 +17,7 @@ test('the workflows run only npm ci and scripts of package.json', () => {
   const text = files.map((file) => readFileSync(file, 'utf8')).join('\n');
   const commands = [...text.matchAll(/\brun: (.*)/g)].map(([, command]) => command!);
   expect(commands.filter((command) => !/^npm (ci$|test$|run [^;&|]+$)/.test(command))).toEqual([]);
-  const scripts = [...text.matchAll(/(?:npm run|script:) ([\w:]+)/g)].map(([, name]) => name);
-  expect(new Set(scripts)).toEqual(new Set(['test:system', 'test:long', 'release']));
+  const scripts = [...text.matchAll(/npm run ([\w:]+)/g)].map(([, name]) => name);
+  expect(new Set(scripts)).toEqual(new Set(['test:all', 'release']));
   expect(Object.keys(manifest.scripts)).toEqual(expect.arrayContaining(scripts));
 });

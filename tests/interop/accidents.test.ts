@@ -10,7 +10,6 @@ import { accidents, inner, logsOf, runRepairs, snapshotsOf, type Volumes } from 
 import { runToEnd, startChild, type ChildOptions } from '../support/child';
 import { connectTo } from '../support/connect';
 import { fourLetter } from '../support/four-letter';
-import { testMatrix } from '../support/matrix';
 import { apacheCommand, root, startMember, zooCfg, type MemberKind } from '../support/member';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -97,10 +96,8 @@ const all = {
   'a log compressed with bzip2': packed('bzip2'),
 };
 const names = Object.keys(all) as (keyof typeof all)[];
-const always =
-  /^(logs in dataDir|swapped folders|files one level too deep|a compressed newest log|snapshots named _old)$/;
 
-testMatrix(names, { long: names.filter((name) => !always.test(name)) })(
+test.each(names)(
   'inspect predicts both servers, and Apache has the whole tree after the repair, with %s',
   async (name) => {
     const scenes = [await newScene(), await newScene(), await newScene()] as const;
@@ -144,7 +141,7 @@ describe.runIf(process.getuid?.() === 0)('a server with a user of its own', () =
     'a dataLogDir that cannot be entered': ({ logDir }) => fs.chmodSync(logDir, 0o600),
   };
 
-  testMatrix(Object.keys(denials), { long: Object.keys(denials).slice(1) })(
+  test.each(Object.keys(denials))(
     'is repaired by root, is not taken for empty by its user, and stops our server, with %s',
     async (name) => {
       const scene = await ownedScene();

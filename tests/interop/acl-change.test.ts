@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import * as scans from '@/app/api/clusters/[cluster]/acl-scans/route';
 import * as effects from '@/app/api/clusters/[cluster]/jobs/[id]/effects/route';
 import * as items from '@/app/api/clusters/[cluster]/jobs/[id]/items/route';
@@ -19,7 +19,6 @@ import { callRoute, cluster, startServices, type ServicesHost } from '../support
 import { MixedEnsemble } from '../support/ensemble-members';
 import { holdTransaction } from '../support/held-work';
 import { plan, run } from '../support/import-jobs';
-import { describeMatrix, testMatrix } from '../support/matrix';
 import { startMember, type Member } from '../support/member';
 import { plant } from '../support/plant';
 import { until } from '../support/wait';
@@ -156,7 +155,7 @@ async function expectChangeAndUndo(world: AclWorld, change: Change): Promise<num
   return done.length;
 }
 
-describeMatrix(['apache', 'apache 3.4', 'apache 3.9'] as const, { long: ['apache 3.9'] })('on %s', (kind) => {
+describe.each(['apache', 'apache 3.4', 'apache 3.9'] as const)('on %s', (kind) => {
   let member: Member;
   let host: ServicesHost;
   beforeAll(async () => {
@@ -168,7 +167,7 @@ describeMatrix(['apache', 'apache 3.4', 'apache 3.9'] as const, { long: ['apache
     await member?.stop();
   });
 
-  testMatrix(seeds, { long: seeds.slice(1).map(String) })(
+  test.each(seeds)(
     'changes and their undos agree with real operations as each identity (seed %i)',
     async (seed) => {
       const world = await AclWorld.plant(member.port, `/seed-${seed}`, seed, kind !== 'apache 3.4');

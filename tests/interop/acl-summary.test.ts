@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { POST as preview } from '@/app/api/clusters/[cluster]/checks/preview/route';
 import type { AclScanView } from '@/lib/api/acl-scans';
 import { openAcl } from '@/lib/protocol/data';
@@ -9,7 +9,6 @@ import { AclWorld, aclWorldFlags, digestOf, isAllowed, logins, scanAcls } from '
 import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { MixedEnsemble } from '../support/ensemble-members';
-import { describeMatrix, testMatrix } from '../support/matrix';
 import { startMember, type Member } from '../support/member';
 import { until } from '../support/wait';
 
@@ -50,7 +49,7 @@ async function expectTakeover(world: AclWorld, { findings }: AclScanView): Promi
   }
 }
 
-describeMatrix(['apache', 'apache 3.4', 'apache 3.9'] as const, { long: ['apache 3.9'] })('on %s', (kind) => {
+describe.each(['apache', 'apache 3.4', 'apache 3.9'] as const)('on %s', (kind) => {
   let member: Member;
   let host: ServicesHost;
   beforeAll(async () => {
@@ -108,7 +107,7 @@ test('the summary from the recorder’s copy agrees with real operations', async
   }
 });
 
-testMatrix(['apache', 'apache 3.4'] as const, { long: ['apache 3.4'] })(
+test.each(['apache', 'apache 3.4'] as const)(
   'members with skipACL are reported, and fail the check (%s)',
   async (kind) => {
     const member = await startMember(kind, {

@@ -1,7 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { runTrial, type Ending } from '../sim/advice/trial';
 import { simulateAdvice } from '../sim/simulate';
-import { testMatrix } from '../support/matrix';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { ApacheStage } from './apache-stage';
@@ -29,7 +28,7 @@ const accidents: [string, number, Ending][] = [
   ['files are one level too high, and an epoch file is empty', 29, 'whole'],
 ];
 
-testMatrix(accidents, { long: accidents.slice(2).map(([name]) => name) })(
+test.each(accidents)(
   "following the advice keeps the data of Apache's members: %s",
   async (_, seed, ending) => {
     const stage = new ApacheStage(await tempDir('advice'), await freePorts(9));

@@ -10,7 +10,6 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { startChild } from '../support/child';
 import { Random } from '../sim/random';
 import { connectTo } from '../support/connect';
-import { inLongTier } from '../support/matrix';
 import { memberKinds, root, startMember, type Member } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 
@@ -156,82 +155,75 @@ test('--keep removes only backups of the same series, and a damaged backup is de
   expect(await zkData('restore', damaged, '--server', at(1))).toMatchObject({ code: 2 });
 });
 
-test(
-  '--keep keeps the last backup before a rebuild to older data and before a wipe',
-  inLongTier,
-  async () => {
-    const [kept, rebuilt] = [path.join(dir, 'losses'), path.join(dir, 'rebuilt')];
-    mkdirSync(kept);
-    let server = await startMember('apache');
-    onTestFinished(() => server.stop());
-    /** Returns the zxid of the last create. */
-    const write = async (paths: readonly string[]): Promise<bigint> => {
-      const client = connectTo(server.port);
-      const made = await Promise.all(paths.map((one) => client.create(one, null, openAcl, 'persistent')));
-      client.close();
-      return made.at(-1)!.zxid;
-    };
-    const children = (name: string, length: number) =>
-      Array.from({ length }, (_, index) => `/app/${name}${index}`);
-    let year = 2000;
-    /** Files are named by the second, so each gets an earlier name before the next one is made. */
-    const backUp = async (): Promise<{ file: string; output: string }> => {
-      const { output } = await zkData('backup', '--server', server.address, '--folder', kept, '--keep', '1');
-      const name = readdirSync(kept).sort().at(-1)!;
-      const file = path.join(kept, name.replace(/^\d{4}/, String((year += 1))));
-      renameSync(path.join(kept, name), file);
-      return { file, output };
-    };
-    const restart = async (dataDir?: string): Promise<void> => {
-      await server.stop();
-      server = await startMember('apache', { port: server.port, dataDir });
-    };
-    const early = await write(['/app', ...children('a', 20)]);
-    await write(children('b', 5));
-    const first = await backUp();
-    await server.halt();
-    const built = await zkData(
-      'recover',
-      'build',
-      server.dataDir,
-      '--at',
-      formatZxid(early),
-      '--out',
-      rebuilt,
-      '--members',
-      '1',
-    );
-    expect(built.code, built.output).toBe(0);
-    await restart(
-      path.join(
-        rebuilt,
-        readdirSync(rebuilt, { withFileTypes: true }).find((one) => one.isDirectory())!.name,
-      ),
-    );
-    // The zxid, the number of znodes and the parent's cversion are all higher than in the first backup.
-    await write(children('c', 10));
-    const second = await backUp();
-    expect(second.output).toContain(`kept ${first.file}: made before the tree went back to older data`);
-    expect((await zkData('check-backup', kept)).code).toBe(0);
-    await restart();
-    await backUp();
-    const last = await backUp();
-    expect(last.output).toContain(
-      `kept ${second.file}: made before the tree was emptied or replaced (32 znodes before, 1 after)`,
-    );
-    const backups = () =>
-      readdirSync(kept)
-        .filter((name) => name.endsWith('.gz'))
-        .sort();
-    expect(backups()).toEqual([first, second, last].map(({ file }) => path.basename(file)));
-    const checked = await zkData('check-backup', kept);
-    expect(checked).toEqual({ code: 1, output: expect.stringContaining(`suspect ${last.file}: 1 znode`) });
-    expect(checked.output).toContain(`The newest backup lacks most of the data in ${second.file}.`);
-    for (const { file } of [first, second]) rmSync(file);
-    await backUp();
-    expect(readdirSync(kept)).toHaveLength(1);
-  },
-);
+test('--keep keeps the last backup before a rebuild to older data and before a wipe', async () => {
+  const [kept, rebuilt] = [path.join(dir, 'losses'), path.join(dir, 'rebuilt')];
+  mkdirSync(kept);
+  let server = await startMember('apache');
+  onTestFinished(() => server.stop());
+  /** Returns the zxid of the last create. */
+  const write = async (paths: readonly string[]): Promise<bigint> => {
+    const client = connectTo(server.port);
+    const made = await Promise.all(paths.map((one) => client.create(one, null, openAcl, 'persistent')));
+    client.close();
+    return made.at(-1)!.zxid;
+  };
+  const children = (name: string, length: number) =>
+    Array.from({ length }, (_, index) => `/app/${name}${index}`);
+  let year = 2000;
+  /** Files are named by the second, so each gets an earlier name before the next one is made. */
+  const backUp = async (): Promise<{ file: string; output: string }> => {
+    const { output } = await zkData('backup', '--server', server.address, '--folder', kept, '--keep', '1');
+    const name = readdirSync(kept).sort().at(-1)!;
+    const file = path.join(kept, name.replace(/^\d{4}/, String((year += 1))));
+    renameSync(path.join(kept, name), file);
+    return { file, output };
+  };
+  const restart = async (dataDir?: string): Promise<void> => {
+    await server.stop();
+    server = await startMember('apache', { port: server.port, dataDir });
+  };
+  const early = await write(['/app', ...children('a', 20)]);
+  await write(children('b', 5));
+  const first = await backUp();
+  await server.halt();
+  const built = await zkData(
+    'recover',
+    'build',
+    server.dataDir,
+    '--at',
+    formatZxid(early),
+    '--out',
+    rebuilt,
+    '--members',
+    '1',
+  );
+  expect(built.code, built.output).toBe(0);
+  await restart(
+    path.join(rebuilt, readdirSync(rebuilt, { withFileTypes: true }).find((one) => one.isDirectory())!.name),
+  );
+  // The zxid, the number of znodes and the parent's cversion are all higher than in the first backup.
+  await write(children('c', 10));
+  const second = await backUp();
+  expect(second.output).toContain(`kept ${first.file}: made before the tree went back to older data`);
+  expect((await zkData('check-backup', kept)).code).toBe(0);
+  await restart();
+  await backUp();
+  const last = await backUp();
+  expect(last.output).toContain(
+    `kept ${second.file}: made before the tree was emptied or replaced (32 znodes before, 1 after)`,
+  );
+  const backups = () =>
+    readdirSync(kept)
+      .filter((name) => name.endsWith('.gz'))
+      .sort();
+  expect(backups()).toEqual([first, second, last].map(({ file }) => path.basename(file)));
+  const checked = await zkData('check-backup', kept);
+  expect(checked).toEqual({ code: 1, output: expect.stringContaining(`suspect ${last.file}: 1 znode`) });
+  expect(checked.output).toContain(`The newest backup lacks most of the data in ${second.file}.`);
+  for (const { file } of [first, second]) rmSync(file);
+  await backUp();
+  expect(readdirSync(kept)).toHaveLength(1);
+});
 
 test('invalid options, a missing subtree and a full disk each fail with a reason and no file', async () => {
   const fails = async (...words: string[]) => {

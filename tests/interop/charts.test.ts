@@ -1,4 +1,4 @@
-import { describe, expect } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { changesResponse } from '@/lib/api/changes';
 import type { SeriesName } from '@/lib/api/measures';
@@ -16,7 +16,6 @@ import {
 } from '../support/charts/compare';
 import { diskMs, startChartScene, type ChartScene, type SceneOptions } from '../support/charts/scene';
 import { workloadPath, type Load, type Workload } from '../support/charts/workload';
-import { testMatrix } from '../support/matrix';
 import { until } from '../support/wait';
 
 // Compares a real console with independent clients. How soon it shows a change, and the error of its latency, depend on
@@ -157,7 +156,7 @@ async function expectNoExpiry(scene: ChartScene, { writeProbe }: SceneOptions): 
 
 // The rows mostly wait for samples.
 describe.concurrent('the charts follow independent clients, and the probe leaves no trace', () => {
-  testMatrix(rows, { long: rows.slice(2).map(([title]) => title) })('%s', async (_, options, writeSeries) => {
+  test.each(rows)('%s', async (_, options, writeSeries) => {
     const scene = await startChartScene({ ...options, sampleSeconds: 2 });
     try {
       await expectIdleEnsemble(scene, options);

@@ -5,7 +5,6 @@ import { cleanupOf, contentsOf, table } from '../support/cleanups';
 import { connectTo } from '../support/connect';
 import { askerOf, startConsole, type RunningConsole } from '../support/console';
 import { startInterceptor, type Interceptor } from '../support/intercept';
-import { inLongTier } from '../support/matrix';
 import { startMember, type Member } from '../support/member';
 import { plant } from '../support/plant';
 import { until } from '../support/wait';
@@ -65,7 +64,7 @@ async function killedCleanup(root: string): Promise<JobView> {
   return killed;
 }
 
-test('a resumed job finishes the child', inLongTier, async () => {
+test('a resumed job finishes the child', async () => {
   await plant(client, table('/resumed/t', 800));
   const { id, items } = await killedCleanup('/resumed');
   await ask('POST', `jobs/${id}`, { confirm: 'resumed' });

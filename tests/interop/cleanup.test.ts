@@ -18,7 +18,7 @@ import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { plan, run } from '../support/import-jobs';
 import { startInterceptor, type Interceptor } from '../support/intercept';
-import { inLongTier } from '../support/matrix';
+import { extended } from '../support/extended';
 import { startMember, type Member } from '../support/member';
 import { plant } from '../support/plant';
 import { until } from '../support/wait';
@@ -72,7 +72,7 @@ async function race(from: number, count: number): Promise<void> {
 test('each child is whole or gone when another client interferes and replies are lost', () => race(1, 3));
 test(
   'each child is whole or gone with more seeds, at the measured pace',
-  { ...inLongTier, timeout: 900_000 },
+  { ...extended, timeout: 900_000 },
   () => {
     vi.restoreAllMocks();
     return race(100, 30);
@@ -278,7 +278,7 @@ test('znodes that a new ACL keeps from being restored are reported as failures',
 
 test(
   'transactions shrink if the members have a lower jute.maxbuffer than the console assumes',
-  inLongTier,
+  extended,
   async () => {
     await plant(client, table('/unaware/t', 700));
     const ended = await run(await plan(await cleanupOf('/unaware'), 'unaware'), 'unaware');

@@ -1,9 +1,11 @@
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runToEnd } from '../support/child';
-import { curatorClassPath, root, startMember, type Member } from '../support/member';
+import { curatorClassPath, root, startMember, type Member, useNewestApache } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { nodeClientFacts } from './node-client';
+
+useNewestApache();
 
 // Runs real clients against Apache's server and against ours. Their output must be the same.
 let apache: Member;

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as backupFile from '@/app/api/clusters/[cluster]/backups/[id]/files/[name]/route';
 import * as backups from '@/app/api/clusters/[cluster]/backups/route';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
@@ -26,7 +26,6 @@ import { callRoute, cluster, startServices, type ServicesHost } from '../support
 import { exported, plan, run } from '../support/import-jobs';
 import { exampleTree } from '../support/lens-trees/examples';
 import { Browser } from '../support/live-browser';
-import { describeMatrix } from '../support/matrix';
 import { root, startMember, type Member } from '../support/member';
 import { freePorts } from '../support/ports';
 import { until } from '../support/wait';
@@ -36,7 +35,7 @@ import { until } from '../support/wait';
 const kinds = ['apache 3.9', 'zoodeck', 'apache 3.4'] as const;
 const adminOnly = [{ perms: permissions.ALL, scheme: 'auth', id: '' }];
 
-describeMatrix(kinds, { long: ['zoodeck', 'apache 3.4'] })('a closed root on %s', (kind) => {
+describe.each(kinds)('a closed root on %s', (kind) => {
   let member: Member;
   let host: ServicesHost;
   let admin: ZooKeeperClient;
@@ -71,7 +70,7 @@ describeMatrix(kinds, { long: ['zoodeck', 'apache 3.4'] })('a closed root on %s'
   const namesIn = async (at: string) => (await admin.getChildren(at)).value.children.sort();
   const valueOf = async (at: string) => String((await admin.getData(at)).value.data);
 
-  describeMatrix(['plain', 'chroot'], { long: ['chroot'] })('the cluster "%s"', (id) => {
+  describe.each(['plain', 'chroot'])('the cluster "%s"', (id) => {
     const seen = (full: string): string => (id === 'chroot' ? full.slice('/corp'.length) : full);
     async function done(request: Partial<JobRequest>, confirm?: string): Promise<JobView> {
       const job = await run(await plan(request, id), confirm);

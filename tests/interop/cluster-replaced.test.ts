@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as change from '@/app/api/clusters/[cluster]/changes/[id]/route';
 import * as undo from '@/app/api/clusters/[cluster]/changes/[id]/undo/route';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
@@ -12,7 +12,6 @@ import type { ChangeRow } from '@/lib/api/changes';
 import { openAcl } from '@/lib/protocol/data';
 import type { RouteHandler } from '@/lib/services/http';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member, type MemberKind } from '../support/member';
 import { otherClient } from '../support/other-client';
 import { until } from '../support/wait';
@@ -36,7 +35,7 @@ afterAll(async () => {
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
+describe.each(memberKinds)('against %s', (kind) => {
   const get = (route: RouteHandler, query: Record<string, string | number> = {}) =>
     callRoute(route, 'GET', kind, { query });
   const newest = async (path: string) => (await get(changes.GET, { path })).body.changes[0] as ChangeRow;

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
 import * as data from '@/app/api/clusters/[cluster]/data/route';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
@@ -10,7 +10,6 @@ import type { ChangeRow } from '@/lib/api/changes';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { callRoute } from '../support/console-host';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { recordedConsole } from '../support/recorded-console';
 import { until } from '../support/wait';
@@ -20,7 +19,7 @@ import { until } from '../support/wait';
 const bytes = (text: string): Buffer => Buffer.from(text);
 const base64 = (text: string): string => bytes(text).toString('base64');
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('changes on %s', (kind) => {
+describe.each(memberKinds)('changes on %s', (kind) => {
   const scene = recordedConsole(kind);
   const list = async (query: object = {}): Promise<ChangeRow[]> => {
     await scene.level();

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as undo from '@/app/api/clusters/[cluster]/changes/[id]/undo/route';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
 import * as createModes from '@/app/api/clusters/[cluster]/create-modes/route';
@@ -6,13 +6,12 @@ import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as quota from '@/app/api/clusters/[cluster]/quota/route';
 import { runToEnd } from '../support/child';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
-import { describeMatrix } from '../support/matrix';
 import { apacheCliCommand, memberKinds, startMember, type Member } from '../support/member';
 import { until } from '../support/wait';
 
 /** Tests the console's forms on members with features that are off by default: TTL znodes and hard quotas. */
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('the forms on %s with everything enabled', (kind) => {
+describe.each(memberKinds)('the forms on %s with everything enabled', (kind) => {
   let member: Member;
   let host: ServicesHost;
 

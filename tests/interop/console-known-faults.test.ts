@@ -1,5 +1,5 @@
 import { createServer, type AddressInfo } from 'node:net';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as acl from '@/app/api/clusters/[cluster]/acl/route';
 import * as children from '@/app/api/clusters/[cluster]/children/route';
 import * as commands from '@/app/api/clusters/[cluster]/commands/route';
@@ -22,7 +22,6 @@ import { opName, ops } from '@/lib/protocol/ops';
 import type { RouteHandler } from '@/lib/services/http';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { fourLetter } from '../support/four-letter';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { createChildren, otherClient } from '../support/other-client';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
@@ -36,7 +35,7 @@ import { until } from '../support/wait';
 const namesOf = (count: number) => Array.from({ length: count }, (_, index) => `n${index}`);
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) => {
+describe.each(memberKinds)('the console on %s', (kind) => {
   let member: Member;
   let tapped: TcpProxy;
   let hung: TcpProxy;

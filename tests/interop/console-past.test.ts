@@ -1,11 +1,10 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import * as children from '@/app/api/clusters/[cluster]/children/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as stats from '@/app/api/clusters/[cluster]/stats/route';
 import { openAcl } from '@/lib/protocol/data';
 import type { RouteHandler } from '@/lib/services/http';
 import { callRoute } from '../support/console-host';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { recordedConsole } from '../support/recorded-console';
 
@@ -14,7 +13,7 @@ import { recordedConsole } from '../support/recorded-console';
 const bytes = (text: string): Buffer => Buffer.from(text);
 const base64 = (text: string): string => bytes(text).toString('base64');
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('a point in time on %s', (kind) => {
+describe.each(memberKinds)('a point in time on %s', (kind) => {
   const scene = recordedConsole(kind, { chroot: '/top' });
   const make = (path: string, text: string | null = null) =>
     scene.client.create(path, text === null ? null : bytes(text), openAcl, 'persistent');

@@ -7,11 +7,13 @@ import { probeMember } from '@/lib/services/core/probes/probe-member';
 import { readSessions } from '@/lib/services/ensemble/sessions/sessions';
 import { readWatches } from '@/lib/services/ensemble/sessions/watches';
 import { cluster, startServices } from '../support/console-host';
-import { startMember, type Member } from '../support/member';
+import { startMember, type Member, useNewestApache } from '../support/member';
 import { RawConnection } from '../support/raw-connection';
 import { releases } from '../support/releases.mjs';
 import { startEnsemble } from '../support/test-ensemble';
 import { until } from '../support/wait';
+
+useNewestApache();
 
 /** Tests what the console reports about a real member that has problems. */
 let member: Member;

@@ -1,4 +1,4 @@
-import { expect, onTestFinished } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import type { ChecksResponse } from '@/lib/api/checks';
 import type { ConsoleResponse } from '@/lib/api/console';
 import type { LensesResponse } from '@/lib/api/lenses';
@@ -9,7 +9,6 @@ import { companyTree } from '../support/company-tree';
 import { connectTo } from '../support/connect';
 import { askerOf, startConsole } from '../support/console';
 import { fourLetter } from '../support/four-letter';
-import { testMatrix } from '../support/matrix';
 import { startMember, type ServerKind } from '../support/member';
 import { plant } from '../support/plant';
 import { startWebhook } from '../support/webhook';
@@ -57,7 +56,7 @@ async function startScene(kind: ServerKind) {
   return { client, hook, running, ask, perSecond, findings };
 }
 
-testMatrix(['apache', 'apache 3.4', 'zoodeck'] as const, { long: ['apache 3.4', 'zoodeck'] })(
+test.each(['apache', 'apache 3.4', 'zoodeck'] as const)(
   'without a browser, the console sends at most 2 requests a second to %s, and still finds problems',
   async (kind) => {
     const { client, hook, running, ask, perSecond, findings } = await startScene(kind);

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
@@ -11,7 +11,6 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { MixedEnsemble } from '../support/ensemble-members';
 import { holdTransaction } from '../support/held-work';
-import { describeMatrix, testMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { startEnsemble } from '../support/test-ensemble';
 import { until } from '../support/wait';
@@ -27,7 +26,7 @@ const readers: AclEntry[] = [
   { scheme: 'ip', id: '127.0.0.1', permissions: ['READ'] },
 ];
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('on three members of %s', (kind) => {
+describe.each(memberKinds)('on three members of %s', (kind) => {
   let ensemble: MixedEnsemble;
   let host: ServicesHost;
   let client: ZooKeeperClient;
@@ -147,20 +146,17 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('on three members of %s', (ki
   });
 });
 
-testMatrix(memberKinds, { long: ['zoodeck'] })(
-  'explains why a read-only %s opens no session without a quorum',
-  async (kind) => {
-    const ensemble = await startEnsemble({
-      kinds: [kind, kind],
-      properties: ['-Dreadonlymode.enabled=true'],
-    });
-    await ensemble.member(2).kill();
-    const member = ensemble.member(1);
-    await until('it is read-only', async () => ((await member.role()) === 'read-only' ? true : undefined));
-    const client = ensemble.client([1], 10_000, true);
-    const words = /has no quorum, and needs localSessionsEnabled=true to open a read-only session/;
-    await until('it says so', () => (words.test(client.status.fault ?? '') ? true : undefined));
-    await ensemble.member(2).start();
-    await until('it is served', async () => ((await client.exists('/')).value === null ? undefined : true));
-  },
-);
+test.each(memberKinds)('explains why a read-only %s opens no session without a quorum', async (kind) => {
+  const ensemble = await startEnsemble({
+    kinds: [kind, kind],
+    properties: ['-Dreadonlymode.enabled=true'],
+  });
+  await ensemble.member(2).kill();
+  const member = ensemble.member(1);
+  await until('it is read-only', async () => ((await member.role()) === 'read-only' ? true : undefined));
+  const client = ensemble.client([1], 10_000, true);
+  const words = /has no quorum, and needs localSessionsEnabled=true to open a read-only session/;
+  await until('it says so', () => (words.test(client.status.fault ?? '') ? true : undefined));
+  await ensemble.member(2).start();
+  await until('it is served', async () => ((await client.exists('/')).value === null ? undefined : true));
+});

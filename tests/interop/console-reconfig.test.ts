@@ -1,4 +1,4 @@
-import { onTestFinished, expect } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import * as change from '@/app/api/clusters/[cluster]/changes/[id]/route';
 import * as undo from '@/app/api/clusters/[cluster]/changes/[id]/undo/route';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
@@ -7,7 +7,6 @@ import { reconfigCommands } from '@/lib/shell/changes';
 import { terminalLines } from '@/lib/shell/lines';
 import { callRoute, cluster, startServices } from '../support/console-host';
 import type { MixedEnsemble } from '../support/ensemble-members';
-import { testMatrix } from '../support/matrix';
 import { memberKinds, startMember } from '../support/member';
 import { typeInto } from '../support/terminal';
 import { until } from '../support/wait';
@@ -36,106 +35,95 @@ function lineOf(ensemble: MixedEnsemble, id: number, role: 'participant' | 'obse
   return { id: String(id), role, peers: peers!, client: client! };
 }
 
-testMatrix(memberKinds, { long: ['zoodeck'] })(
-  'members are listed, join, change their role and leave (%s)',
-  async (kind) => {
-    const ensemble = await startReconfigurable([kind, kind, kind, kind], { joiners: [4] });
-    const { root, nobody } = services(ensemble.members.map(({ port }) => port));
-    const lines = ensemble.members.map((member) => `server.${member.id}=${member.line()}`);
-    const first = await read(root);
-    expect(first).toMatchObject({
-      ...{ version: '100000000', grouped: false, enabled: 'on', permitted: true },
-      members: [1, 2, 3].map((id) => ({ ...lineOf(ensemble, id), state: { up: true } })),
-    });
-    expect(first.members.map(({ state }: { state: { role: string } }) => state.role).sort()).toEqual([
-      'follower',
-      'follower',
-      'leader',
-    ]);
-    expect((await read(nobody)).permitted).toBe(false);
+test.each(memberKinds)('members are listed, join, change their role and leave (%s)', async (kind) => {
+  const ensemble = await startReconfigurable([kind, kind, kind, kind], { joiners: [4] });
+  const { root, nobody } = services(ensemble.members.map(({ port }) => port));
+  const lines = ensemble.members.map((member) => `server.${member.id}=${member.line()}`);
+  const first = await read(root);
+  expect(first).toMatchObject({
+    ...{ version: '100000000', grouped: false, enabled: 'on', permitted: true },
+    members: [1, 2, 3].map((id) => ({ ...lineOf(ensemble, id), state: { up: true } })),
+  });
+  expect(first.members.map(({ state }: { state: { role: string } }) => state.role).sort()).toEqual([
+    'follower',
+    'follower',
+    'leader',
+  ]);
+  expect((await read(nobody)).permitted).toBe(false);
 
-    // The new voters are not running yet.
-    const far = (id: number) => ({ ...lineOf(ensemble, 4), id: `${id}`, peers: `127.0.0.1:${id}1:${id}2` });
-    expect(
-      await ask(root, { joining: [far(7), far(8)], leaving: ['1', '2'], version: first.version }),
-    ).toMatchObject({ status: 409, body: { error: { code: 'RECONFIG_REFUSED' } } });
+  // The new voters are not running yet.
+  const far = (id: number) => ({ ...lineOf(ensemble, 4), id: `${id}`, peers: `127.0.0.1:${id}1:${id}2` });
+  expect(
+    await ask(root, { joining: [far(7), far(8)], leaving: ['1', '2'], version: first.version }),
+  ).toMatchObject({ status: 409, body: { error: { code: 'RECONFIG_REFUSED' } } });
 
-    await ensemble.member(4).start();
-    await ensemble.member(4).serving();
-    const joins = { joining: [lineOf(ensemble, 4)], version: first.version };
-    expect(await ask(nobody, joins)).toMatchObject({ status: 403, body: { error: { code: 'NO_AUTH' } } });
-    const joined = await ask(root, joins);
-    expect(joined).toMatchObject({ status: 200, body: { members: [{}, {}, {}, { id: '4' }] } });
-    await untilMembers(ensemble, lines);
-    expect(await ask(root, { leaving: ['4'], version: first.version })).toMatchObject({
-      status: 409,
-      body: { error: { code: 'VERSION_CONFLICT' } },
-    });
+  await ensemble.member(4).start();
+  await ensemble.member(4).serving();
+  const joins = { joining: [lineOf(ensemble, 4)], version: first.version };
+  expect(await ask(nobody, joins)).toMatchObject({ status: 403, body: { error: { code: 'NO_AUTH' } } });
+  const joined = await ask(root, joins);
+  expect(joined).toMatchObject({ status: 200, body: { members: [{}, {}, {}, { id: '4' }] } });
+  await untilMembers(ensemble, lines);
+  expect(await ask(root, { leaving: ['4'], version: first.version })).toMatchObject({
+    status: 409,
+    body: { error: { code: 'VERSION_CONFLICT' } },
+  });
 
-    const watches = await ask(root, {
-      joining: [lineOf(ensemble, 4, 'observer')],
-      version: joined.body.version,
-    });
-    expect(watches.body.members[3]).toMatchObject({ id: '4', role: 'observer' });
-    await until('it observes', async () => (await ensemble.member(4).role()) === 'observer' || undefined);
-    expect((await ask(root, { leaving: ['4'], version: watches.body.version })).status).toBe(200);
-    await untilMembers(ensemble, lines.slice(0, 3));
+  const watches = await ask(root, {
+    joining: [lineOf(ensemble, 4, 'observer')],
+    version: joined.body.version,
+  });
+  expect(watches.body.members[3]).toMatchObject({ id: '4', role: 'observer' });
+  await until('it observes', async () => (await ensemble.member(4).role()) === 'observer' || undefined);
+  expect((await ask(root, { leaving: ['4'], version: watches.body.version })).status).toBe(200);
+  await untilMembers(ensemble, lines.slice(0, 3));
 
-    const rows = (await callRoute(changes.GET, 'GET', root)).body.changes;
-    expect(rows.map(({ kind: what, outcome }: { kind: string; outcome: string }) => [what, outcome])).toEqual(
-      [
-        ['reconfig', 'done'],
-        ['reconfig', 'done'],
-        ['reconfig', 'failed'],
-        ['reconfig', 'done'],
-        ['reconfig', 'failed'],
-      ],
-    );
-    const params = { id: String(rows[1].id) };
-    const { body } = await callRoute(change.GET, 'GET', root, { params });
-    const text = (image: { data: string }) => Buffer.from(image.data, 'base64').toString();
-    expect(text(body.before)).toContain(`${lines[3]}\n`);
-    expect(text(body.after)).toContain(lines[3]!.replace('participant', 'observer'));
-    expect(body.undo).toMatchObject({ does: null, block: 'noWay' });
-    expect(await callRoute(undo.POST, 'POST', root, { params })).toMatchObject({ status: 409 });
+  const rows = (await callRoute(changes.GET, 'GET', root)).body.changes;
+  expect(rows.map(({ kind: what, outcome }: { kind: string; outcome: string }) => [what, outcome])).toEqual([
+    ['reconfig', 'done'],
+    ['reconfig', 'done'],
+    ['reconfig', 'failed'],
+    ['reconfig', 'done'],
+    ['reconfig', 'failed'],
+  ]);
+  const params = { id: String(rows[1].id) };
+  const { body } = await callRoute(change.GET, 'GET', root, { params });
+  const text = (image: { data: string }) => Buffer.from(image.data, 'base64').toString();
+  expect(text(body.before)).toContain(`${lines[3]}\n`);
+  expect(text(body.after)).toContain(lines[3]!.replace('participant', 'observer'));
+  expect(body.undo).toMatchObject({ does: null, block: 'noWay' });
+  expect(await callRoute(undo.POST, 'POST', root, { params })).toMatchObject({ status: 409 });
 
-    // The dialog's command does the same in the terminal.
-    const request = {
-      joining: [lineOf(ensemble, 4, 'observer')],
-      leaving: [],
-      version: (await read(root)).version,
-    };
-    const typed = await typeInto(root, terminalLines(reconfigCommands(request).commands)!, ['yes']);
-    expect(typed).toContain('Committed new configuration');
-    await untilMembers(ensemble, [...lines.slice(0, 3), lines[3]!.replace('participant', 'observer')]);
-  },
-);
+  // The dialog's command does the same in the terminal.
+  const request = {
+    joining: [lineOf(ensemble, 4, 'observer')],
+    leaving: [],
+    version: (await read(root)).version,
+  };
+  const typed = await typeInto(root, terminalLines(reconfigCommands(request).commands)!, ['yes']);
+  expect(typed).toContain('Committed new configuration');
+  await untilMembers(ensemble, [...lines.slice(0, 3), lines[3]!.replace('participant', 'observer')]);
+});
 
-testMatrix(memberKinds, { long: ['zoodeck'] })(
-  'if reconfig is disabled, returns the setting that enables it (%s)',
-  async (kind) => {
-    const ensemble = await startReconfigurable([kind, kind], { config: { reconfigEnabled: false } });
-    const { root } = services(ensemble.members.map(({ port }) => port));
-    expect(await read(root)).toMatchObject({
-      ...{ version: '0', enabled: 'off', enableWith: 'reconfigEnabled=true', permitted: true },
-    });
-    expect(await ask(root, { leaving: ['2'], version: '0' })).toMatchObject({
-      status: 501,
-      body: { error: { code: 'UNSUPPORTED', details: { enableWith: 'reconfigEnabled=true' } } },
-    });
-  },
-);
+test.each(memberKinds)('if reconfig is disabled, returns the setting that enables it (%s)', async (kind) => {
+  const ensemble = await startReconfigurable([kind, kind], { config: { reconfigEnabled: false } });
+  const { root } = services(ensemble.members.map(({ port }) => port));
+  expect(await read(root)).toMatchObject({
+    ...{ version: '0', enabled: 'off', enableWith: 'reconfigEnabled=true', permitted: true },
+  });
+  expect(await ask(root, { leaving: ['2'], version: '0' })).toMatchObject({
+    status: 501,
+    body: { error: { code: 'UNSUPPORTED', details: { enableWith: 'reconfigEnabled=true' } } },
+  });
+});
 
-testMatrix(memberKinds, { long: ['zoodeck'] })(
-  'a standalone server has no members to change (%s)',
-  async (kind) => {
-    const member = await startMember(kind);
-    onTestFinished(() => member.stop());
-    const { root } = services([member.port]);
-    expect(await read(root)).toMatchObject({ version: null, members: [] });
-    expect(await ask(root, { leaving: ['1'], version: '0' })).toMatchObject({ status: 501 });
-    expect(await ask(root, { version: '0' })).toMatchObject({ status: 400 });
-    expect(await ask(root, { leaving: ['1', '1'], version: '0' })).toMatchObject({ status: 400 });
-    expect(await ask(root, { leaving: ['256'], version: '0' })).toMatchObject({ status: 400 });
-  },
-);
+test.each(memberKinds)('a standalone server has no members to change (%s)', async (kind) => {
+  const member = await startMember(kind);
+  onTestFinished(() => member.stop());
+  const { root } = services([member.port]);
+  expect(await read(root)).toMatchObject({ version: null, members: [] });
+  expect(await ask(root, { leaving: ['1'], version: '0' })).toMatchObject({ status: 501 });
+  expect(await ask(root, { version: '0' })).toMatchObject({ status: 400 });
+  expect(await ask(root, { leaving: ['1', '1'], version: '0' })).toMatchObject({ status: 400 });
+  expect(await ask(root, { leaving: ['256'], version: '0' })).toMatchObject({ status: 400 });
+});

@@ -1,4 +1,4 @@
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, describe, expect, test } from 'vitest';
 import * as readers from '@/app/api/clusters/[cluster]/readers/route';
 import * as recorder from '@/app/api/clusters/[cluster]/recorder/route';
 import type { RecorderView } from '@/lib/api/recorder';
@@ -7,7 +7,6 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import { clientOf } from '@/lib/services/history/recorder/session-clients';
 import { callRoute } from '../support/console-host';
 import { Browser } from '../support/live-browser';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { recordedConsole } from '../support/recorded-console';
 import { until } from '../support/wait';
@@ -17,7 +16,7 @@ import { until } from '../support/wait';
 const people = 30;
 const znodesEach = 20;
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('with a recorder that follows %s', (kind) => {
+describe.each(memberKinds)('with a recorder that follows %s', (kind) => {
   const recorded = recordedConsole(kind);
   const browsers: Browser[] = [];
   afterEach(() => {

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as acl from '@/app/api/clusters/[cluster]/acl/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as clusters from '@/app/api/clusters/route';
@@ -8,7 +8,6 @@ import { Secret } from '@/lib/config/secret';
 import type { ClusterView } from '@/lib/api/clusters';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { serverJaasText } from '../support/jaas';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
@@ -25,7 +24,7 @@ beforeAll(async () => {
 });
 afterAll(() => removeDir(home));
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('on %s', (kind) => {
+describe.each(memberKinds)('on %s', (kind) => {
   /** One member requires SASL authentication, and the other has no SASL at all. */
   let strict: Member;
   let without: Member;

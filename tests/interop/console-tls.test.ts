@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as overview from '@/app/api/clusters/[cluster]/overview/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -8,7 +8,6 @@ import type { ConnectionTls } from '@/lib/client/tls';
 import { Secret } from '@/lib/config/secret';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices } from '../support/console-host';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -18,7 +17,7 @@ import { until } from '../support/wait';
 /** Tests the console over TLS against servers that also require a client certificate. */
 const { caPem: ca, clientPem: cert, clientKey: key } = certificates;
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('to %s', (kind) => {
+describe.each(memberKinds)('to %s', (kind) => {
   let member: Member;
   let home: string;
   let securePort: number;

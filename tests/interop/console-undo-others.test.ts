@@ -13,7 +13,6 @@ import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { callRoute } from '../support/console-host';
-import { describeMatrix, inLongTier } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { recordedConsole, type RecordedConsole } from '../support/recorded-console';
 import { until } from '../support/wait';
@@ -55,7 +54,7 @@ function undoing(kind: string, scene: RecordedConsole) {
   return { newest, read, takeBack, plan, run };
 }
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('undo on %s', (kind) => {
+describe.each(memberKinds)('undo on %s', (kind) => {
   const scene = recordedConsole(kind);
   const { newest, read, takeBack, plan, run } = undoing(kind, scene);
   const valueAt = async (path: string): Promise<string | undefined> =>
@@ -166,7 +165,7 @@ describe('large undo jobs', () => {
   const scene = recordedConsole('zoodeck', {}, undefined, 'large');
   const { newest, plan, run } = undoing('large', scene);
 
-  test('restores all 10,000 znodes that one transaction deleted, but no ephemerals', inLongTier, async () => {
+  test('restores all 10,000 znodes that one transaction deleted, but no ephemerals', async () => {
     const { client } = scene;
     await client.create('/large', null, openAcl, 'persistent');
     const paths = Array.from({ length: 10_000 }, (_, index) => `/large/${index}`);

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as recorder from '@/app/api/clusters/[cluster]/recorder/route';
@@ -8,7 +8,6 @@ import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { until } from '../support/wait';
 
@@ -17,7 +16,7 @@ import { until } from '../support/wait';
  * znodes.
  */
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('a standalone server of %s', (kind) => {
+describe.each(memberKinds)('a standalone server of %s', (kind) => {
   let member: Member;
   let host: ServicesHost;
   let other: ZooKeeperClient;

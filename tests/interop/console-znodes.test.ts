@@ -22,14 +22,14 @@ import {
   type ServicesHost,
 } from '../support/console-host';
 import { holdTransaction } from '../support/held-work';
-import { describeMatrix, inLongTier } from '../support/matrix';
+import { describeMatrix, extended } from '../support/extended';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { until } from '../support/wait';
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 const world = (permissions: string[]) => ({ scheme: 'world', id: 'anyone', permissions });
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) => {
+describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kind) => {
   let member: Member;
   let host: ServicesHost;
   let other: ZooKeeperClient;
@@ -377,7 +377,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect(made.body.path).toBe('/seq-0000000001');
   });
 
-  test('100,000 children are listed a page at a time', inLongTier, async () => {
+  test('100,000 children are listed a page at a time', extended, async () => {
     await create('/many');
     const names = Array.from({ length: 100_000 }, (_, index) => `child-${String(index).padStart(9, '0')}`);
     for (let at = 0; at < names.length; at += 5_000) {

@@ -12,7 +12,6 @@ import type { ServerFiles } from '@/server/source/source';
 import { connectTo } from '../support/connect';
 import { runToEnd } from '../support/child';
 import { mntr } from '../support/four-letter';
-import { inLongTier } from '../support/matrix';
 import {
   apacheToolCommand,
   root,
@@ -156,40 +155,35 @@ const shapes: readonly (readonly [string, NonNullable<MemberOptions['config']>, 
 
 for (const writer of ['zoodeck', 'apache'] as const) {
   for (const [shape, settings, logFolder] of shapes) {
-    const tier = /^(snapshots|snappy)/.test(shape) ? {} : inLongTier;
-    test(
-      `data that ${writer} wrote (${shape}) opens unchanged in ${others[writer]}, and back again`,
-      tier,
-      async () => {
-        const dataDir = await newFolder();
-        const apart: MemberOptions['config'] =
-          logFolder === undefined ? {} : { dataLogDir: path.join(dataDir, logFolder) };
-        const config = { ...settings, ...apart };
-        const first = await start(writer, dataDir, config);
-        const client = connect(first);
-        await writeOfEverything(client);
-        const written = await dumpTree(client);
-        // Killed, so that the session and its ephemerals are still there for the next server.
-        await first.kill();
-        client.close();
-        await expectOpens(dataDir, written);
+    test(`data that ${writer} wrote (${shape}) opens unchanged in ${others[writer]}, and back again`, async () => {
+      const dataDir = await newFolder();
+      const apart: MemberOptions['config'] =
+        logFolder === undefined ? {} : { dataLogDir: path.join(dataDir, logFolder) };
+      const config = { ...settings, ...apart };
+      const first = await start(writer, dataDir, config);
+      const client = connect(first);
+      await writeOfEverything(client);
+      const written = await dumpTree(client);
+      // Killed, so that the session and its ephemerals are still there for the next server.
+      await first.kill();
+      client.close();
+      await expectOpens(dataDir, written);
 
-        const second = await start(others[writer], dataDir, config);
-        const reader = connect(second);
-        expect(await dumpTree(reader)).toEqual(written);
-        expect((await mntr(second.port)).get('digest_mismatches_count')).toBe('0');
-        await reader.create('/second', Buffer.from(others[writer]), annAcl, 'persistent');
-        await reader.setData('/m', Buffer.from('again'), -1);
-        const rewritten = await dumpTree(reader);
-        await second.halt();
-        reader.close();
+      const second = await start(others[writer], dataDir, config);
+      const reader = connect(second);
+      expect(await dumpTree(reader)).toEqual(written);
+      expect((await mntr(second.port)).get('digest_mismatches_count')).toBe('0');
+      await reader.create('/second', Buffer.from(others[writer]), annAcl, 'persistent');
+      await reader.setData('/m', Buffer.from('again'), -1);
+      const rewritten = await dumpTree(reader);
+      await second.halt();
+      reader.close();
 
-        const third = await start(writer, dataDir, config);
-        const last = connect(third);
-        expect(await dumpTree(last)).toEqual(rewritten);
-        expect((await mntr(third.port)).get('digest_mismatches_count')).toBe('0');
-      },
-    );
+      const third = await start(writer, dataDir, config);
+      const last = connect(third);
+      expect(await dumpTree(last)).toEqual(rewritten);
+      expect((await mntr(third.port)).get('digest_mismatches_count')).toBe('0');
+    });
   }
 }
 

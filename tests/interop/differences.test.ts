@@ -1,8 +1,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import { startMember, type Member } from '../support/member';
+import { startMember, type Member, useNewestApache } from '../support/member';
 import { Stage } from '../support/stage';
 import { until } from '../support/wait';
+
+useNewestApache();
 
 /** Shows on both servers where Apache's behaves differently. */
 

@@ -25,7 +25,6 @@ import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { startApacheEnsemble } from '../support/ensemble';
 import { plan, run } from '../support/import-jobs';
-import { testMatrix } from '../support/matrix';
 import { startMember, type Member, type MemberOptions, type ServerKind } from '../support/member';
 import { asUser, rulesWith } from '../support/people';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
@@ -146,7 +145,7 @@ async function guardsOf(id: string, app = '/app'): Promise<[boolean, boolean]> {
 }
 
 describe('another address', () => {
-  testMatrix(['zoodeck', 'apache', 'apache 3.4'] as const, { long: ['apache 3.4'] })(
+  test.each(['zoodeck', 'apache', 'apache 3.4'] as const)(
     'a standalone %s keeps its schedules and undo behind a port-forward, and another one under its id gets none',
     async (kind) => {
       const [own, other] = await Promise.all([member(kind), member(kind)]);
@@ -167,7 +166,7 @@ describe('another address', () => {
     },
   );
 
-  testMatrix(['apache', 'apache 3.4'] as const, { long: ['apache 3.4'] })(
+  test.each(['apache', 'apache 3.4'] as const)(
     'an ensemble of %s is recognized through other members, also while the console is stopped',
     async (release) => {
       const ensemble = await startApacheEnsemble(3, { release });

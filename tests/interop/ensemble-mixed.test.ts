@@ -5,12 +5,15 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { errorCodes } from '@/lib/protocol/errors';
 import type { EnsembleMember, MixedEnsemble } from '../support/ensemble-members';
-import { testMatrix } from '../support/matrix';
+import { testMatrix } from '../support/extended';
 import type { ServerKind } from '../support/member';
 import { Stage } from '../support/stage';
 import { startEnsemble } from '../support/test-ensemble';
 import { treeOf } from '../support/tree-of';
 import { until } from '../support/wait';
+import { useNewestApache } from '../support/member';
+
+useNewestApache();
 
 /**
  * Tests ensembles that mix our server with several Apache releases. Each kind acts as leader, follower and observer,
@@ -200,7 +203,7 @@ test('Apache follows and leads members that have safeResizeEnabled', async () =>
 
 const namedSplits = [...splits, ...moreSplits].map((kinds) => [short(kinds), kinds] as const);
 
-testMatrix(namedSplits, { long: moreSplits.map(short) })(
+testMatrix(namedSplits, { extended: moreSplits.map(short) })(
   '%s: writes, watches, ephemerals, TTLs, sessions and failover work across members',
   async (_name, kinds) => {
     const ensemble = await startEnsemble({

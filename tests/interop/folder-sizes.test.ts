@@ -4,8 +4,10 @@ import { openAcl } from '@/lib/protocol/data';
 import { folderBytes } from '@/server/storage/files';
 import { connectTo } from '../support/connect';
 import { fourLetter } from '../support/four-letter';
-import { type ServerKind, startMember } from '../support/member';
+import { type ServerKind, startMember, useNewestApache } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
+
+useNewestApache();
 
 /** ZooKeeper 3.8.0 to 3.8.3 swap the two sizes (ZOOKEEPER-4730). */
 const exchanging: ServerKind = 'apache 3.8.0';

@@ -1,6 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startMember, type Member } from '../support/member';
+import { startMember, type Member, useNewestApache } from '../support/member';
 import { runKazoo } from '../support/python';
+
+useNewestApache();
 
 // kazoo, the Python client, must get the same replies from our server as from Apache's. Each script prints its results.
 let apache: Member;

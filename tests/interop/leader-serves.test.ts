@@ -1,7 +1,6 @@
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
 import { MixedEnsemble } from '../support/ensemble-members';
-import { testMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { Stage } from '../support/stage';
 import { untilTestEnds } from '../support/test-ensemble';
@@ -12,7 +11,7 @@ import { until } from '../support/wait';
  * leader does.
  */
 
-testMatrix(memberKinds, { long: ['apache'] })(
+test.each(memberKinds)(
   'a leader (%s) with leaderServes=no rejects clients, and still expires sessions',
   async (kind) => {
     const ensemble = untilTestEnds(

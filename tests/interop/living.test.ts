@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as living from '@/app/api/clusters/[cluster]/living/route';
 import * as source from '@/app/api/clusters/[cluster]/living/source/route';
 import type { SampleActor, SampleRole } from '@/lib/api/sample';
@@ -8,11 +8,10 @@ import { listChanges } from '@/lib/services/core/journal/visible-changes';
 import { sampleClientsStatus, stopActor } from '@/lib/services/entry/sample/sample-clients';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { until } from '../support/wait';
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('the living sample on %s', (kind) => {
+describe.each(memberKinds)('the living sample on %s', (kind) => {
   let member: Member;
   let host: ServicesHost;
   let other: ZooKeeperClient;

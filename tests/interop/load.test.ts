@@ -14,7 +14,6 @@ import { setRecorder } from '@/lib/services/history/recorder/recorder';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { MixedEnsemble } from '../support/ensemble-members';
 import { HostClient, loop } from '../support/host-client';
-import { testMatrix } from '../support/matrix';
 import { startMember, type MemberOptions, type ServerKind } from '../support/member';
 import { asUser, loginWith } from '../support/people';
 import { until } from '../support/wait';
@@ -82,7 +81,7 @@ function expectNear(found: number, real: number): void {
   expect(Math.abs(found / real - 1), `${found} for ${real}`).toBeLessThan(0.1);
 }
 
-testMatrix<ServerKind>(['apache', 'zoodeck'], { long: ['zoodeck'] })(
+test.each<ServerKind>(['apache', 'zoodeck'])(
   'the busiest client and path of a spike on %s come first, for each role and after a restart',
   async (kind) => {
     const ensemble = await MixedEnsemble.start({ kinds: [kind, kind, kind], isSteady: true });

@@ -5,9 +5,10 @@ import { connectTo } from '../support/connect';
 import { MixedEnsemble } from '../support/ensemble-members';
 import { mntr } from '../support/four-letter';
 import { HostClient } from '../support/host-client';
-import { testMatrix } from '../support/matrix';
-import { memberKinds, startMember, type Member, type MemberKind } from '../support/member';
+import { memberKinds, startMember, type Member, type MemberKind, useNewestApache } from '../support/member';
 import { until } from '../support/wait';
+
+useNewestApache();
 
 /**
  * Compares which `mntr` metrics change under the same load on Apache's server and on ours. Metrics that change on only
@@ -159,7 +160,7 @@ test('the same metrics change on a follower and on a leader', async () => {
   for (const index of [0, 1]) compare(apache[index]!, ours[index]!);
 });
 
-testMatrix(memberKinds, { long: ['apache'] })(
+test.each(memberKinds)(
   'counts a dropped connection when a client disconnects without closing its session: %s',
   async (kind) => {
     const member = await startMember(kind);

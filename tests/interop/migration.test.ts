@@ -5,9 +5,10 @@ import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { startChild, type Child } from '../support/child';
 import { MixedEnsemble } from '../support/ensemble-members';
-import { inLongTier } from '../support/matrix';
-import { root, type ServerKind } from '../support/member';
+import { root, type ServerKind, useNewestApache } from '../support/member';
 import { until } from '../support/wait';
+
+useNewestApache();
 
 /**
  * Follows docs/server/migration.md as an operator would. `zkRolling` names the next member, that member is stopped, and the
@@ -144,9 +145,8 @@ async function migration(kinds: readonly ServerKind[], observers: readonly numbe
 }
 
 describe('rolling migration and rollback under load', () => {
-  test('from our servers to the newest ZooKeeper 3.8, with an observer', inLongTier, () =>
-    migration(['zoodeck', 'apache 3.8', 'zoodeck'], [4]),
-  );
+  test('from our servers to the newest ZooKeeper 3.8, with an observer', () =>
+    migration(['zoodeck', 'apache 3.8', 'zoodeck'], [4]));
   test('from ZooKeeper 3.8.0 to the newest 3.9, then to ours', () =>
     migration(['apache 3.8.0', 'apache 3.9', 'zoodeck', 'apache 3.8.0']));
 });

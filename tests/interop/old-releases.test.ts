@@ -18,12 +18,11 @@ import { UpstreamWatches } from '@/lib/services/tree/live/upstream-watches';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices } from '../support/console-host';
 import { exported, plan, run } from '../support/import-jobs';
-import { describeMatrix } from '../support/matrix';
 import { startMember, type Member, type ServerKind } from '../support/member';
 import { plant } from '../support/plant';
 import { makeQueue, nextNumber, worldAcl } from '../support/queue-trees';
 import { startRelay } from '../support/relay';
-import { longTierReleases, releases } from '../support/releases.mjs';
+import { releases } from '../support/releases.mjs';
 import { zkDataWrites } from '../support/restore-methods';
 import { startTcpProxy } from '../support/tcp-proxy';
 import { until } from '../support/wait';
@@ -95,8 +94,8 @@ async function expectWalkWithoutMultiRead(member: Member, version: string): Prom
   expect(seen).toEqual({ connections: 2, unknown: [] });
 }
 
-describeMatrix(['apache 3.4', 'apache 3.4.14'] as const, { long: ['apache 3.4.14'] })('%s', (kind) => {
-  const version = kind === 'apache 3.4' ? releases['ZooKeeper 3.4'] : longTierReleases['ZooKeeper 3.4.14'];
+describe.each(['apache 3.4', 'apache 3.4.14'] as const)('%s', (kind) => {
+  const version = kind === 'apache 3.4' ? releases['ZooKeeper 3.4'] : releases['ZooKeeper 3.4.14'];
   const member = sharedMember(kind);
 
   test.each([null, version])(

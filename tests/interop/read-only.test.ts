@@ -3,10 +3,12 @@ import { openAcl } from '@/lib/protocol/data';
 import type { OpName } from '@/lib/protocol/ops';
 import { runToEnd } from '../support/child';
 import type { MixedEnsemble } from '../support/ensemble-members';
-import { apacheCliCommand, type MemberKind } from '../support/member';
+import { apacheCliCommand, type MemberKind, useNewestApache } from '../support/member';
 import { Stage } from '../support/stage';
 import { startEnsemble } from '../support/test-ensemble';
 import { until } from '../support/wait';
+
+useNewestApache();
 
 /**
  * Compares a Zoodeck member and an Apache member that lost their quorum: which clients may connect, which requests are

@@ -9,7 +9,6 @@ import { runToEnd } from '../support/child';
 import { ConnectionFault } from '@/lib/client/faults';
 import type { EnsembleMember, MixedEnsemble } from '../support/ensemble-members';
 import { mntr } from '../support/four-letter';
-import { testMatrix } from '../support/matrix';
 import { apacheCliCommand, memberKinds, root, startMember, type MemberKind } from '../support/member';
 import { freePorts } from '../support/ports';
 import { runKazoo } from '../support/python';
@@ -56,28 +55,25 @@ const mixtures: [string, readonly MemberKind[]][] = [
   ['Apache’s that ours leads', ['apache', 'apache', 'zoodeck', 'apache']],
 ];
 
-testMatrix(mixtures, { long: ['Apache’s', 'ours that Apache’s leads'] })(
-  'members join, change role and ports, and leave (%s)',
-  async (_name, kinds) => {
-    const ensemble = await startReconfigurable(kinds, { joiners: [4] });
-    const lines = ensemble.members.map((member) => serverLine(member));
-    expect(await untilMembers(ensemble, lines.slice(0, 3))).toMatch(/\nversion=100000000$/);
-    const steps = [
-      joins,
-      observes,
-      movesClientPort,
-      movesLeader,
-      leaderLeaves,
-      expectSameFiles,
-      survivesRestart,
-    ];
-    // The stack of a client's error does not show the caller.
-    for (const step of steps)
-      await step(ensemble, lines).catch((cause: unknown) => {
-        throw new Error(`${step.name}: ${String(cause)}`, { cause });
-      });
-  },
-);
+test.each(mixtures)('members join, change role and ports, and leave (%s)', async (_name, kinds) => {
+  const ensemble = await startReconfigurable(kinds, { joiners: [4] });
+  const lines = ensemble.members.map((member) => serverLine(member));
+  expect(await untilMembers(ensemble, lines.slice(0, 3))).toMatch(/\nversion=100000000$/);
+  const steps = [
+    joins,
+    observes,
+    movesClientPort,
+    movesLeader,
+    leaderLeaves,
+    expectSameFiles,
+    survivesRestart,
+  ];
+  // The stack of a client's error does not show the caller.
+  for (const step of steps)
+    await step(ensemble, lines).catch((cause: unknown) => {
+      throw new Error(`${step.name}: ${String(cause)}`, { cause });
+    });
+});
 
 /** Server 4 follows without a vote until it becomes a member. A watch reports the change. */
 async function joins(ensemble: MixedEnsemble, lines: readonly string[]): Promise<void> {
@@ -226,7 +222,7 @@ function hasOwnLine(ensemble: MixedEnsemble, member: EnsembleMember): boolean {
     .includes(`server.${member.id}=`);
 }
 
-testMatrix(memberKinds, { long: ['apache'] })(
+test.each(memberKinds)(
   'rejects invalid and unauthorized reconfigs with the expected error (%s)',
   async (kind) => {
     const ensemble = await startReconfigurable([kind, kind, kind]);
@@ -300,7 +296,7 @@ test('a reconfig in the 3.10 format moves the TLS client port', async () => {
   await removeDir(home);
 });
 
-testMatrix(memberKinds, { long: ['apache'] })(
+test.each(memberKinds)(
   'rejects a reconfig without reconfigEnabled and on a standalone server (%s)',
   async (kind) => {
     const ensemble = await startReconfigurable([kind, kind], { config: { reconfigEnabled: false } });
@@ -322,31 +318,28 @@ testMatrix(memberKinds, { long: ['apache'] })(
   },
 );
 
-testMatrix(memberKinds, { long: ['apache'] })(
-  'rejects a reconfig while another is in progress (%s)',
-  async (kind) => {
-    const ensemble = await startReconfigurable([kind, kind, kind]);
-    const client = superClient(ensemble, [3]);
-    await client.getConfig();
-    const proposals = async () => Number((await mntr(ensemble.member(3).port)).get('proposal_count'));
-    const before = await proposals();
-    // Suspended followers do not acknowledge, so the first reconfig stays in progress.
-    await suspendAll([ensemble.member(1), ensemble.member(2)]);
-    const first = client.reconfig({ leaving: '1' });
-    const second = client.reconfig({ leaving: '2' });
-    const refused = expect(second).rejects.toThrow('RECONFIGINPROGRESS');
-    // A request is outstanding before it is checked. Only the proposal of its error shows that it was refused.
-    await until('both are proposed', async () => (await proposals()) >= before + 2 || undefined);
-    ensemble.member(1).resume();
-    ensemble.member(2).resume();
-    await first;
-    await refused;
-    await untilMembers(
-      ensemble,
-      ensemble.members.slice(1).map((member) => serverLine(member)),
-    );
-  },
-);
+test.each(memberKinds)('rejects a reconfig while another is in progress (%s)', async (kind) => {
+  const ensemble = await startReconfigurable([kind, kind, kind]);
+  const client = superClient(ensemble, [3]);
+  await client.getConfig();
+  const proposals = async () => Number((await mntr(ensemble.member(3).port)).get('proposal_count'));
+  const before = await proposals();
+  // Suspended followers do not acknowledge, so the first reconfig stays in progress.
+  await suspendAll([ensemble.member(1), ensemble.member(2)]);
+  const first = client.reconfig({ leaving: '1' });
+  const second = client.reconfig({ leaving: '2' });
+  const refused = expect(second).rejects.toThrow('RECONFIGINPROGRESS');
+  // A request is outstanding before it is checked. Only the proposal of its error shows that it was refused.
+  await until('both are proposed', async () => (await proposals()) >= before + 2 || undefined);
+  ensemble.member(1).resume();
+  ensemble.member(2).resume();
+  await first;
+  await refused;
+  await untilMembers(
+    ensemble,
+    ensemble.members.slice(1).map((member) => serverLine(member)),
+  );
+});
 
 const trios: [string, readonly MemberKind[]][] = [
   ['ours', ['zoodeck', 'zoodeck', 'zoodeck']],
@@ -354,7 +347,7 @@ const trios: [string, readonly MemberKind[]][] = [
   ['Apache’s and ours', ['apache', 'zoodeck', 'apache']],
 ];
 
-testMatrix(trios, { long: ['ours and Apache’s'] })(
+test.each(trios)(
   'a reconfig applies on all members or none if the leader dies during it (%s)',
   async (_name, kinds) => {
     const ensemble = await startReconfigurable(kinds);

@@ -1,9 +1,8 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import type { MultiOp } from '@/lib/protocol/multi';
 import { MixedEnsemble } from '../support/ensemble-members';
-import { describeMatrix } from '../support/matrix';
 import type { MemberKind } from '../support/member';
 import { startReconfigurable, superClient } from '../support/reconfig';
 import { TestRecorder } from '../support/recorder';
@@ -27,7 +26,7 @@ const mixtures: [string, readonly MemberKind[]][] = [
   ['both, Apache’s leading', ['zoodeck', 'zoodeck', 'apache']],
 ];
 
-describeMatrix(mixtures, { long: ['Apache’s'] })('ensemble: %s', (_name, kinds) => {
+describe.each(mixtures)('ensemble: %s', (_name, kinds) => {
   let ensemble: MixedEnsemble;
   let client: ZooKeeperClient;
   let folder: string;

@@ -12,7 +12,6 @@ import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices } from '../support/console-host';
 import { startApacheEnsemble } from '../support/ensemble';
 import { fourLetter } from '../support/four-letter';
-import { inLongTier } from '../support/matrix';
 import { startMember, type Member, type MemberOptions, type ServerKind } from '../support/member';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -79,7 +78,7 @@ test('follows the leader of 3.4, which lists no servers', async () => {
   expect((await follows(settings, leader)).addresses).toEqual([address]);
 });
 
-test('finds the next leader of 3.4 after an election', inLongTier, async () => {
+test('finds the next leader of 3.4 after an election', async () => {
   const { members, settings, leader } = await followedOldEnsemble();
   await record(settings);
   await follows(settings, leader);

@@ -1,10 +1,9 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, expect } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
 import type { RecorderLogin, RecorderTls } from '@/lib/data/history/recorder-messages';
 import { jaasText } from '../support/jaas';
-import { testMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import * as certificates from '../support/quorum-certificates';
 import { TestRecorder } from '../support/recorder';
@@ -29,7 +28,7 @@ const [cert, key] = certificates.memberStore.split(/(?=-----BEGIN PRIVATE KEY)/)
 const tls: RecorderTls = { ca: certificates.quorumCa, cert: cert!, key: key!, checksNames: true };
 const sasl: RecorderLogin = { username: 'zookeeper', password: 'secret' };
 
-testMatrix(memberKinds, { long: ['zoodeck'] })(
+test.each(memberKinds)(
   'a recorder connects to %s members with TLS and SASL, and reports a wrong password',
   async (kind) => {
     const ensemble = await startEnsemble({

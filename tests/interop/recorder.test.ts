@@ -1,8 +1,7 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { MixedEnsemble } from '../support/ensemble-members';
-import { describeMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { TestRecorder } from '../support/recorder';
 import { removeDir, tempDir } from '../support/temp';
@@ -11,7 +10,7 @@ import { removeDir, tempDir } from '../support/temp';
 
 const bytes = (value: string): Buffer => Buffer.from(value);
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('with three %s members', (kind) => {
+describe.each(memberKinds)('with three %s members', (kind) => {
   let ensemble: MixedEnsemble;
   let client: ZooKeeperClient;
   let folder: string;

@@ -5,7 +5,6 @@ import { verdictOf } from '@/lib/api/verdict';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { type EnsembleOptions, MixedEnsemble } from '../support/ensemble-members';
 import { linesOf } from '../support/first-lines';
-import { inLongTier, testMatrix } from '../support/matrix';
 import type { ServerKind } from '../support/member';
 import { until } from '../support/wait';
 
@@ -58,15 +57,12 @@ async function restartWith(ids: readonly number[], lines: Record<string, string>
   await ensemble.allServing();
 }
 
-testMatrix<[string, ServerKind, boolean, () => Record<string, string>]>(
-  [
-    ['five server lines, and only srvr', 'apache', true, fiveLines],
-    ['other weights', 'apache', false, heavyLeader],
-    ['five server lines on 3.5', 'apache 3.5', false, fiveLines],
-    ['five server lines on our server', 'zoodeck', false, fiveLines],
-  ],
-  { long: ['other weights', 'five server lines on 3.5', 'five server lines on our server'] },
-)('the leader is needed if both followers have %s', async (_, kind, isStock, linesFor) => {
+test.each<[string, ServerKind, boolean, () => Record<string, string>]>([
+  ['five server lines, and only srvr', 'apache', true, fiveLines],
+  ['other weights', 'apache', false, heavyLeader],
+  ['five server lines on 3.5', 'apache 3.5', false, fiveLines],
+  ['five server lines on our server', 'zoodeck', false, fiveLines],
+])('the leader is needed if both followers have %s', async (_, kind, isStock, linesFor) => {
   await start(kind, 5, { joiners: [4, 5], isStock });
   await startConsole([1, 2, 3]);
   const before = await untilOverview('a spare voter', ({ quorum }) => quorum.canLose === 1);
@@ -96,33 +92,26 @@ testMatrix<[string, ServerKind, boolean, () => Record<string, string>]>(
   expect(await Promise.all(followers.map((one) => one.role()))).toEqual([null, null]);
 });
 
-test(
-  'with the new members running, a voter may fail, but the lists allow two quorums',
-  inLongTier,
-  async () => {
-    await start('apache', 5, { joiners: [4, 5] });
-    await restartWith([4, 5], fiveLines());
-    await restartWith([1], fiveLines());
-    await startConsole([1, 2, 3, 4, 5]);
-    const seen = await untilOverview('two quorums', has('twoQuorums'));
-    expect(seen.quorum).toMatchObject({ canLose: 1, needed: [] });
-    const names = (...ids: number[]) => ids.map((id) => ensemble.member(id).address).join(', ');
-    expect(seen.problems.find(({ kind }) => kind === 'twoQuorums')!.words).toEqual({
-      own: names(2, 3),
-      others: names(1, 4, 5),
-    });
-    await ensemble.member(3).kill();
-    await ensemble.leader();
-  },
-);
+test('with the new members running, a voter may fail, but the lists allow two quorums', async () => {
+  await start('apache', 5, { joiners: [4, 5] });
+  await restartWith([4, 5], fiveLines());
+  await restartWith([1], fiveLines());
+  await startConsole([1, 2, 3, 4, 5]);
+  const seen = await untilOverview('two quorums', has('twoQuorums'));
+  expect(seen.quorum).toMatchObject({ canLose: 1, needed: [] });
+  const names = (...ids: number[]) => ids.map((id) => ensemble.member(id).address).join(', ');
+  expect(seen.problems.find(({ kind }) => kind === 'twoQuorums')!.words).toEqual({
+    own: names(2, 3),
+    others: names(1, 4, 5),
+  });
+  await ensemble.member(3).kill();
+  await ensemble.leader();
+});
 
-testMatrix<[string, boolean]>(
-  [
-    ['only srvr', true],
-    ['all words', false],
-  ],
-  { long: ['all words'] },
-)('a member that reconfig has removed is not an outage, with %s', async (_, isStock) => {
+test.each<[string, boolean]>([
+  ['only srvr', true],
+  ['all words', false],
+])('a member that reconfig has removed is not an outage, with %s', async (_, isStock) => {
   await start('apache', 4, {
     isStock,
     clientPortInLine: true,

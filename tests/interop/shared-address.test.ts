@@ -11,7 +11,6 @@ import { form, resolveNames, startConsole } from '../lib/services/entry/managed-
 import { callRoute, cluster } from '../support/console-host';
 import { fourLetter } from '../support/four-letter';
 import { startInProcess } from '../support/in-process';
-import { testMatrix } from '../support/matrix';
 import { freePorts } from '../support/ports';
 import { startForwarder } from '../support/relay';
 import { removeDir, tempDir } from '../support/temp';
@@ -56,9 +55,7 @@ const installations = {
   'our server': { kind: 'zoodeck', isStock: false },
 } as const;
 
-testMatrix(Object.keys(installations) as (keyof typeof installations)[], {
-  long: ['3.4', '3.9', 'our server'],
-})(
+test.each(Object.keys(installations) as (keyof typeof installations)[])(
   'a load balancer is noticed, and srst, a restart and an election are not taken for one: %s',
   async (name) => {
     const { kind, isStock } = installations[name];

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { Lock, type LockOptions } from '@/lib/recipes/lock';
@@ -7,10 +7,18 @@ import { Semaphore } from '@/lib/recipes/semaphore';
 import { ensurePath } from '@/lib/recipes/waiting';
 import { runToEnd, startChild } from '../support/child';
 import { connectTo } from '../support/connect';
-import { describeMatrix } from '../support/matrix';
-import { curatorClassPath, root, startMember, type Member, type MemberKind } from '../support/member';
+import {
+  curatorClassPath,
+  root,
+  startMember,
+  type Member,
+  type MemberKind,
+  useNewestApache,
+} from '../support/member';
 import { runKazoo } from '../support/python';
 import { until } from '../support/wait';
+
+useNewestApache();
 
 /**
  * Our locks compete with kazoo's and Curator's on the same paths. Every client gets its turns, and no conflicting
@@ -45,7 +53,7 @@ async function contend(client: ZooKeeperClient, lock: Lock, options: LockOptions
   return met;
 }
 
-describeMatrix<MemberKind>(['apache', 'zoodeck'], { long: ['apache'] })('on a server of kind %s', (kind) => {
+describe.each<MemberKind>(['apache', 'zoodeck'])('on a server of kind %s', (kind) => {
   let member: Member;
   beforeAll(async () => {
     member = await startMember(kind);

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { text } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import * as oneSearch from '@/app/api/clusters/[cluster]/searches/[id]/route';
 import * as searches from '@/app/api/clusters/[cluster]/searches/route';
 import { pathPattern } from '@/lib/access/path-pattern';
@@ -27,7 +27,6 @@ import { Random } from '../sim/random';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { MixedEnsemble } from '../support/ensemble-members';
 import { plan, run } from '../support/import-jobs';
-import { describeMatrix } from '../support/matrix';
 import { until } from '../support/wait';
 
 /** Reading the recorder's copy of the tree gives the same results as reading from the members. */
@@ -117,7 +116,7 @@ const copyOf = (of: ClusterSettings): Promise<TreeSource> =>
     return tree.origin.source === 'recorder' ? tree : undefined;
   });
 
-describeMatrix(['zoodeck', 'apache'] as const, { long: ['zoodeck'] })('with a member of kind %s', (kind) => {
+describe.each(['zoodeck', 'apache'] as const)('with a member of kind %s', (kind) => {
   let ensemble: MixedEnsemble;
   let host: ServicesHost;
   let client: ZooKeeperClient;

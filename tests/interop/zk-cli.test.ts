@@ -2,7 +2,9 @@ import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startChild } from '../support/child';
-import { apacheCliCommand, root, startMember, type Member } from '../support/member';
+import { apacheCliCommand, root, startMember, type Member, useNewestApache } from '../support/member';
+
+useNewestApache();
 
 /**
  * Runs the same commands through Apache's shell and ours, each on its own empty server. A script must see the same

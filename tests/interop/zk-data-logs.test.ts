@@ -4,8 +4,10 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { writeBigDirectory } from '../support/big-log';
 import { runToEnd } from '../support/child';
-import { apacheToolCommand, root } from '../support/member';
+import { apacheToolCommand, root, useNewestApache } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
+
+useNewestApache();
 
 /**
  * Compares `zkData repair` and `zkData chop` with Apache's TxnLogToolkit and LogChopper. The output has the same bytes,

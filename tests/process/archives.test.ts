@@ -22,7 +22,6 @@ import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { startChild } from '../support/child';
 import { zoodeck } from '../support/console-api';
 import { callRoute, startServices, type ServicesHost } from '../support/console-host';
-import { inLongTier } from '../support/matrix';
 import { root } from '../support/member';
 import { startRelay } from '../support/relay';
 import { s3Keys, startSeaweedFs } from '../support/seaweedfs';
@@ -277,69 +276,65 @@ test('both consoles notice that they write to one location, and delete nothing u
   expect([await saveOn('new'), sequences()]).toEqual([false, [6]]);
 });
 
-test(
-  'in a bucket, a large archive survives a kill during its restore, and no error starts an empty console',
-  inLongTier,
-  async () => {
-    const s3 = await startSeaweedFs();
-    let onDownload: (() => void) | null = null;
-    const relay = await startRelay(s3.port, (socket, open) => {
-      const target = open();
-      let received = 0;
-      socket.pipe(target);
-      target.on('data', (chunk) => {
-        if (onDownload !== null && (received += chunk.length) > 9_000_000) onDownload();
-        else socket.write(chunk);
-      });
+test('in a bucket, a large archive survives a kill during its restore, and no error starts an empty console', async () => {
+  const s3 = await startSeaweedFs();
+  let onDownload: (() => void) | null = null;
+  const relay = await startRelay(s3.port, (socket, open) => {
+    const target = open();
+    let received = 0;
+    socket.pipe(target);
+    target.on('data', (chunk) => {
+      if (onDownload !== null && (received += chunk.length) > 9_000_000) onDownload();
+      else socket.write(chunk);
     });
-    onTestFinished(async () => void (await Promise.all([relay.stop(), s3.stop()])));
-    const inBucket = (entry: object = {}): void => {
-      const keys = { accessKeyId: { secretEnv: 'ID' }, secretAccessKey: { secretEnv: 'SECRET' } };
-      const offsite = {
-        name: 'offsite',
-        endpoint: `http://127.0.0.1:${relay.port}`,
-        bucket: 'backups',
-        ...keys,
-      };
-      configure({ folder: undefined, destination: 'offsite', keep: 1 }, [key], {
-        backupDestinations: [{ ...offsite, ...entry }],
-      });
+  });
+  onTestFinished(async () => void (await Promise.all([relay.stop(), s3.stop()])));
+  const inBucket = (entry: object = {}): void => {
+    const keys = { accessKeyId: { secretEnv: 'ID' }, secretAccessKey: { secretEnv: 'SECRET' } };
+    const offsite = {
+      name: 'offsite',
+      endpoint: `http://127.0.0.1:${relay.port}`,
+      bucket: 'backups',
+      ...keys,
     };
-    inBucket();
-    await start('old');
-    const large = randomBytes(18_000_000);
-    expect([await save(), await save(large)]).toEqual([null, null]);
-    expect(await s3.bucket.listObjects('/', 'archives/')).toMatchObject([
-      { Key: `archives/zoodeck/${archiver().status().last!.name}` },
-    ]);
+    configure({ folder: undefined, destination: 'offsite', keep: 1 }, [key], {
+      backupDestinations: [{ ...offsite, ...entry }],
+    });
+  };
+  inBucket();
+  await start('old');
+  const large = randomBytes(18_000_000);
+  expect([await save(), await save(large)]).toEqual([null, null]);
+  expect(await s3.bucket.listObjects('/', 'archives/')).toMatchObject([
+    { Key: `archives/zoodeck/${archiver().status().last!.name}` },
+  ]);
 
-    inBucket({ bucket: 'mistyped' });
-    await expectNoStart('the bucket mistyped does not exist');
-    inBucket({ secretAccessKey: { secretEnv: 'WRONG' } });
-    await expectNoStart('the server rejected the signature');
+  inBucket({ bucket: 'mistyped' });
+  await expectNoStart('the bucket mistyped does not exist');
+  inBucket({ secretAccessKey: { secretEnv: 'WRONG' } });
+  await expectNoStart('the server rejected the signature');
 
-    inBucket();
-    const args = ['lib/launch/start.mjs', '--config', at('zoodeck.yaml'), '--data', at('killed')];
-    const launcher = startChild(process.execPath, args, { cwd: root, env: s3Env });
-    await new Promise<void>((resolve) => (onDownload = resolve));
-    await launcher.kill();
-    onDownload = null;
-    expect(fs.existsSync(at('killed/.restoring'))).toBe(true);
-    await restore('killed');
-    expect([fs.readdirSync(at('killed')), noteIn('killed') === large.toString('latin1')]).toEqual([
-      ['console'],
-      true,
-    ]);
-    // A kill between two renames leaves the mark, and some of the files.
-    fs.writeFileSync(restoreMarkOf(at('killed')), '');
-    fs.rmSync(at('killed/console/note'));
-    await restore('killed');
-    expect([fs.existsSync(restoreMarkOf(at('killed'))), noteIn('killed').length]).toEqual([
-      false,
-      large.length,
-    ]);
+  inBucket();
+  const args = ['lib/launch/start.mjs', '--config', at('zoodeck.yaml'), '--data', at('killed')];
+  const launcher = startChild(process.execPath, args, { cwd: root, env: s3Env });
+  await new Promise<void>((resolve) => (onDownload = resolve));
+  await launcher.kill();
+  onDownload = null;
+  expect(fs.existsSync(at('killed/.restoring'))).toBe(true);
+  await restore('killed');
+  expect([fs.readdirSync(at('killed')), noteIn('killed') === large.toString('latin1')]).toEqual([
+    ['console'],
+    true,
+  ]);
+  // A kill between two renames leaves the mark, and some of the files.
+  fs.writeFileSync(restoreMarkOf(at('killed')), '');
+  fs.rmSync(at('killed/console/note'));
+  await restore('killed');
+  expect([fs.existsSync(restoreMarkOf(at('killed'))), noteIn('killed').length]).toEqual([
+    false,
+    large.length,
+  ]);
 
-    await relay.stop();
-    await expectNoStart('is unreachable');
-  },
-);
+  await relay.stop();
+  await expectNoStart('is unreachable');
+});

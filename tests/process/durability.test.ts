@@ -125,7 +125,7 @@ async function smallDisk(sizeMb: number): Promise<string> {
   tidy.push(() => removeDir(folder));
   if (process.getuid?.() !== 0) {
     throw new Error(
-      'This test mounts a small file system and must run as root: sudo npm run test:system -- durability',
+      'This test mounts a small file system and must run as root: sudo npm run test:all -- durability',
     );
   }
   execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${sizeMb}m`, 'tmpfs', folder]);

@@ -3,7 +3,6 @@ import { faultNames, type FaultName } from '../faults/nemesis';
 import { FaultRun } from '../faults/fault-run';
 import { MemberNetwork } from '../faults/network';
 import { startChild } from '../support/child';
-import { inLongTier } from '../support/matrix';
 import type { MemberKind } from '../support/member';
 import { RawConnection } from '../support/raw-connection';
 import { until } from '../support/wait';
@@ -58,9 +57,8 @@ async function expectPromisesKept(
 test('three Zoodeck members keep all guarantees under injected faults', () =>
   expectPromisesKept(['zoodeck', 'zoodeck', 'zoodeck'], ours));
 
-test('two Zoodeck members and one Apache member keep all guarantees under injected faults', inLongTier, () =>
-  expectPromisesKept(['zoodeck', 'zoodeck', 'apache'], mixed),
-);
+test('two Zoodeck members and one Apache member keep all guarantees under injected faults', () =>
+  expectPromisesKept(['zoodeck', 'zoodeck', 'apache'], mixed));
 
 test('the test network silently drops packets in one direction until it is healed', async () => {
   const network = new MemberNetwork(2);

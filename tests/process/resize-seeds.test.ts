@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../sim/simulate';
 
-/** A few seeds of tests/sim/resize. The long tier runs every pair of sizes. */
+/** A few seeds of tests/sim/resize. The subject `seeds` runs every pair of sizes. */
 
 test('resizes and rollbacks under faults lose no write, and end or are refused', async () => {
   const { code, output } = await simulate(['--resize', 'safe', '--seeds', '1..10']);

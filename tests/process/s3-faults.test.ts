@@ -11,7 +11,6 @@ import { deleteObject, listObjects, readObject } from '@/lib/connect/s3/objects'
 import { uploadObject } from '@/lib/connect/s3/upload-object';
 import { keylessDestination } from '../support/backup-destination';
 import { startServices, type ServicesHost } from '../support/console-host';
-import { inLongTier } from '../support/matrix';
 import { roleArns, startTokenIssuer, type TokenIssuer } from '../support/s3-identity';
 import { refuse, stalls, startS3Proxy, transientFaults, type Fault, type S3Proxy } from '../support/s3-proxy';
 import { startSeaweedFs, type S3Server } from '../support/seaweedfs';
@@ -134,34 +133,26 @@ test('a file is uploaded, listed, downloaded and deleted although each request f
 });
 
 // Stalls need a short timeout, which healthy requests would exceed beside the other faults' transfers.
-test(
-  'a file is uploaded, listed, downloaded and deleted although each kind of request stalls once',
-  inLongTier,
-  async () => {
-    const run = async ({ name, size }: (typeof runs)[number]) =>
-      expect(await lifeOfFile(size, name, (_, isNew) => isNew)).toEqual(
-        expect.arrayContaining(actionsOf[size]),
-      );
-    await pMap(
-      runs.filter(({ name }) => name in stalls),
-      run,
+test('a file is uploaded, listed, downloaded and deleted although each kind of request stalls once', async () => {
+  const run = async ({ name, size }: (typeof runs)[number]) =>
+    expect(await lifeOfFile(size, name, (_, isNew) => isNew)).toEqual(
+      expect.arrayContaining(actionsOf[size]),
     );
-  },
-);
+  await pMap(
+    runs.filter(({ name }) => name in stalls),
+    run,
+  );
+});
 
-test(
-  'any one transient fault at any one request fails nothing',
-  { ...inLongTier, timeout: 900_000 },
-  async () => {
-    const run = async ({ name, size }: (typeof runs)[number]) => {
-      const hit: string[] = [];
-      for (let at = 0; hit.length === at; at += 1)
-        hit.push(...(await lifeOfFile(size, name, (index) => index === at)));
-      expect(hit).toEqual(expect.arrayContaining(actionsOf[size]));
-    };
-    await pMap(runs, run, { concurrency: 4 });
-  },
-);
+test('any one transient fault at any one request fails nothing', { timeout: 900_000 }, async () => {
+  const run = async ({ name, size }: (typeof runs)[number]) => {
+    const hit: string[] = [];
+    for (let at = 0; hit.length === at; at += 1)
+      hit.push(...(await lifeOfFile(size, name, (index) => index === at)));
+    expect(hit).toEqual(expect.arrayContaining(actionsOf[size]));
+  };
+  await pMap(runs, run, { concurrency: 4 });
+});
 
 const once = (at: string, fault: Fault) => {
   let isSpent = false;

@@ -8,7 +8,6 @@ import { serverCommand, ServerProcess } from '@/lib/launch/server-process';
 import { zooCfg } from '@/lib/launch/zoo-cfg';
 import { type Child, runToEnd, startChild } from '../support/child';
 import { consoleEnv } from '../support/console-env';
-import { testMatrix } from '../support/matrix';
 import { root } from '../support/member';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -87,9 +86,7 @@ async function stopsInOrder({ child, launcher, server }: Processes): Promise<voi
 }
 
 describe.each(['SIGTERM', 'SIGHUP', 'SIGKILL'] as const)('on %s, everything shuts down cleanly', (signal) => {
-  testMatrix(['npm', 'shell', 'launcher'] as const, {
-    long: signal === 'SIGTERM' ? [] : ['shell', 'launcher'],
-  })('sent to the %s', async (name) => {
+  test.each(['npm', 'shell', 'launcher'] as const)('sent to the %s', async (name) => {
     const processes = await npmStart();
     process.kill(processes[name], signal);
     await stopsInOrder(processes);
@@ -109,14 +106,11 @@ test.each(['SIGINT', 'SIGTERM'] as const)(
   },
 );
 
-testMatrix(['SIGTERM', 'SIGKILL'] as const, { long: ['SIGKILL'] })(
-  '%s to npx stops the command that it runs',
-  async (signal) => {
-    const processes = await start('npx', 'zoodeck');
-    process.kill(processes.npm, signal);
-    await stopsInOrder(processes);
-  },
-);
+test.each(['SIGTERM', 'SIGKILL'] as const)('%s to npx stops the command that it runs', async (signal) => {
+  const processes = await start('npx', 'zoodeck');
+  process.kill(processes.npm, signal);
+  await stopsInOrder(processes);
+});
 
 test('a console under nohup keeps running without its terminal and npm until it is stopped', async () => {
   const processes = await start('bash', '-c', 'nohup "$0" "$@"', 'npm', 'start', '--');

@@ -8,7 +8,6 @@ import { ops } from '@/lib/protocol/ops';
 import * as proto from '@/lib/protocol/proto';
 import { request } from '../support/client-frames';
 import { mntr } from '../support/four-letter';
-import { inLongTier } from '../support/matrix';
 import { startMember, type Member } from '../support/member';
 import { RawConnection } from '../support/raw-connection';
 import { until } from '../support/wait';
@@ -140,23 +139,19 @@ test('disconnects a watcher that never reads at the limit, and still serves othe
   expect(peakMiB() - before).toBeLessThan(160);
 });
 
-test(
-  'small unread events, one per transaction, use little more memory than their size',
-  inLongTier,
-  async () => {
-    await start({ unreadEventsLimitInKb: 4_096, globalOutstandingLimit: 10_000 });
-    const path = `/${'x'.repeat(400)}`;
-    await ask(1, ops.create.code, () => createOf(path, null));
-    await ask(20_000, ops.setData.code, () => setOf(path, null), 20);
-    const before = peakMiB();
-    await deafWatcher();
-    // About 20 MiB of events in 22,500 rounds, twice what the socket buffers can hold.
-    await ask(45_000, ops.setData.code, () => setOf(path, null), 2);
-    expect(await letGo()).toBe(1);
-    expect(told('does not read its events, and they exceed unreadEventsLimitInKb=4096')).toBe(1);
-    expect(peakMiB() - before).toBeLessThan(32);
-  },
-);
+test('small unread events, one per transaction, use little more memory than their size', async () => {
+  await start({ unreadEventsLimitInKb: 4_096, globalOutstandingLimit: 10_000 });
+  const path = `/${'x'.repeat(400)}`;
+  await ask(1, ops.create.code, () => createOf(path, null));
+  await ask(20_000, ops.setData.code, () => setOf(path, null), 20);
+  const before = peakMiB();
+  await deafWatcher();
+  // About 20 MiB of events in 22,500 rounds, twice what the socket buffers can hold.
+  await ask(45_000, ops.setData.code, () => setOf(path, null), 2);
+  expect(await letGo()).toBe(1);
+  expect(told('does not read its events, and they exceed unreadEventsLimitInKb=4096')).toBe(1);
+  expect(peakMiB() - before).toBeLessThan(32);
+});
 
 test('limits the total unread data by disconnecting the clients with the most', async () => {
   await start({ unreadLimitInKb: 16_384 });

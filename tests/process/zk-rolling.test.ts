@@ -3,7 +3,6 @@ import path from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { startChild, type Child } from '../support/child';
 import { MixedEnsemble } from '../support/ensemble-members';
-import { inLongTier } from '../support/matrix';
 import { root } from '../support/member';
 import { until } from '../support/wait';
 
@@ -63,24 +62,20 @@ test('a command that fails stops the run at the first member', async () => {
   expect(requests()).toHaveLength(1);
 });
 
-test(
-  'a command that restarts its member after it has ended is awaited, also for the leader',
-  inLongTier,
-  async () => {
-    await writePids();
-    // Three healthy readings, which end a step, take less time than this delay.
-    start('--exec', '(sleep 3; kill "$(cat "$UNITS/$ZK_MEMBER.pid")") &', '--json');
-    for (const index of [0, 1, 2]) {
-      const member = await requested(index);
-      await until('it has stopped', () => (member.running ? undefined : true));
-      expect(requests()).toHaveLength(index + 1);
-      await member.start();
-    }
-    expect(await rolling.exited, rolling.output()).toBe(0);
-    expect(result()).toMatchObject({ ok: true, members: Array(3).fill({ restarted: true }) });
-    expect(requests()[2]![2]).toBe('leader');
-  },
-);
+test('a command that restarts its member after it has ended is awaited, also for the leader', async () => {
+  await writePids();
+  // Three healthy readings, which end a step, take less time than this delay.
+  start('--exec', '(sleep 3; kill "$(cat "$UNITS/$ZK_MEMBER.pid")") &', '--json');
+  for (const index of [0, 1, 2]) {
+    const member = await requested(index);
+    await until('it has stopped', () => (member.running ? undefined : true));
+    expect(requests()).toHaveLength(index + 1);
+    await member.start();
+  }
+  expect(await rolling.exited, rolling.output()).toBe(0);
+  expect(result()).toMatchObject({ ok: true, members: Array(3).fill({ restarted: true }) });
+  expect(requests()[2]![2]).toBe('leader');
+});
 
 test('the script of docs/server/migration.md can be run again after an interruption', async () => {
   const page = await readFile(path.join(root, 'docs/server/migration.md'), 'utf8');

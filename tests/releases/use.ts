@@ -27,7 +27,7 @@ const readFixture = (release: string): Fixture =>
 const releases = readdirSync(fixtureFolder).flatMap((name) => /^(.+)\.json$/.exec(name)?.[1] ?? []);
 const newest = releases.toSorted((one, other) => readFixture(one).at - readFixture(other).at).at(-1)!;
 
-/** The fast tier tests only these, so that its time does not grow with each release. */
+/** tests/api has these, and tests/process the others. */
 export const oldestAndNewest = ['d1fa8ee', newest];
 export const otherReleases = releases.filter((release) => !oldestAndNewest.includes(release));
 

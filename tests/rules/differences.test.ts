@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { zookeeperVersion } from '@/server/admin/version';
-import { longTierReleases, releases } from '../support/releases.mjs';
+import { releases } from '../support/releases.mjs';
 
 /** The docs name the releases that the tests run. */
 
@@ -28,6 +28,6 @@ test('README and docs/reference/members.md name every release that the tests run
   const text = fs.readFileSync('docs/reference/members.md', 'utf8');
   const list = text.slice(text.indexOf('## What was tested'));
   const readmes = ['README.md', 'README.zh-CN.md'].map((file) => fs.readFileSync(file, 'utf8'));
-  for (const [name, version] of Object.entries({ ...releases, ...longTierReleases }))
+  for (const [name, version] of Object.entries(releases))
     for (const page of [list, ...readmes]) expect(page, name).toContain(version);
 });

@@ -70,6 +70,33 @@ test('tests drop only singletons that exist', () => {
   expect(dropped.filter((name) => !names.includes(name))).toEqual([]);
 });
 
+/** State outside of singletons, which `resetServices` cannot drop. None of it lets one test file affect the next. */
+const harmless = {
+  'lib/services/core/access/identify.ts: people': 'a cache by content',
+  'lib/services/core/journal/image.ts: aclImages': 'a cache by content',
+  'lib/services/core/meter/lateness.ts: stopwatches': 'each request removes its own',
+  'lib/services/core/meter/lateness.ts: timer': 'it ends with the last request',
+  'lib/services/core/probes/reading.ts: releases': 'a cache by content',
+  'lib/services/core/trees/copy-link.ts: received': 'a scratch buffer',
+  'lib/services/core/trees/copy-rows.ts: lastWalk': 'it only makes ids unique',
+};
+
+test('the services keep their state in singletons, so that test files can share modules', () => {
+  const state = /^(?:export )?(?:let (\w+)|const (\w+)(?:: [^=]+)? = new \w+(?:<.*>)?\([){])/gm;
+  const found = Object.entries(read(/^(lib\/(services|config|access)|app\/api)\//)).flatMap(([file, text]) =>
+    [...text.matchAll(state)]
+      .filter(([line]) => !line.includes('new Weak'))
+      .map(([, variable, constant]) => `${file}: ${variable ?? constant}`),
+  );
+  expect(found).toEqual(Object.keys(harmless));
+});
+
+test('`resetServices` knows every global of the console', () => {
+  const names = declarationsIn(sources).filter(({ name }) => name.startsWith('zoodeck.'));
+  const reset = readFileSync(path.join(root, 'tests/support/singletons.ts'), 'utf8');
+  expect(names.filter(({ name }) => !reset.includes(`'${name}'`))).toEqual([]);
+});
+
 test('two copies of a module share its singleton', async () => {
   const first = await import('@/lib/config/singleton');
   vi.resetModules();

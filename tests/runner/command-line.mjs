@@ -21,7 +21,8 @@ export function readCommandLine(usage, flags = []) {
       allowPositionals: true,
     });
   } catch (error) {
-    refuse(`${error.message.split('. ')[0]}.\n\n${usage}`, 2);
+    const vitest = "For Vitest's own options, run: npx vitest run FILE -t NAME";
+    refuse(`${error.message.split('. ')[0]}. See --help. ${vitest}`, 2);
   }
   if (parsed.values.help) {
     console.log(usage);
@@ -29,22 +30,4 @@ export function readCommandLine(usage, flags = []) {
   }
   if (!existsSync(`${root}/node_modules/vitest`)) refuse('The npm packages are not installed. Run: npm ci');
   return { flags: parsed.values, filters: parsed.positionals };
-}
-
-export const commands = { fast: 'npm test', system: 'npm run test:system', long: 'npm run test:long' };
-
-/** The tier's files that match any filter; all of them without a filter. A filter that matches none ends the process. */
-export async function chooseFiles(tier, filters) {
-  const { matches, testFiles } = await import('./files.mjs');
-  const all = await testFiles();
-  for (const filter of filters) {
-    const tiers = all.filter((one) => matches(filter, one)).flatMap((one) => one.tiers);
-    if (tiers.includes(tier)) continue;
-    const hint = tiers.length === 0 ? 'See --help.' : `Run: ${commands[tiers[0]]} -- ${filter}`;
-    refuse(`No test of \`${commands[tier]}\` matches "${filter}". ${hint}`, 2);
-  }
-  return all.filter(
-    (one) =>
-      one.tiers.includes(tier) && (filters.length === 0 || filters.some((filter) => matches(filter, one))),
-  );
 }

@@ -1,7 +1,11 @@
 export interface Need {
-  readonly name: string;
-  readonly sign?: RegExp;
+  /** Package -> a file that shows it is there, however it was installed. */
+  readonly debian?: Readonly<Record<string, string>>;
+  /** The same for conda-forge. Each package gets the folder above the file's `bin`. */
+  readonly conda?: Readonly<Record<string, string>>;
+  readonly download?: { readonly name: string; isDone(): boolean; run(): Promise<unknown> };
+  /** Something that cannot be installed. */
+  readonly condition?: { readonly name: string; isMet(): boolean };
 }
-export const needs: readonly Need[];
-export function needsOf(file: string, tier?: 'system' | 'long'): Need[];
-export function readsSamples(file: string): boolean;
+
+export const needs: Readonly<Record<string, Need>>;

@@ -1,106 +1,91 @@
-// The two kinds of steps that a run consists of: a command, and vitest with some files.
+// The steps of a run: commands, and Vitest with some files. Each adds its results to the report.
 import { spawn } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdirSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { imageNode, nodeOfVersion } from '../support/node-versions.mjs';
 import { root } from '../support/project-files.mjs';
-import { excerpt, failuresOf, withoutOtherRows } from './failures.mjs';
 
-/**
- * @typedef {{ name: string, lines: string[] }} Failure What failed, and the first lines of its error. A whole step has no name.
- * @typedef {{ passed: number, failed: number, failures?: Failure[], times?: { file: string, seconds: number }[] }} Result
- * @typedef {{ name: string, run: () => Promise<Result> }} Step
- */
+/** Vitest changes `process.env`. */
+const startEnv = { ...process.env };
 
-/** Reports, and what the tests' processes compiled. Each run has its own folder, so that nothing in it is out of date. */
-const scratch = `${root}/tests/.tmp/run-${process.pid}`;
-process.env.TEST_RUN_FOLDER = scratch;
-process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
+/** What the tests' processes compile. Each run has its own folder, so that nothing in it is out of date. */
+const runFolder = path.join(root, `tests/.tmp/run-${process.pid}`);
+process.env.TEST_RUN_FOLDER = runFolder;
+process.on('exit', () => rmSync(runFolder, { recursive: true, force: true }));
 
-export const bin = (name) => `${root}/node_modules/.bin/${name}`;
+const npmScript = (name) => ['npm', 'run', '--silent', name];
+const commands = {
+  build: npmScript('build'),
+  typecheck: npmScript('typecheck'),
+  lint: npmScript('lint'),
+  format: npmScript('format:check'),
+  deadcode: npmScript('deadcode'),
+  'class archives': [process.execPath, 'tests/support/class-archives.mjs'],
+};
 
 /** @returns {Promise<{ code: number, output: string }>} */
-function execute([command, ...args], options) {
+export function execute([command, ...args], options = {}) {
   return new Promise((resolve) => {
-    const child = spawn(command, args, { cwd: root, ...options });
+    const child = spawn(command, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], ...options });
     let output = '';
-    child.stdout?.on('data', (chunk) => (output += chunk));
-    child.stderr?.on('data', (chunk) => (output += chunk));
-    child.once('error', (error) => resolve({ code: 1, output: `${error.message}\n` }));
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += chunk));
+    child.once('error', (error) =>
+      resolve({ code: 1, output: `${command} could not run: ${error.message}\n` }),
+    );
     child.once('close', (code) => resolve({ code: code ?? 1, output }));
   });
 }
 
-/** Counts as one test, and prints its output only if it fails. @returns {Step} */
-export function commandStep(name, command) {
-  const run = async () => {
-    const { code, output } = await execute(command, { stdio: ['ignore', 'pipe', 'pipe'] });
-    if (code === 0) return { passed: 1, failed: 0 };
-    process.stdout.write(output);
-    return { passed: 0, failed: 1, failures: [{ name: '', lines: excerpt(output) }] };
-  };
-  return { name, run };
+/** Each command counts as one test, and prints its output only if it fails. Resolves with whether all passed. */
+export async function runCommands(names, report) {
+  let isPassed = true;
+  for (const name of names) {
+    const startedAt = performance.now();
+    const { code, output } = await execute(commands[name]);
+    report.printResult(name, code === 0, performance.now() - startedAt);
+    if (code === 0) report.passed += 1;
+    else report.fail(name, output);
+    isPassed &&= code === 0;
+  }
+  return isPassed;
 }
 
-export const buildStep = commandStep('build', [process.execPath, 'lib/launch/build.mjs']);
+/** @param {readonly import('./selection.d.mts').TestFile[]} files */
+export async function runFiles(files, report) {
+  const { createVitest } = await import('vitest/node');
+  mkdirSync(runFolder, { recursive: true });
+  const tagFilters = new Map(files.map(({ file, tags }) => [path.join(root, file), tags]));
+  const vitest = await createVitest('test', {
+    root,
+    watch: false,
+    allowOnly: false,
+    reporters: [report.reporter(tagFilters)],
+    experimental: { fsModuleCache: true, fsModuleCachePath: path.join(runFolder, 'modules') },
+  });
+  await vitest.standalone();
+  const specifications = (await vitest.globTestSpecifications())
+    .filter(({ moduleId }) => tagFilters.has(moduleId))
+    .map(({ moduleId, project }) => {
+      const tags = tagFilters.get(moduleId);
+      return project.createSpecification(moduleId, { testTagsFilter: tags && [tags] });
+    });
+  await vitest.runTestSpecifications(specifications);
+  await vitest.close();
+}
 
-export const classArchivesStep = commandStep('class archives', [
-  process.execPath,
-  'tests/support/class-archives.mjs',
-]);
-
-export const lensSystemsStep = commandStep('systems of the lenses', [
-  process.execPath,
-  'tests/lenses/long/fetch.mjs',
-]);
-
-/**
- * A skipped test counts as failed, and so does an error outside of tests. `wrap` has words to put before the command.
- * `rows` is `long` or `!long`, and chooses among the rows of matrices (tests/support/matrix.ts).
- *
- * @param {readonly import('./files.d.mts').TestFile[]} files
- * @returns {Step}
- */
-export function vitestStep(name, files, { wrap = [], hasCoverage = false, rows } = {}) {
-  const run = async () => {
-    mkdirSync(scratch, { recursive: true });
-    const [reportFile, timesFile] = [`${scratch}/${name}.json`, `${scratch}/${name}-times.json`];
-    const options = [
-      ...new Set(files.map(({ project }) => `--project=${project}`)),
-      ...[
-        '--reporter=./tests/runner/progress-reporter.mjs',
-        '--reporter=json',
-        `--outputFile.json=${reportFile}`,
-      ],
-      ...['--experimental.fsModuleCache', `--experimental.fsModuleCachePath=${scratch}/modules`],
-      ...(rows === undefined ? [] : [`--tagsFilter=${rows}`]),
-      ...(hasCoverage ? ['--coverage.enabled'] : []),
-    ];
-    const command = [
-      ...wrap,
-      bin('vitest'),
-      'run',
-      ...options,
-      ...files.map(({ file }) => `${root}/${file}`),
-    ];
-    const env = { ...process.env, ZOODECK_TEST_TIMES: timesFile };
-    const { code, output } = await execute(command, { stdio: ['ignore', 'inherit', 'inherit'], env });
-    let report, times;
-    try {
-      [report, times] = [reportFile, timesFile].map((file) => JSON.parse(readFileSync(file, 'utf8')));
-    } catch {
-      return {
-        passed: 0,
-        failed: 1,
-        failures: [{ name: '', lines: excerpt(`It ended without a report.\n${output}`) }],
-      };
-    }
-    const own = rows === undefined ? report : withoutOtherRows(report, rows);
-    const tests = own.testResults.flatMap((file) => file.assertionResults);
-    const inTests = tests.filter(({ status }) => status !== 'passed').length;
-    const failures = failuresOf(own, root);
-    const outside = code !== 0 && inTests === 0 ? 1 : 0;
-    if (outside > 0 && failures.length === 0)
-      failures.push({ name: '', lines: ['An error outside of tests; its lines are above.'] });
-    return { passed: tests.length - inTests, failed: inTests + outside, failures, times };
-  };
-  return { name, run };
+/** Runs the core again in a runner on the image's Node, which the consoles and members of its tests inherit. */
+export async function runOnImageNode(report) {
+  const folder = await nodeOfVersion(imageNode);
+  const child = spawn(path.join(folder, 'node'), ['tests/run.mjs', '--all', 'core'], {
+    cwd: root,
+    env: { ...startEnv, PATH: `${folder}${path.delimiter}${startEnv.PATH}` },
+    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+  });
+  let results = { passed: 0, failures: [{ name: 'the runner', lines: ['It ended without a report.'] }] };
+  child.once('message', (message) => (results = message));
+  await once(child, 'close');
+  report.passed += results.passed;
+  for (const { name, lines } of results.failures)
+    report.failures.push({ name: `Node ${imageNode}: ${name}`, lines });
 }

@@ -3,27 +3,25 @@ import { failuresOf } from '../lib/services/health/diagnosis/generated/clients/e
 import { simulate, simulateAdvice, simulateClients } from './simulate';
 
 test('375 more seeds lose no acknowledged write, keep one history, and recover after the faults', async () => {
-  const { code, output } = await simulate(['--seeds', '26..400'], { hasLowPriority: true });
+  const { code, output } = await simulate(['--seeds', '26..400']);
   expect(output).toContain('375 seeds, 0 failed');
   expect(code).toBe(0);
 });
 
 test('every pair of sizes with every leader loses no write, and ends or is refused', async () => {
-  const { code, output } = await simulate(['--resize', 'safe', '--seeds', '1..196'], {
-    hasLowPriority: true,
-  });
+  const { code, output } = await simulate(['--resize', 'safe', '--seeds', '1..196']);
   expect(output).toContain('196 seeds, 0 failed');
   expect(code).toBe(0);
 });
 
 test('110 more seeds of the client and the recipes pass', async () => {
-  const { code, output } = await simulateClients(['--seeds', '21..130'], { hasLowPriority: true });
+  const { code, output } = await simulateClients(['--seeds', '21..130']);
   expect(output).toContain('110 seeds, 0 failed');
   expect(code).toBe(0);
 });
 
 test('following the advice in every order loses no write in 245 more accidents', async () => {
-  const { code, output } = await simulateAdvice(['--seeds', '6..250'], { hasLowPriority: true });
+  const { code, output } = await simulateAdvice(['--seeds', '6..250']);
   expect(output).toContain('245 seeds, 0 failed');
   expect(code).toBe(0);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { testMatrix } from '../support/matrix';
+import { testMatrix } from '../support/extended';
 import { bugNames } from './faults';
 import { simulate } from './simulate';
 
@@ -26,7 +26,7 @@ const beginAt: Readonly<Record<string, number>> = {
 };
 
 /** Bugs injected on purpose. To see how many seeds one needs: `npm run sim -- --seeds 1..3000 --first --bug NAME`. */
-testMatrix(bugNames, { long: bugNames.slice(3) })('detects the injected server bug %s', async (name) => {
+testMatrix(bugNames, { extended: bugNames.slice(3) })('detects the injected server bug %s', async (name) => {
   const { code, output } = await simulate([
     '--bug',
     name,

@@ -23,8 +23,6 @@ export interface ChildOptions {
   readonly input?: Readable;
   /** Runs it as another user. Requires root. */
   readonly user?: { readonly uid: number; readonly gid: number };
-  /** For long work without a deadline, so that it does not slow down other tests. */
-  readonly hasLowPriority?: boolean;
 }
 
 /** The maximum output kept per child. Older output is dropped. */
@@ -38,8 +36,7 @@ process.on('exit', () => {
 process.once('SIGTERM', () => process.exit(143));
 
 export function startChild(command: string, args: readonly string[], options: ChildOptions = {}): Child {
-  const [program, ...words] = [...(options.hasLowPriority ? ['nice', '-n', '19'] : []), command, ...args];
-  const child = spawn(program!, words, {
+  const child = spawn(command, args, {
     cwd: options.cwd,
     env: { ...process.env, ...options.env },
     ...options.user,

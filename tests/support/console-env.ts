@@ -1,4 +1,4 @@
-/** Only runs started by a tier's npm command have such a folder (tests/runner/steps.mjs). */
+/** Only the runs of `npm test` and `npm run test:all` have such a folder (tests/runner/steps.mjs). */
 const hasRunFolder = process.env.TEST_RUN_FOLDER !== undefined;
 const compileCache = `--import=${new URL('./compile-cache.mjs', import.meta.url).href}`;
 

@@ -2,7 +2,7 @@ import { copyFileSync, cpSync, mkdirSync, realpathSync, rmSync, symlinkSync, wri
 import path from 'node:path';
 import { runToEnd } from './child';
 import { root } from './member';
-import { newestNode, nodeOfVersion } from './node-versions';
+import { newestNode, nodeOfVersion } from './node-versions.mjs';
 
 /** The Dockerfile's image, built with buildah, which needs no daemon and no privileges beyond root's. */
 export interface Image {
@@ -31,7 +31,7 @@ export class ImageBuilder {
   }
 
   private async buildah(...args: readonly string[]): Promise<string> {
-    const options = { timeoutMs: buildMsMax, hasLowPriority: true };
+    const options = { timeoutMs: buildMsMax };
     return (await runToEnd('buildah', [...this.storage, ...args], options)).trim();
   }
 

@@ -10,19 +10,19 @@ import { removeDir, tempDir } from './temp';
 import { until } from './wait';
 
 /**
- * One ZooKeeper server in its own process: Apache's, in the release that the test project selects (tests/tiers.mjs), or
+ * One ZooKeeper server in its own process: Apache's, by default in Debian's release, or
  * ours through `server/bin/zkServer`. Both start from the same zoo.cfg lines, so a suite can run on either.
  */
 export type MemberKind = 'apache' | 'zoodeck';
 export const memberKinds: readonly MemberKind[] = ['apache', 'zoodeck'];
 /**
- * A specific Apache release, regardless of the test project: the newest of each release line (releases.mjs), and
+ * A specific Apache release, regardless of `APACHE_RELEASE`: the newest of each release line (releases.mjs), and
  * Debian's 3.8.0.
  */
 export const apacheReleases = ['apache 3.9', 'apache 3.8', 'apache 3.8.0'] as const;
 /**
  * Releases that Apache no longer maintains. They lack many features, so a test names them one by one. `apache 3.4` is
- * 3.4.10. Only rows of the long tier may use 3.7, 3.6 and 3.4.14.
+ * 3.4.10.
  */
 type OldRelease = 'apache 3.7' | 'apache 3.6' | 'apache 3.5' | 'apache 3.4.14' | 'apache 3.4';
 type Release = (typeof apacheReleases)[number] | OldRelease;
@@ -93,11 +93,16 @@ const archivesOf: Readonly<Record<Release, () => readonly string[]>> = {
 };
 
 /** The release that `apache` refers to. */
-const usual = (process.env.APACHE_RELEASE ?? 'apache 3.8.0') as Release;
+const usual = () => (process.env.APACHE_RELEASE ?? 'apache 3.8.0') as Release;
+
+/** In the calling file, `apache` is the newest release instead of Debian's. */
+export function useNewestApache(): void {
+  process.env.APACHE_RELEASE ??= 'apache 3.9';
+}
 
 /** The class path of Apache's server, shell and tools. */
 function classPathOf(release: Release | 'apache' = 'apache'): string {
-  return [...archivesOf[release === 'apache' ? usual : release](), ...libraries].join(':');
+  return [...archivesOf[release === 'apache' ? usual() : release](), ...libraries].join(':');
 }
 
 /** The class path of Curator, with Apache's newest client. */
@@ -118,7 +123,7 @@ export const shortLived = [
 /** The file where a long run caches the loaded classes of a release (class-archives-main.ts). */
 export function classArchiveOf(release: Release | 'apache'): string | null {
   const folder = process.env.TEST_RUN_FOLDER;
-  const name = (release === 'apache' ? usual : release).replace(' ', '-');
+  const name = (release === 'apache' ? usual() : release).replace(' ', '-');
   return folder === undefined ? null : path.join(folder, `${name}.jsa`);
 }
 

@@ -1,4 +1,7 @@
+import type { ConsoleHost } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
+
+const globals = globalThis as Record<symbol, unknown>;
 
 /** Drops a singleton or a `perCluster` table that its module does not export. */
 export function dropSingleton(name: string): void {
@@ -6,5 +9,16 @@ export function dropSingleton(name: string): void {
 }
 
 export function dropAllSingletons(): void {
-  (Reflect.get(globalThis, Symbol.for('zoodeck.singletons')) as Map<string, unknown>).clear();
+  (globals[Symbol.for('zoodeck.singletons')] as Map<string, unknown>).clear();
+}
+
+/**
+ * Stops the services that still run, and drops every singleton and the clock. tests/rules/singletons.test.ts checks that
+ * they keep no other state. The stopped host stays until the next one replaces it, because closing sockets still log.
+ */
+export async function resetServices(): Promise<void> {
+  const shared = globals[Symbol.for('zoodeck.shared')] as { host?: Partial<ConsoleHost> } | undefined;
+  await shared?.host?.stopHooks?.run();
+  dropAllSingletons();
+  for (const name of ['zoodeck.clock', 'zoodeck.bundledControl']) delete globals[Symbol.for(name)];
 }

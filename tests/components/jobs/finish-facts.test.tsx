@@ -1,18 +1,12 @@
 import type { ComponentProps } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
-import { IntlProvider } from 'use-intl';
 import { expect, test } from 'vitest';
 import { FinishFacts } from '@/components/jobs/finish-facts';
-import { messagesFor } from '@/lib/i18n/messages';
+import { renderedText } from '../../support/dom/render';
 
 type View = ComponentProps<typeof FinishFacts>['view'];
 
 const textOf = (locale: 'en' | 'zh-CN', view: View): string =>
-  renderToStaticMarkup(
-    <IntlProvider locale={locale} messages={messagesFor(locale)} timeZone="UTC">
-      <FinishFacts view={view} isAhead />
-    </IntlProvider>,
-  ).replace(/(<[^>]*>)+/g, ' ');
+  renderedText(<FinishFacts view={view} isAhead />, locale);
 
 const ops = { create: 9, set: 0, acl: 0, delete: 0 };
 

@@ -1,11 +1,9 @@
-import { renderToStaticMarkup } from 'react-dom/server';
-import { IntlProvider } from 'use-intl';
 import { expect, test } from 'vitest';
 import { JobFacts } from '@/components/jobs/job-facts';
 import { shownCountOf } from '@/components/jobs/job-subject';
 import { reviewReasonOf, textToType } from '@/lib/api/job-risk';
 import { jobView, type JobView } from '@/lib/api/jobs';
-import { messagesFor } from '@/lib/i18n/messages';
+import { renderedText } from '../../support/dom/render';
 
 const ops = { create: 0, set: 0, acl: 0, delete: 0 };
 
@@ -40,11 +38,7 @@ const viewOf = (fields: Partial<JobView>): JobView =>
   });
 
 const textOf = (locale: 'en' | 'zh-CN', view: JobView): string =>
-  renderToStaticMarkup(
-    <IntlProvider locale={locale} messages={messagesFor(locale)} timeZone="UTC">
-      <JobFacts view={view} />
-    </IntlProvider>,
-  ).replace(/(\s*<[^>]*>\s*)+/g, ' ');
+  renderedText(<JobFacts view={view} />, locale);
 
 const cleanup = viewOf({
   kind: 'deleteChildren',

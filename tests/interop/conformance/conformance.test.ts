@@ -1,5 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { startMember, type Member, type MemberKind, type MemberOptions } from '../../support/member';
+import {
+  startMember,
+  type Member,
+  type MemberKind,
+  type MemberOptions,
+  useNewestApache,
+} from '../../support/member';
 import { Stage } from '../../support/stage';
 import { accessScenarios } from './access';
 import { extendedOptions, extendedScenarios } from './extended';
@@ -17,6 +23,8 @@ import { transactionScenarios } from './transactions';
 import { watchChangeScenarios } from './watch-changes';
 import { watchScenarios } from './watches';
 import { wordScenarios } from './words';
+
+useNewestApache();
 
 /**
  * Sends the same bytes to Apache's server and to ours. The replies must be the same, field by field and in the same

@@ -1,5 +1,4 @@
-import { afterAll, beforeAll, test } from 'vitest';
-import { describeMatrix } from '../../support/matrix';
+import { afterAll, beforeAll, describe, test } from 'vitest';
 import { installations } from './installations';
 import { memberTasks } from './member-tasks';
 import { startScene, type Scene, type Stops } from './scene';
@@ -8,9 +7,8 @@ import { treeTasks } from './tree-tasks';
 /** Runs the same everyday tasks through the console's routes on every installation, and checks them with kazoo. */
 
 const rows = installations.map((installation) => [installation.name, installation] as const);
-const long = installations.filter(({ isInCi }) => isInCi !== true).map(({ name }) => name);
 
-describeMatrix(rows, { long })('%s', (_, installation) => {
+describe.each(rows)('%s', (_, installation) => {
   const stops: Stops = [];
   let scene: Scene;
   beforeAll(async () => void (scene = await startScene(installation, stops)));

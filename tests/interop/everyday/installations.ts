@@ -1,13 +1,13 @@
-import { longTierReleases, releases } from '../../support/releases.mjs';
+import { releases } from '../../support/releases.mjs';
 
 /** The installations that the everyday tasks run against, and what the console can do on each. docs/reference/members.md has the same table. */
 
 export const versions = {
   '3.4.10': releases['ZooKeeper 3.4'],
-  '3.4.14': longTierReleases['ZooKeeper 3.4.14'],
+  '3.4.14': releases['ZooKeeper 3.4.14'],
   '3.5': releases['ZooKeeper 3.5'],
-  '3.6': longTierReleases['ZooKeeper 3.6'],
-  '3.7': longTierReleases['ZooKeeper 3.7'],
+  '3.6': releases['ZooKeeper 3.6'],
+  '3.7': releases['ZooKeeper 3.7'],
   '3.9': releases['ZooKeeper 3.9'],
 };
 
@@ -40,7 +40,6 @@ export interface Installation {
   /** The console knows one address, which leads to a follower or to each member in turn. */
   readonly through?: 'forward' | 'balancer';
   readonly hasClosedRoot?: true;
-  readonly isInCi?: true;
   readonly limits: readonly Limit[];
 }
 
@@ -48,7 +47,7 @@ const stock = { words: 'stock', hasAdminServer: true } as const;
 
 export const installations: readonly Installation[] = [
   {
-    ...{ name: 'stock 3.4.10 on one host', release: '3.4.10', words: 'stock', isOneHost: true, isInCi: true },
+    ...{ name: 'stock 3.4.10 on one host', release: '3.4.10', words: 'stock', isOneHost: true },
     limits: ['subtreeWatch', 'noIpRange', 'noWatchList'],
   },
   {
@@ -60,7 +59,7 @@ export const installations: readonly Installation[] = [
   { name: 'stock 3.5', release: '3.5', ...stock, limits: ['subtreeWatch', 'onlySrvr'] },
   { name: 'stock 3.6', release: '3.6', ...stock, limits: ['onlySrvr'] },
   { name: '3.7 with all words', release: '3.7', words: 'all', limits: [] },
-  { name: 'stock 3.9', release: '3.9', ...stock, isInCi: true, limits: ['onlySrvr'] },
+  { name: 'stock 3.9', release: '3.9', ...stock, limits: ['onlySrvr'] },
   { name: 'only srvr', release: '3.9', words: 'stock', limits: ['noSessions', 'noWatchList', 'onlySrvr'] },
   {
     ...{

@@ -5,7 +5,6 @@ import { cluster, startServices, type ServicesHost } from '../../support/console
 import { MixedEnsemble } from '../../support/ensemble-members';
 import { linesOf, type Line } from '../../support/first-lines';
 import { HostClient, loop } from '../../support/host-client';
-import { inLongTier } from '../../support/matrix';
 import { installTestClock } from '../../support/test-clock.mjs';
 import { until } from '../../support/wait';
 
@@ -153,7 +152,7 @@ test('reports a session whose ephemeral paths approach jute.maxbuffer, until it 
   await untilGone('shop', 'largeSession');
 });
 
-test('reports a subtree that grows by thousands of znodes, and its writer', inLongTier, async () => {
+test('reports a subtree that grows by thousands of znodes, and its writer', async () => {
   const { port } = apache.member(2);
   const importing = loop(
     250,

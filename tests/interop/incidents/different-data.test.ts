@@ -1,6 +1,6 @@
 import { readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { expect, onTestFinished } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import * as members from '@/app/api/clusters/[cluster]/ensemble/route';
 import * as overview from '@/app/api/clusters/[cluster]/overview/route';
 import type { MembersView } from '@/lib/api/members';
@@ -10,7 +10,6 @@ import { openAcl } from '@/lib/protocol/data';
 import { agreementWatch } from '@/lib/services/ensemble/agreement/agreement-watch';
 import { callRoute, cluster, startServices } from '../../support/console-host';
 import { MixedEnsemble, type EnsembleMember, type EnsembleOptions } from '../../support/ensemble-members';
-import { testMatrix } from '../../support/matrix';
 import type { ServerKind } from '../../support/member';
 import { until } from '../../support/wait';
 
@@ -116,7 +115,7 @@ const overviewWhen = (
     return isReady(view) ? view : undefined;
   });
 
-testMatrix(scenes, { long: scenes.slice(1).map(([name]) => name) })(
+test.each(scenes)(
   'only a member that has lost writes is reported to differ, with %s',
   async (_, { options, loses, isBusy, by }) => {
     const config = { snapCount: 100, ...options.config };

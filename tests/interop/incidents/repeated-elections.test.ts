@@ -7,7 +7,6 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { electionWatch } from '@/lib/services/ensemble/elections/election-watch';
 import { callRoute, cluster, startServices } from '../../support/console-host';
 import { MixedEnsemble, type EnsembleOptions } from '../../support/ensemble-members';
-import { inLongTier } from '../../support/matrix';
 import { until } from '../../support/wait';
 
 const installations: readonly (readonly [string, EnsembleOptions])[] = [
@@ -49,7 +48,7 @@ async function startScene(options: EnsembleOptions) {
 }
 
 describe.each(installations)('with %s', (_, options) => {
-  test('elections are explained if another program restarts the leader', inLongTier, async () => {
+  test('elections are explained if another program restarts the leader', async () => {
     const { ensemble, recent, settled } = await startScene(options);
     for (let count = 0; count < 4; count += 1) {
       const leader = await ensemble.leader();
@@ -61,28 +60,24 @@ describe.each(installations)('with %s', (_, options) => {
     expect((await view()).criteria?.stability.state).toBe('met');
   });
 
-  test(
-    'three stalls of the followers are a problem, also if the console restarts between them',
-    inLongTier,
-    async () => {
-      const { ensemble, settled, restartConsole } = await startScene(options);
-      const stall = async (): Promise<void> => {
-        const leader = await ensemble.leader();
-        const followers = ensemble.members.filter((member) => member !== leader);
-        for (const member of followers) member.suspend();
-        await until('the leader gives up', async () => (await leader.role()) === null || undefined);
-        for (const member of followers) member.resume();
-        await settled();
-      };
-      await stall();
-      await stall();
-      await restartConsole();
-      await stall();
-      const problem = await until('they are reported', async () =>
-        (await view()).problems.find(({ kind }) => kind === 'repeatedElections'),
-      );
-      expect(problem).toMatchObject({ member: null, isCertain: true });
-      expect((await view()).criteria?.stability.state).toBe('failed');
-    },
-  );
+  test('three stalls of the followers are a problem, also if the console restarts between them', async () => {
+    const { ensemble, settled, restartConsole } = await startScene(options);
+    const stall = async (): Promise<void> => {
+      const leader = await ensemble.leader();
+      const followers = ensemble.members.filter((member) => member !== leader);
+      for (const member of followers) member.suspend();
+      await until('the leader gives up', async () => (await leader.role()) === null || undefined);
+      for (const member of followers) member.resume();
+      await settled();
+    };
+    await stall();
+    await stall();
+    await restartConsole();
+    await stall();
+    const problem = await until('they are reported', async () =>
+      (await view()).problems.find(({ kind }) => kind === 'repeatedElections'),
+    );
+    expect(problem).toMatchObject({ member: null, isCertain: true });
+    expect((await view()).criteria?.stability.state).toBe('failed');
+  });
 });

@@ -11,7 +11,6 @@ import { clusterProbe } from '@/lib/services/core/latency/cluster-probe';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { connectTo } from '../../support/connect';
 import { callRoute, cluster, startServices } from '../../support/console-host';
-import { inLongTier, testMatrix } from '../../support/matrix';
 import { startMember, type ServerKind } from '../../support/member';
 import { startForwarder } from '../../support/relay';
 import { createSlowDisk, type SlowDisk } from '../../support/slow-disk';
@@ -61,25 +60,14 @@ const progresses = ({ criteria }: OverviewResponse) => criteria?.progress.state 
 const has = (wanted: ProblemKind) => (overview: OverviewResponse) =>
   overview.problems.some(({ kind }) => kind === wanted);
 
-testMatrix<[string, ServerKind, isStock: boolean, latencyProbe: boolean]>(
-  [
-    ['only srvr and no probe', 'apache', true, false],
-    ['mntr and the probe', 'apache', false, true],
-    ['3.4 without the probe', 'apache 3.4', true, false],
-    ['3.4 with the probe', 'apache 3.4', true, true],
-    ['our server without the probe', 'zoodeck', false, false],
-    ['our server with the probe', 'zoodeck', false, true],
-  ],
-  {
-    long: [
-      'mntr and the probe',
-      '3.4 without the probe',
-      '3.4 with the probe',
-      'our server without the probe',
-      'our server with the probe',
-    ],
-  },
-)('a standalone server whose disk hangs accepts no writes: %s', async (_, kind, isStock, latencyProbe) => {
+test.each<[string, ServerKind, isStock: boolean, latencyProbe: boolean]>([
+  ['only srvr and no probe', 'apache', true, false],
+  ['mntr and the probe', 'apache', false, true],
+  ['3.4 without the probe', 'apache 3.4', true, false],
+  ['3.4 with the probe', 'apache 3.4', true, true],
+  ['our server without the probe', 'zoodeck', false, false],
+  ['our server with the probe', 'zoodeck', false, true],
+])('a standalone server whose disk hangs accepts no writes: %s', async (_, kind, isStock, latencyProbe) => {
   const disk = await newDisk();
   const member = await startMember(kind, { env: disk.env, isStock, config: { tickTime: 2_000 } });
   onTestFinished(() => member.kill().then(() => member.stop()));
@@ -101,7 +89,7 @@ testMatrix<[string, ServerKind, isStock: boolean, latencyProbe: boolean]>(
   expect(after.problems.map(({ kind }) => kind)).not.toContain('breakingConnections');
 });
 
-test('the leader’s disk hangs, and then a follower’s', inLongTier, async () => {
+test('the leader’s disk hangs, and then a follower’s', async () => {
   const disks = [await newDisk(), await newDisk(), await newDisk()];
   const ensemble = await startEnsemble({
     kinds: ['apache', 'apache', 'apache'],
@@ -130,7 +118,7 @@ test('the leader’s disk hangs, and then a follower’s', inLongTier, async () 
   await untilShown('requests complete again', settings, writer, progresses);
 });
 
-test('behind a load balancer, the leader’s disk hangs and a follower stops', inLongTier, async () => {
+test('behind a load balancer, the leader’s disk hangs and a follower stops', async () => {
   const disks = [await newDisk(), await newDisk(), await newDisk()];
   const ensemble = await startEnsemble({
     kinds: ['apache', 'apache', 'apache'],

@@ -2,11 +2,11 @@ import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
+import { cacheFolder } from '../../support/releases.mjs';
 
-// The releases that `npm run lenses` runs. Maven downloads each one with its libraries, once. A library is listed after
+// The releases that the subject `lenses` runs. Maven downloads each one with its libraries, once. A library is listed after
 // a release if Maven would omit it or choose too old a version.
 
 const logger = 'org.slf4j:slf4j-simple:1.7.36';
@@ -51,15 +51,17 @@ function projectOf(release) {
 </project>`;
 }
 
+function folderFor(release) {
+  const hash = createHash('sha256').update(projectOf(release)).digest('hex').slice(0, 8);
+  return path.join(cacheFolder, 'systems', `${release}-${hash}`);
+}
+
 export async function classPathOf(release) {
-  const project = projectOf(release);
-  const cache = process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache');
-  const hash = createHash('sha256').update(project).digest('hex').slice(0, 8);
-  const folder = path.join(cache, 'zoodeck-tests', 'systems', `${release}-${hash}`);
+  const folder = folderFor(release);
   const list = path.join(folder, 'class-path');
   if (!existsSync(list)) {
     await mkdir(folder, { recursive: true });
-    await writeFile(path.join(folder, 'pom.xml'), project);
+    await writeFile(path.join(folder, 'pom.xml'), projectOf(release));
     await writeFile(path.join(folder, 'settings.xml'), onlyCentral(folder));
     const goal = ['-gs', 'settings.xml', 'dependency:build-classpath', `-Dmdep.outputFile=${list}`];
     await promisify(execFile)('mvn', ['-B', '-q', ...goal], { cwd: folder }).catch((error) => {
@@ -68,4 +70,12 @@ export async function classPathOf(release) {
     });
   }
   return readFile(list, 'utf8');
+}
+
+export const hasSystems = () =>
+  Object.keys(releases).every((release) => existsSync(path.join(folderFor(release), 'class-path')));
+
+/** The systems must be here before their tests start, because the tests' network has only loopback. */
+export async function fetchSystems() {
+  for (const release of Object.keys(releases)) await classPathOf(release);
 }

@@ -55,7 +55,9 @@ export class Stage {
 
   static async set(system: System, release: string = system): Promise<Stage> {
     if (Object.keys(networkInterfaces()).some((name) => name !== 'lo'))
-      throw new Error('Real systems need a network of their own. Run: npm run lenses');
+      throw new Error(
+        'Real systems need a network of their own. Run as root: npm run test:all -- --install lenses',
+      );
     const ensemble = await MixedEnsemble.start({
       kinds: ['zoodeck', 'zoodeck', 'zoodeck'],
       isSteady: true,

@@ -28,7 +28,7 @@ describe('the version of Node', () => {
     expect(fault).not.toContain('\n');
   });
 
-  test.each(['lib/launch/start.mjs', 'lib/launch/build.mjs', 'tests/run.mjs', 'tests/run-system.mjs'])(
+  test.each(['lib/launch/start.mjs', 'lib/launch/build.mjs', 'tests/run.mjs', 'tests/run-alone.mjs'])(
     '%s exits with the message on an old version',
     (file) => {
       const older = { ...process.versions, node: '18.20.4' };

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { Cache } from '@/lib/recipes/cache';
-import { inLongTier } from '../../support/matrix';
+import { extended } from '../../support/extended';
 import { openStage } from '../../support/recipe-stage';
 import { until } from '../../support/wait';
 
@@ -72,7 +72,7 @@ test('a cache respects its depth limit and reports znodes that it may not read',
   cache.end();
 });
 
-test('a cache holds 10,000 znodes', inLongTier, async () => {
+test('a cache holds 10,000 znodes', extended, async () => {
   const stage = await openStage();
   const { client } = await stage.client();
   await make(client, '/t');

@@ -1,21 +1,15 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterEach } from 'vitest';
+import { onTestFinished } from 'vitest';
 import { Storage, type StorageEvents, type StorageSettings } from '@/server/storage/storage';
-
-const roots: string[] = [];
 
 /** A folder that is removed after the test. */
 export function temporaryFolder(): string {
   const root = fs.mkdtempSync(path.join(os.tmpdir(), 'zoodeck-storage-'));
-  roots.push(root);
+  onTestFinished(() => fs.rmSync(root, { recursive: true, force: true }));
   return root;
 }
-
-afterEach(() => {
-  for (const root of roots.splice(0)) fs.rmSync(root, { recursive: true, force: true });
-});
 
 export function storageSettings(dataDir: string, changes: Partial<StorageSettings> = {}): StorageSettings {
   return {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { testMatrix } from '../../support/matrix';
+import { testMatrix } from '../../support/extended';
 import { simulateClients } from '../simulate';
 import { bugs } from './bugs.mjs';
 
@@ -20,7 +20,7 @@ const beginAt: Readonly<Record<string, number>> = {
   'sends a write in the session after the one it was made in': 44,
 };
 
-testMatrix(Object.entries(bugs), { long: Object.keys(bugs).slice(2) })(
+testMatrix(Object.entries(bugs), { extended: Object.keys(bugs).slice(2) })(
   'detects a client that %s',
   async (name, { story }) => {
     const seeds = `${beginAt[name] ?? 1}..600`;

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { System } from '@/lib/base/systems';
 import type { Planted, Tree } from '../lens-tree';
 
-// Trees that the real systems wrote. `RECORD_TREES=1 npm run lenses` writes them again.
+// Trees that the real systems wrote. `RECORD_TREES=1 npm run test:all -- lenses` writes them again.
 // A line has the path, `e` for an ephemeral znode, and the value: text as JSON, bytes as hex digits.
 
 export type Health = 'healthy' | 'broken';

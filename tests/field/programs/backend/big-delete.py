@@ -17,12 +17,12 @@ USUAL = set(
 
 
 def check():
-    address = member(37420)
+    address = member(27420)
     client = zk(address)
     for path in ('/other', '/small'):
         client.create(path, b'1')
     fill(client, '/big', ZNODES, os.urandom(SIZE))
-    console = Console(37421, address)
+    console = Console(27421, address)
     console.ready()
 
     status, _ = console.call('PUT', 'data', {'path': '/other', 'data': b64(b'2'), 'version': 0})

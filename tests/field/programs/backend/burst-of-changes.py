@@ -13,10 +13,10 @@ CHANGES_A_SECOND, SECONDS = 10_000, 6
 
 
 def check():
-    address = member(37450)
+    address = member(27450)
     client = zk(address)
     fill(client, '/burst', ZNODES)
-    console = Console(37451, address)
+    console = Console(27451, address)
     console.ready()
     browsers = [Browser(console, slow=number % 4 == 0) for number in range(BROWSERS)]
 

@@ -10,11 +10,11 @@ from support import SetupFailed, Wrong, b64, main, member, note, zk
 
 
 def check():
-    address = member(37440)
+    address = member(27440)
     client = zk(address)
     client.create('/value', b'old')
-    link = Link(37442, address)
-    console = Console(37441, link.address)
+    link = Link(27442, address)
+    console = Console(27441, link.address)
     console.ready('/value')
     faults = []
 

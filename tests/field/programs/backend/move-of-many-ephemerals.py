@@ -7,9 +7,9 @@ EPHEMERALS = 15_000
 
 
 def check():
-    address = member(37410)
+    address = member(27410)
     fill(zk(address), '/services', EPHEMERALS, b'10.0.0.1:80', ephemeral=True)
-    console = Console(37411, address)
+    console = Console(27411, address)
     console.ready()
     with Health(console) as health:
         moving = {'cluster': 'main', 'paths': ['/services']}

@@ -10,7 +10,7 @@ SECRET = b'password of cluster A'
 
 
 def check():
-    a_address, b_address = member(37480), member(37481)
+    a_address, b_address = member(27480), member(27481)
     a, b = zk(a_address), zk(b_address)
     for client in (a, b):
         client.create('/config')
@@ -21,7 +21,7 @@ def check():
         b.set('/config', b'')
 
     data = os.path.join(support.folder, 'shared')
-    console = Console(37482, a_address, data)
+    console = Console(27482, a_address, data)
     console.ready('/config/db')
     for name in ('db', 'mail'):
         deleted = console.run(console.plan(kind='deleteTree', paths=[f'/config/{name}']), name)
@@ -29,7 +29,7 @@ def check():
             raise SetupFailed(f'the console does not delete the znode: {brief(deleted)}')
     console.stop()
 
-    console = Console(37483, b_address, data)
+    console = Console(27483, b_address, data)
     if not console.ready('/config'):
         return 'the console refuses to use the data folder of another cluster'
     # A user of B undoes what the history offers, as whole jobs and znode by znode.

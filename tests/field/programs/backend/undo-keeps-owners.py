@@ -12,13 +12,13 @@ OWNER = ('digest', 'alice:secret')
 
 
 def check():
-    address = member(37400)
+    address = member(27400)
     owner, anyone = zk(address, auth_data=[OWNER]), zk(address)
     acl = [make_digest_acl('alice', 'secret', all=True), make_acl('world', 'anyone', read=True)]
     owner.create('/app')
     for name in ('job', 'single'):
         owner.create(f'/app/{name}', b'value', acl=acl)
-    console = Console(37401, address)
+    console = Console(27401, address)
     console.ready()
 
     # The Changes page undoes a whole job, or one znode of it.

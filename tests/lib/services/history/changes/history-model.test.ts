@@ -7,7 +7,7 @@ import * as undoPlan from '@/lib/services/history/changes/undo-plan';
 import { Coverage } from '@/lib/services/history/recorder/coverage';
 import { WatchRecorder } from '@/lib/services/history/recorder/watch-recorder';
 import { Random } from '../../../../sim/random';
-import { inLongTier } from '../../../../support/matrix';
+import { extended } from '../../../../support/extended';
 import { runModel, troubles, type Trouble } from './model/run';
 
 /**
@@ -47,7 +47,7 @@ test.each(range === undefined ? usual : asked(range))('seed %i with %j', async (
   if (chosen.every((trouble) => harmless.includes(trouble))) expect(unsure).toBe(0);
 });
 
-describe('the model detects an injected bug', inLongTier, () => {
+describe('the model detects an injected bug', extended, () => {
   afterEach(() => void vi.restoreAllMocks());
 
   const { thinned } = thin;

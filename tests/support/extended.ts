@@ -1,27 +1,28 @@
 import { describe, test } from 'vitest';
 
 /**
- * Tests that repeat for several servers, releases or seeds. The long tier runs the rows that `long` names, and the file's own tier all others.
- * `npm run test:long` finds the files that have such rows by their import of this module (tests/runner/files.mjs).
+ * Keeps the suites that CI always runs short: their tests with the tag `extended` belong to the subject of that name. The
+ * runner finds such files by their import of this module. Files of other subjects always run whole, and must not use it.
  */
 
 type Cells<Row> = Row extends readonly unknown[] ? Row : [Row];
 
 interface Split {
   /** A row with several cells is named by its first. */
-  readonly long: readonly string[];
+  readonly extended: readonly string[];
 }
 
-/** The options of a single test that only the long tier runs. */
-export const inLongTier = { tags: ['long'] };
+/** The options of a single test or group. */
+export const extended = { tags: ['extended'] };
 
-function withOptions<Row>(rows: readonly Row[], { long }: Split): [unknown[], { tags?: string[] }][] {
+function withOptions<Row>(rows: readonly Row[], split: Split): [unknown[], { tags?: string[] }][] {
   const table = rows.map((row): unknown[] => (Array.isArray(row) ? row : [row]));
   const names = table.map(([name]) => String(name));
-  const unknown = long.find((name) => !names.includes(name));
+  const isExtended = (name: string) => split.extended.includes(name);
+  const unknown = split.extended.find((name) => !names.includes(name));
   if (unknown !== undefined) throw new Error(`The matrix has no row "${unknown}".`);
-  if (names.every((name) => long.includes(name))) throw new Error('One row must stay outside the long tier.');
-  return table.map((cells, index) => [cells, long.includes(names[index]!) ? inLongTier : {}]);
+  if (names.every(isExtended)) throw new Error('One row must stay in the file’s own suite.');
+  return table.map((cells, index) => [cells, isExtended(names[index]!) ? extended : {}]);
 }
 
 /** Like `describe.each`. */

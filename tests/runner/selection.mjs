@@ -1,0 +1,112 @@
+// Turns the filters of a command into the checks and test files that it runs. It loads no package.
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { suites } from '../suites.mjs';
+import { projectFiles, root } from '../support/project-files.mjs';
+
+export const checks = ['typecheck', 'lint', 'format', 'deadcode'];
+export const subjects = Object.keys(suites).filter((name) => suites[name].share !== undefined);
+export const shareCount = Math.max(...subjects.map((name) => suites[name].share));
+
+export const patterns = Object.entries(suites).flatMap(([suite, { files = {} }]) =>
+  Object.entries(files).flatMap(([folder, names]) =>
+    names
+      .trim()
+      .split(/\s+/)
+      .map((name) => ({ suite, text: `tests/${folder}/${name}` })),
+  ),
+);
+
+/** The pattern that decides a test file's suite, if there is one. */
+export function patternFor(file) {
+  const name = /^(.*)\.test\.tsx?$/.exec(file)?.[1];
+  if (name === undefined) return undefined;
+  return (
+    patterns.find(({ text }) => text === name) ??
+    patterns
+      .filter(({ text }) => text.endsWith('*') && name.startsWith(text.slice(0, -1)))
+      .sort((one, other) => other.text.length - one.text.length)[0]
+  );
+}
+
+export const testFiles = projectFiles()
+  .filter((file) => /\.(test|spec)\.[cm]?[jt]sx?$/.test(file))
+  .map((file) => ({ file, suite: patternFor(file)?.suite }));
+
+export const inNoSuite = (file) =>
+  /^tests\/.*\.test\.tsx?$/.test(file)
+    ? `${file} is in no suite. Add it to tests/suites.mjs.`
+    : `${file} is in no suite. A test must be below tests/, and end in .test.ts or .test.tsx.`;
+
+export const hasExtendedTests = (file) =>
+  /^import .*\/support\/extended';$/m.test(readFileSync(path.join(root, file), 'utf8'));
+
+/** Without a commit, as in a downloaded archive, the day decides. */
+export function shareFor(commit, now = Date.now()) {
+  const number = commit === null ? Math.floor(now / 86_400_000) : Number.parseInt(commit.slice(0, 8), 16);
+  return `share-${(number % shareCount) + 1}`;
+}
+
+export function currentShare() {
+  const { status, stdout } = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' });
+  return shareFor(status === 0 ? stdout : null);
+}
+
+/** The checks and suites that a filter names. A part of a path names none. */
+function expand(filter) {
+  if (filter === 'checks') return checks;
+  if (checks.includes(filter) || Object.hasOwn(suites, filter)) return [filter];
+  const share = filter === 'share' ? currentShare() : filter;
+  return subjects.filter((name) => share === `share-${suites[name].share}`);
+}
+
+const needsMore = (filter, advice = '') =>
+  new RangeError(`"${filter}" needs more than Node. Run: npm run test:all -- ${filter}${advice}`);
+
+function filesMatching(filter, isNodeOnly) {
+  // npm runs its scripts in the root, wherever the user is.
+  const start = path.resolve(process.env.INIT_CWD ?? '', filter);
+  const isPath = /^\.{0,2}\//.test(filter) || /^\.{1,2}$/.test(filter);
+  const matches = ({ file }) => (isPath ? path.join(root, file).startsWith(start) : file.includes(filter));
+  const found = filter === '' ? [] : testFiles.filter(matches);
+  if (found.length === 0)
+    throw new RangeError(`No check, suite or test file matches "${filter}". See --help.`);
+  const lost = found.find(({ suite }) => suite === undefined);
+  if (lost !== undefined) throw new RangeError(inNoSuite(lost.file));
+  const allowed = found.filter(({ suite }) => !isNodeOnly || suites[suite].isNodeOnly);
+  if (allowed.length === 0) throw needsMore(filter);
+  return allowed;
+}
+
+/**
+ * Throws a RangeError for a filter that matches nothing.
+ *
+ * @returns {import('./selection.d.mts').Selection}
+ */
+export function select(filters, { isNodeOnly = false } = {}) {
+  // Many suites are also parts of paths. Running those files instead would pass for the suite.
+  const system = filters.find((filter) =>
+    expand(filter).some((name) => Object.hasOwn(suites, name) && !suites[name].isNodeOnly),
+  );
+  if (isNodeOnly && system !== undefined) {
+    const isFolder = testFiles.some(({ file }) => file.includes(`/${system}/`));
+    throw needsMore(system, isFolder ? `\nFor the folders of this name, run: npm test -- ${system}/` : '');
+  }
+  const names = filters.flatMap(expand);
+  const byPath = filters
+    .filter((filter) => expand(filter).length === 0)
+    .flatMap((filter) => filesMatching(filter, isNodeOnly));
+  const files = testFiles.flatMap((one) => {
+    const hasOrdinary = names.includes(one.suite);
+    const hasExtended = names.includes('extended') && hasExtendedTests(one.file);
+    if (byPath.includes(one) || (hasOrdinary && hasExtended)) return [one];
+    if (hasExtended) return [{ ...one, tags: 'extended' }];
+    return hasOrdinary ? [{ ...one, tags: '!extended' }] : [];
+  });
+  return {
+    checks: checks.filter((name) => names.includes(name)),
+    suites: Object.keys(suites).filter((name) => names.includes(name)),
+    files,
+  };
+}

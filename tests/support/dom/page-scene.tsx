@@ -1,0 +1,52 @@
+import { userEvent, type UserEvent } from '@testing-library/user-event';
+import { EventSource } from 'eventsource';
+import type { ReactNode } from 'react';
+import { afterAll, beforeAll, vi } from 'vitest';
+import { ClusterFrame } from '@/app/cluster-frame';
+import type { Locale } from '@/lib/i18n/locale';
+import { cluster, type HostOptions } from '../console-host';
+import { serviceScene, type ServiceScene } from '../service-scene';
+import { renderComponent } from './render';
+import { startRouteServer, type RouteServer } from './route-server';
+
+export interface PageScene {
+  readonly scene: ServiceScene;
+  /** Shows a page in the cluster's frame, as at this URL. */
+  readonly open: (url: string, page: ReactNode, locale?: Locale) => UserEvent;
+}
+
+/**
+ * Pages in jsdom whose requests and event stream reach the real routes, services and one of our servers, all in this
+ * process. Give each file its own cluster id: the browser's modules keep some state by cluster.
+ */
+export function pageScene(id: string, options?: HostOptions): PageScene {
+  const scene = serviceScene(id, (port) => [cluster(id, [port], options)]);
+  let routes: RouteServer;
+  beforeAll(async () => {
+    routes = await startRouteServer();
+    const { fetch } = globalThis;
+    vi.stubGlobal('fetch', (url: string, init?: RequestInit) => fetch(new URL(url, routes.url), init));
+    vi.stubGlobal(
+      'EventSource',
+      class extends EventSource {
+        constructor(url: string) {
+          super(new URL(url, routes.url));
+        }
+      },
+    );
+  });
+  afterAll(() => routes?.stop());
+  return {
+    scene,
+    open(url, page, locale) {
+      history.replaceState(null, '', url);
+      const framed = (
+        <ClusterFrame cluster={id} railCollapsed={false}>
+          {page}
+        </ClusterFrame>
+      );
+      renderComponent(framed, locale);
+      return userEvent.setup();
+    },
+  };
+}

@@ -1,0 +1,35 @@
+import { cleanup, configure } from '@testing-library/react';
+import { afterEach } from 'vitest';
+
+// Runs before each test file with components.
+
+/** Says what the dialog or page shows. The default prints markup, and is cut off within the frame. */
+function getElementError(message: string | null): Error {
+  const [problem] = (message ?? '').split(/\n\n(?:Shown: |Here are the )/);
+  const part = [...document.querySelectorAll('[role$=dialog]')].at(-1) ?? document.querySelector('main');
+  const text = (part ?? document.body).innerHTML.replace(/(\s*<[^>]*>\s*)+/g, ' | ');
+  return new Error(`${problem}\n\nShown: ${text.slice(0, 3_000)}`);
+}
+
+// The limit only ends a wait that would fail anyway. A page compiles its lazy parts while a test waits for them.
+configure({ asyncUtilTimeout: 60_000, getElementError });
+
+// jsdom has no layout. Its window acts like a laptop's, in which nothing changes size or scrolls.
+const nothing = (): void => undefined;
+window.matchMedia = (media) =>
+  Object.assign(new EventTarget(), {
+    ...{ media, matches: media.includes('min-width'), onchange: null },
+    ...{ addListener: nothing, removeListener: nothing },
+  });
+window.ResizeObserver = class {
+  observe = nothing;
+  unobserve = nothing;
+  disconnect = nothing;
+};
+Object.assign(Element.prototype, { scrollIntoView: nothing, scrollTo: nothing });
+
+afterEach(() => {
+  cleanup();
+  localStorage.clear();
+  sessionStorage.clear();
+});

@@ -1,0 +1,3 @@
+export const newestNode: string;
+export const imageNode: string;
+export function nodeOfVersion(version: string): Promise<string>;

@@ -1,0 +1,36 @@
+// Other Node versions. npm fetches each once for all runs on this machine.
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { cacheFolder } from './releases.mjs';
+
+export const newestNode = '26';
+/** The version of the Dockerfile's base image. */
+export const imageNode = '24';
+
+const name = `node-${process.platform}-${process.arch}`;
+const folderFor = (version) => path.join(cacheFolder, `${name}-${version}`);
+
+export const hasNode = (version) => existsSync(folderFor(version));
+
+/** The folder with the binary. */
+export async function nodeOfVersion(version) {
+  const folder = folderFor(version);
+  if (!hasNode(version)) {
+    await mkdir(cacheFolder, { recursive: true });
+    // The folder is renamed only when it is complete.
+    const draft = await mkdtemp(`${folder}.`);
+    const env = { NODE_EXTRA_CA_CERTS: process.env.REGISTRY_CA_CERTS, ...process.env };
+    await promisify(execFile)('npm', ['install', '--prefix', draft, `${name}@${version}`], {
+      cwd: draft,
+      env,
+    });
+    await rename(draft, folder).catch((error) => {
+      if (error.code !== 'ENOTEMPTY') throw error;
+    });
+    await rm(draft, { recursive: true, force: true });
+  }
+  return path.join(folder, 'node_modules', name, 'bin');
+}
