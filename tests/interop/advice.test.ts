@@ -16,11 +16,17 @@ test('following the advice in every order loses no write in 5 simulated accident
 /** The last choice is the advice's own course, without inspecting more members than it demands. */
 const lastChoice = (count: number): number => count - 1;
 
-const accidents: [string, number, Ending][] = [
+/**
+ * Apache begins a new log at a random point. If the last log has only the last write, no file proves that it was
+ * acknowledged, and the advice rightly only offers it. With this `snapCount`, only a restart begins a log.
+ */
+const withoutRollover = 1_000;
+
+const accidents: [title: string, seed: number, ending: Ending, snapCount?: number][] = [
   ['two members lose their logs', 34, 'whole'],
   ['two empty members serve', 86, 'whole'],
   ['two members serve without their logs', 59, 'whole'],
-  ['two members serve without their last log', 9, 'whole'],
+  ['two members serve without their last log', 9, 'whole', withoutRollover],
   ['two empty members served, but took no writes', 43, 'whole'],
   ['two members are restored from old copies', 15, 'whole'],
   ['two empty members have taken writes', 89, 'chosen'],
@@ -30,8 +36,8 @@ const accidents: [string, number, Ending][] = [
 
 test.each(accidents)(
   "following the advice keeps the data of Apache's members: %s",
-  async (_, seed, ending) => {
-    const stage = new ApacheStage(await tempDir('advice'), await freePorts(9));
+  async (_, seed, ending, snapCount) => {
+    const stage = new ApacheStage(await tempDir('advice'), await freePorts(9), snapCount);
     onTestFinished(async () => {
       await stage.stop(stage.running);
       await removeDir(stage.home);

@@ -36,6 +36,7 @@ export class ApacheStage implements Stage {
   constructor(
     readonly home: string,
     private readonly ports: readonly number[],
+    snapCount = 30,
   ) {
     const ids = [1, 2, 3];
     const servers = ids.map((id) => [`server.${id}`, `127.0.0.1:${ports[id * 3 - 2]}:${ports[id * 3 - 1]}`]);
@@ -49,7 +50,7 @@ export class ApacheStage implements Stage {
           tickTime: 2_000,
           initLimit: 30,
           syncLimit: 15,
-          snapCount: 30,
+          snapCount,
           preAllocSize: 64,
           forceSync: 'no',
         },
