@@ -19,7 +19,7 @@ export const suites = {
       e2e: `
         tree editing bundled metrics watches acl-change acl-summary pages confirm create-parents fields
         children-table find imports backups compare history approval terminal forms`,
-      interop: 'console-znodes cleanup conformance/conformance ensemble-mixed recovery',
+      interop: 'console-znodes console-live cleanup conformance/conformance ensemble-mixed recovery',
       process: 'durability releases',
       install: 'installed',
     },
@@ -33,7 +33,7 @@ export const suites = {
       e2e: `
         explorer edges places marks tabs reader hex protobuf znode-status form-input readable-names
         hostile-names`,
-      interop: 'console-live console-forms tree-copy',
+      interop: 'console-forms tree-copy',
       field: 'console-names console-trees',
     },
   },

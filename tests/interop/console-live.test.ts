@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as acl from '@/app/api/clusters/[cluster]/acl/route';
 import * as watches from '@/app/api/clusters/[cluster]/events/[stream]/route';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -11,11 +11,12 @@ import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { fourLetter } from '../support/four-letter';
 import { Browser } from '../support/live-browser';
+import { describeMatrix } from '../support/extended';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
 import { until } from '../support/wait';
 
-describe.each(memberKinds)('live events from %s', (kind) => {
+describeMatrix(memberKinds, { extended: ['zoodeck'] })('live events from %s', (kind) => {
   let member: Member;
   let proxy: TcpProxy;
   let old: TcpProxy;

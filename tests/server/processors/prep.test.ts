@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { createFlags, createResponse, setAclRequest } from '@/lib/protocol/proto';
 import { openAcl } from '@/lib/protocol/data';
+import { errorCodes } from '@/lib/protocol/errors';
 import { column } from '@/server/tree/node-store';
 import { readTxn } from '@/server/tree/txn';
 import { Stage } from './stage';
@@ -70,4 +71,15 @@ test('closeSession lists only as many ephemerals as every member can read, one p
   ]);
   other.read('getChildren', '/many');
   expect(other.answer().body.readInt32BE(0)).toBe(0);
+});
+
+test('a delete with another version is rejected, and keeps the znode', () => {
+  const client = new Stage().session();
+  client.create('/a');
+  client.answer();
+  const errors = [7, 0, 0].map((version) => {
+    client.delete('/a', version);
+    return client.answer().err;
+  });
+  expect(errors).toEqual([errorCodes.BADVERSION, 0, errorCodes.NONODE]);
 });

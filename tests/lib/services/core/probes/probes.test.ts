@@ -10,7 +10,7 @@ import { flatten, unprovenMonitor } from '@/lib/services/core/probes/admin-serve
 import { parseJsonExactly, quoteWideIntegers } from '@/lib/services/core/probes/json';
 import { monitorOf } from '@/lib/services/core/probes/prometheus';
 import { probeMember } from '@/lib/services/core/probes/probe-member';
-import { productOf, type ProbeReading, shortVersion } from '@/lib/services/core/probes/reading';
+import { productOf, type ProbeReading, roleOf, shortVersion } from '@/lib/services/core/probes/reading';
 import * as certificates from '../../../../support/tls-certificates';
 import { type FakeMember, startFakeMember } from '../../../../support/fake-member';
 
@@ -322,4 +322,15 @@ test.each([
 ])('shortens the version line %j to %j', (line, short, product) => {
   expect(shortVersion(line)).toBe(short);
   expect(productOf(line)).toBe(product);
+});
+
+test.each([
+  ['leader', 'leader'],
+  ['follower', 'follower'],
+  ['observer', 'observer'],
+  ['standalone', 'standalone'],
+  ['read-only', 'readOnly'],
+  ['candidate', 'unknown'],
+])('a member in the mode %s has the role %s', (mode, role) => {
+  expect(roleOf(mode)).toBe(role);
 });

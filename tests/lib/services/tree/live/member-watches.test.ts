@@ -1,5 +1,6 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
+import { KeeperError } from '@/lib/protocol/errors';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { upstreamWatchesMax } from '@/lib/services/tree/live/member-watches';
 import { UpstreamWatches } from '@/lib/services/tree/live/upstream-watches';
@@ -15,7 +16,7 @@ let host: ServicesHost;
 beforeAll(async () => {
   dir = await tempDir('member-watches');
   server = await startInProcess(dir);
-  host = startServices([cluster('c', [server.port])]);
+  host = startServices(['c', 'old'].map((id) => cluster(id, [server.port])));
 });
 afterAll(async () => {
   await host?.stop();
@@ -39,4 +40,23 @@ test('concurrent subscriptions stay within the watch limit, and each gets its ev
   await expect.poll(async () => (await mntr(server.port)).get('watch_count')).toBe('1');
   await Promise.all(paths.map((path) => session.use().create(path, null, openAcl, 'persistent')));
   await until('each znode is reported', () => paths.every((path) => reported.has(path)) || undefined);
+});
+
+// tests/interop has the real 3.4 and 3.5. Here, the client refuses `addWatch` as it does for them.
+test('without persistent watches, a one-time watch is set again after each event', async () => {
+  const session = clusterSession(cluster('old', [server.port]));
+  const client = session.use();
+  vi.spyOn(client, 'addWatch').mockRejectedValue(new KeeperError('UNIMPLEMENTED'));
+  await client.create('/renewed', null, openAcl, 'persistent');
+  let events = 0;
+  const watches = new UpstreamWatches(session, {
+    onEvent: () => (events += 1),
+    onGap: () => undefined,
+    onStates: () => undefined,
+  });
+  expect(await watches.subscribe({ path: '/renewed', mode: 'node' }).state).toMatchObject({ active: true });
+  for (const count of [1, 2, 3]) {
+    await client.setData('/renewed', Buffer.from(String(count)), -1);
+    await expect.poll(() => events).toBeGreaterThanOrEqual(count);
+  }
 });
