@@ -1,7 +1,8 @@
 // The steps of a run: commands, and Vitest with some files. Each adds its results to the report.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, rmSync } from 'node:fs';
+import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { imageNode, nodeOfVersion } from '../support/node-versions.mjs';
 import { root } from '../support/project-files.mjs';
@@ -76,7 +77,11 @@ export async function runFiles(files, report) {
 
 /** Runs the core again in a runner on the image's Node, which the consoles and members of its tests inherit. */
 export async function runOnImageNode(report) {
-  const folder = await nodeOfVersion(imageNode);
+  // Some tests run Node as another user, who cannot read this user's cache.
+  const folder = mkdtempSync(path.join(tmpdir(), 'zoodeck-node-'));
+  process.on('exit', () => rmSync(folder, { recursive: true }));
+  chmodSync(folder, 0o755);
+  copyFileSync(path.join(await nodeOfVersion(imageNode), 'node'), path.join(folder, 'node'));
   const child = spawn(path.join(folder, 'node'), ['tests/run.mjs', '--all', 'core'], {
     cwd: root,
     env: { ...startEnv, PATH: `${folder}${path.delimiter}${startEnv.PATH}` },

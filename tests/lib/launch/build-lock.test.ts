@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { alone } from '@/lib/launch/build-lock.mjs';
 import { removeDir, tempDir } from '../../support/temp';
 
@@ -20,7 +20,10 @@ test('two builds of one folder happen one after the other', async () => {
       await new Promise((resolve) => setImmediate(resolve));
       steps.push(`${name} ends`);
     });
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   await Promise.all([build('one'), build('other')]);
+  expect(write.mock.calls).toEqual([[expect.stringContaining('is building here')]]);
+  write.mockRestore();
   expect(steps).toEqual(['one begins', 'one ends', 'other begins', 'other ends']);
   expect(existsSync(lock)).toBe(false);
 });
