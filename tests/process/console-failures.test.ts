@@ -15,6 +15,7 @@ import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { segmentFile } from '@/lib/data/history/segments';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { Task } from '@/lib/services/core/periodic/tasks';
 import { loadFormClusters } from '@/lib/services/entry/managed-clusters/activation';
 import { startBackgroundWork } from '@/lib/services/start';
 import { clock as consoleClock } from '@/lib/config/clock';
@@ -148,18 +149,17 @@ test('a full disk is one problem, however many tasks it stops', async () => {
     // Another program takes the room of the released reserve.
     disk.fill();
     // A task with another error becomes a problem after three failures and one minute.
-    await until(
-      'a task has failed three times',
-      async () => {
-        await clock.advance(60_000);
-        return /^zoodeck_task_failures_total\S+ ([3-9]|\d\d+)$/m.test(await metrics()) || undefined;
-      },
-      90_000,
-      20,
-    );
+    // The console's own tasks pause, or fail only if they have something to store, so this one always writes.
+    const writing = new Task('writing');
+    for (let minute = 0; minute < 10; minute += 1) {
+      await writing.run(() => writeFileSync(stored('large'), Buffer.alloc(64 << 20)));
+      await clock.advance(60_000);
+    }
+    expect(await metrics()).toContain('zoodeck_task_failures_total{task="writing"} 10');
     await clock.advance(60_000);
     expect((await health()).problems).toMatchObject([{ kind: 'consoleDiskFull' }]);
     expect(await kindsFor('admin')).toEqual(['consoleDiskFull']);
+    rmSync(stored('large'), { force: true });
     disk.free();
     await notice('resolved', 'consoleDiskFull');
     expect(new Set(received.filter(isNotOverload).map(({ kind }) => kind))).toEqual(
