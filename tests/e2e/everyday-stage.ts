@@ -1,18 +1,18 @@
-import type { Page } from 'playwright-core';
+import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { ancestorPaths } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
-import { closePages, sharedBrowser, type PageOptions, type WatchedPage } from '../support/browser';
+import { closePages, sharedBrowser, type WatchedPage } from '../support/browser';
 import type { RunningConsole } from '../support/console';
 import { startMember, type Member } from '../support/member';
 import { otherClient } from '../support/other-client';
 import { everydayZnodes, type Znodes } from './everyday-data';
 import { openPageAs, startWithLogin } from './people';
 
-export const laptop: PageOptions = { viewport: { width: 1280, height: 720 } };
-export const phone: PageOptions = {
+export const laptop: BrowserContextOptions = { viewport: { width: 1280, height: 720 } };
+export const phone: BrowserContextOptions = {
   viewport: { width: 390, height: 800 },
   isMobile: true,
   hasTouch: true,

@@ -246,7 +246,7 @@ describe('by keyboard and mouse', () => {
   });
 
   test('Ctrl+F goes to the tree’s field, and the search keeps the keys typed while it loads', async () => {
-    const page = await select('/config/payment/server.port', { screen: { ...laptop, isCold: true } });
+    const page = await select('/config/payment/server.port');
     await page.keyboard.press('Control+f');
     await page.getByLabel('Find a name or /path').and(page.locator(':focus')).waitFor();
     await page.getByRole('button', { name: /^Search and replace/ }).click();

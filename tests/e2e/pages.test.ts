@@ -60,7 +60,7 @@ test.each([
 test.each(pageNames)(
   '%s loads against Apache’s server, is accessible, fits 390 pixels and renders in Chinese',
   async (name) => {
-    const { page, faults, close } = await scene.open({ isCold: true });
+    const { page, faults, close } = await scene.open();
     const url = pageUrl(scene.console.url, 'apache', name);
     await page.goto(url);
     await landmarks[name](page).first().waitFor();

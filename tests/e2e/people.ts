@@ -1,7 +1,7 @@
-import type { Browser } from 'playwright-core';
+import type { Browser, BrowserContextOptions } from 'playwright-core';
 import { openAccounts } from '@/lib/access/accounts/database';
 import { Users } from '@/lib/access/accounts/users';
-import { openPage, type PageOptions, type WatchedPage } from '../support/browser';
+import { openPage, type WatchedPage } from '../support/browser';
 import { startConsole, type ConsoleOptions, type RunningConsole } from '../support/console';
 
 /** Helpers for a console with a login, and for pages of logged-in users. */
@@ -41,7 +41,7 @@ export async function openPageAs(
   browser: Browser,
   { url }: RunningConsole,
   name: string,
-  options: PageOptions = {},
+  options: BrowserContextOptions = {},
   expected: readonly RegExp[] = [],
 ): Promise<WatchedPage> {
   const opened = await openPage(browser, options, expected);

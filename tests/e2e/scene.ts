@@ -1,10 +1,10 @@
 import { rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { Page } from 'playwright-core';
+import type { BrowserContextOptions, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { joinPath } from '@/lib/protocol/path';
-import { closePages, openPage, sharedBrowser, type PageOptions, type WatchedPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser, type WatchedPage } from '../support/browser';
 import { startConsole, type ConsoleOptions, type RunningConsole } from '../support/console';
 import { memberKinds, startMember, type Member, type MemberKind } from '../support/member';
 import { otherClient } from '../support/other-client';
@@ -14,8 +14,8 @@ import { pageUrl } from './pages';
 /** A console, the members behind it, and a browser. */
 export interface Stage {
   readonly console: RunningConsole;
-  /** A page without cookies, storage or history. */
-  open(options?: PageOptions, expected?: readonly RegExp[]): Promise<WatchedPage>;
+  /** A page in a context of its own. */
+  open(options?: BrowserContextOptions, expected?: readonly RegExp[]): Promise<WatchedPage>;
   /** Stops the members too. */
   stop(): Promise<void>;
 }
@@ -110,7 +110,7 @@ export async function inTree(
   cluster: string,
   path: string,
   work: (page: Page) => Promise<void>,
-  options: PageOptions = {},
+  options: BrowserContextOptions = {},
   expected: readonly RegExp[] = [],
 ): Promise<void> {
   const { page, faults, close } = await scene.open(options, expected);

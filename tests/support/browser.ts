@@ -1,5 +1,10 @@
-import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
-import { closeContext, ReusablePage } from './reusable-page';
+import {
+  chromium,
+  type Browser,
+  type BrowserContext,
+  type BrowserContextOptions,
+  type Page,
+} from 'playwright-core';
 
 /**
  * Launches the system's Chromium with all outgoing background traffic disabled. Uses the headless shell, because the
@@ -34,39 +39,18 @@ export function sharedBrowser(): Promise<Browser> {
   return (shared ??= launchBrowser());
 }
 
-/** The pages that tests have closed, by their options. */
-const spare = new Map<ReusablePage, string>();
-const spareMax = 3;
-
-async function contextsInUse() {
-  const unused = [...spare.keys()].map(({ page }) => page.context());
-  return (await shared)?.contexts().filter((context) => !unused.includes(context)) ?? [];
-}
-
 export async function openPages(): Promise<Page[]> {
-  return (await contextsInUse()).flatMap((context) => context.pages());
+  return (await shared)?.contexts().flatMap((context) => context.pages()) ?? [];
 }
 
-/** Closes the pages that tests have left open. */
+/** A page may still be loading, and a route handler that outlives its context would throw outside of any test. */
+async function closeContext(context: BrowserContext): Promise<void> {
+  await Promise.allSettled(context.pages().map((page) => page.unrouteAll({ behavior: 'ignoreErrors' })));
+  await context.close();
+}
+
 export async function closePages(): Promise<void> {
-  await Promise.all((await contextsInUse()).map(closeContext));
-}
-
-function takeSpare(browser: Browser, key: string): ReusablePage | undefined {
-  const fits = ([{ page }, own]: [ReusablePage, string]) =>
-    own === key && page.context().browser() === browser;
-  const [found] = [...spare].find(fits) ?? [];
-  if (found !== undefined) spare.delete(found);
-  return found;
-}
-
-async function release(used: ReusablePage, key: string): Promise<void> {
-  if (!(await used.reset())) return closeContext(used.page.context());
-  spare.set(used, key);
-  if (spare.size <= spareMax) return;
-  const [oldest] = spare.keys();
-  spare.delete(oldest!);
-  await closeContext(oldest!.page.context());
+  await Promise.all((await shared)?.contexts().map(closeContext) ?? []);
 }
 
 /** A page that records the errors that a user would never see: CSP violations, console errors and uncaught exceptions. */
@@ -77,32 +61,29 @@ export interface WatchedPage {
   close(): Promise<void>;
 }
 
-/** Benchmarks also open pages, and must get the same responses as new users. */
+/** Benchmarks also open pages, and must get the same responses as users. */
 const isTest = process.env.VITEST !== undefined;
-
-export interface PageOptions extends BrowserContextOptions {
-  readonly isCompressed?: boolean;
-  /** The page has nothing in its cache. Otherwise it may be one that an earlier test has closed (reusable-page.ts). */
-  readonly isCold?: boolean;
-}
 
 export async function openPage(
   browser: Browser,
-  { isCompressed = !isTest, isCold = !isTest, ...own }: PageOptions = {},
+  { isCompressed = !isTest, ...options }: BrowserContextOptions & { readonly isCompressed?: boolean } = {},
   expected: readonly RegExp[] = [],
 ): Promise<WatchedPage> {
-  const options: BrowserContextOptions = {
+  const context = await browser.newContext({
     viewport: { width: 1280, height: 800 },
     locale: 'en-GB',
     // Without a GPU, each spinner costs 60 frames a second for as long as a test waits.
     reducedMotion: 'reduce',
-    ...own,
+    ...options,
     // Each console would spend a second or two on compressing its scripts. sub-path.test.ts and proxied.test.ts cover that.
-    extraHTTPHeaders: { ...(isCompressed ? {} : { 'accept-encoding': 'identity' }), ...own.extraHTTPHeaders },
-  };
-  const key = JSON.stringify(options);
-  const used = (isCold ? undefined : takeSpare(browser, key)) ?? (await ReusablePage.open(browser, options));
-  const { page } = used;
+    extraHTTPHeaders: {
+      ...(isCompressed ? {} : { 'accept-encoding': 'identity' }),
+      ...options.extraHTTPHeaders,
+    },
+  });
+  const page = await context.newPage();
+  // Only catches hangs: a busy machine must not fail a page.
+  page.setDefaultTimeout(60_000);
   const faults: string[] = [];
   const note = (text: string) => {
     if (!expected.some((pattern) => pattern.test(text))) faults.push(text);
@@ -111,9 +92,12 @@ export async function openPage(
     if (message.type() === 'error') note(`console: ${message.text()} (${message.location().url})`);
   });
   page.on('pageerror', (error) => note(`thrown: ${error.message}`));
-  used.onCspViolation = (text) => note(`CSP: ${text}`);
-  // A second call must not reset the page of the next test.
-  let closed: Promise<void> | undefined;
-  const close = () => (closed ??= isCold ? closeContext(page.context()) : release(used, key));
-  return { page, faults, close };
+  await page.exposeFunction('reportCspViolation', (text: string) => note(`CSP: ${text}`));
+  await page.addInitScript(() => {
+    document.addEventListener('securitypolicyviolation', (event) => {
+      const report = (window as unknown as { reportCspViolation: (text: string) => void }).reportCspViolation;
+      report(`${event.violatedDirective} ${event.blockedURI}`);
+    });
+  });
+  return { page, faults, close: () => closeContext(context) };
 }
