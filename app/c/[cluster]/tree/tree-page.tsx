@@ -350,9 +350,9 @@ function NodeDialogs(props: NodeDialogsProps) {
         dialog={dialog}
         onDialog={onDialog}
         onDone={(request, view) => {
-          if (request.kind === 'copyTree' || request.kind === 'moveTree') {
+          if ((request.kind === 'copyTree' || request.kind === 'moveTree') && view.cluster === cluster.id) {
             props.onExpand([request.into ? request.to : parentPath(request.to)]);
-            if (view.cluster === cluster.id) onGo(request.to);
+            onGo(request.to);
           }
           if (request.kind === 'moveTree') forgetMoved(request.from);
           // Return to the present, where the restored znodes now exist.
