@@ -10,7 +10,7 @@ import { useAuditActions } from './action-names';
 import { auditPeriods } from './periods';
 import type { AuditUrlState } from './use-audit-url-state';
 
-const results = ['done', 'started', 'refused', 'failed', 'unknown'] as const;
+const results = ['done', 'partial', 'started', 'refused', 'failed', 'unknown'] as const;
 const all = '*';
 
 export function AuditFilter({ query, isFiltered, set, clear }: AuditUrlState) {

@@ -9,10 +9,11 @@ import type { AuditLineView } from '@/lib/api/audit';
 import { useClusters } from '@/lib/queries/clusters';
 import { useAuditAction } from './action-names';
 import { numberOf } from './line-details';
-import { useLineTexts } from './use-line-texts';
+import { useLineTexts, useResultText } from './use-line-texts';
 
 const tones: Record<AuditLineView['result'], Tone> = {
   done: 'neutral',
+  partial: 'warn',
   started: 'accent',
   refused: 'warn',
   failed: 'danger',
@@ -29,6 +30,7 @@ export const LineList = memo(function LineList({ lines, onOpen }: LineListProps)
   const t = useTranslations('audit');
   const actionOf = useAuditAction();
   const textsOf = useLineTexts();
+  const resultOf = useResultText();
   const hasManyClusters = (useClusters().data?.clusters.length ?? 0) > 1;
   return (
     <ChangeRows label={t('title')} items={lines} itemKey={({ id }) => id}>
@@ -52,9 +54,7 @@ export const LineList = memo(function LineList({ lines, onOpen }: LineListProps)
                 <span className="font-mono text-ink-3 max-sm:hidden">{line.from}</span>
               </>
             }
-            status={
-              line.result !== 'done' && <Badge tone={tones[line.result]}>{t(`results.${line.result}`)}</Badge>
-            }
+            status={line.result !== 'done' && <Badge tone={tones[line.result]}>{resultOf(line)}</Badge>}
             onOpen={() => onOpen(line)}
           />
         );

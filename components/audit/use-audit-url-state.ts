@@ -4,7 +4,7 @@ import { useCallback } from 'react';
 import { parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
 import { auditPeriods } from './periods';
 
-const results = ['done', 'started', 'refused', 'failed', 'unknown'] as const;
+const results = ['done', 'partial', 'started', 'refused', 'failed', 'unknown'] as const;
 const noFilter = { q: null, who: null, act: null, result: null, cluster: null, path: null, since: null };
 
 export function useAuditUrlState() {

@@ -16,6 +16,15 @@ export interface LineTexts {
   readonly facts: readonly string[];
 }
 
+/** A job that did a part of its work says how much. */
+export function useResultText(): (line: AuditLineView) => string {
+  const t = useTranslations('audit');
+  return (line) => {
+    const [done, total] = [numberOf(line, 'items'), numberOf(line, 'planned')];
+    return done === null || total === null ? t(`results.${line.result}`) : t('share', { done, total });
+  };
+}
+
 /** Puts an entry of the audit log into words. */
 export function useLineTexts(): (line: AuditLineView) => LineTexts {
   const t = useTranslations();

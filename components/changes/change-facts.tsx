@@ -48,7 +48,7 @@ export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
             <CopyId id={change.zxid} what="zxid" />
           </Fact>
         )}
-        {(change.outcome !== 'done' || change.undoneBy !== null) && (
+        {(change.outcome !== 'done' || change.planned !== undefined || change.undoneBy !== null) && (
           <Fact name={t('status')}>
             <OutcomeBadge change={change} />
             <UndoneLink cluster={cluster} change={change} />

@@ -31,7 +31,13 @@ export function UndoneLink({ cluster, change }: { readonly cluster: string; read
 /** A change that succeeded has no badge. */
 export function OutcomeBadge({ change }: { readonly change: ChangeRow }) {
   const t = useTranslations('changes.status');
-  const { outcome, code, message, recorded } = change;
+  const { outcome, code, message, recorded, items, planned } = change;
+  if (planned !== undefined)
+    return (
+      <Badge tone="warn" title={code === 'STOPPED' ? t('stopped') : undefined}>
+        {t('share', { done: items ?? 0, total: planned })}
+      </Badge>
+    );
   if (outcome === 'done') return null;
   if (code === 'STOPPED') return <Badge title={message ?? undefined}>{t('stopped')}</Badge>;
   const isUncertain = recorded?.uncertain === true;

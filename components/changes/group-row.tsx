@@ -79,7 +79,8 @@ function changeParts(cluster: string, change: Change): Parts {
       <ChangeDetail cluster={cluster} change={change} />
     ),
     who: <ChangeAuthor cluster={cluster} change={change} />,
-    status: change.outcome === 'done' ? null : <OutcomeBadge change={change} />,
+    status:
+      change.outcome === 'done' && change.planned === undefined ? null : <OutcomeBadge change={change} />,
     isUndone,
   };
 }

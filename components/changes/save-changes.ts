@@ -16,7 +16,15 @@ export function saveChanges(cluster: string, items: readonly ChangeItem[]): void
     }
     const { kind, path, name, address, reason, outcome, zxid, client, session, recorded } = item.change;
     const who = protectCell(name ?? recorded?.user ?? '');
-    const what = [at, kind, path, who, address ?? '', protectCell(reason ?? ''), outcome];
+    const what = [
+      at,
+      kind,
+      path,
+      who,
+      address ?? '',
+      protectCell(reason ?? ''),
+      item.change.planned === undefined ? outcome : 'partial',
+    ];
     return [csvLine([...what, zxid ?? '', client ?? '', session ?? ''])];
   });
   saveText(`zoodeck-changes-${cluster}.csv`, 'text/csv', csvMark + csvLine(head) + lines.join(''));

@@ -1,6 +1,6 @@
 'use client';
 
-import { Copy, EyeOff, FolderPlus, Gauge, Lock, Repeat, Replace, Undo2, Zap } from 'lucide-react';
+import { Copy, FolderPlus, Lock, Repeat, Replace, Undo2, Zap } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { CertaintyNote } from '@/components/ui/certainty-note';
 import { MissingParts } from '@/components/ui/missing-parts';
@@ -12,6 +12,8 @@ import { Skeleton } from '@/components/ui/panel';
 import { AclChangeFacts } from './acl-change-facts';
 import { jobOpNames } from './op-names';
 import { FinishFacts } from './finish-facts';
+import { Limits } from './limits';
+import { Skipped } from './skipped';
 import { SkippedChildren } from './skipped-children';
 import { Warning } from './warning';
 import { ProgressBar } from '@/components/ui/progress-bar';
@@ -60,7 +62,7 @@ export function JobFacts({ view }: { readonly view: JobView }) {
         icon={FolderPlus}
         count={tenseOf(view) === 'ahead' ? newParents.length : 0}
         words={t('copy.parents', { count: newParents.length })}
-        next={t('copy.parentsHow')}
+        next={t(view.kind === 'restore' ? 'parentsRestored' : 'copy.parentsHow')}
       >
         {newParents.map((path) => ({ path, note: null }))}
       </Warning>
@@ -114,7 +116,7 @@ export function JobFacts({ view }: { readonly view: JobView }) {
           {t('madePersistent', { count: view.madePersistent })}
         </p>
       )}
-      {tenseOf(view) === 'ahead' && <Quotas quotas={view.quotas} />}
+      {tenseOf(view) === 'ahead' && <Limits view={view} />}
     </div>
   );
 }
@@ -194,49 +196,6 @@ function RuleEffects({ view: { substitutions, ignoredCopied, brokenFormats } }: 
   );
 }
 
-/** Lists the znodes that the plan skips or changes only in part. */
-function Skipped({ view }: { readonly view: JobView }) {
-  const t = useTranslations('jobs');
-  const lines = view.left.map(({ path, why }) => ({
-    path,
-    note: t(`why.${why}`),
-    isPartial: why === 'between' || why === 'aclUncertain',
-  }));
-  const partial = lines.filter(({ isPartial }) => isPartial);
-  const count = view.leftCount - partial.length;
-  return (
-    <>
-      <Warning icon={EyeOff} count={count} words={t('left', { count })}>
-        {lines.filter(({ isPartial }) => !isPartial)}
-      </Warning>
-      <Warning icon={Undo2} count={partial.length} words={t('partial', { count: partial.length })}>
-        {partial}
-      </Warning>
-    </>
-  );
-}
-
-function Quotas({ quotas }: Pick<JobView, 'quotas'>) {
-  const t = useTranslations('jobs.quotas');
-  const { locale } = useDisplay();
-  const formatters = { count: formatNumber, bytes: formatBytes };
-  const isEnforced = quotas.every(({ enforced }) => enforced === 'on');
-  return (
-    <Warning
-      icon={Gauge}
-      count={quotas.length}
-      words={t('over', { count: quotas.length })}
-      next={isEnforced ? t('enforced') : t('unknown')}
-    >
-      {quotas.map(({ path, what, used, added, limit }) => {
-        const format = (value: number) => formatters[what](value, locale);
-        const figures = { used: format(used), added: format(added), limit: format(limit) };
-        return { path, note: t(what, figures) };
-      })}
-    </Warning>
-  );
-}
-
 /** Selects the tense of the texts: the job is pending, running, finished or aborted. */
 function tenseOf({ state, resumable }: JobView): 'ahead' | 'now' | 'over' | 'cut' {
   if (state === 'running') return 'now';
@@ -272,6 +231,12 @@ function Summary({ view }: { readonly view: JobView }) {
   );
 }
 
+function meantimeOf(view: JobView) {
+  if (view.move !== undefined) return view.move.isAtomic ? 'atomicMove' : 'move';
+  if (jobKindOf(ruleKindOf(view.kind, view)).isAtomic === true) return 'atomic';
+  return view.cleanup === undefined ? 'znode' : 'child';
+}
+
 /** Shorter durations are not worth showing. */
 const shownSecondsMin = 20;
 
@@ -282,7 +247,12 @@ function Forecast({ view }: { readonly view: JobView }) {
   // A single change can also be undone from its history.
   const needsOthers =
     !view.mayUndo && view.kind !== 'change' && ['all', 'some', 'partial'].includes(coverage);
-  const { isAtomic } = jobKindOf(ruleKindOf(view.kind, view));
+  // The dialog of a move has a note of its own.
+  const mayLoseKinds =
+    view.hasUnknownKinds === true &&
+    view.move === undefined &&
+    view.ops.delete > 1 &&
+    ['all', 'some'].includes(coverage);
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
   return (
@@ -290,10 +260,8 @@ function Forecast({ view }: { readonly view: JobView }) {
       {leastSeconds >= shownSecondsMin && (
         <>{t('takes', { time: formatDuration(leastSeconds * 1_000, locale) })} </>
       )}
-      {t(
-        `meantime.${isAtomic ? 'atomic' : view.kind === 'moveTree' ? 'move' : view.cleanup === undefined ? 'znode' : 'child'}`,
-      )}{' '}
-      {t(`undo.${needsOthers ? 'byOthers' : coverage}`)}
+      {t(`meantime.${meantimeOf(view)}`)} {t(`undo.${needsOthers ? 'byOthers' : coverage}`)}
+      {mayLoseKinds && <span className="mt-1 block text-xs text-ink-3">{t('unknownKinds')}</span>}
     </>
   );
 }

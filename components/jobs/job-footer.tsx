@@ -64,7 +64,7 @@ export function JobFooter(props: JobFooterProps) {
   return (
     <>
       {view !== undefined && <FileLink view={view} linkTo={props.linkTo} />}
-      {ended && view.done > 0 && view.mayUndo && !view.isUndone && onUndo !== null && (
+      {ended && view.done + view.unanswered > 0 && view.mayUndo && !view.isUndone && onUndo !== null && (
         <Button onClick={onUndo}>{t(early === undefined ? 'undoJob' : 'undoNow')}</Button>
       )}
       {(view?.state === 'interrupted' || (view?.state === 'waiting' && view.isOwn)) && (
@@ -102,7 +102,11 @@ function FileLink({ view, linkTo }: Pick<JobFooterProps, 'linkTo'> & { readonly 
   const t = useTranslations('jobs');
   const { cluster, id, kind, state, items } = view;
   // Copies and moves read their values when they run, so a saved plan would not contain them. Nor can it hold quotas.
-  const isSavable = state === 'planned' && jobKindOf(kind).source === null && view.quotaChanges === undefined;
+  const isSavable =
+    state === 'planned' &&
+    jobKindOf(kind).source === null &&
+    view.move === undefined &&
+    view.quotaChanges === undefined;
   const wasDeclined = view.approval !== null && (view.approval.decided?.how ?? 'refused') === 'refused';
   if (items === 0 || !(isSavable || (!isAhead(view) && !wasDeclined))) return null;
   const link = isSavable

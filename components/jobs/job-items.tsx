@@ -24,18 +24,22 @@ export interface JobItemsProps {
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
+type Filter = ItemOp | 'all' | 'rest';
+
 /** Lists a job's operations in order, page by page. One row at a time expands to show its change. */
 export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
   const t = useTranslations('jobs.items');
   const { locale } = useDisplay();
-  const [op, setOp] = useState<ItemOp | 'all'>('all');
+  const [op, setOp] = useState<Filter>('all');
   /** The `seq` of each previous page's last item. */
   const [cursors, setCursors] = useState<readonly number[]>([]);
   // An approver sees the first diff without a click.
   const [chosen, setOpened] = useState<number | 'first' | null>(view.mayDecide ? 'first' : null);
-  const query = useJobItems(cluster, view.id, { op: op === 'all' ? undefined : op, after: cursors.at(-1) });
+  const filter = op === 'all' ? {} : op === 'rest' ? { rest: 'true' as const } : { op };
+  const query = useJobItems(cluster, view.id, { ...filter, after: cursors.at(-1) });
+  const rest = view.isPartial ? view.items - view.done : 0;
   const kinds = jobOpNames.filter((name) => (view.ops[name] ?? 0) > 0);
-  const total = op === 'all' ? view.items : (view.ops[op] ?? 0);
+  const total = op === 'all' ? view.items : op === 'rest' ? rest : (view.ops[op] ?? 0);
   const items = query.data?.items ?? [];
   const opened = chosen === 'first' ? items[0]?.seq : chosen;
   const first = cursors.length * itemsPerPage + 1;
@@ -48,8 +52,8 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
     <section aria-label={t('title')} className="flex flex-col gap-1">
       <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
         <h3 className="text-xs text-ink-2">{t(view.items === 1 ? 'one' : 'title')}</h3>
-        {kinds.length > 1 && (
-          <Segmented<ItemOp | 'all'>
+        {(kinds.length > 1 || rest > 0 || op === 'rest') && (
+          <Segmented<Filter>
             className="max-w-full overflow-x-auto"
             label={t('filter')}
             value={op}
@@ -59,7 +63,8 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
             }}
             options={[
               { value: 'all', label: t('all') },
-              ...kinds.map((value) => ({
+              ...(rest > 0 ? [{ value: 'rest' as const, label: <KindLabel op="rest" count={rest} /> }] : []),
+              ...(kinds.length > 1 ? kinds : []).map((value) => ({
                 value,
                 label: <KindLabel op={value} count={view.ops[value] ?? 0} />,
               })),
@@ -81,6 +86,7 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
             <Item
               key={item.seq}
               item={item}
+              isOver={view.state === 'failed'}
               withOp={kinds.length > 1 || item.op === 'counter'}
               isOpen={view.items === 1 || opened === item.seq}
               onOpen={view.items === 1 ? null : (isOpen) => setOpened(isOpen ? item.seq : null)}
@@ -114,12 +120,12 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
   );
 }
 
-function KindLabel({ op, count }: { readonly op: ItemOp; readonly count: number }) {
+function KindLabel({ op, count }: { readonly op: ItemOp | 'rest'; readonly count: number }) {
   const t = useTranslations('jobs.items');
   const { locale } = useDisplay();
   return (
     <span className="whitespace-nowrap">
-      {t(`kinds.${op}`)}
+      {t(op === 'rest' ? op : `kinds.${op}`)}
       <span className="tnum text-ink-3 max-phone:hidden"> {formatNumber(count, locale)}</span>
     </span>
   );
@@ -127,6 +133,8 @@ function KindLabel({ op, count }: { readonly op: ItemOp; readonly count: number 
 
 interface ItemProps {
   readonly item: JobItemRow;
+  /** Its job cannot be resumed. */
+  readonly isOver: boolean;
   readonly withOp: boolean;
   readonly isOpen: boolean;
   /** Null for the only item, which is always expanded. */
@@ -134,7 +142,7 @@ interface ItemProps {
   readonly children: React.ReactNode;
 }
 
-function Item({ item, withOp, isOpen, onOpen, children }: ItemProps) {
+function Item({ item, isOver, withOp, isOpen, onOpen, children }: ItemProps) {
   const t = useTranslations('jobs');
   const faultText = useFaultText();
   const Icon = isOpen ? ChevronDown : ChevronRight;
@@ -145,6 +153,9 @@ function Item({ item, withOp, isOpen, onOpen, children }: ItemProps) {
         <ReadablePath path={item.path} />
       </span>
       {item.state === 'skipped' && <span className="text-xs text-ink-3">{t('items.skipped')}</span>}
+      {item.state === 'pending' && isOver && (
+        <span className="text-xs text-ink-3">{t('items.notAttempted')}</span>
+      )}
       {item.state === 'failed' && (
         <span className="text-xs text-danger-text">
           {faultText({ code: item.code ?? '', message: item.message ?? '' })}

@@ -11,6 +11,7 @@ import { VisibleText } from '@/components/ui/visible-text';
 import type { JobState, JobView } from '@/lib/api/jobs';
 import { formatTime } from '@/lib/base/format';
 import { useNamedCluster } from '@/lib/queries/clusters';
+import { endedPartly } from './job-subject';
 import { useJobAction, useUndoneText } from './use-job-words';
 
 const tones: Readonly<Record<Exclude<JobState, 'done'>, Tone>> = {
@@ -52,11 +53,10 @@ function useDetail(view: JobView): string {
   const undoneText = useUndoneText();
   const { zone } = useDisplay();
   const now = useNow();
-  const { kind, undoes, restoredTo, items, done, faultCount, approval, proposal, by } = view;
+  const { kind, undoes, restoredTo, items, done, total, faultCount, approval, proposal, by } = view;
   const source = view.copy?.from.cluster === view.cluster ? undefined : view.copy?.from.cluster;
   const sourceLabel = useNamedCluster(source)?.label;
   const entry = undoes?.entry;
-  const isPartial = done > 0 && done < items;
   return [
     source !== undefined && t('from', { cluster: sourceLabel ?? source }),
     restoredTo !== undefined &&
@@ -64,8 +64,8 @@ function useDetail(view: JobView): string {
     entry !== undefined &&
       t('entry', { action: changeAction(entry.kind).label, time: formatTime(entry.at, now, zone) }),
     entry === undefined && undoes !== undefined && undoneText(view),
-    isPartial
-      ? t('progress', { done, count: items })
+    done > 0 && done < total
+      ? !(endedPartly(view) && !view.isUndone) && t('progress', { done, count: total })
       : undoes === undefined && view.copy === null && items > 1 && t('count', { count: items }),
     view.archivedAt !== undefined && view.state !== 'done' && archived('row'),
     (view.skipped?.children ?? 0) > 0 && t('skipped', { count: view.skipped!.children }),
@@ -100,6 +100,8 @@ function Status({ view, onOpen }: { readonly view: JobView; readonly onOpen: () 
       </button>
     );
   if (isUndone) return <Badge>{t('undone')}</Badge>;
+  if (endedPartly(view))
+    return <Badge tone="warn">{t('share', { done: view.done, total: view.total })}</Badge>;
   if (state === 'done') return <span className="text-ink-3">{t('states.done')}</span>;
   return (
     <Badge tone={tones[state]} icon={state === 'running' ? LoaderCircle : undefined} title={error?.message}>

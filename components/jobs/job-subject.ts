@@ -4,7 +4,7 @@ import type { JobView } from '@/lib/api/jobs';
 
 /** What a job is about. A request already has enough of it for a title. */
 export type JobSubject = Pick<JobView, 'cluster' | 'kind' | 'path' | 'roots' | 'undoes' | 'restoredTo'> &
-  Partial<Pick<JobView, 'copy' | 'newParents' | 'cleanup' | 'ops' | 'items' | 'state'>>;
+  Partial<Pick<JobView, 'copy' | 'newParents' | 'cleanup' | 'ops' | 'items' | 'state' | 'isPartial'>>;
 
 /** A job as users think of it. The API has one kind for an import and a restore, and one for all single changes. */
 export type JobPurpose =
@@ -40,8 +40,8 @@ export function shownCountOf(subject: JobSubject, total: number): number {
   const purpose = purposeOf(subject);
   if (['moveTree', 'import', 'restoreBackup', 'restoreTime'].includes(purpose)) return total;
   const { create = 0, counter = 0, finalAcl = 0 } = subject.ops ?? {};
-  if (['create', 'copyTree', 'restoreDeleted'].includes(purpose))
-    return create - (subject.newParents?.length ?? 0);
+  if (purpose === 'create' || purpose === 'restoreDeleted') return create;
+  if (purpose === 'copyTree') return create - (subject.newParents?.length ?? 0);
   return total > counter + finalAcl ? total - counter - finalAcl : total;
 }
 
@@ -49,6 +49,10 @@ export function shownCountOf(subject: JobSubject, total: number): number {
 export function isAhead({ state }: Pick<JobSubject, 'state'>): boolean {
   return state === undefined || state === 'planning' || state === 'planned' || state === 'waiting';
 }
+
+/** Whether the job ran to its end, and did only a part of its work. It is then neither done nor failed. */
+export const endedPartly = ({ state, isPartial }: JobView): boolean =>
+  isPartial && (state === 'done' || state === 'failed');
 
 /** Whether a copy or move ended early. Its znodes at the destination are in the way of a new plan. */
 export function isPartialCopy({ copy, state, done }: JobView): boolean {

@@ -2,7 +2,10 @@
 
 import { useTranslations } from 'use-intl';
 
-const explained = ['CHANGED', 'BADVERSION', 'NODEEXISTS', 'NONODE', 'RECREATED_DURING_WRITE'] as const;
+const explained = [
+  ...(['CHANGED', 'BADVERSION', 'NODEEXISTS', 'NONODE', 'RECREATED_DURING_WRITE'] as const),
+  ...(['NO_COPY', 'SOURCE', 'SOURCE_GONE', 'OUTCOME_UNKNOWN'] as const),
+];
 
 /** Says why a job skips a znode. Rare reasons keep the server's English sentence. */
 export function useFaultText(): (fault: { readonly code: string; readonly message: string }) => string {

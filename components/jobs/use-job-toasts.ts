@@ -11,6 +11,7 @@ import { api } from '@/lib/queries/api';
 import { reviewOf, sourceClusterOf, type ReviewScope } from '@/lib/queries/job-review';
 import { followJob, invalidateTree, planJob } from '@/lib/queries/jobs';
 import { pagePaths } from '@/lib/queries/paths';
+import { endedPartly } from './job-subject';
 import { isPartialMove, useDoneText } from './use-job-words';
 
 interface DoneOptions {
@@ -30,6 +31,7 @@ export function useJobToasts() {
   const router = useRouter();
   const doneText = useDoneText();
   const open = ({ cluster, id }: JobView): void => router.push(pagePaths.jobs(cluster, id));
+  const partlyDone = ({ done, total }: JobView): string => t('partlyDone', { done, total });
   const fail = (id: string | undefined, title: string) => (error: Error) =>
     toast({
       id,
@@ -54,8 +56,14 @@ export function useJobToasts() {
   function showUnfinished(view: JobView, id = view.id): void {
     const isFailed = view.state !== 'planned';
     const action = { label: t('list.review'), onClick: () => open(view) };
-    const title = t(isFailed ? 'unfinished' : 'notRun.plan');
-    toast({ id, tone: isFailed ? 'danger' : 'info', title, detail: view.error?.message, action });
+    const title = endedPartly(view) ? partlyDone(view) : t(isFailed ? 'unfinished' : 'notRun.plan');
+    toast({
+      id,
+      tone: isFailed && !endedPartly(view) ? 'danger' : 'info',
+      title,
+      detail: view.error?.message,
+      action,
+    });
   }
 
   async function undo(view: JobView, onUndone: DoneOptions['onUndone']): Promise<void> {
@@ -67,7 +75,7 @@ export function useJobToasts() {
       const plan = await planJob(view.cluster, { kind: 'restore', job: view.id });
       const { ended } = await runUnattended(plan, {}, view);
       if (ended.state === 'planned') return open(ended);
-      if (ended.state !== 'done') return showUnfinished(ended, id);
+      if (ended.state !== 'done' || ended.isPartial) return showUnfinished(ended, id);
       toast({ id, tone: 'good', title: t('list.undone'), detail: title });
       onUndone?.();
     } finally {
@@ -82,12 +90,18 @@ export function useJobToasts() {
   function showDone(view: JobView, { areWatchersUnknown, onUndone }: DoneOptions = {}): void {
     const { title, detail } = doneText(view);
     const skipped = view.skipped?.children ?? 0;
-    const isPartial = isPartialMove(view);
+    const isPartial = view.isPartial || isPartialMove(view);
+    const isNamed = !view.isPartial || isPartialMove(view);
     const onClick = () => startUndo(view, onUndone);
     toast({
       id: view.id,
       tone: skipped > 0 || isPartial ? 'info' : 'good',
-      title: skipped > 0 ? `${title} · ${t('list.skipped', { count: skipped })}` : title,
+      title:
+        skipped > 0
+          ? `${title} · ${t('list.skipped', { count: skipped })}`
+          : isNamed
+            ? title
+            : partlyDone(view),
       detail: areWatchersUnknown === true && !isPartial ? t('effects.unknown') : detail,
       action: offersUndo(view) ? { label: t('undoNow'), onClick, isUndo: true } : undefined,
     });

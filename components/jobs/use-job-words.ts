@@ -33,7 +33,9 @@ export function useJobAction(): (subject: JobSubject) => ChangeAction {
                     ? 'delete'
                     : purpose,
           );
-    return subject.state === 'done' ? done : { ...done, label: t(`actions.${purpose}`) };
+    return subject.state === 'done' && subject.isPartial !== true
+      ? done
+      : { ...done, label: t(`actions.${purpose}`) };
   };
 }
 

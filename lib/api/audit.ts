@@ -5,7 +5,8 @@ import { copyEndpoints } from './changes';
 
 export const auditLinesMax = 10_000;
 
-export const auditResults = ['done', 'started', 'refused', 'failed', 'unknown'] as const;
+/** `partial` is a job that made `details.items` of `details.planned` changes. */
+export const auditResults = ['done', 'partial', 'started', 'refused', 'failed', 'unknown'] as const;
 
 const timestamp = z
   .string()

@@ -94,6 +94,8 @@ export const changeRow = z.object({
   /** Set on the summary row of a copy or move. */
   copy: copyEndpoints.nullable(),
   items: z.int().nullable(),
+  /** Set on the summary row of a job that did only a part of its work: `items` of this many changes. */
+  planned: z.int().optional(),
   /** The time of the backup (`import`) or the point in time (`undoChanges`) that its job restored. */
   restoredTo: epochMs.optional(),
   /** The change that this one undoes, and the one that undid this one. */

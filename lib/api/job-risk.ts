@@ -15,10 +15,12 @@ export function confirmOf(plan: Pick<JobView, 'kind' | 'path' | 'roots' | 'ops'>
 }
 
 /** Returns how much of a job can be undone, or how little the history keeps of it. */
-export function undoCoverage({ undo, ops, items, lostCount, kind, ephemeralCount, archivedAt }: JobView) {
-  // Undoing a create or an ACL change needs no stored values.
+export function undoCoverage(view: JobView) {
+  const { undo, ops, items, lostCount, kind, ephemeralCount, archivedAt, move } = view;
+  // Undoing a create or an ACL change needs no stored values, and undoing a move needs no history.
   const needsValues = ops.delete > 0 || ops.set > 0;
-  if (undo.kept !== 'all' && (undo.kept !== 'versions' || needsValues)) return undo.kept;
+  if (move === undefined && undo.kept !== 'all' && (undo.kept !== 'versions' || needsValues))
+    return undo.kept;
   const lost = lostCount + (jobKindOf(kind).ephemerals === 'delete' ? ephemeralCount : 0);
   if (archivedAt !== undefined && lost < items) return 'partial';
   return lost === 0 ? 'all' : lost < items ? 'some' : 'none';
@@ -51,6 +53,7 @@ function hasWarnings(plan: JobView): boolean {
     plan.counterCount,
     plan.busyCount,
     plan.quotas.length,
+    plan.oversized?.count ?? 0,
     plan.lockout.length,
     plan.certainty?.reasons.length ?? 0,
   ];

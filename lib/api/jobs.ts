@@ -117,6 +117,15 @@ export const planSkipReason = z.enum([
   'tooWide',
   /** A znode in its subtree was deleted, and that may have been recently. */
   'childDeleted',
+  /** For the undo of a move: the znode stays at its new path, because another value is at its old one. */
+  'oldPathTaken',
+  /** Likewise, because another client deleted its source before the move did. */
+  'onlyCopy',
+  /** The old path of a znode that stays at its new one, or that was not found there. */
+  'staysAtNewPath',
+  'notAtNewPath',
+  /** It is moved back, but was changed or created after the move. */
+  'changedAfterMove',
 ]);
 export type PlanSkipReason = z.infer<typeof planSkipReason>;
 
@@ -152,8 +161,21 @@ export const skippedChildren = z.object({
   listed: z.array(skippedChild),
 });
 
-/** Why undo cannot restore a znode that the plan changes or deletes. */
-export const irreversibleReason = z.enum(['unreadable', 'aclHidden', 'aclTooLong', 'tooLarge', 'lockout']);
+/** Why undo cannot restore a znode that the plan changes. */
+export const irreversibleReason = z.enum([
+  'unreadable',
+  'aclHidden',
+  'aclTooLong',
+  'tooLarge',
+  'lockout',
+  /** The request that restores it would exceed jute.maxbuffer. */
+  'requestLimit',
+  /** The ACL of its parent denies the opposite change. */
+  'createDenied',
+  'deleteDenied',
+  /** Its subtree exceeds a hard quota, so members would refuse a part of it. */
+  'quota',
+]);
 export type IrreversibleReason = z.infer<typeof irreversibleReason>;
 
 const userNote = z.object({ name: z.string().nullable(), at: epochMs, note: z.string().nullable() });
@@ -190,7 +212,9 @@ export const jobView = z.object({
   path: z.string(),
   roots: z.int(),
   copy: copyEndpoints.nullable().default(null),
-  /** The missing parents that a copy or move creates. */
+  /** Set for a move, and for the undo of one: its clusters, and whether it is one transaction. */
+  move: z.object({ from: z.string(), to: z.string(), isAtomic: z.boolean() }).optional(),
+  /** The missing parents that the plan creates. */
   newParents: z.array(z.string()).optional(),
   /** The masked values that a copy or move puts where no mask is known to cover them. */
   unmaskedCount: z.int().optional(),
@@ -242,6 +266,18 @@ export const jobView = z.object({
   missing: z.array(backupPart).optional(),
   leftCount: z.int(),
   left: z.array(z.object({ path: z.string(), why: planSkipReason })),
+  /** How many of `leftCount` the request asked for. Ephemerals, for example, are left out on purpose. */
+  omittedCount: z.int().optional(),
+  /** Values whose requests exceed `limit`, the members' jute.maxbuffer. Their changes will fail. */
+  oversized: z
+    .object({
+      count: z.int(),
+      limit: z.int(),
+      listed: z.array(z.object({ path: z.string(), bytes: z.int() })),
+    })
+    .optional(),
+  /** It deletes znodes that may be containers or TTL znodes. An undo would restore those as persistent. */
+  hasUnknownKinds: z.boolean().optional(),
   /** Set for a plan that is based on the recorded history. */
   certainty: certainty.optional(),
   /** Containers and TTL znodes that become persistent because the members cannot create them. */
@@ -305,7 +341,7 @@ export const jobView = z.object({
       bytes: z.int(),
       /** The job is too large in total, so none of its values is stored. */
       isTooLarge: z.boolean(),
-      /** The detail stored per znode: everything, everything except the value, only the path, or nothing. With `archivedAt`, `partial` replaces `all`. */
+      /** The detail stored per znode: everything, everything except the value, only the path, or nothing. `partial` replaces `all` if the history lacks some of its changes. */
       kept: z.enum(['all', 'partial', 'versions', 'names', 'nothing']).default('all'),
     })
     .default({ bytes: 0, isTooLarge: false, kept: 'all' }),
@@ -329,6 +365,12 @@ export const jobView = z.object({
   /** The caller made the plan, or requested its approval. */
   isOwn: z.boolean().default(false),
   done: z.int(),
+  /** `items`, and the znodes of `omittedCount`. */
+  total: z.int(),
+  /** The job has ended with only a part of `total` done. Its `state` may still be `done` or `failed`. */
+  isPartial: z.boolean(),
+  /** Changes that were sent without a reply, and could not be checked yet. They are not in `done`. */
+  unanswered: z.int(),
   faultCount: z.int(),
   faults: z.array(z.object({ path: z.string(), code: z.string(), message: z.string() })),
   /** The error that ended the whole job. */
@@ -353,10 +395,11 @@ export const jobItemRow = z.object({
 });
 export type JobItemRow = z.infer<typeof jobItemRow>;
 
-/** GET /jobs/:id/items?after=&op=&limit= : the page after item `after`, in execution order. */
+/** GET /jobs/:id/items?after=&op=&limit= : the page after item `after`, in execution order. `rest` omits done items, and ignores `op`. */
 export const jobItemsQuery = z.object({
   after: z.coerce.number().int().nonnegative().optional(),
   op: itemOp.optional(),
+  rest: z.enum(['true', 'false']).optional(),
   limit: z.coerce.number().int().min(1).max(200).default(100),
 });
 export type JobItemsQuery = z.output<typeof jobItemsQuery>;

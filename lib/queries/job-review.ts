@@ -1,5 +1,4 @@
 import type { QueryClient } from '@tanstack/react-query';
-import { jobKindOf } from '@/lib/api/job-kinds';
 import { reviewReasonOf, type ClusterRules, type ReviewReason } from '@/lib/api/job-risk';
 import type { JobEffects, JobView } from '@/lib/api/jobs';
 import { api } from './api';
@@ -23,8 +22,8 @@ export interface Review {
 }
 
 /** A move, and its undo, may also change another cluster. */
-export const sourceClusterOf = ({ kind, copy, cluster }: JobView): string =>
-  jobKindOf(kind).source === 'deleted' && copy !== null ? copy.from.cluster : cluster;
+export const sourceClusterOf = ({ move, cluster }: JobView): string =>
+  [move?.from, move?.to].find((one) => one !== undefined && one !== cluster) ?? cluster;
 
 async function rulesOf(client: QueryClient, ids: readonly string[]): Promise<ClusterRules> {
   const lists = await Promise.all(ids.map((id) => client.ensureQueryData(clusterQuery(id))));

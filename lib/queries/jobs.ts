@@ -62,7 +62,8 @@ export function useJob(cluster: string, id: string | undefined) {
 export const itemsPerPage = 100;
 
 export interface JobItemsFilter {
-  readonly op: ItemOp | undefined;
+  readonly op?: ItemOp | undefined;
+  readonly rest?: 'true' | undefined;
   /** The `seq` of the previous page's last item. */
   readonly after: number | undefined;
 }

@@ -1,7 +1,8 @@
 import { keptBytesMax, keptEntriesMax, keptJobBytesMax } from '@/lib/api/changes';
 import { dayMs } from '@/lib/base/duration';
 import { firstIdAt } from '@/lib/data/history/change-ids';
-import { itemStates, stages, stageSize } from '@/lib/services/bulk/jobs/job-items';
+import { stages, stageSize } from '@/lib/services/bulk/jobs/item';
+import { itemStates } from '@/lib/services/bulk/jobs/job-items';
 import { itemsKeptMax, jobsKeptMax } from '@/lib/services/bulk/jobs/job-store';
 import { PlanBuilder } from '@/lib/services/bulk/jobs/plan';
 import { imageOf } from '@/lib/services/core/journal/image';
@@ -106,6 +107,12 @@ function fillJobs(db: Db, age: Age): void {
     addJob(db, { ...job, at: first + index * 10_000 }),
   );
   insertRows(db, 'savedZnodes', scaled(age, 1_000), { job: "'evicted'", seq: 'n', acl: "'[]'", counter: 0 });
+  insertRows(db, 'savedParents', scaled(age, 1_000), {
+    job: "'evicted'",
+    path: "'/p' || n",
+    seq: 'n',
+    state: "'{}'",
+  });
 }
 
 export function fillChanges(db: Db, age: Age): void {

@@ -24,6 +24,8 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'bulk/jobs/apply-chunk',
     'bulk/jobs/cleanup/cleanup-writer',
     'bulk/jobs/job-run',
+    'bulk/jobs/job-writer',
+    'bulk/jobs/unanswered/settle-sent',
     'bulk/jobs/state-reader',
     'bulk/jobs/upcoming-items',
     'core/journal/image',
@@ -32,9 +34,11 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
   ],
   'They make plans, whose items leave through JobGate': [
     'bulk/jobs/plan-change',
-    'bulk/jobs/plan-restore',
+    'bulk/jobs/job-entries',
     'bulk/jobs/request-checks',
-    'bulk/jobs/restore-forecast',
+    'bulk/jobs/conditional-items',
+    'bulk/jobs/checks/needed-parents',
+    'bulk/jobs/moves/old-paths',
   ],
   'They use no value of what they read': [
     'bulk/backups/retention',
@@ -44,12 +48,13 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'history/changes/undo-counters',
     'history/recorder/denied-root',
     'bulk/jobs/jobs',
+    'bulk/jobs/moves/job-pairs',
     'core/redaction/recorded-acls',
     'entry/managed-clusters/session-test',
   ],
   'They read the limits of quotas': [
     'health/diagnosis/quota-uses',
-    'bulk/jobs/quota-forecast',
+    'bulk/jobs/checks/quota-forecast',
     'tree/quota/quota',
   ],
   'They read the znodes of the sample and the guide': [

@@ -10,7 +10,7 @@ import { tryWrite } from '@/lib/store/sqlite/disk-failure';
  * hash of the last pruned line is kept.
  */
 
-export type AuditResult = 'done' | 'started' | 'refused' | 'failed' | 'unknown';
+export type AuditResult = 'done' | 'partial' | 'started' | 'refused' | 'failed' | 'unknown';
 
 export interface AuditEntry {
   /** Epoch milliseconds. */

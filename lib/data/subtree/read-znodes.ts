@@ -1,12 +1,12 @@
 import type { Stat } from '@/lib/protocol/data';
-import type { TreeSource } from './source';
-import type { TreeWalkOptions, WalkedZnode } from './walk';
+import type { SourceWalkOptions, TreeSource } from './source';
+import type { WalkedZnode } from './walk';
 
 /** Reads single znodes, and returns them in the order of the paths. One that does not exist is null. */
 export async function readZnodes(
   tree: TreeSource,
   paths: readonly string[],
-  wants: Pick<TreeWalkOptions, 'acl' | 'data'>,
+  wants: Pick<SourceWalkOptions, 'acl' | 'data' | 'kinds'>,
 ): Promise<(WalkedZnode | null)[]> {
   const found = new Map<string, WalkedZnode>();
   for await (const nodes of tree.walk([...new Set(paths)], { ...wants, depth: 0 }))

@@ -107,7 +107,7 @@ export const acl = {
       grant: 'Adds these permissions on every znode of the subtree. All other entries stay as they are.',
       revoke: 'Removes these permissions on every znode of the subtree. All other entries stay as they are.',
       rotate:
-        'The new identity gets the permissions of the old one, wherever that has an entry. Next, move the clients to the new password. Then revoke the old identity.',
+        'The new identity gets the permissions of the old one, wherever that has an entry. First give the console both passwords. Afterwards, move the clients to the new password, repeat this step, and revoke the old identity.',
       replace: 'Replaces the whole ACL of every znode of the subtree, including stricter ones.',
     },
     identity: 'Identity',

@@ -50,7 +50,15 @@ export const audit = {
   items: '{items, plural, one {# znode} other {# znodes}}',
   requestedBy: 'requested by {name}',
   plan: 'Show job',
-  results: { done: 'Done', started: 'Started', refused: 'Denied', failed: 'Failed', unknown: 'Unknown' },
+  share: '{done, number} of {total, number}',
+  results: {
+    done: 'Done',
+    partial: 'Partly done',
+    started: 'Started',
+    refused: 'Denied',
+    failed: 'Failed',
+    unknown: 'Unknown',
+  },
   /** A change of znodes has the name that it has in all lists of changes. A denied request is named after its permission. */
   acts: {
     login: 'Logged in',

@@ -29,6 +29,7 @@ export const changes = {
     omitted: { tooLarge: 'Large value', noAuth: 'Not readable', masked: 'Masked', same: 'No difference' },
   },
   status: {
+    share: '{done, number} of {total, number}',
     failed: 'Failed',
     stopped: 'Stopped',
     unknown: 'Unknown',

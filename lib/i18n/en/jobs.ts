@@ -88,7 +88,8 @@ export const jobs = {
   unchanged: '{count, plural, one {# znode} other {# znodes}} unchanged.',
   meantime: {
     atomic: 'All values are set in one transaction. If one has changed in the meantime, none is set.',
-    move: 'If a znode changes in the meantime, the move ends incomplete. Nothing is lost.',
+    move: 'A znode is deleted only while its copy has the same value. If one changes in the meantime, the move ends incomplete.',
+    atomicMove: 'The znodes are moved in one transaction. If one has changed in the meantime, none is moved.',
     znode: 'Znodes that change in the meantime are skipped.',
     child: 'If anything in a child’s subtree changes in the meantime, the whole child is skipped.',
   },
@@ -183,9 +184,31 @@ export const jobs = {
     uncertain: 'its earlier state is not known exactly',
     aclUncertain: 'its ACL is kept, because the time of its change is unknown',
     noParent: 'its parent does not exist or is ephemeral',
+    oldPathTaken: 'stays here, because another znode is at its old path or above it',
+    onlyCopy: 'stays here, because another client deleted the original, and this is the only copy',
+    staysAtNewPath: 'is not restored, because the znode stays at its new path',
+    notAtNewPath: 'is not restored, because the znode was not found at its new path',
+    changedAfterMove: 'changed or created after the move',
   },
+  movedBack: '{count, plural, one {# znode is} other {# znodes are}} moved back with later changes:',
+  oversized: '{count, plural, one {# value is} other {# values are}} too large to be written:',
+  oversizedNext:
+    'Members accept requests of up to {limit, number} bytes (jute.maxbuffer), including the path and the ACL. If these members have another limit, set juteMaxBuffer in zoodeck.yaml.',
+  oversizedBytes: '{bytes, number} bytes',
+  unknownKinds: 'Without the recorder, an undo restores containers and TTL znodes as persistent ones.',
+  parentsRestored:
+    'A parent that the job saved gets its value and ACL back. Any other has no value, and gets the ACL of its first child.',
+  partlyDone: 'Partly done: {done, number} of {total, plural, one {# change} other {# changes}}',
+  partialStatus: '{done} of {items} changes were made. The rest is listed below.',
+  notAttempted: '{count, plural, one {# change was} other {# changes were}} not attempted.',
+  unanswered:
+    '{count, plural, one {# more change was} other {# more changes were}} sent without a reply. The console finds out the result as soon as the cluster answers.',
   lost: 'Undo cannot restore {count, plural, one {# znode} other {# znodes}}:',
   lostWhy: {
+    requestLimit: 'creating it would exceed jute.maxbuffer',
+    createDenied: 'the ACL of its parent does not let the console create it again',
+    deleteDenied: 'the ACL of its parent does not let the console delete it',
+    quota: 'its subtree exceeds a hard quota, so members may refuse a part of it',
     unreadable: 'the console has no permission to read it',
     aclHidden: 'ZooKeeper hides the password digests of its ACL',
     aclTooLong: 'its ACL is too long for the history',
@@ -240,6 +263,8 @@ export const jobs = {
   lockout: 'With this ACL, the console would lose {permissions} permission.',
   lockoutConfirm: 'Apply the ACL anyway',
   items: {
+    rest: 'Not done',
+    notAttempted: 'not attempted',
     title: 'Changes in this order',
     one: 'Change',
     filter: 'Type of change',
@@ -350,10 +375,16 @@ export const jobs = {
   running: '{done} of {items} done',
   stopped: 'Stopped after {done} of {items} changes. They were not rolled back.',
   interrupted: 'Interrupted after {done} of {items} changes. You can resume the job.',
-  failed: '{done} of {items} changes were made. These failed:',
+  failed: 'Nothing was changed, because these changes failed:',
   finished: '{done} of {items} done',
   faults: 'Failed changes',
   conflicts: {
+    NO_COPY: 'This znode was kept, because its copy is missing, unreadable or has another value.',
+    SOURCE: 'The source was changed or deleted after the plan was made.',
+    SOURCE_GONE:
+      'This znode was deleted after it was copied, and not by this job. Its copy is still at the destination.',
+    OUTCOME_UNKNOWN:
+      'The reply was lost, and another client has changed this znode since. The change may have been made.',
     CHANGED: 'Someone changed this znode after the plan was made.',
     RECREATED_DURING_WRITE:
       'This znode was deleted and created again during the write. The change was applied to the new znode, and cannot be undone.',
@@ -433,6 +464,7 @@ export const jobs = {
     backupOf: 'backup of {time}',
     pointInTime: 'to {time}',
     count: '{count, plural, one {# change} other {# changes}}',
+    share: '{done, number} of {total, number}',
     progress: '{done, number} of {count, plural, one {# change} other {# changes}}',
     skipped: '{count, plural, one {# child} other {# children}} skipped',
     faults: '{count, plural, one {# error} other {# errors}}',
@@ -451,7 +483,7 @@ export const jobs = {
     moveNote: 'Quotas are not moved. Without the recorder, containers and TTL znodes become persistent.',
     parents: '{count, plural, one {The missing parent is} other {# missing parents are}} created too:',
     compare: 'Compare the two, and sync the differences',
-    parentsHow: 'New parents have no value, and get the ACL of the copy.',
+    parentsHow: 'New parents have no value, and get the ACL of the znode below them.',
   },
   aclChange: {
     groups: 'ACLs before and after',

@@ -103,7 +103,7 @@ export const acl: Translation<typeof source> = {
       grant: '在子树的每个 znode 上添加这些权限，其他条目保持不变。',
       revoke: '在子树的每个 znode 上移除这些权限，其他条目保持不变。',
       rotate:
-        '凡是旧身份有条目的 znode，新身份都获得相同的权限。接着让客户端改用新密码，最后收回旧身份的权限。',
+        '凡是旧身份有条目的 znode，新身份都获得相同的权限。请先为控制台同时配置新旧两个密码。之后让客户端改用新密码，再次执行此步骤，最后收回旧身份的权限。',
       replace: '完全替换子树中每个 znode 的 ACL，包括更严格的 ACL。',
     },
     identity: '身份',

@@ -50,7 +50,15 @@ export const audit = {
   items: '{items, plural, other {# 个 znode}}',
   requestedBy: '由 {name} 申请',
   plan: '查看任务',
-  results: { done: '完成', started: '已开始', refused: '已拒绝', failed: '失败', unknown: '未知' },
+  share: '{done, number} / {total, number}',
+  results: {
+    done: '完成',
+    partial: '部分完成',
+    started: '已开始',
+    refused: '已拒绝',
+    failed: '失败',
+    unknown: '未知',
+  },
   acts: {
     login: '登录',
     logout: '退出登录',

@@ -32,6 +32,7 @@ export const changes: Translation<typeof source> = {
     omitted: { tooLarge: '值较大', noAuth: '无权读取', masked: '已脱敏', same: '内容未变' },
   },
   status: {
+    share: '{done, number} / {total, number}',
     failed: '失败',
     stopped: '已停止',
     unknown: '结果未知',

@@ -36,6 +36,24 @@ const backupsMigration = `CREATE TABLE backupSchedules (
      cluster TEXT NOT NULL, name TEXT NOT NULL, mark TEXT NOT NULL, since INTEGER NOT NULL, PRIMARY KEY (cluster, name)
    ) WITHOUT ROWID;`;
 
+/**
+ * A job's changes that await their reply, the roots of a move, and parents that members may delete. Earlier releases noted
+ * unanswered changes only in the journal, for a whole chunk of transactions.
+ */
+const unansweredMigration = `ALTER TABLE jobs ADD COLUMN sent TEXT;
+   UPDATE jobs SET sent = (
+     SELECT json_object('seqs', json_group_array(seq)) FROM (
+       SELECT seq, op, path FROM jobItems INDEXED BY jobItemsByState WHERE job = jobs.id AND state = 0 ORDER BY seq LIMIT 1001)
+     WHERE op <> 'counter' AND (op, path) IN (
+       SELECT kind, path FROM changes INDEXED BY changesUnsettled WHERE job = jobs.id AND head = 0 AND outcome = 'unknown'))
+   WHERE head IS NOT NULL AND state IN ('running', 'interrupted', 'cancelled') AND instr(facts, '"cleanup":{') = 0;
+   ALTER TABLE changes ADD COLUMN pairs TEXT;
+   CREATE TABLE savedParents (
+     job TEXT NOT NULL, path TEXT NOT NULL, seq INTEGER, state TEXT NOT NULL, data BLOB, PRIMARY KEY (job, path)
+   );
+   CREATE INDEX reservedParents ON savedParents (job, seq) WHERE seq IS NOT NULL;
+   CREATE TRIGGER dropSavedParents AFTER DELETE ON jobs BEGIN DELETE FROM savedParents WHERE job = old.id; END;`;
+
 /** Each entry raises the schema version by one. Only append to this list. */
 export const journalMigrations: readonly string[] = [
   `CREATE TABLE changes (
@@ -189,4 +207,5 @@ export const journalMigrations: readonly string[] = [
    CREATE INDEX largeJobs ON jobs (items) WHERE items > 100;
    CREATE INDEX notesRemoved ON notes (removed) WHERE removed IS NOT NULL;
    CREATE INDEX sessionClientsByTime ON sessionClients (cluster, at);`,
+  unansweredMigration,
 ];

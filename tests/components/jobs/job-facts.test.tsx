@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { JobFacts } from '@/components/jobs/job-facts';
+import { JobProgress } from '@/components/jobs/job-progress';
 import { shownCountOf } from '@/components/jobs/job-subject';
 import { reviewReasonOf, textToType } from '@/lib/api/job-risk';
 import { jobView, type JobView } from '@/lib/api/jobs';
@@ -31,6 +32,9 @@ const viewOf = (fields: Partial<JobView>): JobView =>
     lockout: [],
     sample: [],
     done: 0,
+    total: fields.items ?? 0,
+    isPartial: false,
+    unanswered: 0,
     faultCount: 0,
     faults: [],
     error: null,
@@ -123,4 +127,29 @@ test.each([
 ])('a move with %j that was confirmed in advance needs the review %s', (fields, reason) => {
   const plan = deletion(['/a'], { kind: 'moveTree', ...fields });
   expect(reviewReasonOf(plan, { production: false, requireReason: false })).toBe(reason);
+});
+
+test.each(['done', 'failed'] as const)(
+  'a job that is %s after a part of its work says how much it did',
+  (state) => {
+    const view = viewOf({
+      kind: 'deleteTree',
+      ops: { ...ops, delete: 41 },
+      items: 41,
+      done: 40,
+      isPartial: true,
+      state,
+    });
+    expect(renderedText(<JobProgress view={view} />, 'en')).toContain(
+      '40 of 41 changes were made. The rest is listed below.',
+    );
+    expect(renderedText(<JobProgress view={view} />, 'zh-CN')).toContain('已完成 40 / 41 项变更');
+  },
+);
+
+test('a move can be undone although the history keeps none of its values', () => {
+  const move = { from: 'c', to: 'c', isAtomic: false };
+  const undo = { bytes: 0, isTooLarge: true, kept: 'nothing' } as const;
+  const view = viewOf({ kind: 'moveTree', ops: { ...ops, create: 2, delete: 2 }, items: 4, move, undo });
+  expect(textOf('en', view)).toContain('You can undo this job later.');
 });

@@ -3,14 +3,11 @@ import type { AclEntry } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { topmost } from '@/lib/data/subtree/roots';
-import { aclOf } from '@/lib/protocol/acl';
 import type { Acl, Stat } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { aclMayGrant, permissionsLostUnder, type Identity } from '@/lib/services/core/acls/lockout';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { expectedReads } from './expected-reads';
-import { aclLoss } from './losses';
-import { aclReadsOf, zxidsOf, type PlanBuilder } from './plan';
+import { zxidsOf, type PlanBuilder } from './plan';
 import type { Planner } from './planner';
 import { isSystem, requireExists } from './request-checks';
 
@@ -45,11 +42,10 @@ export class AclWrites {
   constructor(
     private readonly cluster: ClusterSettings,
     private readonly plan: PlanBuilder,
-    private readonly identities: readonly Identity[],
   ) {}
 
   /** Visits the znodes whose ACL can be read, and lists all others as skipped. */
-  async visit(paths: readonly string[], visit: (node: ZnodeWithAcl) => void): Promise<void> {
+  async visit(paths: readonly string[], visit: (node: ZnodeWithAcl) => Promise<void>): Promise<void> {
     const { cluster, plan } = this;
     const roots = topmost(paths);
     const missing = new Set(roots);
@@ -65,33 +61,19 @@ export class AclWrites {
       if (isTooWide === true) return plan.skip(path, 'tooWide');
       if (stat === null || acl === null) return plan.skip(path, 'unreadable');
       if (!readable && stat.numChildren > 0) plan.skip(path, 'childrenUnreadable');
-      visit({ path, stat, acl });
+      return visit({ path, stat, acl });
     });
     if (!plan.cancelled()) for (const path of missing) plan.skip(path, 'gone');
   }
 
-  /**
-   * Writes that lock the console out run after the others, children first, so that a new plan can reach the rest of a
-   * stopped job. Writes that will probably be denied run last, because too many failures end a job.
-   */
-  add({ path, stat, acl: before }: ZnodeWithAcl, acl: readonly AclEntry[]): void {
-    const { cluster, plan, identities } = this;
+  async add(node: ZnodeWithAcl, acl: readonly AclEntry[]): Promise<void> {
+    const { path, stat } = node;
     const args = {
       version: stat.aversion,
       acl,
       ...zxidsOf(stat),
-      ...aclReadsOf(stat),
       ...(isEphemeral(stat.ephemeralOwner) && { isEphemeral: true }),
     };
-    const item = { cluster: cluster.id, op: 'acl', path, args } as const;
-    const isDenied = !aclMayGrant(before, 'ADMIN', identities);
-    const lost = isDenied ? [] : permissionsLostUnder(aclOf(acl), identities);
-    if (isDenied) {
-      plan.noteDenied(path);
-      plan.addLast(item);
-    } else if (lost.length > 0) plan.addChildrenFirst(item);
-    else plan.addFound(item);
-    const loss = aclLoss(before) ?? (lost.includes('ADMIN') ? 'lockout' : null);
-    if (loss !== null) plan.noteLoss(path, loss);
+    await this.plan.addFound({ cluster: this.cluster.id, op: 'acl', path, args }, node);
   }
 }

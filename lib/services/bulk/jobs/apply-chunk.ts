@@ -1,23 +1,25 @@
 import 'server-only';
 import type { ZooKeeperClient } from '@/lib/client/client';
-import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
-import { isEphemeral } from '@/lib/protocol/owners';
+import { aclOf } from '@/lib/protocol/acl';
 import { isTemporaryAcl, temporaryAcl, type Restorer } from '@/lib/services/core/acls/temporary-acl';
-import { aclHash, type ImageParts } from '@/lib/services/core/journal/image';
+import type { ImageParts } from '@/lib/services/core/journal/image';
 import {
   alreadyDone,
-  beforeOf,
   changedFailure,
   checkItem,
+  dependencyFailure,
+  failureForCode,
   notDone,
   prepareItem,
   type AppliedItem,
   type ItemFailure,
-  type PendingItem,
   type PreparedItem,
+  type Verdict,
 } from './apply';
-import type { ItemSender } from './item-sender';
-import type { JobItem } from './job-items';
+import { FailedPaths } from './failed-paths';
+import type { ItemSender, TransactionLog } from './item-sender';
+import type { JobItem } from './item';
+import type { MoveGuard } from './moves/move-guard';
 import type { StateReader } from './state-reader';
 
 /**
@@ -25,34 +27,28 @@ import type { StateReader } from './state-reader';
  * the rest with their versions.
  */
 
-export interface ChunkContext {
+export interface ChunkContext extends TransactionLog {
   readonly reader: StateReader;
   readonly sender: ItemSender;
   /** Reads the znodes that the items copy. */
   readonly readSources?: (items: readonly JobItem[]) => Promise<(ImageParts | null)[]>;
-  /** Called before anything is sent. */
-  readonly begin: (sending: readonly PendingItem[]) => void;
   /** Whether previous values are stored for undo. If not, a delete reads only the Stat. */
   readonly keepsImages: boolean;
   /** Whether the plan warned that the console cannot read this znode. */
   readonly wasUnreadable?: (path: string) => boolean;
-  /** Whether an earlier attempt sent this item, and its reply was lost. */
-  readonly wasSent?: (item: JobItem) => boolean;
+  /** The job may have made changes that it has no record of, so it takes a matching copy for its own. */
+  readonly mayHaveRunFurther?: boolean;
   /** Needed for items with a temporary ACL. */
   readonly restorer?: Restorer | undefined;
+  /** Set for a move. */
+  readonly guard?: MoveGuard | undefined;
 }
 
-/** The ACL of a new znode may hide parts of it from the console. After a lost reply, the other parts must match. */
-function isOwnCreate({ item, now, data }: PreparedItem, { wasSent }: ChunkContext): boolean {
-  if (item.op !== 'create' || now === null) return false;
-  const { acl = [] } = item.args;
-  const isTemporary = item.args.temporaryAcl !== undefined && isTemporaryAcl(now.acl ?? [], aclOf(acl));
-  if (!isTemporary && wasSent?.(item) !== true) return false;
-  const isHidden = now.acl === null || hiddenDigest(now.acl) !== null;
-  if (!isTemporary && !isHidden && aclHash(aclView(now.acl)) !== aclHash(acl)) return false;
-  if (now.stat === null) return true;
-  if (isEphemeral(now.stat.ephemeralOwner) || now.stat.dataLength !== (data?.byteLength ?? 0)) return false;
-  return now.data === 'noAuth' || data === null || data.equals(now.data ?? Buffer.alloc(0));
+export interface CheckedChunk {
+  readonly sending: PreparedItem[];
+  readonly decided: AppliedItem[];
+  /** The copies that are about to be made, with the current state of their sources. */
+  readonly sources: Map<JobItem, ImageParts>;
 }
 
 function withTemporaryAcl(one: PreparedItem, { restorer }: ChunkContext): PreparedItem {
@@ -61,55 +57,77 @@ function withTemporaryAcl(one: PreparedItem, { restorer }: ChunkContext): Prepar
   return { ...one, temporaryAcl: temporaryAcl(aclOf(acl), restorer, purpose === 'counter') };
 }
 
-/** A znode whose Stat became hidden after planning has another ACL, or is another znode. */
-function becameHidden({ item, now }: PreparedItem, { wasUnreadable }: ChunkContext): boolean {
-  if (item.op !== 'delete' || item.args.czxid === undefined || now?.stat !== null) return false;
-  return wasUnreadable?.(item.path) !== true;
+function verdictOf(one: PreparedItem, { wasUnreadable, mayHaveRunFurther }: ChunkContext): Verdict {
+  const { op, path, args } = one.item;
+  // A znode whose Stat became hidden after planning has another ACL, or is another znode.
+  if (op === 'delete' && args.czxid !== undefined && one.now?.stat === null && wasUnreadable?.(path) !== true)
+    return changedFailure;
+  if (op !== 'create' || one.now === null) return checkItem(one);
+  if (args.temporaryAcl !== undefined && isTemporaryAcl(one.now.acl ?? [], aclOf(args.acl ?? [])))
+    return 'done';
+  // A copy never continues in another client's znode, even if that looks the same.
+  return args.source !== undefined && mayHaveRunFurther !== true
+    ? failureForCode('NODEEXISTS')
+    : checkItem(one);
 }
 
-export async function prepareItems(
-  client: ZooKeeperClient,
-  items: readonly JobItem[],
-  { reader, readSources, keepsImages }: ChunkContext,
-): Promise<(PreparedItem | ItemFailure)[]> {
+function readStates(client: ZooKeeperClient, items: readonly JobItem[], context: ChunkContext) {
+  const { reader, keepsImages, guard } = context;
   const paths = items.map(({ path }) => path);
-  const { op } = items[0]!;
-  const sources = await readSources?.(items);
-  const states = await (op === 'create'
-    ? reader.readNew(client, paths)
-    : op === 'delete'
-      ? reader.readToDelete(client, items, keepsImages)
-      : reader.read(client, paths, true));
-  return items.map((item, at) => prepareItem(item, states[at]!, sources?.[at] ?? null));
+  if (items[0]!.op === 'create') return reader.readNew(client, paths);
+  if (items[0]!.op !== 'delete') return reader.read(client, paths, true);
+  return reader.readToDelete(
+    client,
+    items,
+    keepsImages ? 'images' : guard === undefined ? 'stats' : 'values',
+  );
 }
 
-/** All items must have the same operation and cluster. Throws only errors that concern no single item. */
-export async function applyChunk(
+/** All items must have the same operation and cluster. */
+export async function checkChunk(
   client: ZooKeeperClient,
   items: readonly JobItem[],
   context: ChunkContext,
-): Promise<AppliedItem[]> {
-  const prepared = await prepareItems(client, items, context);
-  const out: AppliedItem[] = [];
-  const sending: PreparedItem[] = [];
-  prepared.forEach((one, index) => {
-    if ('code' in one) {
-      out.push({ item: items[index]!, fault: one, how: 'not', before: null, after: null });
-      return;
+): Promise<CheckedChunk> {
+  const sources = await context.readSources?.(items);
+  const states = await readStates(client, items, context);
+  const checked: CheckedChunk = { sending: [], decided: [], sources: new Map() };
+  const failed = new FailedPaths();
+  const fail = (one: PreparedItem, fault: ItemFailure): void => {
+    failed.add(one.item, fault.code);
+    checked.decided.push(notDone(one, fault));
+  };
+  items.forEach((item, at) => {
+    const source = sources?.[at] ?? null;
+    const one = prepareItem(item, states[at]!, source);
+    if ('code' in one) return fail({ item, now: null, data: null }, one);
+    const verdict = verdictOf(one, context);
+    const dependency = verdict === 'send' ? failed.dependencyOf(item) : null;
+    if (dependency !== null) fail(one, dependencyFailure(dependency));
+    else if (verdict === 'done') checked.decided.push(alreadyDone(one));
+    else if (verdict !== 'send') fail(one, verdict);
+    else {
+      checked.sending.push(withTemporaryAcl(one, context));
+      if (source !== null) checked.sources.set(item, source);
     }
-    const verdict = becameHidden(one, context)
-      ? changedFailure
-      : isOwnCreate(one, context)
-        ? 'done'
-        : checkItem(one);
-    if (verdict === 'send') sending.push(withTemporaryAcl(one, context));
-    else if (verdict !== 'done') out.push(notDone(one, verdict));
-    else out.push(alreadyDone(one));
   });
-  context.begin(sending.map((one) => ({ item: one.item, before: beforeOf(one) })));
-  if (sending.length === 0) return out;
-  const results = await context.sender.send(client, sending);
-  for (const { item, how } of results)
-    if (item.op === 'create' && how === 'sent') context.reader.noteCreated(item.path);
-  return [...out, ...results];
+  return checked;
+}
+
+/** Sends checked items, and passes all results to the log. Throws only errors that concern no single item. */
+export async function sendChunk(
+  client: ZooKeeperClient,
+  { sending, decided }: Pick<CheckedChunk, 'sending' | 'decided'>,
+  context: ChunkContext,
+): Promise<void> {
+  const { reader, sender, begin } = context;
+  await sender.send(client, sending, {
+    begin,
+    settle(results) {
+      for (const { item, how } of results)
+        if (item.op === 'create' && how === 'sent') reader.noteCreated(item.path);
+      return context.settle(results);
+    },
+  });
+  await context.settle(decided);
 }

@@ -1,16 +1,15 @@
 import 'server-only';
 import type { NodeImage } from '@/lib/api/changes';
 import { checkPlannedWrite } from '@/lib/data/subtree/planned-write';
-import { aclOf, hiddenDigest } from '@/lib/protocol/acl';
+import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
 import type { Acl, Stat } from '@/lib/protocol/data';
 import type { ErrorName } from '@/lib/protocol/errors';
-import { createOperation, type MultiOp } from '@/lib/protocol/multi';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
-import { imageOf, type ImageParts } from '@/lib/services/core/journal/image';
+import { aclHash, type ImageParts } from '@/lib/services/core/journal/image';
 import { isRecreated, lostRace } from '@/lib/services/core/journal/recreated';
-import { imageBefore } from './image-before';
-import type { JobItem, NewItem } from './job-items';
+import { imageWithKind } from './images';
+import type { JobItem, NewItem } from './item';
 
 /** The states of one item while it is applied: prepared, checked against the znode, and sent or not. */
 
@@ -23,8 +22,11 @@ export interface AppliedItem {
   readonly item: JobItem;
   /** A sent item has one only if it was applied to a recreated znode. */
   readonly fault: ItemFailure | null;
-  /** `stood`: the znode was already as planned. `gone`: another client deleted it first. `not`: see `fault`. */
-  readonly how: 'sent' | 'stood' | 'gone' | 'not';
+  /**
+   * `stood`: the znode was already as planned. `gone`: another client deleted it first. `not`: see `fault`. `unknown`: it may
+   * have been applied. `unsent`: its transaction was not applied, so it is still pending.
+   */
+  readonly how: 'sent' | 'stood' | 'gone' | 'not' | 'unknown' | 'unsent';
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
   /** Identifies a sent item in the recorder's history. */
@@ -44,6 +46,8 @@ export interface PreparedItem {
   readonly data: Buffer | null;
   /** Set if a later step sets the item's own ACL. */
   readonly temporaryAcl?: readonly Acl[];
+  /** For the delete of a move: the copy, which must still have this version in the same transaction. */
+  readonly copy?: { readonly path: string; readonly version: number };
 }
 
 const messages: Partial<Record<ErrorName, string>> = {
@@ -95,25 +99,31 @@ export function prepareItem(
   const stat = from?.stat ?? null;
   if (from === null || stat === null || from.data === 'noAuth')
     return { code: 'SOURCE', message: `${source.path} is gone or can no longer be read.` };
-  if (formatZxid(stat.czxid) !== source.czxid || formatZxid(stat.mzxid) !== source.mzxid)
+  const hasSameAcl =
+    source.aversion === undefined
+      ? from.acl === null || aclHash(aclView(from.acl)) === aclHash(acl)
+      : stat.aversion === source.aversion;
+  if (formatZxid(stat.czxid) !== source.czxid || formatZxid(stat.mzxid) !== source.mzxid || !hasSameAcl)
     return { code: 'SOURCE', message: `${source.path} was changed since the plan was made.` };
   return { item, now, data: from.data === null ? null : Buffer.from(from.data) };
 }
 
-export function operationOf({ item, data, temporaryAcl: acl }: PreparedItem): MultiOp {
-  const { path, args } = item;
-  if (item.op === 'delete') return { op: 'delete', path, version: args.version ?? 0 };
-  if (item.op === 'set') return { op: 'setData', path, data, version: args.version ?? 0 };
-  return createOperation({ path, data, acl: acl ?? aclOf(args.acl ?? []) }, args.kind);
-}
-
-export function afterOf({ item, now, data }: PreparedItem, stat: ImageParts['stat']): NodeImage | null {
+export function afterOf(
+  { item, now, data }: Pick<PreparedItem, 'item' | 'now'> & Pick<ImageParts, 'data'>,
+  stat: ImageParts['stat'],
+): NodeImage | null {
   if (item.op === 'delete') return null;
   const acl: readonly Acl[] | null = item.args.acl === undefined ? (now?.acl ?? null) : aclOf(item.args.acl);
-  return imageOf({ stat, data: item.op === 'acl' ? (now?.data ?? null) : data, acl });
+  return imageWithKind(item, {
+    stat,
+    data: item.op === 'acl' ? (now === null ? 'noAuth' : now.data) : data,
+    acl,
+  });
 }
 
-export const beforeOf = ({ item, now }: PreparedItem): NodeImage | null => now && imageBefore(item, now);
+/** A znode that is in the way of a create does not have the item's kind. */
+export const beforeOf = ({ item, now }: PreparedItem): NodeImage | null =>
+  now && imageWithKind(item.op === 'delete' ? item : { args: {} }, now);
 
 export function sent(one: PreparedItem, stat: Stat | null, place: JournaledWrite): AppliedItem {
   const before = beforeOf(one);
@@ -135,6 +145,14 @@ export function alreadyDone(one: PreparedItem): AppliedItem {
   return { item: one.item, fault: null, how: 'stood', before: null, after: beforeOf(one) };
 }
 
+export const unsent = (item: JobItem): AppliedItem => ({
+  item,
+  fault: null,
+  how: 'unsent',
+  before: null,
+  after: null,
+});
+
 /** These errors concern the session or the member, not one item. */
 export const sessionErrors: readonly ErrorName[] = [
   'NOTREADONLY',
@@ -145,4 +163,11 @@ export const sessionErrors: readonly ErrorName[] = [
 
 export function dependencyFailure(path: string): ItemFailure {
   return { code: 'DEPENDS', message: `It depends on ${path}, which failed.` };
+}
+
+export function copyFailure(path: string): ItemFailure {
+  return {
+    code: 'NO_COPY',
+    message: `It was kept, because its copy ${path} is missing, unreadable or has another value.`,
+  };
 }

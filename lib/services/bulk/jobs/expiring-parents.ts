@@ -1,5 +1,5 @@
 import { parentPath } from '@/lib/protocol/path';
-import type { JobItem } from './job-items';
+import type { JobItem } from './item';
 
 /**
  * Moves the end of a chunk, so that a new container or TTL znode is in one transaction with its first child. Members may

@@ -3,6 +3,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { advanceCounter, readCounter } from '@/lib/data/subtree/advance-counter';
+import { counterLimits } from '@/lib/data/subtree/counter-plan';
 import { aclOf, aclView } from '@/lib/protocol/acl';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { backgroundActor } from '@/lib/services/core/access/actor';
@@ -11,31 +12,22 @@ import { isTemporaryAcl } from '@/lib/services/core/acls/temporary-acl';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
+import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import { aclHash } from '@/lib/services/core/journal/image';
 import { journalFirst, journalOutcome } from '@/lib/services/core/journal/journal';
 import { meter } from '@/lib/services/core/meter/meter';
 import { changedFailure, failureForCode, sessionErrors, type ItemFailure } from './apply';
-import type { FinishStep } from './job-items';
-import type { JobRecord, JobStore } from './job-store';
+import { stepsAtOnce, type FinishStep } from './item';
+import type { RunContext } from './job-writer';
 import { requireItems } from './touched';
 
 /** Runs the steps that follow a job's creates. Each starts from the znode's current state, so it can be repeated. */
 
-interface FinishContext {
-  readonly job: JobRecord;
-  readonly store: JobStore;
-  readonly clusterOf: (id: string) => ClusterSettings;
-  readonly cancelled: () => boolean;
-}
-
-/** This many steps run at the same time. */
-const stepsAtOnce = 16;
-
 const lowCounter = 'New sequential children may reuse numbers, sort before restored ones, or be refused.';
 
 export class FinishRun {
-  constructor(private readonly context: FinishContext) {}
+  constructor(private readonly context: RunContext) {}
 
   /** Runs the steps that are next in the plan. Returns how many failed, or null if a change is next. */
   async runNext(): Promise<number | null> {
@@ -54,6 +46,29 @@ export class FinishRun {
     for (const step of store.items.pendingSteps(job.id)) if (!cancelled()) await this.run(step, true);
   }
 
+  /** Finds out whether the final ACLs that were sent without a reply are set. It sets none. */
+  async settleSent(): Promise<void> {
+    const { job, store, clusterOf } = this.context;
+    for (const step of store.items.nextSteps(job.id, stepsAtOnce)) {
+      if (step.args.wasSent !== true) continue;
+      const cluster = clusterOf(step.cluster);
+      await this.requireLatest(cluster, step);
+      const stat = await this.send(cluster, (client) => shownStat(client, step.path));
+      // The final ACL may hide the znode.
+      if (stat === 'hidden' || stat?.aversion === 1) {
+        this.noteFinalAcl(step);
+        store.items.settle(job.id, [{ seq: step.seq, fault: null }]);
+      } else store.items.amend(job.id, step.seq, { wasSent: false });
+    }
+  }
+
+  private requireLatest(cluster: ClusterSettings, { path }: FinishStep): Promise<void> {
+    return this.send(cluster, async (client) => {
+      await client.sync(path);
+      await lineageOf(cluster.id).requireSameSince(this.context.job.at, 'The plan');
+    });
+  }
+
   /** Returns whether the step failed. */
   private async run(step: FinishStep, skipsMissing = false): Promise<boolean> {
     const { job, store, clusterOf } = this.context;
@@ -62,10 +77,7 @@ export class FinishRun {
     await pacesOf(cluster).writes.wait(1);
     let fault: ItemFailure | null | 'stopped';
     try {
-      await this.send(cluster, async (client) => {
-        await client.sync(step.path);
-        await lineageOf(cluster.id).requireSameSince(job.at, 'The plan');
-      });
+      await this.requireLatest(cluster, step);
       fault = await (step.op === 'counter' ? this.advance(cluster, step) : this.setFinalAcl(cluster, step));
     } catch (error) {
       fault = failureOf(error);
@@ -90,10 +102,14 @@ export class FinishRun {
     const { job, cancelled } = this.context;
     const {
       path,
-      args: { next = 0 },
+      args: { next = 0, kind },
     } = step;
-    if ((await this.send(cluster, (client) => readCounter(client, path))) === null)
-      return failureForCode('NONODE');
+    const counter = await this.send(cluster, (client) => readCounter(client, path));
+    if (counter === null) return failureForCode('NONODE');
+    // These concern steps that the run has added. Members delete an empty container once its counter is above 0.
+    if (counter === 0 && kind?.kind === 'container') return null;
+    if (next - counter > 2 * counterLimits.needed.each)
+      return { code: 'COUNTER', message: `Its sequence counter is too far behind ${next}. ${lowCounter}` };
     const entry = this.openEntry(step);
     const load = loadWatchOf(cluster);
     let left = next;
@@ -156,14 +172,19 @@ export class FinishRun {
       return true;
     });
     if (!isSet) return changedFailure;
-    // The step is part of the create. Undo compares the znode with that entry, and must not see a conflict.
+    if (wasSent) this.noteFinalAcl(step);
+    return null;
+  }
+
+  /** The step is part of the create. Undo compares the znode with that entry, and must not see a conflict. */
+  private noteFinalAcl(step: FinishStep): void {
+    const { acl = [] } = step.args;
     journalOutcome((journal) => {
-      const created = journal.findItem(job.id, { ...step, op: 'create' });
-      if (!wasSent || created?.row.outcome !== 'done' || created.after === null) return;
+      const created = journal.findItem(this.context.job.id, { ...step, op: 'create' });
+      if (created?.row.outcome !== 'done' || created.after === null) return;
       const after = { ...created.after, acl: [...acl], aclHash: aclHash(acl), aversion: 1 };
       journal.settle(created.row.id, { outcome: 'done', after });
     });
-    return null;
   }
 }
 

@@ -1,4 +1,3 @@
-import type { Acl } from '@/lib/protocol/data';
 import { absolutePath, isDescendant, parentPath } from '@/lib/protocol/path';
 import type { ImportNode } from '@/lib/data/imports/imported';
 import { counterInFile } from '@/lib/data/subtree/counter-plan';
@@ -15,7 +14,6 @@ export interface Ancestor {
   /** Whether it can have children: it will exist, and is not ephemeral. */
   readonly canBeParent: boolean;
   readonly isNew: boolean;
-  readonly acl: readonly Acl[] | null;
 }
 
 interface Frame extends Ancestor {
@@ -64,13 +62,10 @@ export class ImportAncestors {
     return this.frames.at(-1) ?? null;
   }
 
-  push(
-    { path, cversion }: Pick<TargetNode, 'path' | 'cversion'>,
-    { canBeParent, isNew, acl }: Ancestor,
-  ): void {
+  push({ path, cversion }: Pick<TargetNode, 'path' | 'cversion'>, { canBeParent, isNew }: Ancestor): void {
     const parent = this.frames.at(-1);
     if (parent !== undefined) parent.children += 1;
-    this.frames.push({ canBeParent, isNew, acl, path, cversion: cversion ?? null, children: 0 });
+    this.frames.push({ canBeParent, isNew, path, cversion: cversion ?? null, children: 0 });
   }
 
   end(): void {

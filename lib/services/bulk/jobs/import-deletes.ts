@@ -2,10 +2,9 @@ import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { pathSuffix } from '@/lib/protocol/path';
-import type { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import type { Staging } from '../transfer/staging';
-import { aclLoss } from './losses';
+import { aclLoss } from './checks/losses';
 import type { PlanBuilder } from './plan';
 import { TreeDeletes } from './tree-deletes';
 
@@ -26,10 +25,10 @@ export interface PruneOptions {
  */
 export async function pruneTrees(
   { cluster, target, roots, staging, isExplicit }: PruneOptions,
-  acls: PlannedAcls,
   plan: PlanBuilder,
 ): Promise<void> {
-  const deletes = new TreeDeletes(cluster, acls, plan);
+  const { acls, parents } = await plan.checksOf(cluster.id);
+  const deletes = new TreeDeletes(cluster, plan);
   const client = clusterSession(cluster).use();
   const isUnread = (at: string): boolean => !isExplicit && (!staging.isUnreadKnown || staging.isUnread(at));
   await plan.visit(
@@ -48,7 +47,7 @@ export async function pruneTrees(
         return deletes.add(node);
       }
       deletes.keep(place);
-      acls.note(path, acl);
+      if (stat?.numChildren !== 0) parents.noteExisting(path, node);
       // Its children are missing from the plan, even though it is kept.
       if (isKept && node.isTooWide !== true) return;
       if (isLive) plan.skip(path, 'ephemeral');

@@ -5,7 +5,7 @@ import { aclView } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import { ancestorPaths, isDescendant, parentPath } from '@/lib/protocol/path';
 import { limitsPath, parseLimits, quotaRoot, statsPath } from '@/lib/protocol/quota';
-import type { NewItem } from './job-items';
+import type { NewItem } from './item';
 import type { PlanBuilder } from './plan';
 
 /** Plans the quotas of an imported backup as changes of the znodes that store them, so that undo covers them too. */
@@ -31,8 +31,8 @@ export class ImportQuotas {
     plan.noteApprovalAt(cluster.id, owner);
     if (change.isEarly) plan.quotas.raise(owner, parseLimits(limits));
     for (const write of change.writes)
-      if (change.isEarly) plan.add(this.itemOf(write));
-      else plan.addLast(this.itemOf(write));
+      if (change.isEarly) await plan.add(this.itemOf(write));
+      else await plan.addLast(this.itemOf(write));
   }
 
   /** As in the quota dialog, the parent is included, so that users cannot lift the quota of their own subtree. */

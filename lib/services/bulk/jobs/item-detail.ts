@@ -10,7 +10,7 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { imageOf, readParts } from '@/lib/services/core/journal/image';
 import { journal } from '@/lib/services/core/journal/journal';
 import { afterOf, beforeOf, checkItem, prepareItem, type ItemFailure } from './apply';
-import type { JobItem } from './job-items';
+import type { JobItem } from './item';
 import { JobGate } from './job-gate';
 import { findJob, jobs } from './registry';
 

@@ -2,122 +2,165 @@ import 'server-only';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { aclOf } from '@/lib/protocol/acl';
-import { createdStat, type Stat } from '@/lib/protocol/data';
-import { isKeeperError, type ErrorName } from '@/lib/protocol/errors';
-import { failureOf, type MultiResult } from '@/lib/protocol/multi';
 import { isDescendant } from '@/lib/protocol/path';
 import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
 import { alwaysAcceptedBytes, knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
 import {
+  beforeOf,
   dependencyFailure,
-  failureForCode,
   notDone,
-  operationOf,
-  sent,
-  sessionErrors,
+  unsent,
   type AppliedItem,
+  type ItemFailure,
+  type PendingItem,
   type PreparedItem,
 } from './apply';
+import { requestBytes, transactionBytesMax, transactionRoom } from './checks/request-size';
 import { withFirstChildren } from './expiring-parents';
+import { sendAlone, sendTransaction } from './item-requests';
 
 /** Sends checked items to one cluster, in as few transactions as fit. If an item fails, the others are sent again. */
 
-/** Other clients' writes wait behind a transaction, and the members' own packets are larger than the request. */
-const transactionBytesMax = 262_144;
-/** The bytes of an operation without its texts, and of an ACL entry without its texts. */
-const operationBytes = 32;
-const entryBytes = 12;
-/** After a failed transaction, the next ones are small at first, because more items may fail. */
-const sizeAfterFailure = 8;
-
-function bytesOf({ item: { path, args }, data, temporaryAcl }: PreparedItem, chroot: string): number {
-  let bytes = operationBytes + Buffer.byteLength(chroot + path) + (data?.byteLength ?? 0);
-  for (const { scheme, id } of temporaryAcl ?? args.acl ?? [])
-    bytes += entryBytes + Buffer.byteLength(scheme + id);
-  return bytes;
+/** At most one transaction, or one batch of ACLs, is ever between these two calls. */
+export interface TransactionLog {
+  readonly begin: (sending: readonly PendingItem[]) => void;
+  readonly settle: (results: readonly AppliedItem[]) => Promise<void>;
 }
 
-function statOf({ data }: PreparedItem, result: MultiResult | undefined, zxid: bigint): Stat | null {
-  if (result?.op === 'create') return createdStat(zxid, data?.byteLength ?? 0);
-  return result?.op === 'setData' || result?.op === 'create2' ? result.stat : null;
+/** After a failed transaction, the next ones are small at first, because more items may fail. */
+const sizeAfterFailure = 8;
+/** A single large request that ends the connection this often is too large for the members. After the first such request, once is enough. */
+const lossesOfOneMax = 3;
+
+function bytesOf(
+  { item: { op, path, args }, data, temporaryAcl, copy }: PreparedItem,
+  chroot: string,
+): number {
+  const bytes = requestBytes(
+    { op, path, valueBytes: data?.byteLength ?? 0, acl: temporaryAcl ?? args.acl },
+    chroot,
+  );
+  return copy === undefined ? bytes : bytes + requestBytes({ op, path: copy.path, valueBytes: 0 }, chroot);
 }
 
 /** The children of a failed create would fail too, and so would the parents of a failed delete. */
-function dependsOn({ item }: PreparedItem, { item: failed }: PreparedItem): boolean {
+function dependsOn({ item }: PreparedItem, { item: failed, fault }: AppliedItem): boolean {
+  if (fault === null) return false;
   if (failed.op === 'create') return isDescendant(item.path, failed.path);
   return failed.op === 'delete' && item.path !== '/' && isDescendant(failed.path, item.path);
-}
-
-/** Returns the results that a failure decides, and the items that are still to be sent. */
-function afterFailure(
-  items: readonly PreparedItem[],
-  culprit: PreparedItem,
-  error: ErrorName,
-): [AppliedItem[], PreparedItem[]] {
-  const { item } = culprit;
-  const rest = items.filter((one) => one !== culprit);
-  if (item.op === 'delete' && error === 'NONODE')
-    return [[{ item, fault: null, how: 'gone', before: null, after: null }], rest];
-  const blocked = rest.filter((one) => dependsOn(one, culprit));
-  return [
-    [
-      notDone(culprit, failureForCode(error)),
-      ...blocked.map((one) => notDone(one, dependencyFailure(item.path))),
-    ],
-    rest.filter((one) => !dependsOn(one, culprit)),
-  ];
 }
 
 export class ItemSender {
   private bytesMax = transactionBytesMax;
   /** The transactions in a row during which the connection ended. */
   private losses = 0;
+  /** The item that was alone in the last of them, and in how many. */
+  private lostAlone = { seq: -1, count: 0 };
+  /** The smallest request that the members are known to refuse. */
+  private refusedBytes = Infinity;
 
   constructor(private readonly cluster: ClusterSettings) {}
 
   /** All items must have the same operation. Throws only errors that concern no single item. */
-  async send(client: ZooKeeperClient, items: readonly PreparedItem[]): Promise<AppliedItem[]> {
-    if (items[0]?.item.op === 'acl') return this.timed(items.length, () => sendAcls(client, items));
-    const results: AppliedItem[] = [];
+  async send(client: ZooKeeperClient, items: readonly PreparedItem[], log: TransactionLog): Promise<void> {
+    if (items[0]?.item.op === 'acl') {
+      // A transaction cannot contain setACL.
+      const all = () => Promise.all(items.map((one) => sendAlone(client, one)));
+      return log.settle(await this.logged(items, log, all));
+    }
     let size = items.length;
     for (let left = items; left.length > 0;) {
       const part = this.leadingPart(left, size, client.chroot);
-      try {
-        const { value, zxid } = await this.timed(part.length, () => client.tryMulti(part.map(operationOf)));
-        this.losses = 0;
-        const failed = failureOf(value);
-        const place = { session: client.status.sessionId, zxid };
-        const [decided, rest] =
-          failed === null
-            ? [part.map((one, at) => sent(one, statOf(one, value[at], zxid), place)), left.slice(part.length)]
-            : afterFailure(left, part[failed.index]!, failed.name);
-        results.push(...decided);
-        left = rest;
-        size = failed === null ? Math.min(items.length, size * 2) : Math.max(failed.index, sizeAfterFailure);
-      } catch (error) {
-        if (!isConnectionFault(error, 'tooLarge')) throw this.noteLoss(error);
-        size = Math.ceil(part.length / 2);
-        if (part.length > 1) continue;
-        results.push(
-          notDone(part[0]!, {
-            code: 'TOO_LARGE',
-            message: `It is too large to be written: ${error.message}.`,
-          }),
-        );
-        left = left.slice(1);
+      const results = await this.sendPart(client, part, log);
+      const culprit = results.find(({ how }) => how === 'not' || how === 'gone');
+      if (culprit !== undefined) {
+        const blocked = left.filter((one) => dependsOn(one, culprit));
+        const ended = new Set([culprit.item, ...blocked.map(({ item }) => item)]);
+        await log.settle([
+          culprit,
+          ...blocked.map((one) => notDone(one, dependencyFailure(culprit.item.path))),
+          ...results.filter(({ item }) => !ended.has(item)),
+        ]);
+        left = left.filter(({ item }) => !ended.has(item));
+        size = Math.max(results.indexOf(culprit), sizeAfterFailure);
+        continue;
       }
+      await log.settle(results);
+      const isSent = results[0]!.how === 'sent';
+      if (isSent) left = left.slice(part.length);
+      size = isSent ? Math.min(items.length, size * 2) : Math.ceil(part.length / 2);
     }
-    return results;
   }
 
-  private timed<T>(count: number, send: () => Promise<T>): Promise<T> {
-    return loadWatchOf(this.cluster).timeWrite(count, send);
+  /** Sends one transaction. If it fails, all items but the cause are `unsent`. The caller settles the results. */
+  sendTogether(
+    client: ZooKeeperClient,
+    items: readonly PreparedItem[],
+    log: TransactionLog,
+  ): Promise<AppliedItem[]> {
+    return this.logged(items, log, () => sendTransaction(client, items));
+  }
+
+  /** All results are `unsent` if the part is too large, and can be divided. */
+  private async sendPart(
+    client: ZooKeeperClient,
+    part: readonly PreparedItem[],
+    log: TransactionLog,
+  ): Promise<AppliedItem[]> {
+    const first = part[0]!;
+    const bytes = bytesOf(first, client.chroot);
+    // A transaction adds headers, for which the largest values leave no room.
+    const isAlone = part.length === 1 && bytes > alwaysAcceptedBytes && first.copy === undefined;
+    const lossesMax = this.refusedBytes === Infinity ? lossesOfOneMax : 1;
+    if (isAlone && this.lostAlone.seq === first.item.seq && this.lostAlone.count >= lossesMax)
+      this.refusedBytes = Math.min(this.refusedBytes, bytes);
+    if (bytes >= this.refusedBytes)
+      return [notDone(first, this.refusal(first)), ...part.slice(1).map(({ item }) => unsent(item))];
+    try {
+      return await (isAlone
+        ? this.logged(part, log, async () => [await sendAlone(client, first)])
+        : this.sendTogether(client, part, log));
+    } catch (error) {
+      if (!isConnectionFault(error, 'tooLarge')) throw error;
+      if (part.length > 1) return part.map(({ item }) => unsent(item));
+      return [
+        notDone(first, { code: 'TOO_LARGE', message: `It is too large to be written: ${error.message}.` }),
+      ];
+    }
+  }
+
+  private refusal({ data }: PreparedItem): ItemFailure {
+    return {
+      code: 'TOO_LARGE',
+      message:
+        `Its value has ${data?.byteLength ?? 0} bytes, and members close the connection for a request of ${this.refusedBytes} bytes. ` +
+        `Their jute.maxbuffer is probably lower than the ${this.limit} bytes that the console assumes. ` +
+        'Raise it, or set juteMaxBuffer in zoodeck.yaml.',
+    };
+  }
+
+  private get limit(): number {
+    return this.cluster.juteMaxBuffer ?? knownRequestLimit(this.cluster.id);
+  }
+
+  private async logged(
+    items: readonly PreparedItem[],
+    log: TransactionLog,
+    send: () => Promise<AppliedItem[]>,
+  ): Promise<AppliedItem[]> {
+    log.begin(items.map((one) => ({ item: one.item, before: beforeOf(one) })));
+    try {
+      const results = await loadWatchOf(this.cluster).timeWrite(items.length, send);
+      this.losses = 0;
+      return results;
+    } catch (error) {
+      if (isConnectionFault(error, 'outcomeUnknown')) this.noteLoss(items);
+      throw error;
+    }
   }
 
   private leadingPart(items: readonly PreparedItem[], size: number, chroot: string): readonly PreparedItem[] {
-    const limit = this.cluster.juteMaxBuffer ?? knownRequestLimit(this.cluster.id);
-    let room = Math.min(this.bytesMax, limit / 2);
+    let room = Math.min(this.bytesMax, transactionRoom(this.limit));
     const end = items.findIndex((one, at) => ((room -= bytesOf(one, chroot)) < 0 || at >= size) && at > 0);
     if (end < 0) return items;
     const all = items.map(({ item }) => item);
@@ -127,26 +170,9 @@ export class ItemSender {
   }
 
   /** Members close the connection if their jute.maxbuffer is lower than the console assumes. */
-  private noteLoss(error: unknown): unknown {
-    if (isConnectionFault(error, 'outcomeUnknown') && (this.losses += 1) >= 2)
-      this.bytesMax = Math.max(alwaysAcceptedBytes / 2, this.bytesMax / 4);
-    return error;
+  private noteLoss(items: readonly PreparedItem[]): void {
+    if ((this.losses += 1) >= 2) this.bytesMax = Math.max(alwaysAcceptedBytes / 2, this.bytesMax / 4);
+    const seq = items.length === 1 ? items[0]!.item.seq : -1;
+    this.lostAlone = { seq, count: seq === this.lostAlone.seq ? this.lostAlone.count + 1 : 1 };
   }
-}
-
-/** A transaction cannot contain setACL, so each is a separate request. */
-async function sendAcls(client: ZooKeeperClient, items: readonly PreparedItem[]): Promise<AppliedItem[]> {
-  return Promise.all(
-    items.map(async (one) => {
-      const { path, args } = one.item;
-      try {
-        const { value, zxid } = await client.setACL(path, aclOf(args.acl ?? []), args.version ?? 0);
-        return sent(one, value, { session: client.status.sessionId, zxid });
-      } catch (error) {
-        if (isKeeperError(error) && !sessionErrors.includes(error.code))
-          return notDone(one, failureForCode(error.code));
-        throw error;
-      }
-    }),
-  );
 }

@@ -9,7 +9,7 @@ import { ValueGate, type GateOptions, type ImageOrigin } from '@/lib/services/co
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { imageOf } from '@/lib/services/core/journal/image';
 import { laterAcls } from '@/lib/services/core/redaction/recorded-acls';
-import type { JobItem } from './job-items';
+import type { JobItem } from './item';
 import type { JobRecord } from './job-store';
 import { jobs } from './registry';
 

@@ -1,33 +1,17 @@
 import 'server-only';
-import type { AclEntry } from '@/lib/api/common';
-import type { Substitution } from '@/lib/api/comparisons';
 import type { FinishOp, ItemOp, JobItemRow, JobOp } from '@/lib/api/jobs';
 import { storedReader } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
-import type { Acl } from '@/lib/protocol/data';
-import type { NodeKind } from '@/lib/protocol/owners';
 
 import { clusterOfKey, journalKey } from '@/lib/services/core/databases/journal-keys';
 import { countOfSizesWithin, countWithin } from '@/lib/services/core/databases/within-bytes';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { prepareForRows, type RunForRows } from '@/lib/store/sqlite/many-rows';
+import { isStep, lastStage, stages, stageSize, type FinishStep, type ItemArgs, type JobItem } from './item';
 import { storedItemArgs } from './stored-job';
 import { inSteps, stepRows, writeInSteps } from '@/lib/services/core/databases/steps';
 
 /** The items of all jobs. There may be millions, so each query reads a bounded range of an index. */
-
-/** Items run in sequence order. Each change has its own range of numbers, and deletes are numbered downwards. */
-export const stages: Readonly<Record<ItemOp, number>> = {
-  create: 0,
-  counter: 0,
-  finalAcl: 0,
-  set: 1,
-  acl: 2,
-  delete: 3,
-};
-/** Quotas are set after everything else. */
-export const lastStage = 4;
-export const stageSize = 2 ** 40;
 
 export const itemStates = { pending: 0, done: 1, failed: 2, skipped: 3 } as const;
 const { pending, done: succeeded, failed: failedState, skipped } = itemStates;
@@ -36,76 +20,6 @@ const byState = 'jobItems INDEXED BY jobItemsByState';
 /** The number of rows that are read or deleted at a time, so that other requests are served in between. */
 const pageRows = 1_000;
 const dropBytesMax = 16 * 2 ** 20;
-
-/** Items do not store the size of smaller values that they read. */
-export const largeReadBytes = 1_024;
-
-export interface ItemArgs {
-  /** The expected data version for a set or a delete, or the ACL version for an ACL change. */
-  readonly version?: number;
-  /** The expected ACL version, for a delete. */
-  readonly aversion?: number;
-  /** For a delete: the ACL with that version, which saves reading it again for the journal. */
-  readonly seenAcl?: readonly Acl[];
-  /** For a cleanup by age: these show whether a child was created since the plan, even if it is gone again. */
-  readonly cversion?: number;
-  readonly numChildren?: number;
-  /** These zxids, in hex, identify the intended znode. */
-  readonly czxid?: string;
-  readonly mzxid?: string;
-  readonly acl?: readonly AclEntry[];
-  /** For an ACL change: the znode may end with its session at any time, which is no failure. */
-  readonly isEphemeral?: boolean;
-  /** The bytes of other or older values that running this item reads. Set above `largeReadBytes`. */
-  readonly reads?: number;
-  /** The kind of znode to create, or that a delete removes. The default is persistent. */
-  readonly kind?: NodeKind;
-  /** For a create: `acl` is set by a later step. Until then, the ACL also lets the console restore this. */
-  readonly temporaryAcl?: 'children' | 'counter';
-  /** For a counter: the number of the next sequential child. */
-  readonly next?: number;
-  /** For a final ACL: it was sent, so it may be set even if the reply was lost. */
-  readonly wasSent?: boolean;
-  /** The value comes from a recorder, which is not restricted by ACLs. */
-  readonly isRecorded?: boolean;
-  /** For a set of a recorded value: the ACL that the znode had at that time. */
-  readonly recordedAcl?: readonly AclEntry[];
-  /** The id of the change that this item undoes, with all later changes of the znode. */
-  readonly undoes?: number;
-  /** For a sync: the replacements that rules made in the value. */
-  readonly substitutions?: readonly Substitution[];
-  /** For a sync: the value has ignored fields of the left side. */
-  readonly copiesIgnored?: boolean;
-  /** The znode from which a create reads its value when it runs. */
-  readonly source?: {
-    readonly cluster: string;
-    readonly path: string;
-    readonly czxid: string;
-    readonly mzxid: string;
-  };
-}
-
-export interface NewItem {
-  readonly cluster: string;
-  readonly op: JobOp;
-  readonly path: string;
-  readonly args: ItemArgs;
-  readonly data?: Buffer | null;
-  /** For a create: the znode's sequence counter in the source. Only planning uses it. */
-  readonly counter?: number;
-}
-
-export interface JobItem extends NewItem {
-  readonly seq: number;
-}
-
-/** An item that completes the creates before it. */
-export interface FinishStep extends Pick<JobItem, 'seq' | 'cluster' | 'path' | 'args'> {
-  readonly op: FinishOp;
-}
-
-const isStep = <Item extends { readonly op: ItemOp }>(item: Item): item is Item & { op: FinishOp } =>
-  item.op === 'counter' || item.op === 'finalAcl';
 
 export interface ItemResult {
   readonly seq: number;
@@ -212,7 +126,7 @@ export class JobItems {
     return (end < 0 ? rows : rows.slice(0, end)).map((row) => itemOf(this.db, row));
   }
 
-  /** Stores the results. Each item must be settled only once. */
+  /** Stores the results, which also answer all that the job has sent. Each item must be settled only once. */
   settle(job: string, results: readonly ItemResult[]): void {
     const update = this.db.prepare(
       `UPDATE OR FAIL jobItems SET state = ?, code = ?, message = ?, data = NULL
@@ -224,7 +138,7 @@ export class JobItems {
       for (const { seq, fault } of results)
         if (fault !== null) update.run(failedState, fault.code, fault.message, job, `[${seq}]`);
       this.db
-        .prepare('UPDATE jobs SET done = done + ?, faults = faults + ? WHERE id = ?')
+        .prepare('UPDATE jobs SET done = done + ?, faults = faults + ?, sent = NULL WHERE id = ?')
         .run(done.length, results.length - done.length, job);
     })();
   }
@@ -241,6 +155,25 @@ export class JobItems {
     return this.db
       .prepare(`SELECT ${rowColumns} FROM jobItems WHERE job = ? AND seq > ? ORDER BY seq LIMIT ?`)
       .all(job, after, limit) as JobItemRow[];
+  }
+
+  /** Like `page`, for the items that are not done. */
+  pageOfRest(job: string, { after = -1, limit }: ItemsQuery): JobItemRow[] {
+    const query = this.db.prepare(
+      `SELECT ${rowColumns} FROM ${byState} WHERE job = ? AND jobItems.state = ? AND seq > ? ORDER BY seq LIMIT ?`,
+    );
+    const rows = [pending, failedState, skipped].flatMap(
+      (state) => query.all(job, state, after, limit) as JobItemRow[],
+    );
+    return rows.sort((one, other) => one.seq - other.seq).slice(0, limit);
+  }
+
+  /** Returns the last number in the stage of the creates and their steps. */
+  lastOfCreates(job: string): number {
+    const query = this.db.prepare(
+      'SELECT coalesce(max(seq), -1) AS seq FROM jobItems WHERE job = ? AND seq < ?',
+    );
+    return (query.get(job, stageSize) as { seq: number }).seq;
   }
 
   /** Like `page`, for one operation. It may be rare among the items of its stage. */
@@ -344,12 +277,12 @@ export class JobItems {
     ];
   }
 
-  faults(job: string, limit: number): { path: string; code: string; message: string }[] {
+  faults(job: string, limit: number): { op: ItemOp; path: string; code: string; message: string }[] {
     return this.db
       .prepare(
-        `SELECT path, code, message FROM ${byState} WHERE job = ? AND state = ${failedState} ORDER BY seq LIMIT ?`,
+        `SELECT op, path, code, message FROM ${byState} WHERE job = ? AND state = ${failedState} ORDER BY seq LIMIT ?`,
       )
-      .all(job, limit) as { path: string; code: string; message: string }[];
+      .all(job, limit) as ReturnType<JobItems['faults']>;
   }
 
   sample(job: string, limit: number): { op: ItemOp; path: string }[] {

@@ -2,25 +2,16 @@ import 'server-only';
 import { keptJobBytesMax, type NodeImage } from '@/lib/api/changes';
 import type { JobView } from '@/lib/api/jobs';
 import { clock } from '@/lib/config/clock';
-import { aclOf } from '@/lib/protocol/acl';
 import { journal, journalFirst, journalOutcome, journalSafely } from '@/lib/services/core/journal/journal';
-import { intendedOf } from '@/lib/services/core/journal/image';
-import {
-  imageFingerprint,
-  outcomeOf,
-  type Outcome,
-  type SentChange,
-} from '@/lib/services/core/journal/outcome-of';
 import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
 import type { AppliedEntries, NewChange, Settled } from '@/lib/services/core/journal/entry-writer';
 import type { AppliedItem, PendingItem } from './apply';
-import type { JobItem } from './job-items';
+import type { JobItem } from './item';
 import type { JobRecord } from './job-store';
 
 /**
- * The journal entries for the znodes of one job. Each entry is opened with the znode's current state before its chunk
- * is sent, and settled by the reply. If the reply is lost or the console stops, the next read of the znode settles it,
- * so the previous state is always kept.
+ * The journal entries for the znodes of one job. Each entry is opened with the znode's current state before its
+ * transaction is sent, so the previous state is kept even if the reply is lost or the console stops.
  */
 
 type ItemKey = Pick<JobItem, 'cluster' | 'op' | 'path'>;
@@ -32,28 +23,9 @@ type Kept = JobView['undo']['kept'];
 const withoutValue = (image: NodeImage | null): NodeImage | null =>
   image === null || image.data === null ? image : { ...image, data: null, dataOmitted: 'tooLarge' };
 
-/** An unsettled entry, with the marks that identify the znode's previous state. */
-interface OpenEntry {
-  readonly id: number;
-  readonly before: SentChange['before'];
-}
-
-const outcomes = { notApplied: 'failed', unclear: 'unknown' } as const;
-
-function lostOutcome({ item, before: now }: AppliedItem, { before }: OpenEntry): Outcome {
-  const { op, path, args, data } = item;
-  // The value of a copy is only read when it runs.
-  if (now === null || (args.source !== undefined && op !== 'delete'))
-    return { found: 'unclear', why: 'hidden', node: null };
-  const intended = intendedOf(data ?? null, args.acl === undefined ? null : aclOf(args.acl));
-  return outcomeOf({ kind: op, path, before, intended }, { nodes: [{ path, image: now }], births: null });
-}
-
 export class JobJournal {
-  /** Entries whose outcome is unknown, by item. */
-  private readonly open = new Map<string, OpenEntry>();
-  /** Items whose entry the last `begin` opened. */
-  private sent = new Set<string>();
+  /** The ids of the entries whose outcome is unknown, by item. */
+  private readonly open = new Map<string, number>();
 
   get keepsImages(): boolean {
     return this.kept === 'all' || this.kept === 'versions';
@@ -71,29 +43,22 @@ export class JobJournal {
   constructor(private readonly job: JobRecord) {
     this.kept = job.facts.undo.kept;
     const unsettled = journalSafely((journal) => journal.openItems(job.id)) ?? [];
-    for (const { id, cluster, kind, path, before } of unsettled)
-      this.open.set(keyOf({ cluster, op: kind as JobItem['op'], path }), { id, before });
+    for (const { id, cluster, kind, path } of unsettled)
+      this.open.set(keyOf({ cluster, op: kind as JobItem['op'], path }), id);
   }
 
-  wasSent(item: JobItem): boolean {
-    return this.open.has(keyOf(item));
-  }
-
-  /** Opens the entries of a chunk. They replace those of an earlier attempt that did not apply these items. */
+  /** Opens the entries of a transaction. They replace those of an earlier attempt that did not apply these items. */
   begin(sending: readonly PendingItem[]): void {
     if (this.kept === 'nothing') return;
     const keys = sending.map(({ item }) => keyOf(item));
-    const stale = keys.map((key) => this.open.get(key)?.id).filter((id) => id !== undefined);
+    const stale = keys.map((key) => this.open.get(key)).filter((id) => id !== undefined);
     for (const key of keys) this.open.delete(key);
-    this.sent = new Set(keys);
     const entries = sending.map(({ item, before }) => this.entryOf(item, { before }));
     const ids = journalFirst((journal) => {
       journal.drop(stale);
       return journal.addAll(entries);
     });
-    ids.forEach((id, index) =>
-      this.open.set(keys[index]!, { id, before: imageFingerprint(sending[index]!.before) }),
-    );
+    ids.forEach((id, index) => this.open.set(keys[index]!, id));
   }
 
   settle(results: readonly AppliedItem[]): void {
@@ -103,19 +68,19 @@ export class JobJournal {
     const dropped: number[] = [];
     const added: NewChange[] = [];
     for (const result of results) {
-      const key = keyOf(result.item);
-      const open = this.open.get(key);
+      const { item, how, fault, place } = result;
+      const key = keyOf(item);
+      const id = this.open.get(key);
       this.open.delete(key);
-      if (open !== undefined && result.how === 'gone') dropped.push(open.id);
-      else if (open !== undefined && result.place !== undefined && result.fault === null) {
-        if (!applied.has(result.place)) applied.set(result.place, []);
-        applied.get(result.place)!.push({ id: open.id, after: this.imageOf(result.after) });
-      } else if (open !== undefined)
-        settled.push({ id: open.id, ...this.settlementOf(result, this.sent.has(key) ? null : open) });
-      else if (result.fault !== null || result.how === 'sent')
-        added.push(this.entryOf(result.item, { ...result, ...this.settlementOf(result, null) }));
+      if (id === undefined) {
+        if (fault !== null || how === 'sent')
+          added.push(this.entryOf(item, { ...result, ...this.settlementOf(result) }));
+      } else if (how === 'gone' || how === 'unsent') dropped.push(id);
+      else if (place !== undefined && fault === null) {
+        if (!applied.has(place)) applied.set(place, []);
+        applied.get(place)!.push({ id, after: this.imageOf(result.after) });
+      } else settled.push({ id, ...this.settlementOf(result) });
     }
-    this.sent.clear();
     journalOutcome((journal) => {
       journal.settleApplied([...applied].map(([sent, entries]) => ({ sent, entries })));
       journal.settleAll(settled);
@@ -124,17 +89,11 @@ export class JobJournal {
     });
   }
 
-  /** `lost` is the entry of an attempt whose reply was lost. A failed retry does not prove that this attempt failed. */
-  private settlementOf(result: AppliedItem, lost: OpenEntry | null): Omit<Settled, 'id'> {
-    const { item, fault, after, place } = result;
+  private settlementOf({ how, fault, after, place }: AppliedItem): Omit<Settled, 'id'> {
     if (fault === null) return { outcome: 'done', after: this.imageOf(after), sent: place };
-    const { code, message } = fault;
-    if (result.how === 'sent')
-      return { outcome: 'done', code, message, dropsBefore: true, after: this.imageOf(after), sent: place };
-    const now = lost === null ? null : lostOutcome(result, lost);
-    if (now === null) return { outcome: 'failed', code, message };
-    if (now.found !== 'applied') return { outcome: outcomes[now.found], code, message };
-    return { outcome: 'done', after: item.op === 'delete' ? null : this.imageOf(now.node?.image ?? null) };
+    if (how === 'sent')
+      return { outcome: 'done', ...fault, dropsBefore: true, after: this.imageOf(after), sent: place };
+    return { outcome: how === 'unknown' ? 'unknown' : 'failed', ...fault };
   }
 
   private imageOf(image: NodeImage | null): NodeImage | null {

@@ -7,10 +7,10 @@ import type { JobRecord } from './job-store';
 
 export const undoesEntry = ({ id, kind, at }: ChangeRow): UndoScope => ({ entry: { id, kind, at } });
 
-/** Returns the history entry that a job undoes completely. Ephemerals do not count, because nothing restores them. */
+/** Returns the history entry that a job undoes completely. Plans of earlier releases lack `omittedCount`. */
 export function undoneEntryOf({ facts }: JobRecord): number | null {
-  const { undoes, left, leftCount, undoneArchivedAt } = facts;
+  const { undoes, left, leftCount, omittedCount, undoneArchivedAt } = facts;
   if (undoneArchivedAt !== undefined) return null;
-  const isComplete = left.filter(({ why }) => why === 'ephemeral').length === leftCount;
-  return isComplete ? (undoes?.entry?.id ?? null) : null;
+  const omitted = omittedCount ?? leftCount - left.filter(({ why }) => why === 'ephemeral').length;
+  return omitted === 0 ? (undoes?.entry?.id ?? null) : null;
 }

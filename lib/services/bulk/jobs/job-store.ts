@@ -7,9 +7,12 @@ import type { Actor } from '@/lib/services/core/access/actor';
 import { storedActor } from '@/lib/services/core/access/stored-actor';
 
 import { CleanupStore } from './cleanup/cleanup-store';
+import { stepsAtOnce } from './item';
 import { JobItems } from './job-items';
 import type { Db } from '@/lib/store/sqlite/driver';
-import { storedError, storedFacts } from './stored-job';
+import type { Pairs } from './moves/pairs';
+import { SavedParents } from './saved-parents';
+import { storedError, storedFacts, storedSent, type SentItems } from './stored-job';
 import { catchUpLater } from '@/lib/services/core/disk/disk-state';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 
@@ -54,7 +57,11 @@ export type JobFacts = Omit<
   | 'items'
   | 'leastSeconds'
   | 'speed'
+  | 'move'
   | 'done'
+  | 'total'
+  | 'isPartial'
+  | 'unanswered'
   | 'faultCount'
   | 'faults'
   | 'error'
@@ -67,6 +74,10 @@ export type JobFacts = Omit<
   readonly touched?: readonly Touched[];
   /** The author of a plan that needs or has approval. Somebody else may have requested the approval. */
   readonly author?: Actor;
+  /** Set for a move and for the undo of one. An earlier release's job gets them when it next runs. */
+  readonly pairs?: Pairs;
+  /** The history dropped the job's entries while it was stopped, so it has only the later ones. */
+  readonly lacksEarlyEntries?: boolean;
 };
 
 export interface JobRecord {
@@ -192,6 +203,39 @@ export class JobStore {
   counts(job: string): Counts {
     const row = this.db.prepare('SELECT items, done, faults FROM jobs WHERE id = ?').get(job);
     return (row as Counts | undefined) ?? { items: 0, done: 0, faults: 0 };
+  }
+
+  /** Call this before the items are sent. Their results clear it. */
+  noteSent(job: string, sent: SentItems): void {
+    this.db.prepare('UPDATE jobs SET sent = ? WHERE id = ?').run(JSON.stringify(sent), job);
+  }
+
+  sentOf(job: string): SentItems {
+    const row = this.db.prepare('SELECT sent FROM jobs WHERE id = ?').get(job) as
+      | { sent: string | null }
+      | undefined;
+    return parseStored(storedSent, row?.sent ?? '{}', `job ${job}`);
+  }
+
+  /** Counts the changes that were sent, and whose outcome is not stored. */
+  unansweredOf({ id, head, facts }: JobRecord): number {
+    if (head === null) return 0;
+    if (facts.cleanup !== undefined) return this.cleanupOf(id).progress.sending.length;
+    const steps = facts.ops.finalAcl === undefined ? [] : this.items.nextSteps(id, stepsAtOnce);
+    return this.sentOf(id).seqs.length + steps.filter(({ args }) => args.wasSent === true).length;
+  }
+
+  /** A job that was stopped or interrupted after its last change has ended like any other. */
+  withFinalState(job: JobRecord): JobRecord {
+    if (job.head === null || (job.state !== 'interrupted' && job.state !== 'cancelled')) return job;
+    const { items, done, faults } = this.counts(job.id);
+    const { skipped, partial } = this.cleanupOf(job.id).progress;
+    if (done + faults + skipped.znodes < items || partial !== null) return job;
+    return { ...job, state: faults === 0 ? 'done' : 'failed', error: null };
+  }
+
+  parentsOf(job: string): SavedParents {
+    return new SavedParents(this.db, job);
   }
 
   cleanupOf(job: string): CleanupStore {

@@ -1,33 +1,25 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { ApiError, isApiError } from '@/lib/api/errors';
+import { ApiError } from '@/lib/api/errors';
 import { ruleKindOf } from '@/lib/api/job-kinds';
 import { confirmOf } from '@/lib/api/job-risk';
 import type { ApprovalRequest, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { asActor, currentActor, type Actor } from '@/lib/services/core/access/actor';
 import { currentAuditContext, type AuditContext } from '@/lib/services/core/audit/context';
-import { recordAuditEvent } from '@/lib/services/core/audit/note';
-import { journalFirst, journalOutcome } from '@/lib/services/core/journal/journal';
-import type { Settlement } from '@/lib/services/core/journal/entry-writer';
-import { lostRace } from '@/lib/services/core/journal/recreated';
-import { asApiError } from '@/lib/services/core/clusters/failures';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
-import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { asJournaled, type JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
 import { requireAllowed } from '@/lib/services/core/access/decide';
 import { needsLogin } from '@/lib/services/core/access/person';
 import { pathNeedsApproval } from '@/lib/services/core/access/second-person';
-import { clusterChanged } from '@/lib/services/core/probes/changed';
 import { decide, noteApproval, applyApprovalRule, applyNewApprovalRules } from './approval';
-import { CleanupRun } from './cleanup/cleanup-run';
-import type { CleanupStore } from './cleanup/cleanup-store';
-import { JobRun } from './job-run';
-import type { JobRecord, JobStore } from './job-store';
-import { undoneEntryOf } from './job-origin';
+import { discard, saveJob } from './job-end';
+import { openHead } from './job-head';
+import type { JobRecord } from './job-store';
+import { jobErrorOf, work } from './job-work';
+import { pairsOf } from './moves/job-pairs';
+import { deletesCopiesOf } from './moves/pairs';
 import { PlanBuilder } from './plan';
 import { finishCreates } from './plan-finish';
 import { plannerOf } from './planners';
@@ -36,7 +28,6 @@ import {
   findJob,
   isOwnJob,
   isResumable,
-  isUndone,
   jobs,
   planning,
   unsavedJobs,
@@ -44,11 +35,11 @@ import {
   trackJobWork,
   type ActiveJob,
 } from './registry';
-import { otherSourceOf, isSingle, permitsItem, requireItems, requireJobs, requireNeeded } from './touched';
+import { trySettlingJob } from './unanswered/settle-job';
+import { isSingle, permitsItem, requireItems, requireJobs, requireNeeded } from './touched';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { snapshotClusterId } from '@/lib/api/snapshots';
 import { openedSnapshot } from '@/lib/snapshot/opened-snapshot';
-import { catchUpLater } from '@/lib/services/core/disk/disk-state';
 import { requireDiskRoom } from '@/lib/services/core/disk/refusal';
 
 /** Bulk jobs: plans them in the background, runs and stops them, and resumes them after an interruption. */
@@ -95,6 +86,7 @@ export async function planJob(
       },
       remove: (seqs) => store.items.remove(id, seqs),
       amend: (seq, args) => store.items.amend(id, seq, args),
+      reserve: (parents) => store.parentsOf(id).save(parents),
       permits: (item) => permitsItem(item, actor, ruleKind),
     },
     () => active.stopAsked,
@@ -125,8 +117,7 @@ export async function planJob(
     .then(() => finishCreates(plan))
     .finally(() => plan.close())
     .then(async () => {
-      plan.flush();
-      plan.facts.quotas = await plan.quotas.excesses(plan.cancelled);
+      await plan.finish();
       saveJob(store, { ...job, facts: plan.facts, state: active.stopAsked ? 'cancelled' : 'planned' });
     })
     .catch((error: unknown) =>
@@ -138,37 +129,6 @@ export async function planJob(
     });
   trackJobWork([cluster], planned);
   return viewOf(job);
-}
-
-function jobErrorOf(cluster: ClusterSettings, job: JobRecord, error: unknown): NonNullable<JobView['error']> {
-  const known = asApiError(error, clusterSession(cluster), job.path);
-  if (isApiError(known)) {
-    const { code, message, details } = known;
-    return { code, message, ...(details['storable'] === true && { storable: true }) };
-  }
-  consoleHost().log.error(
-    { event: 'jobFailed', cluster: cluster.id, job: job.id, err: error },
-    'a job failed',
-  );
-  return { code: 'INTERNAL', message: 'An internal error occurred. See the console log for details.' };
-}
-
-/** Stores a job. A shutdown waits only briefly before it closes the database: the job is then interrupted, or must be planned again. */
-function saveJob(store: JobStore, job: JobRecord): void {
-  try {
-    store.put(job);
-  } catch (error) {
-    unsavedJobs().set(job.id, job);
-    catchUpLater(`job ${job.id}`, () => {
-      if (unsavedJobs().get(job.id) !== job) return;
-      store.put(job);
-      unsavedJobs().delete(job.id);
-    });
-    consoleHost().log.error(
-      { event: 'jobNotKept', job: job.id, err: error },
-      'the result of a job could not be stored',
-    );
-  }
 }
 
 function requireConfirmed(job: JobRecord, run: JobRunRequest): void {
@@ -190,12 +150,35 @@ function requireConfirmed(job: JobRecord, run: JobRunRequest): void {
 
 /** A plan must not run on another cluster that has since taken over the address. */
 async function requireSameClusters(job: JobRecord): Promise<void> {
-  if (job.state !== 'planned' && job.state !== 'waiting' && !isResumable(job)) return;
   for (const touched of jobs().store.items.clustersOf(job.id))
     await lineageOf(touched).requireSameSince(job.at, 'The plan');
   // The znodes of a backup have no zxids that would show the difference.
   if (job.facts.copy?.from.cluster === snapshotClusterId && (openedSnapshot()?.openedAt ?? 0) > job.at)
     throw new ApiError('CLUSTER_REPLACED', 'The plan copies from a snapshot that has since been replaced.');
+}
+
+/** The part of starting a job that must wait. A move of an earlier release gets its pairs here. */
+async function prepareToRun(job: JobRecord): Promise<void> {
+  if (job.state !== 'planned' && job.state !== 'waiting' && !isResumable(job)) return;
+  await requireSameClusters(job);
+  const { store } = jobs();
+  const pairs = job.facts.pairs === undefined ? await pairsOf(store, job.id) : null;
+  const current = pairs && (unsavedJobs().get(job.id) ?? store.get(job.id));
+  if (current && !jobs().busy.has(job.id)) saveJob(store, { ...current, facts: { ...current.facts, pairs } });
+}
+
+/** Across clusters, two opposite moves could each check its copies, and then delete those of the other. */
+function requireNoOppositeMove({ facts: { pairs } }: JobRecord): void {
+  const { store, busy } = jobs();
+  for (const id of pairs === undefined ? [] : busy.keys()) {
+    const { state, facts } = store.get(id) ?? {};
+    const other = state === 'running' ? facts?.pairs : undefined;
+    if (other !== undefined && (deletesCopiesOf(pairs!, other) || deletesCopiesOf(other, pairs!)))
+      throw new ApiError(
+        'TOO_MANY',
+        'Another job is moving these znodes. Wait for it to finish, or stop it.',
+      );
+  }
 }
 
 /** Running, forwarding or stopping somebody else's plan needs the permissions that the plan itself needs. */
@@ -214,7 +197,7 @@ export async function runJob(cluster: ClusterSettings, id: string, run: JobRunRe
   const mayBegin = (one: JobRecord): boolean =>
     (one.state === 'planned' || isResumable(one)) && !jobs().busy.has(id);
   const before = findJob(cluster, id);
-  await requireSameClusters(before);
+  await prepareToRun(before);
   if (mayBegin(before)) await applyNewApprovalRules(before);
   const job = findJob(cluster, id);
   if (!mayBegin(job)) return viewOf(job);
@@ -232,13 +215,14 @@ export async function decideJob(
   id: string,
   request: ApprovalRequest,
 ): Promise<JobView> {
-  if (request.decision === 'approve') await requireSameClusters(findJob(cluster, id));
+  if (request.decision === 'approve') await prepareToRun(findJob(cluster, id));
   // There is no await from here on: if two people approve at once, the second finds the job running.
   const decided = decide(cluster, id, request);
   if (!('job' in decided)) return decided;
   const { job, actor } = decided;
   requireChanges(job, actor);
   admitJob();
+  requireNoOppositeMove(job);
   noteApproval('approve', job);
   return begin(cluster, job, actor);
 }
@@ -254,8 +238,9 @@ function begin(cluster: ClusterSettings, job: JobRecord, actor: Actor): JobView 
   const { store } = jobs();
   const clusters = store.items.clustersOf(id).map(findCluster);
   const active = admitJob();
+  requireNoOppositeMove(job);
   // After an approval, the request is the approver's and the work is the requester's.
-  const head = job.head ?? asActor(actor, () => openHead(job, actor));
+  const head = job.head ?? asActor(actor, () => openHead(store, job, actor));
   const running: JobRecord = { ...job, state: 'running', actor, head, error: null };
   store.put(running);
   jobs().busy.set(id, active);
@@ -267,126 +252,15 @@ function begin(cluster: ClusterSettings, job: JobRecord, actor: Actor): JobView 
   return viewOf(running);
 }
 
-function openHead(job: JobRecord, actor: Actor): number {
-  const { items } = jobs().store.counts(job.id);
-  const entry = {
-    cluster: job.cluster,
-    at: clock.now(),
-    path: job.path,
-    // The path of several roots is their common ancestor, which is not deleted.
-    kind: job.kind === 'deleteTree' && job.facts.roots > 1 ? 'deleteChildren' : job.kind,
-    actor,
-    job: job.id,
-    items,
-    copy: job.facts.copy,
-    restoredTo: job.facts.restoredTo ?? null,
-    undoes: undoneEntryOf(job),
-  };
-  const head = journalFirst((journal) =>
-    journal.add({ ...entry, isJobHead: true, before: null, after: null }),
-  );
-  const source = otherSourceOf(job);
-  if (source !== null) {
-    const details = { job: job.id, items };
-    recordAuditEvent(
-      { act: job.kind, cluster: source, paths: [job.path], result: 'started', details },
-      actor,
-    );
-  }
-  return head;
-}
-
-async function work(
-  cluster: ClusterSettings,
-  job: JobRecord,
-  clusters: readonly ClusterSettings[],
-  active: ActiveJob,
-): Promise<void> {
-  const { store, busy } = jobs();
-  const releases = clusters.map((touched) => clusterSession(touched).hold());
-  const sent: JournaledWrite = { session: null, zxid: null };
-  // A reload can give an id to another ensemble while the job runs.
-  const known = new Map(consoleHost().settings.clusters.map((one) => [one.id, one]));
-  const clusterOf = (id: string): ClusterSettings => {
-    const current = findCluster(id);
-    return known.get(id) ?? current;
-  };
-  let ended: JobRecord;
-  let cleanup: CleanupStore | undefined;
-  try {
-    const context = { job, store, clusterOf, cancelled: () => active.stopAsked };
-    cleanup = job.facts.cleanup && store.cleanupOf(job.id);
-    const run = cleanup === undefined ? new JobRun(context) : new CleanupRun(context, cleanup);
-    ended = { ...job, state: await asJournaled(sent, () => run.run()) };
-  } catch (error) {
-    ended = {
-      ...job,
-      state: active.stopAsked ? 'cancelled' : 'interrupted',
-      error: jobErrorOf(cluster, job, error),
-    };
-  }
-  // A partly deleted child needs attention, unless its cluster is gone.
-  const isUnfinished = Boolean(cleanup?.progress.partial) && ended.error?.code !== 'CLUSTER_REPLACED';
-  if ((active.isInterrupted || isUnfinished) && ended.state === 'cancelled')
-    ended = { ...ended, state: 'interrupted' };
-  try {
-    saveJob(store, ended);
-    settleHead(store, ended, sent);
-    if (undoneEntryOf(ended) !== null) discardUndone(store, ended.cluster);
-  } catch (error) {
-    consoleHost().log.error(
-      { event: 'jobNotKept', job: job.id, err: error },
-      'the result of a job could not be stored',
-    );
-  } finally {
-    busy.delete(job.id);
-    for (const release of releases) release();
-    for (const touched of clusters) clusterChanged(touched);
-  }
-}
-
-/** An interrupted job needs no attention after its undo, unless it still has a partly deleted child. */
-function discardUndone(store: JobStore, cluster: string): void {
-  for (const job of store.listUnderWay(cluster))
-    if (job.state === 'interrupted' && isUndone(job) && store.cleanupOf(job.id).progress.partial === null)
-      discard(store, job);
-}
-
-function discard(store: JobStore, job: JobRecord): JobRecord {
-  const cancelled: JobRecord = { ...job, state: 'cancelled' };
-  store.put(cancelled);
-  settleHead(store, cancelled);
-  return cancelled;
-}
-
-function settleHead(store: JobStore, { id, head, state }: JobRecord, sent?: JournaledWrite): void {
-  if (head === null) return;
-  const { items, done, faults } = store.counts(id);
-  // The job lists these as errors, but they did change their znodes.
-  const raced = store.items.faults(id, faults).filter(({ code }) => code === lostRace.code).length;
-  const applied = done + raced;
-  const result: Settlement =
-    state === 'done' || (raced > 0 && applied === items)
-      ? { outcome: 'done' }
-      : {
-          outcome: 'failed',
-          code: state === 'cancelled' ? 'STOPPED' : null,
-          message: `${applied} of ${items} znodes; ${state}.`,
-        };
-  const { children } = store.cleanupOf(id).progress.skipped;
-  const skips = { code: 'CHILDREN_SKIPPED', message: `Skipped children: ${children}.` };
-  const note = raced > 0 ? { code: lostRace.code } : children > 0 && state === 'done' && skips;
-  journalOutcome((journal) => journal.settle(head, { ...result, ...note, items: applied, sent }));
-}
-
 /**
  * Stops a job after the current chunk, or cancels one that is not running. Applied changes are not undone, except that a
  * cleanup by age restores a partly deleted child.
  */
-export function stopJob(cluster: ClusterSettings, id: string): JobView {
-  const job = findJob(cluster, id);
-  requireControl(job);
+export async function stopJob(cluster: ClusterSettings, id: string): Promise<JobView> {
+  requireControl(findJob(cluster, id));
   const { store, busy } = jobs();
+  if (!busy.has(id)) await trySettlingJob(id);
+  const job = findJob(cluster, id);
   const active = busy.get(id);
   if (active !== undefined) active.stopAsked = true;
   else if (job.state === 'interrupted' && store.cleanupOf(id).progress.partial !== null) {

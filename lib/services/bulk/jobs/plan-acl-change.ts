@@ -1,23 +1,16 @@
 import 'server-only';
 import { sameAcl } from '@/lib/api/acl-rules';
-import type { AclEntry } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
 import { jobListedMax, type JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { topmost } from '@/lib/data/subtree/roots';
-import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
+import { aclView, hiddenDigest } from '@/lib/protocol/acl';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import { identitiesOf, restorerIn } from '@/lib/services/core/acls/identities';
-import {
-  authenticating,
-  permissionsLostUnder,
-  type EssentialPermission,
-  type Identity,
-} from '@/lib/services/core/acls/lockout';
+import { loginsIn } from '@/lib/services/core/acls/identities';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { changedAcl, permissionsIn, requireValidChange } from './acl-change-rules';
+import { changedAcl, requireValidChange } from './acl-change-rules';
 import { AclGroups } from './acl-groups';
 import { AclWarnings } from './acl-warnings';
 import { aclSubtrees, AclWrites } from './acl-writes';
@@ -28,11 +21,7 @@ import type { Planner } from './planner';
 
 type Request = JobRequestOf<'aclChange'>;
 
-/** Returns the identities for which `auth` is short. Before 3.7, those of Kerberos and certificates have an empty id. */
-async function loginsOf(cluster: ClusterSettings): Promise<Identity[]> {
-  const { identities } = await restorerIn(cluster, clusterSession(cluster).use());
-  return identities.filter(({ scheme }) => authenticating.includes(scheme));
-}
+const loginsOf = (cluster: ClusterSettings) => loginsIn(cluster, clusterSession(cluster).use());
 
 async function requireLogins(cluster: ClusterSettings, request: Request): Promise<void> {
   const { grant = [], revoke = [], sameAs } = request;
@@ -50,34 +39,15 @@ async function requireLogins(cluster: ClusterSettings, request: Request): Promis
   );
 }
 
-/** An entry that may be one of the console's logins, whose id is unknown, counts as its own. */
-function permissionsLost(
-  [before, after]: readonly [readonly AclEntry[], readonly AclEntry[]],
-  identities: readonly Identity[],
-  logins: readonly Identity[],
-): EssentialPermission[] {
-  const lacking = permissionsLostUnder(aclOf(after), [...identities, ...logins]);
-  if (lacking.length === 0) return [];
-  const lacked = permissionsLostUnder(aclOf(before), identities);
-  const unsure = before.filter(({ scheme }) => logins.some((one) => one.scheme === scheme && one.id === ''));
-  return lacking.filter(
-    (name) =>
-      !lacked.includes(name) ||
-      unsure.some((entry) => entry.permissions.includes(name) && !permissionsIn(after, entry).includes(name)),
-  );
-}
-
 async function planAclChange(cluster: ClusterSettings, request: Request, plan: PlanBuilder): Promise<void> {
-  const identities = await identitiesOf(cluster, clusterSession(cluster).use());
   const logins = await loginsOf(cluster);
-  const writes = new AclWrites(cluster, plan, identities);
+  const writes = new AclWrites(cluster, plan);
   const groups = new AclGroups();
   const owners = new Map<bigint, number>();
-  const lockout = new Set<EssentialPermission>();
   const warnings = new AclWarnings(request);
   warnings.noteAccepted(logins);
   let ephemerals = 0;
-  await writes.visit(request.paths, (node) => {
+  await writes.visit(request.paths, async (node) => {
     const { path, stat } = node;
     const owner = isEphemeral(stat.ephemeralOwner) ? stat.ephemeralOwner : null;
     if (owner !== null && (owners.has(owner) || owners.size < jobListedMax))
@@ -91,12 +61,10 @@ async function planAclChange(cluster: ClusterSettings, request: Request, plan: P
       return plan.skip(path, 'aclEmpty');
     warnings.add(path, before, after);
     if (isUnchanged) return void (plan.facts.unchanged += 1);
-    for (const name of permissionsLost([before, after], identities, logins)) lockout.add(name);
     if (owner !== null) ephemerals += 1;
     groups.add(path, before, after);
-    writes.add(node, after);
+    await writes.add(node, after);
   });
-  plan.facts.lockout = [...lockout].sort();
   plan.facts.aclChange = {
     paths: topmost(request.paths),
     ...groups.facts(),

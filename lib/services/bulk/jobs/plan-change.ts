@@ -2,26 +2,24 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { JobRequestOf, PlannedChange } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { aclOf, aclView } from '@/lib/protocol/acl';
+import { aclView } from '@/lib/protocol/acl';
 import { openAcl, type Stat } from '@/lib/protocol/data';
 import { KeeperError } from '@/lib/protocol/errors';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { identitiesOf } from '@/lib/services/core/acls/identities';
-import { permissionsLostUnder } from '@/lib/services/core/acls/lockout';
 import { doubtsOfChange, wouldDisclose } from '@/lib/services/history/changes/undo';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { requirePath } from '@/lib/services/core/clusters/views';
-import { readMissingParents } from '@/lib/services/tree/edit/create-parents';
 import { journal } from '@/lib/services/core/journal/journal';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { isRecreated, recreatedError } from '@/lib/services/core/journal/recreated';
 import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { keptChangeOf } from '@/lib/services/history/recorder/recorded-rows';
+import { ConditionalItems } from './conditional-items';
+import { inverseOf } from './inverse';
 import { undoesEntry } from './job-origin';
 import { zxidsOf, type PlanBuilder } from './plan';
-import { addCheckedItems, inverseOf, targetOf } from './plan-restore';
 import type { Planner } from './planner';
 import { requireAbsent, requireExpected } from './request-checks';
 import { permissionFor } from './touched';
@@ -41,14 +39,14 @@ async function planCreate(
   { path, data, acl }: PlannedChange & { op: 'create' },
   plan: PlanBuilder,
 ): Promise<void> {
-  await plan.quotas.loadQuotas(cluster, await plan.treeOf(cluster));
-  const given = acl ?? aclView(openAcl);
-  const { missing } = await readMissingParents(cluster, path);
-  for (const parent of missing)
-    plan.add({ cluster: cluster.id, op: 'create', path: parent, args: { acl: given } });
-  const bytes = data === null ? null : Buffer.from(data, 'base64');
-  const item = { cluster: cluster.id, op: 'create', path, args: { acl: given }, data: bytes } as const;
-  plan.add(item, bytes?.byteLength ?? 0);
+  const value = data === null ? null : Buffer.from(data, 'base64');
+  await plan.add({
+    cluster: cluster.id,
+    op: 'create',
+    path,
+    args: { acl: acl ?? aclView(openAcl) },
+    data: value,
+  });
 }
 
 async function planUndo(
@@ -70,7 +68,7 @@ async function planUndo(
   if (await wouldDisclose(cluster, change)) return plan.skip(path, 'valueHidden');
   const recordedAcl = recorded !== null && item.op === 'set' ? before?.acl : null;
   const args = { ...item.args, isRecorded: recorded !== null, ...(recordedAcl && { recordedAcl }) };
-  await addCheckedItems([{ ...item, args }], await targetOf(cluster, plan), plan);
+  await (await ConditionalItems.of(cluster.id, plan)).add([{ ...item, args }]);
 }
 
 async function planChange(
@@ -89,16 +87,12 @@ async function planChange(
   if (isRecreated(change.czxid, stat)) throw recreatedError(path);
   if (seen !== now) throw new KeeperError('BADVERSION', { path });
   if (change.op === 'acl') {
-    const identities = await identitiesOf(cluster, clusterSession(cluster).use());
-    plan.facts.lockout = permissionsLostUnder(aclOf(change.acl), identities);
-    plan.add({ cluster: cluster.id, op: 'acl', path, args: { version: seen, acl: change.acl, czxid } });
+    await plan.add({ cluster: cluster.id, op: 'acl', path, args: { version: seen, acl: change.acl, czxid } });
     return;
   }
   const data = change.data === null ? null : Buffer.from(change.data, 'base64');
   plan.facts.bytes = data?.byteLength ?? 0;
-  await plan.quotas.loadQuotas(cluster, await plan.treeOf(cluster));
-  const item = { cluster: cluster.id, op: 'set', path, args: { version: seen, czxid }, data } as const;
-  plan.add(item, plan.facts.bytes - stat.dataLength);
+  await plan.add({ cluster: cluster.id, op: 'set', path, args: { version: seen, czxid }, data });
 }
 
 export const changePlanner: Planner<JobRequestOf<'change'>> = {

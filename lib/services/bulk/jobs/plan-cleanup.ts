@@ -10,10 +10,9 @@ import type { WalkedZnode, WalkPosition } from '@/lib/data/subtree/walk';
 import type { Stat } from '@/lib/protocol/data';
 import { KeeperError } from '@/lib/protocol/errors';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { wideParentAdvice } from '@/lib/services/core/clusters/long-lists';
 import { requirePath } from '@/lib/services/core/clusters/views';
-import type { ItemArgs } from './job-items';
+import type { ItemArgs } from './item';
 import type { PlanBuilder } from './plan';
 import { TreeDeletes } from './tree-deletes';
 import { expectedReads } from './expected-reads';
@@ -162,8 +161,7 @@ async function planCleanup(
   plan.facts.expected = await expectedReads(cluster, [path], plan);
   const tree = await plan.treeOf(cluster);
   const { cleanup } = plan.facts;
-  const acls = await PlannedAcls.of(cluster, tree);
-  const deletes = new TreeDeletes(cluster, acls, plan, cleanup && wholeChildArgs);
+  const deletes = new TreeDeletes(cluster, plan, cleanup && wholeChildArgs);
   const old = cleanup === undefined ? null : new OldChildren(tree, path, cleanup, plan, deletes);
   for await (const nodes of tree.walk([path], {
     acl: true,

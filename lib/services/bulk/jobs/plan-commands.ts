@@ -14,7 +14,7 @@ import {
 } from '@/lib/shell/changes';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { readItem } from './item-detail';
-import type { JobItem } from './job-items';
+import type { JobItem } from './item';
 import { plannerOf } from './planners';
 import { findJob, jobs } from './registry';
 

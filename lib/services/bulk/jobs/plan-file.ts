@@ -15,13 +15,13 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { ImportFile } from '../transfer/stage';
 import { Revealed } from '@/lib/services/core/redaction/revealed';
 import { JobGate } from './job-gate';
-import type { JobItem, NewItem } from './job-items';
+import type { JobItem, NewItem } from './item';
 import type { JobRecord } from './job-store';
 import { itemOf } from './plan-sync';
 import { parseFile } from '@/lib/services/core/parser-pool/parse';
 import { fileHead } from '../transfer/uploads';
 import type { PlanBuilder } from './plan';
-import { addCheckedItems, targetOf } from './plan-restore';
+import { ConditionalItems } from './conditional-items';
 import { findJob, jobs } from './registry';
 
 /** Plan files: a plan can be saved before it runs, reviewed, and loaded again. */
@@ -38,11 +38,11 @@ export async function planSaved(
 ): Promise<void> {
   const certainty = (await fileHead(file)).plan?.certainty;
   if (certainty !== undefined) plan.addDoubts(certainty.reasons);
-  const target = await targetOf(cluster, plan);
+  const target = await ConditionalItems.of(cluster.id, plan);
   let items: NewItem[] = [];
   const flush = async (): Promise<void> => {
     plan.facts.read += items.length;
-    await addCheckedItems(items, target, plan);
+    await target.add(items);
     items = [];
   };
   try {
@@ -108,7 +108,7 @@ export async function planText(cluster: ClusterSettings, id: string): Promise<It
   const job = findJob(cluster, id);
   if (job.state !== 'planned' && job.state !== 'waiting')
     throw new ApiError('BAD_REQUEST', 'Only a plan that has not run can be saved.');
-  if (jobKindOf(job.kind).source !== null)
+  if (jobKindOf(job.kind).source !== null || job.facts.pairs !== undefined)
     throw new ApiError('BAD_REQUEST', 'A copy reads its values when it runs, so its plan cannot be saved.');
   setAuditPaths([job.path]);
   const revealed = new Revealed();

@@ -3,12 +3,11 @@ import type { AclEntry } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
 import type { JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { aclOf, aclView } from '@/lib/protocol/acl';
+import { aclView } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { absolutePath, isDescendant, parentPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { aclHash, partsOf, type ImageParts } from '@/lib/services/core/journal/image';
@@ -17,12 +16,11 @@ import type { ImportNode } from '@/lib/data/imports/imported';
 import { withStaged, type ImportFile, type StagedImport } from '../transfer/stage';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
+import type { ParentStates } from './checks/parent-states';
 import { ImportAncestors, type Ancestor, type TargetNode } from './import-ancestors';
 import { pruneTrees } from './import-deletes';
 import { ImportQuotas } from './import-quotas';
-import { aclLoss, valueLoss } from './losses';
-import { NewKinds } from './new-kinds';
-import { aclReadsOf, type PlanBuilder } from './plan';
+import type { PlanBuilder } from './plan';
 import { backupTimeOf, uploadedFile } from '../transfer/uploads';
 import { isPlanFile, planSaved } from './plan-file';
 import type { Planner } from './planner';
@@ -52,32 +50,30 @@ async function planImport(cluster: ClusterSettings, options: ImportPlan, plan: P
     plan.facts.lacksAcls = lacksAcls;
     plan.facts.missing = [...missing];
     plan.facts.expected = staging.count;
-    const acls = await PlannedAcls.of(cluster, await plan.treeOf(cluster));
-    await new ImportComparison(cluster, options, acls, plan).add(staging.pages());
+    const { parents } = await plan.checksOf(cluster.id);
+    await new ImportComparison(cluster, options, parents, plan).add(staging.pages());
     const roots = deletes.map((one) => absolutePath(path, one));
     // If the file was not read to the end, it is not known which znodes it lacks.
     if (plan.cancelled()) return;
     const pruned = { cluster, target: path, staging };
-    if (roots.length > 0) await pruneTrees({ ...pruned, roots, isExplicit: true }, acls, plan);
-    if (options.prune) await pruneTrees({ ...pruned, roots: [path], isExplicit: false }, acls, plan);
+    if (roots.length > 0) await pruneTrees({ ...pruned, roots, isExplicit: true }, plan);
+    if (options.prune) await pruneTrees({ ...pruned, roots: [path], isExplicit: false }, plan);
   };
   await withStaged(options.file, options, work, plan.cancelled);
 }
 
 class ImportComparison {
   private readonly ancestors: ImportAncestors;
-  private readonly kinds: NewKinds;
   private readonly quotas: ImportQuotas;
   private readonly gate: ValueGate;
 
   constructor(
     private readonly cluster: ClusterSettings,
     private readonly options: ImportPlan,
-    private readonly acls: PlannedAcls,
+    private readonly existing: ParentStates,
     private readonly plan: PlanBuilder,
   ) {
     this.ancestors = new ImportAncestors(options.path, (znode, counter) => this.noteEnd(znode, counter));
-    this.kinds = new NewKinds(cluster, plan);
     this.quotas = new ImportQuotas(cluster, options.overwrite, plan);
     this.gate = new ValueGate(cluster, { reveals: 'all' });
   }
@@ -95,14 +91,11 @@ class ImportComparison {
         await slice.yieldIfDue();
         const parent = ancestors.enter(node.path);
         const now = found.get(node.path) ?? null;
+        if (now !== null) this.existing.noteExisting(node.path, now);
         if (node.quota !== undefined) await this.quotas.add(node.path, node.quota);
         const canBeParent = await this.compare(node, now, parent);
         if (!canBeParent) plan.parents.counters.noteOmitted(node.path);
-        ancestors.push(node, {
-          canBeParent,
-          isNew: now === null,
-          acl: now === null ? aclOf(node.acl ?? openEntries) : now.acl,
-        });
+        ancestors.push(node, { canBeParent, isNew: now === null });
       }
       plan.facts.read += page.length;
     }
@@ -115,7 +108,7 @@ class ImportComparison {
     const isNumbered = (parents.counters.get(path)?.afterNumbers ?? 0) > 0;
     if (canBeParent && path !== '/' && (isNew || isNumbered || facts.restoredTo !== undefined))
       parents.noteCounter(this.cluster.id, path, counter);
-    parents.close(path);
+    this.plan.closeParent(this.cluster.id, path);
   }
 
   /** ZooKeeper's system znodes are never changed. A znode with the same name deeper in the tree is an ordinary one. */
@@ -133,7 +126,7 @@ class ImportComparison {
     const toRead = wanted.filter(({ path }) => missing === null || !isDescendant(path, missing));
     if (toRead.length === 0) return new Map();
     const paths = toRead.map(({ path }) => path);
-    const found = await readZnodes(await plan.treeOf(cluster), paths, { acl: true, data: true });
+    const found = await readZnodes(await plan.treeOf(cluster), paths, { acl: true, data: true, kinds: true });
     return new Map(found.flatMap((node) => (node === null ? [] : [[node.path, partsOf(node)]])));
   }
 
@@ -158,24 +151,15 @@ class ImportComparison {
   }
 
   private async create(node: TargetNode, parent: Ancestor | null): Promise<boolean> {
-    const { cluster, acls, plan } = this;
+    const { cluster, plan } = this;
     const { path, data } = node;
     if (parent !== null && !parent.canBeParent) {
       plan.skip(path, 'noParent');
       return false;
     }
-    // A new parent gets its ACL after its children.
-    const isAllowed =
-      parent === null
-        ? await acls.parentAllows(path, 'CREATE')
-        : parent.isNew || acls.grants(parent.acl, 'CREATE');
-    if (!isAllowed) plan.noteDenied(path);
-    const kind = node.kind === undefined ? {} : await this.kinds.argsOf(node.kind);
-    const args = { acl: node.acl ?? openEntries, ...kind };
-    const bytes = data?.byteLength ?? 0;
-    const planned = plan.addFound({ cluster: cluster.id, op: 'create', path, args, data }, bytes);
-    if (planned === null) return false;
-    plan.facts.bytes += bytes;
+    const args = { acl: node.acl ?? openEntries, kind: node.kind };
+    if ((await plan.addFound({ cluster: cluster.id, op: 'create', path, args, data })) === null) return false;
+    plan.facts.bytes += data?.byteLength ?? 0;
     return true;
   }
 
@@ -196,18 +180,14 @@ class ImportComparison {
     const czxid = formatZxid(now.stat.czxid);
     if (!same) {
       const args = { version: now.stat.version, czxid };
-      const bytes = data?.byteLength ?? 0;
-      plan.addFound({ cluster, op: 'set', path, args, data }, bytes - now.stat.dataLength);
-      const loss = valueLoss(now.stat.dataLength);
-      if (loss !== null) plan.noteLoss(path, loss);
-      plan.facts.bytes += bytes;
+      await plan.addFound({ cluster, op: 'set', path, args, data }, now);
+      plan.facts.bytes += data?.byteLength ?? 0;
     }
-    if (!sameAcl && acl !== null) {
-      const args = { version: now.stat.aversion, czxid, acl, ...aclReadsOf(now.stat) };
-      plan.addFound({ cluster, op: 'acl', path, args });
-      const loss = aclLoss(now.acl);
-      if (loss !== null) plan.noteLoss(path, loss);
-    }
+    if (!sameAcl && acl !== null)
+      await plan.addFound(
+        { cluster, op: 'acl', path, args: { version: now.stat.aversion, czxid, acl } },
+        now,
+      );
   }
 }
 
@@ -249,7 +229,6 @@ export const importPlanner: Planner<JobRequestOf<'import'>> = {
   async plan(cluster, request, plan) {
     const file = fileOf(cluster, request);
     if (await isPlanFile(file)) return planSaved(cluster, { file, path: request.path }, plan);
-    await plan.quotas.loadQuotas(cluster, await plan.treeOf(cluster));
     return planImport(cluster, { ...request, file }, plan);
   },
 };

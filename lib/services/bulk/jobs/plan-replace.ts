@@ -5,7 +5,6 @@ import { topmost } from '@/lib/data/subtree/roots';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import type { Stat } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { requestLimit } from '@/lib/services/core/clusters/request-limit';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { isRecreated } from '@/lib/services/core/journal/recreated';
@@ -13,7 +12,6 @@ import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
 import { requireValidPattern } from '@/lib/services/tree/search/batch-matcher';
-import { valueLoss } from './losses';
 import { zxidsOf, type PlanBuilder } from './plan';
 import type { Planner } from './planner';
 import { isSystem } from './request-checks';
@@ -60,9 +58,6 @@ async function planReplace(
 ): Promise<void> {
   const { znodes, ...wanted } = request;
   plan.facts.expected = znodes.length;
-  const tree = await plan.treeOf(cluster);
-  await plan.quotas.loadQuotas(cluster, tree);
-  const acls = await PlannedAcls.of(cluster, tree);
   const { set, messageAt } = await schemasByPath(cluster);
   const { bytes: requestBytes } = await requestLimit(cluster);
   const inputOf = ({ path, data }: PreviewedZnode) => ({
@@ -81,11 +76,8 @@ async function planReplace(
     else {
       const { data, breaks } = outcome.value;
       const args = { version: stat.version, czxid: zxidsOf(stat).czxid };
-      plan.add({ cluster: cluster.id, op: 'set', path, args, data }, data.length - stat.dataLength);
+      await plan.add({ cluster: cluster.id, op: 'set', path, args, data }, node);
       plan.facts.bytes += data.length;
-      if (!acls.grants(node.acl, 'WRITE')) plan.noteDenied(path);
-      const loss = valueLoss(stat.dataLength);
-      if (loss !== null) plan.noteLoss(path, loss);
       if (breaks === null) continue;
       const broken = (plan.facts.brokenFormats ??= { count: 0, listed: [] });
       broken.count += 1;

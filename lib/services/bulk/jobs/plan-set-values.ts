@@ -3,6 +3,7 @@ import pMap from 'p-map';
 import { ApiError } from '@/lib/api/errors';
 import type { JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { readZnodes } from '@/lib/data/subtree/read-znodes';
 import type { Stat } from '@/lib/protocol/data';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
@@ -85,15 +86,14 @@ export const setValuesPlanner: Planner<JobRequestOf<'setValues'>> = {
   roots: ({ values }) => pathsOf(values),
   async plan(cluster, { values }, plan) {
     const stats = await expectedStats(cluster, values);
-    await plan.quotas.loadQuotas(cluster, await plan.treeOf(cluster));
+    const nodes = await readZnodes(await plan.treeOf(cluster), pathsOf(values), { acl: true });
     plan.facts.read = values.length;
     for (const [index, { path, version, data: text }] of values.entries()) {
       const stat = stats[index]!;
       const data = text === null ? null : Buffer.from(text, 'base64');
-      const bytes = data?.byteLength ?? 0;
-      plan.facts.bytes += bytes;
+      plan.facts.bytes += data?.byteLength ?? 0;
       const args = { version, czxid: zxidsOf(stat).czxid };
-      plan.add({ cluster: cluster.id, op: 'set', path, args, data }, bytes - stat.dataLength);
+      await plan.add({ cluster: cluster.id, op: 'set', path, args, data }, nodes[index] ?? undefined);
     }
   },
 };

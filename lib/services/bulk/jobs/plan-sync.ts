@@ -14,9 +14,9 @@ import type { FoundList } from '../compare/found-list';
 import { SyncCounters } from './sync-counters';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
-import type { NewItem } from './job-items';
+import type { NewItem } from './item';
 import type { PlanBuilder } from './plan';
-import { addCheckedItems, targetOf } from './plan-restore';
+import { ConditionalItems } from './conditional-items';
 import type { Planner } from './planner';
 import { requireExists } from './request-checks';
 
@@ -123,9 +123,9 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
   const wanted = new SelectedDifferences(request);
   const { rules } = run.view;
   const { found } = run.pairs;
-  const target = await targetOf(cluster, plan);
+  const target = await ConditionalItems.of(cluster.id, plan);
   const counters = new SyncCounters(run.side('left'), request.path, plan);
-  const add = async (items: readonly NewItem[]) => addCheckedItems(await counters.addTo(items), target, plan);
+  const add = async (items: readonly NewItem[]) => target.add(await counters.addTo(items));
   const slice = new TimeSlice();
   for (const is of ['left', 'different', 'right'] as const)
     for await (const rows of rowsOf(found, is)) {

@@ -3,11 +3,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { topmost } from '@/lib/data/subtree/roots';
-import { aclOf, aclView } from '@/lib/protocol/acl';
-import { identitiesOf } from '@/lib/services/core/acls/identities';
-import { permissionsLostUnder } from '@/lib/services/core/acls/lockout';
-import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
-import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { aclView } from '@/lib/protocol/acl';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { aclHash } from '@/lib/services/core/journal/image';
 import { isRecreated, recreatedError } from '@/lib/services/core/journal/recreated';
@@ -28,7 +24,7 @@ async function planDelete(
 ): Promise<void> {
   const roots = topmost(paths);
   plan.facts.expected = await expectedReads(cluster, roots, plan);
-  const deletes = new TreeDeletes(cluster, await PlannedAcls.of(cluster, await plan.treeOf(cluster)), plan);
+  const deletes = new TreeDeletes(cluster, plan);
   await plan.visit(cluster, roots, { acl: true, kinds: true }, (node) => {
     plan.facts.read += 1;
     if (node.path === roots[0] && isRecreated(czxid, node.stat)) throw recreatedError(node.path);
@@ -41,13 +37,11 @@ async function planAcl(
   { paths, acl }: JobRequestOf<'aclTree'>,
   plan: PlanBuilder,
 ): Promise<void> {
-  const identities = await identitiesOf(cluster, clusterSession(cluster).use());
   const wanted = aclHash(acl);
-  plan.facts.lockout = permissionsLostUnder(aclOf(acl), identities);
-  const writes = new AclWrites(cluster, plan, identities);
-  await writes.visit(paths, (node) => {
+  const writes = new AclWrites(cluster, plan);
+  await writes.visit(paths, async (node) => {
     if (aclHash(aclView(node.acl)) === wanted) plan.facts.unchanged += 1;
-    else writes.add(node, acl);
+    else await writes.add(node, acl);
   });
 }
 

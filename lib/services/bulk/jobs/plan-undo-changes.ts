@@ -26,9 +26,9 @@ import { clientOf } from '@/lib/services/history/recorder/session-clients';
 import { requirePast } from '@/lib/services/history/recorder/time-range';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { chosenChanges, isPointInTimeRestore, type UndoRequest } from './chosen-changes';
-import type { NewItem } from './job-items';
+import type { NewItem } from './item';
 import type { PlanBuilder } from './plan';
-import { addCheckedItems, targetOf } from './plan-restore';
+import { ConditionalItems } from './conditional-items';
 import type { Planner } from './planner';
 
 /**
@@ -156,14 +156,14 @@ async function planUndoChanges(
 ): Promise<void> {
   const rewind = await chosenChanges(cluster, request, plan);
   const busy = await busyPaths(cluster, request.path, 'below');
-  const target = await targetOf(cluster, plan);
+  const target = await ConditionalItems.of(cluster.id, plan);
   const { deletes, creates, writes } = stepsOf(cluster, rewind, plan);
   const slice = new TimeSlice();
   const gate = new ValueGate(cluster);
   let page: NewItem[] = [];
   let bytes = 0;
   const add = async (): Promise<void> => {
-    await addCheckedItems(page, target, plan);
+    await target.add(page);
     page = [];
     bytes = 0;
   };

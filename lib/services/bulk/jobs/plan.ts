@@ -1,115 +1,103 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
-import { certaintyOf, type Doubt } from '@/lib/api/certainty';
-import { jobListedMax, type PlanSkipReason, type IrreversibleReason } from '@/lib/api/jobs';
-import { isWithin, parentPath } from '@/lib/protocol/path';
-import { limitsName, quotaRoot } from '@/lib/protocol/quota';
-import { formatSessionId } from '@/lib/protocol/session-id';
-import { formatZxid } from '@/lib/protocol/zxid';
-import type { Stat } from '@/lib/protocol/data';
-import { hiddenDigest } from '@/lib/protocol/acl';
+import { jobListedMax, type PlanSkipReason } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { SourceWalkOptions, TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
+import { hiddenDigest } from '@/lib/protocol/acl';
+import type { Stat } from '@/lib/protocol/data';
+import { ops } from '@/lib/protocol/ops';
+import { parentPath } from '@/lib/protocol/path';
+import { formatZxid } from '@/lib/protocol/zxid';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
+import { undoBytesMax } from '@/lib/services/core/disk/allowances';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
-import { JournalForecast } from './journal-forecast';
+import { someMemberLacks } from '@/lib/services/tree/edit/create-modes';
+import { expiringKindOf, ItemChecks } from './checks/item-checks';
+import { JournalForecast } from './checks/journal-forecast';
+import { expiringParentsOf, missingParentsOf } from './checks/needed-parents';
+import type { SeenZnode } from './checks/parent-states';
+import { QuotaForecast } from './checks/quota-forecast';
+import { transactionRoom } from './checks/request-size';
 import {
   largeReadBytes,
   lastStage,
   stages,
-  stageSize,
+  valueBytesOf,
   type FinishStep,
   type ItemArgs,
-  type JobItem,
   type NewItem,
-} from './job-items';
-import type { JobFacts } from './job-store';
+} from './item';
+import { movedAtOnceMax } from './moves/pairs';
+import { PlanFacts } from './plan-facts';
+import { PlanWriter, type PlanStore } from './plan-writer';
 import { PlannedParents } from './planned-parents';
-import { QuotaForecast } from './quota-forecast';
+import { createOf, type SavedParent } from './saved-parents';
 import type { ItemAccess } from './touched';
-import { undoBytesMax } from '@/lib/services/core/disk/allowances';
 
-/** Collects the facts and items of a plan. Memory use grows only with the number of parents that it fills. */
-
-type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
-
-export interface PlanStore {
-  readonly add: (items: readonly (JobItem | FinishStep)[]) => void;
-  readonly remove: (seqs: readonly number[]) => void;
-  readonly amend?: (seq: number, args: ItemArgs) => void;
-  /** Whether the user's role allows an item. */
-  readonly permits?: (item: ItemAccess) => boolean;
-}
+/**
+ * Collects the items of a plan. It is the only way to add one, so every kind of job gets the same checks. Memory use grows
+ * only with the number of parents that it fills.
+ */
 
 /** A handle with which an item can be removed from the plan. */
 export interface Planned {
   readonly seq: number;
   readonly item: NewItem;
+  /** How much it grows the znode's data. */
   readonly bytes: number;
+  readonly isLost: boolean;
 }
 
-/** The limits of a batch for the store: items, and bytes of their values. */
-const batchItems = 1_000;
-const batchBytes = 8 * 1_048_576;
+type Order = 'given' | 'found' | 'last';
 
-/** How many skipped creates are remembered, in order to skip their descendants. */
-const absentMax = 100_000;
+/** How many skipped paths are remembered, in order to skip the creates below them. */
+const skippedMax = 100_000;
+/** How many empty parents a plan saves, in case members delete them before it runs. */
+const reservedMax = 1_000;
+/** A longer ACL is read again when the job runs, to keep the plan small. */
+const seenEntriesMax = 8;
 
-export class PlanBuilder {
-  readonly facts: Mutable<JobFacts> = {
-    roots: 1,
-    copy: null,
-    read: 0,
-    expected: null,
-    ops: { create: 0, set: 0, acl: 0, delete: 0 },
-    unchanged: 0,
-    bytes: 0,
-    ephemeralCount: 0,
-    lacksAcls: false,
-    ephemerals: [],
-    leftCount: 0,
-    left: [],
-    madePersistent: 0,
-    counterCount: 0,
-    counters: [],
-    busyCount: 0,
-    busy: [],
-    refusedCount: 0,
-    refused: [],
-    quotas: [],
-    lostCount: 0,
-    lost: [],
-    undo: { bytes: 0, isTooLarge: false, kept: 'all' },
-    lockout: [],
-    sample: [],
-    needsApproval: false,
-    approval: null,
-  };
+export class PlanBuilder extends PlanFacts {
   readonly quotas = new QuotaForecast();
   parents = new PlannedParents();
+  /** For an undo: returns a missing parent as the undone job found it. */
+  savedParent: (path: string) => SavedParent | null = () => null;
+  private readonly writer: PlanWriter;
   private readonly trees = new OpenTrees(() => this.cancelled());
+  private readonly checks = new Map<string, ItemChecks>();
   private readonly history = new JournalForecast(undoBytesMax());
-  private batch: (JobItem | FinishStep)[] = [];
-  private batchedBytes = 0;
-  private removed: number[] = [];
-  /** The number of items in each stage. */
-  private readonly counts = [0, 0, 0, 0, 0];
-  /** Skipped creates, by cluster and path. Their descendants cannot be created either. */
-  private readonly absent = new LRUCache<string, true>({ max: absentMax });
+  private readonly skipped = new LRUCache<string, true>({ max: skippedMax });
+  private readonly reserved = new Set<string>();
+  private requestBytes = 0;
 
   constructor(
     private readonly store: PlanStore,
     readonly cancelled: () => boolean,
     /** Whether a change at this path needs approval. */
     private readonly needsApprovalAt: (cluster: string, path: string) => boolean = () => false,
-  ) {}
+  ) {
+    super();
+    this.writer = new PlanWriter(store);
+  }
 
   /** Returns the tree from which the whole plan reads a cluster. The plan names the origin of the first one. */
   async treeOf(cluster: ClusterSettings): Promise<TreeSource> {
     const tree = await this.trees.of(cluster);
     if (this.facts.source === undefined) Object.assign(this.facts, tree.origin);
     return tree;
+  }
+
+  async checksOf(id: string): Promise<ItemChecks> {
+    const known = this.checks.get(id);
+    if (known !== undefined) return known;
+    const cluster = findCluster(id);
+    const checks = await ItemChecks.of(cluster, await this.treeOf(cluster));
+    await this.quotas.loadQuotas(cluster, checks.tree);
+    this.checks.set(id, checks);
+    return checks;
   }
 
   /** Visits the roots and their descendants, parents first, until the plan is cancelled. */
@@ -135,29 +123,24 @@ export class PlanBuilder {
   }
 
   /**
-   * Adds an item that runs after all earlier ones. `bytes` is how much it grows the znode's data. Returns null if the
-   * item is skipped.
+   * Adds an item that runs after all earlier ones. Returns null if it is skipped. Pass the znode if you have read it with its
+   * ACL, which saves a request. A create brings its missing parents along.
    */
-  add(item: NewItem, bytes = 0): Planned | null {
-    return this.put(item, bytes, 0);
+  add(item: NewItem, seen?: SeenZnode): Promise<Planned | null> {
+    return this.put(item, seen, 'given');
   }
 
   /**
-   * Adds an item in walk order, parents first. Items then run by stage: creates, values, ACLs, and finally deletes,
+   * Like `add`, in walk order, parents first. Items then run by stage: creates, values, ACLs, and finally deletes,
    * children first. Do not mix this with `add`, except for creates.
    */
-  addFound(item: NewItem, bytes = 0): Planned | null {
-    return this.put(item, bytes, stages[item.op]);
+  addFound(item: NewItem, seen?: SeenZnode): Promise<Planned | null> {
+    return this.put(item, seen, 'found');
   }
 
-  /** Like `addFound`, but the item runs after the others of its stage, and before its parent. */
-  addChildrenFirst(item: NewItem): void {
-    this.put(item, 0, stages[item.op], true);
-  }
-
-  /** Adds an item that runs after all stages and steps. */
-  addLast(item: NewItem): void {
-    this.put(item, 0, lastStage);
+  /** Like `add`, for an item that runs after all stages and steps. */
+  addLast(item: NewItem, seen?: SeenZnode): Promise<Planned | null> {
+    return this.put(item, seen, 'last');
   }
 
   /** Makes the plan need approval if a change at this path does. */
@@ -165,39 +148,103 @@ export class PlanBuilder {
     this.facts.needsApproval ||= this.needsApprovalAt(cluster, path);
   }
 
-  private put(
-    item: NewItem,
-    bytes: number,
-    stage: number,
-    isReversed = stage === stages.delete,
-  ): Planned | null {
-    const { cluster, op, path } = item;
-    if (op === 'create' && this.absent.get(`${cluster}\n${parentPath(path)}`) === true) {
-      this.absent.set(`${cluster}\n${path}`, true);
-      this.skip(path, 'noParent');
-      return null;
-    }
-    if (hiddenDigest(item.args.acl ?? []) !== null) {
-      if (op === 'create') this.absent.set(`${cluster}\n${path}`, true);
-      this.skip(path, 'aclHidden');
-      return null;
-    }
+  override skip(path: string, why: PlanSkipReason): void {
+    this.skipped.set(path, true);
+    super.skip(path, why);
+  }
+
+  private async put(given: NewItem, seen: SeenZnode | undefined, order: Order): Promise<Planned | null> {
+    const { cluster, op, path } = given;
+    const checks = this.checks.get(cluster) ?? (await this.checksOf(cluster));
+    if (hiddenDigest(given.args.acl ?? []) !== null) return this.leaveOut(path, 'aclHidden');
+    let stage = order === 'given' ? 0 : order === 'last' ? lastStage : stages[op];
+    if (op === 'create' && !(await this.provideParents(given, checks, order)))
+      return this.leaveOut(path, 'noParent');
+    const now = op === 'create' ? null : (seen ?? (await checks.read(path)));
+    const item = { ...given, args: await this.argsOf(given, now, checks) };
+    const found = await checks.check(item, now, { stage, isMove: this.facts.pairs !== undefined });
+    // Writes that lock the console out run children first, so that a new plan can reach the rest of a stopped job.
+    // Those that will probably be denied run last, because too many failures end a job.
+    const isAcl = order === 'found' && op === 'acl';
+    if (isAcl && found.isDenied) stage = lastStage;
+    const isReversed = stage === stages.delete || (isAcl && !found.isDenied && found.lockout.length > 0);
+    const seq = this.writer.nextSeq(stage, isReversed);
+    const bytes = op === 'acl' ? 0 : valueBytesOf(item) - (now?.stat?.dataLength ?? 0);
     this.noteApprovalAt(cluster, path);
-    const count = this.counts[stage]!;
-    this.counts[stage] = count + 1;
-    const seq = isReversed ? (stage + 1) * stageSize - 1 - count : stage * stageSize + count;
-    const reads = bytesRead(item, bytes);
-    const args = reads > largeReadBytes ? { ...item.args, reads } : item.args;
-    this.batch.push({ seq, cluster, op, path, args, data: item.data ?? null });
+    this.writer.add({ seq, cluster, op, path, args: item.args, data: item.data ?? null });
+    checks.note(item, now, stage);
+    this.noteItem(item, found);
     this.quotas.grow(item, bytes, stage);
-    this.facts.ops[op] += 1;
     if (op === 'create' && stage !== lastStage) this.parents.noteCreate(item, seq);
-    this.noteRules(item);
-    if (isWithin(path, quotaRoot)) this.noteQuotaChange(path);
     this.facts.undo = this.history.add(item, bytes);
-    this.batchedBytes += item.data?.byteLength ?? 0;
-    if (this.batch.length >= batchItems || this.batchedBytes >= batchBytes) this.flush();
-    return { seq, item, bytes };
+    // The delete of a move may come with a check of its copy.
+    this.requestBytes += op === 'delete' ? 2 * found.requestBytes : found.requestBytes;
+    return { seq, item, bytes, isLost: found.loss !== null };
+  }
+
+  private leaveOut(path: string, why: PlanSkipReason): null {
+    this.skip(path, why);
+    return null;
+  }
+
+  /** Adds what the run and the undo need to know about the znode. */
+  private async argsOf(item: NewItem, now: SeenZnode | null, checks: ItemChecks): Promise<ItemArgs> {
+    const args: { -readonly [Key in keyof ItemArgs]: ItemArgs[Key] } = { ...item.args };
+    const reads = now === null ? (item.bytes ?? 0) : (now.stat?.dataLength ?? 0);
+    if (reads > largeReadBytes) args.reads = reads;
+    if (item.op === 'create' && args.kind !== undefined && !(await checks.canCreate(args.kind))) {
+      this.facts.madePersistent += 1;
+      args.kind = undefined;
+    }
+    if (item.op !== 'delete') return args;
+    const { stat, acl } = now!;
+    args.kind ??= expiringKindOf(now!);
+    if (checks.tree.origin.source === 'recorder')
+      args.parentKind = expiringKindOf(await checks.parents.at(parentPath(item.path)));
+    else if (args.undoes === undefined)
+      this.facts.hasUnknownKinds ??= !someMemberLacks(checks.cluster, ops.createContainer);
+    const { kept } = this.facts.undo;
+    const isWorthStoring = acl !== null && acl.length <= seenEntriesMax && hiddenDigest(acl) === null;
+    if (isWorthStoring && stat?.aversion === args.aversion && (kept === 'all' || kept === 'versions'))
+      args.seenAcl = acl;
+    return args;
+  }
+
+  /** Returns false if the znode cannot have a parent. */
+  private async provideParents(item: NewItem, checks: ItemChecks, order: Order): Promise<boolean> {
+    const { cluster, path, args } = item;
+    if ((await checks.parents.at(parentPath(path))).is === 'new') return true;
+    const missing = await missingParentsOf(checks, path, (at) => this.skipped.has(at));
+    if (missing === null) return false;
+    if (missing.length === 0 && order !== 'last') await this.reserveParents(item, checks);
+    for (const at of missing) {
+      const parent = this.savedParent(at) ?? { path: at, data: null, acl: args.acl ?? [], counter: 0 };
+      await this.put(createOf(cluster, parent), undefined, order);
+      const listed = (this.facts.newParents ??= []);
+      if (listed.length < jobListedMax) listed.push(at);
+    }
+    return true;
+  }
+
+  /** The job may create these parents again, so they need the same permissions and approval as its items. */
+  private async reserveParents({ cluster, path }: NewItem, checks: ItemChecks): Promise<void> {
+    if (this.reserved.size >= reservedMax) return;
+    const isApproved = (at: string): boolean =>
+      this.facts.needsApproval || this.needsApprovalAt(cluster, path) || !this.needsApprovalAt(cluster, at);
+    const parents = (await expiringParentsOf(checks, path)).filter(
+      ({ path: at }) =>
+        !this.reserved.has(at) &&
+        isApproved(at) &&
+        this.permits({ cluster, op: 'create', path: at, args: {} }),
+    );
+    for (const parent of parents) this.reserved.add(parent.path);
+    this.store.reserve?.(parents.map((parent) => ({ ...parent, seq: this.writer.nextSeq(stages.create) })));
+  }
+
+  /** Call this after a new znode's last child, to save memory. */
+  closeParent(cluster: string, path: string): void {
+    this.parents.close(path);
+    this.checks.get(cluster)?.parents.close(path);
   }
 
   /** Returns the parents of the creates so far, and starts a new collection. */
@@ -209,11 +256,9 @@ export class PlanBuilder {
 
   /** Adds a step that runs after all creates so far. */
   addStep(step: Omit<FinishStep, 'seq'>): void {
-    const { facts, counts } = this;
-    facts.needsApproval ||= this.needsApprovalAt(step.cluster, step.path);
-    facts.ops[step.op] = (facts.ops[step.op] ?? 0) + 1;
-    this.batch.push({ ...step, seq: counts[stages.create]!++ });
-    if (this.batch.length >= batchItems) this.flush();
+    this.noteApprovalAt(step.cluster, step.path);
+    this.facts.ops[step.op] = (this.facts.ops[step.op] ?? 0) + 1;
+    this.writer.add({ ...step, seq: this.writer.nextSeq(stages.create) });
   }
 
   permits(item: ItemAccess): boolean {
@@ -221,94 +266,42 @@ export class PlanBuilder {
   }
 
   amend(seq: number, args: ItemArgs): void {
-    if (this.batch.some((item) => item.seq === seq)) this.flush();
-    this.store.amend?.(seq, args);
+    this.writer.amend(seq, args);
   }
 
-  private noteQuotaChange(path: string): void {
-    const total = (this.facts.quotaChanges ??= { quotas: 0, znodes: 0 });
-    total.znodes += 1;
-    if (path.endsWith(limitsName)) total.quotas += 1;
-  }
-
-  private noteRules({ path, args: { substitutions = [], copiesIgnored = false } }: NewItem): void {
-    if (substitutions.length > 0) {
-      const total = (this.facts.substitutions ??= { count: 0, znodes: 0, listed: [] });
-      total.count += substitutions.length;
-      total.znodes += 1;
-      if (total.listed.length < jobListedMax) total.listed.push({ path, count: substitutions.length });
-    }
-    if (copiesIgnored) {
-      const total = (this.facts.ignoredCopied ??= { count: 0, listed: [] });
-      total.count += 1;
-      if (total.listed.length < jobListedMax) total.listed.push(path);
-    }
-  }
-
-  /** Removes a delete, because a descendant turned out to stay. `isLost` means that undo could not have restored it. */
-  remove({ seq, item, bytes }: Planned, isLost: boolean): void {
+  /** Removes a delete, because a descendant turned out to stay. */
+  remove({ seq, item, bytes, isLost }: Planned): void {
     if (isLost) {
       this.facts.lostCount -= 1;
       this.facts.lost = this.facts.lost.filter(({ path }) => path !== item.path);
     }
-    this.removed.push(seq);
+    this.checks.get(item.cluster)?.noteKept(item.path);
     this.facts.ops[item.op] -= 1;
     this.facts.undo = this.history.add(item, bytes, -1);
-    if (this.removed.length >= batchItems) this.flush();
+    this.writer.remove(seq);
   }
 
-  flush(): void {
-    if (this.batch.length > 0) this.store.add(this.batch);
-    if (this.removed.length > 0) this.store.remove(this.removed);
-    this.batch = [];
-    this.batchedBytes = 0;
-    this.removed = [];
+  /** Stores the last items, and runs the checks that need all of them. */
+  async finish(): Promise<void> {
+    const { facts } = this;
+    this.writer.flush();
+    for (const checks of this.checks.values())
+      for (const { paths, count } of checks.uncreatableDeletes())
+        this.noteLosses(paths, 'createDenied', count);
+    facts.quotas = await this.quotas.excesses(this.cancelled);
+    this.noteLosses(await this.quotas.exceededByUndo(this.cancelled), 'quota');
+    if (facts.pairs !== undefined) facts.pairs = { ...facts.pairs, isAtomic: this.fitsOneTransaction() };
   }
 
-  noteEphemeral(path: string, owner: bigint): void {
-    this.facts.ephemeralCount += 1;
-    if (this.facts.ephemerals.length < jobListedMax) {
-      this.facts.ephemerals.push({ path, owner: formatSessionId(owner) });
-    }
-  }
-
-  skip(path: string, why: PlanSkipReason): void {
-    this.facts.leftCount += 1;
-    if (this.facts.left.length < jobListedMax) this.facts.left.push({ path, why });
-  }
-
-  /** Records why the history that the plan is based on may be incomplete. */
-  addDoubts(reasons: Iterable<Doubt>): void {
-    this.facts.certainty = certaintyOf([...(this.facts.certainty?.reasons ?? []), ...reasons]);
-  }
-
-  /** Records that undo will not restore the znode's current state. */
-  noteLoss(path: string, why: IrreversibleReason): void {
-    this.facts.lostCount += 1;
-    if (this.facts.lost.length < jobListedMax) this.facts.lost.push({ path, why });
-  }
-
-  /** Records a znode that an application writes constantly. */
-  busy(path: string): void {
-    this.facts.busyCount += 1;
-    if (this.facts.busy.length < jobListedMax) this.facts.busy.push(path);
-  }
-
-  noteDenied(path: string): void {
-    this.facts.refusedCount += 1;
-    if (this.facts.refused.length < jobListedMax) this.facts.refused.push(path);
+  /** One denied change would keep a transaction from making the others. */
+  private fitsOneTransaction(): boolean {
+    const { pairs, ops: counts, refusedCount } = this.facts;
+    if (pairs!.from.cluster !== pairs!.to.cluster || refusedCount > 0) return false;
+    const { id, juteMaxBuffer } = findCluster(pairs!.to.cluster);
+    const room = transactionRoom(juteMaxBuffer ?? knownRequestLimit(id));
+    return counts.create + counts.delete <= 2 * movedAtOnceMax && this.requestBytes <= room;
   }
 }
-
-/** Returns the bytes that an item reads: the previous value, or the value to copy. */
-function bytesRead({ op, args, data }: NewItem, bytes: number): number {
-  if (op === 'create') return args.source === undefined ? 0 : bytes;
-  return (data?.byteLength ?? 0) - bytes;
-}
-
-/** An ACL change reads the value for the journal. */
-export const aclReadsOf = ({ dataLength }: Stat): Pick<ItemArgs, 'reads'> =>
-  dataLength > largeReadBytes ? { reads: dataLength } : {};
 
 export function zxidsOf(stat: Stat): Required<Pick<ItemArgs, 'czxid' | 'mzxid'>> {
   return { czxid: formatZxid(stat.czxid), mzxid: formatZxid(stat.mzxid) };

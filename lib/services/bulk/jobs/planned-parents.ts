@@ -2,7 +2,7 @@ import type { AclEntry } from '@/lib/api/common';
 import { ParentCounters } from '@/lib/data/subtree/counter-plan';
 import { aclOf } from '@/lib/protocol/acl';
 import { isOpenToRestores } from '@/lib/services/core/acls/temporary-acl';
-import type { NewItem } from './job-items';
+import type { NewItem } from './item';
 
 /** Collects what the creates of a plan mean for their parents, until `finishCreates` turns it into steps. Pure. */
 export class PlannedParents {

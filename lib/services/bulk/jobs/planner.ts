@@ -1,7 +1,7 @@
 import 'server-only';
 import type { CommandList } from '@/lib/api/commands';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { JobItem } from './job-items';
+import type { JobItem } from './item';
 import type { JobFacts } from './job-store';
 import type { PlanBuilder } from './plan';
 import type { Needed } from './touched';

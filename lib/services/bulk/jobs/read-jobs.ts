@@ -15,6 +15,7 @@ import { currentPermissions } from '@/lib/services/core/access/decide';
 import { underWay, type JobRecord } from './job-store';
 import { findJob, jobs, unsavedJobs, viewOf } from './registry';
 import { isSingle, seesJob } from './touched';
+import { trySettlingJob } from './unanswered/settle-job';
 
 const shownMax = 20;
 /** More than the store keeps. */
@@ -24,6 +25,12 @@ const searchedItemsMax = 5_000;
 
 export function readJob(cluster: ClusterSettings, id: string): JobView {
   return viewOf(findJob(cluster, id));
+}
+
+/** Like `readJob`, but first finds out what became of changes that were sent without a reply. */
+export async function readSettledJob(cluster: ClusterSettings, id: string): Promise<JobView> {
+  await trySettlingJob(findJob(cluster, id).id);
+  return readJob(cluster, id);
 }
 
 /** Counts the jobs that need attention. This must be cheap, because every browser polls it with the cluster list. */
@@ -52,15 +59,18 @@ function changesZnode({ id, cluster, kind, path: root, facts }: JobRecord, path:
 }
 
 /** A job that needs attention is listed however many newer ones there are. */
-export function listJobs(cluster: ClusterSettings, { path }: JobsQuery): JobsResponse {
+export async function listJobs(cluster: ClusterSettings, { path }: JobsQuery): Promise<JobsResponse> {
+  const listed = jobs()
+    .store.list(cluster.id, allMax)
+    .filter((job) => path === undefined || job.facts.approval !== null)
+    .filter(seesJob)
+    .filter((job) => path === undefined || changesZnode(job, path))
+    .filter((job, index) => index < shownMax || underWay.includes(job.state))
+    .map((job) => viewOf(unsavedJobs().get(job.id) ?? job));
   return {
-    jobs: jobs()
-      .store.list(cluster.id, allMax)
-      .filter((job) => path === undefined || job.facts.approval !== null)
-      .filter(seesJob)
-      .filter((job) => path === undefined || changesZnode(job, path))
-      .filter((job, index) => index < shownMax || underWay.includes(job.state))
-      .map((job) => viewOf(unsavedJobs().get(job.id) ?? job)),
+    jobs: await Promise.all(
+      listed.map(async (view) => (view.unanswered > 0 ? readSettledJob(cluster, view.id) : view)),
+    ),
   };
 }
 
@@ -70,8 +80,14 @@ export async function listItems(
   query: JobItemsQuery,
 ): Promise<JobItemsResponse> {
   const [job, stored] = [findJob(cluster, id).id, jobs().store.items];
+  await trySettlingJob(job);
   const range = { after: query.after, limit: query.limit + 1 };
-  const items = query.op === undefined ? stored.page(job, range) : await stored.pageOf(job, query.op, range);
+  const items =
+    query.rest === 'true'
+      ? stored.pageOfRest(job, range)
+      : query.op === undefined
+        ? stored.page(job, range)
+        : await stored.pageOf(job, query.op, range);
   return { items: items.slice(0, query.limit), more: items.length > query.limit };
 }
 
@@ -93,6 +109,7 @@ export function plannedOf(
   };
 }
 
-export function reportOf(cluster: ClusterSettings, id: string): Iterable<JobItemRow> {
-  return jobs().store.items.report(findJob(cluster, id).id);
+export async function reportOf(cluster: ClusterSettings, id: string): Promise<Iterable<JobItemRow>> {
+  await trySettlingJob(findJob(cluster, id).id);
+  return jobs().store.items.report(id);
 }

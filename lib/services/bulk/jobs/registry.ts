@@ -96,17 +96,33 @@ function visibleScope(job: JobRecord, scope: UndoScope): UndoScope {
   return rest;
 }
 
+function moveOf({ cluster, kind, facts: { pairs, copy } }: JobRecord): JobView['move'] {
+  if (pairs !== undefined)
+    return { from: pairs.from.cluster, to: pairs.to.cluster, isAtomic: pairs.isAtomic === true };
+  return kind === 'moveTree'
+    ? { from: copy?.from.cluster ?? cluster, to: cluster, isAtomic: false }
+    : undefined;
+}
+
 export function viewOf(job: JobRecord): JobView {
   const { store } = jobs();
   const { items, done, faults } = store.counts(job.id);
-  const { author: _, ...facts } = planning().get(job.id)?.facts ?? job.facts;
+  const {
+    author: _,
+    pairs: _pairs,
+    lacksEarlyEntries,
+    ...facts
+  } = planning().get(job.id)?.facts ?? job.facts;
   const access = currentPermissions(job.cluster);
   const cleanup = facts.cleanup && store.cleanupOf(job.id).progress;
   const left = items - done - faults - (cleanup?.skipped.znodes ?? 0);
   const partialChild = cleanup?.partial?.path;
+  const total = items + (facts.omittedCount ?? 0);
+  const isOver = job.head !== null && job.state !== 'running';
   return {
     ...facts,
-    ...(facts.archivedAt !== undefined &&
+    move: moveOf(job),
+    ...((facts.archivedAt !== undefined || lacksEarlyEntries === true) &&
       facts.undo.kept === 'all' && { undo: { ...facts.undo, kept: 'partial' } }),
     ...(cleanup !== undefined && { skipped: cleanup.skipped }),
     ...(partialChild !== undefined && { partialChild }),
@@ -122,6 +138,9 @@ export function viewOf(job: JobRecord): JobView {
     error: job.error,
     items,
     done,
+    total,
+    isPartial: isOver && done < total && (done > 0 || job.state === 'done'),
+    unanswered: isOver ? store.unansweredOf(job) : 0,
     faultCount: faults,
     leastSeconds: leastSecondsOf(
       left + (done === 0 ? (facts.counterSteps?.numbers ?? 0) : 0),
@@ -135,7 +154,7 @@ export function viewOf(job: JobRecord): JobView {
     isUndone: isUndone(job),
     resumable: isResumable(job) && (left > 0 || partialChild !== undefined),
     sample: store.items.sample(job.id, jobListedMax),
-    faults: store.items.faults(job.id, jobListedMax),
+    faults: store.items.faults(job.id, jobListedMax).map(({ op: _op, ...fault }) => fault),
   };
 }
 

@@ -9,13 +9,19 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
 import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
 import type { ImageParts } from '@/lib/services/core/journal/image';
-import { largeReadBytes, type JobItem } from './job-items';
+import { largeReadBytes, type JobItem } from './item';
 
 /** Reads the znodes that a job is about to change or copy. Results are in the order of the paths, and null if a znode does not exist. */
 
 const parentsMax = 10_000;
 
 type States = (ImageParts | null)[];
+
+/** `bytes` is the size that the plan saw, if it is large, which saves reading the Stat first. */
+export interface WantedValue {
+  readonly path: string;
+  readonly bytes: number | undefined;
+}
 
 const stateOf = ({ isMissing, stat, data, acl }: ZnodeRead): ImageParts | null =>
   isMissing ? null : { stat, data: data === undefined ? 'noAuth' : data, acl };
@@ -50,10 +56,10 @@ export class StateReader {
   async readToDelete(
     client: ZooKeeperClient,
     items: readonly JobItem[],
-    hasValues: boolean,
+    wants: 'images' | 'values' | 'stats',
   ): Promise<States> {
     const known = items.filter(({ args }) =>
-      hasValues ? args.seenAcl !== undefined : args.reads === undefined,
+      wants === 'images' ? args.seenAcl !== undefined : wants === 'values' || args.reads === undefined,
     );
     const wanted = known.map(({ path, args }) => ({ path, bytes: args.reads }));
     const found = new Map<JobItem, ImageParts | null>();
@@ -61,21 +67,18 @@ export class StateReader {
       const item = known[at]!;
       if (state === null) found.set(item, null);
       else if (state.stat === null) return;
-      else if (!hasValues) found.set(item, { stat: state.stat, data: 'noAuth', acl: null });
+      else if (wants !== 'images') found.set(item, wants === 'values' ? state : { ...state, data: 'noAuth' });
       else if (hasSeenAcl(item, state.stat))
         found.set(item, { stat: state.stat, data: state.data, acl: item.args.seenAcl! });
     });
     const others = items.filter((item) => !found.has(item));
     const paths = others.map(({ path }) => path);
-    (await this.read(client, paths, hasValues)).forEach((state, at) => found.set(others[at]!, state));
+    (await this.read(client, paths, wants !== 'stats')).forEach((state, at) => found.set(others[at]!, state));
     return items.map((item) => found.get(item)!);
   }
 
-  /** Reads no ACLs. `bytes` is the size that the plan saw, if it is large, which saves reading the Stat first. */
-  async readValues(
-    client: ZooKeeperClient,
-    wanted: readonly { readonly path: string; readonly bytes: number | undefined }[],
-  ): Promise<States> {
+  /** Reads no ACLs. */
+  async readValues(client: ZooKeeperClient, wanted: readonly WantedValue[]): Promise<States> {
     const reads = wanted.map(({ path, bytes = largeReadBytes }) =>
       Object.assign(unreadZnode(path), { stat: createdStat(0n, bytes) }),
     );

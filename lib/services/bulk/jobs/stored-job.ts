@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { jobView } from '@/lib/api/jobs';
 import { storedActor } from '@/lib/services/core/access/stored-actor';
 import { storedAcl, storedNodeKind, storedStrings } from '@/lib/services/core/databases/stored-values';
+import { storedPairs } from './moves/pairs';
 
 /** The JSON columns of jobs and items. A new field of `jobView` needs a default there, because stored jobs lack it. */
 
@@ -20,7 +21,11 @@ export const storedFacts = jobView
     items: true,
     leastSeconds: true,
     speed: true,
+    move: true,
     done: true,
+    total: true,
+    isPartial: true,
+    unanswered: true,
     faultCount: true,
     faults: true,
     error: true,
@@ -39,8 +44,17 @@ export const storedFacts = jobView
       .array(z.looseObject({ cluster: z.string(), paths: storedStrings, isSource: z.boolean().optional() }))
       .optional(),
     author: storedActor.optional(),
+    pairs: storedPairs.optional(),
+    lacksEarlyEntries: z.boolean().optional(),
   })
   .loose();
+
+/** The items that await their reply. A batch of ACLs, or a chunk of an earlier release, is not one transaction. */
+export const storedSent = z.object({
+  seqs: z.array(z.int()).default([]),
+  isOneTransaction: z.boolean().default(false),
+});
+export type SentItems = z.infer<typeof storedSent>;
 
 export const storedError = jobView.shape.error;
 
@@ -56,6 +70,7 @@ export const storedItemArgs = z.looseObject({
   isEphemeral: z.boolean().optional(),
   reads: z.number().optional(),
   kind: storedNodeKind.optional(),
+  parentKind: storedNodeKind.optional(),
   undoes: z.int().optional(),
   temporaryAcl: z.enum(['children', 'counter']).optional(),
   next: z.int().optional(),
@@ -63,6 +78,13 @@ export const storedItemArgs = z.looseObject({
   isRecorded: z.boolean().optional(),
   recordedAcl: storedAcl.optional(),
   source: z
-    .looseObject({ cluster: z.string(), path: z.string(), czxid: z.string(), mzxid: z.string() })
+    .looseObject({
+      cluster: z.string(),
+      path: z.string(),
+      czxid: z.string(),
+      mzxid: z.string(),
+      aversion: z.int().optional(),
+      counter: z.int().optional(),
+    })
     .optional(),
 });

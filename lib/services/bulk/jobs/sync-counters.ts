@@ -4,7 +4,7 @@ import { isConnectionFault } from '@/lib/client/faults';
 import { readZnodeStats } from '@/lib/data/subtree/read-znodes';
 import { absolutePath, relativePath } from '@/lib/protocol/path';
 import type { Side } from '../compare/side';
-import type { NewItem } from './job-items';
+import type { NewItem } from './item';
 import type { PlanBuilder } from './plan';
 
 /** A comparison stores no sequence counters, so a sync reads them from the left side if that is a live tree. */

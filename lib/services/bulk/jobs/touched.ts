@@ -12,7 +12,7 @@ import { needsLogin } from '@/lib/services/core/access/person';
 import { isAccountValid } from '@/lib/services/core/access/still-valid';
 import { isKnownMasked } from '@/lib/services/core/redaction/gate';
 import { findCluster } from '@/lib/services/core/clusters/find';
-import type { JobItem } from './job-items';
+import type { JobItem } from './item';
 import type { JobRecord, Touched } from './job-store';
 
 /** The subtrees that a job touches, and the permissions needed to request it, to see it, and to run each item. */
@@ -57,8 +57,10 @@ export function touchedBy({ cluster, path, kind, facts }: Job): readonly Touched
   ];
 }
 
-/** Returns the other cluster that a move takes znodes from, or null. The job itself belongs to its destination. */
-export function otherSourceOf({ cluster, kind, facts: { copy } }: Job): string | null {
+/** Returns the other cluster that a move or its undo changes, or null. Both belong to the move's destination. */
+export function otherSourceOf({ cluster, kind, facts: { copy, pairs } }: JobRecord): string | null {
+  if (pairs !== undefined)
+    return [pairs.from.cluster, pairs.to.cluster].find((one) => one !== cluster) ?? null;
   const isMove = findJobKind(kind)?.source === 'deleted';
   return isMove && copy !== null && copy.from.cluster !== cluster ? copy.from.cluster : null;
 }

@@ -1,6 +1,7 @@
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { withFirstChildren } from './expiring-parents';
-import type { JobItem, JobItems } from './job-items';
+import type { JobItem } from './item';
+import type { JobItems } from './job-items';
 
 /** Loads a job's pending changes ahead of the run, up to the next step, and divides them into chunks. */
 
@@ -13,12 +14,16 @@ export class UpcomingItems {
   private loaded: JobItem[] = [];
   private lastSeq = -1;
 
-  /** An atomic job is one chunk. */
   constructor(
     private readonly items: JobItems,
     private readonly job: string,
-    private readonly isAtomic: boolean,
   ) {}
+
+  /** Call this if taken items are still pending, or the plan has new ones. */
+  reset(): void {
+    this.loaded = [];
+    this.lastSeq = -1;
+  }
 
   /** If so, no step is next. */
   get isLoaded(): boolean {
@@ -33,7 +38,6 @@ export class UpcomingItems {
   /** Removes the next chunk: about `size` items with the same cluster and operation. Call `first` before. */
   take(size: number): JobItem[] {
     const { loaded } = this;
-    if (this.isAtomic) return loaded.splice(0);
     const { op, cluster } = loaded[0]!;
     const reads = loaded.slice(0, size).map(({ args }) => ({ bytes: args.reads ?? 0 }));
     const fitting = countWithin(reads, chunkBytes);
@@ -55,7 +59,7 @@ export class UpcomingItems {
   private load(): void {
     const count = loadedMax - this.loaded.length;
     const held = this.loaded.reduce((sum, { data }) => sum + (data?.byteLength ?? 0), 0);
-    const bytes = this.isAtomic ? Infinity : chunkBytes - held;
+    const bytes = chunkBytes - held;
     if (count === 0 || bytes <= 0) return;
     const more = this.items.next(this.job, count, bytes, this.lastSeq);
     this.lastSeq = more.at(-1)?.seq ?? this.lastSeq;

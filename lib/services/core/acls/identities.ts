@@ -4,7 +4,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { isFrozen } from '@/lib/config/snapshot';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { digestId } from './digest';
-import type { Identity } from './lockout';
+import { authenticating, type Identity } from './lockout';
 import { restorerOf, type Restorer } from './temporary-acl';
 
 /** Returns the console's identities that it knows without querying a member. */
@@ -43,6 +43,12 @@ export function restorerIn(cluster: ClusterSettings, client: ZooKeeperClient): P
     ...ownIdentities(cluster, client),
     ...schemes.map((scheme) => ({ scheme, id: '' })),
   ]);
+}
+
+/** Returns the identities for which `auth` is short. Before 3.7, those of Kerberos and certificates have an empty id. */
+export async function loginsIn(cluster: ClusterSettings, client: ZooKeeperClient): Promise<Identity[]> {
+  const { identities } = await restorerIn(cluster, client);
+  return identities.filter(({ scheme }) => authenticating.includes(scheme));
 }
 
 export async function identitiesOf(cluster: ClusterSettings, client: ZooKeeperClient): Promise<Identity[]> {

@@ -55,6 +55,30 @@ export function permissionsLostUnder(
   return (['ADMIN', 'READ'] as const).filter((need) => !aclGrants(acl, permissions[need], identities));
 }
 
+/**
+ * Returns what the console loses when an ACL is replaced. Before 3.7, the id of a login by Kerberos or a certificate is
+ * empty, so any entry of its scheme may be the console's. If no entry explains its access, any entry may be.
+ */
+export function permissionsLostBy(
+  before: readonly Acl[],
+  after: readonly Acl[],
+  identities: readonly Identity[],
+  logins: readonly Identity[],
+): EssentialPermission[] {
+  const lacked = permissionsLostUnder(before, identities);
+  return permissionsLostUnder(after, [...identities, ...logins]).filter((name) => {
+    if (!lacked.includes(name)) return true;
+    const holders = (acl: readonly Acl[]): Acl[] =>
+      acl.filter(({ perms }) => (perms & permissions[name]) !== 0);
+    const dropped = holders(before).filter(
+      ({ scheme, id }) => !holders(after).some((entry) => entry.scheme === scheme && entry.id === id),
+    );
+    if (dropped.some(({ scheme }) => logins.some((one) => one.scheme === scheme && one.id === '')))
+      return true;
+    return lacked.includes('ADMIN') && dropped.length === holders(before).length;
+  });
+}
+
 /** Like `aclGrants`, but an unknown ACL counts as granting the permission. */
 export function aclMayGrant(
   acl: readonly Acl[] | null,

@@ -15,7 +15,7 @@ export type Send = (line: AuditLine) => Promise<void>;
 
 /** Facility "log audit". */
 const facility = 13;
-const severities = { done: 5, started: 5, unknown: 4, refused: 4, failed: 4 } as const;
+const severities = { done: 5, started: 5, partial: 4, unknown: 4, refused: 4, failed: 4 } as const;
 const timeoutMs = 5_000;
 
 const priorityOf = ({ result }: AuditLine): number => facility * 8 + severities[result];

@@ -20,7 +20,7 @@ interface Opened {
   readonly durable: boolean;
 }
 
-const largeTables = ['changes', 'jobItems', 'savedZnodes', 'sessionClients', 'seenClients'];
+const largeTables = ['changes', 'jobItems', 'savedZnodes', 'savedParents', 'sessionClients', 'seenClients'];
 
 /** An entry must be durable before its change is sent, even if the power fails. */
 const setUp = (db: Db): void => db.exec('PRAGMA synchronous = FULL');
@@ -60,3 +60,14 @@ export function journalIsDurable(): boolean {
 }
 
 export const journalAccess = (): Access => accessOf(opened().db);
+
+/** Runs writes that need not wait for the disk. They become durable, in their order, with the next ordinary write. */
+export function withoutSync<T>(write: () => T): T {
+  const db = journalDatabase();
+  db.exec('PRAGMA synchronous = NORMAL');
+  try {
+    return write();
+  } finally {
+    setUp(db);
+  }
+}

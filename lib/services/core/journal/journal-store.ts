@@ -19,7 +19,8 @@ import {
   type Settled,
   type Settlement,
 } from './entry-writer';
-import { imageFingerprint, type IntendedResult, type SentChange } from './outcome-of';
+import { plannedIfPartial } from './job-progress';
+import type { IntendedResult } from './outcome-of';
 import { imageFrom, type StoredImage } from './stored-image';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { copyFrom, intendedFrom } from './stored-change';
@@ -31,10 +32,7 @@ import { batchBytesMax, oldestJobBut, oldestListed, oldestOfJob } from './oldest
  * reply arrives. So a crash in between leaves an accurate entry.
  */
 
-export type UnsettledItem = Pick<ChangeRow, 'id' | 'kind' | 'path'> & {
-  readonly cluster: string;
-  readonly before: SentChange['before'];
-};
+export type UnsettledItem = Pick<ChangeRow, 'id' | 'kind' | 'path'> & { readonly cluster: string };
 
 export interface JournalEntry {
   readonly cluster: string;
@@ -73,7 +71,7 @@ export interface JournalBounds {
 /** The event for a listed change that has ended, or a job that has started. */
 export type JournalEvent = Pick<
   ChangeRow,
-  'id' | 'path' | 'kind' | 'address' | 'name' | 'reason' | 'outcome' | 'code' | 'items' | 'undoes'
+  'id' | 'path' | 'kind' | 'address' | 'name' | 'reason' | 'outcome' | 'code' | 'message' | 'items' | 'undoes'
 > & { readonly cluster: string; readonly isStart: boolean; readonly restoredTo: number | null };
 
 interface Size {
@@ -143,7 +141,7 @@ export class JournalStore {
   private emitEvent(id: number, isStart: boolean): void {
     const row = this.db
       .prepare(
-        `SELECT id, cluster, path, kind, address, name, reason, outcome, code, items, undoes, restoredTo
+        `SELECT id, cluster, path, kind, address, name, reason, outcome, code, message, items, undoes, restoredTo
          FROM changes WHERE id = ?`,
       )
       .get(id) as Omit<JournalEvent, 'isStart'> | undefined;
@@ -289,13 +287,8 @@ export class JournalStore {
         `SELECT id, cluster, kind, path FROM changes INDEXED BY changesUnsettled
          WHERE job = ? AND head = 0 AND outcome = 'unknown' ORDER BY id`,
       )
-      .all(job) as Omit<UnsettledItem, 'before'>[];
-    // Read the images one at a time, because they may be large.
-    const image = this.db.prepare('SELECT before FROM changes WHERE id = ?');
-    return rows.map((row) => {
-      const { before } = image.get(row.id) as Pick<StoredImages, 'before'>;
-      return { ...withClusterId(this.db, row), before: imageFingerprint(imageFrom(before)) };
-    });
+      .all(job) as UnsettledItem[];
+    return rows.map((row) => withClusterId(this.db, row));
   }
 
   kept(): { entries: number; bytes: number; bytesMax: number; dropped: number } {
@@ -354,7 +347,13 @@ export class JournalStore {
 }
 
 export function rowOf({ cluster: _cluster, copy, restoredTo, ...row }: StoredRow): ChangeRow {
-  return { ...row, copy: copyFrom(copy), ...(restoredTo !== null && { restoredTo }) };
+  const planned = plannedIfPartial(row);
+  return {
+    ...row,
+    copy: copyFrom(copy),
+    ...(restoredTo !== null && { restoredTo }),
+    ...(planned !== undefined && { planned }),
+  };
 }
 
 function entryOf(db: Db, { before, after, ...row }: StoredRow & StoredImages): JournalEntry {

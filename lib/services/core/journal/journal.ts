@@ -11,6 +11,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { futureFrom } from '@/lib/config/retention-clock';
 import { isKeeperError } from '@/lib/protocol/errors';
+import { plannedIfPartial } from './job-progress';
 import { LostReplyError } from './outcome';
 import { journalDatabase } from '../databases/journal-database';
 import { currentActor } from '../access/actor';
@@ -43,17 +44,19 @@ export const journalSize = () => ({
 function noteChange({ isStart, cluster, path, kind, outcome, ...change }: JournalEvent): void {
   const { id, code, items, undoes, restoredTo, name, address, reason } = change;
   const isZnode = path.startsWith('/');
+  const planned = plannedIfPartial({ outcome, ...change });
   recordAuditEvent({
     act: kind,
     cluster,
     paths: isZnode ? [path] : [],
-    result: isStart ? 'started' : outcome,
+    result: isStart ? 'started' : planned === undefined ? outcome : 'partial',
     by: { name, address, reason },
     details: {
       change: id,
       ...(!isZnode && { command: path }),
       ...(code !== null && { code }),
       ...(items !== null && { items }),
+      ...(planned !== undefined && { planned }),
       ...(undoes !== null && { undoes }),
       ...(restoredTo !== null && { restoredTo }),
     },

@@ -7,8 +7,8 @@ import { parseSessionId } from '@/lib/protocol/session-id';
 import { parseZxid } from '@/lib/protocol/zxid';
 
 /**
- * Decides whether a change with a lost reply was applied, by comparing its znode before and now. Used by responses,
- * jobs and the history. An identical change by another client cannot be distinguished, so it counts as this one.
+ * Decides whether a change with a lost reply was applied, by comparing its znode before and now. Used by responses
+ * and the history. An identical change by another client cannot be distinguished, so it counts as this one.
  */
 
 /** The state before a create. It later shows whether a child was created and deleted again. */
@@ -30,12 +30,6 @@ export interface IntendedResult extends Pick<NodeImage, 'dataHash' | 'aclHash'> 
 
 /** The fields that identify a state of a znode. */
 type Fingerprint = Pick<NodeImage, 'czxid' | 'version' | 'aversion' | 'dataHash'>;
-
-export function imageFingerprint(image: NodeImage | null): Fingerprint | null {
-  if (image === null) return null;
-  const { czxid, version, aversion, dataHash } = image;
-  return { czxid, version, aversion, dataHash };
-}
 
 export interface SentChange {
   readonly kind: 'create' | 'set' | 'acl' | 'delete' | 'reconfig';

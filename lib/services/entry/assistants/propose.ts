@@ -114,7 +114,7 @@ export const proposeChange: Tool = clusterTool(
     const { state, ops, sample, left, ephemeralCount, needsApproval } = await awaitToolWork(
       call,
       () => readJob(cluster, id),
-      () => stopJob(cluster, id),
+      () => void stopJob(cluster, id).catch(() => undefined),
     );
     if (state !== 'planned')
       throw new ApiError('TIMEOUT', `Planning was stopped; it may take ${waitSecondsMax} s.`);

@@ -29,6 +29,7 @@ const indirectOwners: Readonly<Record<string, string>> = {
   minutes: bySource,
   keyPoints: '(SELECT cluster FROM chartedKeys WHERE id = chart)',
   savedZnodes: '(SELECT cluster FROM jobs WHERE id = job)',
+  savedParents: '(SELECT cluster FROM jobs WHERE id = job)',
   backupLosses: '(SELECT cluster FROM backupMarks WHERE backupMarks.mark = backupLosses.mark)',
 };
 

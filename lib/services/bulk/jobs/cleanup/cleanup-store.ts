@@ -8,7 +8,8 @@ import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { withClusterId } from '@/lib/services/core/databases/journal-keys';
 import type { Db } from '@/lib/store/sqlite/driver';
 import type { ItemFailure } from '../apply';
-import { itemStates, type JobItem } from '../job-items';
+import type { JobItem } from '../item';
+import { itemStates } from '../job-items';
 import { storedItemArgs } from '../stored-job';
 
 /** Stores what a cleanup needs to leave each child whole after a crash, and the children that it skipped. */

@@ -17,10 +17,12 @@ import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { journalSafely } from '@/lib/services/core/journal/journal';
 import { meter } from '@/lib/services/core/meter/meter';
 import type { AppliedItem } from '../apply';
-import { imageBefore } from '../image-before';
-import type { JobItem } from '../job-items';
+import { imageWithKind } from '../images';
+import type { JobItem } from '../item';
 import { JobJournal } from '../job-journal';
-import { deleteCost, type RunContext } from '../job-run';
+import { deleteCost } from '../job-run';
+import type { RunContext } from '../job-writer';
+import { ParentKeeper } from '../parent-keeper';
 import { StateReader } from '../state-reader';
 import { requireItems } from '../touched';
 import type { CleanupStore } from './cleanup-store';
@@ -56,6 +58,7 @@ const resultOf = (item: JobItem, how: AppliedItem['how']): AppliedItem => ({
 export class CleanupWriter {
   readonly journal: JobJournal;
   readonly reader: StateReader;
+  private readonly keeper: ParentKeeper;
   private losses = 0;
   private requestBytesMax = jutemaxbufferDefault;
 
@@ -65,6 +68,7 @@ export class CleanupWriter {
   ) {
     this.journal = new JobJournal(context.job);
     this.reader = new StateReader(this.cluster);
+    this.keeper = new ParentKeeper(context);
   }
 
   get cluster(): ClusterSettings {
@@ -122,7 +126,10 @@ export class CleanupWriter {
       from += items.length;
       if (purpose === 'deletes') await pacesOf(cluster).writes.wait(items.length * deleteCost);
       else await pacesOf(cluster).scans.wait(items.length * (hasValues ? 2 : 1));
-      const states = await this.synced((client) => this.reader.readToDelete(client, items, hasValues));
+      const states = await this.synced(async (client) => {
+        if (purpose === 'deletes') await this.keeper.keep(client, this.reader, items);
+        return this.reader.readToDelete(client, items, hasValues ? 'images' : 'stats');
+      });
       yield items.map((item, at) => ({ item, now: states[at]! }));
     }
   }
@@ -137,7 +144,7 @@ export class CleanupWriter {
   async send(reads: readonly ReadItem[]): Promise<Refusal | null> {
     const { cluster, context, journal, store } = this;
     const sending = reads.flatMap(({ item, now }) =>
-      now === null ? [] : { item, before: imageBefore(item, now) },
+      now === null ? [] : { item, before: imageWithKind(item, now) },
     );
     const items = sending.map(({ item }) => item);
     // The cluster may have become read-only since the run began, and its actor may have lost permissions.

@@ -10,7 +10,7 @@ import { aclMayGrant, type Identity } from '@/lib/services/core/acls/lockout';
 import { requestLimit } from '@/lib/services/core/clusters/request-limit';
 import { meter } from '@/lib/services/core/meter/meter';
 import { failureForCode } from '../apply';
-import type { JobItem } from '../job-items';
+import type { JobItem } from '../item';
 import type { SavedZnode, Skip } from './cleanup-store';
 import { batchValueBytes, type CleanupWriter, type Refusal } from './cleanup-writer';
 import { countBelow, deleteBytes, findChange, type PlannedChild, type ReadItem } from './planned-children';

@@ -5,7 +5,7 @@ import { parentPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ImageParts } from '@/lib/services/core/journal/image';
 import type { ItemFailure } from '../apply';
-import type { JobItem } from '../job-items';
+import type { JobItem } from '../item';
 import type { CleanupStore, Skip } from './cleanup-store';
 
 /** Groups the pending items of a cleanup by child, and compares znodes with the plan. */

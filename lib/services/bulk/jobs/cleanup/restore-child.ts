@@ -7,10 +7,11 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { ancestorPaths, parentPath } from '@/lib/protocol/path';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { journalSafely } from '@/lib/services/core/journal/journal';
-import type { ItemFailure } from '../apply';
-import { applyChunk } from '../apply-chunk';
+import type { AppliedItem, ItemFailure } from '../apply';
+import { checkChunk, sendChunk, type ChunkContext } from '../apply-chunk';
 import { ItemSender } from '../item-sender';
-import { itemStates, type JobItem } from '../job-items';
+import type { JobItem } from '../item';
+import { itemStates } from '../job-items';
 import type { CleanupStore, ItemOutline, PartialChild, SavedZnode, Settlement, Skip } from './cleanup-store';
 import { batchValueBytes, type CleanupWriter } from './cleanup-writer';
 import { mayBePlanned, skipReasonOf } from './planned-children';
@@ -163,15 +164,19 @@ class ChildRestore {
     for (let left = items; left.length > 0;) {
       await pacesOf(cluster).writes.wait(left.length);
       const chunk = left;
-      const results = await synced((client) =>
-        applyChunk(client, chunk, {
-          reader,
-          sender,
-          begin: (sending) => journal.begin(sending),
-          keepsImages: journal.keepsImages,
-        }),
-      );
-      journal.settle(results);
+      const bySeq = new Map<number, AppliedItem>();
+      const context: ChunkContext = {
+        reader,
+        sender,
+        begin: (sending) => journal.begin(sending),
+        async settle(settled) {
+          journal.settle(settled);
+          for (const result of settled) bySeq.set(result.item.seq, result);
+        },
+        keepsImages: journal.keepsImages,
+      };
+      await synced(async (client) => sendChunk(client, await checkChunk(client, chunk, context), context));
+      const results = [...bySeq.values()];
       for (const { item, fault } of results)
         if (fault !== null && fault.code !== 'DEPENDS') faults.set(item.seq, fault);
       const retried = new Set(

@@ -8,7 +8,7 @@ import type { JobView } from '@/lib/api/jobs';
 import { openAcl } from '@/lib/protocol/data';
 import { limitsPath, statsPath } from '@/lib/protocol/quota';
 import { withFirstChildren } from '@/lib/services/bulk/jobs/expiring-parents';
-import type { JobItem } from '@/lib/services/bulk/jobs/job-items';
+import type { JobItem } from '@/lib/services/bulk/jobs/item';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 import { serviceScene } from '../../../../support/service-scene';

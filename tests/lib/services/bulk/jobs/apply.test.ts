@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { openAcl, permissions } from '@/lib/protocol/data';
-import { applyChunk } from '@/lib/services/bulk/jobs/apply-chunk';
+import type { AppliedItem } from '@/lib/services/bulk/jobs/apply';
+import { checkChunk, sendChunk, type ChunkContext } from '@/lib/services/bulk/jobs/apply-chunk';
 import { ItemSender } from '@/lib/services/bulk/jobs/item-sender';
-import type { JobItem } from '@/lib/services/bulk/jobs/job-items';
+import type { JobItem } from '@/lib/services/bulk/jobs/item';
 import { StateReader } from '@/lib/services/bulk/jobs/state-reader';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { cluster } from '../../../../support/console-host';
@@ -30,15 +31,16 @@ test.each([true, false])(
       { ...deletion(`${root}/locked/child`, 0), args: { version: 0, czxid: `0x${czxid.toString(16)}` } },
       deletion(`${root}/hidden`, 1),
     ];
-    const applied = await applyChunk(client, items, {
-      ...{
-        begin: () => undefined,
-        keepsImages,
-        wasUnreadable: (path) => path === `${root}/hidden`,
-        reader: new StateReader(findCluster('c')),
-        sender: new ItemSender(findCluster('c')),
-      },
-    });
+    const applied: AppliedItem[] = [];
+    const context: ChunkContext = {
+      begin: () => undefined,
+      settle: async (results) => void applied.push(...results),
+      keepsImages,
+      wasUnreadable: (path) => path === `${root}/hidden`,
+      reader: new StateReader(findCluster('c')),
+      sender: new ItemSender(findCluster('c')),
+    };
+    await sendChunk(client, await checkChunk(client, items, context), context);
     const byPath = new Map(applied.map(({ item, how, fault }) => [item.path, [how, fault?.code]]));
     expect(byPath.get(`${root}/locked/child`)).toEqual(['not', 'NOAUTH']);
     expect(byPath.get(`${root}/hidden`)).toEqual(['sent', undefined]);

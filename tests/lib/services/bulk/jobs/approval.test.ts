@@ -135,7 +135,10 @@ test('a cleanup skips a child that was used while it waited for approval', async
   const lines = accounts()
     .audit.between(0, 1e9, {})
     .filter(({ act }) => act === 'deleteChildren');
-  expect(lines.at(-1)).toMatchObject({ result: 'done', details: { items: 2, code: 'CHILDREN_SKIPPED' } });
+  expect(lines.at(-1)).toMatchObject({
+    result: 'partial',
+    details: { items: 2, planned: 5, code: 'CHILDREN_SKIPPED' },
+  });
 });
 
 test('a plan waits for approval, raises an alert, and runs when another user approves it', async () => {

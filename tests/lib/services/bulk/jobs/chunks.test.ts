@@ -4,8 +4,9 @@ import { aclView } from '@/lib/protocol/acl';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { isDescendant } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
+import type { AppliedItem, PreparedItem } from '@/lib/services/bulk/jobs/apply';
 import { ItemSender } from '@/lib/services/bulk/jobs/item-sender';
-import type { JobItem } from '@/lib/services/bulk/jobs/job-items';
+import type { JobItem } from '@/lib/services/bulk/jobs/item';
 import { jobs } from '@/lib/services/bulk/jobs/registry';
 import { StateReader } from '@/lib/services/bulk/jobs/state-reader';
 import { UpcomingItems } from '@/lib/services/bulk/jobs/upcoming-items';
@@ -60,6 +61,15 @@ const itemOf = (op: JobItem['op'], path: string, args: JobItem['args']): JobItem
   ...{ seq: 0, cluster: 'c', op, path, args },
 });
 
+async function send(items: readonly PreparedItem[]): Promise<AppliedItem[]> {
+  const results: AppliedItem[] = [];
+  await new ItemSender(findCluster('c')).send(scene.client, items, {
+    begin: () => undefined,
+    settle: async (settled) => void results.push(...settled.filter(({ how }) => how !== 'unsent')),
+  });
+  return results;
+}
+
 test('finds every znode that is in the way of a create, whatever other clients did between the chunks', async () => {
   const chunks = fc.array(fc.tuple(fc.integer({ min: 1, max: 9 }), otherWrites), { minLength: 4 });
   const property = fc.asyncProperty(chunks, async (steps) => {
@@ -86,8 +96,8 @@ test('uses the ACL of the plan only while the znode still has it', async () => {
     for (const [op, path] of others) await write(op, root + path);
     const reader = new StateReader(findCluster('c'));
     const expected = await oneByOne(all);
-    expect(await reader.readToDelete(scene.client, items, true)).toEqual(expected);
-    const stats = (await reader.readToDelete(scene.client, items, false)).map((one) => one?.stat);
+    expect(await reader.readToDelete(scene.client, items, 'images')).toEqual(expected);
+    const stats = (await reader.readToDelete(scene.client, items, 'stats')).map((one) => one?.stat);
     expect(stats).toEqual(expected.map((one) => one?.stat));
   });
   await fc.assert(property, runs);
@@ -101,7 +111,7 @@ test('a new container is in one transaction with its first child, even with a la
     { item: itemOf('create', `${root}/box/large`, { acl }), data: Buffer.alloc(1_200) },
     { item: itemOf('create', `${root}/box/next`, { acl }), data: null },
   ].map((one) => ({ ...one, now: null }));
-  const results = await new ItemSender(findCluster('c')).send(scene.client, items);
+  const results = await send(items);
   const [box, large, next] = results.map(({ place }) => place!.zxid!);
   expect([large, next]).toEqual([box, box! + 1n]);
 });
@@ -111,7 +121,7 @@ test('the chunks of an ACL change are limited by the values that it reads for th
   const value = Buffer.alloc(900_000);
   for (const name of 'abcde') await scene.client.create(`${root}/${name}`, value, openAcl, 'persistent');
   const { id } = await plan({ kind: 'aclTree', paths: [root], acl: aclView(readOnly) });
-  const upcoming = new UpcomingItems(jobs().store.items, id, false);
+  const upcoming = new UpcomingItems(jobs().store.items, id);
   upcoming.first();
   expect(upcoming.take(100).filter(({ path }) => path !== root)).toHaveLength(4);
 });
@@ -171,7 +181,7 @@ test.each(['create', 'delete'] as const)(
         now: null,
         data: Buffer.alloc(bytes),
       }));
-      const results = await new ItemSender(findCluster('c')).send(scene.client, items);
+      const results = await send(items);
       expect(new Set(results.map(({ item }) => item)).size).toBe(items.length);
       expect(results).toHaveLength(items.length);
       const sent = results

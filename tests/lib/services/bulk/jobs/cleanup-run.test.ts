@@ -92,7 +92,7 @@ test('a child is skipped if the plan has only a part of it', async () => {
   await plant(client, { '/part/t/a': '', '/part/t/b': '', '/part/other': '' });
   const planned = await plan(await cleanupOf('/part'));
   // The planner removes these items if /part/t/b changes between its two reads.
-  const items = [...reportOf(findCluster('c'), planned.id)];
+  const items = [...(await reportOf(findCluster('c'), planned.id))];
   const removed = items.filter(({ path }) => path === '/part/t' || path === '/part/t/b');
   jobs().store.items.remove(
     planned.id,
@@ -136,7 +136,9 @@ test('a cleanup that an earlier release began is resumed, and skips changed chil
     ['a', 'b', 'lock'],
   ]);
   expect(journaledDeletes(ended)).toHaveLength(ended.done);
-  const row = [...reportOf(findCluster('direct'), ended.id)].find(({ path }) => path === '/earlier/busy/a');
+  const row = [...(await reportOf(findCluster('direct'), ended.id))].find(
+    ({ path }) => path === '/earlier/busy/a',
+  );
   const message = '/earlier/busy was skipped, because a child of /earlier/busy was created.';
   expect(row).toMatchObject({ state: 'skipped', code: 'SKIPPED', message });
 });

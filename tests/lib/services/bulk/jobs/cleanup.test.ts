@@ -73,7 +73,7 @@ test('a child is deleted with its whole subtree, and only if it is old and has n
         return isKept ? [] : subtree.filter(({ state }) => state !== 'deleted').map(({ path }) => path);
       });
       const view = await planOld(root, before, ageOf);
-      const paths = [...reportOf(findCluster('c'), view.id)].map(({ path }) => path);
+      const paths = [...(await reportOf(findCluster('c'), view.id))].map(({ path }) => path);
       expect([view.state, paths.sort()]).toEqual(['planned', expected.sort()]);
     }),
     { numRuns: 20 },

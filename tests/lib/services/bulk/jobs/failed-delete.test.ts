@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import { stageSize } from '@/lib/services/bulk/jobs/job-items';
+import { stageSize } from '@/lib/services/bulk/jobs/item';
 import { reportOf } from '@/lib/services/bulk/jobs/read-jobs';
 import { jobs } from '@/lib/services/bulk/jobs/registry';
 import { findCluster } from '@/lib/services/core/clusters/find';
@@ -25,7 +25,7 @@ test('a failed delete blocks the deletes of its ancestors, but not other changes
   await client.create('/a/b/c/lock', null, openAcl, 'ephemeral');
   await run(planned, 'b');
   expect(
-    [...reportOf(findCluster('c'), planned.id)].map(({ op, state, code }) => [op, code ?? state]),
+    [...(await reportOf(findCluster('c'), planned.id))].map(({ op, state, code }) => [op, code ?? state]),
   ).toEqual([
     ['delete', 'NOTEMPTY'],
     ['delete', 'DEPENDS'],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { stages, stageSize } from '@/lib/services/bulk/jobs/job-items';
+import { stages, stageSize } from '@/lib/services/bulk/jobs/item';
 import { JobStore } from '@/lib/services/bulk/jobs/job-store';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { openDatabase } from '@/lib/services/core/databases/database';
@@ -23,7 +23,9 @@ test('finds the next and the failed items through an index, without scanning the
     return prepare(sql);
   };
   expect(store.next('job', 10, 1_000).map(({ path }) => path)).toEqual(['/n2']);
-  expect(store.faults('job', 10)).toEqual([{ path: '/n1', code: 'NOAUTH', message: 'refused' }]);
+  expect(store.faults('job', 10)).toEqual([
+    { op: 'delete', path: '/n1', code: 'NOAUTH', message: 'refused' },
+  ]);
   const plans = asked.map(
     (sql) => prepare(`EXPLAIN QUERY PLAN ${sql}`).all('job', 10) as { detail: string }[],
   );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { JournalForecast } from '@/lib/services/bulk/jobs/journal-forecast';
+import { JournalForecast } from '@/lib/services/bulk/jobs/checks/journal-forecast';
 import { JobStore, type JobRecord } from '@/lib/services/bulk/jobs/job-store';
 import { PlanBuilder } from '@/lib/services/bulk/jobs/plan';
 import { openDatabase } from '@/lib/services/core/databases/database';
@@ -75,12 +75,13 @@ test('finds rare items in a large plan', async () => {
 });
 
 test('a plan reports whether the history can store what it deletes', () => {
-  const plan = new PlanBuilder(nowhere, () => false);
-  const remove = (bytes: number) => plan.add({ cluster: 'c', op: 'delete', path: '/x', args: {} }, -bytes);
-  for (let index = 0; index < 1_500; index += 1) remove(250_000);
-  expect(plan.facts.undo.isTooLarge).toBe(false);
-  for (let index = 0; index < 200; index += 1) remove(250_000);
-  expect(plan.facts.undo).toMatchObject({ isTooLarge: true });
+  const forecast = new JournalForecast();
+  const remove = (count: number) =>
+    Array.from({ length: count }, () =>
+      forecast.add({ cluster: 'c', op: 'delete', path: '/x', args: {} }, -250_000),
+    ).at(-1);
+  expect(remove(1_500)).toMatchObject({ isTooLarge: false });
+  expect(remove(200)).toMatchObject({ isTooLarge: true });
 });
 
 test('the larger a job, the less of each znode is kept', () => {

@@ -25,8 +25,12 @@ test.each(Object.keys(restoreMethods).map((name, index) => [name, index] as cons
       const seed = 100 * round + index;
       const [from, to] = [`/from-${seed}`, `/to-${seed}`];
       await Promise.all([make(from), make(to)]);
-      // The console can only undo the deletion of znodes that it may read and delete.
-      const granted = name.startsWith('undo') ? permissions.READ | permissions.DELETE : 0;
+      // The console can only undo the deletion of znodes that it may read and delete. A move reads its copies.
+      const granted = name.startsWith('undo')
+        ? permissions.READ | permissions.DELETE
+        : name === 'move'
+          ? permissions.READ
+          : 0;
       const planted = await plantQueues(scene.client, `${from}/tree`, new Random(seed), granted);
       const identity = (round + index) % 2 === 0 ? { target: 'c' } : { target: 'app', digest: appDigest };
       const at = await restoreMethods[name]!({ ...scene, source: 'root', ...identity }, from, to);

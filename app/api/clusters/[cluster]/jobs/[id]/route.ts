@@ -1,11 +1,11 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { jobRunRequest, jobView } from '@/lib/api/jobs';
 import { runJob, stopJob } from '@/lib/services/bulk/jobs/jobs';
-import { readJob } from '@/lib/services/bulk/jobs/read-jobs';
+import { readSettledJob } from '@/lib/services/bulk/jobs/read-jobs';
 
 export const GET = clusterGet(
   { permission: 'read', where: 'somewhere', reply: jobView },
-  (cluster, { params }) => readJob(cluster, params.id ?? ''),
+  (cluster, { params }) => readSettledJob(cluster, params.id ?? ''),
 );
 
 export const POST = clusterRoute(

@@ -6,8 +6,8 @@ import { reportOf } from '@/lib/services/bulk/jobs/read-jobs';
 /** Downloads the result for each znode of a job, as CSV. */
 export const GET = rawClusterRoute(
   { permission: 'read', where: 'somewhere' },
-  (cluster, _request, { id = '' }) => {
-    const rows = reportOf(cluster, id);
+  async (cluster, _request, { id = '' }) => {
+    const rows = await reportOf(cluster, id);
     return downloadOf(
       async (emit) => {
         await emit(csvMark + csvLine(['operation', 'path', 'state', 'code', 'message']));

@@ -1,6 +1,6 @@
 import { keptJobBytesMax, journalValueBytesMax } from '@/lib/api/changes';
 import type { JobOp, JobView } from '@/lib/api/jobs';
-import type { NewItem } from './job-items';
+import type { NewItem } from '../item';
 
 /**
  * Estimates how much of a plan the journal can keep: every znode with its values, only ACLs and versions, only the

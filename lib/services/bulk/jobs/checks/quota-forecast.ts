@@ -8,7 +8,7 @@ import { findCluster } from '@/lib/services/core/clusters/find';
 import { settingInForce } from '@/lib/services/ensemble/members/line-in-force';
 import { quotasBelow } from '@/lib/services/tree/quota/tree';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
-import type { NewItem } from './job-items';
+import type { NewItem } from '../item';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import type { TreeSource } from '@/lib/data/subtree/source';
 
@@ -50,7 +50,7 @@ export class QuotaForecast {
     this.raised.set(path, limits);
   }
 
-  /** Loads the quota paths of a cluster. Items that were added earlier are not counted. */
+  /** Loads the quota paths of a cluster, before its first item. */
   async loadQuotas(cluster: ClusterSettings, tree: TreeSource): Promise<void> {
     // A connection with a chroot cannot reach the quotas.
     if (cluster.chroot !== '' || this.clusters.has(cluster.id)) return;
@@ -60,7 +60,6 @@ export class QuotaForecast {
 
   grow({ cluster, op, path }: NewItem, bytes: number, stage: number): void {
     const quotas = this.clusters.get(cluster);
-    // Quotas are not loaded for a cluster in which the plan only deletes.
     if (quotas === undefined || quotas.size === 0 || op === 'acl') return;
     let at = path;
     while (at !== '/' && !quotas.has(at)) at = parentPath(at);
@@ -98,6 +97,27 @@ export class QuotaForecast {
       if (enforced !== 'off') result.push(...found.map((excess) => ({ ...excess, enforced })));
     }
     return result;
+  }
+
+  /** Returns the quotas that are exceeded now, and below which the plan frees room that an undo would need again. */
+  async exceededByUndo(cancelled: () => boolean): Promise<string[]> {
+    const paths: string[] = [];
+    for (const [id, quotas] of this.clusters)
+      for (const [path, stages] of quotas) {
+        const freed = (what: keyof Sums): number =>
+          [...stages.values()].reduce((sum, one) => sum - one[what].now, 0);
+        if (cancelled() || (freed('count') <= 0 && freed('bytes') <= 0)) continue;
+        const excesses = await excessesOf(
+          findCluster(id),
+          path,
+          { count: 1, bytes: 1 },
+          cancelled,
+          undefined,
+        );
+        const isOver = excesses.some(({ what, used, limit }) => used > limit && freed(what) > 0);
+        if (isOver && (await settingInForce(findCluster(id), 'enforceQuota')) !== 'off') paths.push(path);
+      }
+    return paths;
   }
 }
 

@@ -33,15 +33,11 @@ test('skips recreated znodes that differ, and counts identical ones as unchanged
   expect(await run(planned)).toMatchObject({ state: 'done', done: 1, faultCount: 0 });
 });
 
-test('skips a subtree whose parent is missing or ephemeral', async () => {
+test('creates a missing parent, and skips a subtree whose parent is ephemeral', async () => {
   await make('/above');
   const gone = await deleted('/above/t', ['a', 'b']);
   await scene.client.delete('/above', -1);
-  expect(left(await back(gone)).sort()).toEqual([
-    '/above/t noParent',
-    '/above/t/a noParent',
-    '/above/t/b noParent',
-  ]);
+  expect(await back(gone)).toMatchObject({ newParents: ['/above'], ops: { create: 4 }, left: [] });
   await scene.client.create('/above', null, openAcl, 'ephemeral');
   expect(left(await back(gone))).toHaveLength(3);
 });
