@@ -14,7 +14,8 @@ export const slowFiles = {
   'lib/services': 'request-limits routes terminal',
   'lib/services/bulk': `
     backups/backups backups/restore backups/subtree compare/large-sides jobs/approval jobs/chunks
-    jobs/cleanup jobs/cleanup-run jobs/interruptions jobs/large-plans jobs/restored-queues jobs/rights
+    jobs/cleanup jobs/cleanup-run jobs/interruptions jobs/large-plans jobs/no-loss jobs/plan-checks
+    jobs/restored-queues jobs/rights
     jobs/shutdown jobs/wide-parent transfer/exports`,
   'lib/services/core': `
     access/hidden-names journal/broken-changes parser-pool/limits probes/address-watch probes/kept-readings
