@@ -95,11 +95,20 @@ async function measure(member: Member, file: string, { nodes, peers }: JobsOptio
       return { kind: 'import', path: '/restored', upload, overwrite: true, prune: false, keepTop: false };
     };
     await noteCreated('upload and restore a backup', '/restored', await job(restore));
-    const move: JobRequest = { kind: 'moveTree', from, to: '/moved', into: false };
-    const moved = await job(() => move, 'm');
-    await checkTree(member.port, '/m', 0);
+    const move: JobRequest = {
+      kind: 'moveTree',
+      from: { ...from, paths: ['/restored'] },
+      to: '/moved',
+      into: false,
+    };
+    const moved = await job(() => move, 'restored');
+    await checkTree(member.port, '/restored', 0);
     await noteCreated('move', '/moved', moved);
-    await noteCreated('undo of the move', '/m', await job(() => ({ kind: 'restore', job: moved.view.id })));
+    await noteCreated(
+      'undo of the move',
+      '/restored',
+      await job(() => ({ kind: 'restore', job: moved.view.id })),
+    );
     const { peakMb, longestWaitMs } = tree;
     return [
       ...rows,

@@ -68,7 +68,10 @@ export class ConditionalItems {
     const { op, path } = item;
     // The counter must advance before a new ACL of its znode can prevent that.
     if (op === 'acl' && plan.parents.counters.isBehind(path)) await finishCreates(plan);
-    const verdict = await this.verdictOf(item, node);
+    const exists = this.planned.get(path) ?? node !== null;
+    const verdict = exists
+      ? await this.verdictOf(item, node)
+      : checkItem({ item, now: null, data: item.data ?? null });
     if (verdict === 'done') {
       if (op === 'create') plan.parents.noteCreate(item, null);
       plan.facts.unchanged += 1;
@@ -93,11 +96,10 @@ export class ConditionalItems {
     return { ...item, args: { ...item.args, version: node.stat.aversion } };
   }
 
-  /** Returns the verdict that the run would reach now, assuming that earlier items were applied. */
+  /** Returns the verdict that the run would reach now, for a znode that exists after the earlier items. */
   private async verdictOf(item: NewItem, found: WalkedZnode | null): Promise<Verdict> {
     const { op, path, args, data = null } = item;
     const stat = found?.stat ?? null;
-    if (!(this.planned.get(path) ?? found !== null)) return checkItem({ item, now: null, data });
     if (op === 'delete' && stat !== null && stat.version !== args.version) return changedFailure;
     const verdict = checkItem({ item, now: { stat, data: 'noAuth', acl: null }, data });
     if (verdict === 'send' || op === 'delete') return verdict;

@@ -158,10 +158,20 @@ export class PlanBuilder extends PlanFacts {
     const checks = this.checks.get(cluster) ?? (await this.checksOf(cluster));
     if (hiddenDigest(given.args.acl ?? []) !== null) return this.leaveOut(path, 'aclHidden');
     let stage = order === 'given' ? 0 : order === 'last' ? lastStage : stages[op];
-    if (op === 'create' && !(await this.provideParents(given, checks, order)))
+    const above = parentPath(path);
+    const parent =
+      op === 'set' || op === 'acl' ? null : (checks.parents.known(above) ?? (await checks.parents.at(above)));
+    const needsParent =
+      op === 'create' && parent!.is !== 'new' && !(parent!.is === 'existing' && parent!.children > 0);
+    if (needsParent && !(await this.provideParents(given, checks, order)))
       return this.leaveOut(path, 'noParent');
     const now = op === 'create' ? null : (seen ?? (await checks.read(path)));
-    const item = { ...given, args: await this.argsOf(given, now, checks) };
+    const args = this.argsOf(given, now, parent, checks);
+    if (op === 'create' && args.kind !== undefined && !(await checks.canCreate(args.kind))) {
+      this.facts.madePersistent += 1;
+      args.kind = undefined;
+    }
+    const item = { cluster, op, path, args, data: given.data, bytes: given.bytes, counter: given.counter };
     const found = await checks.check(item, now, { stage, isMove: this.facts.pairs !== undefined });
     // Writes that lock the console out run children first, so that a new plan can reach the rest of a stopped job.
     // Those that will probably be denied run last, because too many failures end a job.
@@ -188,19 +198,14 @@ export class PlanBuilder extends PlanFacts {
   }
 
   /** Adds what the run and the undo need to know about the znode. */
-  private async argsOf(item: NewItem, now: SeenZnode | null, checks: ItemChecks): Promise<ItemArgs> {
+  private argsOf(item: NewItem, now: SeenZnode | null, parent: SeenZnode | null, checks: ItemChecks) {
     const args: { -readonly [Key in keyof ItemArgs]: ItemArgs[Key] } = { ...item.args };
     const reads = now === null ? (item.bytes ?? 0) : (now.stat?.dataLength ?? 0);
     if (reads > largeReadBytes) args.reads = reads;
-    if (item.op === 'create' && args.kind !== undefined && !(await checks.canCreate(args.kind))) {
-      this.facts.madePersistent += 1;
-      args.kind = undefined;
-    }
     if (item.op !== 'delete') return args;
     const { stat, acl } = now!;
     args.kind ??= expiringKindOf(now!);
-    if (checks.tree.origin.source === 'recorder')
-      args.parentKind = expiringKindOf(await checks.parents.at(parentPath(item.path)));
+    if (checks.tree.origin.source === 'recorder') args.parentKind = expiringKindOf(parent!);
     else if (args.undoes === undefined)
       this.facts.hasUnknownKinds ??= !someMemberLacks(checks.cluster, ops.createContainer);
     const { kept } = this.facts.undo;
@@ -213,7 +218,6 @@ export class PlanBuilder extends PlanFacts {
   /** Returns false if the znode cannot have a parent. */
   private async provideParents(item: NewItem, checks: ItemChecks, order: Order): Promise<boolean> {
     const { cluster, path, args } = item;
-    if ((await checks.parents.at(parentPath(path))).is === 'new') return true;
     const missing = await missingParentsOf(checks, path, (at) => this.skipped.has(at));
     if (missing === null) return false;
     if (missing.length === 0 && order !== 'last') await this.reserveParents(item, checks);

@@ -13,7 +13,7 @@ import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { alwaysAcceptedBytes, requestLimit } from '@/lib/services/core/clusters/request-limit';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { canCreate } from '@/lib/services/tree/edit/create-modes';
-import { valueBytesOf, type NewItem } from '../item';
+import { largeReadBytes, valueBytesOf, type NewItem } from '../item';
 import { aclLoss, valueLoss } from './losses';
 import { ParentStates, type SeenZnode } from './parent-states';
 import { requestBytes } from './request-size';
@@ -82,7 +82,7 @@ export class ItemChecks {
     const { parents, acls } = this;
     const isOfParent = op === 'create' || op === 'delete';
     const guarded = isOfParent ? parentPath(path) : path;
-    const parent = isOfParent ? await parents.at(guarded) : null;
+    const parent = isOfParent ? (parents.known(guarded) ?? (await parents.at(guarded))) : null;
     const acl = parents.aclAt(guarded, parent ?? now!, options.stage);
     // A new parent gets its ACL after its children.
     const isDenied = !(op === 'create' && parent?.is === 'new') && !acls.grants(acl, permissionFor[op]);
@@ -100,7 +100,7 @@ export class ItemChecks {
     if (now === null) loss = isDenied || acls.grants(acl, 'DELETE') ? null : 'deleteDenied';
     else if (op === 'acl')
       loss = aclLoss(now.acl) ?? (!isDenied && lockout.includes('ADMIN') ? 'lockout' : null);
-    else loss = await this.valueLossOf(item, now, options);
+    else loss = this.isPlainlyRestorable(now) ? null : await this.valueLossOf(item, now, options);
     if (op === 'delete' && loss === null && !isDenied && !acls.grants(acl, 'CREATE'))
       this.noteUncreatable(path, now!);
     if (parent !== null) parent.children += op === 'create' ? 1 : -1;
@@ -133,6 +133,16 @@ export class ItemChecks {
     const deletes = this.uncreatable.get(parentPath(path)) ?? { count: 0, paths: [] };
     this.uncreatable.set(parentPath(path), deletes);
     if (++deletes.count <= jobListedMax) deletes.paths.push(path);
+  }
+
+  /** True for most znodes, which then need no further check. */
+  private isPlainlyRestorable({ stat, acl }: SeenZnode): boolean {
+    return (
+      stat !== null &&
+      stat.dataLength <= largeReadBytes &&
+      aclLoss(acl) === null &&
+      this.acls.grants(acl, 'READ')
+    );
   }
 
   private async valueLossOf(

@@ -34,9 +34,16 @@ export class ParentStates {
   constructor(private readonly tree: TreeSource) {}
 
   async at(path: string): Promise<ParentState> {
+    return this.known(path) ?? this.find(path);
+  }
+
+  /** Returns undefined if the znode must be read. A plan has millions of items, so it avoids a promise for each lookup. */
+  known(path: string): ParentState | undefined {
     if (this.last?.path === path) return this.last.state;
-    const state = this.known(path) ?? (await this.find(path));
-    this.last = { path, state };
+    const acl = this.created.get(path);
+    const state: ParentState | undefined =
+      acl === undefined ? this.read.get(path) : { is: 'new', stat: null, acl: aclOf(acl), children: 0 };
+    if (state !== undefined) this.last = { path, state };
     return state;
   }
 
@@ -64,11 +71,6 @@ export class ParentStates {
   /** Frees the memory of a new znode that gets no more children. */
   close(path: string): void {
     this.created.delete(path);
-  }
-
-  private known(path: string): ParentState | undefined {
-    const acl = this.created.get(path);
-    return acl === undefined ? this.read.get(path) : { is: 'new', stat: null, acl: aclOf(acl), children: 0 };
   }
 
   private async find(path: string): Promise<ParentState> {
