@@ -234,6 +234,8 @@ export const undoBlock = z.enum([
   /** An ACL hid the old value, and the znode's present ACL would show it. */
   'valueHidden',
   'wholeJob',
+  /** A move created the znode, so only the whole move can be undone. */
+  'partOfMove',
   'otherCluster',
   'noWay',
   'changedSince',

@@ -124,6 +124,8 @@ export const planSkipReason = z.enum([
   /** The old path of a znode that stays at its new one, or that was not found there. */
   'staysAtNewPath',
   'notAtNewPath',
+  /** A move created it, so only the undo of that job removes it. */
+  'partOfMove',
   /** It is moved back, but was changed or created after the move. */
   'changedAfterMove',
 ]);

@@ -111,6 +111,18 @@ describe.each(memberKinds)('undo on %s', (kind) => {
     deploy.close();
   });
 
+  test('the undo of a transaction does not delete the copies of a move', async () => {
+    await scene.client.create('/before-move', bytes('real'), openAcl, 'persistent');
+    const from = { cluster: kind, paths: ['/before-move'] };
+    await run(await plan({ kind: 'moveTree', from, to: '/after-move' }));
+    await scene.client.sync('/');
+    const { czxid } = (await scene.client.exists('/after-move')).value!;
+    await scene.client.create('/before-move', bytes('default'), openAcl, 'persistent');
+    const planned = await plan({ kind: 'undoChanges', path: '/', zxid: `0x${czxid.toString(16)}` });
+    expect(planned.items).toBe(0);
+    expect(planned.left).toContainEqual({ path: '/after-move', why: 'partOfMove' });
+  });
+
   test('restores a subtree to a point in time, regardless of which client changed it', async () => {
     const { client } = scene;
     await client.create('/then', bytes('0'), openAcl, 'persistent');

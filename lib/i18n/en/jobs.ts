@@ -188,6 +188,7 @@ export const jobs = {
     onlyCopy: 'stays here, because another client deleted the original, and this is the only copy',
     staysAtNewPath: 'is not restored, because the znode stays at its new path',
     notAtNewPath: 'is not restored, because the znode was not found at its new path',
+    partOfMove: 'a move created it, so undo that job instead',
     changedAfterMove: 'changed or created after the move',
   },
   movedBack: '{count, plural, one {# znode is} other {# znodes are}} moved back with later changes:',

@@ -120,6 +120,7 @@ export const journal = {
         'ZooKeeper hid the password digests of the old ACL from the console. Setting it again would lock the owners out.',
       valueHidden:
         'An ACL hid the old value, and the current ACL would reveal it. Undo the ACL change first.',
+      partOfMove: 'A move created this znode, and it may be the only copy. Undo the whole job instead.',
       wholeJob: 'It consists of many changes, which can only be undone as a job or one by one.',
       otherCluster: 'The cluster at this address has since been replaced, or reset to older data.',
       noWay: 'It did not change a znode. Members are changed on the Members page.',

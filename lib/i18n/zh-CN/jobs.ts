@@ -176,6 +176,7 @@ export const jobs: Translation<typeof source> = {
     onlyCopy: '留在此处，因为其他客户端删除了原 znode，这是唯一的副本',
     staysAtNewPath: '不会恢复，因为该 znode 留在新路径',
     notAtNewPath: '不会恢复，因为在新路径找不到该 znode',
+    partOfMove: '由移动任务创建，请改为撤销该任务',
     changedAfterMove: '在移动之后被修改或创建',
   },
   movedBack: '{count, plural, other {#}} 个 znode 将连同之后的变更一起移回：',

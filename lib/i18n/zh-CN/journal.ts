@@ -117,6 +117,7 @@ export const journal: Translation<typeof source> = {
       aclNotKept: '旧的 ACL 过长或无权读取，历史中没有保留。',
       aclHidden: 'ZooKeeper 对控制台隐藏了旧 ACL 中的密码摘要，写回会使其所有者失去权限。',
       valueHidden: '旧值曾受 ACL 保护，而当前 ACL 会使其可见。请先撤销 ACL 变更。',
+      partOfMove: '此 znode 由移动任务创建，可能是唯一的副本。请改为撤销整个任务。',
       wholeJob: '它包含多项变更，只能按任务整体撤销或逐项撤销。',
       otherCluster: '此后，该地址上的集群已被替换，或回退到了较早的数据。',
       noWay: '它没有修改 znode。如需调整成员，请前往“成员”页。',

@@ -14,7 +14,7 @@ import {
   type Rewind,
   type ChangeTrail,
 } from '@/lib/services/history/changes/rewind';
-import { listedIdOf } from '@/lib/services/history/changes/undone';
+import { isOwnCopyOfMove, listedIdOf } from '@/lib/services/history/changes/undone';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
@@ -170,6 +170,15 @@ async function planUndoChanges(
   for (const step of [...deletes, ...creates, ...writes]) {
     await slice.yieldIfDue();
     if (plan.cancelled()) return;
+    // A filter may select the copies of a move, and not the deletion of its sources.
+    if (
+      step.net.before === null &&
+      !isPointInTimeRestore(request) &&
+      isOwnCopyOfMove(cluster, step.net.oldest)
+    ) {
+      plan.skip(step.path, 'partOfMove');
+      continue;
+    }
     const items = itemsOf(cluster, step);
     if (items === null) plan.skip(step.path, 'notKept');
     else if (items.length === 0) plan.facts.unchanged += 1;

@@ -65,3 +65,12 @@ export function coveringUndo(cluster: string, { id, path, kind }: ChangeRow): Ch
   );
   return undo !== null && summaryOfJob(undo.job ?? '')?.kind === 'undoChanges' ? undo : null;
 }
+
+/** Whether a move created the znode. Undoing only that would delete the only copy of its value. */
+export function isCopyOfMove({ kind, job }: Pick<ChangeRow, 'kind' | 'job'>): boolean {
+  if (kind !== 'create' || job === null) return false;
+  const select = journalDatabase().prepare(
+    `SELECT 1 FROM changes WHERE id = (SELECT min(id) FROM changes WHERE job = ?) AND (kind = 'moveTree' OR pairs IS NOT NULL)`,
+  );
+  return select.get(job) !== undefined;
+}

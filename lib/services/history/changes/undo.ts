@@ -13,7 +13,7 @@ import { makerOf } from '@/lib/data/history/change-ids';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { pathNeedsApproval, requireNoApprovalNeeded } from '@/lib/services/core/access/second-person';
-import { soleChangeOf } from '@/lib/services/core/journal/change-facts';
+import { isCopyOfMove, soleChangeOf } from '@/lib/services/core/journal/change-facts';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
@@ -113,6 +113,7 @@ export async function wouldDisclose(
 async function checkUndo(cluster: ClusterSettings, change: JournalEntry): Promise<UndoView> {
   const offline = planUndo(change, null);
   if (offline.block !== null && permanentBlocks.has(offline.block)) return offline;
+  if (isCopyOfMove(change.row)) return { ...offline, block: 'partOfMove' };
   const { kind, path } = change.row;
   if (offline.does !== null && !isGranted(cluster, path, offline.does))
     return { ...offline, block: 'notGranted' };
@@ -194,6 +195,7 @@ const blocks: Record<NonNullable<UndoView['block']>, string> = {
   aclHidden: 'members hid the digests of its ACL from the console',
   valueHidden: 'an ACL hid the previous value, and the current ACL would reveal it',
   wholeJob: 'it consists of many changes',
+  partOfMove: 'a move created the znode, which may be the only copy. Undo the whole job',
   otherCluster: 'the cluster has since been replaced, or reset to older data',
   noWay: 'it is not a change of a znode',
   changedSince: 'somebody changed the znode since',

@@ -4,6 +4,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 import {
   coveringUndo,
+  isCopyOfMove,
   journalRow,
   soleChangeOf,
   summaryOfJob,
@@ -38,11 +39,21 @@ export function withUndoAndJob(cluster: string, row: ChangeRow): ChangeRow {
   };
 }
 
-/** A change of this console has one id in the journal and one in the history. Returns the lower one. */
-export function listedIdOf(cluster: ClusterSettings, recordedId: number): number {
+function ownRowOf(cluster: ClusterSettings, recordedId: number): ChangeRow | undefined {
   const change = recordedHistoryOf(cluster).get(recordedId);
   const row = change !== null && isOwnSession(cluster.id, change.session) ? rowOf(cluster, change) : null;
-  const own = row && journalEntryOf(cluster, row)?.row;
+  return row === null ? undefined : journalEntryOf(cluster, row)?.row;
+}
+
+/** A change of this console has one id in the journal and one in the history. Returns the lower one. */
+export function listedIdOf(cluster: ClusterSettings, recordedId: number): number {
+  const own = ownRowOf(cluster, recordedId);
   // The summary row of a job stands for other znodes too.
   return own?.items === null ? Math.min(own.id, recordedId) : recordedId;
+}
+
+/** Like `isCopyOfMove`, for a recorded change. */
+export function isOwnCopyOfMove(cluster: ClusterSettings, recordedId: number): boolean {
+  const own = ownRowOf(cluster, recordedId);
+  return own !== undefined && isCopyOfMove(own);
 }

@@ -1,7 +1,10 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { JobView } from '@/lib/api/jobs';
 import { openAcl } from '@/lib/protocol/data';
+import { findCluster } from '@/lib/services/core/clusters/find';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { journal } from '@/lib/services/core/journal/journal';
+import { undoChange } from '@/lib/services/history/changes/undo';
 import { plant } from '../../../../support/plant';
 import { World } from './model/world';
 
@@ -124,6 +127,18 @@ test('a move and its undo do not run at the same time', async () => {
   expect(refusals).toEqual([
     expect.stringContaining('Another job is moving'),
     expect.stringContaining('still running'),
+  ]);
+});
+
+test('the creation of a moved znode cannot be undone alone', async () => {
+  await plant(world.main.client, { '/old': 'real' });
+  const moved = await world.run(await planMove('/old', '/new'));
+  const { id } = journal().findItem(moved.id, { cluster: 'main', op: 'create', path: '/new' })!.row;
+  await expect(undoChange(findCluster('main'), id)).rejects.toMatchObject({
+    details: { block: 'partOfMove' },
+  });
+  expect(left(await world.plan({ kind: 'change', change: { op: 'undo', path: '/new', id } }))).toEqual([
+    '/new partOfMove',
   ]);
 });
 
