@@ -14,8 +14,8 @@ export function numberOf(line: AuditLineView, name: string): number | null {
 /** A job has one entry when it starts and one when it ends. This drops the first if the list has the second. */
 export function withoutFinishedStarts(lines: readonly AuditLineView[]): AuditLineView[] {
   const keyOf = (line: AuditLineView): string | null => {
-    const change = numberOf(line, 'change');
-    return change === null ? null : `${change} ${line.who} ${line.cluster}`;
+    const change = numberOf(line, 'change') ?? textOf(line, 'job');
+    return change === null ? null : `${change} ${line.act} ${line.who} ${line.cluster}`;
   };
   const finished = new Set(lines.filter(({ result }) => result !== 'started').map(keyOf));
   return lines.filter(

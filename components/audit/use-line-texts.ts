@@ -4,6 +4,7 @@ import { useMessages, useTranslations } from 'use-intl';
 import { routeOf } from '@/components/ui/change-kinds';
 import { useCodeText } from '@/components/ui/use-code-text';
 import type { AuditLineView } from '@/lib/api/audit';
+import { itemUnitOf } from '@/lib/api/job-kinds';
 import { useClusters } from '@/lib/queries/clusters';
 import { numberOf, textOf } from './line-details';
 
@@ -60,7 +61,9 @@ export function useLineTexts(): (line: AuditLineView) => LineTexts {
     const [subject = null, ...others] = names.filter((name) => name !== null);
     const facts = [
       ...others,
-      items !== null && !['copyTree', 'moveTree'].includes(line.act) && t('audit.items', { items }),
+      items !== null &&
+        !['copyTree', 'moveTree'].includes(line.act) &&
+        t(itemUnitOf(line.act) === 'znodes' ? 'audit.items' : 'audit.changes', { items }),
       requester !== null && t('audit.requestedBy', { name: requester }),
       token !== null && t('audit.byToken', { token }),
       way !== null &&

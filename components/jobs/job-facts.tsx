@@ -53,7 +53,9 @@ export function JobFacts({ view }: { readonly view: JobView }) {
       <Archived view={view} />
       {view.lockout.length > 0 && (
         <p className="rounded-base bg-danger-soft px-3 py-2 text-danger-text">
-          {t('lockout', { permissions: formatList(view.lockout, locale) })}
+          {view.move === undefined
+            ? t('lockout', { permissions: formatList(view.lockout, locale) })
+            : t('unreadableCopies')}
         </p>
       )}
       {view.aclChange !== undefined && <AclChangeFacts facts={view.aclChange} />}
@@ -208,6 +210,7 @@ function Summary({ view }: { readonly view: JobView }) {
   const { locale } = useDisplay();
   const { isDeletion, emptyText } = jobKindOf(view.kind);
   if (view.items === 0 && emptyText !== undefined) return <p className="font-medium">{t(emptyText)}</p>;
+  if (view.items === 0 && view.total > 0) return <p className="font-medium">{t('nothingPossible')}</p>;
   if (view.items === 0) return <p className="font-medium">{t('nothing', { count: view.unchanged })}</p>;
   // The plan's figures include the skipped children.
   if (view.state === 'done' && (view.skipped?.children ?? 0) > 0)
@@ -218,7 +221,7 @@ function Summary({ view }: { readonly view: JobView }) {
       <strong className="tnum font-semibold">
         {isDeletion
           ? t('summaryDelete', { state: tenseOf(view), count: view.items, bytes })
-          : t('summary', {
+          : t(tenseOf(view) === 'cut' ? 'summaryPlanned' : 'summary', {
               counts: jobOpNames
                 .filter((op) => (view.ops[op] ?? 0) > 0)
                 .map((op) => t(`counts.${op}`, { state: tenseOf(view), count: view.ops[op] ?? 0 }))

@@ -26,6 +26,14 @@ export interface JobItemsProps {
 
 type Filter = ItemOp | 'all' | 'rest';
 
+function filtersOf({ ops }: JobView, rest: number) {
+  const kinds = jobOpNames.filter((name) => (ops[name] ?? 0) > 0);
+  return [...(rest > 0 ? (['rest'] as const) : []), ...(kinds.length > 1 ? kinds : [])].map((value) => ({
+    value,
+    label: <KindLabel op={value} count={value === 'rest' ? rest : (ops[value] ?? 0)} />,
+  }));
+}
+
 /** Lists a job's operations in order, page by page. One row at a time expands to show its change. */
 export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
   const t = useTranslations('jobs.items');
@@ -61,14 +69,7 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
               setOp(next);
               setPage([]);
             }}
-            options={[
-              { value: 'all', label: t('all') },
-              ...(rest > 0 ? [{ value: 'rest' as const, label: <KindLabel op="rest" count={rest} /> }] : []),
-              ...(kinds.length > 1 ? kinds : []).map((value) => ({
-                value,
-                label: <KindLabel op={value} count={view.ops[value] ?? 0} />,
-              })),
-            ]}
+            options={[{ value: 'all', label: t('all') }, ...filtersOf(view, rest)]}
           />
         )}
       </div>

@@ -51,7 +51,7 @@ export function JobProgress({ view }: { readonly view: JobView }) {
       )}
       <p role="status" className="tnum text-sm text-ink-2">
         {endedPartly(view) ? t('partialStatus', counts) : status}
-        {notAttempted > 0 && <> {t('notAttempted', { count: notAttempted })}</>}
+        {notAttempted > 0 && <> {t('notAttempted', { count: notAttempted, faults: view.faultCount })}</>}
       </p>
       {view.unanswered > 0 && (
         <p className="rounded-base bg-warn-soft px-3 py-2 text-warn-text">

@@ -7,8 +7,8 @@ import type { JobView } from '@/lib/api/jobs';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { Warning } from './warning';
 
-/** Lists the quotas and the request limit that a plan exceeds. */
-export function Limits({ view: { quotas, oversized } }: { readonly view: JobView }) {
+/** Lists the quotas and the request limit that a plan exceeds, and the quotas that a move leaves behind. */
+export function Limits({ view: { quotas, quotasLeft = [], oversized } }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
   const formatters = { count: formatNumber, bytes: formatBytes };
@@ -26,6 +26,14 @@ export function Limits({ view: { quotas, oversized } }: { readonly view: JobView
           const figures = { used: format(used), added: format(added), limit: format(limit) };
           return { path, note: t(`quotas.${what}`, figures) };
         })}
+      </Warning>
+      <Warning
+        icon={Gauge}
+        count={quotasLeft.length}
+        words={t('quotasLeft', { count: quotasLeft.length })}
+        next={t('quotasLeftNext')}
+      >
+        {quotasLeft.map((path) => ({ path, note: null }))}
       </Warning>
       {oversized !== undefined && (
         <Warning

@@ -2,7 +2,8 @@
 
 import { EyeOff, Undo2 } from 'lucide-react';
 import { useTranslations } from 'use-intl';
-import type { JobView, PlanSkipReason } from '@/lib/api/jobs';
+import type { PlanSkipReason } from '@/lib/api/job-reasons';
+import type { JobView } from '@/lib/api/jobs';
 import { Warning } from './warning';
 
 const groupOf = (why: PlanSkipReason) =>
@@ -16,15 +17,13 @@ export function Skipped({ view }: { readonly view: JobView }) {
       .filter(({ why }) => groupOf(why) === group)
       .map(({ path, why }) => ({ path, note: t(`why.${why}`) }));
   const [partial, movedBack] = [linesOf('partial'), linesOf('movedBack')];
+  const isMoveUndo = view.kind === 'restore' && view.move !== undefined;
   // The undo of a move skips nothing else on purpose, so this also counts those beyond the list.
-  const moved =
-    view.kind === 'restore' && view.move !== undefined
-      ? view.leftCount - (view.omittedCount ?? view.leftCount)
-      : 0;
+  const moved = isMoveUndo ? view.leftCount - (view.omittedCount ?? view.leftCount) : 0;
   const count = view.leftCount - partial.length - moved;
   return (
     <>
-      <Warning icon={EyeOff} count={count} words={t('left', { count })}>
+      <Warning icon={EyeOff} count={count} words={t(isMoveUndo ? 'notUndone' : 'left', { count })}>
         {linesOf('left')}
       </Warning>
       <Warning icon={Undo2} count={partial.length} words={t('partial', { count: partial.length })}>

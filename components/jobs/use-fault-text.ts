@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 const explained = [
   ...(['CHANGED', 'BADVERSION', 'NODEEXISTS', 'NONODE', 'RECREATED_DURING_WRITE'] as const),
   ...(['NO_COPY', 'SOURCE', 'SOURCE_GONE', 'OUTCOME_UNKNOWN'] as const),
+  ...(['DEPENDS', 'NOTEMPTY', 'NOAUTH', 'QUOTAEXCEEDED'] as const),
 ];
 
 /** Says why a job skips a znode. Rare reasons keep the server's English sentence. */

@@ -1,6 +1,6 @@
 'use client';
 
-import { useQueryClient } from '@tanstack/react-query';
+import { useQueryClient, type QueryClient } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
 import { useTranslations } from 'use-intl';
 import { useToast } from '@/components/ui/toast';
@@ -22,6 +22,18 @@ interface DoneOptions {
 export const offersUndo = (view: JobView): boolean =>
   view.mayUndo && view.kind !== 'restore' && ['all', 'some', 'partial'].includes(undoCoverage(view));
 
+/** Runs a plan unless the user must review it, and follows the job. A plan for review is returned as it is. */
+async function runUnattended(client: QueryClient, job: JobView, scope: ReviewScope | null, origin?: JobView) {
+  const plan = await followJob(job);
+  const review = plan.state === 'planned' && scope !== null && (await reviewOf(client, plan, scope, origin));
+  const { cluster, id } = plan;
+  const run = () =>
+    api('POST clusters/[cluster]/jobs/[id]', { cluster, id, body: { confirm: confirmOf(plan) } });
+  const ended = review && review.reason === null ? await followJob(await run()) : plan;
+  for (const one of new Set([cluster, sourceClusterOf(origin ?? plan)])) invalidateTree(client, one);
+  return { ended, areWatchersUnknown: review && review.areWatchersUnknown };
+}
+
 /** Reports the end of a job in a toast. The functions keep working after their component is gone. */
 export function useJobToasts() {
   const t = useTranslations('jobs');
@@ -39,19 +51,6 @@ export function useJobToasts() {
       title,
       detail: isApiError(error) ? `${errors(`${error.code}.title`)} · ${error.message}` : error.message,
     });
-
-  /** Runs a plan unless the user must review it, and follows the job. A plan for review is returned as it is. */
-  async function runUnattended(job: JobView, scope: ReviewScope | null, origin?: JobView) {
-    const plan = await followJob(job);
-    const review =
-      plan.state === 'planned' && scope !== null && (await reviewOf(client, plan, scope, origin));
-    const { cluster, id } = plan;
-    const run = () =>
-      api('POST clusters/[cluster]/jobs/[id]', { cluster, id, body: { confirm: confirmOf(plan) } });
-    const ended = review && review.reason === null ? await followJob(await run()) : plan;
-    for (const one of new Set([cluster, sourceClusterOf(origin ?? plan)])) invalidateTree(client, one);
-    return { ended, areWatchersUnknown: review && review.areWatchersUnknown };
-  }
 
   function showUnfinished(view: JobView, id = view.id): void {
     const isFailed = view.state !== 'planned';
@@ -73,7 +72,7 @@ export function useJobToasts() {
     const slow = setTimeout(() => toast({ id, title: t('undoing'), detail: title }), 1_000);
     try {
       const plan = await planJob(view.cluster, { kind: 'restore', job: view.id });
-      const { ended } = await runUnattended(plan, {}, view);
+      const { ended } = await runUnattended(client, plan, {}, view);
       if (ended.state === 'planned') return open(ended);
       if (ended.state !== 'done' || ended.isPartial) return showUnfinished(ended, id);
       toast({ id, tone: 'good', title: t('list.undone'), detail: title });
@@ -113,7 +112,7 @@ export function useJobToasts() {
     /** Takes over a job whose dialog is gone. With a scope, the user has confirmed it, but it has not begun. */
     adopt(job: Promise<JobView>, scope: ReviewScope | null): void {
       job
-        .then((view) => runUnattended(view, scope))
+        .then((view) => runUnattended(client, view, scope))
         .then(({ ended, areWatchersUnknown }) => {
           if (ended.state === 'done') showDone(ended, { areWatchersUnknown });
           else if (ended.state !== 'cancelled' && ended.state !== 'waiting') showUnfinished(ended);

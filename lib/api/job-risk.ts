@@ -53,6 +53,7 @@ function hasWarnings(plan: JobView): boolean {
     plan.counterCount,
     plan.busyCount,
     plan.quotas.length,
+    plan.quotasLeft?.length ?? 0,
     plan.oversized?.count ?? 0,
     plan.lockout.length,
     plan.certainty?.reasons.length ?? 0,

@@ -8,6 +8,7 @@ import { changeKinds, copyEndpoints, nodeImage, shownKinds } from './changes';
 import { epochMs, hexId, znodePath } from './common';
 import { substitution } from './comparisons';
 import { jobKinds } from './job-kinds';
+import { childSkipReason, irreversibleReason, planSkipReason } from './job-reasons';
 import { childAge } from './job-requests';
 import { workSpeed } from './speed';
 import { treeOrigin } from './tree-origin';
@@ -53,102 +54,6 @@ export const jobState = z.enum([
 ]);
 export type JobState = z.infer<typeof jobState>;
 
-export const planSkipReason = z.enum([
-  'unreadable',
-  'ephemeral',
-  'aboveEphemeral',
-  /** One of its descendants is not deleted. */
-  'aboveStaying',
-  'notKept',
-  /** Members hide the digests of its ACL from the console (`alice:x`). */
-  'aclHidden',
-  /** Its ACL would have no entry left, which members reject. */
-  'aclEmpty',
-  /** Only its children are left out, because the console may not list them. */
-  'childrenUnreadable',
-  /** An ACL hid the old value, and the znode's present ACL would show it. */
-  'valueHidden',
-  'system',
-  'differs',
-  /** Its value is masked, and the user who plans the job may not reveal it. */
-  'notCompared',
-  /** Its value cannot be edited so that the ignored fields stay exactly as they are. */
-  'onPurpose',
-  /** Its value may have an ignored field, and cannot be parsed. */
-  'unparsed',
-  /** A substitution rule cannot be applied to its value exactly. */
-  'substitution',
-  /** Applying the rules to its value exceeds a limit of the parser. */
-  'parserLimit',
-  /** Its value is not plain UTF-8 text, or would no longer be. */
-  'binary',
-  /** Its new value would exceed jute.maxbuffer. */
-  'tooLarge',
-  /** Its kind or TTL differs, and cannot be changed. */
-  'kind',
-  /** The file has a mask in place of its value. */
-  'masked',
-  /** The tool that wrote the file decoded binary data as text. */
-  'damaged',
-  /** Only its quota is left out: it has other limits, would be nested, cannot be set there, or the role forbids it. */
-  'quotaDiffers',
-  'quotaNested',
-  'quotaUnsupported',
-  'quotaRole',
-  /** The export could not read it, so its absence from the file means nothing. */
-  'unread',
-  /** A metadata file of the operating system or an editor. */
-  'junk',
-  /** A symbolic link. */
-  'link',
-  /** Later changes by others conflict with the undo. */
-  'exists',
-  'gone',
-  'changed',
-  /** Another client changed it in between, so only the changes after that are undone. */
-  'between',
-  'hasChildren',
-  'noParent',
-  /** Its earlier state is not known for certain. */
-  'uncertain',
-  /** Watches do not report when its ACL was changed, so the ACL stays. */
-  'aclUncertain',
-  /** Members cannot return its list of children. The recorder's copy can. */
-  'tooWide',
-  /** A znode in its subtree was deleted, and that may have been recently. */
-  'childDeleted',
-  /** For the undo of a move: the znode stays at its new path, because another value is at its old one. */
-  'oldPathTaken',
-  /** Likewise, because another client deleted its source before the move did. */
-  'onlyCopy',
-  /** The old path of a znode that stays at its new one, or that was not found there. */
-  'staysAtNewPath',
-  'notAtNewPath',
-  /** A move created it, so only the undo of that job removes it. */
-  'partOfMove',
-  /** It is moved back, but was changed or created after the move. */
-  'changedAfterMove',
-]);
-export type PlanSkipReason = z.infer<typeof planSkipReason>;
-
-/** Why a cleanup by age did not delete a child that was in its plan. */
-export const childSkipReason = z.enum([
-  'value',
-  'acl',
-  /** A child of the znode was created, even if it was deleted again. */
-  'children',
-  'deleted',
-  'recreated',
-  'duringPlan',
-  /** The job was stopped between two transactions of this child. */
-  'stopped',
-  /** The child needs several transactions, and the znode could not be restored after one of them. */
-  'notRestorable',
-  /** Members refused to delete the znode. It is also in `faults`. */
-  'failed',
-]);
-export type ChildSkipReason = z.infer<typeof childSkipReason>;
-
 /** `znode` is where the reason was found. `restored` counts znodes that the job had deleted, and created again. */
 const skippedChild = z.object({
   path: z.string(),
@@ -162,23 +67,6 @@ export const skippedChildren = z.object({
   znodes: z.int(),
   listed: z.array(skippedChild),
 });
-
-/** Why undo cannot restore a znode that the plan changes. */
-export const irreversibleReason = z.enum([
-  'unreadable',
-  'aclHidden',
-  'aclTooLong',
-  'tooLarge',
-  'lockout',
-  /** The request that restores it would exceed jute.maxbuffer. */
-  'requestLimit',
-  /** The ACL of its parent denies the opposite change. */
-  'createDenied',
-  'deleteDenied',
-  /** Its subtree exceeds a hard quota, so members would refuse a part of it. */
-  'quota',
-]);
-export type IrreversibleReason = z.infer<typeof irreversibleReason>;
 
 const userNote = z.object({ name: z.string().nullable(), at: epochMs, note: z.string().nullable() });
 
@@ -332,6 +220,8 @@ export const jobView = z.object({
     )
     // Plans from earlier versions lack this field.
     .default([]),
+  /** For a move: the moved znodes that have a quota. It stays at the old path. */
+  quotasLeft: z.array(z.string()).optional(),
   /** The changed znodes under /zookeeper/quota, and how many of them hold limits. Such a plan cannot be saved. */
   quotaChanges: z.object({ quotas: z.int(), znodes: z.int() }).optional(),
   /** Znodes whose previous state cannot be stored in the history. */

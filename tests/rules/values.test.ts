@@ -49,6 +49,8 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'history/recorder/denied-root',
     'bulk/jobs/jobs',
     'bulk/jobs/moves/job-pairs',
+    'bulk/jobs/only-copies',
+    'bulk/jobs/added-items',
     'core/redaction/recorded-acls',
     'entry/managed-clusters/session-test',
   ],

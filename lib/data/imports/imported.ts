@@ -1,6 +1,7 @@
 import type { AclEntry } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
-import { jobNodesMax, type PlanSkipReason } from '@/lib/api/jobs';
+import type { PlanSkipReason } from '@/lib/api/job-reasons';
+import { jobNodesMax } from '@/lib/api/jobs';
 import type { NodeKind } from '@/lib/protocol/owners';
 import { pathError } from '@/lib/protocol/path';
 

@@ -47,6 +47,7 @@ export const audit = {
   byToken: 'token {token}',
   onlyThis: 'Show only {what}',
   history: 'Show change',
+  changes: '{items, plural, one {# change} other {# changes}}',
   items: '{items, plural, one {# znode} other {# znodes}}',
   requestedBy: 'requested by {name}',
   plan: 'Show job',

@@ -47,6 +47,7 @@ export const audit = {
   byToken: '使用令牌 {token}',
   onlyThis: '只显示 {what}',
   history: '查看变更',
+  changes: '{items, plural, other {# 项变更}}',
   items: '{items, plural, other {# 个 znode}}',
   requestedBy: '由 {name} 申请',
   plan: '查看任务',

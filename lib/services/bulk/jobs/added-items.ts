@@ -32,7 +32,8 @@ export class AddedItems {
         const seq = reserved.get(at)!;
         const exists = (await shownStat(client, at)) !== null;
         reserved.delete(at);
-        if (exists) break;
+        // An earlier run of this job may have used the number.
+        if (exists || store.items.get(job.id, seq) !== null) break;
         missing.push({ ...createOf(cluster, store.parentsOf(job.id).get(at)!), seq });
       }
     if (missing.length === 0) return false;

@@ -1,8 +1,8 @@
 import 'server-only';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
-import { dependencyFailure, notDone, unsent, type AppliedItem } from './apply';
-import { sendChunk, type CheckedChunk, type ChunkContext } from './apply-chunk';
+import { dependencyFailure, notDone, unsent, type AppliedItem, type CheckedChunk } from './apply';
+import { sendChunk, type ChunkContext } from './apply-chunk';
 
 /** Sends a whole job in one transaction. Unlike `sendChunk`, it sends nothing if one item cannot be applied. */
 

@@ -11,7 +11,7 @@ import {
   failureForCode,
   notDone,
   prepareItem,
-  type AppliedItem,
+  type CheckedChunk,
   type ItemFailure,
   type PreparedItem,
   type Verdict,
@@ -42,13 +42,6 @@ export interface ChunkContext extends TransactionLog {
   readonly restorer?: Restorer | undefined;
   /** Set for a move. */
   readonly guard?: MoveGuard | undefined;
-}
-
-export interface CheckedChunk {
-  readonly sending: PreparedItem[];
-  readonly decided: AppliedItem[];
-  /** The copies that are about to be made, with the current state of their sources. */
-  readonly sources: Map<JobItem, ImageParts>;
 }
 
 function withTemporaryAcl(one: PreparedItem, { restorer }: ChunkContext): PreparedItem {

@@ -50,6 +50,13 @@ export interface PreparedItem {
   readonly copy?: { readonly path: string; readonly version: number };
 }
 
+export interface CheckedChunk {
+  readonly sending: PreparedItem[];
+  readonly decided: AppliedItem[];
+  /** The copies that are about to be made, with the current state of their sources. */
+  readonly sources: Map<JobItem, ImageParts>;
+}
+
 const messages: Partial<Record<ErrorName, string>> = {
   BADVERSION: 'It was changed since the plan was made.',
   NOTEMPTY: 'It has children that are not in the plan or could not be deleted.',

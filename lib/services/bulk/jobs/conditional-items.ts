@@ -1,7 +1,7 @@
 import 'server-only';
 import { diffAcl } from '@/lib/api/acl-rules';
 import type { AclEntry } from '@/lib/api/common';
-import type { PlanSkipReason } from '@/lib/api/jobs';
+import type { PlanSkipReason } from '@/lib/api/job-reasons';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { aclView, hiddenDigest } from '@/lib/protocol/acl';

@@ -1,10 +1,11 @@
 import 'server-only';
+import type { AuditResult } from '@/lib/access/accounts/audit';
 import { clock } from '@/lib/config/clock';
 import type { Actor } from '@/lib/services/core/access/actor';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
 import type { Settlement } from '@/lib/services/core/journal/entry-writer';
-import { progressText } from '@/lib/services/core/journal/job-progress';
+import { plannedIfPartial, progressText } from '@/lib/services/core/journal/job-progress';
 import { journalFirst, journalOutcome } from '@/lib/services/core/journal/journal';
 import { lostRace } from '@/lib/services/core/journal/recreated';
 import { undoneEntryOf } from './job-origin';
@@ -13,6 +14,14 @@ import { storePairs } from './moves/job-pairs';
 import { otherSourceOf } from './touched';
 
 /** The entry for a whole job in the history, from which the audit log takes its lines. */
+
+/** The history has a move only at its destination. */
+function auditOtherCluster(job: JobRecord, result: AuditResult, counts: object): void {
+  const cluster = otherSourceOf(job);
+  if (cluster === null) return;
+  const details = { job: job.id, ...counts };
+  recordAuditEvent({ act: job.kind, cluster, paths: [job.path], result, details }, job.actor ?? undefined);
+}
 
 export function openHead(store: JobStore, job: JobRecord, actor: Actor): number {
   const { items } = store.counts(job.id);
@@ -34,14 +43,7 @@ export function openHead(store: JobStore, job: JobRecord, actor: Actor): number 
     if (job.facts.pairs !== undefined) storePairs(id, job.facts.pairs);
     return id;
   });
-  const source = otherSourceOf(job);
-  if (source !== null) {
-    const details = { job: job.id, items };
-    recordAuditEvent(
-      { act: job.kind, cluster: source, paths: [job.path], result: 'started', details },
-      actor,
-    );
-  }
+  auditOtherCluster({ ...job, actor }, 'started', { items });
   return head;
 }
 
@@ -68,4 +70,10 @@ export function settleHead(store: JobStore, job: JobRecord, sent?: JournaledWrit
     message: isDone && applied === total ? null : progressText(applied, total, state) + skips,
   };
   journalOutcome((journal) => journal.settle(head, { ...result, items: applied, sent }));
+  const planned = plannedIfPartial({
+    outcome: result.outcome,
+    message: result.message ?? null,
+    items: applied,
+  });
+  auditOtherCluster(job, planned === undefined ? result.outcome : 'partial', { items: applied, planned });
 }

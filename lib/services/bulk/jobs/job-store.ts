@@ -230,7 +230,9 @@ export class JobStore {
     if (job.head === null || (job.state !== 'interrupted' && job.state !== 'cancelled')) return job;
     const { items, done, faults } = this.counts(job.id);
     const { skipped, partial } = this.cleanupOf(job.id).progress;
-    if (done + faults + skipped.znodes < items || partial !== null) return job;
+    // A stop itself may be why a cleanup skipped its last child.
+    const settled = done + faults + (job.state === 'cancelled' ? 0 : skipped.znodes);
+    if (settled < items || partial !== null) return job;
     return { ...job, state: faults === 0 ? 'done' : 'failed', error: null };
   }
 

@@ -1,6 +1,7 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import type { JobRequestOf, JobView, PlanSkipReason } from '@/lib/api/jobs';
+import type { PlanSkipReason } from '@/lib/api/job-reasons';
+import type { JobRequestOf, JobView } from '@/lib/api/jobs';
 import { dayMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';

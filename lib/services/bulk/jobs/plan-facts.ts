@@ -1,5 +1,6 @@
 import { certaintyOf, type Doubt } from '@/lib/api/certainty';
-import { jobListedMax, type IrreversibleReason, type PlanSkipReason } from '@/lib/api/jobs';
+import type { IrreversibleReason, PlanSkipReason } from '@/lib/api/job-reasons';
+import { jobListedMax } from '@/lib/api/jobs';
 import { isWithin } from '@/lib/protocol/path';
 import { limitsName, quotaRoot } from '@/lib/protocol/quota';
 import { formatSessionId } from '@/lib/protocol/session-id';
@@ -84,6 +85,10 @@ export class PlanFacts {
   protected noteLosses(paths: readonly string[], why: IrreversibleReason, count = paths.length): void {
     this.facts.lostCount += count;
     for (const path of paths) list(this.facts.lost, { path, why });
+  }
+
+  protected noteQuotaLeft(path: string): void {
+    list((this.facts.quotasLeft ??= []), path);
   }
 
   protected noteItem(item: NewItem, { isDenied, lockout, loss, exceeds }: Findings): void {

@@ -14,6 +14,7 @@ import { undoesEntry } from './job-origin';
 import { pairsOf } from './moves/job-pairs';
 import { readMoveRecord } from './moves/move-record';
 import { planMoveUndo } from './moves/plan-move-undo';
+import { OnlyCopies } from './only-copies';
 import type { PlanBuilder } from './plan';
 import type { Planner } from './planner';
 import { jobs } from './registry';
@@ -31,10 +32,14 @@ async function planInverses(job: string, plan: PlanBuilder): Promise<void> {
   if (jobs().store.get(job)?.facts.lacksEarlyEntries === true) plan.skip(path, 'notKept');
   const items = await ConditionalItems.of(cluster, plan);
   const isLasting = lastingChangesOf(job);
+  const onlyCopies = await OnlyCopies.of(jobs().store, job, plan);
   for await (const entries of entryPagesOf(job)) {
     // Only the undo of a move changes two clusters, and it cannot be undone without that move.
     if (entries.some((entry) => entry.cluster !== cluster)) throw evicted(job);
-    await items.add(entries.filter(isLasting).flatMap((entry) => itemOf(entry, plan) ?? []));
+    const kept = (await onlyCopies?.among(entries)) ?? new Set<JobEntry>();
+    for (const { row } of kept) plan.skip(row.path, 'onlyCopy');
+    const undone = entries.filter((entry) => isLasting(entry) && !kept.has(entry));
+    await items.add(undone.flatMap((entry) => itemOf(entry, plan) ?? []));
     if (plan.cancelled()) return;
   }
 }

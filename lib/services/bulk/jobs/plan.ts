@@ -1,6 +1,7 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
-import { jobListedMax, type PlanSkipReason } from '@/lib/api/jobs';
+import type { PlanSkipReason } from '@/lib/api/job-reasons';
+import { jobListedMax } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { SourceWalkOptions, TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -34,7 +35,7 @@ import { movedAtOnceMax } from './moves/pairs';
 import { PlanFacts } from './plan-facts';
 import { PlanWriter, type PlanStore } from './plan-writer';
 import { PlannedParents } from './planned-parents';
-import { createOf, type SavedParent } from './saved-parents';
+import { createOf, reservedMax, type SavedParent } from './saved-parents';
 import type { ItemAccess } from './touched';
 
 /**
@@ -55,8 +56,6 @@ type Order = 'given' | 'found' | 'last';
 
 /** How many skipped paths are remembered, in order to skip the creates below them. */
 const skippedMax = 100_000;
-/** How many empty parents a plan saves, in case members delete them before it runs. */
-const reservedMax = 1_000;
 /** A longer ACL is read again when the job runs, to keep the plan small. */
 const seenEntriesMax = 8;
 
@@ -185,6 +184,8 @@ export class PlanBuilder extends PlanFacts {
     checks.note(item, now, stage);
     this.noteItem(item, found);
     this.quotas.grow(item, bytes, stage);
+    if (op === 'delete' && this.facts.pairs !== undefined && this.quotas.hasQuota(cluster, path))
+      this.noteQuotaLeft(path);
     if (op === 'create' && stage !== lastStage) this.parents.noteCreate(item, seq);
     this.facts.undo = this.history.add(item, bytes);
     // The delete of a move may come with a check of its copy.

@@ -15,6 +15,9 @@ import type { NewItem } from './item';
  * its undo. A plan saves those that it needs itself, with the item number that is reserved for creating them again.
  */
 
+/** How many empty parents a plan saves, in case members delete them before it runs. */
+export const reservedMax = 1_000;
+
 export interface SavedParent {
   readonly path: string;
   readonly data: Buffer | null;
@@ -68,14 +71,13 @@ export class SavedParents {
     return { path, acl, kind, counter, data: row.data && Buffer.from(row.data) };
   }
 
-  /** Returns the reserved item numbers that are still unused, by path. */
+  /** Returns the reserved item numbers by path. */
   reserved(): Map<string, number> {
     const rows = this.db
       .prepare(
-        `SELECT path, seq FROM savedParents p INDEXED BY reservedParents WHERE job = ? AND seq IS NOT NULL
-           AND NOT EXISTS (SELECT 1 FROM jobItems i WHERE i.job = p.job AND i.seq = p.seq)`,
+        `SELECT path, seq FROM savedParents INDEXED BY reservedParents WHERE job = ? AND seq IS NOT NULL ORDER BY seq LIMIT ?`,
       )
-      .all(this.job) as { path: string; seq: number }[];
+      .all(this.job, reservedMax) as { path: string; seq: number }[];
     return new Map(rows.map(({ path, seq }) => [path, seq]));
   }
 }

@@ -72,8 +72,10 @@ export class TreeCopies {
     if (stat.numChildren === 0) plan.closeParent(target.id, at);
     // A move reads the copy before it deletes the source, and the console may have other identities there.
     const isMoveAcross = plan.facts.pairs !== undefined && source.id !== target.id;
-    if (isMoveAcross && acls.source.grants(acl, 'READ') && !acls.target.grants(acl, 'READ'))
+    if (isMoveAcross && acls.source.grants(acl, 'READ') && !acls.target.grants(acl, 'READ')) {
       plan.noteDenied(path);
+      plan.facts.lockout = ['READ'];
+    }
     return true;
   }
 }

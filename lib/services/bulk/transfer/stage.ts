@@ -2,7 +2,7 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import type { BackupPart } from '@/lib/api/backups';
-import type { PlanSkipReason } from '@/lib/api/jobs';
+import type { PlanSkipReason } from '@/lib/api/job-reasons';
 import { BackupError } from '@/lib/data/backup/error';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { importError, withFileNameInErrors } from '@/lib/data/imports/imported';

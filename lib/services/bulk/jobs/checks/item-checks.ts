@@ -1,5 +1,6 @@
 import 'server-only';
-import { jobListedMax, type IrreversibleReason } from '@/lib/api/jobs';
+import type { IrreversibleReason } from '@/lib/api/job-reasons';
+import { jobListedMax } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
 import type { TreeSource } from '@/lib/data/subtree/source';
@@ -37,6 +38,11 @@ export interface CheckOptions {
   readonly isMove: boolean;
 }
 
+interface Deletes {
+  count: number;
+  readonly paths: string[];
+}
+
 const permissionFor = { create: 'CREATE', delete: 'DELETE', set: 'WRITE', acl: 'ADMIN' } as const;
 const none: readonly EssentialPermission[] = [];
 
@@ -51,7 +57,9 @@ export class ItemChecks {
   readonly parents: ParentStates;
   private logins: Promise<Identity[]> | null = null;
   /** The deletes below parents whose ACL denies CREATE. An undo restores them only together with the parent. */
-  private readonly uncreatable = new Map<string, { count: number; readonly paths: string[] }>();
+  private readonly uncreatable = new Map<string, Deletes>();
+  /** The deleted parents that an undo cannot restore, or that are among those deletes. */
+  private readonly lostParents = new Map<string, Deletes | 'lost'>();
   private readonly deletedParents = new Set<string>();
 
   private constructor(
@@ -101,8 +109,8 @@ export class ItemChecks {
     else if (op === 'acl')
       loss = aclLoss(now.acl) ?? (!isDenied && lockout.includes('ADMIN') ? 'lockout' : null);
     else loss = this.isPlainlyRestorable(now) ? null : await this.valueLossOf(item, now, options);
-    if (op === 'delete' && loss === null && !isDenied && !acls.grants(acl, 'CREATE'))
-      this.noteUncreatable(path, now!);
+    if (op === 'delete')
+      loss = this.withLossOfParent(path, now!, loss, isDenied || acls.grants(acl, 'CREATE'));
     if (parent !== null) parent.children += op === 'create' ? 1 : -1;
     return { isDenied, lockout, loss, requestBytes: bytes, exceeds };
   }
@@ -119,20 +127,36 @@ export class ItemChecks {
   /** Records that a delete was removed from the plan. */
   noteKept(path: string): void {
     this.deletedParents.delete(path);
+    this.lostParents.delete(path);
   }
 
   /** Returns the deletes that an undo cannot restore because of a parent that stays. Call it after the last item. */
-  uncreatableDeletes(): { readonly count: number; readonly paths: readonly string[] }[] {
+  uncreatableDeletes(): Deletes[] {
     return [...this.uncreatable].flatMap(([parent, deletes]) =>
       this.deletedParents.has(parent) ? [] : deletes,
     );
   }
 
-  private noteUncreatable(path: string, { stat }: SeenZnode): void {
-    if (stat !== null && isEphemeral(stat.ephemeralOwner)) return;
-    const deletes = this.uncreatable.get(parentPath(path)) ?? { count: 0, paths: [] };
-    this.uncreatable.set(parentPath(path), deletes);
-    if (++deletes.count <= jobListedMax) deletes.paths.push(path);
+  /** An undo cannot restore a znode without its parent. A walk finds parents first. */
+  private withLossOfParent(
+    path: string,
+    { stat }: SeenZnode,
+    own: IrreversibleReason | null,
+    mayCreate: boolean,
+  ): IrreversibleReason | null {
+    if (own === null && mayCreate && this.lostParents.size === 0) return null;
+    if (stat !== null && isEphemeral(stat.ephemeralOwner)) return own;
+    const parent = parentPath(path);
+    const above = this.lostParents.get(parent);
+    const loss = own ?? (above === 'lost' ? 'belowLost' : null);
+    let state: Deletes | 'lost' | undefined = loss === null ? above : 'lost';
+    if (state === undefined && !mayCreate) {
+      state = this.uncreatable.get(parent) ?? { count: 0, paths: [] };
+      this.uncreatable.set(parent, state);
+    }
+    if (typeof state === 'object' && ++state.count <= jobListedMax) state.paths.push(path);
+    if (state !== undefined && stat?.numChildren !== 0) this.lostParents.set(path, state);
+    return loss;
   }
 
   /** True for most znodes, which then need no further check. */

@@ -1,5 +1,5 @@
 import { journalAclEntriesMax, journalValueBytesMax } from '@/lib/api/changes';
-import type { IrreversibleReason } from '@/lib/api/jobs';
+import type { IrreversibleReason } from '@/lib/api/job-reasons';
 import { hiddenDigest } from '@/lib/protocol/acl';
 import type { Acl } from '@/lib/protocol/data';
 

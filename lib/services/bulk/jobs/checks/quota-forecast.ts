@@ -58,6 +58,10 @@ export class QuotaForecast {
     this.clusters.set(cluster.id, new Map(quotas.map((path) => [path, new Map()])));
   }
 
+  hasQuota(cluster: string, path: string): boolean {
+    return this.clusters.get(cluster)?.has(path) === true;
+  }
+
   grow({ cluster, op, path }: NewItem, bytes: number, stage: number): void {
     const quotas = this.clusters.get(cluster);
     if (quotas === undefined || quotas.size === 0 || op === 'acl') return;

@@ -1,7 +1,8 @@
 import 'server-only';
 import { z } from 'zod';
 import type { AclEntry } from '@/lib/api/common';
-import { childSkipReason, jobListedMax, skippedChildren, type SkippedChild } from '@/lib/api/jobs';
+import { childSkipReason } from '@/lib/api/job-reasons';
+import { jobListedMax, skippedChildren, type SkippedChild } from '@/lib/api/jobs';
 import { parseStored } from '@/lib/base/stored-json';
 import { storedAcl } from '@/lib/services/core/databases/stored-values';
 import { countWithin } from '@/lib/services/core/databases/within-bytes';

@@ -1,5 +1,5 @@
 import 'server-only';
-import type { ChildSkipReason } from '@/lib/api/jobs';
+import type { ChildSkipReason } from '@/lib/api/job-reasons';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parentPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';

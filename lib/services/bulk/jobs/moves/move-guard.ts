@@ -1,8 +1,7 @@
 import 'server-only';
 import { isEphemeral } from '@/lib/protocol/owners';
 import type { ImageParts } from '@/lib/services/core/journal/image';
-import { copyFailure, notDone, type AppliedItem, type PreparedItem } from '../apply';
-import type { CheckedChunk } from '../apply-chunk';
+import { copyFailure, notDone, type AppliedItem, type CheckedChunk, type PreparedItem } from '../apply';
 import type { JobWriter } from '../job-writer';
 import { copyPaths, type Pairs } from './pairs';
 

@@ -1,5 +1,5 @@
 import 'server-only';
-import type { PlanSkipReason } from '@/lib/api/jobs';
+import type { PlanSkipReason } from '@/lib/api/job-reasons';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { readZnodeStats } from '@/lib/data/subtree/read-znodes';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';

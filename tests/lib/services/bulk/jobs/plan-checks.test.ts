@@ -3,6 +3,7 @@ import { undoCoverage } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
 import { aclView } from '@/lib/protocol/acl';
 import { openAcl, permissions } from '@/lib/protocol/data';
+import { accounts } from '@/lib/services/core/access/accounts';
 import { Random } from '../../../../sim/random';
 import { exported } from '../../../../support/import-jobs';
 import { plant } from '../../../../support/plant';
@@ -75,13 +76,16 @@ test('the undo of an undo keeps a container that the job created', async () => {
 
 test('a plan lists what ACLs and quotas keep an undo from doing', async () => {
   const { client } = world.main;
-  await plant(client, { '/no-create/a': null, '/no-delete': null, '/full/a': null, '/full/b': null });
+  await plant(client, { '/no-create/a/b': null, '/no-delete': null, '/full/a': null, '/full/b': null });
   await client.setACL('/no-create', ownAcl(ALL - CREATE), -1);
   await client.setACL('/no-delete', ownAcl(ALL - DELETE), -1);
   world.catchUp();
   await new OtherClient(world, new Random(1)).setQuota(world.main, '/full', -1);
   const deletion = (path: string) => world.plan({ kind: 'deleteTree', paths: [path] });
-  expect(lost(await deletion('/no-create/a'))).toEqual(['/no-create/a createDenied']);
+  expect(lost(await deletion('/no-create/a'))).toEqual([
+    '/no-create/a createDenied',
+    '/no-create/a/b createDenied',
+  ]);
   expect(lost(await deletion('/no-create'))).toEqual([]);
   expect(lost(await copy('/full/a', '/no-delete/a'))).toEqual(['/no-delete/a deleteDenied']);
   expect(lost(await deletion('/full/a'))).toEqual(['/full quota']);
@@ -125,4 +129,49 @@ test("a copy does not continue in another client's znode", async () => {
     done: 0,
     faults: [{ code: 'NODEEXISTS' }, { code: 'DEPENDS' }],
   });
+});
+
+test('the children of a znode that an undo cannot restore are lost too', async () => {
+  await plant(world.main.client, { '/a/b/c': null });
+  await world.main.client.setData('/a/b', Buffer.alloc(1_048_540), -1);
+  expect(lost(await world.plan({ kind: 'deleteTree', paths: ['/a'] }))).toEqual([
+    '/a/b requestLimit',
+    '/a/b/c belowLost',
+  ]);
+});
+
+test('the undo of a copy keeps the znodes whose originals were deleted', async () => {
+  const { client } = world.main;
+  await plant(client, {
+    '/from/edited': '1',
+    '/from/gone': '2',
+    '/from/default': '3',
+    '/from/restored': '4',
+  });
+  const copied = await world.run(await copy('/from', '/to', 'far'));
+  await client.setData('/from/edited', Buffer.from('new'), -1);
+  for (const name of ['gone', 'default', 'restored']) await client.delete(`/from/${name}`, -1);
+  await plant(client, { '/from/default': 'default', '/from/restored': '4' });
+  const undone = await world.run(await world.planUndo(copied));
+  expect(undone.left.map(({ why }) => why)).toEqual(['onlyCopy', 'onlyCopy', 'hasChildren']);
+  expect(world.far.tree.below('/to')).toEqual(['/to', '/to/default', '/to/gone']);
+});
+
+test('a move lists the quota that it leaves behind, and both clusters get its result in the audit log', async () => {
+  await plant(world.main.client, { '/from/limited': null });
+  world.catchUp();
+  await new OtherClient(world, new Random(1)).setQuota(world.main, '/from/limited', 5);
+  const plan = await world.plan(
+    { kind: 'moveTree', from: { cluster: 'main', paths: ['/from'] }, to: '/to' },
+    'far',
+  );
+  expect(plan.quotasLeft).toEqual(['/from/limited']);
+  await world.run(plan);
+  const lines = [...accounts().audit.between(0, 1e9, {})].filter(({ act }) => act === 'moveTree');
+  expect(lines.map(({ cluster, result }) => `${cluster} ${result}`)).toEqual([
+    'far started',
+    'main started',
+    'far done',
+    'main done',
+  ]);
 });

@@ -1,0 +1,74 @@
+import 'server-only';
+import { snapshotClusterId } from '@/lib/api/snapshots';
+import { consoleHost } from '@/lib/config/host';
+import { readZnodeStats } from '@/lib/data/subtree/read-znodes';
+import type { TreeSource } from '@/lib/data/subtree/source';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { journal } from '@/lib/services/core/journal/journal';
+import type { JobEntry } from '@/lib/services/core/journal/journal-store';
+import { isRecreated } from '@/lib/services/core/journal/recreated';
+import type { JobStore } from './job-store';
+import { hashesOf } from './moves/old-paths';
+import { copyPaths } from './moves/pairs';
+import type { PlanBuilder } from './plan';
+
+/** People also move znodes by copying them, and deleting the originals later. The undo of the copy must then keep them. */
+
+interface Original {
+  readonly path: string;
+  /** Unknown once the job is pruned. */
+  readonly czxid?: string;
+}
+
+export class OnlyCopies {
+  private constructor(
+    private readonly tree: TreeSource,
+    private readonly originalOf: (path: string) => Original | undefined,
+  ) {}
+
+  /** Returns null unless the job is a copy from a cluster that the console still has. */
+  static async of(store: JobStore, job: string, plan: PlanBuilder): Promise<OnlyCopies | null> {
+    const { kind, copy } = journal().head(job)!.row;
+    const record = store.get(job);
+    const from = (record?.facts.copy ?? copy)?.from.cluster;
+    const source = consoleHost().settings.clusters.find(({ id }) => id === from && id !== snapshotClusterId);
+    if (kind !== 'copyTree' || source === undefined) return null;
+    const originals = new Map<string, Original>();
+    const slice = new TimeSlice();
+    for (const { path, args } of store.items.all(job)) {
+      if (args.source !== undefined)
+        originals.set(path, { path: args.source.path, czxid: args.source.czxid });
+      await slice.yieldIfDue();
+    }
+    const pathOf = copyPaths(
+      record === null && copy?.into === false ? [{ from: copy.to, to: copy.from.path }] : [],
+    );
+    return new OnlyCopies(await plan.treeOf(source), (at) => {
+      const path = pathOf(at);
+      return path === null ? originals.get(at) : { path };
+    });
+  }
+
+  /** Returns the entries whose original was deleted, unless another znode has its value there. */
+  async among(entries: readonly JobEntry[]): Promise<Set<JobEntry>> {
+    const copies = entries.flatMap((entry) => {
+      const isMade = entry.row.kind === 'create' && entry.row.outcome !== 'failed';
+      const original = isMade ? this.originalOf(entry.row.path) : undefined;
+      return original === undefined ? [] : { entry, ...original };
+    });
+    const stats = await readZnodeStats(
+      this.tree,
+      copies.map(({ path }) => path),
+    );
+    const gone = copies.filter(
+      ({ czxid }, at) => stats[at] === null || (stats[at] !== 'hidden' && isRecreated(czxid, stats[at]!)),
+    );
+    const hashes = await hashesOf(
+      this.tree,
+      gone.map(({ path }) => path),
+    );
+    const isLast = ({ entry, path }: (typeof gone)[number]): boolean =>
+      !hashes.has(path) || hashes.get(path) !== entry.after?.dataHash;
+    return new Set(gone.filter(isLast).map(({ entry }) => entry));
+  }
+}
