@@ -146,8 +146,10 @@ export async function raceCleanup(
   expect(planned.items).toBe(paths.length - 1);
   if (random(2) === 0) await interfere(Object.keys(changes));
   let lossesLeft = losses;
+  // With its own source, one more read by the console does not change all later events.
+  const duringReads = new Random(-seed);
   proxy.before = async ({ isTransaction, followsTransaction }): Promise<Fate> => {
-    if (random(isTransaction || followsTransaction ? 4 : 1_500) === 0)
+    if (isTransaction || followsTransaction ? random(4) === 0 : duringReads.chance(1 / 1_500))
       await interfere(followsTransaction ? Object.keys(changes) : checkedByMembers);
     if (!isTransaction || random(5) > 0 || (lossesLeft -= 1) < 0) return 'pass';
     return random(2) === 0 ? 'loseRequest' : 'loseReply';

@@ -57,7 +57,7 @@ export function permissionsLostUnder(
 
 /**
  * Returns what the console loses when an ACL is replaced. Before 3.7, the id of a login by Kerberos or a certificate is
- * empty, so any entry of its scheme may be the console's. If no entry explains its access, any entry may be.
+ * empty, so any entry of its scheme may be the console's.
  */
 export function permissionsLostBy(
   before: readonly Acl[],
@@ -73,9 +73,7 @@ export function permissionsLostBy(
     const dropped = holders(before).filter(
       ({ scheme, id }) => !holders(after).some((entry) => entry.scheme === scheme && entry.id === id),
     );
-    if (dropped.some(({ scheme }) => logins.some((one) => one.scheme === scheme && one.id === '')))
-      return true;
-    return lacked.includes('ADMIN') && dropped.length === holders(before).length;
+    return dropped.some(({ scheme }) => logins.some((one) => one.scheme === scheme && one.id === ''));
   });
 }
 
