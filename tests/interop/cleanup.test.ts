@@ -69,7 +69,7 @@ async function race(from: number, count: number): Promise<void> {
   expect(ended.some(({ skipped }) => skipped!.listed.some(({ restored }) => restored > 0))).toBe(true);
 }
 
-test('each child is whole or gone when another client interferes and replies are lost', () => race(1, 3));
+test('each child is whole or gone when another client interferes and replies are lost', () => race(4, 3));
 test(
   'each child is whole or gone with more seeds, at the measured pace',
   { ...extended, timeout: 900_000 },

@@ -47,6 +47,15 @@ export class OtherClient {
     this.world.catchUp();
   }
 
+  /** Creates the largest value that fits in a request. */
+  async createLargest(path: string, limit: number): Promise<void> {
+    const value = this.value()
+      .toString()
+      .padEnd(limit - 47 - path.length);
+    await this.world.main.client.create(path, Buffer.from(value), openAcl, 'persistent');
+    this.world.catchUp();
+  }
+
   /** Allows only `room` more znodes below the path. */
   async setQuota({ client, tree }: Side, path: string, room: number): Promise<void> {
     const count = tree.below(path).length;

@@ -131,7 +131,8 @@ class Round implements Outcome {
 export async function playRound(kind: keyof typeof requests, seed: number): Promise<Outcome> {
   const random = new Random(seed);
   // With a low limit, a small tree needs many transactions.
-  const world = await World.start({ console: { juteMaxBuffer: random.pick([3_000, 3_000, 1_000_000]) } });
+  const juteMaxBuffer = random.pick([3_000, 20_000, 1_000_000]);
+  const world = await World.start({ console: { juteMaxBuffer } });
   const other = new OtherClient(world, random);
   const scene = { world, random, other, to: random.chance(0.3) ? world.far : world.main };
   const round = new Round(scene);
@@ -142,6 +143,7 @@ export async function playRound(kind: keyof typeof requests, seed: number): Prom
         await client.create(path, other.value(), openAcl, random.pick(['persistent', 'container']));
     }
     await other.grow(source, random.pick([0, 5, 25, 25, 110]));
+    if (juteMaxBuffer === 20_000) await other.createLargest(`${source}/z`, juteMaxBuffer);
     if (random.chance(0.15)) {
       round.events.push('quota');
       const [side, path] = random.pick([[world.main, '/t/a'] as const, [scene.to, '/t/b'] as const]);
