@@ -167,8 +167,19 @@ export class Judge {
     for (const [key, { state }] of byKey)
       if (state === 'done' && !made.has(key) && !touched.has(key.split(' ')[1]!))
         findings.push(`${key} is done, but was not made`);
+    if (this.isMove && !this.hasLostReply)
+      for (const change of this.changes) {
+        const key = `delete ${keyOf(change)}`;
+        const isTaken =
+          change.by === 'other' && change.op === 'delete' && !change.before!.isContainer && !made.has(key);
+        const hasCopy = this.items.some(
+          ({ args: { source } }) => source !== undefined && keyOf(source) === keyOf(change),
+        );
+        if (isTaken && hasCopy && byKey.get(key)?.state === 'done')
+          findings.push(`a move has silently brought back ${keyOf(change)}`);
+      }
     this.checkCounts();
-    if (view.state === 'done') this.checkCopies();
+    if (view.state === 'done') this.checkCounters();
   }
 
   hasLostReply = false;
@@ -189,24 +200,14 @@ export class Judge {
       findings.push(`${done} of ${view.total} are done, but partial is ${marks.join()}`);
   }
 
-  private checkCopies(): void {
+  private checkCounters(): void {
     const now = stateOf(this.world);
-    const others = this.changes.filter(({ by }) => by === 'other');
     for (const item of this.items) {
       const [copy, { source }] = [now.get(keyOf(item)), item.args];
       if (source === undefined || copy === undefined) continue;
       const isQueue = this.before.get(keyOf(source))!.counter < this.counters.get(keyOf(item))!;
       const isLow = isQueue && copy.counter < this.counters.get(keyOf(item))! && this.view.counterCount === 0;
       if (isLow && copy.creator === 'console') this.findings.push(`the counter of ${keyOf(item)} is too low`);
-      const isConsumed = others.some((one) => one.op === 'delete' && keyOf(one) === keyOf(source));
-      const isPlanned = this.items.some((one) => one.op === 'delete' && keyOf(one) === keyOf(source));
-      if (
-        isPlanned &&
-        isConsumed &&
-        !this.hasLostReply &&
-        !this.own.some((one) => keyOf(one) === keyOf(source))
-      )
-        this.findings.push(`a move that is done has brought back ${keyOf(source)}`);
     }
   }
 

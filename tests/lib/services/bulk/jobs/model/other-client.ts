@@ -13,8 +13,12 @@ const usual = [openAcl, openAcl, openAcl, ownAcl(), [...ownAcl(), readable]];
 const tight = [ownAcl(ALL - CREATE), ownAcl(ALL - DELETE), [readable]];
 export const secretAcl = [...ownAcl(), { scheme: 'ip', id: '192.0.2.1', perms: READ }];
 
+export const allActs = ['set', 'delete', 'child', 'consumed', 'deleteAll', 'acl', 'recreate', 'default'];
+
 export class OtherClient {
   private written = 0;
+  /** A round often has only one kind of change, because a failure that another kind causes would hide its effect. */
+  acts: readonly string[] = allActs;
 
   constructor(
     private readonly world: World,
@@ -72,15 +76,8 @@ export class OtherClient {
    */
   async meddle(roots: readonly (readonly [Side, string])[], isDuringRun: boolean): Promise<void> {
     const { random, world } = this;
-    const acts = [
-      'set',
-      'delete',
-      'child',
-      'consumed',
-      'deleteAll',
-      ...(isDuringRun ? [] : ['acl', 'recreate', 'default', 'default']),
-    ];
-    for (let left = random.int(1, 3); left > 0; left -= 1) {
+    const acts = this.acts.filter((act) => !isDuringRun || !['acl', 'recreate', 'default'].includes(act));
+    for (let left = acts.length === 0 ? 0 : random.int(1, 3); left > 0; left -= 1) {
       world.catchUp();
       const [side, root] = random.pick(roots);
       const act = random.pick(acts);

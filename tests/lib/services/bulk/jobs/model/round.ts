@@ -5,7 +5,7 @@ import { allowances } from '@/lib/services/core/disk/allowances';
 import { journal } from '@/lib/services/core/journal/journal';
 import { Random } from '../../../../../sim/random';
 import { Judge } from './judge';
-import { OtherClient } from './other-client';
+import { allActs, OtherClient } from './other-client';
 import { requests, source, target, type Scene } from './requests';
 import { World, type Side } from './world';
 import type { TappedWrite } from './write-tap';
@@ -25,15 +25,18 @@ class Round implements Outcome {
   readonly findings: string[] = [];
   readonly events: string[] = [];
   private readonly roots: readonly (readonly [Side, string])[];
-  /** The other client is idle in half of the rounds, so that promises are tested. */
+  /** The other client is idle in some rounds, so that promises are tested. */
   private readonly isBusy: boolean;
+  /** Or it only acts while a job runs, because an earlier change often keeps a move from getting to its deletes. */
+  private readonly actsInPauses: boolean;
 
   constructor(private readonly scene: Scene) {
     this.roots = [
       [scene.world.main, source],
       [scene.to, target],
     ];
-    this.isBusy = scene.random.chance(0.5);
+    this.isBusy = scene.random.chance(0.65);
+    this.actsInPauses = this.isBusy && scene.random.chance(0.65);
   }
 
   async play(request: Partial<JobRequest>): Promise<void> {
@@ -66,7 +69,7 @@ class Round implements Outcome {
   /** Time passes between two steps of the user. */
   private async pause(): Promise<void> {
     const { world, random, other } = this.scene;
-    if (this.isBusy && random.chance(0.5)) await other.meddle(this.roots, false);
+    if (this.actsInPauses && random.chance(0.7)) await other.meddle(this.roots, false);
     if (random.chance(0.6)) await world.sweep();
   }
 
@@ -77,10 +80,11 @@ class Round implements Outcome {
     if (plan.state !== 'planned' || plan.items === 0) return false;
     await this.pause();
     judge.begin(plan);
-    const writes = plan.move?.isAtomic === true ? 2 : Math.ceil(plan.items / 8);
+    const writes = plan.move?.isAtomic === true ? 2 : Math.ceil(plan.items / random.pick([8, 30]));
     const script = new Map(
       Array.from({ length: random.int(0, 2) }, () => [random.int(1, writes), random.pick(failures)]),
     );
+    if (this.isBusy) script.set(random.int(1, writes), 'meddle');
     let count = 0;
     world.onWrite = async (write) => this.fail(script.get((count += 1)), write, plan, judge);
     let view = await world.run(plan);
@@ -152,6 +156,7 @@ export async function playRound(kind: keyof typeof requests, seed: number): Prom
     const request = await requests[kind](scene);
     if (random.chance(0.25))
       allowances().history = { bytes: random.pick([1_000, 30_000, 120_000]), isLimiting: true };
+    if (random.chance(0.8)) other.acts = [random.pick([...allActs, 'delete', 'consumed', 'default'])];
     await round.play(request);
   } catch (error) {
     round.findings.push(String((error as Error).stack));
