@@ -72,6 +72,7 @@ async function planJobUndo(job: string, plan: PlanBuilder): Promise<void> {
     await lineageOf(cluster).requireSameSince(jobToUndo(job).at, 'The job');
   const record = await readMoveRecord(store, job, move);
   if (record === null) throw evicted(job);
+  plan.savedParent = (path) => record.deletedParents.get(path) ?? store.parentsOf(job).get(path);
   return planMoveUndo(move, record, plan);
 }
 

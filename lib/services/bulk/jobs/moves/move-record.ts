@@ -12,6 +12,7 @@ import type { JobEntry } from '@/lib/services/core/journal/journal-store';
 import { kindOfImage } from '../images';
 import { entryPagesOf, hasEntries } from '../job-entries';
 import type { JobStore } from '../job-store';
+import type { SavedParent } from '../saved-parents';
 import { copyPaths, reversed, type Pairs } from './pairs';
 
 /** Summarises what a move did to each of its pairs, according to the history or else to the job's items. It holds no values. */
@@ -43,6 +44,8 @@ export interface MoveRecord {
   readonly pairs: Map<string, PairRecord> | null;
   /** The missing parents that the move created for its copies. */
   readonly parents: (CreatedCopy & { readonly path: string })[];
+  /** The parents of its sources that it deleted. Only an undo does that. Null if their state was not kept. */
+  readonly deletedParents: Map<string, SavedParent | null>;
   /** Other created znodes, whose source is unknown. */
   readonly unpaired: string[];
 }
@@ -76,7 +79,7 @@ export async function readMoveRecord(store: JobStore, id: string, move: Pairs): 
   if (job !== null && !(isDone && store.counts(id).items > itemsMax))
     return summarise(itemPagesOf(store, id), move);
   const parents = (job?.facts.newParents ?? []).map((path) => ({ path }));
-  return isDone ? { pairs: null, parents, unpaired: [] } : null;
+  return isDone ? { pairs: null, parents, deletedParents: new Map(), unpaired: [] } : null;
 }
 
 function createdOf({ row, after }: Entry): CreatedCopy {
@@ -86,9 +89,15 @@ function createdOf({ row, after }: Entry): CreatedCopy {
   return { entry: row.id, czxid, aversion, finalAcl: mayBeTemporary ? acl : undefined };
 }
 
+function parentOf(path: string, image: NodeImage | null): SavedParent | null {
+  if (image === null || image.dataOmitted !== null || image.acl === null) return null;
+  const data = image.data === null ? null : Buffer.from(image.data, 'base64');
+  return { path, data, acl: image.acl, kind: kindOfImage(image), counter: counterOf(image) };
+}
+
 async function summarise(pages: AsyncIterable<readonly Entry[]>, move: Pairs): Promise<MoveRecord> {
   const pairs = new Map<string, PairRecord>();
-  const record: MoveRecord = { pairs, parents: [], unpaired: [] };
+  const record: MoveRecord = { pairs, parents: [], deletedParents: new Map(), unpaired: [] };
   const [copyOf, sourceOf] = [copyPaths(move.roots), copyPaths(reversed(move).roots)];
   const at = (copy: string): PairRecord => {
     if (!pairs.has(copy)) pairs.set(copy, {});
@@ -107,7 +116,7 @@ async function summarise(pages: AsyncIterable<readonly Entry[]>, move: Pairs): P
   };
   const noteDelete = ({ row, before }: Entry): void => {
     const copy = copyOf(row.path);
-    if (copy === null) return;
+    if (copy === null) return void record.deletedParents.set(row.path, parentOf(row.path, before));
     const hashes = before === null ? undefined : { dataHash: before.dataHash, aclHash: before.aclHash };
     at(copy).deleted = { entry: row.id, counter: counterOf(before), hashes };
     at(copy).kind ??= kindOfImage(before);

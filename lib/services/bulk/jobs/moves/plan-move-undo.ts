@@ -14,6 +14,7 @@ import { aclHash } from '@/lib/services/core/journal/image';
 import type { SeenZnode } from '../checks/parent-states';
 import { expectedReads } from '../expected-reads';
 import { zxidsOf, type PlanBuilder } from '../plan';
+import { createOf } from '../saved-parents';
 import { TreeCopies } from '../tree-copies';
 import { TreeDeletes } from '../tree-deletes';
 import type { MoveRecord, PairRecord } from './move-record';
@@ -102,7 +103,20 @@ class MoveUndo {
         : [...record.pairs].flatMap(([path, { deleted }]) => (deleted ? path : [])),
     );
     for (const path of record.unpaired) plan.skip(path, 'notKept');
+    await this.createParents();
     await this.deleteParents(record.parents);
+  }
+
+  /** Creates the deleted parents that no restored znode has brought along. */
+  private async createParents(): Promise<void> {
+    const { plan, clusters } = this;
+    const { parents } = await plan.checksOf(clusters.old.id);
+    for (const path of [...this.record.deletedParents.keys()].sort()) {
+      if ((await parents.at(path)).is !== 'missing') continue;
+      const saved = plan.savedParent(path);
+      if (saved === null) plan.skip(path, 'notKept');
+      else await plan.addFound(createOf(clusters.old.id, saved));
+    }
   }
 
   private mayBeOccupied({ parent }: WalkPosition): boolean {
