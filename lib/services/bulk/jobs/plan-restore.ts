@@ -79,7 +79,7 @@ async function planJobUndo(job: string, plan: PlanBuilder): Promise<void> {
 const evicted = (job: string) =>
   new ApiError(
     'CANNOT_UNDO',
-    'The changes of this job are no longer stored, because later jobs needed the space.',
+    'The changes of this job are no longer stored, because later jobs needed the space. Or other clients had made them all.',
     {
       job,
     },

@@ -50,6 +50,7 @@ class Round implements Outcome {
     for (let undos = random.int(1, 2); undos > 0; undos -= 1) {
       await this.pause();
       const undone = judge.view;
+      if (judge.own.length === 0) return;
       if (undone.move !== undefined && random.chance(0.2)) {
         this.events.push('evicted');
         await journal().reserve('a later job', keptJobBytesMax);
