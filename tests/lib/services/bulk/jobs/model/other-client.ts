@@ -17,7 +17,6 @@ export const allActs = ['set', 'delete', 'child', 'consumed', 'deleteAll', 'acl'
 
 export class OtherClient {
   private written = 0;
-  /** A round often has only one kind of change, because a failure that another kind causes would hide its effect. */
   acts: readonly string[] = allActs;
 
   constructor(
@@ -79,8 +78,9 @@ export class OtherClient {
     const acts = this.acts.filter((act) => !isDuringRun || !['acl', 'recreate', 'default'].includes(act));
     for (let left = acts.length === 0 ? 0 : random.int(1, 3); left > 0; left -= 1) {
       world.catchUp();
-      const [side, root] = random.pick(roots);
       const act = random.pick(acts);
+      const fitting = roots.filter(([{ tree }, path]) => tree.znodes.has(path) !== (act === 'default'));
+      const [side, root] = random.pick(fitting.length > 0 ? fitting : roots);
       const path = act === 'default' ? root : random.pick([root, ...side.tree.below(root)]);
       await this.act(side, act, path).catch((error: unknown) => {
         if (!isKeeperError(error)) throw error;

@@ -15,6 +15,21 @@ import type { TappedWrite } from './write-tap';
 const failures = ['loseReply', 'loseRequest', 'crash', 'crash', 'stop', 'meddle', 'sweep'] as const;
 type Failure = (typeof failures)[number];
 
+interface Theme {
+  readonly acts: readonly string[];
+  /** The chance that the other client also acts between two steps of the user. */
+  readonly inPauses: number;
+}
+
+/** What the other client does in a round. One failure hides the effects of others, and promises only hold while it is idle. */
+const idle: Theme = { acts: [], inPauses: 0 };
+const themes: readonly Theme[] = [
+  ...['acl', 'default', 'consumed', 'recreate'].map((act) => ({ acts: [act], inPauses: 1 })),
+  ...['delete', 'set', 'deleteAll'].map((act) => ({ acts: [act], inPauses: 0 })),
+  { acts: allActs, inPauses: 0.7 },
+  ...[idle, idle, idle],
+];
+
 export interface Outcome {
   readonly findings: string[];
   /** What happened, for the message of a failed test, and to show that the seeds cover it. */
@@ -25,18 +40,17 @@ class Round implements Outcome {
   readonly findings: string[] = [];
   readonly events: string[] = [];
   private readonly roots: readonly (readonly [Side, string])[];
-  /** The other client is idle in some rounds, so that promises are tested. */
   private readonly isBusy: boolean;
-  /** Or it only acts while a job runs, because an earlier change often keeps a move from getting to its deletes. */
-  private readonly actsInPauses: boolean;
 
-  constructor(private readonly scene: Scene) {
+  constructor(
+    private readonly scene: Scene,
+    private readonly theme: Theme,
+  ) {
     this.roots = [
       [scene.world.main, source],
       [scene.to, target],
     ];
-    this.isBusy = scene.random.chance(0.65);
-    this.actsInPauses = this.isBusy && scene.random.chance(0.65);
+    this.isBusy = theme.acts.length > 0;
   }
 
   async play(request: Partial<JobRequest>): Promise<void> {
@@ -70,7 +84,7 @@ class Round implements Outcome {
   /** Time passes between two steps of the user. */
   private async pause(): Promise<void> {
     const { world, random, other } = this.scene;
-    if (this.actsInPauses && random.chance(0.7)) await other.meddle(this.roots, false);
+    if (random.chance(this.theme.inPauses)) await other.meddle(this.roots, false);
     if (random.chance(0.6)) await world.sweep();
   }
 
@@ -139,8 +153,9 @@ export async function playRound(kind: keyof typeof requests, seed: number): Prom
   const juteMaxBuffer = random.pick([3_000, 20_000, 1_000_000]);
   const world = await World.start({ console: { juteMaxBuffer } });
   const other = new OtherClient(world, random);
+  const theme = themes[Math.floor(seed / 100) % themes.length]!;
   const scene = { world, random, other, to: random.chance(0.3) ? world.far : world.main };
-  const round = new Round(scene);
+  const round = new Round(scene, theme);
   try {
     for (const { client } of world.sides) {
       await client.create('/t', null, openAcl, 'persistent');
@@ -157,7 +172,7 @@ export async function playRound(kind: keyof typeof requests, seed: number): Prom
     const request = await requests[kind](scene);
     if (random.chance(0.25))
       allowances().history = { bytes: random.pick([1_000, 30_000, 120_000]), isLimiting: true };
-    if (random.chance(0.8)) other.acts = [random.pick([...allActs, 'delete', 'consumed', 'default'])];
+    other.acts = theme.acts;
     await round.play(request);
   } catch (error) {
     round.findings.push(String((error as Error).stack));
