@@ -219,6 +219,9 @@ export class Judge {
     const isDisturbed = since.some(
       ({ by }, at) => by === 'other' || (by === 'member' && began >= 0 && at > began && this.sweptDuringRun),
     );
+    // A container that the job has written to is another znode after members have deleted it.
+    const written = new Set(job.own.filter(({ op }) => op === 'set' || op === 'acl').map(keyOf));
+    if (since.some((change) => change.by === 'member' && written.has(keyOf(change)))) return false;
     if (
       isDisturbed ||
       undoCoverage(job.view) !== 'all' ||

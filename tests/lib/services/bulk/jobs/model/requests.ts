@@ -99,7 +99,7 @@ export const requests: Readonly<
   async import(scene) {
     const { client } = scene.world.main;
     // The backup is from before the console had access to this znode.
-    const hasOldAcl = scene.random.chance(0.4);
+    const hasOldAcl = scene.random.chance(0.8);
     if (hasOldAcl)
       await client.create(
         `${source}/rotated`,
