@@ -100,6 +100,8 @@ class Round implements Outcome {
       Array.from({ length: random.int(0, 2) }, () => [random.int(1, writes), random.pick(failures)]),
     );
     if (this.isBusy) script.set(random.int(1, writes), 'meddle');
+    // Only the job itself can recognise an ACL that members have expanded.
+    else if (plan.ops.acl > 0) script.set(1, 'loseReply');
     let count = 0;
     world.onWrite = async (write) => this.fail(script.get((count += 1)), write, plan, judge);
     let view = await world.run(plan);
