@@ -94,8 +94,10 @@ describe('by keyboard and mouse', () => {
     await expect.poll(names).toEqual(['qa', 'qc', 'qd']);
   });
 
-  test('a move that meets another client’s write says that it is incomplete, and can be undone', async () => {
-    await create({ '/raced/from/kept': '1', '/raced/from/written': '1', '/raced/to': '' });
+  test('a large move that meets another client’s write says that it is incomplete, and can be undone', async () => {
+    // This value keeps the move from being one transaction.
+    const large = '1'.repeat(300_000);
+    await create({ '/raced/from/kept': large, '/raced/from/written': '1', '/raced/to': '' });
     const page = await select('/raced/from');
     await page.keyboard.press('Control+x');
     await treeRow(page, 'to').click();
@@ -104,10 +106,11 @@ describe('by keyboard and mouse', () => {
     await stage.dev.setData('/raced/from/written', Buffer.from('2'), -1);
     await page.keyboard.press('Enter');
     await page.getByText('its copies are still at the destination').waitFor();
+    await page.getByText('2 of 6 changes were made').waitFor();
     expect(await page.getByRole('button', { name: 'Plan again' }).count()).toBe(0);
     await page.getByRole('button', { name: 'Undo', exact: true }).click();
     await expect.poll(() => exists('/raced/to/from')).toBe(false);
-    expect([await valueOf('/raced/from/kept'), await valueOf('/raced/from/written')]).toEqual(['1', '2']);
+    expect([await valueOf('/raced/from/kept'), await valueOf('/raced/from/written')]).toEqual([large, '2']);
   });
 
   test('a rename does not claim to have moved ephemerals', async () => {

@@ -85,7 +85,11 @@ test('a job shows its speed while it plans and while it runs', async () => {
   await dialog.getByRole('button', { name: 'Stop' }).click();
   await expect.poll(() => askJobs(`/${id}`), { timeout: 60_000 }).toMatchObject({ state: 'cancelled' });
   await page.goto(running.url + pagePaths.changes('far'));
-  await page.locator('[data-change]').filter({ hasText: '/many → copy' }).getByText('Stopped').waitFor();
+  await page
+    .locator('[data-change]')
+    .filter({ hasText: '/many → copy' })
+    .getByText(/^[\d,]+ of [\d,]+$/)
+    .waitFor();
   await close();
 });
 
