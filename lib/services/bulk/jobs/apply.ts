@@ -57,6 +57,11 @@ export interface CheckedChunk {
   readonly sources: Map<JobItem, ImageParts>;
 }
 
+export const sourceGoneFailure = (path: string): ItemFailure => ({
+  code: 'SOURCE',
+  message: `${path} is gone or can no longer be read.`,
+});
+
 const messages: Partial<Record<ErrorName, string>> = {
   BADVERSION: 'It was changed since the plan was made.',
   NOTEMPTY: 'It has children that are not in the plan or could not be deleted.',
@@ -104,8 +109,7 @@ export function prepareItem(
     };
   if (source === undefined) return { item, now, data: item.data ?? null };
   const stat = from?.stat ?? null;
-  if (from === null || stat === null || from.data === 'noAuth')
-    return { code: 'SOURCE', message: `${source.path} is gone or can no longer be read.` };
+  if (from === null || stat === null || from.data === 'noAuth') return sourceGoneFailure(source.path);
   const hasSameAcl =
     source.aversion === undefined
       ? from.acl === null || aclHash(aclView(from.acl)) === aclHash(acl)

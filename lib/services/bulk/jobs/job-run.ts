@@ -15,6 +15,7 @@ import { AddedItems } from './added-items';
 import { dependencyFailure, notDone, type AppliedItem, type CheckedChunk } from './apply';
 import { sendAtomically } from './apply-atomically';
 import { checkChunk, sendChunk, type ChunkContext } from './apply-chunk';
+import { CopyUndoGuard } from './copy-undo-guard';
 import { FailedPaths } from './failed-paths';
 import { FinishRun } from './finish-run';
 import type { JobItem } from './item';
@@ -60,6 +61,7 @@ export class JobRun {
   private readonly added: AddedItems;
   private readonly keeper: ParentKeeper;
   private readonly guard: MoveGuard | undefined;
+  private undoGuard: CopyUndoGuard | null = null;
   private readonly ruleKind: JobKind;
 
   constructor(private readonly context: RunContext) {
@@ -76,6 +78,7 @@ export class JobRun {
     const { job, store, cancelled } = this.context;
     for (const { op, path, code } of store.items.faults(job.id, store.counts(job.id).faults))
       this.noteFault({ op, path }, code);
+    this.undoGuard = await CopyUndoGuard.of(this.writer);
     await this.writer.journal.reserve();
     const finish = new FinishRun(this.context);
     for (;;) {
@@ -175,7 +178,7 @@ export class JobRun {
       // The delete of a source that cannot be copied would only repeat that failure.
       if (decided.some(({ fault }) => fault !== null)) break;
     }
-    return { client, context, checked: (await this.guard?.check(checked)) ?? checked };
+    return { client, context, checked: (await (this.guard ?? this.undoGuard)?.check(checked)) ?? checked };
   }
 
   private async chunkContext(

@@ -1,6 +1,7 @@
 import 'server-only';
 import { snapshotClusterId } from '@/lib/api/snapshots';
 import { consoleHost } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
 import { readZnodeStats } from '@/lib/data/subtree/read-znodes';
 import type { TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -20,33 +21,44 @@ interface Original {
   readonly czxid?: string;
 }
 
+export interface Originals {
+  readonly cluster: ClusterSettings;
+  readonly originalOf: (path: string) => Original | undefined;
+}
+
+/** Returns null unless the job is a copy from a cluster that the console still has. */
+export async function originalsOf(store: JobStore, job: string): Promise<Originals | null> {
+  const record = store.get(job);
+  const head = journal().head(job)?.row;
+  const copy = record?.facts.copy ?? head?.copy;
+  const from = copy?.from.cluster;
+  const cluster = consoleHost().settings.clusters.find(({ id }) => id === from && id !== snapshotClusterId);
+  if ((record ?? head)?.kind !== 'copyTree' || cluster === undefined) return null;
+  const originals = new Map<string, Original>();
+  const slice = new TimeSlice();
+  for (const { path, args } of store.items.all(job)) {
+    if (args.source !== undefined) originals.set(path, { path: args.source.path, czxid: args.source.czxid });
+    await slice.yieldIfDue();
+  }
+  const pathOf = copyPaths(
+    record === null && copy?.into === false ? [{ from: copy.to, to: copy.from.path }] : [],
+  );
+  const originalOf = (at: string): Original | undefined => {
+    const path = pathOf(at);
+    return path === null ? originals.get(at) : { path };
+  };
+  return { cluster, originalOf };
+}
+
 export class OnlyCopies {
   private constructor(
     private readonly tree: TreeSource,
-    private readonly originalOf: (path: string) => Original | undefined,
+    private readonly originalOf: Originals['originalOf'],
   ) {}
 
-  /** Returns null unless the job is a copy from a cluster that the console still has. */
   static async of(store: JobStore, job: string, plan: PlanBuilder): Promise<OnlyCopies | null> {
-    const { kind, copy } = journal().head(job)!.row;
-    const record = store.get(job);
-    const from = (record?.facts.copy ?? copy)?.from.cluster;
-    const source = consoleHost().settings.clusters.find(({ id }) => id === from && id !== snapshotClusterId);
-    if (kind !== 'copyTree' || source === undefined) return null;
-    const originals = new Map<string, Original>();
-    const slice = new TimeSlice();
-    for (const { path, args } of store.items.all(job)) {
-      if (args.source !== undefined)
-        originals.set(path, { path: args.source.path, czxid: args.source.czxid });
-      await slice.yieldIfDue();
-    }
-    const pathOf = copyPaths(
-      record === null && copy?.into === false ? [{ from: copy.to, to: copy.from.path }] : [],
-    );
-    return new OnlyCopies(await plan.treeOf(source), (at) => {
-      const path = pathOf(at);
-      return path === null ? originals.get(at) : { path };
-    });
+    const originals = await originalsOf(store, job);
+    return originals && new OnlyCopies(await plan.treeOf(originals.cluster), originals.originalOf);
   }
 
   /** Returns the entries whose original was deleted, unless another znode has its value there. */

@@ -67,7 +67,7 @@ async function pairsOfEntries({ cluster, row: { job, copy } }: JournalEntry): Pr
   return { from: { cluster: from }, to: { cluster }, roots };
 }
 
-function undoneJobOf(id: string, job: JobRecord | null, head: JournalEntry | null): string | null {
+export function undoneJobOf(id: string, job: JobRecord | null, head: JournalEntry | null): string | null {
   const whole = job?.facts.undoes?.entry?.id ?? head?.row.undoes ?? null;
   if (whole !== null) return journal().get((job ?? head)!.cluster, whole)?.row.job ?? null;
   const entries = journal().jobItems(id, Number.MAX_SAFE_INTEGER, 100);

@@ -7,7 +7,7 @@ import { copyPaths, type Pairs } from './pairs';
 
 /** Lets a move delete a source only while its copy exists with the same value, and notices sources that others have deleted. */
 
-function isCopyOf(copy: ImageParts | null, { data }: ImageParts): boolean {
+export function isCopyOf(copy: ImageParts | null, { data }: ImageParts): boolean {
   if (!copy?.stat || isEphemeral(copy.stat.ephemeralOwner) || copy.data === 'noAuth' || data === 'noAuth')
     return false;
   return copy.data === null || data === null ? copy.data === data : Buffer.compare(copy.data, data) === 0;

@@ -157,6 +157,24 @@ test('the undo of a copy keeps the znodes whose originals were deleted', async (
   expect(world.far.tree.below('/to')).toEqual(['/to', '/to/default', '/to/gone']);
 });
 
+test.each(['main', 'far'] as const)(
+  'the undo of a copy to %s checks the originals again when it runs',
+  async (to) => {
+    const { client } = world.main;
+    await plant(client, {
+      '/from/kept': '1',
+      '/from/gone': '2',
+      '/from/default': '3',
+      '/from/restored': '4',
+    });
+    const plan = await world.planUndo(await world.run(await copy('/from', '/to', to)));
+    for (const name of ['gone', 'default', 'restored']) await client.delete(`/from/${name}`, -1);
+    await plant(client, { '/from/default': 'default', '/from/restored': '4' });
+    expect(await world.run(plan)).toMatchObject({ state: 'failed', isPartial: true, done: 2, total: 5 });
+    expect(world[to].tree.below('/to')).toEqual(['/to', '/to/default', '/to/gone']);
+  },
+);
+
 test('a move lists the quota that it leaves behind, and both clusters get its result in the audit log', async () => {
   await plant(world.main.client, { '/from/limited': null });
   world.catchUp();
