@@ -2,6 +2,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { startChild, type Child } from '../../support/child';
 import { plant } from '../../support/plant';
+import { until } from '../../support/wait';
 import { printed, Stage } from './stage';
 
 const root = '/solr';
@@ -15,6 +16,17 @@ const configSet = {
 async function ask(address: string, init?: RequestInit): Promise<void> {
   const answer = await fetch(`http://127.0.0.1:8983/solr/${address}`, init);
   expect(answer.status, await answer.text()).toBe(200);
+}
+
+async function isElectionOpen({ client }: Stage, isPerReplica: boolean): Promise<true | undefined> {
+  const orders = `${root}/collections/orders`;
+  const { children } = (await client.getChildren(`${orders}/leader_elect/shard1/election`)).value;
+  const { data } = (await client.getData(`${orders}/state.json`)).value;
+  const { replicas } = JSON.parse(String(data)).orders.shards.shard1;
+  const isMarked = Object.values<{ leader?: string; state: string }>(replicas).some(
+    ({ leader, state }) => leader === 'true' && state === 'active',
+  );
+  return (children.length > 0 && (isPerReplica || !isMarked)) || undefined;
 }
 
 test.each([false, true])(
@@ -47,11 +59,16 @@ test.each([false, true])(
     });
     await first.kill();
     await node(8984);
-    const { findings } = await stage.shows(
-      root,
-      ['The shard orders/shard1 has no leader: no running replica has the newest data', away(8983)],
-      { overseer: '127.0.0.1:8984' },
-    );
+    const showsStaleShard = () =>
+      stage.shows(
+        root,
+        ['The shard orders/shard1 has no leader: no running replica has the newest data', away(8983)],
+        { overseer: '127.0.0.1:8984' },
+      );
+    await showsStaleShard();
+    // The node is live before its replica joins the election and clears the dead leader's mark. The command needs both.
+    await until('the replica waits in the election', () => isElectionOpen(stage, isPerReplica));
+    const { findings } = await showsStaleShard();
     if (!isPerReplica) stage.record('broken');
     // Per-replica states still mark the dead replica as an active leader, so Solr would refuse the command.
     if (isPerReplica) return void expect(findings[0]!.command).toBeNull();
