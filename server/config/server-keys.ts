@@ -156,7 +156,7 @@ export function serverDefaults(file: string | null): ServerDraft {
     globalOutstandingLimit: 1000,
     unreadEventBytesMax: 32_768 * kib,
     unreadBytesMax: 262_144 * kib,
-    readBatching: true,
+    readBatching: false,
     throttle: makeThrottle(throttleDefaults()),
     preAllocSizeBytes: 65_536 * kib,
     txnLogSizeLimitBytes: -1,

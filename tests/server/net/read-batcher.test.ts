@@ -127,7 +127,7 @@ async function busyServer(readBatching: boolean) {
   const dir = await tempDir('read-batcher');
   let nowMs = 0;
   const clock = { wallMs: () => Date.now(), monotonicMs: () => nowMs };
-  const server = await startInProcess(dir, { readBatching: String(readBatching) }, {}, clock);
+  const server = await startInProcess(dir, { readBatching: readBatching ? 'true' : null }, {}, clock);
   const [busy, lone] = [await RawConnection.open(server.port), await RawConnection.open(server.port)];
   onTestFinished(async () => {
     for (const connection of [busy, lone]) connection.destroy();
@@ -169,7 +169,7 @@ test('a lone write does not wait for the poll, and polled requests are answered 
   expect(await nextReply(busy)).toEqual({ xid: 2, err: 0 });
 });
 
-test('with readBatching=false, a pipelining client does not wait for a poll', async () => {
+test('by default, a pipelining client does not wait for a poll', async () => {
   const { busy } = await busyServer(false);
   busy.write(create(1, '/busy'));
   expect(await nextReply(busy)).toEqual({ xid: 1, err: 0 });

@@ -235,7 +235,7 @@ export const load: SettingTexts['load'] = {
     ],
     readBatching: [
       'Whether a busy server reads the requests of fast, pipelining clients only every 4 ms, to save CPU time.',
-      'Only the bundled server has this setting. Turn it off if these clients need the lowest latency.',
+      'Only the bundled server has this setting. It also delays the locks and watches of these clients.',
     ],
   },
 };
