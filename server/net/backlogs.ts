@@ -10,6 +10,9 @@ export interface BacklogHolder {
   drop(reason: string): void;
 }
 
+/** An eviction visits all backlogs, so it makes room for more than the next reply. */
+const keptShare = 15 / 16;
+
 export class Backlogs {
   /** The last reported sizes. They may include bytes that have been sent since. */
   private readonly sizes = new Map<BacklogHolder, number>();
@@ -23,25 +26,22 @@ export class Backlogs {
   }
 
   note(holder: BacklogHolder, bytes: number): void {
-    this.total += bytes - (this.sizes.get(holder) ?? 0);
+    const growth = bytes - (this.sizes.get(holder) ?? 0);
+    this.total += growth;
     if (bytes === 0) this.sizes.delete(holder);
     else this.sizes.set(holder, bytes);
-    if (this.total > this.bytesMax) this.evict();
+    if (growth > 0 && this.total > this.bytesMax) this.evict();
   }
 
   private evict(): void {
     this.recount();
-    while (this.total > this.bytesMax) {
-      let largest: BacklogHolder | null = null;
-      let maxBytes = 0;
-      for (const [holder, bytes] of this.sizes) {
-        if (bytes > maxBytes) [largest, maxBytes] = [holder, bytes];
-      }
-      if (largest === null) return;
-      this.sizes.delete(largest);
-      this.total -= maxBytes;
-      largest.drop(
-        `it has ${maxBytes} bytes unread, the most of any client, and the total exceeds unreadLimitInKb=${this.bytesMax >> 10}`,
+    if (this.total <= this.bytesMax) return;
+    for (const [holder, bytes] of [...this.sizes].sort(([, a], [, b]) => b - a)) {
+      if (this.total <= this.bytesMax * keptShare) return;
+      this.sizes.delete(holder);
+      this.total -= bytes;
+      holder.drop(
+        `it has ${bytes} bytes unread, the most of any client, and the total exceeds unreadLimitInKb=${this.bytesMax >> 10}`,
       );
     }
   }

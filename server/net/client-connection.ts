@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { JuteWriter } from '@/lib/jute/writer';
+import { ops } from '@/lib/protocol/ops';
 import type { ServerConfig } from '@/server/config/server-config';
 import type { ServerStats } from '@/server/metrics/server-stats';
 import { Client, type ClientIo } from '@/server/processors/client';
@@ -8,6 +9,7 @@ import { subjectName } from '@/server/processors/distinguished-names';
 import type { Pipeline } from '@/server/processors/pipeline';
 import type { Clock } from '@/server/runtime/clock';
 import { SocketIo } from '@/server/runtime/socket-io';
+import type { Lane, Task } from '@/server/runtime/turn-scheduler';
 import type { Backlogs } from './backlogs';
 import type { PortKind } from './client-port';
 import { FrameReader } from './frame-reader';
@@ -41,13 +43,18 @@ export interface ConnectionHost {
   readonly pool: OutputPool;
   readonly backlogs: Backlogs;
   readonly batcher: ReadBatcher | null;
+  /** `sessions` is for pings and handshakes, which must not wait behind other clients' requests. */
+  readonly lanes: { readonly sessions: Lane; readonly requests: Lane };
   readonly nowMs: number;
   /** The connections with output from the current event, and those to close after it. */
   readonly dirty: ClientConnection[];
   readonly ending: ClientConnection[];
+  /** The connections that waited for a reply, and got output in the current event. */
+  readonly woken: ClientConnection[];
   readonly eventMeter: { eventSent(bytes: number): void };
   handle(event: () => void): void;
-  handleRequests(connection: ClientConnection): void;
+  handleRequests(connection: ClientConnection, deadlineMs: number): void;
+  /** Pumps the connection once the pipeline is no longer full. */
   hold(connection: ClientConnection): void;
   detach(connection: ClientConnection): void;
   dropped(connection: ClientConnection, reason: string): void;
@@ -68,6 +75,10 @@ export class ClientConnection implements ClientIo {
   private frames = 0;
   private out: JuteWriter | null = null;
   private isDirty = false;
+  /** It waits in a lane. */
+  private isQueued = false;
+  /** Its next frame waits until one of its own requests is answered. */
+  private awaitsReply = false;
   private ended = false;
   private isClosed = false;
   private reading = true;
@@ -111,9 +122,15 @@ export class ClientConnection implements ClientIo {
     if (this.ended) return;
     this.reader.push(chunk);
     if (this.client.phase === 'new' && this.isFourLetterWord()) return;
-    const { listener } = this;
-    const overlaps = this.client.outstanding > 0;
-    listener.handleRequests(this);
+    const { listener, client } = this;
+    const overlaps = client.outstanding > 0;
+    // This limits the reads, and the buffered input, to two chunks per round of the lane.
+    if (this.isQueued) this.io.suspend();
+    else
+      this.schedule(
+        client.phase === 'new' || isPing(chunk) ? listener.lanes.sessions : listener.lanes.requests,
+      );
+    if (this.isQueued) listener.pipeline.heardFrom(client, listener.clock.monotonicMs());
     listener.batcher?.noteRead(this.inflow, this.frames, overlaps, listener.nowMs);
     this.frames = 0;
   }
@@ -139,32 +156,65 @@ export class ClientConnection implements ClientIo {
     this.finish();
   }
 
-  /** Handles the received frames until the connection has to pause. */
-  pump(): void {
-    const { pipeline } = this.listener;
-    while (!this.ended) {
-      if (pipeline.isHeld(this.client)) {
-        if (pipeline.isFull) this.fullSinceMs ??= this.listener.nowMs;
-        this.listener.hold(this);
-        return this.stopReading();
-      }
-      this.spill();
-      if (this.ended) break;
-      const { isHigh } = this.listener.backlogs;
-      if (this.unsent > (isHigh ? outputBytesReducedMax : outputBytesMax)) return this.stopReading();
-      if (!this.reader.next()) {
-        this.fullSinceMs = null;
-        break;
-      }
-      this.frames += 1;
-      const { bytes, start, end } = this.reader;
-      const { nowMs } = this.listener;
-      const waitedMs = this.fullSinceMs === null ? 0 : nowMs - this.fullSinceMs;
-      pipeline.receive(this.client, bytes, start, end, nowMs, waitedMs, !this.isClosed);
+  /** Pumps the connection now, or when it is its turn. */
+  schedule(lane: Lane = this.listener.lanes.requests): void {
+    if (this.isQueued) return;
+    this.isQueued = true;
+    lane.run(this.turn);
+  }
+
+  private readonly turn: Task = (deadlineMs) => {
+    this.isQueued = false;
+    this.listener.handleRequests(this, deadlineMs);
+  };
+
+  /** Handles the received frames until the deadline, or until the connection has to pause. */
+  pump(deadlineMs: number): void {
+    if (this.isQueued) return;
+    const stop = this.handleFrames(deadlineMs);
+    if (stop === 'deadline') {
+      this.isQueued = true;
+      return this.listener.lanes.requests.queue(this.turn);
     }
-    if (this.isClosed) return this.cleanUp();
+    this.io.unsuspend();
+    if (this.isClosed) return this.settleClosed();
+    if (stop === 'blocked') return this.stopReading();
     if (this.reader.errorMessage !== null && !this.ended) return this.drop(this.reader.errorMessage);
     this.startReading();
+  }
+
+  private handleFrames(deadlineMs: number): 'done' | 'blocked' | 'deadline' {
+    const { listener, client, reader } = this;
+    const { pipeline, nowMs } = listener;
+    for (let isFirst = true; !this.ended && client.phase !== 'closed'; isFirst = false) {
+      if (pipeline.isHeld(client)) return this.hold();
+      this.spill();
+      if (this.ended) break;
+      if (this.unsent > (listener.backlogs.isHigh ? outputBytesReducedMax : outputBytesMax)) return 'blocked';
+      if (!reader.next()) break;
+      const { bytes, start, end } = reader;
+      const isLate = !isFirst && listener.clock.monotonicMs() >= deadlineMs;
+      if (isLate || pipeline.mustAwaitWrites(client, bytes, start, end)) {
+        reader.putBack();
+        return isLate ? 'deadline' : this.hold();
+      }
+      this.frames += 1;
+      // Only the wait for a full pipeline can make a request stale.
+      if (this.fullSinceMs === null) pipeline.receive(client, bytes, start, end, nowMs);
+      else pipeline.receive(client, bytes, start, end, nowMs, nowMs - this.fullSinceMs, !this.isClosed);
+    }
+    this.fullSinceMs = null;
+    return 'done';
+  }
+
+  private hold(): 'blocked' {
+    const { listener } = this;
+    this.awaitsReply = !listener.pipeline.isFull;
+    if (!this.awaitsReply) {
+      this.fullSinceMs ??= listener.nowMs;
+      listener.hold(this);
+    }
+    return 'blocked';
   }
 
   get unsent(): number {
@@ -188,6 +238,10 @@ export class ClientConnection implements ClientIo {
     if (!this.isDirty) {
       this.isDirty = true;
       this.listener.dirty.push(this);
+    }
+    if (this.awaitsReply) {
+      this.awaitsReply = false;
+      this.listener.woken.push(this);
     }
     return this.out;
   }
@@ -241,7 +295,7 @@ export class ClientConnection implements ClientIo {
     this.listener.backlogs.note(this, 0);
     this.resetEventBytes();
     this.send();
-    this.pump();
+    this.schedule();
   }
 
   /** Reads that waited behind a write are answered in one event, so the limit cannot wait for `flush`. */
@@ -276,10 +330,15 @@ export class ClientConnection implements ClientIo {
   }
 
   private closed(): void {
-    const { pipeline } = this.listener;
-    const isWaiting = this.fullSinceMs !== null && !this.ended;
     if (!this.ended && !this.answering) this.listener.left();
     this.isClosed = true;
+    // Requests that only wait for their turn still count: a client may send closeSession and disconnect at once.
+    if (!this.isQueued || this.client.phase !== 'open') this.settleClosed();
+  }
+
+  private settleClosed(): void {
+    const { pipeline } = this.listener;
+    const isWaiting = this.fullSinceMs !== null && !this.ended;
     // The connection stays in the throttled set, and is pumped until no frame is left.
     if (isWaiting && pipeline.admission.outlivesConnection) return;
     if (isWaiting && this.reader.next()) pipeline.admission.dropped();
@@ -301,6 +360,8 @@ export class ClientConnection implements ClientIo {
     else this.socket.destroy();
   }
 }
+
+const isPing = (chunk: Buffer): boolean => chunk.length === 12 && chunk.readInt32BE(8) === ops.ping.code;
 
 /** Returns the subject of the peer's verified certificate, or null if it has none. */
 function subjectOf(socket: TLSSocket): string | null {

@@ -5,6 +5,7 @@ import type { ServerStats } from '@/server/metrics/server-stats';
 import type { Pipeline } from '@/server/processors/pipeline';
 import type { Clock } from '@/server/runtime/clock';
 import type { Log } from '@/server/runtime/log';
+import type { Lane, Task, TurnScheduler } from '@/server/runtime/turn-scheduler';
 import { Backlogs } from './backlogs';
 import { ClientConnection, type ConnectionHost } from './client-connection';
 import {
@@ -22,6 +23,11 @@ import { ReadBatcher } from './read-batcher';
  * order: the event itself, then the throttled connections, then one flush of all output.
  */
 
+/** An event writes to this many sockets itself. The others wait for their turn. */
+const flushesPerEventMax = 256;
+/** How long an event may apply commits or handle another member's packets. */
+const eventMsMax = 10;
+
 export interface FourLetterWords {
   /** Returns the answer in pieces, or null if the first four bytes are not a four-letter word. */
   answer(first: number, rest: Buffer, port: PortKind): Iterable<string> | null;
@@ -38,6 +44,7 @@ export interface ListenerParts {
   readonly stats: ServerStats;
   readonly metrics: ServerMetrics;
   readonly clock: Clock;
+  readonly scheduler: TurnScheduler;
   readonly log: Log;
 }
 
@@ -51,6 +58,8 @@ export class ClientListener implements ConnectionHost {
   readonly batcher: ReadBatcher | null;
   readonly dirty: ClientConnection[] = [];
   readonly ending: ClientConnection[] = [];
+  readonly woken: ClientConnection[] = [];
+  readonly lanes: Readonly<Record<'replication' | 'sessions' | 'output' | 'requests' | 'cleanup', Lane>>;
   /** Monotonic time of the event being handled. */
   nowMs = 0;
   readonly eventMeter: { eventSent(bytes: number): void };
@@ -61,7 +70,10 @@ export class ClientListener implements ConnectionHost {
   private readonly plain: ClientPort | null;
   private readonly secure: ClientPort | null;
   private readonly connections = new Set<ClientConnection>();
+  /** The connections that wait because the pipeline is full, oldest first. */
   private readonly held = new Set<ClientConnection>();
+  private isHeldQueued = false;
+  private readonly interrupted = new Set<(nowMs: number) => void>();
   private depth = 0;
   private isFlushDue = false;
 
@@ -70,6 +82,9 @@ export class ClientListener implements ConnectionHost {
     this.pipeline = parts.pipeline;
     this.stats = parts.stats;
     this.clock = parts.clock;
+    const lane = (): Lane => parts.scheduler.lane();
+    this.lanes = { replication: lane(), sessions: lane(), output: lane(), requests: lane(), cleanup: lane() };
+    this.pipeline.runCleanup = (steps) => this.lanes.cleanup.runSteps(steps);
     this.backlogs = new Backlogs(parts.settings.unreadBytesMax);
     this.batcher = parts.settings.readBatching ? new ReadBatcher(parts.clock) : null;
     const { watch_bytes: watchBytes } = parts.metrics.counters;
@@ -100,6 +115,7 @@ export class ClientListener implements ConnectionHost {
       log,
       descriptorsMax,
       totalOpen: () => (this.plain?.open ?? 0) + (this.secure?.open ?? 0),
+      arrived: () => this.parts.scheduler.accepted(),
       accepted: (socket, address) =>
         void this.connections.add(new ClientConnection(socket, this, address, kind)),
     });
@@ -184,16 +200,29 @@ export class ClientListener implements ConnectionHost {
     if (this.depth === 0) this.nowMs = Math.floor(this.clock.monotonicMs());
     this.depth += 1;
     event();
+    if (this.depth === 1) this.resumeWaiting();
     this.depth -= 1;
     if (this.depth === 0) this.flushAll();
   }
 
+  /** Returns true if the current event has used up its time. `resume` then runs once, as a later event. */
+  yieldTo(resume: (nowMs: number) => void): boolean {
+    if (this.clock.monotonicMs() - this.nowMs <= eventMsMax) return false;
+    if (this.interrupted.has(resume)) return true;
+    this.interrupted.add(resume);
+    this.lanes.replication.queue(() => {
+      this.interrupted.delete(resume);
+      this.handle(() => resume(this.nowMs));
+    });
+    return true;
+  }
+
   /** Runs the event for received requests. Replies to reads are sent at once. */
-  handleRequests(connection: ClientConnection): void {
-    if (this.depth > 0) return connection.pump();
+  handleRequests(connection: ClientConnection, deadlineMs: number): void {
+    if (this.depth > 0) return connection.pump(deadlineMs);
     this.nowMs = Math.floor(this.clock.monotonicMs());
     this.depth += 1;
-    connection.pump();
+    connection.pump(deadlineMs);
     this.depth -= 1;
     this.flushClients();
     this.flushAll();
@@ -221,21 +250,39 @@ export class ClientListener implements ConnectionHost {
   };
 
   private flushClients(): void {
-    for (let connection = this.dirty.pop(); connection !== undefined; connection = this.dirty.pop()) {
-      connection.flush();
+    const { dirty, ending, lanes } = this;
+    for (let count = 0; dirty.length > 0; count += 1) {
+      const connection = dirty.pop()!;
+      if (count < flushesPerEventMax) connection.flush();
+      else lanes.output.queue(() => connection.flush());
     }
-    for (let connection = this.ending.pop(); connection !== undefined; connection = this.ending.pop()) {
-      connection.finish();
+    while (ending.length > 0) {
+      const connection = ending.pop()!;
+      lanes.output.run(() => connection.finish());
     }
   }
 
-  /** Resumes the throttled connections after requests were answered. */
-  pumpHeld(): void {
-    if (this.held.size === 0) return;
-    const waiting = [...this.held];
-    this.held.clear();
-    for (const connection of waiting) connection.pump();
+  /** Continues the work that waited for the requests which this event has answered. */
+  private resumeWaiting(): void {
+    const { woken, pipeline } = this;
+    for (const connection of woken) connection.schedule();
+    woken.length = 0;
+    if (this.held.size > 0 && !this.isHeldQueued && !pipeline.isFull) {
+      this.isHeldQueued = true;
+      this.lanes.requests.run(this.pumpHeld);
+    }
+    pipeline.continueExpiry(this.nowMs);
   }
+
+  private readonly pumpHeld: Task = (deadlineMs) => {
+    for (const connection of this.held) {
+      if (this.pipeline.isFull) break;
+      this.held.delete(connection);
+      this.handleRequests(connection, deadlineMs);
+      if (this.clock.monotonicMs() >= deadlineMs) return this.lanes.requests.queue(this.pumpHeld);
+    }
+    this.isHeldQueued = false;
+  };
 
   /** Closes connections that did not establish a session in time. */
   dropSessionless(): void {

@@ -5,6 +5,9 @@ import type { Log } from '@/server/runtime/log';
 
 /** A client port. Each has its own limits, like each of Apache's connection factories. */
 
+/** The kernel lowers this to its own limit. Beyond Node's default of 511, a client would retry only after a second. */
+const systemBacklog = 65_535;
+
 export type PortKind = 'plain' | 'secure';
 
 /** A handshake (TLS) that a connection must pass before it becomes a client connection. */
@@ -36,6 +39,8 @@ export interface PortParts {
   /** The number of connections on all ports for which file descriptors are available, and the current number. */
   readonly descriptorsMax: number;
   totalOpen(): number;
+  /** Called for every new connection, before limits and handshakes. */
+  arrived(): void;
   accepted(socket: Socket, remoteAddress: string, port: ClientPort): void;
 }
 
@@ -63,7 +68,7 @@ export class ClientPort {
   listen(): Promise<void> {
     const { server, listenAt } = this;
     const { clientPortListenBacklog } = this.parts.settings;
-    const backlog = clientPortListenBacklog > 0 ? clientPortListenBacklog : undefined;
+    const backlog = clientPortListenBacklog > 0 ? clientPortListenBacklog : systemBacklog;
     return new Promise((resolve, reject) => {
       server.once('error', reject);
       server.listen({ port: listenAt.port, host: listenAt.host ?? undefined, backlog }, () => {
@@ -100,7 +105,8 @@ export class ClientPort {
   }
 
   private accept(socket: Socket): void {
-    const { gate, accepted } = this.parts;
+    const { gate, arrived, accepted } = this.parts;
+    arrived();
     const address = (socket.remoteAddress ?? '').replace(/^::ffff:/, '');
     const count = this.countByAddress.get(address) ?? 0;
     const limit = this.limitReached(count);

@@ -19,6 +19,7 @@ export class FrameReader {
   private readonly queued: Buffer[] = [];
   private gathered: Buffer | null = null;
   private gatheredBytes = 0;
+  private isPutBack = false;
 
   constructor(private readonly frameBytesMax: number) {}
 
@@ -46,8 +47,17 @@ export class FrameReader {
     return this.chunk.subarray(this.at);
   }
 
+  /** Makes `next` find the current frame again. */
+  putBack(): void {
+    this.isPutBack = true;
+  }
+
   /** Finds the next complete frame. Returns false if more bytes are needed, or after an error. */
   next(): boolean {
+    if (this.isPutBack) {
+      this.isPutBack = false;
+      return true;
+    }
     if (this.gathered !== null) return this.gather();
     for (;;) {
       const left = this.chunk.length - this.at;

@@ -84,10 +84,7 @@ export class EnsembleNode extends ServerNode {
   private handle(event: (nowMs: number) => void): void {
     if (this.failed) return;
     const { listener } = this;
-    listener.handle(() => {
-      event(listener.nowMs);
-      listener.pumpHeld();
-    });
+    listener.handle(() => event(listener.nowMs));
   }
 
   protected override async startServing(): Promise<void> {
@@ -155,12 +152,14 @@ export class EnsembleNode extends ServerNode {
         clock: this.clock,
         random: Math.random,
         timers: this.timersPort(),
+        yieldTo: (resume) => listener.yieldTo(resume),
         election: this.connections,
         quorum: new SocketNetwork({
           transport: this.transport,
           helloTimeoutMs: ensemble.syncLimitMs,
           retryDelayMs: ensemble.leaderConnectDelayDuringRetryMs,
           handle: (event) => this.handle(event),
+          yieldTo: (resume) => listener.yieldTo(resume),
           failed: (error) => this.fail(error),
           warn: (sentence) => this.limited.warn(sentence),
         }),

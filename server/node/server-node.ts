@@ -19,6 +19,7 @@ import { Pipeline } from '@/server/processors/pipeline';
 import { systemClock, type Clock } from '@/server/runtime/clock';
 import { fileDescriptorLimit } from '@/server/runtime/file-descriptors';
 import type { Log } from '@/server/runtime/log';
+import { TurnScheduler } from '@/server/runtime/turn-scheduler';
 import { LocalSessions } from '@/server/session/local-sessions';
 import { SessionIds } from '@/server/session/session-ids';
 import { SessionTracker } from '@/server/session/session-tracker';
@@ -118,6 +119,7 @@ export abstract class ServerNode {
   protected readonly limited: LimitedLog;
   /** The log for listeners. Only its warnings are rate-limited, because remote clients can cause them. */
   protected readonly portLog: Log;
+  private readonly scheduler: TurnScheduler;
   private readonly tlsGates: TlsGates;
   protected failed = false;
   private admin: HttpListener | null = null;
@@ -137,6 +139,7 @@ export abstract class ServerNode {
     this.limited = new LimitedLog(log);
     this.portLog = { ...log, warn: (sentence, fields) => this.limited.warn(sentence, fields) };
     this.clock = clock;
+    this.scheduler = new TurnScheduler(clock);
     this.onFailure = onFailure;
     const sessions = new SessionTracker(config.tickTimeMs, clock.monotonicMs());
     const monotonicMs = (): number => clock.monotonicMs();
@@ -184,7 +187,9 @@ export abstract class ServerNode {
   }
 
   private openGates(): TlsGates {
-    return withCredentials(() => openTlsGates(this.config, this.portLog, () => this.handshakeFailed()));
+    return withCredentials(() =>
+      openTlsGates(this.config, this.scheduler, this.portLog, () => this.handshakeFailed()),
+    );
   }
 
   private handshakeFailed(): void {
@@ -395,6 +400,7 @@ export abstract class ServerNode {
       stats: this.stats,
       metrics: this.metrics,
       clock: this.clock,
+      scheduler: this.scheduler,
       log: this.portLog,
     });
   }
@@ -419,6 +425,8 @@ export abstract class ServerNode {
 
   protected async close(): Promise<void> {
     this.isStopping = true;
+    // Queued requests and expiries must not reach a log that is closing.
+    this.pipeline.stop();
     for (const timer of this.timers) clearInterval(timer);
     this.sweeper?.stop();
     this.closeEndpoints();

@@ -8,6 +8,9 @@ import { ServerNode } from './server-node';
 
 /** A standalone server, where a transaction is committed as soon as it is on disk. */
 export class StandaloneNode extends ServerNode {
+  /** Applies the writes that are on disk: in slices while the server is serving, and otherwise all at once. */
+  private finishSynced: (nowMs: number) => void = () => {};
+
   protected override async startServing(): Promise<void> {
     await this.recover();
     this.serve();
@@ -17,12 +20,17 @@ export class StandaloneNode extends ServerNode {
   private serve(): void {
     const { clock, database, listener, pipeline, storage } = this;
     const path = pipeline.primaryPath(database.tree.lastZxid, storage.log, () => clock.wallMs());
+    let synced = 0;
+    this.finishSynced = (nowMs) => {
+      while (synced > 0 && !this.failed) {
+        synced -= 1;
+        path.finishNext(nowMs);
+        if (synced > 0 && pipeline.isServing && listener.yieldTo(this.finishSynced)) return;
+      }
+    };
     storage.log.onSynced = (count) => {
-      if (this.failed) return;
-      listener.handle(() => {
-        for (let done = 0; done < count; done += 1) path.finishNext(listener.nowMs);
-        listener.pumpHeld();
-      });
+      synced += count;
+      listener.handle(() => this.finishSynced(listener.nowMs));
     };
     pipeline.serve(path);
   }
@@ -53,6 +61,7 @@ export class StandaloneNode extends ServerNode {
     listener.handle(() => {
       listener.dropClients();
       pipeline.stop();
+      this.finishSynced(listener.nowMs);
     });
     await new Promise<void>((resolve) => storage.log.whenSynced(resolve));
     await storage.stopSnapshot();

@@ -1,7 +1,11 @@
 import type { HttpPort } from '@/server/config/ensemble-config';
 import type { ServerConfig } from '@/server/config/server-config';
+import type { TurnScheduler } from '@/server/runtime/turn-scheduler';
 import { PeerTls } from '@/server/transport/peer-tls';
 import { TlsGate } from '@/server/transport/tls-gate';
+
+/** The estimated CPU time for answering a ClientHello. */
+const handshakeMs = 0.5;
 
 interface GateLog {
   info(sentence: string): void;
@@ -19,7 +23,12 @@ export interface TlsGates {
 }
 
 /** Calls `refused` for each rejected client. Throws a CredentialsError if keys or certificates are unusable. */
-export function openTlsGates(config: ServerConfig, log: GateLog, refused: () => void): TlsGates {
+export function openTlsGates(
+  config: ServerConfig,
+  scheduler: TurnScheduler,
+  log: GateLog,
+  refused: () => void,
+): TlsGates {
   const { clientTls, adminServer, prometheus } = config;
   const opened: PeerTls[] = [];
   const openTls = (settings: ConstructorParameters<typeof PeerTls>[0]): PeerTls => {
@@ -31,7 +40,12 @@ export function openTlsGates(config: ServerConfig, log: GateLog, refused: () => 
   const clientGate = (plaintextError: string | null): TlsGate | null => {
     if (clientTls === null || shared === null) return null;
     const { tls, handshakesMax: waitingMax } = clientTls;
-    const options = { timeoutMs: tls.handshakeDetectionTimeoutMs, plaintextError, waitingMax };
+    const options = {
+      timeoutMs: tls.handshakeDetectionTimeoutMs,
+      plaintextError,
+      waitingMax,
+      lane: scheduler.lane(handshakeMs),
+    };
     return new TlsGate(shared.acceptor(), options, log, refused);
   };
   const plain = clientTls?.portUnification ? clientGate(null) : null;

@@ -1,4 +1,4 @@
-import type { LinkHandler, PeerLink, VoterStore, ZabStorage } from '@/server/zab/contract';
+import type { LinkHandler, PeerLink, VoterStore, YieldTo, ZabStorage } from '@/server/zab/contract';
 import type { HostPort, QuorumConfig, ServerId } from '@/server/quorum/contract';
 
 /**
@@ -63,6 +63,7 @@ export interface PeerPorts {
   /** Returns a number in [0, 1). */
   readonly random: () => number;
   readonly timers: PeerTimers;
+  readonly yieldTo?: YieldTo;
   readonly election: ElectionNetwork;
   readonly quorum: QuorumNetwork;
   readonly storage: ZabStorage;

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { HostPort } from '@/server/quorum/contract';
 import { SocketIo } from '@/server/runtime/socket-io';
 import { remoteOf, startingAfter } from '@/server/transport/transport';
-import type { LinkHandler, PeerLink } from '@/server/zab/contract';
+import type { LinkHandler, PeerLink, YieldTo } from '@/server/zab/contract';
 import type { Dialling, QuorumNetwork } from './ports';
 import { QuorumGate, type QuorumGateParts } from './quorum-gate';
 
@@ -12,6 +12,7 @@ export interface NetworkParts extends QuorumGateParts {
   /** leaderConnectDelayDuringRetryMs: the delay between attempts to reach a leader that is not listening yet. */
   readonly retryDelayMs: number;
   handle(event: (nowMs: number) => void): void;
+  readonly yieldTo?: YieldTo;
   /** Called if a port cannot be bound, which is fatal for the member. */
   failed(error: Error): void;
 }
@@ -116,6 +117,17 @@ class SocketLink implements PeerLink {
     });
     this.socket.resume();
   }
+
+  yields(): boolean {
+    if (!this.parts.yieldTo?.(this.continueReading)) return false;
+    this.io.suspend();
+    return true;
+  }
+
+  private readonly continueReading = (): void => {
+    this.io.unsuspend();
+    this.parts.handle((nowMs) => this.handler?.bytes(Buffer.alloc(0), nowMs));
+  };
 
   private onClose(reason: string): void {
     const { handler } = this;

@@ -1,4 +1,5 @@
 import { Fifo } from '@/lib/base/fifo';
+import { KeyedQueues } from '@/lib/base/keyed-queues';
 import { ops } from '@/lib/protocol/ops';
 import type { ForwardedRequest } from '@/server/zab/contract';
 import type { Session } from '@/server/session/session-tracker';
@@ -38,7 +39,7 @@ export class LearnerPath implements RequestPath {
   readonly canLag = true;
   outstanding = 0;
   /** The forwarded, uncommitted writes of each session, in order. */
-  private readonly waiting = new Map<bigint, Fifo<Waiting>>();
+  private readonly waiting = new KeyedQueues<bigint, Waiting>();
   private readonly syncs = new Fifo<Client>();
 
   constructor(
@@ -57,9 +58,7 @@ export class LearnerPath implements RequestPath {
       asked = null,
       withStat = null,
     } = request;
-    let queue = this.waiting.get(sessionId);
-    if (queue === undefined) this.waiting.set(sessionId, (queue = new Fifo<Waiting>()));
-    queue.push({ cxid, type, client, receivedMs, ephemeralFault, asked, withStat });
+    this.waiting.push(sessionId, { cxid, type, client, receivedMs, ephemeralFault, asked, withStat });
     this.outstanding += 1;
     const bytes = body === null ? noBytes : body.bytes.subarray(body.offset, body.end);
     this.leader.request({ sessionId, cxid, type, body: bytes, authInfo });
@@ -82,14 +81,12 @@ export class LearnerPath implements RequestPath {
   }
 
   private takeWaiting(txn: Txn): Waiting | undefined {
-    const queue = this.waiting.get(txn.clientId);
-    const oldest = queue?.at(0);
-    if (queue === undefined || oldest === undefined || oldest.cxid !== txn.cxid) return undefined;
+    const oldest = this.waiting.first(txn.clientId);
+    if (oldest === undefined || oldest.cxid !== txn.cxid) return undefined;
     // The leader expires sessions with cxid 0. Such a transaction is not the reply to a request of another type.
     if (txn.type === ops.closeSession.code && oldest.type !== ops.closeSession.code) return undefined;
-    queue.shift();
+    this.waiting.shift(txn.clientId);
     this.outstanding -= 1;
-    if (queue.size === 0) this.waiting.delete(txn.clientId);
     return oldest;
   }
 

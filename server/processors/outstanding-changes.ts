@@ -1,3 +1,5 @@
+import { Fifo } from '@/lib/base/fifo';
+import { KeyedQueues } from '@/lib/base/keyed-queues';
 import { column, noSlot, statInts } from '@/server/tree/node-store';
 import type { DataTree } from '@/server/tree/data-tree';
 import { nodeCrc, TreeDigest } from '@/server/tree/tree-digest';
@@ -30,6 +32,8 @@ export class OutstandingChanges {
   private readonly touched: ChangeRecord[] = [];
   private readonly uses: number[] = [];
   private head = 0;
+  private readonly ephemerals = new KeyedQueues<bigint, string>();
+  private readonly ephemeralUses = new Fifo<{ readonly sessionId: bigint; readonly use: number }>();
   /** The parent of the last create or delete. The next one often has the same parent. */
   private lastParent: ChangeRecord | null = null;
   /** Set while a multi is being validated. */
@@ -50,12 +54,14 @@ export class OutstandingChanges {
     return this.records.size;
   }
 
-  /** Yields every record, in order of last use. */
-  *all(): Generator<ChangeRecord> {
-    for (let at = this.head; at < this.uses.length; at += 1) {
-      const record = this.touched[at]!;
-      if (record.lastUse === this.uses[at]) yield record;
-    }
+  addEphemeral(sessionId: bigint, path: string, use: number): void {
+    this.ephemerals.push(sessionId, path);
+    this.ephemeralUses.push({ sessionId, use });
+  }
+
+  /** The ephemerals that the session's outstanding writes create. Some may be deleted or rolled back again. */
+  ephemeralsAdded(sessionId: bigint): Iterable<string> {
+    return this.ephemerals.all(sessionId);
   }
 
   /** Returns the node's state after the outstanding writes, or null if it will not exist. */
@@ -188,6 +194,8 @@ export class OutstandingChanges {
 
   /** Called after write number `use` is applied. Releases the records that no later write has used. */
   release(use: number): void {
+    while (this.ephemeralUses.size > 0 && this.ephemeralUses.at(0)!.use <= use)
+      this.ephemerals.shift(this.ephemeralUses.shift()!.sessionId);
     while (this.head < this.uses.length && this.uses[this.head]! <= use) {
       const record = this.touched[this.head]!;
       if (record.lastUse === this.uses[this.head]) this.recycle(record);

@@ -16,6 +16,7 @@ import { beginReply, countAnswer, endConnection, endReply, Request, type Client 
 import type { Database } from './database';
 import { FinalProcessor } from './final';
 import { opKind, opKinds, overdueOp, shortName } from './op-kinds';
+import { isLargeRead } from './large-reads';
 import { LargeRequests } from './large-requests';
 import type { PipelineMeter } from './meter';
 import { PrepProcessor, type EvaluateReconfig } from './prep';
@@ -23,6 +24,7 @@ import { PrimaryPath, type TxnAppender } from './primary-path';
 import { ReadProcessor } from './reads';
 import type { PendingWrite, RequestPath, WriteFinisher } from './request-path';
 import { isReconfig, noSessionErrors, type WriteRequest } from './requests';
+import { SessionExpiry } from './session-expiry';
 import type { PipelineSettings, SaslMechanism } from './settings';
 import { sweepable } from './sweep';
 
@@ -42,7 +44,10 @@ export class Pipeline implements WriteFinisher {
   private readonly authentication: Authentication;
   private readonly large: LargeRequests;
   readonly admission: Admission;
+  private readonly expiry: SessionExpiry;
   private waitingReads = 0;
+  /** Runs work that nothing waits for. The listener replaces this to spread the steps over several events. */
+  runCleanup = (steps: IterableIterator<void>): void => void Array.from(steps);
 
   constructor(
     private readonly database: Database,
@@ -63,6 +68,7 @@ export class Pipeline implements WriteFinisher {
     const { largeRequestBytes, largeRequestsBytesMax } = settings.throttle;
     this.admission = new Admission(settings, meter);
     this.large = new LargeRequests(largeRequestBytes, largeRequestsBytesMax);
+    this.expiry = new SessionExpiry(database, meter);
     this.connections = new SessionConnections(database, sessionIds, settings, meter, locals);
   }
 
@@ -95,6 +101,8 @@ export class Pipeline implements WriteFinisher {
   stop(): void {
     this.locals?.clear();
     this.large.clear();
+    this.expiry.clear();
+    this.connections.abandonReconnects();
     this.path = null;
   }
 
@@ -126,6 +134,20 @@ export class Pipeline implements WriteFinisher {
 
   isHeld(client: Client): boolean {
     return this.admission.isHeld(client, this.outstanding);
+  }
+
+  /**
+   * Whether a frame must stay in its connection until the client's writes are done. A read that is accepted behind a
+   * write is answered together with that write, regardless of the time and memory that it takes.
+   */
+  mustAwaitWrites(client: Client, bytes: Buffer, start: number, end: number): boolean {
+    return client.writesBegun !== client.writesDone && isLargeRead(this.database.tree, bytes, start, end);
+  }
+
+  /** Extends the session of a client whose request has arrived, but must wait for its turn. */
+  heardFrom({ session, sessionTimeoutMs, phase }: Client, nowMs: number): void {
+    if (phase === 'open' && session?.closing === false)
+      this.connections.touch(session, sessionTimeoutMs, nowMs);
   }
 
   /** The permission check for `Client.notify`. */
@@ -305,7 +327,10 @@ export class Pipeline implements WriteFinisher {
     const closed = txn.type === ops.closeSession.code ? this.database.sessions.get(txn.clientId) : undefined;
     if (txn.type === ops.createSession.code) this.adoptUpgraded(txn.clientId);
     const sent = this.final.finish(write);
-    if (closed !== undefined) this.connections.forget(closed, client);
+    if (closed !== undefined) {
+      this.connections.forget(closed, client);
+      this.expiry.closed(closed);
+    }
     if (client === null) return;
     this.writeDone(client);
     if (txn.type !== ops.error.code) this.meter.operationDone(type);
@@ -351,8 +376,8 @@ export class Pipeline implements WriteFinisher {
     this.waitingReads -= client.waitingReads.length;
     client.waitingReads.length = 0;
     client.syncs.length = 0;
-    this.database.tree.dataWatches.removeWatcher(client);
-    this.database.tree.childWatches.removeWatcher(client);
+    this.runCleanup(this.database.tree.dataWatches.removeWatcher(client));
+    this.runCleanup(this.database.tree.childWatches.removeWatcher(client));
   }
 
   /** Expires local sessions, and global ones if this server is the primary. */
@@ -363,18 +388,13 @@ export class Pipeline implements WriteFinisher {
       this.endLocal(null, session);
     }
     if (!this.path.isPrimary) return;
-    for (const session of this.database.sessions.takeExpired(nowMs)) {
-      this.meter.sessionExpired();
-      this.submit(null, nowMs, {
-        type: ops.closeSession.code,
-        xid: 0,
-        sessionId: session.sessionId,
-        session: null,
-        ...noSessionErrors,
-        authInfo: [],
-        body: null,
-      });
-    }
+    this.expiry.tick(nowMs);
+    this.continueExpiry(nowMs);
+  }
+
+  /** Closes further sessions that were due at the last tick. Call this after writes have finished. */
+  continueExpiry(nowMs: number): void {
+    if (this.path !== null) this.expiry.advance(this.path, nowMs);
   }
 
   /** Returns the containers and TTL znodes to delete (see `./sweep`). Empty unless this server is the primary. */

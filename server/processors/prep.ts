@@ -28,7 +28,7 @@ import type { ChangeRecord } from './change-records';
 import { OutstandingChanges } from './outstanding-changes';
 import { isBadQuotaWrite, QuotaGate } from './quota-gate';
 import { readCreate, type WriteRequest } from './requests';
-import { ephemeralsAhead, listedPaths } from './session-end';
+import { listedPaths, removeEphemerals } from './session-end';
 import type { PipelineSettings } from './settings';
 
 /**
@@ -233,6 +233,7 @@ export class PrepProcessor {
     this.setLong(node, column.mtime, highInt(this.timeMs), this.timeMs | 0);
     const owner = ownerOf(txn);
     if (owner !== 0n) this.setLong(node, column.ephemeralOwner, highHalf(owner), lowHalf(owner));
+    if (txn.ephemeral) this.changes.addEphemeral(owner, txn.path, this.use);
     this.changes.count(node, txn, 'nodeCrc');
   }
 
@@ -434,13 +435,7 @@ export class PrepProcessor {
   }
 
   private closeSession(txn: Txn): number {
-    const paths = ephemeralsAhead(this.tree, this.changes, txn.clientId);
-    for (const path of paths) {
-      const node = this.changes.find(path, this.use);
-      const parent = this.changes.find(path.slice(0, path.lastIndexOf('/')), this.use);
-      if (node !== null && parent !== null)
-        this.removeChild(parent, node, new Txn(ops.delete.code, 0n, 0, 0n, 0, 0, 0));
-    }
+    const paths = removeEphemerals(this.tree, this.changes, txn, this.use);
     if (this.settings.closeSessionTxnEnabled) txn.paths = listedPaths(paths);
     return 0;
   }

@@ -1,3 +1,4 @@
+import { KeyedQueues } from '@/lib/base/keyed-queues';
 import { JuteError } from '@/lib/jute/error';
 import { JuteReader } from '@/lib/jute/reader';
 import { ops } from '@/lib/protocol/ops';
@@ -32,12 +33,11 @@ export class SessionConnections {
   private readonly connecting = new Map<Client, Connecting>();
   /** The open connection of each session. */
   private readonly owners = new Map<Session, Client>();
-  /** Connections whose sessions the leader is revalidating, oldest first. */
-  private readonly reconnects: {
-    readonly client: Client;
-    readonly sessionId: bigint;
-    readonly isReadOnly: boolean | null;
-  }[] = [];
+  /** Connections whose sessions the leader is revalidating. A closed one stays until its answer arrives. */
+  private readonly reconnects = new KeyedQueues<
+    bigint,
+    { readonly client: Client; readonly isReadOnly: boolean | null }
+  >();
 
   constructor(
     private readonly database: Database,
@@ -158,7 +158,7 @@ export class SessionConnections {
     const claimed = isPasswordValid ? isOwn || path.claim(session, sessionId, timeoutMs) : false;
     if (claimed === null) {
       client.phase = 'connecting';
-      this.reconnects.push({ client, sessionId, isReadOnly });
+      this.reconnects.push(sessionId, { client, isReadOnly });
     } else {
       this.admit(client, claimed ? session : undefined, isReadOnly, nowMs);
     }
@@ -171,8 +171,7 @@ export class SessionConnections {
 
   /** Handles the leader's answer to a revalidation. Answers arrive in request order. */
   revalidated(sessionId: bigint, valid: boolean, nowMs: number): void {
-    const at = this.reconnects.findIndex((pending) => pending.sessionId === sessionId);
-    const [pending] = at < 0 ? [] : this.reconnects.splice(at, 1);
+    const pending = this.reconnects.shift(sessionId);
     if (pending === undefined || pending.client.phase !== 'connecting') return;
     const { client, isReadOnly } = pending;
     const { sessions } = this.database;
@@ -181,6 +180,11 @@ export class SessionConnections {
       ? (sessions.get(sessionId) ?? sessions.add(sessionId, client.sessionTimeoutMs, nowMs))
       : undefined;
     this.admit(client, session, isReadOnly, nowMs);
+  }
+
+  /** Called when the role ends, after which no answer arrives. */
+  abandonReconnects(): void {
+    this.reconnects.clear();
   }
 
   private admit(
@@ -214,8 +218,6 @@ export class SessionConnections {
   /** Handles a closed socket. The session stays alive until it expires, so the client can reconnect. */
   disconnected(client: Client): void {
     this.connecting.delete(client);
-    const reconnects = this.reconnects.findIndex((pending) => pending.client === client);
-    if (reconnects >= 0) this.reconnects.splice(reconnects, 1);
     if (client.session !== null && this.owners.get(client.session) === client)
       this.owners.delete(client.session);
   }

@@ -30,6 +30,8 @@ export class SocketIo {
   private readonly fd: number;
   /** Passes on the first bytes of the shared buffer. Null if only the stream reads. */
   private take: ((length: number) => boolean) | null = null;
+  private isPolling = false;
+  private isSuspended = false;
 
   constructor(private readonly socket: Socket) {
     this.fd = socket instanceof TLSSocket ? -1 : (handleOf(socket)?.fd ?? -1);
@@ -62,12 +64,33 @@ export class SocketIo {
     return this.socket.readableFlowing === true && this.socket.readableLength === 0;
   }
 
+  /**
+   * Leaves further input in the kernel until `unsuspend`. A paused stream would go on reading each packet until its buffer
+   * is full. Data that Node has already read is still delivered.
+   */
+  suspend(): void {
+    this.isSuspended = true;
+    handleOf(this.socket)?.readStop();
+  }
+
+  unsuspend(): void {
+    if (!this.isSuspended) return;
+    this.isSuspended = false;
+    this.restart();
+  }
+
+  private restart(): void {
+    const handle = handleOf(this.socket);
+    if (handle?.reading && !this.isSuspended && !this.isPolling) handle.readStart();
+  }
+
   /** Until `stopPolling`, only `poll` reads, and arriving data does not wake the process. Returns false if it cannot. */
   startPolling(): boolean {
     const handle = handleOf(this.socket);
     if (this.take === null || !handle?.reading || !this.isFlowing) return false;
     // `reading` stays set, so the stream does not start the handle again.
     handle.readStop();
+    this.isPolling = true;
     return true;
   }
 
@@ -75,6 +98,7 @@ export class SocketIo {
   poll(): boolean {
     // A destroyed socket has closed its descriptor, and a file may have reused the number.
     if (this.socket.destroyed || !this.isFlowing) return false;
+    if (this.isSuspended) return true;
     let length: number;
     try {
       length = readSync(this.fd, shared, 0, shared.length, null);
@@ -85,7 +109,8 @@ export class SocketIo {
   }
 
   stopPolling(): void {
-    handleOf(this.socket)?.readStart();
+    this.isPolling = false;
+    this.restart();
   }
 
   /** Sends the first `length` bytes. They must stay unchanged while the socket's `writableLength` is above 0. */

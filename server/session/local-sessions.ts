@@ -50,7 +50,7 @@ export class LocalSessions {
   }
 
   takeExpired(nowMs: number): Session[] {
-    return this.tracker.takeExpired(nowMs);
+    return [...this.tracker.takeExpired(nowMs)];
   }
 
   byExpiry(): ReturnType<SessionTracker['byExpiry']> {

@@ -122,23 +122,19 @@ export class SessionTracker {
     }
   }
 
-  /** Marks the expired sessions as closing and returns them. */
-  takeExpired(nowMs: number): Session[] {
-    const expired: Session[] = [];
+  /** Marks each expired session as closing when it is yielded. Those that the caller does not take stay due. */
+  *takeExpired(nowMs: number): Generator<Session, void> {
     for (; this.dueMs <= nowMs; this.dueMs += this.tickTimeMs) {
-      const bucket = this.buckets.get(this.dueMs);
-      if (bucket === undefined) continue;
-      this.buckets.delete(this.dueMs);
-      for (const session of bucket) {
+      for (const session of this.buckets.get(this.dueMs) ?? []) {
+        this.leaveBucket(session);
         if (session.closing) continue;
         if (session.expiresAtMs > this.dueMs) this.enterBucket(session);
         else {
           session.closing = true;
-          expired.push(session);
+          yield session;
         }
       }
     }
-    return expired;
   }
 
   /** Groups the sessions by expiry time, soonest first. */

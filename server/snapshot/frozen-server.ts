@@ -15,6 +15,7 @@ import type { Database } from '@/server/processors/database';
 import { Pipeline } from '@/server/processors/pipeline';
 import type { RequestPath } from '@/server/processors/request-path';
 import { systemClock as clock } from '@/server/runtime/clock';
+import { TurnScheduler } from '@/server/runtime/turn-scheduler';
 import { LocalSessions } from '@/server/session/local-sessions';
 import { SessionIds } from '@/server/session/session-ids';
 import { SessionTracker } from '@/server/session/session-tracker';
@@ -97,6 +98,7 @@ export async function serveFrozen(database: Database, folder: string, token: str
   const listener: ClientListener = new ClientListener({
     ...common,
     settings: config,
+    scheduler: new TurnScheduler(clock),
     descriptorsMax: Infinity,
     gates: { plain: tokenGate(token), secure: null },
     fourLetterWords: {

@@ -12,15 +12,19 @@ import { WaitingRoom } from './waiting-room';
 const handshakeRecord = 0x16;
 
 export interface TlsGateOptions {
-  /** The time limit from accepting a connection to the end of its handshake. */
+  /** The time limit from accepting a connection to the end of its handshake, without the wait in `lane`. */
   readonly timeoutMs: number;
   /** The reason for closing a connection without TLS. Null accepts such connections. */
   readonly plaintextError: string | null;
   readonly waitingMax?: number;
+  /** Paces the handshakes. Without it they start at once. */
+  readonly lane?: { run(task: () => void): void };
 }
 
 export class TlsGate {
   private readonly room: WaitingRoom;
+  /** Connections that wait for the server. They hold no TLS state yet, so the room's limits do not apply. */
+  private readonly queued = new Set<Socket>();
 
   constructor(
     private readonly acceptor: TlsAcceptor,
@@ -32,7 +36,7 @@ export class TlsGate {
   }
 
   get size(): number {
-    return this.room.size;
+    return this.room.size + this.queued.size;
   }
 
   /** Calls `accepted` once with the plain or TLS socket, unless the connection is closed. */
@@ -46,11 +50,24 @@ export class TlsGate {
       socket.off('end', hungUp);
       socket.pause();
       socket.unshift(chunk);
-      if (chunk[0] === handshakeRecord) return this.handshake(socket, accepted);
+      if (chunk[0] === handshakeRecord) return this.queue(socket, accepted);
       if (plaintextError !== null) return this.room.drop(socket, plaintextError);
       this.room.leave(socket);
       accepted(socket);
       socket.resume();
+    });
+  }
+
+  private queue(socket: Socket, accepted: (socket: Socket) => void): void {
+    const { lane } = this.options;
+    if (lane === undefined) return this.handshake(socket, accepted);
+    const comeBack = this.room.stepOut(socket);
+    this.queued.add(socket);
+    lane.run(() => {
+      this.queued.delete(socket);
+      if (socket.destroyed) return;
+      comeBack();
+      this.handshake(socket, accepted);
     });
   }
 
@@ -74,6 +91,7 @@ export class TlsGate {
   }
 
   close(): void {
+    for (const socket of this.queued) socket.destroy();
     this.room.close();
     this.acceptor.close();
   }

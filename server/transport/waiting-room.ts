@@ -11,6 +11,8 @@ interface Waiting {
   readonly socket: Socket;
   readonly host: string;
   readonly timer: NodeJS.Timeout;
+  readonly deadlineMs: number;
+  readonly timeoutReason: string;
 }
 
 export class WaitingRoom {
@@ -28,12 +30,26 @@ export class WaitingRoom {
 
   /** Holds a connection until `leave` or until it closes. `task` names what it must do, for the timeout message. */
   enter(socket: Socket, timeoutMs: number, task: string): void {
-    if (this.waiting.size >= this.waitingMax) this.evict();
-    const timer = setTimeout(() => this.drop(socket, `it did not ${task} within ${timeoutMs} ms`), timeoutMs);
-    this.waiting.set(socket, { socket, host: socket.remoteAddress ?? '', timer });
+    this.add(socket, timeoutMs, `it did not ${task} within ${timeoutMs} ms`);
     const onClose = (): void => this.leave(socket);
     socket.on('error', onClose);
     socket.on('close', onClose);
+  }
+
+  private add(socket: Socket, leftMs: number, timeoutReason: string): void {
+    if (this.waiting.size >= this.waitingMax) this.evict();
+    const timer = setTimeout(() => this.drop(socket, timeoutReason), leftMs);
+    const deadlineMs = performance.now() + leftMs;
+    this.waiting.set(socket, { socket, host: socket.remoteAddress ?? '', timer, deadlineMs, timeoutReason });
+  }
+
+  /** Takes a connection out until the returned function is called. Its deadline moves by that time. */
+  stepOut(socket: Socket): () => void {
+    const one = this.waiting.get(socket);
+    if (one === undefined) return () => {};
+    const leftMs = Math.max(Math.ceil(one.deadlineMs - performance.now()), 1);
+    this.leave(socket);
+    return () => this.add(socket, leftMs, one.timeoutReason);
   }
 
   leave(socket: Socket): void {

@@ -19,12 +19,14 @@ export interface Watcher {
 export const watchModes = { standard: 1, persistent: 2, persistentRecursive: 4 } as const;
 export type WatchMode = keyof typeof watchModes;
 const { standard, persistentRecursive } = watchModes;
+const removalsPerStep = 256;
 
 /** A single watcher is stored without a set, because most paths have only one. */
 type Watchers = Watcher | Set<Watcher>;
 
 /** One watcher's watches in one table. `modes` lists only the paths with a mode other than standard. */
 interface Watches {
+  readonly watcher: Watcher;
   readonly paths: Set<string>;
   modes: Map<string, number> | null;
 }
@@ -36,7 +38,8 @@ interface Watches {
 export class WatchTable {
   private readonly byPath = new Map<string, Watchers>();
   private readonly byWatcher = new Map<Watcher, Watches>();
-  private recursiveCount = 0;
+  /** Kept apart, so that a change does not visit the other watchers of its ancestors. */
+  private readonly recursiveByPath = new Map<string, Set<Watcher>>();
   /** The number of (watcher, path) pairs with a mode other than standard. */
   private persistentCount = 0;
   private watchCount = 0;
@@ -55,7 +58,8 @@ export class WatchTable {
 
   add(path: string, watcher: Watcher, mode: WatchMode = 'standard'): void {
     let watches = this.byWatcher.get(watcher);
-    if (watches === undefined) this.byWatcher.set(watcher, (watches = { paths: new Set(), modes: null }));
+    if (watches === undefined)
+      this.byWatcher.set(watcher, (watches = { watcher, paths: new Set(), modes: null }));
     if (!watches.paths.has(path)) {
       watches.paths.add(path);
       this.watchCount += 1;
@@ -85,10 +89,16 @@ export class WatchTable {
     if (before === after) return;
     if (before !== standard) this.persistentCount -= 1;
     if (after !== standard) this.persistentCount += 1;
-    if ((before & persistentRecursive) !== 0) this.recursiveCount -= 1;
-    if ((after & persistentRecursive) !== 0) this.recursiveCount += 1;
+    if (((before ^ after) & persistentRecursive) !== 0) this.toggleRecursive(path, watches.watcher);
     if (after !== standard) (watches.modes ??= new Map()).set(path, after);
     else watches.modes?.delete(path);
+  }
+
+  private toggleRecursive(path: string, watcher: Watcher): void {
+    const watchers = this.recursiveByPath.get(path) ?? new Set();
+    if (!watchers.delete(watcher)) watchers.add(watcher);
+    if (watchers.size === 0) this.recursiveByPath.delete(path);
+    else this.recursiveByPath.set(path, watchers);
   }
 
   /** Whether the watcher has a watch on the path, of `mode` if given. */
@@ -130,10 +140,14 @@ export class WatchTable {
     }
   }
 
-  removeWatcher(watcher: Watcher): void {
+  /** Removes all watches of a watcher in steps. Between them the table is valid, and the remaining watches can fire. */
+  *removeWatcher(watcher: Watcher): Generator<void, void> {
     const watches = this.byWatcher.get(watcher);
     if (watches === undefined) return;
-    for (const path of [...watches.paths]) this.drop(watches, path, watcher);
+    for (const path of watches.paths) {
+      this.drop(watches, path, watcher);
+      if (watches.paths.size % removalsPerStep === 0) yield;
+    }
   }
 
   /**
@@ -149,7 +163,7 @@ export class WatchTable {
     notified: Set<Watcher> | null = null,
   ): Set<Watcher> | null {
     if (this.byPath.size === 0) return null;
-    const found = this.recursiveCount === 0 ? this.takeAt(path) : this.takeWithAncestors(path);
+    const found = this.recursiveByPath.size === 0 ? this.takeAt(path) : this.takeWithAncestors(path);
     if (found === null) return null;
     this.onFired?.(eventType, found.size);
     for (const watcher of found)
@@ -189,12 +203,7 @@ export class WatchTable {
     while (above.length > 1) {
       const slash = above.lastIndexOf('/');
       above = slash <= 0 ? '/' : above.slice(0, slash);
-      const entry = this.byPath.get(above);
-      if (entry === undefined) continue;
-      for (const watcher of entry instanceof Set ? entry : [entry]) {
-        const modes = this.byWatcher.get(watcher)!.modes?.get(above) ?? 0;
-        if ((modes & persistentRecursive) !== 0) (found ??= new Set()).add(watcher);
-      }
+      for (const watcher of this.recursiveByPath.get(above) ?? []) (found ??= new Set()).add(watcher);
     }
     return found;
   }

@@ -23,6 +23,8 @@ export class Commits {
     private readonly options: LeaderOptions,
     private readonly broadcast: Broadcast,
     private readonly requests: LearnerRequests,
+    /** Returns true if `advance` must stop, and will be called again. That is like later acknowledgements. */
+    private readonly yields: () => boolean,
   ) {
     this.proposals = new Proposals(options.config);
   }
@@ -62,8 +64,10 @@ export class Commits {
     if (this.successor !== null || history.uncommitted.size === 0) return;
     const reached = this.proposals.committable(history.lastCommitted, history.lastLogged);
     if (reached === null) return;
-    while (this.successor === null && (history.uncommitted.at(0)?.zxid ?? reached + 1n) <= reached)
+    while (this.successor === null && (history.uncommitted.at(0)?.zxid ?? reached + 1n) <= reached) {
       this.commitNext(nowMs);
+      if (this.yields()) return;
+    }
   }
 
   private commitNext(nowMs: number): void {

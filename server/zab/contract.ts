@@ -13,6 +13,9 @@ import type { SnapshotPreamble } from '@/lib/protocol/snapshot';
  * Transactions are opaque here: a zxid and the payload that is logged and proposed (TxnHeader, body, TxnDigest).
  */
 
+/** Returns true if the current event has taken too long and must stop. `resume` then runs as a later event. */
+export type YieldTo = (resume: (nowMs: number) => void) => boolean;
+
 /** Either end of a connection on the quorum port: an ordered byte stream, from which the roles parse packets. */
 export interface PeerLink {
   /** The peer's host and port, for messages. */
@@ -26,6 +29,8 @@ export interface PeerLink {
   /** Stops reading until `resume`, which bounds memory while the disk is busy. */
   pause(): void;
   resume(): void;
+  /** Returns true if the handler must stop before its next packet. It then gets an empty chunk in a later event. */
+  yields?(): boolean;
   /** Closes at once, without calling the handler's `closed`. */
   close(reason: string): void;
 }

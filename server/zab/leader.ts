@@ -50,7 +50,9 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     this.discovery = new Discovery(serverId, storage.epochs.acceptedEpoch);
     this.stream = new Broadcast(history, storage.log, this.handlers);
     this.requestHandler = this.makeRequests();
-    this.commits = new Commits(options, this.stream, this.requestHandler);
+    const resume = (atMs: number): void => this.chunkDone(atMs);
+    const yields = (): boolean => options.yieldTo?.(resume) ?? false;
+    this.commits = new Commits(options, this.stream, this.requestHandler, yields);
   }
 
   private makeRequests(): LearnerRequests {

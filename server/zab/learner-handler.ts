@@ -89,7 +89,7 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
         if (packet.type === packetTypes.REQUEST) this.requests += 1;
         this.events.packet(this, packet, nowMs);
         if (this.phase === 'synced') this.packets.dataBytesMax = this.options.settings.packetBytesMax;
-        if ((this.phase as HandlerPhase) === 'closed') break;
+        if ((this.phase as HandlerPhase) === 'closed' || this.link.yields?.()) break;
       }
     } catch (error) {
       if (!(error instanceof JuteError)) throw error;

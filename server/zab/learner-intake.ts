@@ -56,6 +56,7 @@ export class LearnerIntake {
         const packet = this.packets.next();
         if (packet === null) return;
         this.events.packet(packet);
+        if (this.link.yields?.()) return;
       }
     } catch (error) {
       if (!(error instanceof JuteError)) throw error;

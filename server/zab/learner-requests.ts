@@ -1,3 +1,4 @@
+import { Fifo } from '@/lib/base/fifo';
 import { JuteReader } from '@/lib/jute/reader';
 import { ops } from '@/lib/protocol/ops';
 import type { ForwardedRequest, LeaderHost } from './contract';
@@ -27,12 +28,12 @@ export interface RequestParts {
 }
 
 export class LearnerRequests implements LearnerRequestHandler {
-  private readonly syncs: WaitingSync[] = [];
+  private readonly syncs = new Fifo<WaitingSync>();
 
   constructor(private readonly parts: RequestParts) {}
 
   get pendingSyncs(): number {
-    return this.syncs.length;
+    return this.syncs.size;
   }
 
   touched(handler: LearnerHandler, data: Buffer | null, nowMs: number): void {
@@ -72,7 +73,7 @@ export class LearnerRequests implements LearnerRequestHandler {
 
   /** Everything up to `zxid` is committed. */
   committed(zxid: bigint, nowMs: number): void {
-    while (this.syncs.length > 0 && this.syncs[0]!.zxid <= zxid) this.answer(this.syncs.shift()!, nowMs);
+    while (this.syncs.size > 0 && this.syncs.at(0)!.zxid <= zxid) this.answer(this.syncs.shift()!, nowMs);
   }
 }
 

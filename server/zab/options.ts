@@ -1,5 +1,5 @@
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
-import type { LeaderHost, Succession, ZabState, ZabStorage } from './contract';
+import type { LeaderHost, Succession, YieldTo, ZabState, ZabStorage } from './contract';
 import type { History } from './history';
 
 export interface ZabSettings {
@@ -70,4 +70,5 @@ export interface LeaderOptions extends MasterOptions {
   readonly lastSeen: QuorumConfig | null;
   readonly succession?: Succession | null;
   readonly host: LeaderHost;
+  readonly yieldTo?: YieldTo;
 }

@@ -43,7 +43,7 @@ export class PacketReader {
   constructor(public dataBytesMax: number) {}
 
   push(chunk: Buffer): void {
-    this.chunks.push(chunk);
+    if (chunk.length > 0) this.chunks.push(chunk);
     this.received += chunk.length;
   }
 

@@ -1,6 +1,7 @@
 import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
 import { Fifo } from '@/lib/base/fifo';
+import { KeyedQueues } from '@/lib/base/keyed-queues';
 import { ops } from '@/lib/protocol/ops';
 import type { ForwardedRequest } from './contract';
 import type { Outbox } from './outbox';
@@ -11,14 +12,11 @@ import { packetTypes, writeAuthInfo, writePacket } from './quorum-packet';
  * revalidations in request order, so their callbacks are queued until then.
  */
 
-interface Revalidation {
-  readonly sessionId: bigint;
-  readonly answered: (valid: boolean, nowMs: number) => void;
-}
+type Revalidated = (valid: boolean, nowMs: number) => void;
 
 export class Upstream {
   private readonly syncs = new Fifo<(nowMs: number) => void>();
-  private readonly revalidations: Revalidation[] = [];
+  private readonly revalidations = new KeyedQueues<bigint, Revalidated>();
   /** The sessions that observers reported as active since the last PING, with their timeouts. */
   private readonly observerSessions = new Map<bigint, number>();
 
@@ -43,8 +41,8 @@ export class Upstream {
     this.request({ ...request, type: ops.sync.code });
   }
 
-  revalidate(sessionId: bigint, timeoutMs: number, answered: Revalidation['answered']): void {
-    this.revalidations.push({ sessionId, answered });
+  revalidate(sessionId: bigint, timeoutMs: number, answered: Revalidated): void {
+    this.revalidations.push(sessionId, answered);
     const data = new JuteWriter(12);
     data.long(sessionId);
     data.int(timeoutMs);
@@ -75,7 +73,6 @@ export class Upstream {
     const reader = new JuteReader(data ?? Buffer.alloc(0));
     const sessionId = reader.long();
     const valid = reader.boolean();
-    const at = this.revalidations.findIndex((entry) => entry.sessionId === sessionId);
-    if (at >= 0) this.revalidations.splice(at, 1)[0]!.answered(valid, nowMs);
+    this.revalidations.shift(sessionId)?.(valid, nowMs);
   }
 }

@@ -9,9 +9,15 @@ import { startInProcess } from '@/tests/support/in-process';
 import { RawConnection } from '@/tests/support/raw-connection';
 import { removeDir, tempDir } from '@/tests/support/temp';
 
-test('the replies to reads that waited behind a write stay within unreadLimitInKb', async () => {
+/** The clock is stopped, so that requests which arrive together are handled in one event. */
+async function start() {
   const dir = await tempDir('waiting-reads');
-  const server = await startInProcess(dir, { unreadLimitInKb: 4_096 });
+  const server = await startInProcess(
+    dir,
+    { unreadLimitInKb: 4_096 },
+    {},
+    { wallMs: Date.now, monotonicMs: () => 0 },
+  );
   const connection = await RawConnection.open(server.port);
   onTestFinished(async () => {
     connection.destroy();
@@ -20,12 +26,18 @@ test('the replies to reads that waited behind a write stay within unreadLimitInK
   });
   connection.write(handshake);
   await connection.next();
-  const create = createRequest.encode({
-    path: '/a',
-    data: Buffer.alloc(100_000),
-    acl: [...openAcl],
-    flags: 0,
-  });
+  return { server, connection };
+}
+
+const create = createRequest.encode({
+  path: '/a',
+  data: Buffer.alloc(100_000),
+  acl: [...openAcl],
+  flags: 0,
+});
+
+test('large reads behind a write are answered as fast as the client takes them', async () => {
+  const { connection } = await start();
   connection.write(request(1, ops.create.code, create));
   await connection.next();
   const reads = new JuteWriter();
@@ -39,6 +51,21 @@ test('the replies to reads that waited behind a write stay within unreadLimitInK
   const multiReads = Array.from({ length: 50 }, (_, at) => request(at + 3, ops.multiRead.code, reads.copy()));
   const again = createRequest.encode({ path: '/a', data: null, acl: [...openAcl], flags: 0 });
   connection.write(Buffer.concat([request(2, ops.create.code, again), ...multiReads]));
+
+  for (let xid = 2; xid < 53; xid += 1) expect((await connection.next())?.readInt32BE(0)).toBe(xid);
+});
+
+test('the replies to reads that become large only through the write stay within unreadLimitInKb', async () => {
+  const { server, connection } = await start();
+  const read = getDataRequest.encode({ path: '/a', watch: false });
+  const reads = Array.from({ length: 120 }, (_, at) => request(at + 2, ops.getData.code, read));
+  const large = createRequest.encode({
+    path: '/a',
+    data: Buffer.alloc(300_000),
+    acl: [...openAcl],
+    flags: 0,
+  });
+  connection.write(Buffer.concat([request(1, ops.create.code, large), ...reads]));
 
   const unread = () => /it has (\d+) bytes unread/.exec(server.logged.join(''))?.[1];
   await expect.poll(unread, { timeout: 60_000 }).toBeDefined();

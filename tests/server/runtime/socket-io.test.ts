@@ -45,6 +45,23 @@ test('bytes arrive in order across pauses, after those that were unshifted', asy
   expect(Buffer.concat(chunks).equals(bytes)).toBe(true);
 });
 
+test('a suspended socket reads nothing, and loses nothing', async () => {
+  const { near, far, io, chunks } = await pair();
+  const bytes = randomBytes(1 << 20);
+  io.read((chunk) => {
+    chunks.push(chunk);
+    io.suspend();
+  });
+  far.end(bytes);
+  while (!near.readableEnded) {
+    const before = chunks.length;
+    io.unsuspend();
+    for (let turn = 0; turn < 3; turn += 1) await nextTurn();
+    expect(chunks.length).toBeLessThanOrEqual(before + 1);
+  }
+  expect(Buffer.concat(chunks).equals(bytes)).toBe(true);
+});
+
 test('a paused socket buffers little, however often it resumes for one chunk', async () => {
   const { near, far, io } = await pair();
   io.read(() => near.pause());

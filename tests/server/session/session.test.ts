@@ -42,13 +42,13 @@ describe('expiry', () => {
       let now = 0;
       for (const gap of gaps) {
         now += gap;
-        expect(tracker.takeExpired(now)).toEqual([]);
+        expect([...tracker.takeExpired(now)]).toEqual([]);
         tracker.touch(session, 4_000, now);
       }
-      expect(tracker.takeExpired(now + 3_999)).toEqual([]);
-      expect(tracker.takeExpired(now + 4_000 + tick)).toEqual([session]);
+      expect([...tracker.takeExpired(now + 3_999)]).toEqual([]);
+      expect([...tracker.takeExpired(now + 4_000 + tick)]).toEqual([session]);
       expect(session.closing).toBe(true);
-      expect(tracker.takeExpired(now + 60_000)).toEqual([]);
+      expect([...tracker.takeExpired(now + 60_000)]).toEqual([]);
     });
     fc.assert(property, { numRuns: 300 });
   });
@@ -57,14 +57,14 @@ describe('expiry', () => {
     const tracker = new SessionTracker(tick, 0);
     const session = tracker.add(1n, 40_000, 0);
     tracker.touch(session, 4_000, 100);
-    expect(tracker.takeExpired(5_500)).toEqual([session]);
+    expect([...tracker.takeExpired(5_500)]).toEqual([session]);
   });
 
   test('skips removed sessions', () => {
     const tracker = new SessionTracker(tick, 0);
     tracker.add(1n, 4_000, 0);
     tracker.remove(1n);
-    expect(tracker.takeExpired(100_000)).toEqual([]);
+    expect([...tracker.takeExpired(100_000)]).toEqual([]);
     expect(tracker.size).toBe(0);
   });
 
@@ -72,8 +72,8 @@ describe('expiry', () => {
     const tracker = new SessionTracker(tick, 0);
     tracker.add(1n, 4_000, 0);
     tracker.restartTimers(50_000);
-    expect(tracker.takeExpired(53_999)).toEqual([]);
-    expect(tracker.takeExpired(55_000)).toHaveLength(1);
+    expect([...tracker.takeExpired(53_999)]).toEqual([]);
+    expect([...tracker.takeExpired(55_000)]).toHaveLength(1);
   });
 
   test('lists sessions by expiry time', () => {

@@ -95,7 +95,7 @@ test('removing a watcher removes all its watches', () => {
   for (const path of ['/a', '/b', '/c'])
     table.add(path, gone, path === '/b' ? 'persistentRecursive' : 'standard');
   table.add('/a', stays);
-  table.removeWatcher(gone);
+  Array.from(table.removeWatcher(gone));
   expect([table.size, table.pathCount, table.watcherCount]).toEqual([1, 1, 1]);
   expect([...table.paths()].map(([path]) => path)).toEqual(['/a']);
   table.trigger('/b/x', NodeCreated, openAcl, change);
