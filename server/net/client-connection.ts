@@ -44,7 +44,7 @@ export interface ConnectionHost {
   readonly backlogs: Backlogs;
   readonly batcher: ReadBatcher | null;
   /** `sessions` is for pings and handshakes, which must not wait behind other clients' requests. */
-  readonly lanes: { readonly sessions: Lane; readonly requests: Lane };
+  readonly lanes: Readonly<Record<'sessions' | 'requests' | 'cleanup', Lane>>;
   readonly nowMs: number;
   /** The connections with output from the current event, and those to close after it. */
   readonly dirty: ClientConnection[];
@@ -109,6 +109,9 @@ export class ClientConnection implements ClientIo {
     this.inflow = new Inflow(this.io);
     this.io.read((chunk) => this.received(chunk));
     socket.on('drain', () => listener.handle(() => this.drained()));
+    // Closing a socket is slow enough to need a budget, and thousands of clients can leave at once.
+    socket.allowHalfOpen = true;
+    socket.on('end', () => listener.lanes.cleanup.run(() => this.inputEnded()));
     socket.on('error', () => socket.destroy());
     socket.on('close', () => this.closed());
   }
@@ -327,6 +330,13 @@ export class ClientConnection implements ClientIo {
     this.listener.backlogs.note(this, 0);
     this.listener.dropped(this, reason);
     this.socket.destroy();
+  }
+
+  private inputEnded(): void {
+    // The connection closes after its last output.
+    if (this.ended) return;
+    if (this.socket.writableLength > 0) this.socket.end();
+    else this.socket.destroy();
   }
 
   private closed(): void {
