@@ -83,7 +83,7 @@ async function runOne(client: ZooKeeperClient, { command, output }: Options): Pr
 }
 
 /** These commands do nothing outside the interactive shell. */
-const shellOnly = ['quit', 'close', 'connect', 'history', 'printwatches', 'redo'];
+const shellOnly = ['quit', 'exit', 'close', 'connect', 'history', 'printwatches', 'redo'];
 
 async function main(argv: readonly string[]): Promise<number> {
   const options = readOptions(argv);

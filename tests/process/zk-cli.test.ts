@@ -63,6 +63,7 @@ test('single commands print the expected output and exit code', async () => {
   ]);
   expect(await cli('ls', '/', 'x', 'y')).toEqual([1, 'ls [-s] [-w] [-R] path\n']);
   expect(await cli('ls')).toEqual([1, 'ls [-s] [-w] [-R] path\n']);
+  expect(await cli('exit')).toEqual([0, '']);
   expect(await cli('quit')).toEqual([0, '']);
   expect(await cli('nonsense')).toEqual([127, 'Command not found: nonsense (help lists the commands)\n']);
 });
@@ -98,6 +99,7 @@ test('piped lines share one session (auth, ephemerals, watches, history); a fail
   // A new session lacks ann's credentials, and the ephemeral was deleted with the old session.
   expect(await cli('get', '/mine')).toEqual([1, 'Insufficient permission : /mine\n']);
   expect(await cli('ls', '/')).toEqual([0, '[mine, zookeeper]\n']);
+  expect(await piped(['exit', 'ls /never'])).toEqual([0, '']);
   expect(await piped(['ls /nowhere', 'ls /', 'quit', 'ls /never'])).toEqual([
     1,
     'Node does not exist: /nowhere\n[mine, zookeeper]\n',

@@ -21,6 +21,7 @@ const ownCommands: Readonly<Record<string, string>> = {
   connect: 'host:port',
   close: '',
   quit: '',
+  exit: '',
 };
 const completionsMax = 500;
 
@@ -191,6 +192,7 @@ export class Shell {
     const { print, complain, output } = this.options;
     switch (words[0]) {
       case 'quit':
+      case 'exit':
         this.isOver = true;
         return;
       case 'close':

@@ -108,6 +108,7 @@ test('help lists every command', () => {
     'printwatches',
     'close',
     'quit',
+    'exit',
   ]) {
     expect(helpText()).toMatch(new RegExp(`^\\t${name}( |$)`, 'm'));
   }
