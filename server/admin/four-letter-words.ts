@@ -1,5 +1,6 @@
 import type { PortKind } from '@/server/net/client-port';
 import { fourLetterWords, type FourLetterWord } from '@/server/config/four-letter-words';
+import type { Log } from '@/server/runtime/log';
 import { fourLetterReplies } from './four-letter-replies';
 import { inPieces } from './pieces';
 import type { ServerView } from './server-view';
@@ -55,12 +56,18 @@ function* answerTo(word: FourLetterWord, view: ServerView, rest: Buffer, port: P
   else yield* fourLetterReplies[word](view, port);
 }
 
-/** Returns the reply to `word`. `rest` is the data that followed the word in the same packet. */
+/** Returns the reply to `word`. `rest` is the data that followed the word in the same packet. `log` must be rate-limited. */
 export function handleFourLetterWord(
   word: FourLetterWord,
   view: ServerView,
   rest: Buffer = Buffer.alloc(0),
   port: PortKind = 'plain',
+  log?: Pick<Log, 'info'>,
 ): Generator<string, void, void> {
+  // Not a warning: monitoring tools, including the console, try words to find out which are allowed.
+  if (!isAllowed(word, view))
+    log?.info(
+      `The four-letter word ${word} was refused. To allow it, add it to 4lw.commands.whitelist and restart.`,
+    );
   return inPieces(answerTo(word, view, rest, port));
 }

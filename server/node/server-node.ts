@@ -394,7 +394,7 @@ export abstract class ServerNode {
         answer: (first, rest, port) => {
           if (isTelnetInterrupt(first)) return [];
           const word = fourLetterWordOf(first);
-          return word === null ? null : handleFourLetterWord(word, this.view, rest, port);
+          return word === null ? null : handleFourLetterWord(word, this.view, rest, port, this.limited);
         },
       },
       stats: this.stats,
