@@ -32,7 +32,14 @@ const alone = globs(
 );
 
 /** These listen on fixed ports, or create networks. Chromium aborts its requests when the networks of its machine change. */
-const needOwnNetwork = globs('field/*', 'lenses/long/*', 'e2e/outages', 'install/cluster', 'process/faults');
+const needOwnNetwork = globs(
+  'field/*',
+  'lenses/long/*',
+  'e2e/outages',
+  'install/cluster',
+  'process/default-config',
+  'process/faults',
+);
 const inBrowser = globs('e2e/*', 'install/installed');
 
 /**

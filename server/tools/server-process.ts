@@ -34,7 +34,9 @@ export function locateServer(configFile: string, env: Environment): ServerFiles 
     text = readTextFile(configFile);
     settings = parseProperties(text);
   } catch (error) {
-    throw new Error(`${configFile} cannot be read: ${(error as Error).message}`, { cause: error });
+    const { code, message } = error as NodeJS.ErrnoException;
+    const reason = code === 'ENOENT' ? 'it does not exist. Create it, or name another zoo.cfg.' : message;
+    throw new Error(`${configFile} cannot be read: ${reason}`, { cause: error });
   }
   const dataDir = findDataFolder(text, 'dataDir')?.path;
   if (dataDir === undefined) throw new Error(`${configFile} does not set dataDir.`);

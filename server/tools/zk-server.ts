@@ -2,10 +2,12 @@ import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 import { versionText } from '@/server/admin/version';
 import { keyOptions } from '@/server/transport/tls-stores';
 import { askFourLetterWord } from './ask';
+import { defaultConfig } from './default-config';
 import { isRunning, locateServer, runningPid, type ServerFiles } from './server-process';
 
 /**
@@ -140,8 +142,20 @@ function printCommand(files: ServerFiles): number {
   return 0;
 }
 
+/** For the script, which then loads the environment files beside this zoo.cfg. */
+function printDefaultConfig([command = '', installation = '', scriptPid = '']: readonly string[]): number {
+  const searched = [path.resolve(installation), process.cwd()];
+  const hasTerminal = isatty(0) || isatty(2);
+  const { file, isNew } = defaultConfig({ command, env: process.env, searched, scriptPid, hasTerminal });
+  if (isNew) complain(`No zoo.cfg was found. Wrote ${file} for a standalone server at 127.0.0.1:2181.`);
+  else if (command === 'start-foreground') complain(`Using config: ${file}`);
+  say(file);
+  return 0;
+}
+
 async function main(argv: readonly string[]): Promise<number> {
   const [command = '', named = ''] = argv;
+  if (command === 'default-config' && argv.length === 4) return printDefaultConfig(argv.slice(1));
   if (command === 'version') {
     say(`ZooKeeper server of Zoodeck, version: ${versionText}`);
     return 0;
