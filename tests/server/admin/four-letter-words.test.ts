@@ -6,6 +6,7 @@ import type { ServerView } from '@/server/admin/server-view';
 import { versionText, zoodeckVersion } from '@/server/admin/version';
 import { fourLetterWords, type FourLetterWord } from '@/server/config/four-letter-words';
 import { releases } from '../../support/releases.mjs';
+import { expectLinear } from '../../support/work';
 import { sampleView } from './view';
 
 const ask = (word: FourLetterWord, view: ServerView = sampleView(), rest?: Buffer): string =>
@@ -198,6 +199,24 @@ test('generates a large response lazily, as it is read', () => {
   const first = answer.next().value as string;
   expect(first.length).toBeLessThan(20_000);
   expect(made).toBeLessThan(2000);
+});
+
+test.each(['cons', 'stat', 'dump', 'wchc', 'wchp'] as const)('%s takes linear work', (word) => {
+  const [connection] = sampleView().connections('plain');
+  expectLinear(200, (length) => {
+    const paths = Array.from({ length }, (_, index) => `/path-${index}`);
+    const sessions = paths.map((path, index) => ({ sessionId: BigInt(index), paths: () => [path] }));
+    const view = sampleView({
+      connections: () => paths.map(() => connection!),
+      ephemerals: () => sessions,
+      dataWatches: () => ({
+        ...sampleView().dataWatches(),
+        bySession: () => sessions,
+        byPath: () => paths.map((path) => ({ path, sessionIds: () => [1n] })),
+      }),
+    });
+    return () => ask(word, view);
+  });
 });
 
 test('numbers and dates are printed as Java prints them', () => {
