@@ -11,7 +11,7 @@ import { Handshake, type HandshakeEnd, type OpenSession } from './handshake';
 import { Incoming } from './incoming';
 import { Lease, presentMoment, type Moment } from './lease';
 import { Link } from './link';
-import { PackageConnection } from './package-connection';
+import { PackageConnection, takeAll } from './package-connection';
 import { ProtocolRequest, type RawReply } from './protocol-request';
 import { Pulse } from './pulse';
 import { Rounds } from './rounds';
@@ -322,7 +322,7 @@ export class Connection extends PackageConnection {
   /** Handles the SASL error in reply to the first request, even a ping. No pending request was executed. */
   private onLoginRequired(): void {
     const reason = `${this.member} ${loginRequired}`;
-    for (const { request, callback } of this.pendingQueue.splice(0))
+    for (const { request, callback } of takeAll(this.pendingQueue))
       if (request instanceof ProtocolRequest) callback(new ConnectionFault('authFailed', reason));
     this.failAuth(reason);
   }
@@ -337,7 +337,7 @@ export class Connection extends PackageConnection {
 
   private onReply(header: proto.ReplyHeader, body: JuteReader, frame: Frame): void {
     if (header.err === errorCodes.UNIMPLEMENTED) this.moveRefusedFirst(header);
-    const packet = this.pendingQueue[0];
+    const packet = this.pendingQueue.at(0);
     if (packet === undefined || packet.request.header?.xid !== header.xid) {
       return this.drop(`${this.member} answered request ${header.xid}, but the reply was out of order`);
     }

@@ -1,3 +1,4 @@
+import { Fifo } from '@/lib/base/fifo';
 import type { Frame } from './framing';
 
 /**
@@ -5,7 +6,7 @@ import type { Frame } from './framing';
  * microtask. So an event that follows a reply waits for the next turn of the event loop, as do all frames after it.
  */
 export class Inbox {
-  private frames: Frame[] = [];
+  private readonly frames = new Fifo<Frame>();
   private hasAnswered = false;
   private isWaiting = false;
   private whenEmpty: (() => void) | null = null;
@@ -23,16 +24,14 @@ export class Inbox {
   /** Handles the queued frames, up to the first one that has to wait. */
   run(): void {
     if (this.isWaiting) return;
-    for (let index = 0; index < this.frames.length; index += 1) {
-      const frame = this.frames[index]!;
+    for (let frame = this.frames.at(0); frame !== undefined; frame = this.frames.at(0)) {
       if (this.hasAnswered && this.isEvent(frame)) {
-        this.frames = this.frames.slice(index);
         this.isWaiting = true;
         return;
       }
+      this.frames.shift();
       if (this.handle(frame)) this.noteAnswer();
     }
-    this.frames = [];
     const { whenEmpty } = this;
     this.whenEmpty = null;
     whenEmpty?.();
@@ -40,13 +39,13 @@ export class Inbox {
 
   /** Calls back once nothing is left to handle. */
   afterAll(listener: () => void): void {
-    if (this.frames.length === 0) listener();
+    if (this.frames.size === 0) listener();
     else this.whenEmpty = listener;
   }
 
   /** Discards the remaining frames of a dropped connection. */
   clear(): void {
-    this.frames = [];
+    this.frames.clear();
   }
 
   private noteAnswer(): void {

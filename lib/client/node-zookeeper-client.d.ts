@@ -138,8 +138,14 @@ declare module 'node-zookeeper-client/lib/ConnectionManager.js' {
     emit(event: { readonly type: number; readonly path: string }): void;
   }
 
+  /** The package uses only these methods of its arrays of packets. */
+  interface Packets {
+    push(packet: Packet): void;
+    shift(): Packet | undefined;
+  }
+
   interface PacketQueue extends EventEmitter {
-    queue: Packet[];
+    queue: Packets;
     push(packet: Packet): void;
     shift(): Packet | undefined;
   }
@@ -171,7 +177,7 @@ declare module 'node-zookeeper-client/lib/ConnectionManager.js' {
     pendingBuffer: Buffer | null;
     packetQueue: PacketQueue;
     watcherManager: WatcherManager;
-    pendingQueue: Packet[];
+    pendingQueue: Packets;
     socket: Duplex | undefined;
     updateTimeout(sessionTimeoutMs: number): void;
     /** Called when the reply to a call with a watcher arrives. */

@@ -4,6 +4,7 @@ import ConnectionManager, {
   type Watcher,
 } from 'node-zookeeper-client/lib/ConnectionManager.js';
 import Exception from 'node-zookeeper-client/lib/Exception.js';
+import { Fifo } from '@/lib/base/fifo';
 import type { ReplyHeader } from '@/lib/protocol/proto';
 import type { Capabilities, Knowledge } from './capabilities';
 import type { Frame } from './framing';
@@ -18,6 +19,9 @@ const errorAt = 16;
 
 /** The package's connection manager, protected against callbacks and watchers that throw. */
 export abstract class PackageConnection extends ConnectionManager {
+  /** These replace the package's arrays, whose `shift` moves all packets. Calls with callbacks have no limit. */
+  override readonly pendingQueue = new Fifo<Packet>();
+  private readonly unsent = new Fifo<Packet>();
   private readonly safely: (watcher: Watcher) => Watcher;
   /** `host:port` of the current or last dialled member. */
   protected member: string | null = null;
@@ -36,6 +40,7 @@ export abstract class PackageConnection extends ConnectionManager {
   ) {
     super(connectionString, options, stateListener);
     this.safely = safelyBy(report);
+    this.packetQueue.queue = { push: (packet) => this.unsent.push(packet), shift: () => this.nextToSend() };
   }
 
   abstract get attached(): boolean;
@@ -51,22 +56,27 @@ export abstract class PackageConnection extends ConnectionManager {
     return this.capabilities.of(this.member ?? '', code);
   }
 
-  /** Lets the package send the queued packets, except those that must wait for a trial. */
+  /** Gives the package the next queued packet, unless that must wait for a trial. */
+  private nextToSend(): Packet | undefined {
+    const packet = this.unsent.at(0);
+    if (packet === undefined) return undefined;
+    return !this.attached || this.trials.admits(packet, this.pendingQueue.size)
+      ? this.unsent.shift()
+      : undefined;
+  }
+
   override onPacketQueueReadable(): void {
-    const { queue } = this.packetQueue;
-    if (!this.attached) return super.onPacketQueueReadable();
-    const held = queue.splice(this.trials.sendable(queue, this.pendingQueue.length));
-    const sendable = queue.length;
+    const queued = this.unsent.size;
+    this.trials.beginBatch();
     super.onPacketQueueReadable();
-    if (queue.length < sendable) this.noteSent(sendable - queue.length);
-    for (const packet of held) queue.push(packet);
+    if (this.attached && this.unsent.size < queued) this.noteSent(queued - this.unsent.size);
   }
 
   /** Queues several of our requests, and writes them to the socket together. */
   queueAll(packets: readonly Packet[]): void {
     if (!this.attached) return packets.forEach(({ request, callback }) => this.queue(request, callback));
     const { socket } = this;
-    for (const packet of packets) this.packetQueue.queue.push(packet);
+    for (const packet of packets) this.unsent.push(packet);
     socket?.cork();
     this.onPacketQueueReadable();
     socket?.uncork();
@@ -84,13 +94,16 @@ export abstract class PackageConnection extends ConnectionManager {
 
   /** Members before 3.6 reject an unknown operation out of order, before the replies to earlier requests. */
   protected moveRefusedFirst({ xid }: ReplyHeader): void {
-    const at = this.pendingQueue.findIndex(({ request }) => request.header?.xid === xid);
-    if (at > 0) this.pendingQueue.unshift(...this.pendingQueue.splice(at, 1));
+    const isRefused = (packet?: Packet): boolean => packet?.request.header?.xid === xid;
+    if (isRefused(this.pendingQueue.at(0))) return;
+    const packets = takeAll(this.pendingQueue);
+    for (const packet of packets) if (isRefused(packet)) this.pendingQueue.push(packet);
+    for (const packet of packets) if (!isRefused(packet)) this.pendingQueue.push(packet);
   }
 
   /** Removes the request that made the member close the connection from the requests in flight. */
   protected withdraw({ withdrawn }: TrialEnd): void {
-    this.pendingQueue = this.pendingQueue.filter((packet) => packet !== withdrawn);
+    for (const packet of takeAll(this.pendingQueue)) if (packet !== withdrawn) this.pendingQueue.push(packet);
   }
 
   override queue(request: OutgoingRequest, callback: Packet['callback'] = () => undefined): void {
@@ -129,17 +142,23 @@ export abstract class PackageConnection extends ConnectionManager {
   protected takeUnsent(): Packet[] {
     const { STATES } = ConnectionManager;
     const isOurs = ({ request }: Packet): boolean => request instanceof ProtocolRequest;
-    const queued = this.packetQueue.queue.splice(0);
+    const queued = takeAll(this.unsent);
     const others = queued.filter((packet) => !isOurs(packet));
     if (this.state === STATES.SESSION_EXPIRED) failAll(others, Exception.SESSION_EXPIRED);
     else if (this.state === STATES.AUTHENTICATION_FAILED) failAll(others, Exception.AUTH_FAILED);
-    else for (const packet of others) this.packetQueue.queue.push(packet);
+    else for (const packet of others) this.unsent.push(packet);
     return queued.filter(isOurs);
   }
 
   protected failUnsent(): void {
-    failAll(this.packetQueue.queue.splice(0), Exception.CONNECTION_LOSS);
+    failAll(takeAll(this.unsent), Exception.CONNECTION_LOSS);
   }
+}
+
+export function takeAll(queue: Fifo<Packet>): Packet[] {
+  const packets = [...queue];
+  queue.clear();
+  return packets;
 }
 
 function failAll(packets: readonly Packet[], code: number): void {

@@ -16,6 +16,7 @@ import { callSafely, warnOf, type FaultReport } from './listeners';
 import { frameBytesOf, ProtocolRequest, type RawReply } from './protocol-request';
 import type { RequestShape } from './request-shape';
 import type { SessionStatus, WatchNotification } from './session-status';
+import { Subscriptions, watchTopics } from './subscriptions';
 import { watchByReading } from './watch-reads';
 import { WatchRegistry, type WatchOwner } from './watch-registry';
 
@@ -61,6 +62,7 @@ export const PackageClientClass = Object.getPrototypeOf(createClient('localhost:
 export class SessionClient extends PackageClientClass {
   declare connectionManager: Connection;
   protected readonly watches = new WatchRegistry();
+  private readonly subscriptions = new Subscriptions();
   protected inFlight = 0;
   protected readonly requestTimeoutMs: number;
   private readonly requestBytesMax: number;
@@ -80,7 +82,6 @@ export class SessionClient extends PackageClientClass {
 
   constructor(options: ClientOptions) {
     super('localhost:1');
-    // Each request that waits for the session adds a listener. The request timeout bounds their number.
     this.setMaxListeners(0);
     this.chroot = options.connection.chroot;
     this.onRequest = options.onRequest ?? (() => undefined);
@@ -188,7 +189,10 @@ export class SessionClient extends PackageClientClass {
 
   /** Isolates the listeners: if one throws, the others still get the event. */
   override emit(event: string | symbol, ...given: unknown[]): boolean {
-    const listeners = this.rawListeners(event) as ((...given: unknown[]) => unknown)[];
+    const topics = event === 'watch' ? watchTopics((given[0] as WatchEvent).path) : [event];
+    const listeners = [...this.subscriptions.of(topics), ...this.rawListeners(event)] as ((
+      ...given: unknown[]
+    ) => unknown)[];
     for (const listener of listeners) callSafely(listener.bind(this), given, this.report);
     return listeners.length > 0;
   }
@@ -226,31 +230,31 @@ export class SessionClient extends PackageClientClass {
   }
 
   onStatus(listener: (status: SessionStatus) => void): () => void {
-    this.on('status', listener);
-    return () => this.off('status', listener);
+    return this.subscriptions.add('status', listener);
   }
 
   /** Reports that the session may have expired while this process was paused, before buffered messages are handled. */
   onOverdue(listener: () => void): () => void {
-    this.on('overdue', listener);
-    return () => this.off('overdue', listener);
+    return this.subscriptions.add('overdue', listener);
   }
 
   /** Reports each (re)connection, after watches are restored. With `newSession`, the old ephemeral znodes are gone. */
   onAttached(listener: (how: { newSession: boolean }) => void): () => void {
-    this.on('attached', listener);
-    return () => this.off('attached', listener);
+    return this.subscriptions.add('attached', listener);
   }
 
   onWatch(listener: (event: WatchEvent) => void): () => void {
-    this.on('watch', listener);
-    return () => this.off('watch', listener);
+    return this.subscriptions.add('watch', listener);
+  }
+
+  /** Like `onWatch`, for one znode and its descendants. The listener adds no cost to other events. */
+  onWatchWithin(path: string, listener: (event: WatchEvent) => void): () => void {
+    return path.startsWith('/') ? this.subscriptions.add(path, listener) : () => undefined;
   }
 
   /** Reports that the persistent watches were lost, because this member could not restore them. */
   onWatchesLost(listener: () => void): () => void {
-    this.on('watchesLost', listener);
-    return () => this.off('watchesLost', listener);
+    return this.subscriptions.add('watchesLost', listener);
   }
 
   private onNotification(notification: WatchNotification): void {
@@ -418,7 +422,7 @@ export class SessionClient extends PackageClientClass {
         const leftMs = deadline - Date.now();
         if (!attached && refusal === null && leftMs > 0)
           return void (timer = setTimeout(check, Math.min(leftMs, reattachWaitMs / 10)));
-        this.off('status', check);
+        off();
         if (attached) return resolve();
         reject(
           refusal ??
@@ -426,7 +430,7 @@ export class SessionClient extends PackageClientClass {
         );
       };
       // Each request listens only once, so that they all continue in the order in which they were made.
-      this.on('status', check);
+      const off = this.onStatus(check);
       check();
     });
   }

@@ -32,29 +32,25 @@ export class Trials {
   /** Callbacks that deliver pending refusals. Several requests that were sent together may all be refused. */
   private refusals: (() => void)[] = [];
   private isHolding = false;
+  /** A batch repeats one operation, which is looked up once. */
+  private knownCode: number | null = null;
 
   constructor(private readonly ports: TrialPorts) {}
 
-  /** How many packets of the queue may be sent now. */
-  sendable(queue: readonly Packet[], inFlight: number): number {
-    const count = this.countOf(queue, inFlight);
-    this.isHolding = count < queue.length;
-    return count;
+  beginBatch(): void {
+    this.knownCode = null;
   }
 
-  private countOf(queue: readonly Packet[], inFlight: number): number {
-    if (this.trial !== null || this.refusals.length > 0) return 0;
-    // A batch repeats one operation, which is looked up once.
-    let known: number | null = null;
-    const at = queue.findIndex((packet) => {
-      if (!(packet.request instanceof ProtocolRequest) || codeOf(packet) === known) return false;
-      known = codeOf(packet);
-      return this.ports.knows(known) === 'unknown';
-    });
-    if (at !== 0) return at < 0 ? queue.length : at;
-    if (inFlight > 0) return 0;
-    this.trial = queue[0]!;
-    return 1;
+  /** Whether the first packet of the queue may be sent now. If so, the caller must send it. */
+  admits(packet: Packet, inFlight: number): boolean {
+    this.isHolding = this.trial !== null || this.refusals.length > 0;
+    if (this.isHolding) return false;
+    const code = codeOf(packet);
+    if (!(packet.request instanceof ProtocolRequest) || code === this.knownCode) return true;
+    if (this.ports.knows(code) !== 'unknown') this.knownCode = code;
+    else if (inFlight > 0) this.isHolding = true;
+    else this.trial = packet;
+    return !this.isHolding;
   }
 
   get canResume(): boolean {

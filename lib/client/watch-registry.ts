@@ -53,7 +53,8 @@ export class WatchRegistry {
     // Most watches have no specific owner, and share one set.
     if (owners === undefined)
       this.paths[kind].set(path, owner === everybody ? forEverybody : new Set([owner]));
-    else if (!owners.has(owner)) this.paths[kind].set(path, new Set([...owners, owner]));
+    else if (owners !== forEverybody) owners.add(owner);
+    else if (owner !== everybody) this.paths[kind].set(path, new Set([everybody, owner]));
   }
 
   removeAll(path: string): void {
