@@ -118,13 +118,15 @@ export class DoubleBarrier {
   async leave(options: WaitOptions = {}): Promise<void> {
     const { client, began } = this;
     await ensureEphemeralGone(client, this.own, options);
-    for (let other = await this.findActive(began, options); other !== null;) {
-      const { path, czxid } = other;
-      // It may already have left, and be waiting for the next round under the same name.
-      const check = async (owner: WatchOwner) =>
-        (await czxidOf(client, path, owner)) === czxid ? undefined : true;
-      await waitFor(client, path, check, options);
-      other = await this.findActive(began, options);
+    for (let active = await this.active(began, options); active.length > 0;) {
+      for (const { path, czxid } of active) {
+        // It may already have left, and be waiting for the next round under the same name.
+        const check = async (owner: WatchOwner) =>
+          (await czxidOf(client, path, owner)) === czxid ? undefined : true;
+        await waitFor(client, path, check, options);
+      }
+      // Others may have joined late.
+      active = await this.active(began, options);
     }
     await this.endRound(began, options);
   }
@@ -147,7 +149,7 @@ export class DoubleBarrier {
     if (stat.version > 0) return mark?.mzxid ?? stat.mzxid;
     if (mark !== null && stat.czxid < mark.mzxid) return mark.mzxid;
     // An older marker belongs to a running round only while a participant is inside. Otherwise it is a leftover.
-    if (mark !== null && (await this.findActive(mark.mzxid)) !== null)
+    if (mark !== null && (await this.active(mark.mzxid)).length > 0)
       return (await this.joinLate(mark)) ? mark.mzxid : this.checkRound(owner);
     const { children } = (await client.getChildren(path)).value;
     if (children.filter((child) => child !== ready).length < count) return undefined;
@@ -189,10 +191,10 @@ export class DoubleBarrier {
     }
   }
 
-  /** Returns a participant that is still in the round, or null. */
-  private async findActive(began: bigint | null, options: WaitOptions = {}): Promise<Participant | null> {
+  /** Returns the other participants that are still in the round. */
+  private async active(began: bigint | null, options: WaitOptions = {}): Promise<Participant[]> {
     const others = await this.others(options);
-    return others.find(({ czxid, isLate }) => isLate || began === null || czxid < began) ?? null;
+    return others.filter(({ czxid, isLate }) => isLate || began === null || czxid < began);
   }
 
   private async others(options: WaitOptions = {}): Promise<Participant[]> {

@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events';
+import { Fifo } from '@/lib/base/fifo';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { callSafely } from '@/lib/client/listeners';
 import type { WatchEvent } from '@/lib/client/session-client';
@@ -45,6 +46,10 @@ export class Cache {
   private readonly settledListeners = new Set<() => void>();
   /** The pending reads, as `data:/path` and `children:/path`. */
   private readonly queued = new Set<string>();
+  /** The order of `queued`. Finding the first entry of a Set would skip all deleted ones again. */
+  private readonly order = new Fifo<string>();
+  /** Queued reads whose turn came while the same read was in flight. */
+  private readonly deferred = new Set<string>();
   private readonly reading = new Set<string>();
   private readonly depth: number;
   private readonly onFault: (error: unknown) => void;
@@ -60,7 +65,7 @@ export class Cache {
     this.depth = depth;
     this.onFault = onFault;
     this.cleanups = [
-      client.onWatch((event) => this.onEvent(event)),
+      client.onWatchWithin(path, (event) => this.onEvent(event)),
       client.onAttached(({ newSession }) => {
         // Read everything again, because members whose data was rolled back send no events.
         if (newSession) for (const known of this.nodes.keys()) this.enqueue(known);
@@ -141,19 +146,24 @@ export class Cache {
   }
 
   private enqueuePart(part: Part, path: string): void {
-    this.queued.add(`${part}:${path}`);
+    const task = `${part}:${path}`;
+    if (!this.queued.has(task)) this.order.push(task);
+    this.queued.add(task);
     this.run();
   }
 
   private run(): void {
-    for (const task of this.queued) {
-      if (this.reading.size >= readsMax) return;
-      // If the znode is being read, a new change waits for that read to finish.
-      if (this.reading.has(task)) continue;
-      this.queued.delete(task);
-      this.reading.add(task);
-      void this.read(task);
+    while (this.order.size > 0 && this.reading.size < readsMax) {
+      const task = this.order.shift()!;
+      if (this.reading.has(task)) this.deferred.add(task);
+      else this.start(task);
     }
+  }
+
+  private start(task: string): void {
+    this.queued.delete(task);
+    this.reading.add(task);
+    void this.read(task);
   }
 
   private async read(task: string): Promise<void> {
@@ -167,6 +177,7 @@ export class Cache {
     }
     this.reading.delete(task);
     if (this.controller.signal.aborted) return;
+    if (this.deferred.delete(task)) this.start(task);
     this.run();
     if (this.isSettled) this.notifySettled();
   }

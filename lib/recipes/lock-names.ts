@@ -43,5 +43,10 @@ export function blockerOf(own: string, names: readonly string[]): string | undef
 
 /** Returns the current holders in queue order. */
 export function holdersOf(names: readonly string[]): string[] {
-  return lineOf(names).filter((name) => blockerOf(name, names) === undefined);
+  const line = lineOf(names);
+  const firstExclusive = line.find((name) => modeOf(name) === 'exclusive');
+  return line.filter((name) => {
+    const firstConflict = modeOf(name) === 'exclusive' ? line[0] : firstExclusive;
+    return firstConflict === undefined || compareCounters(firstConflict, name) >= 0;
+  });
 }

@@ -48,9 +48,11 @@ function nextWakeup(
     const closed = (): void => reject(new ConnectionFault('closed', 'the session was closed'));
     const aborted = (): void => reject(reasonOf(signal!));
     const cleanups = [
-      client.onWatch((event) => {
-        if (paths.includes(event.path)) resolve();
-      }),
+      ...paths.map((path) =>
+        client.onWatchWithin(path, (event) => {
+          if (event.path === path) resolve();
+        }),
+      ),
       client.onAttached(() => resolve()),
       client.onStatus(({ state }) => {
         if (state === 'closed') closed();
