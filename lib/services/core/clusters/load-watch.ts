@@ -119,8 +119,7 @@ class LoadWatch implements LoadGauge {
   /** A job may send no reads, and only a read shows how much of a transaction's time is the network's. */
   private async timeRead(): Promise<void> {
     const { client } = this;
-    if (client?.connectionManager.attached !== true || client.connectionManager.pendingQueue.length > 0)
-      return;
+    if (client?.connectionManager.attached !== true || client.connectionManager.pendingQueue.size > 0) return;
     const end = startBurst('read', 1);
     // The work notices a lost connection by itself.
     const replies = await client.readEach('exists', [absentPath]).catch(() => null);
@@ -170,7 +169,7 @@ class LoadWatch implements LoadGauge {
     let count = 0;
     for (const { id } of consoleHost().settings.clusters) {
       const client = loadWatchOf.made(id)?.client;
-      if (client?.status.member === member) count += client.connectionManager.pendingQueue.length;
+      if (client?.status.member === member) count += client.connectionManager.pendingQueue.size;
     }
     return count;
   }
