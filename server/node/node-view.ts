@@ -165,12 +165,7 @@ function dataWatchView({ tree }: Database): DataWatchView {
     },
     *byPath() {
       for (const [path, watchers] of table.paths()) {
-        yield {
-          path,
-          *sessionIds() {
-            for (const watcher of watchers) yield sessionIdOf(watcher);
-          },
-        };
+        yield { path, sessionIds: () => Array.from(watchers, sessionIdOf) };
       }
     },
   };
