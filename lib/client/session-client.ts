@@ -15,8 +15,8 @@ import { ConnectionFault } from './faults';
 import { callSafely, warnOf, type FaultReport } from './listeners';
 import { frameBytesOf, ProtocolRequest, type RawReply } from './protocol-request';
 import type { RequestShape } from './request-shape';
-import type { SessionStatus, WatchNotification } from './session-status';
-import { Subscriptions, watchTopics } from './subscriptions';
+import type { SessionStatus, WatchEvent, WatchNotification } from './session-status';
+import { Subscriptions, type Listener } from './subscriptions';
 import { watchByReading } from './watch-reads';
 import { WatchRegistry, type WatchOwner } from './watch-registry';
 
@@ -34,11 +34,7 @@ export interface Answered<T> {
   readonly at: number;
 }
 
-export interface WatchEvent {
-  readonly type: proto.EventName;
-  readonly path: string;
-  readonly zxid: bigint | null;
-}
+export type { WatchEvent };
 
 export const jutemaxbufferDefault = 1_048_575;
 const replyBytesMaxDefault = 67_108_864;
@@ -62,7 +58,7 @@ export const PackageClientClass = Object.getPrototypeOf(createClient('localhost:
 export class SessionClient extends PackageClientClass {
   declare connectionManager: Connection;
   protected readonly watches = new WatchRegistry();
-  private readonly subscriptions = new Subscriptions();
+  readonly subscriptions = new Subscriptions();
   protected inFlight = 0;
   protected readonly requestTimeoutMs: number;
   private readonly requestBytesMax: number;
@@ -189,10 +185,7 @@ export class SessionClient extends PackageClientClass {
 
   /** Isolates the listeners: if one throws, the others still get the event. */
   override emit(event: string | symbol, ...given: unknown[]): boolean {
-    const topics = event === 'watch' ? watchTopics((given[0] as WatchEvent).path) : [event];
-    const listeners = [...this.subscriptions.of(topics), ...this.rawListeners(event)] as ((
-      ...given: unknown[]
-    ) => unknown)[];
+    const listeners = [...this.subscriptions.of(event, given[0]), ...this.rawListeners(event)] as Listener[];
     for (const listener of listeners) callSafely(listener.bind(this), given, this.report);
     return listeners.length > 0;
   }
@@ -230,31 +223,31 @@ export class SessionClient extends PackageClientClass {
   }
 
   onStatus(listener: (status: SessionStatus) => void): () => void {
-    return this.subscriptions.add('status', listener);
+    this.on('status', listener);
+    return () => this.off('status', listener);
   }
 
   /** Reports that the session may have expired while this process was paused, before buffered messages are handled. */
   onOverdue(listener: () => void): () => void {
-    return this.subscriptions.add('overdue', listener);
+    this.on('overdue', listener);
+    return () => this.off('overdue', listener);
   }
 
   /** Reports each (re)connection, after watches are restored. With `newSession`, the old ephemeral znodes are gone. */
   onAttached(listener: (how: { newSession: boolean }) => void): () => void {
-    return this.subscriptions.add('attached', listener);
+    this.on('attached', listener);
+    return () => this.off('attached', listener);
   }
 
   onWatch(listener: (event: WatchEvent) => void): () => void {
-    return this.subscriptions.add('watch', listener);
-  }
-
-  /** Like `onWatch`, for one znode and its descendants. The listener adds no cost to other events. */
-  onWatchWithin(path: string, listener: (event: WatchEvent) => void): () => void {
-    return path.startsWith('/') ? this.subscriptions.add(path, listener) : () => undefined;
+    this.on('watch', listener);
+    return () => this.off('watch', listener);
   }
 
   /** Reports that the persistent watches were lost, because this member could not restore them. */
   onWatchesLost(listener: () => void): () => void {
-    return this.subscriptions.add('watchesLost', listener);
+    this.on('watchesLost', listener);
+    return () => this.off('watchesLost', listener);
   }
 
   private onNotification(notification: WatchNotification): void {
@@ -430,7 +423,7 @@ export class SessionClient extends PackageClientClass {
         );
       };
       // Each request listens only once, so that they all continue in the order in which they were made.
-      const off = this.onStatus(check);
+      const off = this.subscriptions.on('status', check);
       check();
     });
   }

@@ -1,4 +1,5 @@
 import type { ConnectionString } from '@/lib/base/connection-string';
+import type { EventName } from '@/lib/protocol/proto';
 import type { Login } from '@/lib/sasl/digest-md5';
 import type { KerberosClient } from '@/lib/sasl/kerberos-client';
 import type { Capabilities } from './capabilities';
@@ -43,5 +44,11 @@ export interface WatchNotification {
   /** The path as the member sent it, including the chroot. */
   readonly path: string;
   /** The zxid of the change, or null for members before 3.9. */
+  readonly zxid: bigint | null;
+}
+
+export interface WatchEvent {
+  readonly type: EventName;
+  readonly path: string;
   readonly zxid: bigint | null;
 }

@@ -65,8 +65,8 @@ export class Cache {
     this.depth = depth;
     this.onFault = onFault;
     this.cleanups = [
-      client.onWatchWithin(path, (event) => this.onEvent(event)),
-      client.onAttached(({ newSession }) => {
+      client.subscriptions.onWatchWithin(path, (event) => this.onEvent(event)),
+      client.subscriptions.on('attached', ({ newSession }) => {
         // Read everything again, because members whose data was rolled back send no events.
         if (newSession) for (const known of this.nodes.keys()) this.enqueue(known);
       }),

@@ -33,7 +33,7 @@ export class Balancer {
 
   constructor(client: ZooKeeperClient, path: string, onFault?: (error: unknown) => void) {
     this.subscription = new Group(client, path).follow((members) => this.changed(members), onFault);
-    const off = client.onStatus(({ state }) => {
+    const off = client.subscriptions.on('status', ({ state }) => {
       if (state === 'closed') this.end();
     });
     this.controller.signal.addEventListener('abort', off);

@@ -36,15 +36,15 @@ export class SessionGuard {
     this.sessionId = sessionId;
     this.marginMs = (timeoutMs ?? 0) * marginShare;
     this.cleanups = [
-      client.onAttached(({ newSession }) => {
+      client.subscriptions.on('attached', ({ newSession }) => {
         if (newSession) this.lose('the session expired');
       }),
-      client.onStatus((status) => {
+      client.subscriptions.on('status', (status) => {
         if (status.state === 'closed') this.lose('the session was closed');
         else if (status.sessionId !== sessionId) this.lose('the session expired');
         else this.setHold(status.state === 'connected' ? 'certain' : 'suspended');
       }),
-      client.onOverdue(() => this.checkExpiry()),
+      client.subscriptions.on('overdue', () => this.checkExpiry()),
     ];
     const { state } = client.status;
     if (state === 'closed') this.lose('the session was closed');

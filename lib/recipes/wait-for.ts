@@ -49,12 +49,12 @@ function nextWakeup(
     const aborted = (): void => reject(reasonOf(signal!));
     const cleanups = [
       ...paths.map((path) =>
-        client.onWatchWithin(path, (event) => {
+        client.subscriptions.onWatchWithin(path, (event) => {
           if (event.path === path) resolve();
         }),
       ),
-      client.onAttached(() => resolve()),
-      client.onStatus(({ state }) => {
+      client.subscriptions.on('attached', () => resolve()),
+      client.subscriptions.on('status', ({ state }) => {
         if (state === 'closed') closed();
       }),
     ];

@@ -51,7 +51,7 @@ test('an event reaches only the listeners of its subtrees, in the order in which
   const { client } = await (await openStage()).client();
   const calls: string[] = [];
   const offs = ['/a', '/a/bc', '/', '/a/b', '/a/bc/d'].map((path) =>
-    client.onWatchWithin(path, () => calls.push(path)),
+    client.subscriptions.onWatchWithin(path, () => calls.push(path)),
   );
   client.onWatch(() => calls.push('all'));
   const callsFor = (path: string): string[] => {
@@ -62,4 +62,6 @@ test('an event reaches only the listeners of its subtrees, in the order in which
   expect(callsFor('/')).toEqual(['/', 'all']);
   for (const off of offs) off();
   expect(callsFor('/a/bc')).toEqual(['all']);
+  client.removeAllListeners('watch');
+  expect(callsFor('/a/bc')).toEqual([]);
 });
