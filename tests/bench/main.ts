@@ -16,6 +16,7 @@ import { benchServers, serverLoads, type ServerLoad } from './server';
 import { benchSnapshot } from './snapshot';
 import { benchSessions, benchWatches } from './standing';
 import { benchStart } from './start';
+import { benchStorms, stormNames, stormsHelp, type StormName } from './storms/storms';
 import { Results } from './table';
 import { benchTools } from './tools';
 import { benchPace } from './tree-harm';
@@ -44,6 +45,7 @@ const parts = [
   'trees',
   'pace',
   'recover',
+  'storms',
 ] as const;
 type Part = (typeof parts)[number];
 
@@ -82,6 +84,18 @@ function load(text: string, before: ServerLoad[] | undefined): ServerLoad[] {
   const found = serverLoads.find((name) => name === text);
   if (found === undefined) throw new InvalidArgumentError(`Loads are ${serverLoads.join(', ')}.`);
   return [...(before ?? []), found];
+}
+
+function storm(text: string, before: StormName[] | undefined): StormName[] {
+  const found = stormNames.find((name) => name === text);
+  if (found === undefined) throw new InvalidArgumentError(`Storms are ${stormNames.join(', ')}.`);
+  return [...(before ?? []), found];
+}
+
+function factor(text: string): number {
+  const value = Number(text);
+  if (!Number.isFinite(value) || value <= 0) throw new InvalidArgumentError('A number above 0 is needed.');
+  return value;
 }
 
 function kind(text: string): MemberKind[] {
@@ -146,6 +160,13 @@ const command = new Command('bench')
   .option('--gigabytes <number>', 'length of the log of the part tools', positive, 2)
   .option('--release <commit>', 'the earlier release that the part trees also measures', '92849a03')
   .option('--no-peers', 'leave that release and zkCli out of the parts trees and jobs')
+  .option(
+    '--storm <name>',
+    `of the part storms, again for more: ${stormNames.join(', ')} (default: all)`,
+    storm,
+  )
+  .option('--scale <factor>', 'multiplies the clients of the part storms, such as 0.1', factor, 1)
+  .addHelpText('after', stormsHelp)
   .parse();
 const options = command.opts<{
   rounds: number;
@@ -166,6 +187,8 @@ const options = command.opts<{
   browsers: number;
   release: string;
   peers: boolean;
+  storm?: StormName[];
+  scale: number;
   only?: MemberKind[];
 }>();
 const kinds = options.only ?? memberKinds;
@@ -201,6 +224,9 @@ const recorderTable = chosen.includes('recorder')
 const treesTable = chosen.includes('trees') ? await benchTrees(options) : null;
 const paceTable = chosen.includes('pace') ? await benchPace(options) : null;
 const recoverTable = chosen.includes('recover') ? await benchRecover(options) : null;
+const stormsTable = chosen.includes('storms')
+  ? await benchStorms({ ...options, kinds, names: options.storm ?? stormNames })
+  : null;
 const cpu = cpus();
 console.log(
   `${cpu.length} × ${cpu[0]?.model ?? 'processor'}, ${(totalmem() / 2 ** 30).toFixed(0)} GiB, Linux ${release()}, ` +
@@ -215,6 +241,7 @@ const ownTables: readonly Part[] = [
   'trees',
   'pace',
   'recover',
+  'storms',
 ];
 if (chosen.some((name) => !ownTables.includes(name))) console.log(results.markdown());
 if (toolsTable !== null) console.log(`\n${toolsTable}`);
@@ -225,3 +252,4 @@ if (recorderTable !== null) console.log(`\n${recorderTable}`);
 if (treesTable !== null) console.log(`\n${treesTable}`);
 if (paceTable !== null) console.log(`\n${paceTable}`);
 if (recoverTable !== null) console.log(`\n${recoverTable}`);
+if (stormsTable !== null) console.log(`\n${stormsTable}`);
