@@ -14,6 +14,7 @@ import {
 
 const services = numbered('/service-', 20);
 const pollMs = 10;
+const canaryStepMs = 25;
 
 const childrenOf = async (session: StormSession, path: string): Promise<number> =>
   znodeOf(await session.ask(frames.get(path))).stat.numChildren;
@@ -24,17 +25,35 @@ async function expectZnodes(session: StormSession, expected: number): Promise<vo
   if (found !== expected) throw new Error(`a member has ${found} ephemerals instead of ${expected}`);
 }
 
-/** Lets one session expire, and returns the time of that tick. */
-async function findTick(scene: StormScene): Promise<number> {
-  const [watcher, canary] = await Promise.all([
-    scene.open([scene.leader]),
-    scene.open([scene.leader], { timeoutMs: 2 * tickMs }),
-  ]);
-  await canary.ask(frames.createAll(['/canary'], 'ephemeral'));
-  await watcher.ask(frames.get('/canary', true));
-  canary.abandon();
-  await new Promise((resolve) => (watcher.onEvent = resolve));
-  return performance.now();
+interface TickPhase {
+  /** Sessions whose last requests fall into the tick that begins at this time expire together. */
+  readonly startMs: number;
+  /** A leader may look for expired sessions some time after the end of a tick. */
+  readonly lagMs: number;
+}
+
+/** Lets sessions vanish one after another on the idle leader. A tick begins where their times of expiry jump. */
+async function findPhase(scene: StormScene): Promise<TickPhase> {
+  const timeoutMs = 2 * tickMs;
+  const watcher = await scene.open([scene.leader]);
+  const waiting = new Map<string, () => void>();
+  watcher.onEvent = (path) => waiting.get(path)!();
+  const canaries = await Promise.all(
+    numbered('/canary-', (1.2 * tickMs) / canaryStepMs).map(async (path, index) => {
+      await sleep(index * canaryStepMs);
+      const canary = await scene.open([scene.leader], { timeoutMs });
+      await canary.ask(frames.createAll([path], 'ephemeral'));
+      await watcher.ask(frames.get(path, true));
+      await canary.ask(frames.get(path));
+      const vanishedMs = performance.now();
+      canary.abandon();
+      await new Promise<void>((resolve) => waiting.set(path, resolve));
+      return { vanishedMs, removedMs: performance.now() };
+    }),
+  );
+  const first = canaries.find(({ removedMs }) => removedMs > canaries[0]!.removedMs + tickMs / 2);
+  if (first === undefined) return findPhase(scene);
+  return { startMs: first.vanishedMs, lagMs: first.removedMs - first.vanishedMs - timeoutMs - tickMs };
 }
 
 /**
@@ -44,20 +63,20 @@ async function findTick(scene: StormScene): Promise<number> {
 async function alignExpiry(
   onFollowers: readonly StormSession[],
   onLeader: readonly StormSession[],
-  knownTickMs: number,
+  phase: TickPhase,
 ): Promise<number> {
   const read = frames.get('/');
   for (let attempt = 1; ; attempt += 1) {
-    const startMs = knownTickMs + Math.ceil((performance.now() - knownTickMs) / tickMs) * tickMs;
+    const startMs = phase.startMs + Math.ceil((performance.now() - phase.startMs) / tickMs) * tickMs;
     const touch = async (sessions: readonly StormSession[], share: number): Promise<boolean> => {
       await Promise.all(sessions.map((session) => session.ask(read)));
       return performance.now() - startMs < share * tickMs;
     };
-    await sleep(startMs - performance.now() + 10);
+    await sleep(startMs - performance.now());
     const isAligned = [await touch(onFollowers, 0.47), await touch(onLeader, 0.95)].every(Boolean);
     if (!isAligned && attempt < 5) continue;
     if (!isAligned) console.error('  The last requests were too slow, so this expiry may span two ticks.');
-    return startMs + sessionTimeoutMs + tickMs;
+    return startMs + sessionTimeoutMs + tickMs + phase.lagMs;
   }
 }
 
@@ -84,7 +103,7 @@ export async function expiry(scene: StormScene, count: number, killsLeader: bool
   const { members, leader, followers } = scene;
   const owner = await scene.open(members);
   await owner.ask(frames.createAll(services, 'persistent'));
-  const knownTickMs = killsLeader ? 0 : await findTick(scene);
+  const phase = killsLeader ? null : await findPhase(scene);
   const sessions = await rampUp(count, async (index) => {
     const session = await scene.open(rotated(members, index));
     await session.ask(
@@ -100,9 +119,10 @@ export async function expiry(scene: StormScene, count: number, killsLeader: bool
   const on = (member: EnsembleMember) =>
     sessions.filter((_, index) => members[index % members.length] === member);
   // A new leader restarts all timeouts at once, so they need no alignment.
-  const dueMs = killsLeader
-    ? performance.now() + sessionTimeoutMs
-    : await alignExpiry(followers.flatMap(on), on(leader), knownTickMs);
+  const dueMs =
+    phase === null
+      ? performance.now() + sessionTimeoutMs
+      : await alignExpiry(followers.flatMap(on), on(leader), phase);
   const death = killsLeader ? scene.killLeader() : null;
   for (const session of sessions) session.abandon();
   await death;
