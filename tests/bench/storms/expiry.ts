@@ -76,6 +76,8 @@ async function alignExpiry(
     const isAligned = [await touch(onFollowers, 0.47), await touch(onLeader, 0.95)].every(Boolean);
     if (!isAligned && attempt < 5) continue;
     if (!isAligned) console.error('  The last requests were too slow, so this expiry may span two ticks.');
+    // The connections stay open until the followers have reported these requests.
+    await sleep(0.75 * tickMs);
     return startMs + sessionTimeoutMs + tickMs + phase.lagMs;
   }
 }

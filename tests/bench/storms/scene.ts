@@ -11,6 +11,7 @@ import { freePorts } from '../../support/ports';
 import { frames, rampUp, rotated, StormSession, type StormAddress } from '../../support/storm-session';
 import { removeDir, tempDir } from '../../support/temp';
 import * as pem from '../../support/tls-certificates';
+import { cpuMs } from '../proc';
 import { BusyReaders, config } from './readers';
 
 export const tickMs = 2_000;
@@ -18,6 +19,7 @@ export const sessionTimeoutMs = 20_000;
 export const recoveryLimitMs = 45_000;
 export const heapMb = 2_048;
 export const bystandersPerMember = 20;
+export const readingCpuMs = 6_000;
 
 export interface Recovery {
   readonly ms: number;
@@ -115,7 +117,7 @@ export class StormScene {
     return this.members.filter((member) => member !== this.leader);
   }
 
-  /** Opens a session on the first of these members. It sees all earlier writes. */
+  /** Opens a session on the first of these members. */
   async open(
     members: readonly EnsembleMember[],
     {
@@ -167,8 +169,10 @@ export class StormScene {
   async saturate(member: EnsembleMember, count: number): Promise<BusyReaders> {
     this.readers = new BusyReaders(member, count, sessionTimeoutMs);
     await this.readers.started();
-    // The JIT compilers adapt to this load first.
-    await sleep(3_000);
+    // The JIT compilers adapt to this load first. Counting CPU time gives them the same chance on a busy machine.
+    const warmAt = cpuMs(member.pid) + readingCpuMs;
+    const endMs = performance.now() + 3 * readingCpuMs;
+    while (cpuMs(member.pid) < warmAt && performance.now() < endMs) await sleep(100);
     return this.readers;
   }
 

@@ -7,6 +7,7 @@ import { move, writer } from './saturation';
 import {
   bystandersPerMember,
   heapMb,
+  readingCpuMs,
   recoveryLimitMs,
   sessionTimeoutMs,
   StormScene,
@@ -65,6 +66,7 @@ and syncLimit 5. First, ${warmUpSessions} sessions write, watch and close, as a 
 Clients have the Java client's timing, with a session timeout of ${sessionTimeoutMs / 1000} s. They pause
 for up to 1 s before they reconnect, so move and restore take at least that long.
 Busy readers run in a C program, with ${outstandingReads} outstanding reads each. They never reconnect.
+They warm up their member for ${readingCpuMs / 1000} s of its CPU time before the measurement.
 A server has failed if the outcome is wrong, or if it does not recover in ${recoveryLimitMs / 1000} s.
 
   extra elections   New epochs, except the one after a killed leader.
