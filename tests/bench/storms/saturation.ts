@@ -13,7 +13,7 @@ export async function expectValue(session: StormSession, read: Buffer, value: Bu
 
 export async function move(scene: StormScene, count: number): Promise<Recovery> {
   const [victim, target] = scene.followers;
-  const sessions = await rampUp(count, () => scene.open([victim!, target!]));
+  const sessions = await rampUp(count, () => scene.open([victim!, target!], { plainAt: victim }));
   await scene.observe(victim);
   const load = (await scene.saturate(target!, count)).meter();
   const read = frames.get(config.path);

@@ -34,6 +34,14 @@ export interface Harm {
   readonly ruokMs: number;
 }
 
+interface SessionOptions {
+  readonly timeoutMs?: number;
+  /** A SetWatches request for each connection, including the first. */
+  readonly watches?: Buffer;
+  /** Connects to this member without TLS, which shortens the setup. */
+  readonly plainAt?: EnsembleMember;
+}
+
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 export const numbered = (prefix: string, count: number): string[] =>
   Array.from({ length: count }, (_, index) => `${prefix}${index}`);
@@ -120,14 +128,11 @@ export class StormScene {
   /** Opens a session on the first of these members. */
   async open(
     members: readonly EnsembleMember[],
-    {
-      timeoutMs = sessionTimeoutMs,
-      watches,
-    }: { readonly timeoutMs?: number; readonly watches?: Buffer } = {},
+    { timeoutMs = sessionTimeoutMs, watches, plainAt }: SessionOptions = {},
   ): Promise<StormSession> {
     if (this.isOver) throw new Error('the storm is over');
     const session = new StormSession(
-      members.map(({ id }) => this.addresses[id - 1]!),
+      members.map(({ id, host, port }) => (id === plainAt?.id ? { host, port } : this.addresses[id - 1]!)),
       timeoutMs,
     );
     session.watches = watches ?? null;

@@ -40,7 +40,7 @@ export const stormNames = Object.keys(storms) as readonly StormName[];
 const servers = { apache: `Apache ${releases['ZooKeeper 3.9']}`, zoodeck: 'Zoodeck' };
 const warmUpSessions = 1_000;
 /** Includes the setup. */
-const stormLimitMs = 240_000;
+const stormLimitMs = 360_000;
 
 export const stormsHelp = `
 The part storms needs gcc, 11,000 open files and ${servers.apache} (heap: ${heapMb} MiB).
@@ -54,7 +54,7 @@ and syncLimit 5. First, ${warmUpSessions} sessions write, watch and close, as a 
                  before the first removal includes an election and up to a tick.
   move           A follower is killed. Its 3,000 clients move to the other one,
                  which has 3,000 busy readers. Time: until all have read there.
-  move-tls       The same with mutual TLS, except for the readers and ruok.
+  move-tls       The same, to a port with mutual TLS. Readers and ruok are plain.
   writer         One client writes and reads in turn on the leader, which has
                  3,000 busy readers. Time: the median write.
   herd           10,000 sessions watch one znode. Time: from a write until all
@@ -102,7 +102,9 @@ async function measure(storm: Storm, kind: MemberKind, scale: number): Promise<O
     const run = scene
       .warmUp(scaled(warmUpSessions, scale))
       .then(() => storm.run(scene, scaled(storm.clients, scale)));
-    const recovery = await within(stormLimitMs, run, () => 'the storm has not finished').catch(fail);
+    const recovery = await within(stormLimitMs, run, () => 'the storm or its setup has not finished').catch(
+      fail,
+    );
     await scene.settle().catch(fail);
     return { recovery, failures, ...(await scene.harm()) };
   } finally {
