@@ -269,7 +269,7 @@ export class FaultRun {
   private async look(ground: Ground, entries: Entry[]): Promise<void> {
     const late: Entry[] = [];
     const patient = this.client('patient', this.members, ground, late, 5_000);
-    for (const parent of [ground.ephemerals, ground.crowd, ground.lock])
+    for (const parent of [ground.ephemerals, ground.crowd, ground.storm, ground.lock])
       await until(
         `the ephemerals of ${parent} go with their sessions`,
         async () => {

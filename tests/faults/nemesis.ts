@@ -7,6 +7,7 @@ import { until } from '../support/wait';
 import type { FaultClient } from './client';
 import type { Entry, Fault } from './history';
 import type { MemberNetwork } from './network';
+import { storm } from './storm';
 import type { Ground } from './workload';
 
 /**
@@ -266,6 +267,7 @@ export const faults = {
   rolling,
   lag,
   'many ephemerals': crowd,
+  storm,
   'skip zxids': skipZxids,
   jump,
   blackout,

@@ -22,6 +22,8 @@ export interface Ground {
   readonly ephemerals: string;
   /** The parent for a session with more ephemerals than fit into one transaction. */
   readonly crowd: string;
+  /** The parent of the ephemerals of a storm's sessions, which are not in the history. */
+  readonly storm: string;
   readonly lock: string;
   /** Written by the lock holder. */
   readonly fenced: string;
@@ -41,6 +43,7 @@ export function groundOf(root: string): Ground {
     sequence: `${root}/sequence`,
     ephemerals: `${root}/ephemerals`,
     crowd: `${root}/crowd`,
+    storm: `${root}/storm`,
     lock: `${root}/lock`,
     fenced: `${root}/fenced`,
     barrier: `${root}/barrier`,
@@ -55,6 +58,7 @@ export function znodesOf(ground: Ground): (readonly [string, string])[] {
     sequence,
     ephemerals: mortals,
     crowd,
+    storm,
     lock: queue,
     barrier,
     registers: small,
@@ -62,7 +66,7 @@ export function znodesOf(ground: Ground): (readonly [string, string])[] {
     fenced,
   } = ground;
   return [
-    ...[root, set, sequence, mortals, crowd, queue, barrier].map((path) => [path, ''] as const),
+    ...[root, set, sequence, mortals, crowd, storm, queue, barrier].map((path) => [path, ''] as const),
     ...[...small, ...bigs, fenced].map((path) => [path, initialValue] as const),
     ...ground.accounts.map((path) => [path, String(accountAmount)] as const),
   ];

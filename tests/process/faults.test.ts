@@ -17,6 +17,7 @@ const ours: readonly FaultName[] = [
   'full disk',
   'wipe',
   'many ephemerals',
+  'storm',
   'isolate',
   'blackout',
 ];
