@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createSecureContext } from 'node:tls';
 import { Worker } from 'node:worker_threads';
@@ -32,6 +33,8 @@ export interface Harm {
   readonly expired: number;
   readonly lostConnections: number;
   readonly ruokMs: number;
+  /** The longest stall of the process that runs the clients. */
+  readonly generatorLagMs: number;
 }
 
 interface SessionOptions {
@@ -77,6 +80,8 @@ async function tlsLines(home: string): Promise<Record<string, string>> {
     serverCnxnFactory: 'org.apache.zookeeper.server.NettyServerCnxnFactory',
     'ssl.keyStore.location': keyStore,
     'ssl.trustStore.location': trustStore,
+    // Client certificates would add to the load of the generator, which does all clients' handshakes in one thread.
+    'ssl.clientAuth': 'none',
   };
 }
 
@@ -84,9 +89,11 @@ async function tlsLines(home: string): Promise<Record<string, string>> {
 export class StormScene {
   private readonly sessions: StormSession[] = [];
   private bystanders: StormSession[] = [];
+  private survivors: readonly EnsembleMember[] = [];
   private readers: BusyReaders | null = null;
   private probe: Worker | null = null;
   private expectedEpoch: number;
+  private readonly lag = monitorEventLoopDelay({ resolution: 50 });
   private isOver = false;
 
   private constructor(
@@ -110,7 +117,7 @@ export class StormScene {
       config: { initLimit: 10, syncLimit: 5, ...tls },
       ...(usesTls && { configOf: (id: number) => ({ secureClientPort: securePorts[id - 1]! }) }),
     });
-    const secureContext = createSecureContext({ ca: pem.caPem, cert: pem.clientPem, key: pem.clientKey });
+    const secureContext = createSecureContext({ ca: pem.caPem });
     const addresses = ensemble.members.map(({ host, port }, index) =>
       usesTls ? { host, port: securePorts[index]!, secureContext } : { host, port },
     );
@@ -165,10 +172,12 @@ export class StormScene {
   /** Starts the bystanders and the `ruok` probe, on all members except the one that the storm will kill. */
   async observe(victim?: EnsembleMember): Promise<void> {
     const survivors = this.members.filter((member) => member !== victim);
+    this.survivors = survivors;
     this.bystanders = await this.openSpread(bystandersPerMember * survivors.length, survivors);
     const workerData = survivors.map(({ port }) => port);
     this.probe = new Worker(path.join(root, 'tests/bench/storms/ruok-probe.mjs'), { workerData });
     await this.slowestRuokMs();
+    this.lag.enable();
   }
 
   async saturate(member: EnsembleMember, count: number): Promise<BusyReaders> {
@@ -209,6 +218,14 @@ export class StormScene {
     await within(sessionTimeoutMs, replies, () => 'living sessions have no reply');
   }
 
+  /** An election that has not finished has no epoch yet, so it appears only here. */
+  async expectServing(): Promise<void> {
+    for (const member of this.survivors)
+      await member.serving(2 * tickMs).catch(() => {
+        throw new Error(`member ${member.id} ${member.running ? 'does not serve at the end' : 'has exited'}`);
+      });
+  }
+
   async harm(): Promise<Harm> {
     const lost = this.bystanders.map(({ lostConnections }) => Math.max(0, lostConnections));
     return {
@@ -216,11 +233,13 @@ export class StormScene {
       expired: this.sessions.filter(({ state }) => state === 'expired').length,
       lostConnections: sum(lost) + (this.readers?.totals().lost ?? 0),
       ruokMs: await this.slowestRuokMs(),
+      generatorLagMs: this.lag.max / 1e6,
     };
   }
 
   async stop(): Promise<void> {
     this.isOver = true;
+    this.lag.disable();
     for (const session of this.sessions) session.abandon();
     await Promise.all([this.probe?.terminate(), this.readers?.stop(), this.ensemble.stop()]);
     await removeDir(this.ensemble.home);

@@ -54,7 +54,8 @@ and syncLimit 5. First, ${warmUpSessions} sessions write, watch and close, as a 
                  before the first removal includes an election and up to a tick.
   move           A follower is killed. Its 3,000 clients move to the other one,
                  which has 3,000 busy readers. Time: until all have read there.
-  move-tls       The same, to a port with mutual TLS. Readers and ruok are plain.
+  move-tls       The same, to a TLS port without client certificates. The readers
+                 and ruok use the plain port.
   writer         One client writes and reads in turn on the leader, which has
                  3,000 busy readers. Time: the median write.
   herd           10,000 sessions watch one znode. Time: from a write until all
@@ -74,6 +75,8 @@ A server has failed if the outcome is wrong, or if it does not recover in ${reco
   lost connections  Those of the busy readers and of ${bystandersPerMember} idle bystanders per
                     member, except the one that each loses with a killed leader.
   slowest ruok      A separate thread asks each surviving member every 50 ms.
+  generator lag     The longest stall of the clients' process. If it is near the
+                    measured time, that process limits the result.
 
 Times are medians of the rounds, counts are sums, and ruok is the maximum.`;
 
@@ -106,7 +109,13 @@ async function measure(storm: Storm, kind: MemberKind, scale: number): Promise<O
       fail,
     );
     await scene.settle().catch(fail);
-    return { recovery, failures, ...(await scene.harm()) };
+    await scene.expectServing().catch(fail);
+    const harm = await scene.harm();
+    if (harm.generatorLagMs > sessionTimeoutMs / 3)
+      failures.unshift(
+        'INVALID: the generator stalled for longer than a ping interval, so repeat this on an idle machine',
+      );
+    return { recovery, failures, ...harm };
   } finally {
     await scene.stop();
   }
@@ -131,7 +140,11 @@ function rowOf(name: StormName, kind: MemberKind, scale: number, outcomes: reado
       : format(median(recoveries.map(({ ms }) => ms))),
     ...(['elections', 'expired', 'lostConnections'] as const).map((key) => format(sum(all(key)))),
     format(Math.max(...all('ruokMs'))),
-    [...(failed[0]?.failures ?? []), ...figures].join('; '),
+    [
+      ...(failed[0]?.failures ?? []),
+      ...figures,
+      `generator lag ms: ${format(Math.max(...all('generatorLagMs')))}`,
+    ].join('; '),
   ];
   return `| ${cells.join(' | ')} |`;
 }
