@@ -125,7 +125,7 @@ export abstract class ServerNode {
   private admin: HttpListener | null = null;
   private readonly prometheus: HttpListener[] = [];
   private readonly onFailure: StartOptions['onFailure'];
-  private readonly timers: NodeJS.Timeout[] = [];
+  private readonly timers: { expiry?: NodeJS.Timeout; sessionless?: NodeJS.Timeout } = {};
   private sweeper: ContainerSweeper | null = null;
   private isStopping = false;
 
@@ -407,14 +407,9 @@ export abstract class ServerNode {
 
   private startTimers(): void {
     const { listener, pipeline, config } = this;
-    const every = (ms: number, event: () => void): void => {
-      this.timers.push(setInterval(() => listener.handle(event), ms));
-    };
-    // Read the sockets first: after a stall, pings that arrived in time must count before sessions expire.
-    const expire = (): void => listener.handle(() => pipeline.tick(listener.nowMs));
-    const later = (): void => void setImmediate(expire);
-    this.timers.push(setInterval(later, config.tickTimeMs));
-    every(Math.min(sessionlessSweepMs, config.sessionlessTimeoutMs), () => listener.dropSessionless());
+    this.scheduleExpiry();
+    const sweepMs = Math.min(sessionlessSweepMs, config.sessionlessTimeoutMs);
+    this.timers.sessionless = setInterval(() => listener.handle(() => listener.dropSessionless()), sweepMs);
     this.sweeper = new ContainerSweeper(
       config,
       pipeline,
@@ -423,11 +418,22 @@ export abstract class ServerNode {
     );
   }
 
+  /** Sessions are due at multiples of the tick. An interval would drift, and expire them up to a tick late. */
+  private scheduleExpiry(): void {
+    const { listener, pipeline, clock, config } = this;
+    const waitMs = Math.ceil(config.tickTimeMs - (clock.monotonicMs() % config.tickTimeMs));
+    this.timers.expiry = setTimeout(() => {
+      // Read the sockets first: after a stall, pings that arrived in time must count before sessions expire.
+      setImmediate(() => listener.handle(() => pipeline.tick(listener.nowMs)));
+      this.scheduleExpiry();
+    }, waitMs);
+  }
+
   protected async close(): Promise<void> {
     this.isStopping = true;
     // Queued requests and expiries must not reach a log that is closing.
     this.pipeline.stop();
-    for (const timer of this.timers) clearInterval(timer);
+    for (const timer of Object.values(this.timers)) clearInterval(timer);
     this.sweeper?.stop();
     this.closeEndpoints();
     await this.listener.close();

@@ -93,6 +93,7 @@ export class Pipeline implements WriteFinisher {
    * forwarded requests and the server's own.
    */
   serve(path: RequestPath, servesClients = true): void {
+    this.connections.reset();
     this.path = path;
     this.servesClients = servesClients;
   }
@@ -102,7 +103,6 @@ export class Pipeline implements WriteFinisher {
     this.locals?.clear();
     this.large.clear();
     this.expiry.clear();
-    this.connections.abandonReconnects();
     this.path = null;
   }
 

@@ -33,6 +33,8 @@ export class SessionConnections {
   private readonly connecting = new Map<Client, Connecting>();
   /** The open connection of each session. */
   private readonly owners = new Map<Session, Client>();
+  /** Sessions whose connection closed before their last activity was reported, with their timeouts. */
+  private readonly departed = new Map<Session, number>();
   /** Connections whose sessions the leader is revalidating. A closed one stays until its answer arrives. */
   private readonly reconnects = new KeyedQueues<
     bigint,
@@ -182,9 +184,10 @@ export class SessionConnections {
     this.admit(client, session, isReadOnly, nowMs);
   }
 
-  /** Called when the role ends, after which no answer arrives. */
-  abandonReconnects(): void {
+  /** Called when a role begins. Discards what was pending with the previous leader. */
+  reset(): void {
     this.reconnects.clear();
+    this.departed.clear();
   }
 
   private admit(
@@ -199,8 +202,10 @@ export class SessionConnections {
     endConnection(client);
   }
 
-  /** Yields the connected global sessions that were active since the last call. A learner sends them to its leader. */
+  /** Yields the global sessions that were active since the last call. A learner sends them to its leader. */
   *takeTouched(): IterableIterator<readonly [sessionId: bigint, timeoutMs: number]> {
+    for (const [{ sessionId }, timeoutMs] of this.departed) yield [sessionId, timeoutMs];
+    this.departed.clear();
     for (const [session, client] of this.owners) {
       if (!session.touched || session.scope !== 'global') continue;
       session.touched = false;
@@ -212,13 +217,16 @@ export class SessionConnections {
   forget(session: Session, requester: Client | null): void {
     const owner = this.owners.get(session);
     this.owners.delete(session);
+    this.departed.delete(session);
     if (owner !== undefined && owner !== requester) endConnection(owner);
   }
 
   /** Handles a closed socket. The session stays alive until it expires, so the client can reconnect. */
   disconnected(client: Client): void {
     this.connecting.delete(client);
-    if (client.session !== null && this.owners.get(client.session) === client)
-      this.owners.delete(client.session);
+    const { session } = client;
+    if (session === null || this.owners.get(session) !== client) return;
+    this.owners.delete(session);
+    if (session.touched && session.scope === 'global') this.departed.set(session, client.sessionTimeoutMs);
   }
 }

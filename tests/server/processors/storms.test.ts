@@ -113,6 +113,15 @@ test('a request that waits for its turn keeps its session alive', () => {
   expect([...stage.database.sessions.all()]).toEqual([clients[0]!.client.session]);
 });
 
+test('a follower reports the last activity of a client that has disconnected since', () => {
+  const { stage, clients } = withSessions(2);
+  const reported = (): bigint[] => [...stage.pipeline.takeTouched()].map(([sessionId]) => sessionId);
+  reported();
+  clients[0]!.send('ping');
+  for (const client of clients) client.drop('it left');
+  expect([reported(), reported()]).toEqual([[clients[0]!.client.session!.sessionId], []]);
+});
+
 test.each([1, 2, 3])(
   'a close removes exactly its own ephemerals, whatever is outstanding (seed %i)',
   (seed) => {
