@@ -22,7 +22,7 @@ export class Broadcast {
   private readonly toFollowers = new Outbox();
   /** The writer of the current proposal. */
   private proposal = this.toFollowers.next();
-  private readonly informs: Informs;
+  private readonly informs = new Informs();
   private packets = 0;
   private proposalStart = -1;
 
@@ -30,18 +30,17 @@ export class Broadcast {
     private readonly history: History,
     private readonly log: ZabStorage['log'],
     private readonly handlers: ReadonlySet<LearnerHandler>,
-  ) {
-    this.informs = new Informs(handlers);
-  }
+  ) {}
 
-  /** Adds the learner to the stream. No unflushed packet may be pending, because the learner would receive it. */
+  /** Puts the learner into its stream. No unflushed packet may be pending, because the learner would receive it. */
   join(handler: LearnerHandler): void {
-    if (handler.isObserver) this.informs.join(handler);
-    else handler.isForwarding = true;
+    handler.isForwarding = !handler.isObserver && !handler.isSendingSnapshot;
+    if (handler.isForwarding) this.informs.leave(handler);
+    else this.informs.join(handler);
   }
 
   leave(handler: LearnerHandler): void {
-    if (handler.isObserver) this.informs.leave(handler);
+    this.informs.leave(handler);
   }
 
   /** Begins a proposal. The payload is written in place, and `end` seals, logs and sends it. */
@@ -107,7 +106,7 @@ export class Broadcast {
     this.packets = 0;
     const needsAck = this.history.uncommitted.size > 0;
     for (const handler of this.handlers) {
-      if (!handler.isForwarding || handler.isObserver) continue;
+      if (!handler.isForwarding) continue;
       handler.sendAll(pieces, nowMs, packets);
       if (needsAck && handler.awaited === null && handler.acked < this.lastProposed)
         handler.awaited = { zxid: this.lastProposed, sinceMs: nowMs };

@@ -5,32 +5,29 @@ import { Outbox } from './outbox';
 import { longBytes, packetTypes, writePacket } from './quorum-packet';
 
 /**
- * The stream of committed transactions to observers, from a leader or an observer master. One buffer collects an
- * event's packets, and is sent to all observers at once. Nothing is written if there are no observers.
+ * The stream of committed transactions to observers, and to followers that are receiving a snapshot. One buffer collects
+ * an event's packets, and is sent to all of them at once. Nothing is written if there are none.
  */
 export class Informs {
   private readonly out = new Outbox();
   private packets = 0;
-  private observers = 0;
-
-  constructor(private readonly handlers: ReadonlySet<LearnerHandler>) {}
+  private readonly learners = new Set<LearnerHandler>();
 
   join(handler: LearnerHandler): void {
-    handler.isForwarding = true;
-    this.observers += 1;
+    this.learners.add(handler);
   }
 
   leave(handler: LearnerHandler): void {
-    if (handler.isForwarding) this.observers -= 1;
+    this.learners.delete(handler);
   }
 
   commit(txn: LoggedTxn): void {
-    if (this.observers > 0) this.write(packetTypes.INFORM, txn.zxid, txn.payload);
+    if (this.learners.size > 0) this.write(packetTypes.INFORM, txn.zxid, txn.payload);
   }
 
   /** Commits a reconfig, and names the leader of the new config. */
   activate(txn: LoggedTxn, designatedLeader: ServerId): void {
-    if (this.observers === 0) return;
+    if (this.learners.size === 0) return;
     const data = Buffer.concat([longBytes(BigInt(designatedLeader)), txn.payload]);
     this.write(packetTypes.INFORMANDACTIVATE, txn.zxid, data);
   }
@@ -45,7 +42,6 @@ export class Informs {
     const pieces = this.out.take();
     const { packets } = this;
     this.packets = 0;
-    for (const handler of this.handlers)
-      if (handler.isForwarding && handler.isObserver) handler.sendAll(pieces, nowMs, packets);
+    for (const handler of this.learners) handler.sendAll(pieces, nowMs, packets);
   }
 }

@@ -48,7 +48,7 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
   peerZxid = 0n;
   /** All proposals up to this one are on its disk. */
   acked = -1n;
-  /** Whether it receives the broadcast stream. */
+  /** Whether it receives proposals and commits. */
   isForwarding = false;
   lastSeenMs: number;
   /** The proposal whose ACK is awaited, and since when. Null if no ACK is due. */
@@ -167,10 +167,9 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
     this.close(`it is ${bytes} bytes behind, more than ${bytesMax}`, nowMs);
   }
 
-  /** Makes `send` queue its data after `first`, up to `bytesMax`, while a snapshot is written directly to the link. */
-  holdBack(first: Buffer, bytesMax = backlogBytesMax): void {
-    this.backlog = [first];
-    this.packetsSent += 1;
+  /** Makes `send` queue its data, up to `bytesMax`, while a snapshot is written directly to the link. */
+  holdBack(bytesMax = backlogBytesMax): void {
+    this.backlog = [];
     this.heldBackBytesMax = bytesMax;
   }
 

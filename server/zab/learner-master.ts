@@ -1,5 +1,5 @@
 import { epochOf, formatZxid, makeZxid, zxidCounter } from '@/lib/protocol/zxid';
-import { planLearnerSync, sendLearnerSync, type SyncOffer } from './learner-sync';
+import { endOfSync, planLearnerSync, sendTxns, type SyncOffer } from './learner-sync';
 import type { PeerLink } from './contract';
 import { LearnerHandler, type HandlerEvents } from './learner-handler';
 import type { MasterOptions } from './options';
@@ -12,6 +12,7 @@ import {
   type QuorumPacket,
 } from './quorum-packet';
 import { readRegistration, type Registration } from './registration';
+import { sendSnapshot } from './snapshot-stream';
 import type { SyncPlan } from './sync-choice';
 
 /**
@@ -184,9 +185,33 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     handler.phase = 'synchronization';
     handler.syncMode = plan.mode;
     this.options.meter?.synchronizing(plan.mode, active + 1);
-    this.stream.join(handler);
-    sendLearnerSync(handler, plan, source, this.options, this.nowMs);
+    if (plan.mode === 'SNAP') this.sendSnap(handler, source);
+    else {
+      this.stream.join(handler);
+      sendTxns(handler, plan, endOfSync(handler, source, this.options), this.nowMs);
+    }
     this.options.info?.(`${handler.describe()} is synchronized by ${plan.mode}.`);
+  }
+
+  /**
+   * Everything that is committed during the transfer precedes NEWLEADER. At that packet, Apache's learners store their
+   * tree and begin to compare digests, so it must no longer be fuzzy.
+   */
+  private sendSnap(handler: LearnerHandler, { inheritTail }: SyncOffer): void {
+    const { options, stream } = this;
+    // A snapshot must not be older than what it replaces: a quorum may have relied on the learner for this tail.
+    inheritTail?.();
+    const cursor = options.state.beginSnapshot();
+    handler.send(packetBytes(packetTypes.SNAP, cursor.zxid), this.nowMs);
+    handler.holdBack(options.heldBackBytesMax);
+    stream.join(handler);
+    sendSnapshot(handler.link, cursor, () => {
+      this.flush();
+      handler.release();
+      if (handler.phase === 'closed') return;
+      stream.join(handler);
+      handler.send(endOfSync(handler, this.syncOffer(), options), this.nowMs);
+    });
   }
 
   /**

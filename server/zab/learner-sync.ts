@@ -5,7 +5,6 @@ import type { LoggedTxn } from './contract';
 import type { LearnerHandler } from './learner-handler';
 import type { MasterOptions } from './options';
 import { packetBytes, packetTypes, writePacket } from './quorum-packet';
-import { sendSnapshot } from './snapshot-stream';
 import { chooseSync, type SyncPlan } from './sync-choice';
 
 /** Input for synchronizing a learner: DIFF, TRUNC or SNAP, then NEWLEADER, then the outstanding proposals. */
@@ -40,32 +39,23 @@ export function planLearnerSync(
   return isTooLong ? { mode: 'SNAP' } : plan;
 }
 
-/** Sends the plan. The stream must have been flushed before the plan was made, and must include the learner by now. */
-export function sendLearnerSync(
-  handler: LearnerHandler,
-  plan: SyncPlan,
-  source: SyncOffer,
-  options: MasterOptions,
-  nowMs: number,
-): void {
+/** Returns NEWLEADER and the outstanding proposals. The stream must be flushed. */
+export function endOfSync(handler: LearnerHandler, source: SyncOffer, options: MasterOptions): Buffer {
   const { inheritTail } = source;
   const outstanding = inheritTail === null && !handler.isObserver ? [...options.history.uncommitted] : [];
   const rest = new JuteWriter(4096);
-  // A snapshot must not be older than what it replaces: a quorum may have relied on the learner for this tail.
-  if (plan.mode === 'SNAP') inheritTail?.();
   const config = Buffer.from(source.config.toText(), 'utf8');
   writePacket(rest, packetTypes.NEWLEADER, makeZxid(BigInt(source.epoch), 0n), config);
   // Outstanding proposals follow NEWLEADER. Before 3.9.3, Apache's followers fail if a proposal precedes NEWLEADER and
   // its commit follows it, and may then lose transactions (ZOOKEEPER-4394). A pending reconfig must also be the last
   // config that a learner receives.
   for (const txn of outstanding) writeProposal(rest, txn);
-  if (plan.mode === 'SNAP') sendSnap(handler, rest.view(), options, nowMs);
-  else sendTxns(handler, plan, rest.view(), nowMs);
+  return rest.view();
 }
 
 const sliceBytes = 1 << 20;
 
-function sendTxns(
+export function sendTxns(
   handler: LearnerHandler,
   plan: Exclude<SyncPlan, { mode: 'SNAP' }>,
   rest: Buffer,
@@ -81,13 +71,6 @@ function sendTxns(
   }
   writer.raw(rest);
   handler.send(writer.view(), nowMs);
-}
-
-function sendSnap(handler: LearnerHandler, rest: Buffer, options: MasterOptions, nowMs: number): void {
-  const cursor = options.state.beginSnapshot();
-  handler.send(packetBytes(packetTypes.SNAP, cursor.zxid), nowMs);
-  handler.holdBack(rest, options.heldBackBytesMax);
-  sendSnapshot(handler.link, cursor, () => handler.release());
 }
 
 function writeProposal(writer: JuteWriter, txn: LoggedTxn): void {

@@ -26,14 +26,13 @@ export interface ObserverMasterOptions extends MasterOptions {
 }
 
 export class ObserverMaster extends LearnerMaster<ObserverMasterOptions> {
-  protected readonly stream: Informs;
+  protected readonly stream = new Informs();
   protected readonly requestHandler: LearnerRequestHandler;
   protected readonly isServing = true;
   protected isEnded = false;
 
   constructor(options: ObserverMasterOptions) {
     super(options);
-    this.stream = new Informs(this.handlers);
     this.requestHandler = new Relay(options.upstream, () => this.flush());
   }
 
