@@ -32,6 +32,7 @@ export class StandaloneNode extends ServerNode {
       synced += count;
       listener.handle(() => this.finishSynced(listener.nowMs));
     };
+    database.markExact();
     pipeline.serve(path);
   }
 
@@ -77,6 +78,7 @@ export class StandaloneNode extends ServerNode {
           `The snapshot holds TTL znodes, such as ${ttl}; set extendedTypesEnabled=true.`,
         );
       database.recovered();
+      database.markExact();
       await storage.installSnapshot();
     } catch (error) {
       await storage.truncate(last, true);

@@ -35,6 +35,10 @@ export class PeerStorage implements ZabStorage {
     this.after(this.storage.installSnapshot(), done);
   }
 
+  beginSnapshot(): void {
+    void this.storage.beginSnapshot();
+  }
+
   readAfter(after: bigint, bytesMax: number): Iterable<LoggedTxn> | null {
     return this.storage.readAfter(after, bytesMax);
   }

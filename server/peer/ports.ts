@@ -66,7 +66,7 @@ export interface PeerPorts {
   readonly yieldTo?: YieldTo;
   readonly election: ElectionNetwork;
   readonly quorum: QuorumNetwork;
-  readonly storage: ZabStorage;
+  readonly storage: ZabStorage & { beginSnapshot(): void };
   readonly configs: ConfigStore;
   /** Null without `safeResizeEnabled`. */
   readonly voters: VoterStore | null;

@@ -209,6 +209,7 @@ export class QuorumPeer implements ElectionHost {
       { ...this.zabParts, config, lastSeen, succession: this.electorate, warn, info, nowMs },
       {
         established: (epoch) => {
+          this.markExact();
           this.election.setState('LEADING', epoch);
           this.recordAvailable();
         },
@@ -265,6 +266,7 @@ export class QuorumPeer implements ElectionHost {
   }
 
   private startedFollowing(state: ServerState, epoch: number): void {
+    this.markExact();
     this.electorate?.established(epoch, false);
     this.election.setState(state, epoch);
     this.recordAvailable();
@@ -275,6 +277,13 @@ export class QuorumPeer implements ElectionHost {
       `${state === 'OBSERVING' ? 'Observing' : 'Following'} server ${this.leaderId}${via}, epoch ${epoch}, synchronized by ${syncMode}.`,
     );
     this.activateSettledConfig(epoch);
+  }
+
+  /** A member that begins to serve has applied everything that a fuzzy snapshot can contain. */
+  private markExact(): void {
+    const { database, ports } = this.options;
+    database.markExact();
+    if (database.needsSnapshot) ports.storage.beginSnapshot();
   }
 
   private leaveRole(reason: string): void {

@@ -269,7 +269,10 @@ export class TxnApplier {
   /** Flushes first, because the transactions in a snapshot are never replayed. */
   beginSnapshot() {
     this.flush();
-    return this.parts.database.beginSnapshot();
+    const { database } = this.parts;
+    // The spans record where each snapshot becomes exact, so the leader's is stored once, and always with a digest.
+    const digest = () => ({ zxid: database.lastApplied, treeDigest: database.tree.digest.value });
+    return { ...database.beginSnapshot(), digest };
   }
 
   /** Saves the current tree before the leader's snapshot arrives, so that the two can be compared. */
@@ -328,7 +331,7 @@ export class TxnApplier {
 
   /** Called when everything on disk is applied. */
   recovered(): void {
-    if (this.gap === null) this.markExact();
+    if (this.gap === null && !this.parts.database.mayBeFuzzy) this.markExact();
     const { database, writer, spans } = this.parts;
     const { position, knownMs, clock } = writer;
     const isExact = this.gap === null && this.hasTree && position !== null && knownMs !== null;

@@ -98,6 +98,7 @@ export async function writeMembers(
   const snapDirs = folders.map((folder) => path.join(folder, 'version-2'));
   for (const folder of snapDirs) fs.mkdirSync(folder, { recursive: true, mode: folderMode });
   const target = { disk: unsyncedDisk, snapDir: snapDirs[0]!, compression: 'none', isUrgent: true } as const;
+  database.markExact();
   const snapshot = await writeSnapshot(database.beginSnapshot(), { ...target, hasDigest });
   fs.chmodSync(snapshot, fs.statSync(snapshot).mode & fileMode);
   const fingerprint = fingerprintOf(database.tree);

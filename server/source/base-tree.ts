@@ -1,15 +1,14 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import type { SourceNote } from '@/lib/api/snapshots';
-import { compareHalves, joinHalves, longNumber } from '@/lib/base/ints';
 import { JuteError } from '@/lib/jute/error';
 import { zxidNone } from '@/lib/protocol/zxid';
 import type { Database } from '@/server/processors/database';
 import type { SnapshotSink } from '@/server/storage/contract';
 import type { DataFile } from '@/server/storage/files';
 import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
-import { specialPaths, type DataTree } from '@/server/tree/data-tree';
-import { column, znodesMax } from '@/server/tree/node-store';
+import { znodesMax } from '@/server/tree/node-store';
+import { newestIn } from '@/server/tree/tree-snapshot';
 import { withCompression } from './find';
 import { newDatabase, shortened, SourceError, type LoadOptions } from './source';
 
@@ -32,26 +31,6 @@ export function emptyBase(): BaseTree {
   const database = newDatabase(true);
   database.beginRestore().finish(0n);
   return { database, file: null, zxid: 0n, endZxid: 0n, isEndKnown: true, timeMs: 0 };
-}
-
-/** Skips the configuration znode, which members write without a transaction. The tree must have no free slots. */
-function newestIn({ nodes }: DataTree): { readonly zxid: bigint; readonly timeMs: number } {
-  const config = nodes.find(specialPaths.config);
-  let [high, low, timeMs] = [0, 0, 0];
-  const consider = (row: Int32Array, at: number): void => {
-    if (compareHalves(row[at]!, row[at + 1]!, high, low) <= 0) return;
-    high = row[at]!;
-    low = row[at + 1]!;
-  };
-  for (let slot = nodes.size - 2; slot >= 0; slot -= 1) {
-    if (slot === config) continue;
-    const row = nodes.row(slot);
-    const base = nodes.base(slot);
-    consider(row, base + column.mzxid);
-    consider(row, base + column.pzxid);
-    timeMs = Math.max(timeMs, longNumber(row[base + column.mtime]!, row[base + column.mtime + 1]!));
-  }
-  return { zxid: joinHalves(high, low), timeMs };
 }
 
 export function requireRoom(file: string, znodes: number): void {
@@ -101,7 +80,7 @@ class SnapshotLoad {
     const endZxid = [digestZxid ?? 0n, file.zxid].reduce((max, one) => (one > max ? one : max), newest.zxid);
     const zxid = file.zxid === zxidNone ? endZxid : file.zxid;
     this.restore.finish(zxid);
-    const isEndKnown = digestZxid !== null || endZxid === 0n;
+    const isEndKnown = (digestZxid !== null && digestZxid >= newest.zxid) || endZxid === 0n;
     return { database, file, zxid, endZxid, isEndKnown, timeMs: newest.timeMs };
   }
 }

@@ -136,6 +136,7 @@ class Loader {
     if (file === null) return true;
     const { snapshots, logs } = this.files;
     if (zxid < endZxid || (file.zxid < 0n && endZxid > 0n)) return false;
+    if (replayed.base.database.drift() === 0n) return true;
     if (isEndKnown || (replayed.next === 'end' && logs.length > 0)) return true;
     // A snapshot is complete before the next one begins, and when its file was last written.
     const isFollowed = snapshots.some((later) => later.zxid > file.zxid && later.zxid <= zxid);

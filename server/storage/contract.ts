@@ -14,8 +14,8 @@ export interface SnapshotCursor extends SnapshotPreamble {
   readonly zxid: bigint;
   /** Writes up to `nodesMax` more nodes (see snapshot-format), parents first. Returns false when none is left. */
   writeNodes(writer: JuteWriter, nodesMax: number): boolean;
-  /** Returns the current digest and its zxid. Called after the last node. */
-  digest(): { readonly zxid: bigint; readonly treeDigest: bigint };
+  /** Returns the current digest and its zxid, or null if the state itself may be fuzzy. Called after the last node. */
+  digest(): { readonly zxid: bigint; readonly treeDigest: bigint } | null;
 }
 
 export interface Snapshotable {

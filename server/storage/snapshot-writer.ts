@@ -157,8 +157,9 @@ async function writeContents(
   writer.raw(endMark);
   await file.seal(writer);
   if (options.isCancelled?.()) throw new SnapshotCancelled();
-  if (options.hasDigest) {
-    const { zxid, treeDigest } = cursor.digest();
+  const digest = options.hasDigest ? cursor.digest() : null;
+  if (digest !== null) {
+    const { zxid, treeDigest } = digest;
     writer.long(zxid);
     writer.int(digestVersion);
     writer.long(treeDigest);

@@ -3,8 +3,8 @@ import type { JuteReader } from '@/lib/jute/reader';
 import type { JuteWriter } from '@/lib/jute/writer';
 import type { Acl } from '@/lib/protocol/data';
 import { closedAcl } from './acl-cache';
-import type { DataTree } from './data-tree';
-import { compareHalves, getInt, longNumber, putInt } from '@/lib/base/ints';
+import { specialPaths, type DataTree } from './data-tree';
+import { compareHalves, getInt, joinHalves, longNumber, putInt } from '@/lib/base/ints';
 import { chunkSlots, column, noSlot, rootSlot, slotInts, statInts } from './node-store';
 import { nodeCrc } from './tree-digest';
 
@@ -148,6 +148,26 @@ export class TreeRestore {
     const duplicate = nodes.indexWaiting();
     if (duplicate !== noSlot) throw new JuteError(`${nodes.path(duplicate)} appears twice`, offset);
   }
+}
+
+/** Skips the configuration znode, which members write without a transaction. The tree must have no free slots. */
+export function newestIn({ nodes }: DataTree): { readonly zxid: bigint; readonly timeMs: number } {
+  const config = nodes.find(specialPaths.config);
+  let [high, low, timeMs] = [0, 0, 0];
+  const consider = (row: Int32Array, at: number): void => {
+    if (compareHalves(row[at]!, row[at + 1]!, high, low) <= 0) return;
+    high = row[at]!;
+    low = row[at + 1]!;
+  };
+  for (let slot = nodes.size - 2; slot >= 0; slot -= 1) {
+    if (slot === config) continue;
+    const row = nodes.row(slot);
+    const base = nodes.base(slot);
+    consider(row, base + column.mzxid);
+    consider(row, base + column.pzxid);
+    timeMs = Math.max(timeMs, longNumber(row[base + column.mtime]!, row[base + column.mtime + 1]!));
+  }
+  return { zxid: joinHalves(high, low), timeMs };
 }
 
 /** Shared memory triggers no garbage collections in V8, and a message does not copy it. */

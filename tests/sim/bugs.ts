@@ -1,5 +1,6 @@
 import type { Acl } from '@/lib/protocol/data';
 import { Membership } from '@/server/peer/membership';
+import { Database } from '@/server/processors/database';
 import { Majority } from '@/server/quorum/verifiers';
 import { DataTree } from '@/server/tree/data-tree';
 import type { Txn } from '@/server/tree/txn';
@@ -84,6 +85,27 @@ const changes: Partial<Record<BugName, () => () => void>> = {
         function (txn) {
           for (const path of txn.paths ?? []) this.deleteEphemeral(path, txn);
           return 0;
+        },
+    ),
+  staysFuzzy: () => replace(Database.prototype, 'markExact', () => () => {}),
+  storesFuzzyDigest: () =>
+    replace(
+      Database.prototype,
+      'beginSnapshot',
+      (original) =>
+        function () {
+          const digest = () => ({ zxid: this.lastApplied, treeDigest: this.tree.digest.value });
+          return { ...original.call(this), digest };
+        },
+    ),
+  comparesFuzzyTree: () =>
+    replace(
+      Database.prototype,
+      'apply',
+      (original) =>
+        function (...args) {
+          this['matched']();
+          return original.apply(this, args);
         },
     ),
   losesAcls: () => replace(treeParts, 'replaceAcl', () => () => {}),

@@ -1,3 +1,4 @@
+import { joinHalves } from '@/lib/base/ints';
 import { JuteReader } from '@/lib/jute/reader';
 import { errorCodes } from '@/lib/protocol/errors';
 import { ops, type OpName } from '@/lib/protocol/ops';
@@ -243,6 +244,13 @@ export class Checker {
       this.world.fail(
         `${member.name} logs ${zxid.toString(16)} behind ${previous.toString(16)}: others behind ${there.previous.toString(16)}, or something else`,
       );
+  }
+
+  /** A snapshot's digest must be that of the transaction that it names. */
+  fitsDigest(zxid: bigint, treeDigest: bigint): boolean {
+    const logged = this.everLogged.get(zxid);
+    const txn = logged && readTxn(logged.payload);
+    return txn?.hasDigest !== true || joinHalves(txn.digestHigh, txn.digestLow) === treeDigest;
   }
 
   /**

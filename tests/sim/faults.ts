@@ -46,6 +46,12 @@ export const bugNames = [
   'forgetsRemovals',
   /** A start relies on unsynced data that a killed process left in the page cache. */
   'trustsCache',
+  /** The end of a full sync does not make the tree exact. */
+  'staysFuzzy',
+  /** The snapshot of a fuzzy tree claims to be exact. */
+  'storesFuzzyDigest',
+  /** A restored tree counts as exact at once. */
+  'comparesFuzzyTree',
 ] as const;
 export type BugName = (typeof bugNames)[number];
 export type Bugs = Readonly<Partial<Record<BugName, boolean>>>;
@@ -54,6 +60,8 @@ export type Bugs = Readonly<Partial<Record<BugName, boolean>>>;
 export class Faults {
   /** While false, no more faults are injected. */
   isOn = true;
+  /** Every learner gets the whole tree. */
+  forcesSnapshots = false;
   readonly crashChance: number;
   private readonly errorChance: number;
   readonly snapshotEvery: number;

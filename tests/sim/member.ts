@@ -1,6 +1,7 @@
 import { Database } from '@/server/processors/database';
 import { Pipeline } from '@/server/processors/pipeline';
 import type { ServerId } from '@/server/quorum/contract';
+import type { PeerPorts } from '@/server/peer/ports';
 import { QuorumPeer } from '@/server/peer/quorum-peer';
 import { LocalSessions } from '@/server/session/local-sessions';
 import { SessionIds } from '@/server/session/session-ids';
@@ -203,7 +204,12 @@ export class SimMember {
     storage.recover((history) => this.join(storage.forPeer(), history, database, pipeline));
   }
 
-  private join(storage: ZabStorage, history: History, database: Database, pipeline: Pipeline): void {
+  private join(
+    storage: PeerPorts['storage'],
+    history: History,
+    database: Database,
+    pipeline: Pipeline,
+  ): void {
     const { world, faults } = this;
     this.checker.watch(this, database);
     this.onRecovered(storage);
@@ -248,6 +254,8 @@ export class SimMember {
   }
 
   private settings() {
+    const { faults } = this;
+    const prefersSnapshots = this.world.random.chance(0.05);
     return {
       serverId: this.serverId,
       zab: {
@@ -257,7 +265,9 @@ export class SimMember {
         packetBytesMax: 1 << 21,
         reconfigEnabled: this.ensemble.reconfigEnabled,
         snapshotSizeFactor: 0.33,
-        alwaysSnapshot: this.world.random.chance(0.05),
+        get alwaysSnapshot() {
+          return prefersSnapshots || faults.forcesSnapshots;
+        },
         maxConcurrentSnapSyncs: 1,
         maxConcurrentDiffSyncs: 1,
       },

@@ -119,7 +119,9 @@ export class SimEnd implements PeerLink {
 
   whenDrained(event: () => void): void {
     const { world } = this.pipe.network;
-    world.after(world.random.int(1, 10) / 10, () => this.inOwn(event));
+    // A slow transfer makes the snapshot fuzzy.
+    const stepMs = world.seed % 3 === 0 ? 0.1 : 20;
+    world.after(world.random.int(1, 10) * stepMs, () => this.inOwn(event));
   }
 
   private inOwn(event: () => void): void {

@@ -2,6 +2,7 @@ import { withBugs } from './bugs';
 import { Checker, isQuorum } from './checker';
 import { SimClient } from './client';
 import { firstConfig, operatorsConfig } from './configs';
+import { checkDamagedSync } from './damaged-sync';
 import { Faults, type Bugs } from './faults';
 import { SimMember, type EnsembleSettings } from './member';
 import { observerMasterPort, SimNetwork } from './network';
@@ -130,7 +131,10 @@ class Scenario {
     for (const client of this.clients) client.stop();
     if (!(await world.play(world.nowMs + recoveryMs, () => this.isLevel())))
       world.fail(`members are not level after ${recoveryMs} ms: ${this.describe()}`);
-    this.checker.finish(this.members.filter((member) => this.isNeeded(member)));
+    const needed = this.members.filter((member) => this.isNeeded(member));
+    this.checker.finish(needed);
+    new SimClient('client.last', world, this.members, this.checker, () => false, false).start();
+    await checkDamagedSync(world, needed, this.faults, recoveryMs);
   }
 
   // Faults.

@@ -1,6 +1,7 @@
 import type { JuteWriter } from '@/lib/jute/writer';
 import { zxidNone } from '@/lib/protocol/zxid';
 import { PeerStorage } from '@/server/peer/peer-storage';
+import type { PeerPorts } from '@/server/peer/ports';
 import type { Database } from '@/server/processors/database';
 import type { Replayable, Snapshotable } from '@/server/storage/contract';
 import { purge } from '@/server/storage/purge';
@@ -84,7 +85,13 @@ export class SimStorage {
     return {
       beginSnapshot: () => {
         const cursor = database.beginSnapshot();
-        return { ...cursor, writeNodes: (writer) => cursor.writeNodes(writer, 3) };
+        const digest = (): ReturnType<typeof cursor.digest> => {
+          const stored = cursor.digest();
+          if (stored !== null && !checker.fitsDigest(stored.zxid, stored.treeDigest))
+            this.disk.after(0, () => database.onDigestMismatch(stored.zxid));
+          return stored;
+        };
+        return { ...cursor, digest, writeNodes: (writer) => cursor.writeNodes(writer, 3) };
       },
       beginRestore: () => {
         this.recent = [];
@@ -197,7 +204,7 @@ export class SimStorage {
   }
 
   /** Call it after `recover`. */
-  forPeer(): ZabStorage {
+  forPeer(): PeerPorts['storage'] {
     const { world, disk, database } = this;
     const { platter } = this.member;
     const real = new PeerStorage(this.storage, this.epochs(), (event) => disk.after(0, event), this.failed);
@@ -213,6 +220,10 @@ export class SimStorage {
       get snapshotBytes() {
         // Pretends that the tree is larger, so that leaders also sync from their log files.
         return real.snapshotBytes * (world.seed % 2 === 0 ? 100 : 1);
+      },
+      beginSnapshot: () => {
+        world.hasPromises = true;
+        real.beginSnapshot();
       },
       whenSynced: (done) => real.whenSynced(done),
       whenReplaceable: (done) => real.whenReplaceable(done),

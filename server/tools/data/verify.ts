@@ -82,12 +82,13 @@ async function checkSnapshot(
   let isDigestValid = true;
   database.onDigestMismatch = () => (isDigestValid = false);
   const restore = database.beginRestore();
+  const stored = new Map<bigint, SnapshotDigest>();
   const sink = checksumsOnly
     ? { ...restore, node: skipNode, session() {}, acl() {}, digest() {}, finish() {} }
     : {
         ...restore,
         digest(zxid: bigint, treeDigest: bigint) {
-          digests.set(zxid, { file: snapshot.path, treeDigest });
+          stored.set(zxid, { file: snapshot.path, treeDigest });
           restore.digest(zxid, treeDigest);
         },
       };
@@ -99,6 +100,9 @@ async function checkSnapshot(
     report('error', `${error.message}${isSkipped ? '; a server skips it and uses an older one.' : ''}`);
     return false;
   }
+  // Earlier releases stored the digest of a leader's fuzzy tree.
+  for (const [zxid, digest] of stored)
+    if (zxid > snapshot.zxid || database.isPastSnapshot) digests.set(zxid, digest);
   if (!isDigestValid)
     report('error', `${snapshot.path} is readable, but its znodes do not match its digest.`);
   return true;
@@ -143,6 +147,7 @@ class LogCheck implements LogVisitor<DataFile> {
     const { readable, logs } = this.options;
     await this.startFrom(readable[0]);
     for (const log of logs) await this.checkLog(log);
+    this.finishTree();
     this.reportJumps();
     this.checkOwners();
     const newest = readable.at(-1)?.zxid ?? 0n;
@@ -157,9 +162,16 @@ class LogCheck implements LogVisitor<DataFile> {
     return this.database === null || !this.isApplying ? null : this.database.tree.digest.value;
   }
 
+  /** Counts the mismatches that no later digest has explained, unless the logs may end inside a full sync. */
+  private finishTree(): void {
+    const { database } = this;
+    if (database?.isPastSnapshot === true) database.markExact();
+  }
+
   /** Applies further transactions to this snapshot's tree, or to an empty tree without a snapshot. */
   private async startFrom(snapshot: SnapshotFile | undefined): Promise<void> {
     const { checksumsOnly, snapshots } = this.options;
+    this.finishTree();
     this.walk.last = snapshot?.zxid ?? -1n;
     this.isApplying = true;
     this.jumps = new Jumps(noDigests, snapshots);
@@ -201,7 +213,8 @@ class LogCheck implements LogVisitor<DataFile> {
     if (jump !== null && jump.last >= 0n) {
       this.covering = this.snapshotCovering(jump);
       if (this.covering !== undefined) {
-        this.options.report('note', `${describeJump(jump)}; ${this.covering.path} covers the gap.`);
+        if (skippedBetween(jump.last, jump.next) > 0n)
+          this.options.report('note', `${describeJump(jump)}; ${this.covering.path} covers the gap.`);
         return false;
       }
       this.jumps.add(jump);
@@ -216,10 +229,11 @@ class LogCheck implements LogVisitor<DataFile> {
     this.isApplying = false;
   }
 
+  /** A leader's snapshot also replaces the end of an epoch, where the zxids show no gap. */
   private snapshotCovering({ last, next }: Jump): SnapshotFile | undefined {
-    if (skippedBetween(last, next) === 0n) return undefined;
+    const hasGap = skippedBetween(last, next) > 0n;
     return this.options.readable.find(
-      ({ zxid }) => zxid > last && (zxid >= next || skippedBetween(zxid, next) === 0n),
+      ({ zxid }) => zxid > last && (zxid >= next ? hasGap : skippedBetween(zxid, next) === 0n),
     );
   }
 
@@ -281,7 +295,9 @@ class LogCheck implements LogVisitor<DataFile> {
       return;
     }
     const expected = this.options.digests.get(zxid);
-    if (expected !== undefined && !database.hasDigest(expected.treeDigest))
+    if (expected === undefined) return;
+    database.markExact();
+    if (!database.hasDigest(expected.treeDigest))
       this.options.report(
         'error',
         `${expected.file} does not match the digest of the tree that the logs produce up to ${formatZxid(zxid)}.`,

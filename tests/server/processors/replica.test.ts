@@ -122,6 +122,7 @@ function replayed(entries: readonly Buffer[], into = emptyDatabase()): Database 
   const mismatches: bigint[] = [];
   into.onDigestMismatch = (zxid) => mismatches.push(zxid);
   for (const entry of entries) into.replay(entry);
+  into.markExact();
   expect(mismatches).toEqual([]);
   return into;
 }
@@ -135,7 +136,7 @@ function restored(from: SnapshotInTheMaking, entries: readonly Buffer[]): Databa
   for (const { aclId, acl: list } of cursor.acls) sink.acl(aclId, list);
   const reader = new JuteReader(writer.copy());
   while (reader.remaining > 0) sink.node(reader.ustring()!, reader);
-  const { zxid, treeDigest } = cursor.digest();
+  const { zxid, treeDigest } = cursor.digest()!;
   sink.digest(zxid, treeDigest);
   sink.finish(cursor.zxid);
   return replayed(
