@@ -11,7 +11,7 @@ import { Line } from './comparison-line';
 export function DataAgreement({ reading: { agreement, digests } }: { readonly reading: MembersView }) {
   const t = useTranslations('members.digests');
   const { is } = useProblemText();
-  const { result, differences } = agreement;
+  const { result, differences, withoutDigest } = agreement;
   const why = digests.why === null ? '' : t(digests.why);
   if (result === 'different')
     return (
@@ -22,6 +22,8 @@ export function DataAgreement({ reading: { agreement, digests } }: { readonly re
         <OldestDivergence digests={digests} />
       </Line>
     );
+  const pending =
+    withoutDigest === undefined ? t('pending') : t('withoutDigest', { members: withoutDigest.join(', ') });
   const { tone, title, note } = (
     {
       sameDigests: {
@@ -29,8 +31,8 @@ export function DataAgreement({ reading: { agreement, digests } }: { readonly re
         title: 'equal',
         note: t('equalNext', { count: Math.max(1, digests.compared) }),
       },
-      sameCounts: { tone: 'good', title: 'sameCounts', note: `${t('sameCountsNext')} ${why}` },
-      pending: { tone: 'unknown', title: 'unknown', note: `${t('pending')} ${why}` },
+      sameCounts: { tone: 'unknown', title: 'sameCounts', note: `${t('sameCountsNext')} ${why}` },
+      pending: { tone: 'unknown', title: 'unknown', note: `${pending} ${why}` },
       alone: { tone: 'unknown', title: 'unknown', note: t(digests.why === 'alone' ? 'alone' : 'oneServes') },
     } as const
   )[result];

@@ -28,6 +28,7 @@ const agreement = {
   sameDigests: 'met',
   sameCounts: 'met',
   oneCopy: 'met',
+  digestMissing: 'unchecked',
   noCommonZxid: 'unchecked',
   oneMemberRead: 'unchecked',
 } as const;

@@ -77,6 +77,8 @@ const agreementView = z.object({
   /** `pending`: there is no result at one zxid yet. `alone`: fewer than two members can be compared. */
   result: z.enum(['sameDigests', 'sameCounts', 'different', 'pending', 'alone']),
   differences: z.array(dataDifference),
+  /** Set if the result is `pending` because these members report no digest, although others do. */
+  withoutDigest: z.array(z.string()).optional(),
 });
 export type AgreementView = z.infer<typeof agreementView>;
 

@@ -177,6 +177,7 @@ export const members = {
     sameCounts: 'All members have the same number of znodes',
     sameCountsNext: 'Values were not compared.',
     pending: 'The members have no result at the same zxid yet.',
+    withoutDigest: 'The values of {members} were not compared.',
     oneServes: 'Fewer than two members serve requests and report their zxid.',
     diverged: 'Members hold different data',
     divergedNext:

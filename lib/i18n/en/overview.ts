@@ -84,7 +84,9 @@ export const overview = {
       // Agreement
       sameDigests: 'The members have the same digest at the same zxid.',
       sameCounts:
-        'The members have the same number of znodes at the same zxid. Comparing values needs ZooKeeper 3.6 and the word hash.',
+        'The members have the same number of znodes at the same zxid. Values were not compared: that needs ZooKeeper 3.6 and the word hash.',
+      digestMissing:
+        'A member reports no digest, so its values were not compared. It needs the word hash, and up to 128 more transactions.',
       oneCopy: 'There is only one copy of the data.',
       noCommonZxid:
         'The members have not been compared at the same zxid yet. Under constant writes, allow the word hash (ZooKeeper 3.6 or later).',

@@ -176,6 +176,7 @@ export const members: Translation<typeof source> = {
     sameCounts: '各成员的 znode 数量一致',
     sameCountsNext: '未比较值。',
     pending: '各成员还没有同一 zxid 的比较结果。',
+    withoutDigest: '未比较 {members} 的值。',
     oneServes: '提供服务并报告 zxid 的成员不足两个。',
     diverged: '各成员的数据不一致',
     divergedNext: '请停止所有写入并保留每个数据目录，确认哪份数据正确之后再重启成员。',

@@ -168,7 +168,9 @@ test.each(scenes)(
     await until('it is repaired', async () => {
       await agreementWatch(settings).compareWith(new Map());
       const { body } = await callRoute(members.POST, 'POST', 'shop');
-      return (body.reading as MembersView).agreement.result.startsWith('same') || undefined;
+      const { result, withoutDigest } = (body.reading as MembersView).agreement;
+      // The repaired member logs its first digest up to 128 transactions later.
+      return result.startsWith('same') || withoutDigest?.join() === victim.address || undefined;
     });
   },
 );

@@ -4,7 +4,7 @@ import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { type DigestLog, newestCommonZxid } from '../members/digests';
 import { checksOf, differingFromLeader, differingInPairs, isEqual, type Pair } from './blame';
 import { Check } from './check';
-import { figureNames, type FigureSample, toleranceOf } from './figures';
+import { figureNames, type FigureSample, hasDigests, toleranceOf } from './figures';
 
 /** Compares the data of a cluster's members. Only values of the same zxid are ever compared. Pure. */
 
@@ -40,6 +40,8 @@ export class DataComparison {
   private readonly harmless = new Map<string, number>();
   private serving: ServingMembers = new Map();
   private servers = 0;
+  /** The members that reported a digest in the last round. */
+  private reporting = new Set<string>();
 
   constructor(names: readonly string[]) {
     this.pairs = names.flatMap((left, index) => names.slice(index + 1).map((right) => newPair(left, right)));
@@ -123,14 +125,18 @@ export class DataComparison {
       else check.noteMismatch({ at, zxid: null, left: count, right: 0, isSettled: true });
       if (hasPassed) this.harmless.set(name, count);
     }
-    const sendsDigests = (logs.get(leader ?? '')?.size ?? 0) > 0;
+    this.reporting = new Set([...logs].flatMap(([name, log]) => (log.size > 0 ? [name] : [])));
     for (const { left, right, digest } of this.current) {
       const [own, other] = [logs.get(left), logs.get(right)];
       if (own === undefined || other === undefined) continue;
       const zxid = newestCommonZxid(own, other);
       const passed = [left, right].map((name) => results.get(name)?.hasPassed);
+      // A member that logs no digests may compare none either, and then passes every test.
+      const areComparing = own.size > 0 && other.size > 0;
+      if (!areComparing) digest.equalAt = null;
       // A logged digest can be old, or from a transaction that was applied twice (ZOOKEEPER-4394).
-      const areEqualNow = sendsDigests && passed.every((hasPassed) => hasPassed === true);
+      const areEqualNow =
+        areComparing && this.reporting.has(leader ?? '') && passed.every((hasPassed) => hasPassed === true);
       const isConclusive = passed.includes(false) && passed.includes(true);
       if (areEqualNow || (zxid !== null && own.get(zxid) === other.get(zxid))) digest.noteEqual(at, true);
       else if (zxid === null) digest.withdraw();
@@ -182,6 +188,12 @@ export class DataComparison {
     if (!cover(equal) || current.some((pair) => checksOf(pair).some(({ isDoubted }) => isDoubted)))
       return { result: 'pending', differences };
     const byDigest = equal.filter(({ digest }) => digest.equalAt !== null);
-    return { result: cover(byDigest) ? 'sameDigests' : 'sameCounts', differences };
+    if (cover(byDigest)) return { result: 'sameDigests', differences };
+    const capable = [...this.serving].flatMap(([name, reading]) => (hasDigests(reading) ? [name] : []));
+    const withoutDigest = capable.filter((name) => !this.reporting.has(name));
+    // Counts are enough only where the releases or the settings allow nothing better.
+    return withoutDigest.length > 0 && withoutDigest.length < capable.length
+      ? { result: 'pending', differences, withoutDigest }
+      : { result: 'sameCounts', differences };
   }
 }

@@ -15,6 +15,11 @@ export interface FigureSample extends Pick<ProbeReading, Figure> {
 
 type Release = Pick<ProbeReading, 'version' | 'product'>;
 
+export function hasDigests({ version }: Release): boolean {
+  const kind = kindOfVersion(version);
+  return kind?.product === 'zookeeper' && isAtLeast(kind.release, [3, 6, 0]);
+}
+
 /** Releases have different znodes of their own. For example, 3.4 has no /zookeeper/config. */
 const ownZnodesMax = 3;
 /** The data size includes the server lines, which each member words in its own way. */

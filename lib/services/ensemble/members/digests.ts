@@ -91,10 +91,10 @@ export function compareDigests(
     .map((zxid) => ({ zxid, at: reporting.filter(({ log }) => log!.has(zxid)) }))
     .filter(({ at }) => at.length > 1)
     .sort((left, right) => (BigInt(left.zxid) < BigInt(right.zxid) ? -1 : 1));
-  if (zxids.length === 0) return unknown(reporting.some(({ log }) => log!.size === 0) ? 'none' : 'noCommon');
   const differing = zxids.filter(({ zxid, at }) => new Set(at.map(({ log }) => log!.get(zxid))).size > 1);
   const isCurrent = !areEqualNow && haveDifferentDigests(reporting.map(({ log }) => log!));
   const diverged = isCurrent ? differing[0] : undefined;
+  if (diverged === undefined && reporting.some(({ log }) => log!.size === 0)) return unknown('none');
   const shown = diverged ?? zxids.findLast((one) => !differing.includes(one));
   if (shown === undefined) return unknown('noCommon');
   return {

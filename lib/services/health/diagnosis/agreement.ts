@@ -81,6 +81,7 @@ const reasons = {
 } as const;
 
 export function agreementCriterion({ agreement, availability }: Facts): CriterionReason {
+  if (agreement.withoutDigest !== undefined) return 'digestMissing';
   const isAlone = availability.quorum.mode === 'standalone' || availability.quorum.voters === 1;
   return isAlone && availability.members.length === 1 ? 'oneCopy' : reasons[agreement.result];
 }

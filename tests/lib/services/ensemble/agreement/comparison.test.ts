@@ -118,3 +118,18 @@ test('members that agree at rest are asked nothing but their digests, every five
   expect(replicas).toMatchObject({ requests: 3, transactions: 0 });
   expect(pauseAfter(comparison, 0)).toBe(300_000);
 });
+
+test.each([
+  ['logs none', new Map<string, string>()],
+  ['refuses the word', null],
+])('a member that %s does not agree by the digests of the others', async (_, log) => {
+  const setup = { workload: 'idle', release: '3.9.5', isSrvrOnly: false, size: 3, load: 0 } as const;
+  // The repeater causes a test by a transaction, which every member passes.
+  const replicas = new Replicas(new Random(1), { ...setup, hasRepeater: true });
+  const working = { ...replicas.ports };
+  replicas.ports.digests = async (name) => (name === 'zk2' ? log : working.digests(name));
+  const { rounds } = watch(replicas);
+  expect((await rounds(3)).at(-1)).toEqual({ result: 'pending', differences: [], withoutDigest: ['zk2'] });
+  Object.assign(replicas.ports, working);
+  expect(await rounds(1)).toEqual([{ result: 'sameDigests', differences: [] }]);
+});

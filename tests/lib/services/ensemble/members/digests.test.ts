@@ -69,6 +69,7 @@ test.each([
     [
       { member: 'a', log: parseHash(word), up: true },
       { member: 'b', log: new Map(), up: true },
+      { member: 'c', log: parseHash(word), up: true },
     ],
   ],
   [
