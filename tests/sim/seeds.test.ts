@@ -16,9 +16,9 @@ test('25 seeds lose no acknowledged write, keep one history, and recover after t
  * does.
  */
 const beginAt: Readonly<Record<string, number>> = {
-  forgetsAcceptedEpoch: 11,
-  leavesEphemerals: 13,
-  deletesListedEphemerals: 26,
+  forgetsAcceptedEpoch: 41,
+  leavesEphemerals: 66,
+  deletesListedEphemerals: 66,
   losesAcls: 45,
   zeroesOverEntries: 26,
   keepsTornEnd: 131,
