@@ -190,6 +190,12 @@ export class Storage {
   async truncate(zxid: bigint, reload: boolean): Promise<bigint> {
     await this.stopSnapshot();
     await this.log.closeFile();
+    // A member without usable data has lost its leader during a SNAP. Any files that it has stay for a recovery.
+    if (zxid === zxidNone) {
+      this.state?.beginRestore().finish(zxidNone);
+      this.restartAt(zxidNone);
+      return zxidNone;
+    }
     const reached = truncateAfter(this.folders, zxid, this.disk);
     this.restartAt(reached);
     const { state } = this;

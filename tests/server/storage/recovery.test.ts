@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { fileHeaderBytes } from '@/lib/protocol/txn';
+import { zxidNone } from '@/lib/protocol/zxid';
 import { readLoggedAfter } from '@/server/storage/logged-txns';
 import { truncateAfter } from '@/server/storage/truncation';
 import { dataFiles, openStorage, storageSettings, temporaryFolder } from './folders';
@@ -312,4 +313,15 @@ test('falls back from a damaged newest snapshot to an older one and replays more
   expect(after.warnings[0]).toMatch(/is damaged: .*; trying an older one\./);
   for (const name of snapshots) fs.truncateSync(path.join(dataDir, 'version-2', name), 30);
   await expect(restart(dataDir)).rejects.toThrow(/None of the \d+ snapshots in .* can be read/);
+});
+
+test('a member without usable data keeps its files if a snapshot transfer breaks off', async () => {
+  const dataDir = await written(3);
+  const { storage } = openStorage(storageSettings(dataDir));
+  const state = new MemoryState();
+  await storage.recover(state);
+  const files = dataFiles(dataDir);
+  expect(await storage.truncate(zxidNone, true)).toBe(zxidNone);
+  await storage.close();
+  expect([state.lastZxid, dataFiles(dataDir)]).toEqual([zxidNone, files]);
 });
