@@ -130,5 +130,7 @@ export async function expiry(scene: StormScene, count: number, killsLeader: bool
   await death;
   const { firstMs, lastMs } = await watchRemoval(scene, killsLeader ? followers : members, count);
   const delay = killsLeader ? 'ms from kill + timeout to first removal' : 'ms from due tick to first removal';
-  return { ms: lastMs - firstMs, details: { [delay]: firstMs - dueMs } };
+  // A few sessions can expire a tick early, which must not count against the server.
+  const beganMs = killsLeader ? firstMs : dueMs;
+  return { ms: lastMs - beganMs, details: { [delay]: firstMs - dueMs } };
 }

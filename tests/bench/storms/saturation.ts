@@ -11,9 +11,9 @@ export async function expectValue(session: StormSession, read: Buffer, value: Bu
   if (data === null || !value.equals(data)) throw new Error('a client read a wrong value');
 }
 
-export async function move(scene: StormScene, count: number): Promise<Recovery> {
+export async function move(scene: StormScene, count: number, timeoutMs?: number): Promise<Recovery> {
   const [victim, target] = scene.followers;
-  const sessions = await rampUp(count, () => scene.open([victim!, target!], { plainAt: victim }));
+  const sessions = await rampUp(count, () => scene.open([victim!, target!], { plainAt: victim, timeoutMs }));
   await scene.observe(victim);
   const load = (await scene.saturate(target!, count)).meter();
   const read = frames.get(config.path);

@@ -29,7 +29,11 @@ const storms = {
   expiry: { clients: 10_000, run: (scene, clients) => expiry(scene, clients, false) },
   'expiry-leader': { clients: 10_000, run: (scene, clients) => expiry(scene, clients, true) },
   move: { clients: 3_000, run: move },
-  'move-tls': { clients: 3_000, run: move, usesTls: true },
+  'move-tls': {
+    clients: 3_000,
+    run: (scene, count) => move(scene, count, 2 * sessionTimeoutMs),
+    usesTls: true,
+  },
   writer: { clients: 3_000, run: writer },
   herd: { clients: 10_000, run: herd },
   restore: { clients: 1_000, run: restore },
@@ -49,13 +53,13 @@ and syncLimit 5. First, ${warmUpSessions} sessions write, watch and close, as a 
 
   expiry         10,000 sessions with 20 ephemerals each vanish. Their last
                  requests fall into one tick, so they expire together. Time: from
-                 the first removal on any member to the last on all of them.
-  expiry-leader  The same, but the leader is killed as they vanish. The delay
-                 before the first removal includes an election and up to a tick.
+                 the due tick until all members have removed all znodes.
+  expiry-leader  The same, but the leader is killed as they vanish. Time: from the
+                 first removal, which follows an election and up to a tick.
   move           A follower is killed. Its 3,000 clients move to the other one,
                  which has 3,000 busy readers. Time: until all have read there.
-  move-tls       The same, to a TLS port without client certificates. The readers
-                 and ruok use the plain port.
+  move-tls       The same, to a TLS port without client certificates, with P-256
+                 and twice the session timeout. Readers and ruok use the plain port.
   writer         One client writes and reads in turn on the leader, which has
                  3,000 busy readers. Time: the median write.
   herd           10,000 sessions watch one znode. Time: from a write until all
