@@ -32,8 +32,14 @@ export class OutstandingChanges {
   private readonly touched: ChangeRecord[] = [];
   private readonly uses: number[] = [];
   private head = 0;
-  private readonly ephemerals = new KeyedQueues<bigint, string>();
-  private readonly ephemeralUses = new Fifo<{ readonly sessionId: bigint; readonly use: number }>();
+  /** The outstanding creates of ephemerals. Only a closing session needs the index, so it covers the first `indexed`. */
+  private readonly ephemerals = new Fifo<{
+    readonly sessionId: bigint;
+    readonly path: string;
+    readonly use: number;
+  }>();
+  private readonly ephemeralsBySession = new KeyedQueues<bigint, string>();
+  private indexed = 0;
   /** The parent of the last create or delete. The next one often has the same parent. */
   private lastParent: ChangeRecord | null = null;
   /** Set while a multi is being validated. */
@@ -55,13 +61,16 @@ export class OutstandingChanges {
   }
 
   addEphemeral(sessionId: bigint, path: string, use: number): void {
-    this.ephemerals.push(sessionId, path);
-    this.ephemeralUses.push({ sessionId, use });
+    this.ephemerals.push({ sessionId, path, use });
   }
 
   /** The ephemerals that the session's outstanding writes create. Some may be deleted or rolled back again. */
   ephemeralsAdded(sessionId: bigint): Iterable<string> {
-    return this.ephemerals.all(sessionId);
+    for (; this.indexed < this.ephemerals.size; this.indexed += 1) {
+      const added = this.ephemerals.at(this.indexed)!;
+      this.ephemeralsBySession.push(added.sessionId, added.path);
+    }
+    return this.ephemeralsBySession.all(sessionId);
   }
 
   /** Returns the node's state after the outstanding writes, or null if it will not exist. */
@@ -194,8 +203,12 @@ export class OutstandingChanges {
 
   /** Called after write number `use` is applied. Releases the records that no later write has used. */
   release(use: number): void {
-    while (this.ephemeralUses.size > 0 && this.ephemeralUses.at(0)!.use <= use)
-      this.ephemerals.shift(this.ephemeralUses.shift()!.sessionId);
+    while (this.ephemerals.size > 0 && this.ephemerals.at(0)!.use <= use) {
+      const { sessionId } = this.ephemerals.shift()!;
+      if (this.indexed === 0) continue;
+      this.indexed -= 1;
+      this.ephemeralsBySession.shift(sessionId);
+    }
     while (this.head < this.uses.length && this.uses[this.head]! <= use) {
       const record = this.touched[this.head]!;
       if (record.lastUse === this.uses[this.head]) this.recycle(record);
