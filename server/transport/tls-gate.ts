@@ -47,10 +47,15 @@ export class TlsGate {
     const hungUp = (): void => void socket.destroy();
     socket.once('end', hungUp);
     socket.once('data', (chunk: Buffer) => {
-      socket.off('end', hungUp);
       socket.pause();
-      socket.unshift(chunk);
-      if (chunk[0] === handshakeRecord) return this.queue(socket, accepted);
+      // A socket reports its end only while its buffer is empty. A client that has given up must cost no handshake.
+      const rewind = (): void => socket.off('end', hungUp).unshift(chunk);
+      if (chunk[0] === handshakeRecord)
+        return this.queue(socket, () => {
+          rewind();
+          this.handshake(socket, accepted);
+        });
+      rewind();
       if (plaintextError !== null) return this.room.drop(socket, plaintextError);
       this.room.leave(socket);
       accepted(socket);
@@ -58,16 +63,16 @@ export class TlsGate {
     });
   }
 
-  private queue(socket: Socket, accepted: (socket: Socket) => void): void {
+  private queue(socket: Socket, start: () => void): void {
     const { lane } = this.options;
-    if (lane === undefined) return this.handshake(socket, accepted);
+    if (lane === undefined) return start();
     const comeBack = this.room.stepOut(socket);
     this.queued.add(socket);
     lane.run(() => {
       this.queued.delete(socket);
       if (socket.destroyed) return;
       comeBack();
-      this.handshake(socket, accepted);
+      start();
     });
   }
 
