@@ -134,7 +134,14 @@ export class SimMember {
     }
   }
 
+  yieldTo(resume: (nowMs: number) => void): boolean {
+    if (!this.world.interrupts()) return false;
+    this.after(this.world.random.int(0, 10), () => resume(this.nowMs));
+    return true;
+  }
+
   private settle(): void {
+    this.pipeline?.continueExpiry(this.nowMs);
     this.peer?.flush();
     for (const client of this.clients) client.flush();
   }
@@ -230,6 +237,7 @@ export class SimMember {
         },
         random: () => world.random.next(),
         timers: { after: (ms, event) => this.after(ms, () => event(this.nowMs)) },
+        yieldTo: (resume) => this.yieldTo(resume),
         election: this.election,
         quorum: this.quorum,
         storage,

@@ -124,6 +124,10 @@ export class SimEnd implements PeerLink {
     world.after(world.random.int(1, 10) * stepMs, () => this.inOwn(event));
   }
 
+  yields(): boolean {
+    return this.own.yieldTo((nowMs) => !this.isClosed && this.handler?.bytes(Buffer.alloc(0), nowMs));
+  }
+
   private inOwn(event: () => void): void {
     if (this.own.life === this.life && !this.isClosed) this.own.handle(() => !this.isClosed && event());
   }

@@ -11,6 +11,12 @@ test('25 seeds lose no acknowledged write, keep one history, and recover after t
   expect(code).toBe(0);
 });
 
+test('10 seeds also pass if members stop between any two packets or commits', async () => {
+  const { code, output } = await simulate(['--seeds', '100001..100010']);
+  expect(output).toContain('10 seeds, 0 failed');
+  expect(code).toBe(0);
+});
+
 /**
  * The search for a rare bug starts shortly before the seed that found it last, and continues if that seed no longer
  * does.

@@ -22,6 +22,9 @@ export class Violation extends Error {
 /** A hundred times as many events as a normal run needs. */
 const eventsMax = 3_000_000;
 
+/** Only higher seeds interrupt events, so that the lower ones keep finding their planted bugs. */
+const uninterruptedSeedMax = 100_000;
+
 export class World {
   nowMs = 0;
   readonly random: Random;
@@ -39,6 +42,11 @@ export class World {
     private readonly isTracing: boolean,
   ) {
     this.random = new Random(seed);
+  }
+
+  /** Whether the current event of a member has used up its time. */
+  interrupts(): boolean {
+    return this.seed > uninterruptedSeedMax && this.random.chance(0.2);
   }
 
   log(line: () => string): void {
