@@ -186,7 +186,7 @@ export const members = {
     alone: 'There is only one member.',
     refused: 'Fewer than two members report digests.',
     unsupported: 'Comparing needs two members with ZooKeeper 3.6 or later. Older releases have no digests.',
-    none: 'A member has no digest yet. Members record one every 128 transactions.',
+    none: 'A member has no digest yet. Members record one every 128 transactions, unless digest.enabled is off.',
     noCommon: 'The members have no digest at the same zxid yet. Members record one every 128 transactions.',
     oldest: 'Oldest zxid with a difference',
     refusing: 'No digests from {members}. Add these lines to zoo.cfg (the second is the default since 3.6):',

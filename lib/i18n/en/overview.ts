@@ -86,7 +86,7 @@ export const overview = {
       sameCounts:
         'The members have the same number of znodes at the same zxid. Values were not compared: that needs ZooKeeper 3.6 and the word hash.',
       digestMissing:
-        'A member reports no digest, so its values were not compared. It needs the word hash, and up to 128 more transactions.',
+        'A member reports no digest, so its values were not compared. The Members page names it. If digest.enabled is on and the word hash is allowed, a digest follows within 128 transactions.',
       oneCopy: 'There is only one copy of the data.',
       noCommonZxid:
         'The members have not been compared at the same zxid yet. Under constant writes, allow the word hash (ZooKeeper 3.6 or later).',

@@ -184,7 +184,7 @@ export const members: Translation<typeof source> = {
     alone: '只有一个成员。',
     refused: '报告摘要的成员不足两个。',
     unsupported: '比较需要至少两个运行 ZooKeeper 3.6 或更高版本的成员。更早的版本没有摘要。',
-    none: '有成员尚未记录摘要。成员每 128 个事务记录一次。',
+    none: '有成员尚未记录摘要。成员每 128 个事务记录一次，除非关闭了 digest.enabled。',
     noCommon: '各成员还没有同一 zxid 的摘要。成员每 128 个事务记录一次。',
     oldest: '最早出现差异的 zxid',
     refusing: '{members} 未报告摘要。请在 zoo.cfg 中加入以下两行（第二行自 3.6 起为默认值）：',

@@ -86,7 +86,7 @@ export const overview: Translation<typeof source> = {
       sameCounts:
         '各成员在同一 zxid 的 znode 数量相同，但未比较值。比较值需要 ZooKeeper 3.6 及以上版本，并允许四字命令 hash。',
       digestMissing:
-        '有成员未报告摘要，因此未比较它的值。该成员需要允许四字命令 hash，并且最多还需 128 个事务。',
+        '有成员未报告摘要，因此未比较它的值。成员页面会列出该成员。如果已开启 digest.enabled 并允许四字命令 hash，它会在 128 个事务内报告摘要。',
       oneCopy: '数据只有一份。',
       noCommonZxid:
         '尚未在同一 zxid 比较各成员。如果写入从不间断，请允许四字命令 hash（ZooKeeper 3.6 及以上）。',
