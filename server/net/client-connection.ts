@@ -82,6 +82,8 @@ export class ClientConnection implements ClientIo {
   private ended = false;
   private isClosed = false;
   private reading = true;
+  /** While reading is paused: the socket's `bytesRead` when the client last counted as active. */
+  private heardBytes = 0;
   /** Bytes of watch events written since the output was last empty. */
   private eventBytes = 0;
   /** The value of `eventBytes` at which the limit is checked next. */
@@ -227,7 +229,15 @@ export class ClientConnection implements ClientIo {
   private stopReading(): void {
     if (!this.reading) return;
     this.reading = false;
+    this.heardBytes = this.socket.bytesRead;
     this.socket.pause();
+  }
+
+  /** The pings of a client that reads its replies slowly wait in the paused socket. They still keep its session alive. */
+  noteWaitingInput(): void {
+    if (this.reading || this.unsent === 0 || this.socket.bytesRead === this.heardBytes) return;
+    this.heardBytes = this.socket.bytesRead;
+    this.listener.pipeline.heardFrom(this.client, this.listener.nowMs);
   }
 
   private startReading(): void {

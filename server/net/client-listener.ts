@@ -284,6 +284,14 @@ export class ClientListener implements ConnectionHost {
     this.isHeldQueued = false;
   };
 
+  /** Runs the event of a tick, which expires sessions. */
+  tick(): void {
+    this.handle(() => {
+      for (const connection of this.connections) connection.noteWaitingInput();
+      this.pipeline.tick(this.nowMs);
+    });
+  }
+
   /** Closes connections that did not establish a session in time. */
   dropSessionless(): void {
     const before = this.clock.monotonicMs() - this.settings.sessionlessTimeoutMs;

@@ -420,11 +420,11 @@ export abstract class ServerNode {
 
   /** Sessions are due at multiples of the tick. An interval would drift, and expire them up to a tick late. */
   private scheduleExpiry(): void {
-    const { listener, pipeline, clock, config } = this;
+    const { listener, clock, config } = this;
     const waitMs = Math.ceil(config.tickTimeMs - (clock.monotonicMs() % config.tickTimeMs));
     this.timers.expiry = setTimeout(() => {
       // Read the sockets first: after a stall, pings that arrived in time must count before sessions expire.
-      setImmediate(() => listener.handle(() => pipeline.tick(listener.nowMs)));
+      setImmediate(() => listener.tick());
       this.scheduleExpiry();
     }, waitMs);
   }

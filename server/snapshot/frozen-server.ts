@@ -111,7 +111,7 @@ export async function serveFrozen(database: Database, folder: string, token: str
   });
   pipeline.serve(frozenPath(pipeline));
   await listener.listen();
-  const expire = (): void => listener.handle(() => pipeline.tick(listener.nowMs));
+  const expire = (): void => listener.tick();
   setInterval(() => setImmediate(expire), config.tickTimeMs);
   return listener.address.port;
 }

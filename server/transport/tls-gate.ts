@@ -42,7 +42,7 @@ export class TlsGate {
   /** Calls `accepted` once with the plain or TLS socket, unless the connection is closed. */
   admit(socket: Socket, accepted: (socket: Socket) => void): void {
     const { timeoutMs, plaintextError } = this.options;
-    this.room.enter(socket, timeoutMs, 'start the handshake');
+    this.room.enter(socket, timeoutMs, 'finish the handshake');
     // HTTP sockets would otherwise stay half open.
     const hungUp = (): void => void socket.destroy();
     socket.once('end', hungUp);

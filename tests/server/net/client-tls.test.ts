@@ -130,7 +130,7 @@ test('closes plaintext, garbage and idle connections on the TLS port, logging ea
     told.filter((line) => line.includes('it does not speak TLS, which secureClientPort asks')),
   ).toHaveLength(1);
   expect(told.filter((line) => line.includes('the TLS handshake failed: '))).toHaveLength(1);
-  expect(told.filter((line) => line.includes('it did not start the handshake within 300 ms'))).toHaveLength(
+  expect(told.filter((line) => line.includes('it did not finish the handshake within 300 ms'))).toHaveLength(
     1,
   );
   expect(told).toHaveLength(3);

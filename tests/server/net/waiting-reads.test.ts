@@ -10,13 +10,13 @@ import { RawConnection } from '@/tests/support/raw-connection';
 import { removeDir, tempDir } from '@/tests/support/temp';
 
 /** The clock is stopped, so that requests which arrive together are handled in one event. */
-async function start() {
+async function start(monotonicMs = () => 0) {
   const dir = await tempDir('waiting-reads');
   const server = await startInProcess(
     dir,
-    { unreadLimitInKb: 4_096 },
+    { unreadLimitInKb: 4_096, tickTime: 20 },
     {},
-    { wallMs: Date.now, monotonicMs: () => 0 },
+    { wallMs: Date.now, monotonicMs },
   );
   const connection = await RawConnection.open(server.port);
   onTestFinished(async () => {
@@ -70,4 +70,24 @@ test('the replies to reads that become large only through the write stay within 
   const unread = () => /it has (\d+) bytes unread/.exec(server.logged.join(''))?.[1];
   await expect.poll(unread, { timeout: 60_000 }).toBeDefined();
   expect(Number(unread())).toBeLessThan(5 << 20);
+});
+
+test('a client that leaves its replies unread keeps its session for as long as it pings', async () => {
+  let nowMs = 0;
+  const { server, connection } = await start(() => nowMs);
+  connection.write(request(1, ops.create.code, create));
+  await connection.next();
+  connection.socket.pause();
+  const read = request(2, ops.getData.code, getDataRequest.encode({ path: '/a', watch: false }));
+  connection.write(Buffer.concat(Array.from({ length: 400 }, () => read)));
+  const onlyWrites = 4;
+  await expect.poll(() => [...server.view.connections('plain')][0]!.interestOps).toBe(onlyWrites);
+  const session = [...server.database.sessions.all()][0]!;
+  for (let count = 0; count < 4; count += 1) {
+    nowMs += session.timeoutMs / 2;
+    connection.write(request(-2, ops.ping.code));
+    await expect.poll(() => session.expiresAtMs).toBeGreaterThan(nowMs + session.timeoutMs);
+  }
+  nowMs += 2 * session.timeoutMs;
+  await expect.poll(() => server.view.sessionCount()).toBe(0);
 });

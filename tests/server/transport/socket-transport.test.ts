@@ -228,7 +228,7 @@ test('closes idle connections and stalled handshakes', async () => {
     await new Promise((resolve) => socket.on('close', resolve));
   }
   await until('both are reported', () => (lines.length === 2 ? true : undefined));
-  expect(lines[0]).toContain('it did not start the handshake within 200 ms');
+  expect(lines[0]).toContain('it did not finish the handshake within 200 ms');
   expect(lines[1]).toContain('200 ms');
 });
 
