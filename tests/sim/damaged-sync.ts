@@ -34,6 +34,13 @@ export async function checkDamagedSync(
     };
     return { ...sink, finish };
   };
+  // As an observer master, the member passes its damaged tree on, and its observers rightly report that.
+  for (const other of members.filter((one) => one !== member)) {
+    const fail = other.database!.onDigestMismatch;
+    other.database!.onDigestMismatch = (zxid) => {
+      if (!isDamaged || other.peer?.masterId !== member.serverId) fail(zxid);
+    };
+  }
   let hasDigest = false;
   const apply = database.apply.bind(database);
   database.apply = (txn, onPart) => {
