@@ -50,7 +50,7 @@ export const bugs = {
   'waits for an event without a look after a new connection': {
     story: 'semaphore',
     file: 'lib/recipes/wait-for.ts',
-    from: 'client.onAttached(() => resolve()),',
+    from: "client.subscriptions.on('attached', () => resolve()),",
     to: '',
   },
   'counts the end of its session from the disconnect': {
@@ -94,7 +94,7 @@ export const bugs = {
     story: 'memory',
     file: 'lib/client/inbox.ts',
     from: 'this.hasAnswered && this.isEvent(frame)',
-    to: 'this.hasAnswered && this.isEvent(frame) && this.frames.length < 0',
+    to: 'this.hasAnswered && this.isEvent(frame) && this.frames.size < 0',
   },
   'lets an error of a listener through': {
     story: 'group',

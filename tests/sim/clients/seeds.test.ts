@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { testMatrix } from '../../support/extended';
 import { simulateClients } from '../simulate';
@@ -12,6 +13,11 @@ test('20 seeds run without a mutual exclusion violation, a deadlock or leaked zn
   const { code, output } = await simulateClients(['--seeds', '1..20']);
   expect(output).toContain('20 seeds, 0 failed');
   expect(code).toBe(0);
+});
+
+test('each planted bug replaces text that its source file has exactly once', () => {
+  const changes = Object.values(bugs).flatMap((bug) => [bug, bug.also ?? []].flat());
+  expect(changes.filter(({ file, from }) => readFileSync(file, 'utf8').split(from).length !== 2)).toEqual([]);
 });
 
 /** The search for a rare bug starts at the seed that found it last, and goes on if that seed no longer does. */
