@@ -45,11 +45,13 @@ async function checkCopy(cluster: ClusterSettings, request: CopyRequest): Promis
     );
   }
   const names = new Set<string>();
+  // A copy may go to an entry whose chroot is inside its source, such as /backups. Its plan precedes the first write.
+  const mayNest = !isMove(request) && source.id !== cluster.id;
   for (const copy of copies) {
     requireNotSystem(cluster, copy.to);
     if (names.has(copy.to)) throw new ApiError('BAD_REQUEST', `Two znodes would have the path ${copy.to}.`);
     names.add(copy.to);
-    if (await isWithinSource(source, cluster, copy)) {
+    if (!mayNest && (await isWithinSource(source, cluster, copy))) {
       throw new ApiError(
         'BAD_REQUEST',
         `${copy.to} is ${copy.from} itself or below it, so it cannot go there.`,

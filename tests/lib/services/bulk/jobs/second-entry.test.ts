@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { cluster } from '../../../../support/console-host';
-import { plan } from '../../../../support/import-jobs';
+import { plan, run } from '../../../../support/import-jobs';
 import { plant } from '../../../../support/plant';
 import { serviceScene } from '../../../../support/service-scene';
 
@@ -29,4 +29,14 @@ test.each([
 test('accepts a path that only looks like one below the source', async () => {
   await plant(scene.client, { '/x': null });
   expect(await move('app', '/x', 'whole', '/x/below')).toMatchObject({ state: 'planned', items: 6 });
+});
+
+test('copies a subtree once into an entry whose chroot is inside it', async () => {
+  await plant(scene.client, { '/app/x/inner/a': 'a' });
+  const from = { cluster: 'app', paths: ['/x'] };
+  const job = await run(await plan({ kind: 'copyTree', from, to: '/saved' }, 'inner'));
+  expect(job).toMatchObject({ state: 'done', isPartial: false });
+  expect((await scene.client.getData('/app/x/inner/saved/inner/a')).value.data?.toString()).toBe('a');
+  // These fail if the copy contains anything else.
+  for (const path of ['/inner/a', '/inner', '']) await scene.client.delete(`/app/x/inner/saved${path}`, -1);
 });
