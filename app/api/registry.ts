@@ -8,6 +8,7 @@ declare module '@/lib/queries/routes' {
     audit: typeof import('./audit/route');
     clusters: typeof import('./clusters/route');
     'clusters/[cluster]/acl': typeof import('./clusters/[cluster]/acl/route');
+    'clusters/[cluster]/acl/denied': typeof import('./clusters/[cluster]/acl/denied/route');
     'clusters/[cluster]/acl/identities': typeof import('./clusters/[cluster]/acl/identities/route');
     'clusters/[cluster]/acl/lockout': typeof import('./clusters/[cluster]/acl/lockout/route');
     'clusters/[cluster]/acl-scans': typeof import('./clusters/[cluster]/acl-scans/route');

@@ -5,18 +5,18 @@ import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { UnsavedBar } from '@/components/editing/edit-bars';
 import { NoAccess } from '@/components/editing/no-access';
+import { useAclRefusal } from '@/components/editing/use-acl-refusal';
 import { useDraft, type KeptDraft } from '@/components/editing/use-draft';
 import type { SaveTarget } from '@/components/editing/use-save';
-import { aclEntryErrors } from '@/lib/api/acl-rules';
+import { useAclSentences } from '@/components/ui/acl-change';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { driftOf, type Edit } from '@/lib/data/editing/edit';
 import { aclMerger, type Acl } from '@/lib/data/editing/merge-acl';
 import { lockoutQuery, useAclIdentities } from '@/lib/queries/acls';
-import { currentAcl, isAclEdit, isComplete } from './acl-draft';
-import { AclSummary } from './acl-summary';
+import { currentAcl, entriesToSave, isAclEdit, isComplete } from './acl-draft';
 import { AclTable } from './acl-table';
-import { AclToolbar } from './acl-toolbar';
+import { AddMenu } from './add-menu';
 import type { AclChangeForm } from './change-form';
 import { SaveAclDialog, type SaveAclDialogProps } from './save-acl-dialog';
 import { AclScope } from './subtree/acl-scope';
@@ -59,7 +59,10 @@ function AclEditor(props: AclEditorProps) {
   const { cluster, node, target, readOnly, subtreeRefusal, kept, edit } = props;
   const client = useQueryClient();
   const t = useTranslations('acl');
-  const { base, draft: entries } = edit;
+  const { base } = edit;
+  const entries = entriesToSave(edit);
+  const changes = useAclSentences(base.content, entries).map(({ text }) => text);
+  const denied = useAclRefusal(cluster.id, node, 'ADMIN');
   const dirty = kept.value !== null;
   const [reviewed, setReviewed] = useState<SaveTarget | null>(null);
   const isReviewing = reviewed !== null;
@@ -72,7 +75,7 @@ function AclEditor(props: AclEditorProps) {
       client.prefetchQuery(lockoutQuery(cluster.id, node.path, entries)),
     ]).then(([current]) => setReviewed({ ...target, current }));
   // ZooKeeper's own znodes have ACL version -1, so a save cannot be version-checked.
-  const locked = node.stat.aversion < 0 ? t('system') : readOnly;
+  const locked = node.stat.aversion < 0 ? t('system') : (readOnly ?? denied);
   const change = (draft: Acl): void =>
     aclMerger.same(base.content, draft) ? kept.drop() : kept.keep({ base, draft });
   const review = dirty && locked === null && isComplete(entries) ? startReview : null;
@@ -83,38 +86,27 @@ function AclEditor(props: AclEditorProps) {
   };
   return (
     <div className="flex h-full min-h-0 flex-col">
-      <AclToolbar
-        cluster={cluster.id}
-        version={node.stat.aversion}
-        locked={locked}
-        entries={entries}
-        onChange={change}
-        subtreeRefusal={subtreeRefusal}
-        onChangeSubtree={() => props.onChangeSubtree({})}
-      />
-      <div className="min-h-0 grow overflow-auto" tabIndex={0} role="region" aria-label={t('label')}>
+      <div
+        className="@container min-h-0 grow overflow-auto px-3 pb-3"
+        tabIndex={0}
+        role="region"
+        aria-label={t('label')}
+      >
         {/* Only the browser knows whether Enter chooses a suggestion or submits. */}
         <form onSubmit={onSubmit}>
-          <AclTable
-            suggestions={suggestions}
-            entries={entries}
-            faults={aclEntryErrors(entries)}
-            locked={locked !== null}
-            onChange={change}
-          />
+          <AclTable suggestions={suggestions} edit={edit} locked={locked !== null} onChange={change} />
           <button type="submit" hidden />
         </form>
-        {entries.length === 0 ? (
-          <p className="px-3 py-2 text-sm text-ink-2">{t('empty')}</p>
+        {locked === null ? (
+          <AddMenu cluster={cluster.id} entries={edit.draft} onChange={change} />
         ) : (
-          <AclSummary entries={entries} isDraft={dirty} className="m-3 rounded-base bg-sunken px-3 py-2" />
+          <p className="text-sm text-ink-2">{locked}</p>
         )}
-        {locked !== null && <p className="px-3 py-2 text-xs text-ink-3">{locked}</p>}
       </div>
       {dirty && (
         <UnsavedBar
           kept={kept}
-          label={t(isComplete(entries) ? 'unsaved' : 'incomplete')}
+          label={isComplete(entries) ? changes.join(' · ') : t(entries.length === 0 ? 'empty' : 'incomplete')}
           drift={isReviewing ? 'none' : driftOf(base, currentAcl(target.current))}
           onReview={review}
         />
@@ -123,7 +115,7 @@ function AclEditor(props: AclEditorProps) {
         <SaveAclDialog
           cluster={cluster}
           kept={kept}
-          edit={edit}
+          edit={{ base, draft: entries }}
           target={reviewed}
           onPlan={subtreeRefusal === null ? props.onPlan : null}
           onClose={() => setReviewed(null)}

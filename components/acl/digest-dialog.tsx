@@ -10,20 +10,12 @@ import { useDigest } from '@/lib/queries/znodes';
 
 export interface DigestDialogProps {
   readonly cluster: string;
-  /** Asks only for an identity, and adds no entry. */
-  readonly isIdentity?: boolean;
   readonly initialUser?: string;
   readonly onClose: () => void;
   readonly onUse: (id: string) => void;
 }
 
-export function DigestDialog({
-  cluster,
-  isIdentity = false,
-  initialUser = '',
-  onClose,
-  onUse,
-}: DigestDialogProps) {
+export function DigestDialog({ cluster, initialUser = '', onClose, onUse }: DigestDialogProps) {
   const t = useTranslations('acl.digest');
   const common = useTranslations('common');
   const [user, setUser] = useState(initialUser);
@@ -33,15 +25,19 @@ export function DigestDialog({
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     event.stopPropagation();
-    digest.mutate({ user, password }, { onSuccess: ({ id }) => onUse(id) });
+    const onSuccess = ({ id }: { readonly id: string }): void => {
+      onClose();
+      onUse(id);
+    };
+    digest.mutate({ user, password }, { onSuccess });
   };
   return (
     <Dialog
       open
       onOpenChange={(open) => !open && onClose()}
       size="small"
-      title={t(isIdentity ? 'identityTitle' : 'title')}
-      description={t(isIdentity ? 'identityDescription' : 'description')}
+      title={t('title')}
+      description={t('description')}
       initialFocus={first}
       footer={
         <>
@@ -53,7 +49,7 @@ export function DigestDialog({
             busy={digest.isPending}
             disabled={user === '' || user.includes(':')}
           >
-            {t(isIdentity ? 'use' : 'compute')}
+            {t('use')}
           </Button>
         </>
       }

@@ -24,14 +24,13 @@ interface IdentityInputsProps extends Omit<InputProps, 'onChange'> {
   readonly identity: AclIdentity;
   /** The identities in use. */
   readonly suggestions: readonly AclIdentity[];
-  readonly locked?: boolean;
   readonly onChange: (identity: AclIdentity) => void;
 }
 
 export function IdentityInputs({
   identity,
   suggestions,
-  locked = false,
+
   onChange,
   ...input
 }: IdentityInputsProps) {
@@ -39,7 +38,7 @@ export function IdentityInputs({
   const list = useId();
   const { scheme, id } = identity;
   const options = new Set([...schemes, ...suggestions.map((one) => one.scheme), scheme]);
-  const isFixed = locked || scheme === 'world' || scheme === 'auth';
+  const isFixed = scheme === 'world' || scheme === 'auth';
   const suggested = isFixed ? [] : suggestions.filter((one) => one.scheme === scheme);
   // The fixed id of `world` is not valid for other schemes.
   const setScheme = (next: string): void =>
@@ -53,7 +52,7 @@ export function IdentityInputs({
         label={t('scheme')}
         value={scheme}
         onChange={setScheme}
-        disabled={locked}
+
         mono
         options={[...options].map((value) => ({ value, label: value }))}
         className="w-28"
@@ -67,7 +66,7 @@ export function IdentityInputs({
         list={suggested.length > 0 ? list : undefined}
         value={id}
         onChange={(event) => onChange({ scheme, id: event.target.value })}
-        className="min-w-40 flex-1"
+        className="min-w-0 flex-[1_1_10rem]"
       />
       {suggested.length > 0 && (
         <datalist id={list}>
@@ -80,7 +79,7 @@ export function IdentityInputs({
   );
 }
 
-const permissionTerms = {
+export const permissionTerms = {
   READ: 'permissionRead',
   WRITE: 'permissionWrite',
   CREATE: 'permissionCreate',
@@ -88,19 +87,16 @@ const permissionTerms = {
   ADMIN: 'permissionAdmin',
 } as const;
 
+export const toggled = (permissions: readonly PermissionName[], name: PermissionName): PermissionName[] =>
+  allPermissions.filter((one) => permissions.includes(one) !== (one === name));
+
 interface PermissionTogglesProps {
   readonly permissions: readonly PermissionName[];
-  readonly locked?: boolean;
   readonly onChange: (permissions: PermissionName[]) => void;
 }
 
-export function PermissionToggles({ permissions, locked = false, onChange }: PermissionTogglesProps) {
+export function PermissionToggles({ permissions, onChange }: PermissionTogglesProps) {
   const t = useTranslations('acl');
-  const toggle = (permission: PermissionName): void => {
-    const on = permissions.includes(permission);
-    const next = allPermissions.filter((name) => (name === permission ? !on : permissions.includes(name)));
-    onChange(next);
-  };
   return (
     <div role="group" aria-label={t('permissions')} className="flex flex-wrap gap-1">
       {allPermissions.map((permission) => {
@@ -110,13 +106,13 @@ export function PermissionToggles({ permissions, locked = false, onChange }: Per
             <button
               type="button"
               aria-pressed={on}
-              disabled={locked}
-              onClick={() => toggle(permission)}
+
+              onClick={() => onChange(toggled(permissions, permission))}
               className={cx(
-                'h-7 rounded-base border px-2 text-xs font-medium disabled:cursor-default',
+                'h-7 rounded-base border px-2 text-xs font-medium',
                 on
                   ? 'border-transparent bg-accent-soft text-accent-text ring-1 ring-accent-text/40 ring-inset'
-                  : 'border-line-strong bg-surface text-ink-3 line-through decoration-ink-3/40 not-disabled:hover:bg-hover',
+                  : 'border-line-strong bg-surface text-ink-3 line-through decoration-ink-3/40 hover:bg-hover',
               )}
             >
               {t(`permissionNames.${permission}`)}

@@ -63,14 +63,10 @@ export function IdentityField(props: IdentityFieldProps) {
       </p>
       {asksPassword && (
         <DigestDialog
-          isIdentity
           cluster={cluster}
           initialUser={id.split(':')[0] || props.defaultUser}
           onClose={() => setAsksPassword(false)}
-          onUse={(digest) => {
-            setAsksPassword(false);
-            onChange({ scheme, id: digest });
-          }}
+          onUse={(digest) => onChange({ scheme, id: digest })}
         />
       )}
     </fieldset>

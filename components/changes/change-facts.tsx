@@ -2,6 +2,7 @@
 
 import { useMemo, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { AclChange } from '@/components/ui/acl-change';
 import { CertaintyNote } from '@/components/ui/certainty-note';
 import { actionKindOf, useChangeAction } from '@/components/ui/change-kinds';
 import { OldNew } from '@/components/ui/change-row';
@@ -178,15 +179,15 @@ function Difference({ data, valueChange: Value }: Omit<ChangeFactsProps, 'cluste
   const lines = useMemo(() => linesOf(before, after), [before, after]);
   if (before === null && after === null) return null;
   const isRecreated = change.code === 'RECREATED_DURING_WRITE';
-  // A change of the ACL does not show the value of the new znode.
-  const isValueUnknown = isRecreated && (change.itemKind ?? change.kind) === 'acl';
+  const isAcl = (change.itemKind ?? change.kind) === 'acl';
+  if (isAcl && before?.acl && after?.acl) return <AclChange before={before} after={after} />;
   return (
     <>
       {lines !== null && <Value {...lines} beforeLabel={t('before')} afterLabel={t('after')} />}
       <ImagePair
         before={before}
         after={after}
-        withValue={lines === null && !isValueUnknown}
+        withValue={lines === null && !isAcl}
         fallback={{
           before: t(isRecreated ? 'recreatedBefore' : 'noNode'),
           after:

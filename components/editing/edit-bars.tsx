@@ -1,6 +1,6 @@
 'use client';
 
-import { CircleAlert, PencilLine } from 'lucide-react';
+import { CircleAlert } from 'lucide-react';
 import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
@@ -60,8 +60,12 @@ export function UnsavedBar({ kept, others = [], label, drift, onReview }: Unsave
     <div data-action-bar>
       <DriftNotice drift={drift} onReview={onReview} />
       <div className="flex flex-wrap items-center justify-end gap-2 border-t border-line bg-accent-soft px-3 py-2">
-        <PencilLine aria-hidden size={14} className="shrink-0 text-accent-text" />
-        <span className="grow basis-0 text-sm font-medium text-accent-text">{label}</span>
+        <span
+          aria-live="polite"
+          className="line-clamp-3 grow basis-0 wrap-anywhere text-sm font-medium text-accent-text"
+        >
+          {label}
+        </span>
         <Button
           onClick={({ currentTarget }) => {
             // The button disappears with the draft.

@@ -12,15 +12,19 @@ import { pagePaths } from '@/lib/queries/paths';
 /** The recorder normally has a change within this time. */
 const retryDelayMs = 500;
 const attemptsMax = 4;
-/** Failed attempts to change the znode can be newer than its last change. */
+/** Failed attempts, and jobs that changed only its descendants, can be newer than a znode's last change. */
 const rowsMax = 10;
 
-const newestApplied = (rows: readonly ChangeRow[]) => rows.find(({ outcome }) => outcome !== 'failed');
-
-function isLatestChange(row: ChangeRow | undefined, mzxid: string | null): row is ChangeRow {
-  if (row === undefined) return false;
-  if (mzxid === null) return row.kind === 'delete' || row.kind === 'deleteTree';
-  return typeof row.zxid === 'string' && BigInt(row.zxid) >= BigInt(mzxid);
+function lastChangeIn(rows: readonly ChangeRow[], mzxid: string | null): ChangeRow | undefined {
+  const applied = rows.filter(({ outcome }) => outcome !== 'failed');
+  if (mzxid === null)
+    return applied.slice(0, 1).find(({ kind }) => kind === 'delete' || kind === 'deleteTree');
+  // A change of the ACL is the only one that does not set `mzxid`.
+  return applied.find(
+    ({ zxid, kind, itemKind = kind }) =>
+      typeof zxid === 'string' &&
+      (itemKind === 'acl' ? BigInt(zxid) >= BigInt(mzxid) : BigInt(zxid) === BigInt(mzxid)),
+  );
 }
 
 /**
@@ -35,10 +39,9 @@ export function useLastChange(
   const { data, isPending } = useNewestChanges(cluster, { by: 'all', path }, rowsMax, {
     mark: mzxid,
     again: ({ changes }, attempts) =>
-      !isLatestChange(newestApplied(changes), mzxid) && attempts < attemptsMax && retryDelayMs,
+      lastChangeIn(changes, mzxid) === undefined && attempts < attemptsMax && retryDelayMs,
   });
-  const row = newestApplied(data?.changes ?? []);
-  return isPending ? undefined : isLatestChange(row, mzxid) ? row : null;
+  return isPending ? undefined : (lastChangeIn(data?.changes ?? [], mzxid) ?? null);
 }
 
 export interface LastChangeProps {

@@ -3,30 +3,35 @@
 import { Ellipsis, FilePlus2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button, IconButton } from '@/components/ui/button';
-import { Tooltip } from '@/components/ui/tooltip';
+import { IconButton } from '@/components/ui/button';
 import { selectionFor, useZnodeCommands } from '@/components/ui/znode-commands';
+import { WriteButton } from './write-button';
 
-interface CreateOffer {
+export interface NodeActionsProps {
   readonly onCreate: () => void;
   readonly canCreate: boolean;
   /** Why the user cannot create a child. */
   readonly refused: string | null;
-}
-
-export interface NodeActionsProps extends CreateOffer {
   readonly path: string;
   /** Shown before the menu. */
   readonly children: ReactNode;
 }
 
 /** The buttons in a znode's header. Its menu is the same as that of its row. */
-export function NodeActions({ path, children, ...offer }: NodeActionsProps) {
+export function NodeActions({ path, children, refused, canCreate, onCreate }: NodeActionsProps) {
   const t = useTranslations('node.actions');
   const { menu, setMenu, marks } = useZnodeCommands();
   return (
-    <div className="flex shrink-0 items-center gap-1 @max-lg:ml-auto">
+    <div className="col-start-3 row-start-1 ml-2 flex items-center gap-1 @xl:row-end-3">
       {children}
+      <WriteButton
+        icon={FilePlus2}
+        refused={refused}
+        aria-disabled={!canCreate || undefined}
+        onClick={() => canCreate && onCreate()}
+      >
+        <span className="@max-xl:sr-only">{t('create')}</span>
+      </WriteButton>
       <IconButton
         icon={Ellipsis}
         label={t('more')}
@@ -35,23 +40,6 @@ export function NodeActions({ path, children, ...offer }: NodeActionsProps) {
           setMenu(menu?.anchor === anchor ? null : { paths: selectionFor(marks, path), anchor })
         }
       />
-      <CreateButton {...offer} />
     </div>
   );
-}
-
-function CreateButton({ onCreate, canCreate, refused }: CreateOffer) {
-  const t = useTranslations('node.actions');
-  const button = (
-    <Button
-      tone="primary"
-      icon={FilePlus2}
-      aria-disabled={!canCreate || undefined}
-      onClick={() => canCreate && onCreate()}
-    >
-      <span className="hidden sm:inline">{t('create')}</span>
-      <span className="sr-only sm:hidden">{t('create')}</span>
-    </Button>
-  );
-  return refused === null ? button : <Tooltip content={refused}>{button}</Tooltip>;
 }

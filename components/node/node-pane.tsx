@@ -4,6 +4,7 @@ import { ArrowLeft } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useEffect, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { useAclRefusal } from '@/components/editing/use-acl-refusal';
 import { IconButton } from '@/components/ui/button';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { SequenceLimitNote } from '@/components/ui/sequence-limit-note';
@@ -70,10 +71,12 @@ export function NodePane(props: NodePaneProps) {
   const [editingAt, setEditingAt] = useState<string | null>(null);
   const present = gone ? undefined : node;
   const bookmark = useBookmark(cluster.id, path, present !== undefined);
+  const aclRefusal = useAclRefusal(cluster.id, present, 'WRITE');
+  const valueRefusal = refusal('edit', 'at', path) ?? aclRefusal;
   usePaneActions({
     path,
     exists: present !== undefined,
-    readOnly: refusal('edit', 'at', path),
+    readOnly: valueRefusal,
     bookmark,
     sync,
     onSync: setSync,
@@ -84,38 +87,24 @@ export function NodePane(props: NodePaneProps) {
     },
   });
   const hasStatus = usePointInTime() === null && (gone || node !== undefined);
-  const status = { cluster, path, node: present };
+  const summary = hasStatus && <NodeSummary cluster={cluster} path={path} node={present} />;
+  const notices = <Notices {...props} shown={shown} bookmark={bookmark} hasStatus={hasStatus} />;
   return (
     <section aria-label={readable(path)} className="flex h-full min-h-0 flex-col bg-surface">
       <PaneHeader
         {...props}
         mayHaveChildren={present !== undefined || isAncestorOnlyError(query.error)}
         bookmark={bookmark}
-      >
-        {hasStatus && <NodeSummary {...status} />}
-      </PaneHeader>
-      {hasStatus && <NodeNotices {...status} />}
-      {present !== undefined && <NodeNotes node={present} owner={props.owner} />}
-      {shown.hasDrafts && <DraftNotices {...props} shown={shown} />}
-      {gone && (
-        <GoneState
-          key={path}
-          cluster={cluster.id}
-          path={path}
-          seen={node !== undefined}
-          bookmark={bookmark}
-          refusal={refusal}
-          onCreate={props.onCreate}
-          onGo={props.onGo}
-        />
-      )}
-      {!gone && query.error !== null && node !== undefined && (
-        <ErrorNote error={query.error} subject={path} onRetry={() => void query.refetch()} className="m-2" />
-      )}
+      />
+      {node === undefined && summary && <div className="h-6 px-3">{summary}</div>}
+      {node === undefined && notices}
       {node !== undefined ? (
         <NodeTabs
           {...props}
           node={node}
+          summary={summary}
+          notices={notices}
+          valueRefusal={valueRefusal}
           readOnly={refusal('edit', 'at', path)}
           canCreate={refusal('edit', 'child', path) === null}
           editing={editingAt === path}
@@ -145,18 +134,22 @@ interface PaneHeaderProps extends NodePaneProps {
   /** A user who sees only this znode's name may still need to create the granted paths below it. */
   readonly mayHaveChildren: boolean;
   readonly bookmark: BookmarkState;
-  readonly children: ReactNode;
 }
 
 function PaneHeader(props: PaneHeaderProps) {
-  const { path, bookmark, watchButton, onBack, onGo, children } = props;
+  const { path, bookmark, watchButton, onBack, onGo } = props;
   const refused = useRefusal(props.cluster)('edit', 'child', path);
   const t = useTranslations('node.path');
   return (
-    <header className="@container flex flex-col gap-1 border-b border-line px-3 py-2">
-      <div className="flex items-start gap-x-2 gap-y-1 @max-lg:flex-wrap">
-        <IconButton icon={ArrowLeft} label={t('back')} className="md:hidden" onClick={onBack} />
-        <PathBar key={path} path={path} onGo={onGo} bookmark={bookmark} />
+    <header className="@container px-3 pt-2">
+      <div className="grid grid-cols-[auto_minmax(0,1fr)_auto] grid-rows-[28px_28px]">
+        <IconButton
+          icon={ArrowLeft}
+          label={t('back')}
+          className="z-1 col-start-1 row-start-1 mr-2 md:hidden"
+          onClick={onBack}
+        />
+        <PathBar key={path} cluster={props.cluster.id} path={path} onGo={onGo} bookmark={bookmark} />
         <NodeActions
           path={path}
           refused={refused}
@@ -166,28 +159,48 @@ function PaneHeader(props: PaneHeaderProps) {
           {watchButton}
         </NodeActions>
       </div>
-      <div className="flex min-h-5 flex-wrap items-center gap-x-2 gap-y-1 text-xs text-ink-2">{children}</div>
     </header>
   );
 }
 
-function NodeNotes({ node, owner }: { readonly node: NodeResponse } & Pick<NodePaneProps, 'owner'>) {
+interface NoticesProps extends NodePaneProps {
+  readonly shown: ShownNode;
+  readonly bookmark: BookmarkState;
+  readonly hasStatus: boolean;
+}
+
+function Notices(props: NoticesProps) {
+  const { cluster, path, shown, bookmark, hasStatus } = props;
+  const { query, node, gone } = shown;
+  const refusal = useRefusal(cluster);
+  const present = gone ? undefined : node;
   return (
     <>
-      {node.certainty !== undefined && <PastNote node={node} />}
-      {node.stat.ephemeralOwner !== '0x0' && owner(node)}
-      <SequenceLimitNote used={nextSequence(node.stat)} className="border-b border-line" />
+      {hasStatus && <NodeNotices cluster={cluster} path={path} node={present} />}
+      {present?.certainty !== undefined && <PastNote node={present} />}
+      {present && present.stat.ephemeralOwner !== '0x0' && props.owner(present)}
+      {present && <SequenceLimitNote used={nextSequence(present.stat)} className="border-b border-line" />}
+      {shown.hasDrafts && <DraftNotices {...props} />}
+      {gone && (
+        <GoneState
+          key={path}
+          cluster={cluster.id}
+          path={path}
+          seen={node !== undefined}
+          bookmark={bookmark}
+          refusal={refusal}
+          onCreate={props.onCreate}
+          onGo={props.onGo}
+        />
+      )}
+      {!gone && query.error !== null && node !== undefined && (
+        <ErrorNote error={query.error} subject={path} onRetry={() => void query.refetch()} className="m-2" />
+      )}
     </>
   );
 }
 
-function DraftNotices({
-  cluster,
-  path,
-  shown,
-  onCreate,
-  onQuota,
-}: NodePaneProps & { readonly shown: ShownNode }) {
+function DraftNotices({ cluster, path, shown, onCreate, onQuota }: NoticesProps) {
   if (shown.node === undefined)
     return shown.query.error !== null && <StrandedDrafts cluster={cluster.id} path={path} />;
   return (

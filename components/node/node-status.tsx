@@ -31,21 +31,19 @@ function useChecksAt(cluster: string, path: string): readonly ZnodeCheck[] {
   return checks.map((check) => checkAt(check, path, isStale));
 }
 
-/** The line below the path: the last change, and whether the znode has checks or needs approval. */
+/** The line beside the tabs: the last change, and whether the znode has checks or needs approval. */
 export function NodeSummary({ cluster, path, node }: NodeStatusProps) {
   const t = useTranslations('node.approval');
   return (
-    <>
-      <span className="min-w-0 grow basis-72 truncate">
-        {node && <Changed cluster={cluster.id} node={node} />}
-      </span>
+    <div className="flex h-full items-center gap-2 text-xs text-ink-2 @2xl:justify-end">
+      <span className="truncate">{node && <Changed cluster={cluster.id} node={node} />}</span>
       <ChecksBadge cluster={cluster.id} path={path} />
       {needsApproval(cluster, path) && (
         <Badge icon={UserCheck} title={t('markHint')}>
           {t('mark')}
         </Badge>
       )}
-    </>
+    </div>
   );
 }
 

@@ -47,6 +47,10 @@ interface NodeTabsProps extends TabsState {
   readonly node: NodeResponse;
   readonly target: SaveTarget;
   readonly readOnly: string | null;
+  /** Like `readOnly`, but includes the znode's ACL, which does not apply to its children. */
+  readonly valueRefusal: string | null;
+  readonly summary: ReactNode;
+  readonly notices: ReactNode;
   readonly canCreate: boolean;
   /** The user asked to edit. The editor takes the focus and calls `onEditing`. */
   readonly editing: boolean;
@@ -92,6 +96,7 @@ export function NodeTabs(props: NodeTabsProps) {
         <ValueTab
           {...props}
           value={value}
+          readOnly={props.valueRefusal}
           editing={caret ?? props.editing}
           onEditing={onEditing}
           onSave={review}
@@ -109,6 +114,8 @@ export function NodeTabs(props: NodeTabsProps) {
         label={t('label')}
         value={tab}
         onChange={props.onTab}
+        aside={props.summary}
+        notices={props.notices}
         className="min-h-0 grow"
         panelClassName="overflow-hidden"
         items={nodeTabs.map((name) => ({

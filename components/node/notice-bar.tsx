@@ -19,7 +19,7 @@ export interface NoticeBarProps extends Pick<ComponentProps<'div'>, 'role'> {
   readonly actions: ReactNode;
 }
 
-/** A notice about the open znode, between its header and its tabs. */
+/** A notice about the open znode, below its tabs. */
 export function NoticeBar({ tone, icon: Icon, title, children, actions, role }: NoticeBarProps) {
   return (
     <div

@@ -1,5 +1,6 @@
 'use client';
 
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Star } from 'lucide-react';
 import { useEffect, useRef, useState, type FocusEvent, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
@@ -7,12 +8,14 @@ import { Button, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Input } from '@/components/ui/input';
 import { ReadablePath } from '@/components/ui/readable-path';
+import { namesAround, SiblingName } from '@/components/ui/sibling-name';
 import { CopyButton } from '@/components/ui/values';
-import { pathError, pathNames } from '@/lib/protocol/path';
+import { nodeName, parentPath, pathError, pathNames } from '@/lib/protocol/path';
+import { childrenQuery } from '@/lib/queries/children';
 import type { BookmarkState } from './use-bookmark';
 
-/** In a narrow container, the path gets its own line. */
-const layoutClass = '@max-lg:order-last @max-lg:w-full @max-lg:flex-none';
+/** The second row of the header's grid. In a narrow header, it also runs below the buttons. */
+const nameRow = 'col-span-full row-start-2 flex min-w-0 gap-1 @xl:col-[2]';
 
 interface CrumbsProps {
   readonly path: string;
@@ -20,11 +23,12 @@ interface CrumbsProps {
 }
 
 export interface PathBarProps extends CrumbsProps {
+  readonly cluster: string;
   readonly bookmark: BookmarkState;
 }
 
-/** Shows the path as breadcrumbs. A click on the empty space edits it as text, as in a file manager. */
-export function PathBar({ path, onGo, bookmark }: PathBarProps) {
+/** Shows the name below its ancestors. A click on the empty space edits it as text, as in a file manager. */
+export function PathBar({ cluster, path, onGo, bookmark }: PathBarProps) {
   const t = useTranslations('node.path');
   const tPlaces = useTranslations('places');
   const [editing, setEditing] = useState(false);
@@ -36,87 +40,87 @@ export function PathBar({ path, onGo, bookmark }: PathBarProps) {
   if (editing) return <PathForm path={path} onGo={onGo} onDone={stop} onLeave={() => setEditing(false)} />;
   const edit = { ref: editButton, onClick: () => setEditing(true) };
   return (
-    <nav aria-label={t('label')} className={cx(layoutClass, 'flex min-w-0 grow items-start gap-1')}>
+    <nav
+      aria-label={t('label')}
+      className="col-span-full row-span-full grid grid-cols-subgrid grid-rows-subgrid"
+    >
       {pathError(path) === null ? (
         <>
-          <Crumbs path={path} onGo={onGo} />
-          <CopyButton text={path} what={t('what')} className="my-1" />
-          <IconButton
-            icon={Star}
-            label={bookmark.is ? tPlaces('remove') : tPlaces('add')}
-            aria-pressed={bookmark.is}
-            className={bookmark.is ? '[&_svg]:fill-current [&_svg]:text-warn-text' : undefined}
-            onClick={bookmark.toggle}
-          />
-          <button
-            type="button"
-            aria-label={t('edit')}
-            title={t('edit')}
-            className="h-7 min-w-6 grow cursor-text rounded-base hover:bg-hover"
-            {...edit}
-          />
+          <Ancestors path={path} onGo={onGo} />
+          <div className={cx(nameRow, 'items-center')}>
+            <Name cluster={cluster} path={path} />
+            <CopyButton text={path} what={t('what')} />
+            <IconButton
+              icon={Star}
+              label={bookmark.is ? tPlaces('remove') : tPlaces('add')}
+              aria-pressed={bookmark.is}
+              className={bookmark.is ? '[&_svg]:fill-current [&_svg]:text-warn-text' : undefined}
+              onClick={bookmark.toggle}
+            />
+            <button
+              type="button"
+              aria-label={t('edit')}
+              title={t('edit')}
+              className="h-7 min-w-6 grow cursor-text rounded-base hover:bg-hover"
+              {...edit}
+            />
+          </div>
         </>
       ) : (
-        <>
-          <span className="min-w-0 py-1.5 pr-1 font-mono text-xs break-all">
-            <ReadablePath path={path} />
-          </span>
+        <div className={cx(nameRow, 'items-center')}>
+          <ReadablePath path={path} truncate />
           <Button {...edit}>{t('correct')}</Button>
-        </>
+        </div>
       )}
     </nav>
   );
 }
 
-/** A deeper path shows its last names after an ellipsis. Phones show two. */
-const crumbsMax = 8;
-const crumb = 'min-h-6 min-w-6 rounded-base px-1 py-0.5 text-left hover:bg-hover';
-
-function Crumbs({ path, onGo }: CrumbsProps) {
-  const t = useTranslations('node.path');
-  const names = pathNames(path);
-  const first = Math.max(0, names.length - crumbsMax);
+/** Keeps the part that differs from the siblings, if the tree has already listed them. */
+function Name({ cluster, path }: Pick<PathBarProps, 'cluster' | 'path'>) {
+  const name = nodeName(path) || '/';
+  const siblings = childrenQuery(useQueryClient(), cluster, path === '/' ? path : parentPath(path));
+  const names = useQuery({ ...siblings, enabled: false }).data?.names ?? [];
   return (
-    <ol className="-ml-2 flex min-w-0 flex-wrap items-center py-0.5 pl-2 font-mono text-xs">
-      <li className="-ml-2">
-        <button
-          type="button"
-          aria-label={t('root')}
-          aria-current={names.length === 0 ? 'page' : undefined}
-          className={cx(crumb, '!text-center')}
-          onClick={() => onGo('/')}
-        >
+    <div aria-current="page" className="min-w-0 font-semibold @xl:*:!text-md">
+      <SiblingName name={name} around={namesAround(names, names.indexOf(name))} />
+    </div>
+  );
+}
+
+/** A deeper path shows its last ancestors after an ellipsis. A narrow header shows two. */
+const ancestorsMax = 6;
+const crumb = 'h-6 min-w-6 rounded-base px-1 hover:bg-hover';
+
+function Ancestors({ path, onGo }: CrumbsProps) {
+  const t = useTranslations('node.path');
+  const names = pathNames(path).slice(0, -1);
+  const first = Math.max(0, names.length - ancestorsMax);
+  if (path === '/') return null;
+  return (
+    // Unlike a flex row, a grid shortens the longest names first.
+    <ol className="col-start-2 -ml-2 grid auto-cols-[minmax(0,max-content)] grid-flow-col items-center font-mono text-xs text-ink-2">
+      <li>
+        <button type="button" aria-label={t('root')} className={crumb} onClick={() => onGo('/')}>
           /
         </button>
       </li>
       {names.length > 2 && (
-        <li aria-hidden className={cx('text-ink-3', first === 0 && 'sm:hidden')}>
+        <li aria-hidden className={cx(first === 0 && '@xl:hidden')}>
           …
         </li>
       )}
       {names.slice(first).map((name, offset) => {
         const depth = first + offset + 1;
-        const isLast = depth === names.length;
         return (
-          <li
-            key={depth}
-            className={cx('flex min-w-0 items-center', depth < names.length - 1 && 'max-sm:hidden')}
-          >
-            {depth > 1 && (
-              <span aria-hidden className="text-ink-3">
-                /
-              </span>
-            )}
+          <li key={depth} className={cx('flex items-center', depth < names.length - 1 && '@max-xl:hidden')}>
+            {depth > 1 && <span aria-hidden>/</span>}
             <button
               type="button"
-              aria-current={isLast ? 'page' : undefined}
-              title={name}
-              className={cx(crumb, isLast ? 'font-semibold text-ink' : 'max-w-80 text-ink-2')}
+              className={crumb}
               onClick={() => onGo(`/${names.slice(0, depth).join('/')}`)}
             >
-              <span className={isLast ? 'line-clamp-3 wrap-anywhere' : 'block truncate'}>
-                <ReadablePath path={name} />
-              </span>
+              <ReadablePath path={name} truncate />
             </button>
           </li>
         );
@@ -150,7 +154,7 @@ function PathForm({ path, onGo, onDone, onLeave }: PathFormProps) {
     if (text === path && document.hasFocus() && !currentTarget.form?.contains(relatedTarget)) onLeave();
   };
   return (
-    <form onSubmit={submit} className={cx(layoutClass, 'flex min-w-0 grow items-start gap-1')}>
+    <form onSubmit={submit} className={cx(nameRow, 'z-10 items-start')}>
       <div className="min-w-0 grow">
         <Input
           ref={input}
@@ -163,7 +167,7 @@ function PathForm({ path, onGo, onDone, onLeave }: PathFormProps) {
           onKeyDown={(event) => event.key === 'Escape' && onDone()}
         />
         {fault !== null && (
-          <p role="alert" className="mt-0.5 text-xs text-danger-text">
+          <p role="alert" className="mt-0.5 rounded-base bg-danger-soft px-2 py-1 text-xs text-danger-text">
             {errors('next')}
           </p>
         )}

@@ -1,51 +1,79 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import { permissionLetters } from '@/lib/api/acl-rules';
+import type { AclIdentity } from '@/lib/api/acl-change';
+import { allPermissions, diffAcl, isScheme } from '@/lib/api/acl-rules';
 import type { NodeImage } from '@/lib/api/changes';
-import { cx } from './cx';
+import type { AclEntry, PermissionName } from '@/lib/api/common';
+import { useDisplay } from './display';
+import { VisibleText } from './visible-text';
 
-const linesOf = (image: NodeImage | null): string[] =>
-  (image?.acl ?? []).map(
-    ({ scheme, id, permissions }) => `${permissionLetters(permissions)} ${scheme}:${id}`,
-  );
+/** Null if the znode does not exist, or if its ACL is unknown. */
+type Side = readonly AclEntry[] | null;
 
-export interface AclChangeProps {
-  readonly before: NodeImage | null;
-  readonly after: NodeImage | null;
+/** Returns a function that names an identity. It includes a hash only if the user has another one in `among`. */
+export function useIdentityName(): (identity: AclIdentity, among?: readonly AclIdentity[]) => string {
+  const t = useTranslations('acl.summary.who');
+  return ({ scheme, id }, among = []) => {
+    if (!isScheme(scheme)) return `${scheme}:${id}`;
+    if (scheme !== 'digest') return t(scheme === 'world' ? 'everyone' : scheme, { id });
+    const [user = ''] = id.split(':');
+    return t(scheme, { id: among.some((one) => one.id !== id && one.id.startsWith(`${user}:`)) ? id : user });
+  };
 }
 
-/** Shows an ACL diff: removed, unchanged, then added entries. */
-export function AclChange({ before, after }: AclChangeProps) {
+/** Says what each entry gains and loses. If there is nothing to compare, or no difference, it lists the entries. */
+export function useAclSentences(before: Side, after: Side): { text: string; identity: string }[] {
+  const t = useTranslations('acl');
+  const nameOf = useIdentityName();
+  const { locale } = useDisplay();
+  const list = new Intl.ListFormat(locale === 'en' ? 'en-GB' : locale);
+  const named = (names: readonly PermissionName[]): string =>
+    names.length === allPermissions.length
+      ? t('all')
+      : list.format(names.map((name) => t(`permissionNames.${name}`)));
+  const changes = diffAcl(before ?? after ?? [], after ?? before ?? []);
+  const isSame = changes.every(({ kind }) => kind === 'same');
+  const open = changes.find(({ scheme }) => scheme === 'world')?.after ?? [];
+  return changes.flatMap((change) => {
+    const say = (
+      verb: 'has' | 'had' | 'gains' | 'loses',
+      from: readonly PermissionName[],
+      except: typeof from,
+    ) => {
+      const names = allPermissions.filter((name) => from.includes(name) && !except.includes(name));
+      const kept = named(names.filter((name) => verb === 'loses' && open.includes(name)));
+      const values = { who: nameOf(change, changes), what: named(names), kept };
+      const text = t(`diff.${kept === '' ? verb : 'losesButOpen'}`, values);
+      return names.length === 0 ? [] : [{ text, identity: `${change.scheme}:${change.id}` }];
+    };
+    if (isSame) return say(after === null ? 'had' : 'has', change.after, []);
+    return [...say('loses', change.before, change.after), ...say('gains', change.after, change.before)];
+  });
+}
+
+export function AclChanges({ before, after }: { readonly before: Side; readonly after: Side }) {
   const t = useTranslations('jobs.items');
-  const [old, now] = [linesOf(before), linesOf(after)];
-  const rows = [
-    ...old.filter((line) => !now.includes(line)).map((line) => ['gone', line] as const),
-    ...now.filter((line) => old.includes(line)).map((line) => ['stays', line] as const),
-    ...now.filter((line) => !old.includes(line)).map((line) => ['new', line] as const),
-  ];
-  if (rows.length === 0) return null;
-  const marks = { gone: '−', stays: ' ', new: '+' } as const;
+  const sentences = useAclSentences(before, after);
+  if (sentences.length === 0) return null;
   return (
-    <div>
-      <h4 className="text-xs font-medium text-ink-2">{t('acl')}</h4>
-      <ul aria-label={t('acl')} className="font-mono text-xs">
-        {rows.map(([what, line]) => (
-          <li
-            key={`${what} ${line}`}
-            className={cx(
-              'flex gap-2 break-all',
-              what === 'gone' && 'text-danger-text',
-              what === 'new' && 'text-good-text',
-            )}
-          >
-            <span aria-label={t(`aclMarks.${what}`)} className="w-2 shrink-0">
-              {marks[what]}
-            </span>
-            <span className="min-w-0">{line}</span>
-          </li>
-        ))}
-      </ul>
-    </div>
+    <ul aria-label={t('acl')} className="text-sm wrap-anywhere">
+      {sentences.map(({ text, identity }) => (
+        <li key={text} title={identity}>
+          <VisibleText text={text} />
+        </li>
+      ))}
+    </ul>
   );
+}
+
+export function AclChange({ before, after }: Readonly<Record<'before' | 'after', NodeImage | null>>) {
+  // A hash that only one side hides is not a change.
+  const ids = new Set([before, after].flatMap((image) => image?.acl?.map(({ id }) => id)));
+  const sideOf = (image: NodeImage | null): Side =>
+    image?.acl?.map((entry) => {
+      const id = entry.id.replace(/:.*/, ':x');
+      return entry.scheme === 'digest' && ids.has(id) ? { ...entry, id } : entry;
+    }) ?? null;
+  return <AclChanges before={sideOf(before)} after={sideOf(after)} />;
 }

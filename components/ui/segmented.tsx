@@ -9,7 +9,12 @@ export interface SegmentedProps<Value extends string> {
   readonly label: string;
   readonly value: Value;
   readonly onChange: (value: Value) => void;
-  readonly options: readonly { readonly value: Value; readonly label: ReactNode; readonly name?: string }[];
+  readonly options: readonly {
+    readonly value: Value;
+    readonly label: ReactNode;
+    readonly name?: string;
+    readonly disabled?: boolean;
+  }[];
   readonly className?: string;
 }
 
@@ -36,9 +41,10 @@ export function Segmented<Value extends string>({
           key={option.value}
           value={option.value}
           aria-label={option.name}
+          disabled={option.disabled}
           // Makes Tab land on the selected item. The group reads this attribute when its items mount.
           data-composite-item-active={option.value === value ? '' : undefined}
-          className="flex h-full items-center gap-1 rounded-[4px] px-2 text-xs font-medium text-ink-2 hover:text-ink data-pressed:bg-surface data-pressed:text-ink data-pressed:ring-1 data-pressed:ring-line-strong"
+          className="flex h-full items-center gap-1 rounded-[4px] px-2 text-xs font-medium text-ink-2 hover:text-ink data-disabled:pointer-events-none data-disabled:opacity-50 data-pressed:bg-surface data-pressed:text-ink data-pressed:ring-1 data-pressed:ring-line-strong"
         >
           {option.label}
         </Toggle>

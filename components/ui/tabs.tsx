@@ -15,8 +15,10 @@ export interface TabsProps<Value extends string> {
   readonly value: Value;
   readonly onChange: (value: Value) => void;
   readonly items: readonly TabItem<Value>[];
-  /** Shown at the right end of the tab bar. */
+  /** Shown at the right end of the tab bar, or above a narrow one. */
   readonly aside?: ReactNode;
+  /** Shown above every panel, where it cannot move the tabs. */
+  readonly notices?: ReactNode;
   readonly className?: string;
   readonly panelClassName?: string;
 }
@@ -28,7 +30,7 @@ export function Tabs<Value extends string>(props: TabsProps<Value>) {
       onValueChange={(next) => props.onChange(next as Value)}
       className={cx('flex min-h-0 flex-col', props.className)}
     >
-      <div className="flex items-center gap-2 border-b border-line">
+      <div className="@container flex flex-wrap items-center border-b border-line">
         <Base.List aria-label={props.label} className="relative flex min-w-0 gap-1 overflow-x-auto px-2">
           {props.items.map((item) => (
             <Base.Tab
@@ -42,9 +44,12 @@ export function Tabs<Value extends string>(props: TabsProps<Value>) {
           <Base.Indicator className="absolute bottom-0 left-0 h-0.5 w-(--active-tab-width) translate-x-(--active-tab-left) rounded-full bg-accent-text transition-transform duration-150" />
         </Base.List>
         {props.aside !== undefined && (
-          <div className="ml-auto flex items-center gap-1 pr-2">{props.aside}</div>
+          <div className="h-6 min-w-0 flex-1 px-3 @max-2xl:order-first @max-2xl:basis-full">
+            {props.aside}
+          </div>
         )}
       </div>
+      {props.notices}
       {props.items.map((item) => (
         <Base.Panel
           key={item.value}

@@ -92,3 +92,7 @@ export const lockoutResponse = z.object({ lockout: lockoutPermissions });
 /** GET /acl/identities?path= : identities in a sample of the ACLs around a znode, the most frequent first. */
 export const identitiesQuery = z.object({ path: znodePath });
 export const identitiesResponse = z.object({ identities: z.array(aclIdentity) });
+
+/** GET /acl/denied?path= : omits a permission if the console has it, or if that is uncertain. */
+export const deniedQuery = z.object({ path: znodePath });
+export const deniedResponse = z.object({ denied: z.array(z.enum(['WRITE', 'ADMIN'])) });

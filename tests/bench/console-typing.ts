@@ -1,6 +1,6 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { pagePaths } from '@/lib/queries/paths';
-import { chooseForValue, valueText } from '../e2e/pages';
+import { valueText } from '../e2e/pages';
 import { openPage } from '../support/browser';
 import type { RunningConsole } from '../support/console';
 import type { Member } from '../support/member';
@@ -51,7 +51,7 @@ export async function benchTyping(
   await page.goto(`${console.url}${pagePaths.tree(cluster, path)}`);
   await page.getByRole('button', { name: /^Load/ }).click();
   const text = await typeInto(page, valueText(page, path).getByText('checkout'));
-  await chooseForValue(page, 'Fields');
+  await page.getByRole('button', { name: 'Fields' }).click();
   const fields = await typeInto(page, page.getByRole('textbox', { name: 'owner', exact: true }));
   await page.goto(`data:text/html,<textarea rows=40 cols=100 spellcheck=false></textarea>`);
   const area = page.getByRole('textbox');

@@ -12,7 +12,7 @@ const alice = (password: string, perms: number): Acl => ({
 });
 const everyone = (perms: number): Acl => ({ perms, scheme: 'world', id: 'anyone' });
 const aclOf = async (path: string) => (await stage.client.getACL(path)).value.acl;
-const permission = (name: string) => stage.page.getByRole('group', { name: 'Permissions' }).getByText(name);
+const permission = (name: string) => stage.page.getByRole('checkbox', { name });
 
 async function openTree(root: string): Promise<void> {
   await stage.client.create(root, null, openAcl, 'persistent');
@@ -60,6 +60,7 @@ test('Apply to subtree makes the same change, and keeps the other entries', asyn
 
 test('a password is rotated from a suggested identity, and the plan leads back to the form', async () => {
   await openTree('/rotated');
+  await button('Subtree').click();
   await button('Grant or revoke…').click();
   await button('Rotate password').click();
   const field = (name: string) => dialog().getByRole('group', { name });

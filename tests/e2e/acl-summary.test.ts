@@ -120,12 +120,11 @@ test('after a lockout, the page says that the console cannot read the znode, and
   await strict.create('/shut', null, openAcl, 'persistent');
   const { page, faults, close } = await stage.open({}, [/status of 40[13]/]);
   await page.goto(`${pageUrl(stage.console.url, 'strict', 'tree', '/shut')}&tab=acl`);
-  for (const name of ['Read', 'Admin'])
-    await page.getByRole('group', { name: 'Permissions' }).getByText(name).click();
+  for (const name of ['Read', 'Admin']) await page.getByRole('checkbox', { name }).click();
   await page.getByRole('button', { name: 'Review and save' }).click();
   await page.getByRole('button', { name: 'Save anyway' }).click();
   await page.getByText('The ACL of this znode does not let the console read it.').waitFor();
-  expect(await page.getByText(/Who can do what|The ACL does not allow this/).count()).toBe(0);
+  expect(await page.getByText(/Everyone can|The ACL does not allow this/).count()).toBe(0);
   expect(faults).toEqual([]);
   await close();
 });

@@ -90,8 +90,8 @@ describe('merging', () => {
 
   test('ACLs are merged by entry, also with a recreated znode', async () => {
     await open('/acl', '', 'acl');
-    await stage.page.getByRole('group', { name: 'Permissions' }).getByText('Delete').click();
-    await stage.page.getByLabel('ID', { exact: true }).press('Enter');
+    await stage.page.getByRole('checkbox', { name: 'Delete' }).click();
+    await press('Enter');
     await button('Save').waitFor();
     await stage.client.delete('/acl', -1);
     await stage.client.create('/acl', null, [...openAcl, ip('10.0.0.1', 1)], 'persistent');
@@ -129,7 +129,7 @@ describe('merging', () => {
 
   test('a request for approval contains the merged ACL', async () => {
     await open('/live/acl', '', 'acl');
-    await stage.page.getByRole('group', { name: 'Permissions' }).getByText('Delete').click();
+    await stage.page.getByRole('checkbox', { name: 'Delete' }).click();
     await stage.client.setACL('/live/acl', [{ ...openAcl[0]!, perms: 27 }, ip('10.0.0.1', 1)], -1);
     await press('Control+s');
     await button('Overwrite with mine').click();
@@ -234,7 +234,9 @@ describe('drafts', () => {
     await open('/kept', 'one');
     await append('/kept', '-draft');
     await page.getByRole('tab', { name: 'ACL' }).click();
-    await button('Add entry').click();
+    await button('Add').click();
+    await page.getByRole('menuitem', { name: 'Other identity' }).click();
+    await page.getByRole('menu').waitFor({ state: 'hidden' });
     await page.keyboard.type('half-typed');
     await page.getByRole('navigation').getByRole('link', { name: 'Members' }).click();
     await page.getByRole('heading', { name: 'Members', level: 1 }).waitFor();

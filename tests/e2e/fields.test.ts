@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startMember } from '../support/member';
 import { Writer } from '../support/writer';
 import { axeFaultsLightAndDark } from './axe';
-import { chooseForValue, overflowOf, pageUrl, screens } from './pages';
+import { overflowOf, pageUrl, screens } from './pages';
 import { setStage, type Stage } from './scene';
 
 // The Fields view, the review of a change, and the editor's panels.
@@ -32,7 +32,7 @@ async function withValue(
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const input = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true });
-const showFields = (page: Page, name = 'Fields') => chooseForValue(page, name);
+const showFields = (page: Page, name = 'Fields') => button(page, name).click();
 
 async function changedFields(page: Page): Promise<string[]> {
   await page.locator('.cm-changedLine').first().waitFor();
@@ -74,7 +74,7 @@ test('changing two fields in 500 KB of compact JSON leaves all other bytes uncha
       await page.getByRole('searchbox', { name: 'Filter fields' }).fill(`a${id}`);
       await input(page, `routes[${id}].to`).fill('b');
     }
-    await page.keyboard.press('Enter');
+    await page.keyboard.press('Control+s');
     expect(await changedFields(page)).toEqual([
       'routes[4000].to: "a4000" → "b"',
       'routes[7900].to: "a7900" → "b"',
@@ -92,6 +92,8 @@ test('YAML fields are added, removed and changed around comments', () =>
   withValue('/yaml', yaml, async (page) => {
     await showFields(page);
     await input(page, 'db.port').fill('54x');
+    await page.keyboard.press('Enter');
+    await input(page, 'zones[0]').and(page.locator(':focus')).waitFor();
     await page.getByText('so it will be saved as text').waitFor();
     await button(page, 'Remove db.host').click();
     await button(page, 'Undo removal').click();
@@ -168,7 +170,7 @@ test('the Find panel and the form are in Chinese, and fit a phone', () =>
       await input(page, 'db.host').fill('db-2');
       expect(await overflowOf(page)).toBe(0);
       expect(await axeFaultsLightAndDark(page)).toEqual([]);
-      await page.keyboard.press('Enter');
+      await page.keyboard.press('Control+s');
       expect(await shownChanges(page)).toEqual(['2']);
     },
     screens[1],

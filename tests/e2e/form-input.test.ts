@@ -239,7 +239,7 @@ test.each([1280, 390])('a toast covers no button at %i px', async (width) => {
   await page.keyboard.press('Enter');
   await page.getByRole('region', { name: `/jail/toast${width}` }).waitFor();
   await page.getByRole('tab', { name: 'ACL' }).click();
-  await button('Write').click();
+  await page.getByRole('checkbox', { name: 'Write' }).click();
   await button('Review and save').waitFor();
   await expect.poll(coveredButtons).toEqual([]);
   await button('Create child').first().click();

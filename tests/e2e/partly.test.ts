@@ -48,7 +48,7 @@ test('the tree opens on the permitted subtree, and shows changes only from there
   await page.goto(address());
   await row(page, 'items').waitFor();
   expect((await rows(page)).map((text) => text.split('\n')[0])).toEqual(['/', 'app', 'orders', 'items']);
-  await page.getByRole('navigation', { name: 'Path' }).getByRole('button', { name: 'orders' }).waitFor();
+  await page.getByRole('navigation', { name: 'Path' }).getByText('orders').waitFor();
   await create('/app/xmark/new');
   await create('/app/xmark2');
   await create('/app/orders/later');

@@ -1,11 +1,12 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { readablePath } from '@/lib/base/readable-names';
+import { openAcl } from '@/lib/protocol/data';
 import { nodeName, parentPath } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
 import { axeFaults, axeFaultsLightAndDark } from './axe';
 import { providerPath, serviceOf } from './everyday-data';
-import { everydayStage, phone } from './everyday-stage';
+import { everydayStage, laptop, phone } from './everyday-stage';
 import { navigate } from './navigation';
 import { chooseForValue, overflowOf, pageNames, pageUrl, replaceValue, valueText } from './pages';
 
@@ -104,7 +105,7 @@ test('a provider shows its parameters without a click, and its stored name can b
   expect(await scrolls(pathBar(page))).toBe(false);
   await button(pathBar(page), 'Copy path').click();
   expect(await clipboardOf(page)).toBe(path);
-  await pathBar(page).getByText('dubbo://').selectText();
+  await pathBar(page).locator('[aria-current] > span').selectText();
   await page.keyboard.press('Control+c');
   expect(await clipboardOf(page)).toBe(nodeName(path));
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
@@ -119,7 +120,7 @@ test('the path is edited as text from the empty space of its bar, and an invalid
   await button(page, 'Edit path as text').click();
   expect(await field.inputValue()).toBe('/config/payment');
   await page.getByRole('tab', { name: 'Stat' }).click();
-  await button(pathBar(page), 'payment').waitFor();
+  await pathBar(page).getByText('payment').waitFor();
 });
 
 test('the value toolbar copies the stored text, and view choices last across znodes and reloads', async () => {
@@ -151,7 +152,7 @@ test('a view that an earlier release stored for one path still applies', async (
   await page.evaluate((text) => localStorage.setItem('zoodeck.values:dev', text), stored);
   await page.reload();
   await page.getByRole('textbox', { name: 'version', exact: true }).waitFor();
-  await chooseForValue(page, 'Fields');
+  await button(page, 'Text').click();
   await valueText(page, path).waitFor();
 });
 
@@ -212,4 +213,57 @@ test('on a phone, a provider fits and the menu changes how its value is shown', 
   await page.getByText(btoa('10.20.3.12')).waitFor();
   expect(await overflowOf(page)).toBe(0);
   expect(await axeFaults(page)).toEqual([]);
+});
+
+test.each([laptop, phone])('the tabs never move at $viewport.width pixels', async (screen) => {
+  const ephemeral = `/ephemeral-${screen.viewport!.width}`;
+  const deep = `/live${'/a-long-name-of-an-ancestor'.repeat(9)}/leaf`;
+  await create({ [deep]: 'x' });
+  await stage.dev.create(ephemeral, null, openAcl, 'ephemeral');
+  const page = await open('/', { screen });
+  const top = async () => (await page.getByRole('tablist').boundingBox())!.y;
+  const expected = await top();
+  for (const path of [providerPath('Order', '10.20.3.11'), deep, ephemeral]) {
+    await navigate(page, `${stage.running.url}${pagePaths.tree('dev', path)}`);
+    await page
+      .getByRole('region', { name: readablePath(path) })
+      .getByText(/^Changed/)
+      .waitFor();
+    expect(await top(), path).toBe(expected);
+    expect(await overflowOf(page)).toBe(0);
+  }
+});
+
+test('a save in the Children table names its author only on the changed znodes', async () => {
+  await create({ '/authors/a': 'one', '/authors/b': 'two' });
+  const page = await open('/authors');
+  for (const text of ['one', 'two']) {
+    await page.getByRole('tabpanel').getByText(text, { exact: true }).click();
+    await page.keyboard.type('new');
+  }
+  await button(page, 'Review and save').click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Save( 2 values)?$/ })
+    .click();
+  await page.getByRole('tabpanel').getByText('2 unsaved values').waitFor({ state: 'detached' });
+  await expect.poll(() => valueOf('/authors/a')).toBe('new');
+  await navigate(page, `${stage.running.url}${pagePaths.tree('dev', '/authors/a')}`);
+  await page.getByText('Changed by ann').waitFor();
+  const history = page.waitForResponse(/changes\?.*path=%2Fauthors(&|$)/);
+  await button(pathBar(page), 'authors').click();
+  await (await history).finished();
+  await page.getByRole('tab', { name: 'Stat' }).click();
+  expect(await page.getByText('Changed by').count()).toBe(0);
+});
+
+test('an edit survives the switch between Fields, Hex and Text', async () => {
+  await create({ '/views': '{"a":"old"}' });
+  const page = await open('/views');
+  await button(page, 'Fields').click();
+  await page.getByRole('textbox', { name: 'a', exact: true }).fill('new');
+  await button(page, 'Hex').click();
+  await page.getByText('of 11 bytes').waitFor();
+  await button(page, 'Text').click();
+  await page.locator('.cm-content').getByText('"new"').waitFor();
 });

@@ -265,7 +265,7 @@ test('a value in a read-only cluster cannot be edited', async () => {
     await page.keyboard.press('Enter');
     await page.keyboard.press('e');
     expect(await text.getAttribute('aria-busy')).toBeNull();
-    expect(await page.getByRole('button', { name: 'Edit', exact: true }).count()).toBe(0);
+    expect(await page.getByRole('button', { name: 'Edit', exact: true }).isDisabled()).toBe(true);
   });
 });
 

@@ -163,13 +163,13 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('against %s', (kind) => {
       async (page) => {
         await open(page, kind, '/acl');
         await page.getByRole('tab', { name: 'ACL' }).click();
-        await page.getByRole('group', { name: 'Permissions' }).getByRole('button', { name: /Write/ }).click();
+        await page.getByRole('checkbox', { name: 'Write' }).click();
         await page.getByRole('button', { name: 'Review and save' }).click();
         await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
         await until('the ACL', async () =>
           (await writer().acl('/acl'))[0]?.perms === 29 ? true : undefined,
         );
-        await page.getByRole('group', { name: 'Permissions' }).getByRole('button', { name: /Admin/ }).click();
+        await page.getByRole('checkbox', { name: 'Admin' }).click();
         await page.getByRole('button', { name: 'Review and save' }).click();
         await page.getByText('This would lock the console out').waitFor();
       },

@@ -95,7 +95,7 @@ async function protect(reader: Reader): Promise<void> {
   const { page, label, control, open, picture, runCommand } = reader;
   await open('Tree');
   await control('tab', 'ACL').click();
-  await page.getByRole('tabpanel').getByRole('listitem').getByText(label('Write'), { exact: true }).click();
+  await page.getByRole('checkbox', { name: label('Write') }).click();
   await control('button', 'Review and save').waitFor();
   await picture('acl.png');
   await save(reader);

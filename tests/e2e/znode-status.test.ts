@@ -61,25 +61,22 @@ test('the ACL editor explains an incomplete draft without errors, and a request 
   await create('/live/acl');
   await open('/live/acl', 'acl');
   await page.getByText('Needs approval', { exact: true }).waitFor();
-  await button('Write').click();
-  await button('Add entry').click();
-  const summary = page.getByRole('region', { name: 'Who can do what after saving' }).getByRole('listitem');
+  await page.getByRole('checkbox', { name: 'Write' }).click();
+  await button('Add').click();
+  await page.getByRole('menuitem', { name: 'Other identity' }).click();
   await page.getByText('Complete the entries to save the ACL').waitFor();
   expect(await page.locator('[aria-invalid="true"]').count()).toBe(0);
-  expect(await summary.allInnerTexts()).toEqual([
-    expect.stringMatching(/^Everyone can read, create children/),
-  ]);
   await page
     .getByRole('textbox', { name: 'ID', exact: true })
     .last()
     .fill(`app:${'a'.repeat(27)}=`);
-  await button('Write').last().click();
-  await summary.filter({ hasText: 'User app can do everything.' }).waitFor();
+  await page.getByRole('checkbox', { name: 'Write' }).last().click();
+  await page.getByText('Everyone loses Write · User app gains Read and Write').waitFor();
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   await button('Review and save').click();
   await button('Request approval').click();
   await approval().getByText('Waiting for approval').waitFor();
-  await page.getByText('Unsaved changes to the ACL').waitFor({ state: 'detached' });
+  await button('Review and save').waitFor({ state: 'detached' });
   await decide('/live/acl', { decision: 'refuse', note: 'Use SASL' });
   await approval().getByText('Rejected by sam').waitFor();
   await approval().getByText('Use SASL').waitFor();

@@ -1,6 +1,6 @@
 'use client';
 
-import { BellPlus, FolderKey, Lock } from 'lucide-react';
+import { BellPlus, Lock } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
@@ -26,7 +26,7 @@ const closing: Partial<AclChangeForm> = {
   permissions: ['WRITE', 'CREATE', 'DELETE', 'ADMIN'],
 };
 
-/** Offers to change the ACLs of the subtree, and to keep checking them. */
+/** Offers to protect the subtree, and to keep checking its ACLs. */
 export function NextSteps({ cluster, view: { path, acls }, onChange }: NextStepsProps) {
   const t = useTranslations();
   const isSnapshot = usePageSnapshot() !== null;
@@ -34,14 +34,9 @@ export function NextSteps({ cluster, view: { path, acls }, onChange }: NextSteps
   const isOpen = acls.some(
     (group) => isOpenGroup(group) && group.acl.some(({ scheme }) => scheme === 'world'),
   );
-  if (onChange === null && !mayCheck) return null;
+  if ((onChange === null || !isOpen) && !mayCheck) return null;
   return (
     <div className="flex flex-wrap gap-2">
-      {onChange !== null && (
-        <Button icon={FolderKey} onClick={() => onChange({})}>
-          {t('acl.change.open')}
-        </Button>
-      )}
       {onChange !== null && isOpen && (
         <Button icon={Lock} onClick={() => onChange(closing)}>
           {t('aclScan.revoke')}

@@ -196,7 +196,7 @@ export function withShape(draft: Draft, shape: Shape): Draft | null {
   const next = { ...draft, shape, layout: null, baseText: notation(draft.open, shape) };
   if (shape === 'hex') return { ...next, marked: draft.open.bom, text: hexText(inner.bytes) };
   if (shape === 'base64') return { ...next, marked: draft.open.bom, text: base64Lines(inner.bytes) };
-  const text = draft.open.decode(inner.bytes);
+  const text = sameBytes(inner.bytes, draft.open.inner) ? draft.open.text : draft.open.decode(inner.bytes);
   return text === null ? null : { ...next, ...split(text) };
 }
 

@@ -77,10 +77,10 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
     <div className="flex h-full min-h-0 flex-col">
       <ValueToolbar
         value={value}
-        mayEdit={readOnly === null}
-        showsFields={showsFields}
+        readOnly={readOnly}
+        view={shape === 'hex' ? shape : showsFields ? 'fields' : 'text'}
         editButton={editButton}
-        onBegin={begun || showsFields ? null : begin}
+        onBegin={begun ? null : begin}
       />
       <ValueNotes draft={draft} mayEdit={readOnly === null} />
       <div className="relative min-h-24 grow overflow-hidden">

@@ -8,6 +8,7 @@ import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes } from '@/lib/base/format';
 import { EmptyState } from '@/components/ui/states';
+import { WriteButton } from '../write-button';
 import { ValueEditor, type ValueTabProps } from './value-editor';
 import { FileInput } from './value-file';
 import { ValueSkeleton } from './value-skeleton';
@@ -32,17 +33,15 @@ export function ValueTab(props: ValueTabProps) {
         icon={FileQuestion}
         title={empty ? t('emptyTitle') : t('nullTitle')}
         actions={
-          readOnly === null && (
-            <>
-              <Button icon={FilePen} onClick={value.startFromNull}>
-                {t('setValue')}
-              </Button>
-              <Button icon={Upload} onClick={() => file.current?.click()}>
-                {t('file.upload')}
-              </Button>
-              <FileInput ref={file} onFile={value.setBytes} />
-            </>
-          )
+          <>
+            <WriteButton tone="primary" icon={FilePen} refused={readOnly} onClick={value.startFromNull}>
+              {t('setValue')}
+            </WriteButton>
+            <WriteButton icon={Upload} refused={readOnly} onClick={() => file.current?.click()}>
+              {t('file.upload')}
+            </WriteButton>
+            {readOnly === null && <FileInput ref={file} onFile={value.setBytes} />}
+          </>
         }
       >
         {empty ? t('emptyNext') : t('nullNext')}

@@ -8,33 +8,36 @@ import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { useCopy } from '@/components/ui/values';
 import { formatBytes } from '@/lib/base/format';
+import { WriteButton } from '../write-button';
 import { readOnlyCauseOf, storedTextOf, type Draft } from './draft';
 import { canFormat } from './format-text';
 import { codeEditor } from './lazy-editors';
 import { lineEndings } from './line-separator';
 import type { ShownValue } from './use-value-draft';
 import { useFormat, ValueMenu } from './value-menu';
-import { useFormName } from './view-items';
+import { useFormName, ViewSwitch, type ValueView } from './view-items';
 
 export interface ValueToolbarProps {
   readonly value: ShownValue;
-  readonly mayEdit: boolean;
-  readonly showsFields: boolean;
+  readonly readOnly: string | null;
+  readonly view: ValueView;
   readonly editButton: Ref<HTMLButtonElement>;
-  /** Null if editing has already begun or needs no explicit start. */
+  /** Null if editing has already begun. */
   readonly onBegin: (() => void) | null;
 }
 
-export function ValueToolbar({ value, mayEdit, showsFields, editButton, onBegin }: ValueToolbarProps) {
+export function ValueToolbar({ value, readOnly, view, editButton, onBegin }: ValueToolbarProps) {
   const t = useTranslations('node.value');
   const common = useTranslations('common');
   const format = useFormat();
   const [copied, copy] = useCopy();
   const { draft } = value;
   const { shape, text, layout } = draft;
-  const isEditableText = mayEdit && readOnlyCauseOf(draft) === null && shape !== 'hex' && !showsFields;
+  const mayEdit = readOnly === null;
+  const isEditableText = mayEdit && readOnlyCauseOf(draft) === null && view === 'text';
   return (
-    <div className="flex items-center gap-1 border-b border-line px-3 py-1.5">
+    <div className="@container flex flex-wrap items-center gap-1 border-b border-line px-3 py-1.5">
+      <ViewSwitch value={value} view={view} />
       <ValueFacts draft={draft} />
       {/* The indented view is already formatted until it is edited. */}
       {isEditableText && canFormat(shape) && text !== layout?.shown && (
@@ -44,34 +47,36 @@ export function ValueToolbar({ value, mayEdit, showsFields, editButton, onBegin 
           title={t('formatHint')}
           onClick={() => format(shape, text, value.setText)}
         >
-          <span className="max-sm:sr-only">{t('format')}</span>
+          <span className="@max-lg:sr-only">{t('format')}</span>
         </Button>
       )}
       <Button tone="quiet" icon={copied ? Check : Copy} onClick={() => copy(storedTextOf(draft))}>
-        {t('copy')}
+        <span className="@max-lg:sr-only">{t('copy')}</span>
       </Button>
       <span role="status" className="sr-only">
         {copied ? common('copied') : ''}
       </span>
-      {isEditableText && (
+      {(isEditableText || !mayEdit) && (
         // The button keeps its space while editing, so that its neighbours do not move.
-        <Button
+        <WriteButton
+          refused={readOnly}
+          tone={value.dirty ? 'default' : 'primary'}
           ref={editButton}
           icon={PencilLine}
-          className={onBegin === null ? 'invisible' : undefined}
+          className={onBegin === null && mayEdit ? 'invisible' : undefined}
           onClick={onBegin ?? undefined}
           onPointerEnter={codeEditor.request}
           onFocus={codeEditor.request}
         >
           {t('edit')}
-        </Button>
+        </WriteButton>
       )}
       <ValueMenu value={value} mayEdit={mayEdit} />
     </div>
   );
 }
 
-/** Says how the value is shown and stored, because the choices themselves are in the menu. */
+/** Says how the value is decoded and stored. */
 function ValueFacts({ draft }: { readonly draft: Draft }) {
   const t = useTranslations('node.value');
   const { locale } = useDisplay();
@@ -80,8 +85,9 @@ function ValueFacts({ draft }: { readonly draft: Draft }) {
   const size = formatBytes(stored?.length ?? 0, locale);
   const endings = useMemo(() => lineEndings(open.text ?? ''), [open.text]);
   return (
-    <div className="flex min-w-0 grow flex-wrap items-center gap-x-1.5 gap-y-0.5 text-xs text-ink-2">
-      <span className="font-medium">{draft.raw ? t('raw') : t(`shapes.${shape}`)}</span>
+    <div className="flex min-w-0 flex-1 @lg:pl-2 @max-lg:order-last @max-lg:basis-full flex-wrap items-center gap-x-1.5 gap-y-0.5 text-xs text-ink-2">
+      {draft.raw && <Badge>{t('raw')}</Badge>}
+      {shape !== 'text' && shape !== 'hex' && <span className="font-medium">{t(`shapes.${shape}`)}</span>}
       <span className="tnum">
         {open.layers.length > 0
           ? t('sizeInner', { stored: size, inner: formatBytes(open.inner.length, locale) })

@@ -2,6 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { MenuChoice, MenuItem, MenuToggle, Submenu } from '@/components/ui/menu';
+import { Segmented } from '@/components/ui/segmented';
 import { encodings, type ValueForm } from '@/lib/data/values/decoded-value';
 import { storedTextOf, type Draft } from './draft';
 import { shapes, type OpenValue, type Shape } from './open-value';
@@ -32,11 +33,6 @@ export function ViewItems({ value, onProtobuf }: ViewItemsProps) {
   const canLayOut = layout !== null || (choice.asStored === true && canPrettyPrint(draft));
   return (
     <>
-      {hasFields(shape) && (
-        <MenuToggle checked={showsFields} onChange={(fields) => value.choose({ fields })}>
-          {t('fields')}
-        </MenuToggle>
-      )}
       {showsText && canLayOut && (
         <MenuToggle checked={layout !== null} onChange={value.setLayout}>
           {t('layout')}
@@ -47,12 +43,8 @@ export function ViewItems({ value, onProtobuf }: ViewItemsProps) {
           {t('wrap')}
         </MenuToggle>
       )}
-      {(open.shape !== 'hex' || draft.raw || open.layers.length > 0) && (
-        <MenuToggle
-          checked={draft.raw || (shape === 'hex' && open.shape !== 'hex')}
-          disabled={dirty && (draft.raw || isDecoded(open))}
-          onChange={() => toggleRaw(value)}
-        >
+      {(draft.raw || open.layers.length > 0) && (
+        <MenuToggle checked={draft.raw} disabled={dirty} onChange={value.setRaw}>
           {t('raw')}
         </MenuToggle>
       )}
@@ -60,12 +52,14 @@ export function ViewItems({ value, onProtobuf }: ViewItemsProps) {
         <MenuChoice<Shape>
           value={shape}
           onChange={value.setShape}
-          options={shapes.map((option) => ({
-            value: option,
-            label: t(`shapes.${option}`),
-            hint: option === open.shape ? t('detected') : undefined,
-            disabled: open.text === null && option !== 'hex' && option !== 'base64',
-          }))}
+          options={shapes
+            .filter((option) => option !== 'hex')
+            .map((option) => ({
+              value: option,
+              label: t(`shapes.${option}`),
+              hint: option === open.shape ? t('detected') : undefined,
+              disabled: open.text === null && option !== 'base64',
+            }))}
         />
       </Submenu>
       {!draft.raw && stored !== null && stored.length > 0 && (
@@ -100,13 +94,23 @@ function FormItems({ value, onProtobuf }: ViewItemsProps) {
   );
 }
 
-/** Switches between the stored bytes as hex and the decoded value. */
-function toggleRaw({ draft, setShape, setRaw }: ShownValue): void {
-  if (draft.raw || isDecoded(draft.open)) setRaw(!draft.raw);
-  else setShape(draft.shape === 'hex' ? draft.open.shape : 'hex');
-}
+export type ValueView = 'text' | 'fields' | 'hex';
 
-/** Whether the shown text is anything other than the stored bytes as UTF-8. */
-function isDecoded({ layers, form }: OpenValue): boolean {
-  return layers.length > 0 || (form !== null && form !== 'utf-8');
+export function ViewSwitch({ value, view }: { readonly value: ShownValue; readonly view: ValueView }) {
+  const t = useTranslations('node.value');
+  const { open, shape, raw } = value.draft;
+  const textShape = [shape, open.shape].find((one) => one !== 'hex') ?? 'text';
+  const isBinary = view === 'hex' && open.text === null;
+  const show = (next: ValueView): void => {
+    if (next === 'hex') return value.setShape('hex');
+    if (isBinary) value.setRaw(false);
+    else if (view === 'hex') value.setShape(textShape);
+    value.choose({ fields: next === 'fields' });
+  };
+  const options = [
+    { value: 'text', label: t('shapes.text'), disabled: isBinary && (!raw || value.dirty) },
+    { value: 'fields', label: t('fields'), disabled: !hasFields(textShape) },
+    { value: 'hex', label: t('shapes.hex') },
+  ] as const;
+  return <Segmented label={t('shape')} value={view} onChange={show} options={options} className="mr-auto" />;
 }

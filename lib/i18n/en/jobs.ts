@@ -300,7 +300,6 @@ export const jobs = {
     noZnode: 'No znode',
     acl: 'ACL',
     substitutions: '{count, plural, one {# substitution} other {# substitutions}}',
-    aclMarks: { gone: 'removed', stays: 'unchanged', new: 'added' },
     omitted: {
       tooLarge: 'The value ({size}) is too large to show here.',
       masked: 'The value is masked.',

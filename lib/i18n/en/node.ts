@@ -201,7 +201,7 @@ export const node = {
     fixedPacking:
       'Read-only: packing it again ({packings}) would not produce the same bytes. Edit the raw bytes, or replace the value with a file.',
     fixedForm:
-      'Read-only: {form} cannot be written back to the same bytes. Edit the raw bytes, or replace the value with a file.',
+      'Read-only: {form} cannot be written back to the same bytes. Use Hex, or replace the value with a file.',
     fields: 'Fields',
     layout: 'Indented view',
     fold: 'Fold',

@@ -5,6 +5,7 @@ export const routes = {
     'POST clusters/[cluster]/node': 'Creates a znode',
     'PUT clusters/[cluster]/data': 'Sets the value of a znode, if its version and czxid match',
     'PUT clusters/[cluster]/acl': 'Sets the ACL of a znode, if its aversion and czxid match',
+    'GET clusters/[cluster]/acl/denied': 'Lists permissions that the console is known to lack',
     'GET clusters/[cluster]/acl/identities': 'Lists identities that ACLs near a znode use',
     'POST clusters/[cluster]/acl/lockout': 'Checks whether an ACL would lock the console out',
     'POST clusters/[cluster]/digest': 'Computes the digest ACL id for a user name and password',

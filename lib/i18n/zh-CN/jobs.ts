@@ -280,7 +280,6 @@ export const jobs: Translation<typeof source> = {
     noZnode: '无此 znode',
     acl: 'ACL',
     substitutions: '{count, plural, other {#}} 处替换',
-    aclMarks: { gone: '移除', stays: '不变', new: '新增' },
     omitted: {
       tooLarge: '值（{size}）过大，无法在此显示。',
       masked: '该值已脱敏。',

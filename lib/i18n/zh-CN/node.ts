@@ -202,7 +202,7 @@ export const node: Translation<typeof source> = {
     stuck: '这是 {packing}，但已损坏，或解开后超过 {max}。',
     packedNote: '已解开显示。保存时会按原方式（{packings}）重新打包。',
     fixedPacking: '只读：重新打包（{packings}）得不到相同的字节。请编辑原始字节，或用文件替换。',
-    fixedForm: '只读：{form} 无法写回相同的字节。请编辑原始字节，或用文件替换。',
+    fixedForm: '只读：{form} 无法写回相同的字节。请以十六进制编辑，或用文件替换。',
     fields: '字段',
     layout: '缩进显示',
     fold: '折叠',

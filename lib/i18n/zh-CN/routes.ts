@@ -7,6 +7,7 @@ export const routes: Translation<typeof source> = {
     'POST clusters/[cluster]/node': '创建 znode',
     'PUT clusters/[cluster]/data': '在 version 和 czxid 匹配时设置 znode 的值',
     'PUT clusters/[cluster]/acl': '在 aversion 和 czxid 匹配时设置 znode 的 ACL',
+    'GET clusters/[cluster]/acl/denied': '列出已确定控制台缺少的权限',
     'GET clusters/[cluster]/acl/identities': '列出 znode 附近的 ACL 所使用的身份',
     'POST clusters/[cluster]/acl/lockout': '检查某个 ACL 是否会使控制台失去访问权限',
     'POST clusters/[cluster]/digest': '根据用户名和密码计算 digest ACL 的 ID',

@@ -1,25 +1,25 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { TreePage } from '@/app/c/[cluster]/tree/tree-page';
-import type { Locale } from '@/lib/i18n/locale';
 import { openAcl } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
 import { pageScene } from '../../support/dom/page-scene';
 
 const { scene, open } = pageScene('acl');
 
-async function openAclTab(path: string, locale?: Locale) {
-  await scene.client.create(path, null, openAcl, 'persistent');
-  return open(`${pagePaths.tree('acl', path)}&tab=acl`, <TreePage clusterId="acl" />, locale);
+async function openAclTab(path: string, acl = openAcl) {
+  await scene.client.create(path, Buffer.from('x'), acl, 'persistent');
+  return open(`${pagePaths.tree('acl', path)}&tab=acl`, <TreePage clusterId="acl" />);
 }
 
 const button = (name: string) => screen.findByRole('button', { name });
+const cell = (name: string) => screen.findByRole<HTMLInputElement>('checkbox', { name });
 const storedPermissions = async (path: string) =>
   (await scene.client.getACL(path)).value.acl.map(({ perms }) => perms);
 
 test('a permission is removed only when its review is confirmed', async () => {
   const user = await openAclTab('/saved');
-  await user.click(await button('Write'));
+  await user.click(await cell('Everyone: Write'));
   await user.click(await button('Review and save'));
   const save = await within(await screen.findByRole('dialog')).findByRole('button', { name: 'Save' });
   expect(await storedPermissions('/saved')).toEqual([31]);
@@ -29,11 +29,33 @@ test('a permission is removed only when its review is confirmed', async () => {
 
 test('the review warns of a lockout, and Keep editing saves nothing', async () => {
   const user = await openAclTab('/locked');
-  await user.click(await button('Admin'));
+  await user.click(await cell('Everyone: Admin'));
   await user.click(await button('Review and save'));
   await within(await screen.findByRole('dialog')).findByText('This would lock the console out');
   await user.click(await button('Keep editing'));
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
-  expect((await button('Admin')).getAttribute('aria-pressed')).toBe('false');
+  expect((await cell('Everyone: Admin')).checked).toBe(false);
   expect(await storedPermissions('/locked')).toEqual([31]);
+});
+
+const alice = { scheme: 'digest', id: `alice:${'a'.repeat(27)}=`, perms: 31 };
+
+test('a removed identity keeps its marked row, and is not saved', async () => {
+  const user = await openAclTab('/removed', [...openAcl, { ...alice, perms: 1 }]);
+  await user.click(await button('Remove User alice'));
+  expect([...document.querySelectorAll('[data-changed] input')]).toEqual([await cell('User alice: Read')]);
+  await screen.findByText('User alice loses Read, but everyone has Read');
+  await user.click(await button('Review and save'));
+  await user.click(await button('Save'));
+  await waitFor(async () => expect(await storedPermissions('/removed')).toEqual([31]));
+});
+
+test('a znode that the console can only read says why it cannot be edited', async () => {
+  const user = await openAclTab('/hers', [{ ...openAcl[0]!, perms: 1 }, alice]);
+  await screen.findByText('The console lacks the Admin permission on this znode.');
+  expect(screen.queryByRole('button', { name: 'Add' })).toBeNull();
+  await user.click(screen.getByRole('tab', { name: 'Value' }));
+  const description = 'The console lacks the Write permission on this znode.';
+  const edit = await screen.findByRole('button', { name: 'Edit', description });
+  expect(edit.getAttribute('aria-disabled')).toBe('true');
 });

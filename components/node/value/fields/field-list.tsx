@@ -1,8 +1,9 @@
 'use client';
 
 import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual';
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useCallback, useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import { useTranslations } from 'use-intl';
+import { shortcutOf } from '@/components/ui/shortcuts';
 import { EmptyState } from '@/components/ui/states';
 import { visibleRows } from '@/lib/data/editing/fields/rows';
 import { FieldRow } from './field-row';
@@ -16,6 +17,12 @@ interface FieldListProps {
 }
 
 const rowPx = 32;
+
+/** Shift+Enter starts a new line. */
+const isNextKey = (event: KeyboardEvent): boolean =>
+  event.key === 'Enter' &&
+  shortcutOf(event, 'children') === 'cellEdit' &&
+  (event.target as Element).matches('input, textarea');
 
 export function FieldList({ state, actions, readOnly, onShowText }: FieldListProps) {
   const { form, rows: all, collapsed, matches, focus } = state;
@@ -44,9 +51,9 @@ export function FieldList({ state, actions, readOnly, onShowText }: FieldListPro
     if (handled.current === focus || focus === undefined) return;
     handled.current = focus;
     const row = scroller.current?.querySelector(`[data-index="${requested}"]`);
-    const input = row?.querySelector<HTMLInputElement>('input, textarea');
+    const input = row?.querySelector<HTMLInputElement>(focus.isValue ? 'textarea' : 'input, textarea');
     (input ?? row?.querySelector('button') ?? scroller.current)?.focus();
-    if (focus.field !== undefined && form.inputs.has(focus.field)) input?.select();
+    if (focus.isValue || (focus.field !== undefined && form.inputs.has(focus.field))) input?.select();
   });
   useEffect(() => void scroller.current?.scrollTo({ top: 0 }), [state.filter]);
   const showText = useRef(onShowText);
@@ -54,6 +61,13 @@ export function FieldList({ state, actions, readOnly, onShowText }: FieldListPro
     showText.current = onShowText;
   });
   const stableShowText = useCallback(() => showText.current(), []);
+  const onKeyDown = (event: KeyboardEvent, index: number): void => {
+    if (!isNextKey(event)) return;
+    event.preventDefault();
+    const from = event.target instanceof HTMLInputElement ? index : index + 1;
+    const next = rows.find(({ field }, at) => at >= from && field.kind === 'scalar');
+    if (next !== undefined) actions.focusValue(next);
+  };
   return (
     <div
       ref={scroller}
@@ -72,6 +86,7 @@ export function FieldList({ state, actions, readOnly, onShowText }: FieldListPro
               aria-posinset={index + 1}
               aria-setsize={rows.length}
               onFocus={() => setFocused(index)}
+              onKeyDown={(event) => onKeyDown(event, index)}
               className="absolute inset-x-0"
               style={{ top: start }}
             >

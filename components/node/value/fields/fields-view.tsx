@@ -57,15 +57,6 @@ export default function FieldsView(props: FieldsViewProps) {
   );
 }
 
-function isSaveKey(event: KeyboardEvent): boolean {
-  // Safari ends a composition before it reports the key that ends it.
-  if (event.nativeEvent.isComposing || event.keyCode === 229) return false;
-  if (shortcutOf(event, 'value') === 'save') return true;
-  return (
-    event.key === 'Enter' && !event.shiftKey && (event.target as Element).matches('li :is(input, textarea)')
-  );
-}
-
 function Fields(props: FieldsViewProps & { readonly format: Format }) {
   const { readOnly, onShowText } = props;
   const t = useTranslations('editor.fields');
@@ -74,7 +65,7 @@ function Fields(props: FieldsViewProps & { readonly format: Format }) {
   const { form, rows, matches, notice } = state;
   const top = topOf(form.document);
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (!isSaveKey(event)) return;
+    if (shortcutOf(event, 'value') !== 'save') return;
     event.preventDefault();
     if (refusedField(form) !== undefined) actions.showRefused();
     else if (!readOnly) props.onSave();

@@ -31,7 +31,7 @@ export interface FieldsState {
   /** Found when the filter changes, so that a row does not disappear while it is edited. */
   readonly matches: ReturnType<typeof matchesOf> | null;
   /** A request to move the focus. Without a field, it goes to the list. */
-  readonly focus?: { readonly field?: Field };
+  readonly focus?: { readonly field?: Field; readonly isValue?: boolean };
   readonly notice?: 'inexact' | { readonly removed: string; readonly before: FieldsState };
 }
 
@@ -110,6 +110,7 @@ function actionsOf(update: (change: (state: FieldsState) => FieldsState) => void
         return { ...state, collapsed };
       }),
     setFilter: (filter: string) => update((state) => filtered(state, filter)),
+    focusValue: ({ field }: Row) => update((state) => ({ ...state, focus: { field, isValue: true } })),
     showRefused: () =>
       update((state) => ({ ...filtered(state, ''), focus: { field: refusedField(state.form) } })),
   };

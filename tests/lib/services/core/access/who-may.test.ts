@@ -27,6 +27,7 @@ GET    audit                                            login      no         ye
 GET    access                                           login      yes        yes        yes        yes
 GET    clusters                                         login      yes        yes        yes        yes
 PUT    clusters/[cluster]/acl                           login      no         no         yes        yes
+GET    clusters/[cluster]/acl/denied                    login      yes        no         yes        yes
 GET    clusters/[cluster]/acl/identities                login      no         no         yes        yes
 POST   clusters/[cluster]/acl/lockout                   login      no         no         yes        yes
 POST   clusters/[cluster]/acl-scans                     login      yes        no         yes        yes
