@@ -13,6 +13,7 @@ declare module '@/lib/queries/routes' {
     'clusters/[cluster]/acl/lockout': typeof import('./clusters/[cluster]/acl/lockout/route');
     'clusters/[cluster]/acl-scans': typeof import('./clusters/[cluster]/acl-scans/route');
     'clusters/[cluster]/acl-scans/[id]': typeof import('./clusters/[cluster]/acl-scans/[id]/route');
+    'clusters/[cluster]/advice': typeof import('./clusters/[cluster]/advice/route');
     'clusters/[cluster]/alert-targets/[id]/test': typeof import('./clusters/[cluster]/alert-targets/[id]/test/route');
     'clusters/[cluster]/alerts': typeof import('./clusters/[cluster]/alerts/route');
     'clusters/[cluster]/backups': typeof import('./clusters/[cluster]/backups/route');
@@ -48,6 +49,7 @@ declare module '@/lib/queries/routes' {
     'clusters/[cluster]/guide': typeof import('./clusters/[cluster]/guide/route');
     'clusters/[cluster]/jobs': typeof import('./clusters/[cluster]/jobs/route');
     'clusters/[cluster]/jobs/[id]': typeof import('./clusters/[cluster]/jobs/[id]/route');
+    'clusters/[cluster]/jobs/[id]/advice': typeof import('./clusters/[cluster]/jobs/[id]/advice/route');
     'clusters/[cluster]/jobs/[id]/approval': typeof import('./clusters/[cluster]/jobs/[id]/approval/route');
     'clusters/[cluster]/jobs/[id]/commands': typeof import('./clusters/[cluster]/jobs/[id]/commands/route');
     'clusters/[cluster]/jobs/[id]/effects': typeof import('./clusters/[cluster]/jobs/[id]/effects/route');

@@ -13,7 +13,8 @@ import type { ClusterView } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { driftOf, type Edit } from '@/lib/data/editing/edit';
 import { aclMerger, type Acl } from '@/lib/data/editing/merge-acl';
-import { lockoutQuery, useAclIdentities } from '@/lib/queries/acls';
+import { useAclIdentities } from '@/lib/queries/acls';
+import { adviceQuery } from '@/lib/queries/advice';
 import { currentAcl, entriesToSave, isAclEdit, isComplete } from './acl-draft';
 import { AclTable } from './acl-table';
 import { AddMenu } from './add-menu';
@@ -72,7 +73,7 @@ function AclEditor(props: AclEditorProps) {
     void Promise.all([
       target.reread().catch(() => target.current),
       // The dialog opens with its lockout warning, so that its buttons do not change under the pointer.
-      client.prefetchQuery(lockoutQuery(cluster.id, node.path, entries)),
+      client.prefetchQuery(adviceQuery(cluster.id, [{ op: 'acl', path: node.path, acl: [...entries] }])),
     ]).then(([current]) => setReviewed({ ...target, current }));
   // ZooKeeper's own znodes have ACL version -1, so a save cannot be version-checked.
   const locked = node.stat.aversion < 0 ? t('system') : (readOnly ?? denied);

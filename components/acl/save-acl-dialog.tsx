@@ -1,25 +1,26 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { SaveDialog, WarningNote } from '@/components/editing/save-dialog';
+import { DraftReview } from '@/components/editing/draft-review';
 import type { KeptDraft } from '@/components/editing/use-draft';
 import { useMerge } from '@/components/editing/use-merge';
 import { useSave, type Save, type SaveTarget } from '@/components/editing/use-save';
-import { EquivalentCommands } from '@/components/ui/equivalent-commands';
+import { Note } from '@/components/review/note';
+import { useAdvice } from '@/components/review/use-advice';
+import { AclChanges } from '@/components/ui/acl-change';
+import { CommandLines } from '@/components/ui/equivalent-commands';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { sameAcl } from '@/lib/api/acl-rules';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import type { Edit } from '@/lib/data/editing/edit';
 import { aclMerger, type Acl } from '@/lib/data/editing/merge-acl';
-import { lockoutQuery } from '@/lib/queries/acls';
+import { nodeName } from '@/lib/protocol/path';
 import { useSetAcl } from '@/lib/queries/znodes';
 import { aclCommands } from '@/lib/shell/changes';
-import { AclChanges } from './acl-changes';
 import { currentAcl, isComplete } from './acl-draft';
-import { AclSummary } from './acl-summary';
 import { changeBetween } from './change-form';
 import { SaveScopeField, type SaveScope } from './save-scope';
 
@@ -39,16 +40,6 @@ export interface SaveAclDialogProps {
   readonly onClose: () => void;
 }
 
-function LockoutNote() {
-  const t = useTranslations('acl.lockout');
-  return (
-    <p role="alert" className="rounded-base bg-danger-soft px-3 py-2 text-sm text-danger-text">
-      <strong className="block font-medium">{t('title')}</strong>
-      {t('body')}
-    </p>
-  );
-}
-
 /** Writes an ACL. It allows a lockout only for an ACL about which the dialog has warned. */
 function useAclWrite(
   save: Save,
@@ -62,10 +53,10 @@ function useAclWrite(
   } = save;
   const setAcl = useSetAcl(cluster.id);
   const [sent, setSent] = useState<Acl>([]);
-  const checked = useQuery({ ...lockoutQuery(cluster.id, path, shown ?? []), enabled: shown !== null }).data;
+  const advice = useAdvice(cluster.id, shown === null ? [] : [{ op: 'acl', path, acl: [...shown] }]);
   const wasRefused = isApiError(save.error, 'LOCKOUT');
   const isWarned = (acl: Acl): boolean =>
-    (wasRefused && sameAcl(acl, sent)) || (Boolean(checked?.lockout.length) && sameAcl(acl, shown ?? []));
+    (wasRefused && sameAcl(acl, sent)) || (advice.lockout.length > 0 && sameAcl(acl, shown ?? []));
   const write = (acl: Acl): void => {
     const sending = { path, acl: [...acl], aversion, czxid };
     const allowLockout = isWarned(acl);
@@ -77,7 +68,7 @@ function useAclWrite(
       titleOf: () => t('save.saved'),
     });
   };
-  return { write, wasRefused, locksOut: shown !== null && isWarned(shown) };
+  return { write, advice, locksOut: shown !== null && isWarned(shown) };
 }
 
 /** Shows the changes before saving, warns of a lockout, and offers to apply the edit to the subtree. */
@@ -86,13 +77,14 @@ export function SaveAclDialog({ cluster, kept, edit, target, onPlan, onClose }: 
   const editing = useTranslations('editing.acl');
   const jobs = useTranslations('jobs');
   const { path } = kept.key;
+  const name = useReadablePath()(nodeName(path) || '/');
   const save = useSave(cluster, kept.key, target, onClose);
   const current = useMemo(() => currentAcl(save.node), [save.node]);
   const merge = useMerge(aclMerger, edit, current);
   const { content, state, drift } = merge.plan;
   const { czxid, version: aversion } = current ?? edit.base;
   const isReady = state === 'ready' && isComplete(content);
-  const { write, wasRefused, locksOut } = useAclWrite(save, current ?? edit.base, isReady ? content : null);
+  const { write, advice, locksOut } = useAclWrite(save, current ?? edit.base, isReady ? content : null);
   const [chosenScope, setScope] = useState<SaveScope>('znode');
   const offersSubtree = onPlan !== null && drift === 'none' && (save.node?.stat.numChildren ?? 0) > 0;
   const scope = offersSubtree ? chosenScope : 'znode';
@@ -112,41 +104,28 @@ export function SaveAclDialog({ cluster, kept, edit, target, onPlan, onClose }: 
     });
   };
   return (
-    <SaveDialog
+    <DraftReview
       // The job's dialog asks for approval.
       save={isSingle ? save : { ...save, submission: { ...save.submission, mode: 'direct' } }}
       edit={edit}
       current={current}
       merge={merge}
-      size="medium"
+      advice={advice}
       texts={{
-        title: t('save.title'),
-        description: isSingle ? t('save.description', { version: String(aversion) }) : t('save.planFirst'),
+        title: t('save.title', { name }),
         deleted: editing('deleted'),
         confirm: !isSingle ? jobs('review') : t(locksOut ? 'lockout.confirm' : 'save.confirm'),
       }}
       isBlocked={current === null || !isComplete(content)}
       instead={locksOut && isSingle ? { label: t('lockout.back'), run: onClose } : undefined}
-      options={offersSubtree && <SaveScopeField scope={scope} change={change} onChange={setScope} />}
-      warnings={
+      options={
         <>
-          {state === 'ready' && !isReady && <WarningNote>{editing('invalid')}</WarningNote>}
-          {locksOut && !wasRefused && <LockoutNote />}
+          {state === 'ready' && !isReady && <Note role="alert" text={editing('invalid')} />}
+          {offersSubtree && <SaveScopeField scope={scope} onChange={setScope} />}
         </>
       }
-      showChange={(before, after, whose) => (
-        <div className="flex flex-col gap-3">
-          <AclChanges before={before} after={after} />
-          {whose === 'mine' && (
-            <AclSummary entries={after} isDraft className="rounded-base bg-sunken px-3 py-2" />
-          )}
-        </div>
-      )}
-      commands={
-        isSingle && (
-          <EquivalentCommands cluster={cluster} commands={() => aclCommands(path, content, aversion)} />
-        )
-      }
+      showChange={(before, after) => <AclChanges before={before} after={after} />}
+      details={isSingle && <CommandLines cluster={cluster} list={aclCommands(path, content, aversion)} />}
       onWrite={isSingle ? write : planJob}
       onContinue={() => {
         kept.keep({ base: { czxid, version: aversion, content: current!.content! }, draft: content });

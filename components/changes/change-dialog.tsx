@@ -1,22 +1,25 @@
 'use client';
 
-import { useContext, useRef, useState, type ComponentType } from 'react';
+import { useContext, useMemo, useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
+import { ReviewDialog } from '@/components/review/review-dialog';
+import { useAdvice } from '@/components/review/use-advice';
 import { Button } from '@/components/ui/button';
 import { actionKindOf, useChangeAction } from '@/components/ui/change-kinds';
-import { ConfirmButton } from '@/components/ui/confirm-button';
 import { CopyRoute } from '@/components/ui/copy-route';
-import { Dialog } from '@/components/ui/dialog';
-import { EquivalentCommands } from '@/components/ui/equivalent-commands';
+import { ShowsDetails } from '@/components/ui/detail';
+import { CommandLines } from '@/components/ui/equivalent-commands';
 import { Skeleton } from '@/components/ui/panel';
 import { PlanContext } from '@/components/ui/plan-offer';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
-import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
+import { reasonMissing } from '@/components/ui/reason-field';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import type { ValueChangeProps } from '@/components/ui/value-change';
-import type { ChangeRow } from '@/lib/api/changes';
+import type { ChangeResponse, ChangeRow } from '@/lib/api/changes';
 import type { JobRequest } from '@/lib/api/jobs';
+import { intendedShape } from '@/lib/data/editing/syntax/shape';
+import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
 import { useChange, useUndo } from '@/lib/queries/changes';
 import { useCluster } from '@/lib/queries/clusters';
 import { useRestoreDeleted } from '@/lib/queries/deleted-subtree';
@@ -47,62 +50,84 @@ export function ChangeDialog({ cluster, id, onClose, onGo, onOpen, onHide, value
   const { query, data, offer, ofSession } = useDetails(cluster, id, mayChange);
   const undo = useDirectUndo(cluster, onClose);
   const plan = usePlan(mayChange, onClose);
-  const close = useRef<HTMLButtonElement>(null);
-  const isDirect = offer?.kind === 'direct';
-  const required = view?.requireReason ?? false;
+  const direct = offer?.kind === 'direct' ? data : undefined;
+  const advice = useUndoAdvice(cluster, direct);
+  const { reason, setReason } = undo;
+  const isReasonRequired = view?.requireReason ?? false;
+  const isReady = !reasonMissing(isReasonRequired, reason);
+  const planned = offer !== null &&
+    offer.kind !== 'direct' &&
+    plan !== null && {
+      label:
+        offer.kind === 'subtree'
+          ? t(offer.more ? 'undo.subtreeOrMore' : 'undo.subtree', { count: offer.count })
+          : t(`undo.${offer.kind}`),
+      run: () => plan(offer.request),
+    };
   return (
-    <Dialog
-      open
-      size="large"
+    <ReviewDialog
       cluster={view}
-      initialFocus={close}
-      onOpenChange={(open) => !open && !undo.isPending && onClose()}
+      focus="cancel"
       title={data === undefined ? t('one') : <Title cluster={cluster} change={data.change} offer={offer} />}
       description={data === undefined ? '\u00a0' : <Subject cluster={cluster} change={data.change} />}
-      footer={
-        <>
-          {data?.change.path.startsWith('/') === true && (
-            <span className="mr-auto flex gap-2">
-              <Button onClick={() => onGo(data.change.path)}>{t('openNode')}</Button>
-              <ChangeMenu cluster={cluster} change={data.change} plan={plan} onHide={onHide} />
-            </span>
-          )}
-          <Button ref={close} onClick={onClose}>
-            {common('close')}
-          </Button>
-          {data !== undefined && isDirect && (
-            <ConfirmButton
-              cluster={view}
-              busy={undo.isPending}
-              disabled={reasonMissing(required, undo.reason)}
-              onClick={() => undo.run(data.change)}
-            >
-              {t('undo.direct')}
-            </ConfirmButton>
-          )}
-          {offer !== null && offer.kind !== 'direct' && plan !== null && (
-            <PlanButton offer={offer} plan={plan} />
-          )}
-        </>
+      advice={advice}
+      onParentAcl={
+        plan === null
+          ? undefined
+          : () =>
+              plan({ kind: 'change', change: { op: 'undo', path: data!.change.path, id }, parentAcl: true })
       }
-    >
-      <div className="flex flex-col gap-3">
-        {query.error !== null && <ErrorNote error={query.error} onRetry={() => void query.refetch()} />}
-        {undo.error !== null && <ErrorNote error={undo.error} />}
-        {data === undefined ? (
-          query.error === null && <Skeleton className="h-64" />
-        ) : (
+      submission={direct && { mode: 'direct', reason, setReason, isReasonRequired, isReady }}
+      details={direct && <CommandLines cluster={view!} list={undoCommands(direct)} />}
+      error={undo.error}
+      isBusy={undo.isPending}
+      confirm={direct === undefined ? null : { label: t('undo.direct'), run: () => undo.run(direct.change) }}
+      cancel={{ label: common('close'), run: onClose }}
+      instead={planned && { ...planned, tone: 'primary' }}
+      actions={
+        data?.change.path.startsWith('/') === true && (
           <>
-            <ChangeFacts cluster={cluster} data={data} valueChange={valueChange} />
-            <UndoFacts data={data} offer={offer} />
-            {isDirect && <ReasonField required={required} value={undo.reason} onChange={undo.setReason} />}
-            {isDirect && <EquivalentCommands cluster={view} commands={() => undoCommands(data)} />}
+            <Button onClick={() => onGo(data.change.path)}>{t('openNode')}</Button>
+            <ChangeMenu cluster={cluster} change={data.change} plan={plan} onHide={onHide} />
+          </>
+        )
+      }
+      options={
+        data && (
+          <>
             <SameClient cluster={cluster} change={data.change} page={ofSession} onOpen={onOpen} plan={plan} />
             <Readers cluster={cluster} change={data.change} />
           </>
+        )
+      }
+      onClose={onClose}
+    >
+      <div data-wide className="flex flex-col gap-3">
+        {query.error !== null && <ErrorNote error={query.error} onRetry={() => void query.refetch()} />}
+        {data === undefined ? (
+          query.error === null && <Skeleton className="h-64" />
+        ) : (
+          <ShowsDetails value>
+            <ChangeFacts cluster={cluster} data={data} valueChange={valueChange} />
+            <UndoFacts data={data} offer={offer} />
+          </ShowsDetails>
         )}
       </div>
-    </Dialog>
+    </ReviewDialog>
+  );
+}
+
+function useUndoAdvice(cluster: string, data: ChangeResponse | undefined) {
+  const [op, path = ''] = [data?.undo.does, data?.change.path];
+  const { acl, data: value } = data?.before ?? {};
+  const text = useMemo(
+    () => (op === 'set' || op === 'create') && value && decodeText(fromBase64(value)),
+    [op, value],
+  );
+  return useAdvice(
+    cluster,
+    !op || op === 'quota' ? [] : [{ op, path, acl: acl ?? undefined }],
+    text ? [{ path, text, shape: intendedShape(text) }] : [],
   );
 }
 
@@ -165,21 +190,5 @@ function Subject({ cluster, change }: { readonly cluster: string; readonly chang
     <span className="font-mono wrap-anywhere">
       <ReadablePath path={change.path} />
     </span>
-  );
-}
-
-interface PlanButtonProps {
-  readonly offer: Exclude<UndoOffer, { kind: 'direct' }>;
-  readonly plan: Plan;
-}
-
-function PlanButton({ offer, plan }: PlanButtonProps) {
-  const t = useTranslations('journal.undo');
-  return (
-    <Button tone="primary" onClick={() => plan(offer.request)}>
-      {offer.kind === 'subtree'
-        ? t(offer.more ? 'subtreeOrMore' : 'subtree', { count: offer.count })
-        : t(offer.kind)}
-    </Button>
   );
 }

@@ -54,6 +54,10 @@ export function outcomeOf(error: unknown): 'applied' | 'outdated' | 'unknown' | 
   return isApiError(error, 'OUTCOME_UNKNOWN') && found !== 'notApplied' ? 'unknown' : 'failed';
 }
 
+/** The write was applied, or may have been. */
+export const isFinal = (error: unknown): boolean =>
+  outcomeOf(error) === 'unknown' || isApiError(error, 'RECREATED_DURING_WRITE');
+
 const stateOf = (node: NodeResponse | null): string =>
   `${node?.stat.czxid} ${node?.stat.version} ${node?.stat.aversion}`;
 

@@ -6,6 +6,7 @@ import { useToast } from '@/components/ui/toast';
 import type { UndoBlock } from '@/lib/api/changes';
 import { ApiError } from '@/lib/api/errors';
 import { useUndo } from '@/lib/queries/changes';
+import { useNamedCluster } from '@/lib/queries/clusters';
 
 export interface SavedChange {
   readonly title: string;
@@ -24,6 +25,8 @@ export function useSavedToast(cluster: string): (saved: SavedChange) => void {
   const blocks = useTranslations('journal.undo.blocks');
   const toast = useToast();
   const { mutateAsync } = useUndo(cluster);
+  // This undo has no review, so a stray key must not run it on production.
+  const isUndo = useNamedCluster(cluster)?.production === false;
   const undo = async (
     id: NonNullable<SavedChange['change']>,
     { path, reason }: SavedChange,
@@ -45,7 +48,7 @@ export function useSavedToast(cluster: string): (saved: SavedChange) => void {
   return (saved) => {
     const { title, path, change } = saved;
     const action =
-      change === null ? undefined : { label: t('action'), onClick: () => void undo(change, saved) };
+      change === null ? undefined : { label: t('action'), onClick: () => void undo(change, saved), isUndo };
     toast({
       tone: 'good',
       title,

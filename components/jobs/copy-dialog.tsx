@@ -86,7 +86,14 @@ export function CopyDialog(props: CopyDialogProps) {
   const into = paths.length > 1;
   const fault = destinationFault(intent, to);
   const kind = isMove ? 'moveTree' : 'copyTree';
-  const request: CopyRequest = { kind, from: { ...from, paths: [...paths] }, to, into, parents: true };
+  const request: CopyRequest = {
+    kind,
+    from: { ...from, paths: [...paths] },
+    to,
+    into,
+    parents: true,
+    parentAcl: !isMove,
+  };
   const fields = (
     <>
       {source !== undefined && !intent.isSameCluster && (
@@ -103,7 +110,7 @@ export function CopyDialog(props: CopyDialogProps) {
       )}
       <Field
         label={t(into ? 'into' : 'to')}
-        help={fault === 'same' ? t('toSame') : t(isMove ? 'moveNote' : 'copyNote')}
+        help={fault === 'same' ? t('toSame') : undefined}
         error={fault === 'wrong' ? t('toWrong') : undefined}
       >
         <Input

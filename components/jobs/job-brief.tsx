@@ -1,39 +1,32 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import { SystemWarnings } from '@/components/lenses/system-warnings';
+import { AdviceNotes } from '@/components/review/advice-notes';
+import { ChangeGroups } from '@/components/review/change-groups';
 import { Link } from '@/components/ui/link';
+import type { Advice } from '@/lib/api/advice';
+import { withPlanFacts } from '@/lib/api/advice-rules';
 import type { JobView } from '@/lib/api/jobs';
 import { pagePaths } from '@/lib/queries/paths';
-import { JobFacts } from './job-facts';
+import { PlanSize } from './job-facts';
+import { JobNotes } from './job-notes';
 import { JobProgress } from './job-progress';
-import { PathList } from './path-list';
-import { SkippedChildren } from './skipped-children';
 
-/** Shows a plan or its progress in the terminal. */
-export function JobBrief({ view }: { readonly view: JobView }) {
+/** Shows a review or a job's progress in the terminal. A direct write has no job. */
+export function JobBrief({ job, advice }: { readonly job?: JobView; readonly advice?: Advice }) {
   const t = useTranslations('terminal');
-  if (view.state !== 'planned')
-    return (
-      <div className="flex flex-col gap-2">
-        <JobProgress view={view} />
-        <SkippedChildren view={view} />
-      </div>
-    );
+  if (advice === undefined) return <JobProgress view={job!} />;
   return (
-    <div className="flex flex-col gap-2">
-      {view.ops.delete > 0 && <SystemWarnings cluster={view.cluster} path={view.path} />}
-      <JobFacts view={view} />
-      {view.items > 0 && (
-        <div>
-          <p className="text-ink-2">{t('planned')}</p>
-          <PathList label={t('planned')} paths={view.sample.map(({ path }) => ({ path, note: null }))} />
-          {view.items > view.sample.length && t('more', { count: view.items - view.sample.length })}
-        </div>
+    <div data-review className="flex flex-col gap-2">
+      <ChangeGroups groups={advice.groups} />
+      {job && <PlanSize view={job} />}
+      <AdviceNotes advice={withPlanFacts(advice, job)} />
+      {job && <JobNotes view={job} />}
+      {job && (
+        <Link href={pagePaths.jobs(job.cluster, job.id)} className="link w-fit">
+          {t('openPlan')}
+        </Link>
       )}
-      <Link href={pagePaths.jobs(view.cluster, view.id)} className="link w-fit">
-        {t('openPlan')}
-      </Link>
     </div>
   );
 }

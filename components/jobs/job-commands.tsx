@@ -1,7 +1,7 @@
 'use client';
 
 import { Skeleton } from '@/components/ui/panel';
-import { CommandDetails, CommandLines } from '@/components/ui/equivalent-commands';
+import { CommandLines } from '@/components/ui/equivalent-commands';
 import { ErrorNote } from '@/components/ui/states';
 import type { ClusterView } from '@/lib/api/clusters';
 import { useJobCommands } from '@/lib/queries/jobs';
@@ -11,12 +11,8 @@ interface JobCommandsProps {
   readonly id: string;
 }
 
-function Loaded({ cluster, id }: JobCommandsProps) {
+export function JobCommands({ cluster, id }: JobCommandsProps) {
   const { data, error, refetch } = useJobCommands(cluster.id, id);
   if (error !== null) return <ErrorNote error={error} onRetry={() => void refetch()} />;
   return data === undefined ? <Skeleton className="h-20" /> : <CommandLines cluster={cluster} list={data} />;
-}
-
-export function JobCommands(props: JobCommandsProps) {
-  return <CommandDetails>{() => <Loaded {...props} />}</CommandDetails>;
 }

@@ -1,16 +1,13 @@
 'use client';
 
-import { useQueries } from '@tanstack/react-query';
 import { useEffect, useEffectEvent, useRef, useState, type ComponentType } from 'react';
-import { SystemWarnings } from '@/components/lenses/system-warnings';
 import type { ClusterView } from '@/lib/api/clusters';
 import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
-import { lensWarningsQuery } from '@/lib/queries/lenses';
 import { useJobEnd, usePlannedJob } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { JobWindow, type RequestForm } from './job-window';
-import { pathsToWarnAbout, subjectOfRequest } from './request-subject';
+import { subjectOfRequest } from './request-subject';
 import { useEarlyConfirm } from './use-early-confirm';
 import { offersUndo, useJobToasts } from './use-job-toasts';
 
@@ -21,7 +18,7 @@ export interface JobDialogProps {
   readonly backupAt?: number;
   /** The user confirmed before the dialog had the focus. */
   readonly isConfirmed?: boolean;
-  /** A confirmed job shows no dialog, unless it is slow, fails or needs a review. It checks for watchers instead. */
+  /** A confirmed job shows no dialog, unless it fails or needs a review. It checks for watchers instead. */
   readonly isQuiet?: boolean;
   readonly form?: RequestForm;
   readonly onClose: () => void;
@@ -35,17 +32,23 @@ export interface JobDialogProps {
   readonly onUndone?: () => void;
 }
 
+/** What the user chose in the review. */
+interface Choice extends Pick<JobView, 'exposed'> {
+  readonly options?: { readonly parentAcl?: boolean; readonly asItIs?: true };
+  readonly revision?: string;
+}
+
 /** Shows the plan first. Nothing changes until the user confirms. */
 export function JobDialog(props: JobDialogProps) {
-  const { cluster, request, backupAt, form, isQuiet = false, onClose, onBack, onDone, onUndone } = props;
+  const { cluster, backupAt, form, isQuiet = false, onClose, onBack, onDone, onUndone } = props;
   const toasts = useJobToasts();
   const revision = form?.revision ?? '';
+  const [isShown, setShown] = useState(!isQuiet);
+  const [choice, setChoice] = useState<Choice>({});
+  const request = { ...props.request, ...choice.options } as JobRequest;
   const job = usePlannedJob(cluster.id, form?.isValid === false ? null : request, revision);
   const { view, step, error, drop } = job;
-  const scope = { warnedPaths: pathsToWarnAbout(request, cluster.id), checksWatchers: isQuiet };
-  const areWarningsRead = useQueries({
-    queries: scope.warnedPaths.map((path) => lensWarningsQuery(cluster.id, path)),
-  }).every(({ isPending, failureCount }) => !isPending || failureCount > 0);
+  const scope = { checksWatchers: isQuiet };
   const hasFailed = error !== null || ['failed', 'cancelled', 'interrupted'].includes(view?.state ?? '');
   const early = useEarlyConfirm({
     view,
@@ -81,17 +84,25 @@ export function JobDialog(props: JobDialogProps) {
     early.forget();
     job.plan(next);
   };
+  const choose = (options: NonNullable<Choice['options']>): void => {
+    const exposed = view?.exposed ?? choice.exposed;
+    setChoice({
+      options: { ...choice.options, ...options },
+      revision,
+      exposed: exposed && { ...exposed, isProtected: options.parentAcl === true },
+    });
+    plan({ ...request, ...options } as JobRequest);
+  };
   // The user reviews the new plan, so it may cover a znode that was recreated.
   const planAgain = () => plan(request.kind === 'deleteTree' ? { ...request, czxid: undefined } : request);
   const needsUser = hasFailed || step.isError || form?.isValid === false || Boolean(early.review?.reason);
-  if (!useIsShown(isQuiet, needsUser)) return null;
-  // A plan is not offered without its warnings, or while it is checked for an earlier confirmation.
-  const isHeld = view?.state === 'planned' && (!areWarningsRead || early.isWaiting);
+  if (needsUser && !isShown) setShown(true);
+  if (!isShown) return null;
   return (
     <JobWindow
       cluster={cluster}
       subject={view ?? subjectOfRequest(request, cluster.id, backupAt)}
-      view={isHeld ? { ...view, state: 'planning' } : view}
+      view={view}
       step={step}
       error={error}
       early={early}
@@ -101,7 +112,7 @@ export function JobDialog(props: JobDialogProps) {
       onBack={onBack && leave(onBack)}
       reason={props.reason}
       onPlan={planAgain}
-      onStore={request.kind === 'import' ? () => plan({ ...request, asItIs: true }) : null}
+      onStore={request.kind === 'import' ? () => choose({ asItIs: true }) : null}
       onUndo={
         view !== undefined && offersUndo(view)
           ? leave(() => {
@@ -111,24 +122,10 @@ export function JobDialog(props: JobDialogProps) {
           : null
       }
       valueChange={props.valueChange}
-      warnings={scope.warnedPaths.map((path) => (
-        <SystemWarnings key={path} cluster={cluster.id} path={path} />
-      ))}
+      exposed={choice.revision === revision && !hasFailed ? choice.exposed : undefined}
+      onParentAcl={(parentAcl) => choose({ parentAcl })}
     />
   );
-}
-
-const quietMs = 2_000;
-
-/** A quiet job shows its dialog once it needs the user or takes long, and from then on. */
-function useIsShown(isQuiet: boolean, needsUser: boolean): boolean {
-  const [isShown, setShown] = useState(!isQuiet);
-  if (needsUser && !isShown) setShown(true);
-  useEffect(() => {
-    const timer = setTimeout(() => setShown(true), quietMs);
-    return () => clearTimeout(timer);
-  }, []);
-  return isShown;
 }
 
 /** Ignores the trial unmount of React's development mode. */

@@ -3,13 +3,13 @@
 import { Eye } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
+import { PathList } from '@/components/review/path-list';
 import { Button } from '@/components/ui/button';
 import { ReadingNotes } from '@/components/ui/reading-notes';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote } from '@/components/ui/states';
 import type { JobEffects as Effects } from '@/lib/api/jobs';
 import { useJobEffects } from '@/lib/queries/jobs';
-import { PathList } from './path-list';
 
 interface JobEffectsProps {
   readonly cluster: string;

@@ -2,7 +2,6 @@
 
 import { useTranslations } from 'use-intl';
 import { Field, Input } from '@/components/ui/input';
-import { SubmitFields } from '@/components/ui/submit-fields';
 import { Switch } from '@/components/ui/switch';
 import { TypedField } from '@/components/ui/typed-field';
 import { jobKindOf } from '@/lib/api/job-kinds';
@@ -14,7 +13,7 @@ interface RunFieldsProps {
   readonly form: JobForm;
 }
 
-/** The confirmations and the reason that a plan needs before it runs or is submitted for approval. */
+/** The confirmations that a plan needs before it runs or is submitted for approval. */
 export function RunFields({ view, form }: RunFieldsProps) {
   const t = useTranslations('jobs');
   const { expected, enter } = form;
@@ -31,7 +30,6 @@ export function RunFields({ view, form }: RunFieldsProps) {
         onChange={(typed) => enter({ typed })}
         help={jobKindOf(view.kind).isDeletion ? undefined : t('confirmHelp', { count: view.ops.delete })}
       />
-      <SubmitFields submission={form.submission} />
     </>
   );
 }

@@ -149,7 +149,7 @@ function Item({ item, isOver, withOp, isOpen, onOpen, children }: ItemProps) {
   const Icon = isOpen ? ChevronDown : ChevronRight;
   const label = (
     <>
-      {withOp && <span className="shrink-0 text-xs text-ink-3">{t(`ops.${item.op}`)}</span>}
+      {withOp && <span className="shrink-0 text-xs text-ink-3">{t(`items.kinds.${item.op}`)}</span>}
       <span className="min-w-0 font-mono text-xs break-all">
         <ReadablePath path={item.path} />
       </span>

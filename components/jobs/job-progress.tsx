@@ -1,13 +1,15 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { Note } from '@/components/review/note';
+import { PathList } from '@/components/review/path-list';
 import { useDisplay } from '@/components/ui/display';
+import { Skeleton } from '@/components/ui/panel';
 import { SpeedNote } from '@/components/ui/speed-note';
 import { formatNumber } from '@/lib/base/format';
 import { useCodeText } from '@/components/ui/use-code-text';
 import type { JobView } from '@/lib/api/jobs';
 import { ProgressBar } from '@/components/ui/progress-bar';
-import { ReadablePath } from '@/components/ui/readable-path';
 import { endedPartly, isPartialCopy } from './job-subject';
 import { useFaultText } from './use-fault-text';
 
@@ -36,16 +38,14 @@ export function JobProgress({ view }: { readonly view: JobView }) {
   return (
     <div className="flex flex-col gap-2">
       {view.error !== null && (
-        <p role="alert" className="rounded-base bg-danger-soft px-3 py-2 break-words text-danger-text">
-          <span className="block font-medium">
-            {view.error.storable === true ? t('storable') : codeText(view.error.code)}
-          </span>
-          {view.error.message}
-        </p>
+        <Note
+          role="alert"
+          tone="danger"
+          text={view.error.storable === true ? t('storable') : (codeText(view.error.code) ?? t('unfinished'))}
+          next={view.error.message}
+        />
       )}
-      {isPartialCopy(view) && !view.isUndone && (
-        <p className="rounded-base bg-warn-soft px-3 py-2 text-warn-text">{t('partialCopy')}</p>
-      )}
+      {isPartialCopy(view) && !view.isUndone && <Note text={t('partialCopy')} />}
       {view.items > 0 && (
         <ProgressBar label={t('progress')} value={view.done + (view.skipped?.znodes ?? 0)} max={view.total} />
       )}
@@ -53,24 +53,34 @@ export function JobProgress({ view }: { readonly view: JobView }) {
         {endedPartly(view) ? t('partialStatus', counts) : status}
         {notAttempted > 0 && <> {t('notAttempted', { count: notAttempted, faults: view.faultCount })}</>}
       </p>
-      {view.unanswered > 0 && (
-        <p className="rounded-base bg-warn-soft px-3 py-2 text-warn-text">
-          {t('unanswered', { count: view.unanswered })}
-        </p>
-      )}
+      {view.unanswered > 0 && <Note text={t('unanswered', { count: view.unanswered })} />}
       <SpeedNote speed={view.speed} unit="changes" />
       {view.faults.length > 0 && (
-        <ul aria-label={t('faults')} className="max-h-40 overflow-auto text-xs" tabIndex={0}>
-          {view.faults.map((fault, index) => (
-            <li key={`${index} ${fault.path}`} className="border-b border-line py-1">
-              <span className="font-mono break-all">
-                <ReadablePath path={fault.path} />
-              </span>
-              <span className="block text-danger-text">{faultText(fault)}</span>
-            </li>
-          ))}
-        </ul>
+        <PathList
+          label={t('faults')}
+          paths={view.faults.map((fault) => ({ path: fault.path, note: faultText(fault) }))}
+        />
       )}
+    </div>
+  );
+}
+
+/** Shows the progress of planning: the znodes read so far, and the total if it is known. */
+export function Planning({ read, expected, speed }: Pick<JobView, 'read' | 'expected' | 'speed'>) {
+  const t = useTranslations('jobs');
+  const { locale } = useDisplay();
+  const counts = { read: formatNumber(read, locale), expected: formatNumber(expected ?? 0, locale) };
+  return (
+    <div className="flex flex-col gap-2 text-sm text-ink-2">
+      <p role="status" className="tnum">
+        {t(expected === null ? 'planning' : 'planningOf', counts)}
+      </p>
+      {expected === null ? (
+        <Skeleton className="h-4 w-2/3" />
+      ) : (
+        <ProgressBar label={t('progress')} value={Math.min(read, expected)} max={expected} />
+      )}
+      <SpeedNote speed={speed} />
     </div>
   );
 }

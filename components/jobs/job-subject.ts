@@ -38,7 +38,6 @@ export function purposeOf({ cluster, kind, path, copy, undoes, restoredTo, ops }
  */
 export function shownCountOf(subject: JobSubject, total: number): number {
   const purpose = purposeOf(subject);
-  if (['moveTree', 'import', 'restoreBackup', 'restoreTime'].includes(purpose)) return total;
   const { create = 0, counter = 0, finalAcl = 0 } = subject.ops ?? {};
   if (purpose === 'create' || purpose === 'restoreDeleted') return create;
   if (purpose === 'copyTree') return create - (subject.newParents?.length ?? 0);
@@ -49,6 +48,10 @@ export function shownCountOf(subject: JobSubject, total: number): number {
 export function isAhead({ state }: Pick<JobSubject, 'state'>): boolean {
   return state === undefined || state === 'planning' || state === 'planned' || state === 'waiting';
 }
+
+/** Whether the plan is complete, and all or a part of it can still run. */
+export const mayRun = ({ state, resumable }: JobView): boolean =>
+  state === 'planned' || state === 'waiting' || resumable;
 
 /** Whether the job ran to its end, and did only a part of its work. It is then neither done nor failed. */
 export const endedPartly = ({ state, isPartial }: JobView): boolean =>

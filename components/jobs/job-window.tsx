@@ -1,28 +1,34 @@
 'use client';
 
-import type { ComponentType, FormEvent, ReactNode } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { Dialog } from '@/components/ui/dialog';
+import { ChangeGroups } from '@/components/review/change-groups';
+import { ReviewDialog } from '@/components/review/review-dialog';
+import { useAdvice } from '@/components/review/use-advice';
+import { Detail } from '@/components/ui/detail';
 import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
+import type { Advice } from '@/lib/api/advice';
+import { withPlanFacts } from '@/lib/api/advice-rules';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import type { JobView } from '@/lib/api/jobs';
-import { useDownloads } from '@/lib/queries/download';
+import { useDownloads, type Downloads } from '@/lib/queries/download';
 import type { useJobStep } from '@/lib/queries/jobs';
+import { AclChangeFacts } from './acl-change-facts';
 import { AclClients } from './acl-clients';
 import { JobApproval, JobProposal } from './job-approval';
+import { FileLink, useJobButtons, type JobActions } from './job-buttons';
 import { JobCommands } from './job-commands';
 import { JobEffects } from './job-effects';
-import { JobFacts, Planning } from './job-facts';
+import { PlanMethod, PlanSize } from './job-facts';
 import { CommentField, RunFields } from './job-fields';
-import { JobFooter, type JobActions } from './job-footer';
 import { JobItems } from './job-items';
-import { JobProgress } from './job-progress';
-import { isAhead, type JobSubject } from './job-subject';
+import { JobNotes } from './job-notes';
+import { JobProgress, Planning } from './job-progress';
+import { isAhead, mayRun, type JobSubject } from './job-subject';
 import { JobTargets } from './job-targets';
 import { UndoScope } from './undo-scope';
-import { useJobFocus } from './use-job-focus';
 import { useJobForm, type JobForm } from './use-job-form';
 import { useJobTitle } from './use-job-words';
 
@@ -36,7 +42,9 @@ export interface JobWindowProps extends JobActions {
   readonly onRetry: () => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
   readonly reason?: string | undefined;
-  readonly warnings?: ReactNode;
+  readonly onParentAcl?: (isUsed: boolean) => void;
+  /** Keeps that choice on the screen while the job is planned again. */
+  readonly exposed?: JobView['exposed'];
   readonly requestForm?: RequestForm | undefined;
 }
 
@@ -54,108 +62,144 @@ export interface RequestForm {
 
 /** Shows a job from its plan to its report. */
 export function JobWindow(props: JobWindowProps) {
-  const { cluster, subject, view, step, error, early, requestForm, onRetry, onClose } = props;
+  const { cluster, subject, step, error, early, requestForm } = props;
   const t = useTranslations('jobs');
   const downloads = useDownloads();
-  const form = useJobForm(cluster, view, step, props.reason);
-  const title = useJobTitle(subject);
-  const reason = view?.state === 'planned' ? early?.review?.reason : null;
-  // Somebody who follows a link to another's plan must not run it by accident.
-  const offersRun = early !== undefined || (view?.kind === 'restore' && view.proposal === undefined);
-  const { body, initialFocus, submit } = useJobFocus(
-    `${view?.id} ${view?.state} ${reason}`,
-    offersRun,
-    Boolean(reason),
+  const loaded = useAdvice(
+    cluster.id,
+    props.view && mayRun(props.view) && props.view.items > 0 ? props.view.id : [],
   );
+  // A new plan is not offered without its advice, or while it is checked for an earlier confirmation.
+  const isHeld =
+    early !== undefined && props.view?.state === 'planned' && (loaded.isPending || early.isWaiting);
+  const view = isHeld ? { ...props.view!, state: 'planning' as const } : props.view;
+  const plan = view?.state === 'planning' ? undefined : view;
+  const form = useJobForm(cluster, view, step, props.reason);
+  const isPlanning =
+    view === undefined ? error === null && requestForm?.isValid !== false : plan === undefined;
+  const buttons = useJobButtons({ ...props, view, form, isPlanning });
+  const reason = view?.state === 'planned' ? early?.review?.reason : null;
   const hasBegun =
     view !== undefined && (view.state === 'running' || view.done > 0 || view.approval !== null);
   const fields = hasBegun ? undefined : requestForm?.fields;
-  const onSubmit = (event: FormEvent): void => {
-    event.preventDefault();
-    submit();
-  };
-  const isPlanning =
-    view === undefined ? error === null && requestForm?.isValid !== false : view.state === 'planning';
+  // Somebody who follows a link to another's plan must not run it by accident.
+  const offersRun =
+    !view?.mayDecide && (early !== undefined || (view?.kind === 'restore' && view.proposal === undefined));
+  const advice =
+    plan === undefined
+      ? { ...loaded, isPending: false, exposed: props.exposed }
+      : withPlanFacts(loaded, plan);
   return (
-    <Dialog
-      open
-      size={requestForm === undefined ? 'large' : 'medium'}
+    <ReviewDialog
+      {...buttons}
       cluster={cluster}
-      onOpenChange={(open) => !open && onClose()}
-      title={<span className="wrap-anywhere">{title}</span>}
-      initialFocus={initialFocus}
-      onSubmit={early && submit}
-      losesInput={hasBegun ? false : undefined}
-      footer={
-        <JobFooter
-          {...props}
-          form={form}
-          busy={step.isPending}
-          linkTo={downloads.linkTo}
-          isPlanning={isPlanning}
-        />
+      title={useJobTitle(subject)}
+      advice={advice}
+      onParentAcl={hasBegun ? undefined : props.onParentAcl}
+      options={plan && <JobOptions {...props} view={plan} form={form} />}
+      submission={form.canRun ? form.submission : undefined}
+      details={
+        plan !== undefined &&
+        plan.items > 0 && <JobDetails {...props} view={plan} form={form} linkTo={downloads.linkTo} />
       }
+      startsDetailed={
+        plan !== undefined &&
+        (plan.mayDecide || plan.proposal !== undefined || (early === undefined && !isAhead(plan)))
+      }
+      error={form.error ?? downloads.error}
+      isBusy={form.isBusy}
+      focus={!offersRun || !(buttons.confirm ?? fields) ? 'cancel' : reason ? 'confirm' : 'request'}
+      losesInput={hasBegun ? false : undefined}
+      staysOpen={fields !== undefined}
+      onClose={props.onClose}
     >
-      <div ref={body} className="flex flex-col gap-3">
-        {reason && (
-          <p
-            role="alert"
-            className="rounded-base bg-accent-soft px-3 py-2 text-sm font-medium text-accent-text"
-          >
-            {t(`notRun.${reason === 'ephemerals' && view?.kind === 'moveTree' ? 'split' : reason}`)}
-          </p>
-        )}
-        {fields !== undefined && (
-          <form className="flex flex-col gap-3" onSubmit={onSubmit}>
-            {fields}
-          </form>
-        )}
-        {fields === undefined && view?.copy && <JobTargets cluster={cluster} copy={view.copy} />}
-        {subject !== undefined && <UndoScope cluster={cluster.id} subject={subject} />}
-        {view?.state !== 'done' && props.warnings}
-        {error !== null && <ErrorNote error={error} onRetry={onRetry} />}
-        {(isApiError(error, 'NODE_EXISTS') || view?.error?.code === 'NODE_EXISTS') && requestForm?.ifTaken}
-        {isPlanning && (
-          <Planning read={view?.read ?? 0} expected={view?.expected ?? null} speed={view?.speed} />
-        )}
-        {view !== undefined && view.state !== 'planning' && <JobBody {...props} view={view} form={form} />}
-        {[step.error, form.decision.error, downloads.error].map(
-          (failure, index) => failure !== null && <ErrorNote key={index} error={failure} />,
-        )}
-      </div>
-    </Dialog>
+      {reason && (
+        <p role="alert" className="font-medium text-accent-text">
+          {t(
+            `notRun.${reason === 'watchers' ? reason : reason === 'ephemerals' && view?.kind === 'moveTree' ? 'split' : 'plan'}`,
+          )}
+        </p>
+      )}
+      {fields ?? (view?.copy && <JobTargets cluster={cluster} copy={view.copy} />)}
+      {subject !== undefined && <UndoScope cluster={cluster.id} subject={subject} />}
+      {error !== null && (
+        <ErrorNote error={error} onRetry={isApiError(error, 'NODE_EXISTS') ? undefined : props.onRetry} />
+      )}
+      {(isApiError(error, 'NODE_EXISTS') || view?.error?.code === 'NODE_EXISTS') && requestForm?.ifTaken}
+      {isPlanning && (
+        <Planning read={view?.read ?? 0} expected={view?.expected ?? null} speed={view?.speed} />
+      )}
+      {plan && <JobChange view={plan} advice={advice} />}
+    </ReviewDialog>
   );
 }
 
-function JobBody({
-  cluster,
+function JobChange({
   view,
-  form,
-  early,
-  valueChange,
-}: JobWindowProps & { readonly view: JobView; readonly form: JobForm }) {
+  advice: { groups, unchecked },
+}: {
+  readonly view: JobView;
+  readonly advice: Advice;
+}) {
   const t = useTranslations('jobs');
-  const { id, state, items, approval } = view;
+  const { state, approval, ops } = view;
   const wasDeclined = state === 'refused' || (state === 'cancelled' && approval?.decided === null);
+  const listed = groups.reduce((sum, { paths }) => sum + paths.length, 0);
+  const isCut = listed > 0 && listed < ops.create + ops.set + ops.acl + ops.delete;
+  const isOneLine = view.items === 1 && view.unchanged === 0 && Boolean(groups[0]?.value ?? groups[0]?.acl);
   return (
     <>
       <JobProposal view={view} />
       <JobApproval view={view} />
-      {/* Progress and failures come first, because the plan can be long. */}
       {!isAhead(view) && !wasDeclined && <JobProgress view={view} />}
-      {/* A job that failed before it had any items shows only its error. */}
-      {(items > 0 || view.error === null) && <JobFacts view={view} />}
-      {(form.canRun || state === 'waiting') && view.aclChange !== undefined && (
-        <AclClients key={`clients ${id}`} cluster={cluster.id} id={id} paths={view.aclChange.paths} />
+      {isAhead(view) && (
+        <>
+          <ChangeGroups
+            groups={groups}
+            path={['deleteTree', 'change'].includes(view.kind) ? view.path : undefined}
+          />
+          {!isOneLine && <PlanSize view={view} />}
+          {(isCut || groups.some(({ value }) => value?.isPartial)) && (
+            <p className="text-xs text-ink-2">{t('cut')}</p>
+          )}
+          {unchecked > 0 && <p className="text-xs text-ink-2">{t('unchecked', { count: unchecked })}</p>}
+        </>
       )}
-      {items > 0 && <JobItems cluster={cluster.id} view={view} valueChange={valueChange} />}
+      {view.aclChange !== undefined && <AclChangeFacts facts={view.aclChange} />}
+    </>
+  );
+}
+
+type PartProps = JobWindowProps & { readonly view: JobView; readonly form: JobForm };
+
+function JobOptions({ cluster, view, form, early }: PartProps) {
+  const { id, aclChange } = view;
+  const effects = early?.review?.effects;
+  return (
+    <>
+      {/* A job that failed before it had any items shows only its error. */}
+      {(view.items > 0 || view.error === null) && <JobNotes view={view} />}
+      {(form.canRun || view.state === 'waiting') && aclChange !== undefined && (
+        <AclClients key={`clients ${id}`} cluster={cluster.id} id={id} paths={aclChange.paths} />
+      )}
       {(form.canRun || view.mayDecide) && view.ops.delete > 0 && (
-        <JobEffects key={id} cluster={cluster.id} id={id} known={early?.review?.effects} />
+        <Detail unless={effects !== undefined}>
+          <JobEffects key={id} cluster={cluster.id} id={id} known={effects} />
+        </Detail>
       )}
       {form.canRun && <RunFields view={view} form={form} />}
       {view.mayDecide && <CommentField form={form} />}
-      {state === 'planned' && items > 0 && <JobCommands cluster={cluster} id={id} />}
-      {state === 'running' && <p className="text-xs text-ink-3">{t('goesOn')}</p>}
     </>
+  );
+}
+
+function JobDetails({ cluster, view, valueChange, linkTo }: PartProps & Pick<Downloads, 'linkTo'>) {
+  return (
+    <div data-wide className="flex flex-col gap-3">
+      <JobItems cluster={cluster.id} view={view} valueChange={valueChange} />
+      {mayRun(view) && <PlanMethod view={view} />}
+      {view.state === 'planned' && <JobCommands cluster={cluster} id={view.id} />}
+      <FileLink view={view} linkTo={linkTo} />
+    </div>
   );
 }

@@ -1,9 +1,7 @@
 'use client';
 
 import type { ComponentType } from 'react';
-import { SystemWarnings } from '@/components/lenses/system-warnings';
 import type { ClusterView } from '@/lib/api/clusters';
-import { jobKindOf } from '@/lib/api/job-kinds';
 import { useJob, useJobStep } from '@/lib/queries/jobs';
 import { useJobEnd } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -38,11 +36,6 @@ export function OpenedJob({ cluster, id, onClose, onUndo, valueChange }: OpenedJ
       onStore={null}
       onUndo={onUndo && (() => onUndo(id))}
       valueChange={valueChange}
-      warnings={
-        (view?.state === 'planned' || view?.state === 'waiting') &&
-        view.roots === 1 &&
-        jobKindOf(view.kind).warnsWhenOpened && <SystemWarnings cluster={cluster.id} path={view.path} />
-      }
     />
   );
 }

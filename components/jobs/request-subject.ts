@@ -4,11 +4,8 @@ import type { JobSubject } from './job-subject';
 
 /** What the dialog shows of a request before its plan arrives. */
 
-const warnedMax = 3;
-
 interface RequestPaths<Request> {
   readonly titlePaths: (request: Request) => readonly string[];
-  readonly warnedPaths: (request: Request, cluster: string) => readonly string[];
 }
 
 /** A kind whose functions do not fit its request fails to compile here. */
@@ -39,7 +36,3 @@ export function subjectOfRequest(
     ? undefined
     : { cluster, kind, path, roots: paths.length, ...originOf(request, backupAt) };
 }
-
-/** Returns the first few paths that the job deletes from this cluster, to show warnings for them. */
-export const pathsToWarnAbout = (request: JobRequest, cluster: string): readonly string[] =>
-  requestPathsOf(request.kind).warnedPaths(request, cluster).slice(0, warnedMax);

@@ -64,7 +64,8 @@ export function useJobForm(
     canRun: isRunnable && cluster.refusesChanges === null,
     lacksComment: lacksComment && comment.trim() === '',
     commentRef,
-    decision,
+    isBusy: step.isPending || decision.isPending,
+    error: step.error ?? decision.error,
     run: () =>
       step.mutate({ id, step: 'run', confirm: view && confirmOf(view), allowLockout, without, reason }),
     stop: () => step.mutate({ id, step: 'stop' }),

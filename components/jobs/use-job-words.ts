@@ -1,16 +1,19 @@
 'use client';
 
+import { useQueryClient } from '@tanstack/react-query';
 import { History } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { routeOf, useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
 import { useDisplay } from '@/components/ui/display';
 import { useNow } from '@/components/ui/now';
 import { useReadablePath } from '@/components/ui/readable-path';
+import type { ClustersResponse } from '@/lib/api/clusters';
 import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobView } from '@/lib/api/jobs';
 import { formatTime } from '@/lib/base/format';
 import { visibleName } from '@/lib/base/visible-name';
 import { joinPath, nodeName } from '@/lib/protocol/path';
+import { apiKey } from '@/lib/queries/api';
 import { isAhead, purposeOf, shownCountOf, type JobSubject } from './job-subject';
 
 /** Names a job. Only one that has completed is named in the past tense, like the change that it made. */
@@ -79,6 +82,7 @@ export function useJobTitle(subject: JobSubject | undefined): string {
       : readable(copy?.from.path ?? subject.path);
   return t(`titles.${purpose}`, {
     path,
+    count: subject.state === 'planning' ? 0 : (subject.items ?? 0),
     time: restoredTo === undefined ? '' : formatTime(restoredTo, now, zone),
   });
 }
@@ -91,6 +95,12 @@ export const isPartialMove = ({ kind, ephemeralCount, leftCount }: JobView): boo
 export function useDoneText(): (view: JobView) => { title: string; detail?: string } {
   const t = useTranslations('jobs.done');
   const readable = useReadablePath();
+  const client = useQueryClient();
+  const labelOf = (id: string): string =>
+    client
+      .getQueriesData<ClustersResponse>({ queryKey: apiKey('GET clusters') })
+      .flatMap(([, reply]) => reply?.clusters ?? [])
+      .find((one) => one.id === id)?.label ?? id;
   return (view) => {
     const purpose = purposeOf(view);
     const { copy, path } = view;
@@ -105,7 +115,7 @@ export function useDoneText(): (view: JobView) => { title: string; detail?: stri
     if (isPartialMove(view)) return { title: t('partlyMoved', route), detail: t('stayed') };
     return {
       title: t(purpose, route),
-      detail: isLocal ? undefined : `${copy.from.cluster} → ${view.cluster}`,
+      detail: isLocal ? undefined : `${labelOf(copy.from.cluster)} → ${labelOf(view.cluster)}`,
     };
   };
 }

@@ -5,14 +5,13 @@ import { useTranslations } from 'use-intl';
 import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
 import { CopyButton } from '@/components/ui/values';
-import type { JobView } from '@/lib/api/jobs';
 import type { terminal } from '@/lib/i18n/en/terminal';
 import { CommandError } from '@/lib/shell/words';
-import type { TerminalNote, Output } from './commands/context';
+import type { JobOutput, TerminalNote, Output } from './commands/context';
 import { usages } from './commands/help';
 import type { TerminalEntry } from './commands/terminal';
 
-export type JobBrief = ComponentType<{ readonly view: JobView }>;
+export type JobBrief = ComponentType<JobOutput>;
 
 const mono = 'font-mono whitespace-pre-wrap wrap-anywhere';
 
@@ -58,7 +57,7 @@ function OutputView({ output, jobBrief: Job }: { readonly output: Output; readon
   if ('job' in output)
     return (
       <div className="my-1 max-w-3xl rounded-base border border-line p-2">
-        <Job view={output.job} />
+        <Job {...output} />
       </div>
     );
   if ('note' in output)

@@ -22,7 +22,8 @@ export interface DialogProps {
   readonly description?: ReactNode;
   /** The cluster that the dialog changes. The frame has its colour and name, and production is red. */
   readonly cluster?: DialogCluster;
-  readonly size?: 'small' | 'medium' | 'large' | 'wide';
+  /** `fit` is narrow, unless the content has `data-wide`. */
+  readonly size?: keyof typeof widths;
   /** The buttons at the bottom, with the primary one last. */
   readonly footer?: ReactNode;
   readonly initialFocus?: RefObject<HTMLElement | null>;
@@ -62,6 +63,7 @@ const position = 'fixed top-[8vh] left-1/2 z-40 -translate-x-1/2 max-h-[84vh]';
 const sheet = 'flex w-[calc(100vw-24px)] flex-col rounded-base bg-surface shadow-lift';
 const widths = {
   small: 'max-w-[440px]',
+  fit: 'max-w-[560px] has-data-wide:max-w-[960px]',
   medium: 'max-w-[640px]',
   large: 'max-w-[960px]',
   wide: 'max-w-[1280px]',

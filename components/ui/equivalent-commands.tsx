@@ -7,7 +7,7 @@ import { planCommandsMax } from '@/lib/api/limits';
 import { terminalLines, zkCliLines, type Connection } from '@/lib/shell/lines';
 import { CopyButton } from './values';
 
-/** Renders its content only while open, because a value can be large and a plan must be fetched. */
+/** Renders its content only while open, because a value can be large. */
 export function CommandDetails({ children }: { readonly children: () => ReactNode }) {
   const t = useTranslations('terminal.same');
   const [isOpen, setOpen] = useState(false);
@@ -42,14 +42,16 @@ export function CommandLines({
 }) {
   const t = useTranslations('terminal');
   if (list === null || list.commands.length === 0)
-    return <p>{t(`same.${list?.why ?? 'nothing'}`, { limit: planCommandsMax })}</p>;
+    return (
+      <p className="text-xs text-ink-2">{t(`same.${list?.why ?? 'nothing'}`, { limit: planCommandsMax })}</p>
+    );
   const typed = terminalLines(list.commands);
   return (
-    <>
+    <div className="flex flex-col gap-1.5 text-xs text-ink-2">
       {typed !== null && <Lines text={typed} what={t('forTerminal')} />}
       <Lines text={zkCliLines(cluster, list.commands)} what={t('forZkCli')} />
       <p>{t('same.direct')}</p>
-    </>
+    </div>
   );
 }
 

@@ -9,6 +9,7 @@ import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import { formatAbsolute } from '@/lib/base/format';
 import { pagePaths } from '@/lib/queries/paths';
 import { Button, buttonClass } from './button';
+import { Detail } from './detail';
 import { useDisplay } from './display';
 import type { EmptyStateProps } from './empty-state';
 import { Link } from './link';
@@ -86,6 +87,9 @@ function WhyLink({ error }: { readonly error: unknown }) {
   );
 }
 
+/** In a review, which names the znode, the server's message would only repeat these titles. */
+const selfExplanatory = ['NODE_EXISTS', 'NO_NODE', 'NO_AUTH', 'VERSION_CONFLICT', 'LOCKOUT'] as const;
+
 /** A compact `ErrorState`, for a form or above content that stays on screen. */
 export function ErrorNote({ error, subject, onRetry, actions, className }: ErrorStateProps) {
   const errorText = useErrorText(error);
@@ -117,7 +121,9 @@ export function ErrorNote({ error, subject, onRetry, actions, className }: Error
         <p className="text-ink-2">{errorText.next}</p>
         {errorText.enableWith !== null && <CopyLine line={errorText.enableWith} what={t('configLine')} />}
         {errorText.detail !== null && (
-          <p className="mt-0.5 font-mono text-xs break-words text-ink-2">{errorText.detail}</p>
+          <Detail unless={!selfExplanatory.some((code) => isApiError(error, code))}>
+            <p className="mt-0.5 font-mono text-xs break-words text-ink-2">{errorText.detail}</p>
+          </Detail>
         )}
       </div>
       {onRetry !== undefined && <Button onClick={onRetry}>{t('retry')}</Button>}

@@ -1,8 +1,10 @@
 'use client';
 
 import { UserCheck } from 'lucide-react';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { ConfirmButton, type ConfirmButtonProps } from './confirm-button';
+import { Detail } from './detail';
 import { useReadablePath } from './readable-path';
 import { ReasonField } from './reason-field';
 import { Switch } from './switch';
@@ -11,7 +13,7 @@ import { useToast } from './toast';
 /** The part of `Submission` (lib/queries/submission.ts) that a dialog shows. */
 export interface SubmitState {
   readonly mode: 'direct' | 'request' | 'emergency';
-  readonly setEmergency: (isEmergency: boolean) => void;
+  readonly setEmergency?: (isEmergency: boolean) => void;
   readonly reason: string;
   readonly setReason: (reason: string) => void;
   readonly isReasonRequired: boolean;
@@ -22,6 +24,7 @@ export interface SubmitState {
 export function SubmitFields({ submission }: { readonly submission: SubmitState }) {
   const t = useTranslations('node.approval');
   const { mode, reason, setReason, isReasonRequired } = submission;
+  const [hadReason] = useState(reason !== '');
   return (
     <>
       {mode !== 'direct' && (
@@ -31,18 +34,21 @@ export function SubmitFields({ submission }: { readonly submission: SubmitState 
             <span className="block font-medium text-accent-text">{t('needed')}</span>
             <span className="block text-ink-2">{t(`next.${mode}`)}</span>
           </p>
-          <Switch checked={mode === 'emergency'} onChange={submission.setEmergency} className="text-ink-2">
+          <Switch checked={mode === 'emergency'} onChange={submission.setEmergency!} className="text-ink-2">
             {t('emergency')}
           </Switch>
         </div>
       )}
-      <ReasonField required={isReasonRequired} value={reason} onChange={setReason} />
+      {/* An approver needs the reason to decide. */}
+      <Detail unless={isReasonRequired || mode !== 'direct' || hadReason}>
+        <ReasonField required={isReasonRequired} value={reason} onChange={setReason} />
+      </Detail>
     </>
   );
 }
 
 interface SubmitButtonProps extends ConfirmButtonProps {
-  readonly submission: SubmitState;
+  readonly submission: Pick<SubmitState, 'mode' | 'isReady'>;
 }
 
 /** The dialog's last button. Its children are the label for a change that needs no approval. */

@@ -24,22 +24,16 @@ interface JobKindDefinition {
   readonly ephemerals: 'delete' | 'stay';
   /** The roots that the title names until the plan arrives. Empty if only the server knows them. */
   readonly titlePaths: (request: never) => readonly string[];
-  /** The paths in `cluster` for which the dialog of a new plan warns about applications that use them. */
-  readonly warnedPaths: (request: never, cluster: string) => readonly string[];
-  /** Whether a plan that is opened later, without its request, shows these warnings for its root. */
-  readonly warnsWhenOpened: boolean;
   /** All items are sent in one transaction, so all are applied or none. */
   readonly isAtomic?: true;
   /** The request alone says what the plan does, so the user may confirm before the plan arrives. */
   readonly isPredictable?: true;
   /** The key in the `jobs` catalogue for a plan without items, if the general text does not fit. */
   readonly emptyText?: 'cleanup.nothing';
-  /** The key in the `jobs` catalogue for a note about the znodes that a plan creates. */
-  readonly createsText?: 'beginAnew';
 }
 
 // The schemas import this file, so these name only the fields that they read. Their callers check them against the requests.
-type CopySource = { readonly from: { readonly cluster: string; readonly paths: readonly string[] } };
+type CopySource = { readonly from: { readonly paths: readonly string[] } };
 const onePath = ({ path }: { readonly path: string }): readonly string[] => [path];
 const allPaths = ({ paths }: { readonly paths: readonly string[] }): readonly string[] => paths;
 const sourcePaths = ({ from }: CopySource): readonly string[] => from.paths;
@@ -55,8 +49,6 @@ export const jobKindTable = {
     isDeletion: true,
     ephemerals: 'delete',
     titlePaths: allPaths,
-    warnedPaths: allPaths,
-    warnsWhenOpened: true,
   },
   aclTree: {
     access: 'acl',
@@ -66,8 +58,6 @@ export const jobKindTable = {
     isDeletion: false,
     ephemerals: 'stay',
     titlePaths: allPaths,
-    warnedPaths: noPaths,
-    warnsWhenOpened: false,
   },
   aclChange: {
     access: 'acl',
@@ -77,8 +67,6 @@ export const jobKindTable = {
     isDeletion: false,
     ephemerals: 'stay',
     titlePaths: allPaths,
-    warnedPaths: noPaths,
-    warnsWhenOpened: false,
   },
   copyTree: {
     isPredictable: true,
@@ -89,8 +77,6 @@ export const jobKindTable = {
     isDeletion: false,
     ephemerals: 'stay',
     titlePaths: sourcePaths,
-    warnedPaths: noPaths,
-    warnsWhenOpened: false,
   },
   moveTree: {
     isPredictable: true,
@@ -101,8 +87,6 @@ export const jobKindTable = {
     isDeletion: false,
     ephemerals: 'stay',
     titlePaths: sourcePaths,
-    warnedPaths: ({ from }: CopySource, cluster: string) => (from.cluster === cluster ? from.paths : []),
-    warnsWhenOpened: false,
   },
   import: {
     access: 'jobs',
@@ -112,9 +96,6 @@ export const jobKindTable = {
     isDeletion: false,
     ephemerals: 'delete',
     titlePaths: onePath,
-    warnedPaths: noPaths,
-    warnsWhenOpened: false,
-    createsText: 'beginAnew',
   },
   restore: {
     isPredictable: true,
@@ -126,8 +107,6 @@ export const jobKindTable = {
     isDeletion: false,
     ephemerals: 'stay',
     titlePaths: noPaths,
-    warnedPaths: noPaths,
-    warnsWhenOpened: false,
   },
   undoChanges: {
     access: 'jobs',
@@ -137,8 +116,6 @@ export const jobKindTable = {
     isDeletion: false,
     ephemerals: 'stay',
     titlePaths: onePath,
-    warnedPaths: noPaths,
-    warnsWhenOpened: false,
   },
   replaceText: {
     access: 'jobs',
@@ -149,8 +126,6 @@ export const jobKindTable = {
     ephemerals: 'stay',
     titlePaths: ({ znodes }: { readonly znodes: readonly { readonly path: string }[] }) =>
       znodes.map(({ path }) => path),
-    warnedPaths: noPaths,
-    warnsWhenOpened: false,
   },
   bringOver: {
     access: 'jobs',
@@ -160,8 +135,6 @@ export const jobKindTable = {
     isDeletion: false,
     ephemerals: 'stay',
     titlePaths: onePath,
-    warnedPaths: noPaths,
-    warnsWhenOpened: false,
   },
   change: {
     access: 'singleChange',
@@ -171,8 +144,6 @@ export const jobKindTable = {
     isDeletion: false,
     ephemerals: 'stay',
     titlePaths: ({ change }: { readonly change: { readonly path: string } }) => [change.path],
-    warnedPaths: noPaths,
-    warnsWhenOpened: true,
   },
   setValues: {
     access: 'singleChange',
@@ -182,8 +153,6 @@ export const jobKindTable = {
     isDeletion: false,
     ephemerals: 'stay',
     titlePaths: noPaths,
-    warnedPaths: noPaths,
-    warnsWhenOpened: false,
     isAtomic: true,
   },
   deleteChildren: {
@@ -194,8 +163,6 @@ export const jobKindTable = {
     isDeletion: true,
     ephemerals: 'delete',
     titlePaths: onePath,
-    warnedPaths: onePath,
-    warnsWhenOpened: true,
     emptyText: 'cleanup.nothing',
   },
 } as const satisfies Record<string, JobKindDefinition>;

@@ -11,6 +11,10 @@ import { searchPattern, searchResultsMax } from './searches';
 const paths = z.array(znodePath).min(1).max(jobRootsMax);
 /** Each entry is applied to every znode. */
 const aclChangesMax = 100;
+const parentAcl = z
+  .boolean()
+  .optional()
+  .describe('Gives new znodes the ACL of their protected parent, if their own would open them to everyone');
 /** Without `into`, one znode is copied or moved to `to`. With it, any number become children of `to`. */
 const copyFields = {
   from: z.object({ cluster: z.string().max(100), paths }),
@@ -18,6 +22,7 @@ const copyFields = {
   into: z.boolean().default(false),
   /** Creates the missing parents of the destination, with the ACL of the first copy. */
   parents: z.boolean().optional(),
+  parentAcl,
 };
 /** A change of one znode, conditional on the version that the user saw. */
 const plannedChange = z.discriminatedUnion('op', [
@@ -51,7 +56,7 @@ export type PlannedChange = z.output<typeof plannedChange>;
 export const childAge = z.enum(['subtree', 'creation']);
 
 export const jobRequest = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('change'), change: plannedChange }),
+  z.object({ kind: z.literal('change'), change: plannedChange, parentAcl }),
   /** Sets all values in one transaction, or none if a znode is not the version that the user saw. */
   z.object({
     kind: z.literal('setValues'),
@@ -87,7 +92,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('copyTree'), ...copyFields }),
   z.object({ kind: z.literal('moveTree'), ...copyFields }),
   /** Undoes a job, as far as the journal has the previous states. */
-  z.object({ kind: z.literal('restore'), job: z.string().max(100) }),
+  z.object({ kind: z.literal('restore'), job: z.string().max(100), parentAcl }),
   /**
    * Undoes the changes in the subtree that match the filter, and keeps later changes by others. If the only filter is
    * `from`, the subtree is restored to that time.
@@ -95,6 +100,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('undoChanges'),
     path: znodePath,
+    parentAcl,
     ...changesFilter,
     /** Only these kinds. For example, `delete` alone restores deleted znodes. */
     kinds: z.array(z.enum(shownKinds)).optional(),
@@ -114,6 +120,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
     kind: z.literal('bringOver'),
     /** The root of the right side. */
     path: znodePath,
+    parentAcl,
     comparison: z.string().max(100),
     lists: z.array(z.enum(comparisonLists).exclude(['unread'])).default([]),
     paths: z.array(znodePath).max(syncPathsMax).default([]),
@@ -137,6 +144,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
     overwrite: z.boolean(),
     /** Whether znodes below the path that are not in the file are deleted. */
     prune: z.boolean(),
+    parentAcl,
   }),
 ]);
 export type JobRequest = z.output<typeof jobRequest>;

@@ -82,7 +82,7 @@ export interface ClusterRules {
   readonly requireReason: boolean;
 }
 
-/** Returns null if the plan itself gives no reason. Watchers and applications' warnings are read separately. */
+/** Returns null if the plan itself gives no reason. Watchers and the advice are read separately. */
 export function reviewReasonOf(plan: JobView, rules: ClusterRules): ReviewReason | null {
   if (plan.ephemeralCount > 0) return 'ephemerals';
   if (rules.production) return 'production';

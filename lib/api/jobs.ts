@@ -28,7 +28,7 @@ export const jobNodesMax = 100_000;
 /** The maximum length of the lists in a view. The counts include the rest. */
 export const jobListedMax = 100;
 
-const jobOps = ['create', 'set', 'acl', 'delete'] as const;
+export const jobOps = ['create', 'set', 'acl', 'delete'] as const;
 export type JobOp = (typeof jobOps)[number];
 /** The steps after the creates: a sequence counter advances, or a new parent gets the ACL that would have kept its children out. */
 const finishOps = ['counter', 'finalAcl'] as const;
@@ -106,6 +106,18 @@ export const jobView = z.object({
   move: z.object({ from: z.string(), to: z.string(), isAtomic: z.boolean() }).optional(),
   /** The missing parents that the plan creates. */
   newParents: z.array(z.string()).optional(),
+  /** New znodes whose own ACLs let everyone do what `parent`, the first protected znode above one, does not. */
+  exposed: z
+    .object({
+      count: z.int(),
+      parent: z.string(),
+      permission: z.enum(['READ', 'WRITE']),
+      /** How many of them `parentAcl` protects. The console may be unable to read an ACL, or to work under it. */
+      protectable: z.int(),
+      /** The request had `parentAcl`. */
+      isProtected: z.boolean(),
+    })
+    .optional(),
   /** The masked values that a copy or move puts where no mask is known to cover them. */
   unmaskedCount: z.int().optional(),
   undoes: undoScope.optional(),
@@ -220,7 +232,7 @@ export const jobView = z.object({
     )
     // Plans from earlier versions lack this field.
     .default([]),
-  /** For a move: the moved znodes that have a quota. It stays at the old path. */
+  /** For a copy or move: the sources that have a quota. It stays at the old path. */
   quotasLeft: z.array(z.string()).optional(),
   /** The changed znodes under /zookeeper/quota, and how many of them hold limits. Such a plan cannot be saved. */
   quotaChanges: z.object({ quotas: z.int(), znodes: z.int() }).optional(),

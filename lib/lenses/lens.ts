@@ -100,6 +100,8 @@ export interface Warning {
   readonly at: string;
   readonly tone: 'warn' | 'danger';
   readonly text: LocalizedText;
+  /** Most warnings are about losing a znode. This one also applies to a new one. */
+  readonly coversCreates?: boolean;
   /** The system's own command for the same purpose. */
   readonly command: Command | null;
   /** A more exact command for one of the paths, such as one with the topic that the path names. */

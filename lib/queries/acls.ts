@@ -1,12 +1,10 @@
-import { queryOptions, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import type { AclIdentity } from '@/lib/api/acl-change';
-import type { AclEntry } from '@/lib/api/common';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { api, apiQuery } from './api';
 import { usePointInTime } from './point-in-time';
 
 const identitiesFreshMs = 60_000;
-const lockoutFreshMs = 5_000;
 
 /** The identities that ACLs near a znode use. They are only suggestions, so a failure gives none. */
 export function useAclIdentities(cluster: string, path: string, enabled: boolean): readonly AclIdentity[] {
@@ -15,16 +13,6 @@ export function useAclIdentities(cluster: string, path: string, enabled: boolean
     staleTime: identitiesFreshMs,
   });
   return data?.identities ?? [];
-}
-
-/** The permissions that the console would lack under an ACL. */
-export function lockoutQuery(cluster: string, path: string, acl: readonly AclEntry[]) {
-  return queryOptions({
-    queryKey: ['aclLockout', cluster, path, acl],
-    queryFn: () => api('POST clusters/[cluster]/acl/lockout', { cluster, body: { path, acl: [...acl] } }),
-    staleTime: lockoutFreshMs,
-    retry: false,
-  });
 }
 
 /** False until it is certain that the console lacks the permission. An open znode needs no request. */

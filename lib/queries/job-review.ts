@@ -1,15 +1,14 @@
 import type { QueryClient } from '@tanstack/react-query';
+import { noAdvice, warns } from '@/lib/api/advice-rules';
 import { reviewReasonOf, type ClusterRules, type ReviewReason } from '@/lib/api/job-risk';
 import type { JobEffects, JobView } from '@/lib/api/jobs';
+import { adviceQuery } from './advice';
 import { api } from './api';
 import { clusterQuery } from './clusters';
-import { lensWarningsQuery } from './lenses';
 
 /** Finds out whether a plan that the user confirmed in advance may run without being shown. */
 
 export interface ReviewScope {
-  /** The paths of the job's cluster that applications may warn about. */
-  readonly warnedPaths?: readonly string[];
   readonly checksWatchers?: boolean;
 }
 
@@ -35,24 +34,24 @@ async function rulesOf(client: QueryClient, ids: readonly string[]): Promise<Clu
 export async function reviewOf(
   client: QueryClient,
   plan: JobView,
-  { warnedPaths = [], checksWatchers = false }: ReviewScope,
+  { checksWatchers = false }: ReviewScope,
   origin = plan,
 ): Promise<Review> {
   const { cluster, id } = plan;
   const readEffects = () =>
     api('POST clusters/[cluster]/jobs/[id]/effects', { cluster, id, query: { ifCheap: 'true' } });
   try {
-    const [rules, warnings, effects] = await Promise.all([
+    const [rules, advice, effects] = await Promise.all([
       rulesOf(client, [cluster, sourceClusterOf(origin)]),
-      Promise.all(warnedPaths.map((path) => client.ensureQueryData(lensWarningsQuery(cluster, path)))),
+      // Undo in a toast returns to the state that the user has just seen.
+      origin === plan ? client.ensureQueryData(adviceQuery(cluster, id)) : noAdvice,
       // A role without the `clients` permission may rename too.
       checksWatchers ? readEffects().catch(() => undefined) : undefined,
     ]);
     const isWatched = (effects?.watches ?? 0) > 0;
-    const isWarned = warnings.some((one) => one.warnings.length > 0);
     const isListed = effects?.isComplete === true;
     return {
-      reason: reviewReasonOf(plan, rules) ?? (isWatched ? 'watchers' : isWarned ? 'plan' : null),
+      reason: reviewReasonOf(plan, rules) ?? (isWatched ? 'watchers' : warns(advice) ? 'plan' : null),
       effects: isWatched ? effects : undefined,
       areWatchersUnknown: checksWatchers && !isListed,
     };

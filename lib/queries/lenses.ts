@@ -1,4 +1,4 @@
-import { useMutation, queryOptions, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { LensNames } from '@/lib/api/lenses';
 import { api, apiQuery, invalidate } from './api';
 
@@ -47,12 +47,3 @@ export function useLensNames(cluster: string): LensNames['names'] {
   return data?.names ?? none;
 }
 const none = {};
-
-export function lensWarningsQuery(cluster: string, path: string) {
-  return queryOptions({
-    ...apiQuery('GET clusters/[cluster]/lenses/warnings', { cluster, query: { path } }),
-    // The effect of a deletion depends on which clients are alive right now.
-    staleTime: 0,
-    gcTime: 0,
-  });
-}

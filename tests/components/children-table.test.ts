@@ -108,10 +108,9 @@ test('saves exactly the typed text, whatever the stored value looks like', async
   }
 });
 
-test('the review reports a syntax error, and a conflict with a recreated znode', async () => {
+test('the review reports a conflict with a recreated znode', async () => {
   const { values } = await review([nodeOf('{"a":1}')], '{"a":', [nodeOf('{"a":3}', {}, { czxid: '0x2' })]);
-  const [{ merger, edit, current, syntax }] = values as [(typeof values)[0]];
-  expect(syntax).not.toBeNull();
+  const [{ merger, edit, current }] = values as [(typeof values)[0]];
   expect(planSave(merger, edit, current, new Map())).toMatchObject({
     drift: 'recreated',
     state: 'conflicts',

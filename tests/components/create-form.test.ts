@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
   aclOf,
-  aclWarningOf,
   ancestorOf,
   isCreateForm,
   validateCreateForm,
@@ -27,13 +26,6 @@ describe('the create form', () => {
     expect(aclOf('parent', { state: 'lockout', acl })).toBe(acl);
     expect(aclOf('parent', { state: 'unreadable', acl: null })).toBeNull();
     expect(aclOf(null, undefined)).toBeNull();
-  });
-
-  test('warns about a preset that is more open than the parent’s ACL', () => {
-    expect(aclWarningOf('open', { state: 'usable', acl: [...presets.open] })).toBeNull();
-    expect(aclWarningOf('open', { state: 'usable', acl: [...presets.creatorAllWorldRead] })).toBe('open');
-    expect(aclWarningOf('readOnly', { state: 'unreadable', acl: null })).toBe('readable');
-    expect(aclWarningOf('creatorAll', { state: 'unreadable', acl: null })).toBeNull();
   });
 
   test('finds the nearest ancestor that exists', () => {

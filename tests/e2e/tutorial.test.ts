@@ -16,7 +16,10 @@ const pauseMs = (file: string) =>
 
 afterAll(closePages);
 
-test.each(['en', 'zh-CN'] as const)('the tutorial works in %s', async (language) => {
+test.each([
+  ['en', 300],
+  ['zh-CN', 0],
+] as const)('the tutorial works in %s with %i ms of delay', async (language, delayMs) => {
   const [running, own] = await Promise.all([startConsole({ ensemble: true }), startMember('apache')]);
   onTestFinished(async () => void (await Promise.all([running.stop(), own.stop()])));
   const onPicture = async (page: Page, file: string) => {
@@ -28,6 +31,6 @@ test.each(['en', 'zh-CN'] as const)('the tutorial works in %s', async (language)
     await page.screenshot({ path: path.join(folder, file), clip });
   };
   const { url, serverPort } = running;
-  const setup = { url, serverPort, ownEnsemble: own.address, language };
+  const setup = { url, serverPort, ownEnsemble: own.address, language, delayMs };
   await followTutorial(await sharedBrowser(), takesPictures ? { ...setup, onPicture } : setup);
 });

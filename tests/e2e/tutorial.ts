@@ -17,6 +17,8 @@ export interface TutorialSetup {
   readonly language: TutorialLanguage;
   /** The user of an installed package, who has `zkCli` on the PATH. */
   readonly user?: ChildOptions;
+  /** Delays each request of the API, as a slow link does. */
+  readonly delayMs?: number;
   /** Called where the tutorial has a picture, with its file name. */
   readonly onPicture?: (page: Page, file: string) => Promise<void>;
 }
@@ -153,6 +155,11 @@ export async function followTutorial(browser: Browser, setup: TutorialSetup): Pr
     },
     runCommand: () => runToEnd('sh', ['-c', command, zkCli], setup.user),
   };
+  if (setup.delayMs)
+    await page.route(
+      /\/api\/(?!.*\/events)/,
+      (route) => void setTimeout(() => route.continue().catch(() => undefined), setup.delayMs),
+    );
   await page.goto(setup.url);
   await reader.control('button', 'Start the sample').click();
   await reader.control('button', 'Open the guide').waitFor();

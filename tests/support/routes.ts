@@ -33,6 +33,7 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'POST clusters/[cluster]/recovery-builds': { at: '0x100000007' },
   'DELETE clusters/[cluster]/recovery-builds/[id]': null,
   'POST clusters/[cluster]/readers': null,
+  'POST clusters/[cluster]/advice': { writes: [{ op: 'set', path: '/a' }] },
   'POST clusters/[cluster]/acl/lockout': {
     path: '/a',
     acl: [{ scheme: 'world', id: 'anyone', permissions: ['READ'] }],

@@ -56,7 +56,7 @@ function textOf(output: Output): string {
   if ('text' in output)
     return output.text.map((span) => (typeof span === 'string' ? span : span.text)).join('');
   if ('note' in output) return `(${output.note})`;
-  if ('job' in output) return `(${output.job.state} ${output.job.items})`;
+  if ('job' in output) return output.job ? `(${output.job.state} ${output.job.items})` : '(review)';
   if ('help' in output) return output.help.join();
   return isApiError(output.failure) ? output.failure.code : (output.failure as Error).message;
 }

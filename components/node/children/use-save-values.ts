@@ -131,5 +131,5 @@ export function useSaveValues(props: SaveValuesProps) {
       setState({ isBusy: false, wasOutdated, error: wasOutdated ? null : error });
     }
   };
-  return { review, values, count: writes.length, submission, ...state, save };
+  return { review, values, writes, submission, ...state, save };
 }

@@ -1,7 +1,10 @@
+import type { ValueSummary } from '@/lib/api/advice';
 import { isApiError } from '@/lib/api/errors';
 import { setValuesMax } from '@/lib/api/limits';
 import type { NodeResponse } from '@/lib/api/znodes';
-import { checkSyntax, type LocatedProblem } from '@/lib/data/editing/syntax/check';
+import { driftOf } from '@/lib/data/editing/edit';
+import { summarize } from '@/lib/data/editing/review/summary';
+import { decodeText } from '@/lib/data/values/bytes';
 import type { DraftKey, DraftStore } from '@/lib/queries/draft-store';
 import { reviewOf, type ValueReview } from '../save/value-review';
 import type { Draft } from '../value/draft';
@@ -15,7 +18,8 @@ export interface ReviewedValue extends ValueReview {
   readonly draft: Draft;
   /** The stored draft as JSON, to notice later typing in another tab. */
   readonly stored: string;
-  readonly syntax: LocatedProblem | null;
+  /** Null if it needs a merge or a diff. */
+  readonly summary: ValueSummary | null;
 }
 
 export interface ExcludedValue {
@@ -58,9 +62,17 @@ async function reviewOne(
   const draft = session.get()!;
   const review = await reviewOf(draft, node);
   if (review === null) return 'notEncodable';
-  // A parser that fails to load must not prevent saving.
-  const syntax = await checkSyntax(draft.shape, draft.toNull ? '' : draft.text).catch(() => null);
-  return { ...review, key, draft, stored: JSON.stringify(record), syntax };
+  const [before, after] = [draft.stored, review.edit.draft].map((value) => value && decodeText(value));
+  const isPlain =
+    draft.open.form === 'utf-8' && draft.open.layers.length === 0 && driftOf(draft, node.stat) === 'none';
+  const summary = isPlain && before && after && before !== after ? await summarize(before, after) : null;
+  return {
+    ...review,
+    key,
+    draft,
+    stored: JSON.stringify(record),
+    summary: summary?.isPartial === false ? summary : null,
+  };
 }
 
 export async function reviewValues(keys: readonly DraftKey[], source: ReviewSource): Promise<ValuesReview> {

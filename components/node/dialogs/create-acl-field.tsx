@@ -1,13 +1,15 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { Note } from '@/components/review/note';
+import { AclChanges } from '@/components/ui/acl-change';
 import { Field } from '@/components/ui/input';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { Select } from '@/components/ui/select';
-import { permissionLetters, presetNames } from '@/lib/api/acl-rules';
+import { presetNames } from '@/lib/api/acl-rules';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { ParentAcl } from '@/lib/api/znodes';
-import { aclChoiceOf, aclWarningOf, type AclChoice } from './create-form';
+import { aclChoiceOf, type AclChoice } from './create-form';
 
 interface AclFieldProps {
   readonly cluster: ClusterView;
@@ -25,7 +27,7 @@ export function AclField({ cluster, ancestor, parentAcl, chosen, isChecked, onCh
   const readable = useReadablePath();
   const common = useTranslations('common');
   const choice = aclChoiceOf(chosen, parentAcl);
-  const warning = aclWarningOf(choice, parentAcl);
+  const state = (choice ?? 'parent') === 'parent' ? parentAcl?.state : undefined;
   const help = (): string | undefined => {
     if (choice !== 'creatorAll' && choice !== 'creatorAllWorldRead') return undefined;
     const { authSchemes } = cluster;
@@ -52,17 +54,9 @@ export function AclField({ cluster, ancestor, parentAcl, chosen, isChecked, onCh
           ]}
         />
       </Field>
-      {choice === 'parent' && (
-        <div className="font-mono text-xs wrap-anywhere text-ink-2">
-          {parentAcl?.acl?.map(({ scheme, id, permissions }, index) => (
-            <p key={index}>{`${permissionLetters(permissions)} ${scheme}:${id}`}</p>
-          ))}
-        </div>
-      )}
-      {warning !== null && (
-        <p role="status" className="rounded-base bg-warn-soft px-3 py-2 text-sm wrap-anywhere text-warn-text">
-          {t(`aclWarnings.${warning}`, { path: readable(ancestor) })}
-        </p>
+      {choice === 'parent' && <AclChanges before={null} after={parentAcl?.acl ?? null} />}
+      {state !== undefined && state !== 'usable' && (
+        <Note text={t(`aclWarnings.${state}`, { path: readable(ancestor) })} />
       )}
     </div>
   );

@@ -1,24 +1,24 @@
 'use client';
 
-import { useRef, useState, type FormEvent } from 'react';
-import { flushSync } from 'react-dom';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
-import { Dialog } from '@/components/ui/dialog';
+import { Note } from '@/components/review/note';
+import { ReviewDialog } from '@/components/review/review-dialog';
+import { useAdvice } from '@/components/review/use-advice';
 import { useDisplay } from '@/components/ui/display';
+import { presets } from '@/lib/api/acl-rules';
 import { formatNumber } from '@/lib/base/format';
 import { Field, Input, Textarea } from '@/components/ui/input';
 import { RestoredNote } from '@/components/ui/restored-note';
-import { scrollInDialog } from '@/components/ui/scroll-in-dialog';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import { ErrorNote } from '@/components/ui/states';
-import { SubmitButton, SubmitFields } from '@/components/ui/submit-fields';
 import { MoreAbout } from '@/components/terms/term';
 import { Switch } from '@/components/ui/switch';
 import type { ClusterView } from '@/lib/api/clusters';
+import { intendedShape } from '@/lib/data/editing/syntax/shape';
 import { createModes, type CreateMode } from '@/lib/queries/create-modes';
-import { EquivalentCommands } from '@/components/ui/equivalent-commands';
+import { CommandLines } from '@/components/ui/equivalent-commands';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { createCommands } from '@/lib/shell/changes';
 import { AclField } from './create-acl-field';
@@ -50,17 +50,18 @@ export function CreateDialog(props: CreateDialogProps) {
   const common = useTranslations('common');
   const state = useCreateForm(cluster, parent, name ?? '');
   const { form, set, missing } = state;
-  const [tried, setTried] = useState(false);
-  const nameInput = useRef<HTMLInputElement>(null);
+  const [tries, setTries] = useState(0);
+  const tried = tries > 0;
+  const fields = useRef<HTMLFormElement>(null);
+  useEffect(() => fields.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus(), [tries]);
   const faults = validateCreateForm(parent, form);
   const { submission, create } = useCreate(props, state);
   const isModeRefused = submission.mode !== 'direct' && form.mode !== 'persistent';
   const blocked = isModeRefused || (missing.length > 0 && !form.withParents);
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    flushSync(() => setTried(true));
-    event.currentTarget.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
-    const path = lookupPath(parent, form);
+  const path = lookupPath(parent, form);
+  const advice = useCreateAdvice(cluster.id, path, form);
+  const submit = (): void => {
+    setTries(tries + 1);
     if (path !== null && isValid(faults)) create.mutate(path);
   };
   const cancel = (): void => {
@@ -68,30 +69,21 @@ export function CreateDialog(props: CreateDialogProps) {
     onClose();
   };
   return (
-    <Dialog
-      open
+    <ReviewDialog
       losesInput={false}
       cluster={cluster}
-      onOpenChange={(open) => !open && !create.isPending && onClose()}
       title={t('title', { path: readable(parent) })}
-      initialFocus={nameInput}
-      footer={
-        <>
-          <Button onClick={cancel}>{common('cancel')}</Button>
-          <SubmitButton
-            type="submit"
-            form="create-node"
-            cluster={cluster}
-            submission={submission}
-            busy={create.isPending}
-            disabled={blocked}
-          >
-            {t('submit')}
-          </SubmitButton>
-        </>
-      }
+      advice={advice}
+      onParentAcl={() => set({ acl: 'parent' })}
+      submission={submission}
+      details={<CommandLines cluster={cluster} list={commandsOf(parent, state)} />}
+      error={create.error}
+      isBusy={create.isPending}
+      confirm={{ label: t('submit'), disabled: blocked, run: submit }}
+      cancel={{ label: common('cancel'), run: cancel }}
+      onClose={onClose}
     >
-      <form id="create-node" onSubmit={submit} className="flex flex-col gap-3">
+      <form ref={fields} onSubmit={(event) => event.preventDefault()} className="flex flex-col gap-3">
         {state.isRestored && <RestoredNote onDiscard={state.discard} />}
         <Field
           label={t('name')}
@@ -99,7 +91,7 @@ export function CreateDialog(props: CreateDialogProps) {
           error={tried && faults.name !== null ? <NameError fault={faults.name} /> : undefined}
         >
           <Input
-            ref={nameInput}
+            data-request
             mono
             value={form.name}
             onFocus={() => state.setNaming(true)}
@@ -110,7 +102,7 @@ export function CreateDialog(props: CreateDialogProps) {
         <DataField {...state} faults={faults.data} />
         {missing.length > 0 && <MissingParentsField {...state} />}
         <ModeField {...state} cluster={cluster} ttlFault={tried && faults.ttl} />
-        {isModeRefused && <Warning>{t('persistentOnly')}</Warning>}
+        {isModeRefused && <Note role="alert" text={t('persistentOnly')} />}
         <AclField
           cluster={cluster}
           ancestor={state.ancestor}
@@ -119,14 +111,21 @@ export function CreateDialog(props: CreateDialogProps) {
           isChecked={tried}
           onChange={(acl) => set({ acl })}
         />
-        {create.data === 'aclChanged' && <Warning>{t('aclChanged')}</Warning>}
-        <SubmitFields submission={submission} />
+        {create.data === 'aclChanged' && <Note role="alert" text={t('aclChanged')} />}
         <ResultLine parent={parent} form={form} />
-        <EquivalentCommands cluster={cluster} commands={() => commandsOf(parent, state)} />
-        {create.error !== null && <ErrorNote error={create.error} subject={targetPath(parent, form)} />}
       </form>
-    </Dialog>
+    </ReviewDialog>
   );
+}
+
+function useCreateAdvice(
+  cluster: string,
+  path: string | null,
+  { acl: choice, notation, data: text }: CreateForm,
+) {
+  const acl = choice === null || choice === 'parent' ? undefined : [...presets[choice]];
+  const texts = path !== null && notation === 'text' ? [{ path, text, shape: intendedShape(text) }] : [];
+  return useAdvice(cluster, path === null ? [] : [{ op: 'create', path, acl }], texts, true);
 }
 
 function commandsOf(parent: string, { form, parentAcl, missing }: CreateFormState) {
@@ -135,38 +134,15 @@ function commandsOf(parent: string, { form, parentAcl, missing }: CreateFormStat
   return createCommands(requestOf(parent, form, false, acl), form.withParents ? missing : []);
 }
 
-function Warning({ children }: { readonly children: string }) {
-  return (
-    <p
-      ref={scrollInDialog}
-      role="status"
-      className="rounded-base bg-warn-soft px-3 py-2 text-sm text-warn-text"
-    >
-      {children}
-    </p>
-  );
-}
-
 /** Lists the missing parents. They are created only if the user agrees. */
 function MissingParentsField({ missing: paths, form, set }: CreateFormState) {
   const t = useTranslations('node.create');
   return (
-    <div className="flex flex-col gap-1.5 rounded-base bg-warn-soft px-3 py-2">
-      <p role="status" className="text-sm text-warn-text">
-        {t('lacking', { count: paths.length })}
-      </p>
-      <ul className="flex flex-col font-mono text-xs">
-        {paths.map((path) => (
-          <li key={path} className="wrap-anywhere">
-            <ReadablePath path={path} />
-          </li>
-        ))}
-      </ul>
+    <Note text={t('lacking', { count: paths.length })} paths={paths} next={t('parentsHow')}>
       <Switch checked={form.withParents} onChange={(withParents) => set({ withParents })}>
         {t('withParents')}
       </Switch>
-      <p className="text-xs text-ink-2">{t('parentsHow')}</p>
-    </div>
+    </Note>
   );
 }
 
@@ -225,9 +201,7 @@ function ModeField(props: CreateFormState & { readonly cluster: ClusterView; rea
       </Field>
       {modes.error !== null && <ErrorNote error={modes.error} />}
       {isEphemeral(form.mode) && (
-        <p className="rounded-base bg-warn-soft px-3 py-2 text-sm text-warn-text">
-          {t('ephemeralWarning', { session: cluster.session.sessionId ?? '–' })}
-        </p>
+        <Note text={t('ephemeralWarning', { session: cluster.session.sessionId ?? '–' })} />
       )}
       {hasTtl(form.mode) && <TtlField form={form} set={set} fault={props.ttlFault} />}
     </div>

@@ -73,16 +73,6 @@ export function aclOf(chosen: AclChoice | null, parent = unknownAcl): readonly A
   return choice === 'parent' ? parent.acl : choice && presets[choice];
 }
 
-export function aclWarningOf(choice: AclChoice | null, parent: ParentAcl | undefined) {
-  if (parent === undefined) return null;
-  if (choice === null || choice === 'parent') return parent.state === 'usable' ? null : parent.state;
-  const publicOf = (acl: readonly AclEntry[]) =>
-    acl.flatMap(({ scheme, permissions }) => (scheme === 'world' ? permissions : []));
-  const allowed = publicOf(parent.acl ?? []);
-  if (publicOf(presets[choice]).every((permission) => allowed.includes(permission))) return null;
-  return choice === 'open' ? 'open' : 'readable';
-}
-
 /** Returns the largest valid TTL as a whole number of `unit`. */
 export function ttlMax(unit: TtlUnit): number {
   return Math.floor(ttlMsMax / unitMs[unit]);

@@ -1,14 +1,15 @@
 'use client';
 
-import { useEffect, useState } from 'react';
+import { useContext, useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { ChangedFields } from '@/components/review/changed-fields';
+import { Detail, ShowsDetails } from '@/components/ui/detail';
 import { useDisplay } from '@/components/ui/display';
+import type { ValueSummary } from '@/lib/api/advice';
 import { formatBytes, formatNumber } from '@/lib/base/format';
-import type { FieldChanges } from '@/lib/data/editing/review/field-changes';
 import { LazyDiffView } from '../value/lazy-editors';
 import { differingSpan, hexText, noBytes, sameBytes } from '@/lib/data/values/bytes';
 import { openValue, type OpenValueOptions, type OpenValue, type Shape } from '../value/open-value';
-import { ChangedFields } from './changed-fields';
 
 const autoDetect: OpenValueOptions = {};
 const spanShownBytes = 128;
@@ -35,6 +36,7 @@ export function ChangeView({
 }: ChangeViewProps) {
   const t = useTranslations('node.save');
   const { locale } = useDisplay();
+  const isDetailed = useContext(ShowsDetails);
   const [review, setReview] = useState<Review | null>(null);
   useEffect(() => {
     let stale = false;
@@ -52,40 +54,49 @@ export function ChangeView({
   // A value that is only added or only removed has nothing to be compared with.
   const only = (before === null) === (after === null) ? null : before === null ? 'after' : 'before';
   const { shape, texts, fields } = review;
+  // Beside a diff, only names of fields add something.
+  const hasLines =
+    fields !== null &&
+    only === null &&
+    (fields.changes[0]?.field !== undefined || !(fields.isPartial || isDetailed));
   return (
     <div className="flex flex-col gap-2">
-      {fields !== null && <ChangedFields {...fields} />}
-      <p className="tnum text-sm text-ink-2">{sameBytes(before, after) ? t('same') : sizes}</p>
-      {texts !== null ? (
-        <LazyDiffView
-          {...texts}
-          beforeLabel={beforeLabel}
-          afterLabel={afterLabel}
-          shape={shape}
-          only={only}
-        />
-      ) : only !== null ? (
-        <BytesBox
-          label={only === 'before' ? beforeLabel : afterLabel}
-          hex={hexText((before ?? after ?? noBytes).subarray(0, spanShownBytes))}
-        />
-      ) : (
-        <ByteChange
-          before={before ?? noBytes}
-          after={after ?? noBytes}
-          beforeLabel={beforeLabel}
-          afterLabel={afterLabel}
-        />
-      )}
-      {/* Totals for the whole value, so that a truncated view cannot hide how much changes. */}
-      {texts === null && before !== null && after !== null && !sameBytes(before, after) && (
-        <p className="tnum text-xs text-ink-3">
-          {t(
-            'span',
-            spanCounts(before, after, (value) => formatNumber(value, locale)),
-          )}
+      {hasLines && <ChangedFields {...fields} />}
+      <Detail unless={!hasLines || fields.isPartial}>
+        <p data-wide className="tnum text-sm text-ink-2">
+          {sameBytes(before, after) ? t('same') : sizes}
         </p>
-      )}
+        {texts !== null ? (
+          <LazyDiffView
+            {...texts}
+            beforeLabel={beforeLabel}
+            afterLabel={afterLabel}
+            shape={shape}
+            only={only}
+          />
+        ) : only !== null ? (
+          <BytesBox
+            label={only === 'before' ? beforeLabel : afterLabel}
+            hex={hexText((before ?? after ?? noBytes).subarray(0, spanShownBytes))}
+          />
+        ) : (
+          <ByteChange
+            before={before ?? noBytes}
+            after={after ?? noBytes}
+            beforeLabel={beforeLabel}
+            afterLabel={afterLabel}
+          />
+        )}
+        {/* Totals for the whole value, so that a truncated view cannot hide how much changes. */}
+        {texts === null && before !== null && after !== null && !sameBytes(before, after) && (
+          <p className="tnum text-xs text-ink-3">
+            {t(
+              'span',
+              spanCounts(before, after, (value) => formatNumber(value, locale)),
+            )}
+          </p>
+        )}
+      </Detail>
     </div>
   );
 }
@@ -93,7 +104,7 @@ export function ChangeView({
 interface Review {
   readonly shape: Shape;
   readonly texts: { before: string; after: string } | null;
-  readonly fields: FieldChanges | null;
+  readonly fields: ValueSummary | null;
 }
 
 async function reviewOf(
@@ -106,13 +117,9 @@ async function reviewOf(
   const opened = { before: old, after: now };
   const shape = asked ?? shapeOf(opened);
   const texts = textsOf(opened, shape);
-  const hasFields = shape === 'json' || shape === 'yaml' || shape === 'properties';
-  // Java reads any text as properties, so both values must look like them.
-  const areComparable = shape !== 'properties' || old.shape === now.shape;
-  if (!hasFields || !areComparable || texts === null || texts.before === texts.after)
-    return { shape, texts, fields: null };
-  const fields = await import('@/lib/data/editing/review/field-changes')
-    .then(({ fieldChanges }) => fieldChanges(shape, texts.before, texts.after))
+  if (texts === null || texts.before === texts.after) return { shape, texts, fields: null };
+  const fields = await import('@/lib/data/editing/review/summary')
+    .then(({ summarize }) => summarize(texts.before, texts.after, shape))
     // The diff is complete without the list.
     .catch(() => null);
   return { shape, texts, fields };

@@ -2,26 +2,28 @@
 
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { SaveDialog, WarningNote } from '@/components/editing/save-dialog';
+import { DraftReview } from '@/components/editing/draft-review';
 import { useMerge } from '@/components/editing/use-merge';
 import { useSave, type Save, type SaveTarget } from '@/components/editing/use-save';
-import { SystemWarnings } from '@/components/lenses/system-warnings';
-import { EquivalentCommands } from '@/components/ui/equivalent-commands';
+import { useAdvice, type LoadedAdvice } from '@/components/review/use-advice';
+import { CommandLines } from '@/components/ui/equivalent-commands';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { useToast } from '@/components/ui/toast';
+import type { IntendedWrite } from '@/lib/api/advice';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { AclEntry, StatView } from '@/lib/api/common';
 import type { Identity } from '@/lib/data/editing/edit';
 import { toBase64 } from '@/lib/data/values/bytes';
+import { nodeName } from '@/lib/protocol/path';
 import type { DraftKey } from '@/lib/queries/draft-store';
 import { useCreateNode, useSetData } from '@/lib/queries/znodes';
 import { setCommands } from '@/lib/shell/changes';
 import { decodingOf, type Draft } from '../value/draft';
 import type { CaretPosition } from '../value/reader/caret-position';
-import { useSyntaxError } from '../value/use-syntax-error';
 import type { ValueDraft } from '../value/use-value-draft';
 import { ChangeView } from './change-view';
 import type { Value } from './value-merger';
-import { reviewOf, type ValueReview } from './value-review';
+import { reviewOf, textOf, type ValueReview } from './value-review';
 
 export interface SaveValueDialogProps {
   readonly cluster: ClusterView;
@@ -66,26 +68,33 @@ export function SaveValueDialog(props: SaveValueDialogProps) {
       isStale = true;
     };
   }, [draft, node]);
-  const syntax = useSyntaxError(draft.shape, draft.toNull ? '' : draft.text);
-  if (prepared === null || syntax === undefined) return null;
+  const { path } = draft;
+  const write: IntendedWrite =
+    node === null ? { op: 'create', path, acl: props.acl ?? undefined } : { op: 'set', path };
+  const advice = useAdvice(props.cluster.id, [write], [textOf(draft)]);
+  if (prepared === null) return null;
   const isBusy = save.isBusy || prepared.draft !== draft || prepared.node !== node;
-  return <Review {...props} {...prepared.review} save={{ ...save, isBusy }} syntax={syntax} />;
+  return <Review {...props} {...prepared.review} save={{ ...save, isBusy }} advice={advice} />;
 }
 
 interface ReviewProps extends SaveValueDialogProps, ValueReview {
   readonly save: Save;
-  readonly syntax: NonNullable<ReturnType<typeof useSyntaxError>> | null;
+  readonly advice: LoadedAdvice;
 }
 
 function Review(props: ReviewProps) {
-  const { cluster, draft, save, edit, current, syntax, acl } = props;
+  const { cluster, draft, save, edit, current, advice, acl } = props;
+  const syntax = advice.syntax[0]?.problem ?? null;
+  const name = useReadablePath()(nodeName(draft.path) || '/');
+  const [isProtected, setProtected] = useState(false);
   const t = useTranslations('node.save');
   const editing = useTranslations('editing');
   const merge = useMerge(props.merger, edit, current);
   const { content } = merge.plan;
-  const write = useWrite(save, current, acl);
+  const write = useWrite(save, current, (isProtected && advice.parentAcl) || acl);
   const how = useMemo(() => ({ ...decodingOf(draft), form: draft.open.form }), [draft]);
   const { version } = current ?? edit.base;
+  const commands = useMemo(() => setCommands(draft.path, content, version), [draft.path, content, version]);
   const currentLabel = t('before', { version: String(version) });
   // Members show a hash as `x` to clients without the Admin permission.
   const isAclKnown = acl?.every(({ scheme, id }) => scheme !== 'digest' || !id.endsWith(':x')) === true;
@@ -94,27 +103,21 @@ function Review(props: ReviewProps) {
     run: () => props.onGoTo({ line: syntax.line, column: syntax.column, top: errorMarginPx }),
   };
   return (
-    <SaveDialog
+    <DraftReview
       save={save}
       edit={edit}
       current={current}
       merge={merge}
-      size="large"
+      advice={{ ...advice, exposed: advice.exposed && { ...advice.exposed, isProtected } }}
+      onParentAcl={setProtected}
       texts={{
-        title: t(draft.toNull ? 'setNullTitle' : 'title'),
-        description: t('description', { version: String(version) }),
+        title: t(draft.toNull ? 'setNullTitle' : 'title', { name }),
         deleted: editing(isAclKnown ? 'value.recreate' : 'value.unknownAcl'),
         confirm:
           current === null ? t('recreate') : syntax === null ? t('confirm') : editing('value.saveAnyway'),
       }}
       isBlocked={current === null && !isAclKnown}
-      instead={goToError ?? undefined}
-      warnings={
-        <>
-          <SystemWarnings cluster={cluster.id} path={draft.path} />
-          {syntax !== null && <WarningNote>{syntax.message}</WarningNote>}
-        </>
-      }
+      instead={goToError}
       showChange={(before, after, whose) => (
         <ChangeView
           before={before}
@@ -127,11 +130,7 @@ function Review(props: ReviewProps) {
           how={how}
         />
       )}
-      commands={
-        current && (
-          <EquivalentCommands cluster={cluster} commands={() => setCommands(draft.path, content, version)} />
-        )
-      }
+      details={current && <CommandLines cluster={cluster} list={commands} />}
       onWrite={write}
       onContinue={() => void props.onRebase(save.node!, content).then(props.onClose)}
     />

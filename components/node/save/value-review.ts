@@ -1,5 +1,6 @@
 import type { NodeResponse } from '@/lib/api/znodes';
 import { driftOf, type Current, type Edit, type Merger } from '@/lib/data/editing/edit';
+import { intendedShape } from '@/lib/data/editing/syntax/shape';
 import { fromBase64, sameBytes } from '@/lib/data/values/bytes';
 import { decodingOf, isDraftError, storedOf, type Draft } from '../value/draft';
 import type { Value } from './value-merger';
@@ -31,3 +32,10 @@ export async function reviewOf(draft: Draft, node: NodeResponse | null): Promise
   const values = { base: draft.stored, mine, theirs: current.content };
   return { edit, current, merger: await valueMerger(values, { ...decodingOf(draft), raw: false }) };
 }
+
+/** Returns what the syntax check needs of a draft. */
+export const textOf = ({ path, shape, toNull, text, baseText }: Draft) => ({
+  path,
+  shape: shape === 'text' && baseText === '' ? intendedShape(text) : shape,
+  text: toNull ? '' : text,
+});

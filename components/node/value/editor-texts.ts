@@ -3,8 +3,8 @@
 import { EditorState, type Extension } from '@codemirror/state';
 import { useState } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
+import { useSyntaxMessage } from '@/components/review/use-syntax-error';
 import { syntaxMessage } from './editor-syntax';
-import { useSyntaxMessage } from './use-syntax-error';
 
 /** CodeMirror's phrases with their keys in the catalogues. */
 const phraseKeys = {

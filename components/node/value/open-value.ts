@@ -1,18 +1,17 @@
 import { isReadable } from '@/lib/base/readable';
 import type { ProtobufHint } from '@/lib/api/protobuf';
+import { shapeOf, type Shape } from '@/lib/data/editing/syntax/shape';
 import { schemaFor, unpackOnServer } from '@/lib/queries/values';
 import { decodeText, encodeText } from '@/lib/data/values/bytes';
 import type { ValueForm } from '@/lib/data/values/decoded-value';
 import type { EditableDecoding } from './decode-for-editing';
-import { looksLikeProperties } from './properties';
 
 /**
  * Opens a value for display: unpacks it, decodes its text and provides the reverse steps. A decoded value is editable
  * only if these steps reproduce the original bytes.
  */
 
-export const shapes = ['text', 'json', 'xml', 'yaml', 'properties', 'hex', 'base64'] as const;
-export type Shape = (typeof shapes)[number];
+export { isJson, shapeOf, shapes, type Shape } from '@/lib/data/editing/syntax/shape';
 
 export interface OpenValue extends EditableDecoding {
   readonly shape: Shape;
@@ -69,37 +68,4 @@ function plainValue(stored: Uint8Array, text: string | null): OpenValue {
     explain: () => null,
     protobuf: null,
   };
-}
-
-/** Detects the shape of a text. Returns hex for null (not UTF-8) and for unreadable text. */
-export function shapeOf(text: string | null): Shape {
-  if (text === null || !isReadable(text)) return 'hex';
-  const body = text.replace(/^\uFEFF/, '').trim();
-  if (/^[{["]/.test(body) && isJson(body)) return 'json';
-  if (/^<(\?xml|!DOCTYPE|!--|[A-Za-z_])/.test(body) && body.endsWith('>')) return 'xml';
-  if (looksLikeYaml(body)) return 'yaml';
-  if (looksLikeProperties(body)) return 'properties';
-  return 'text';
-}
-
-export function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/** Every line must be a mapping, a list item, a comment or indented. A single `key: value` is more likely a sentence. */
-function looksLikeYaml(text: string): boolean {
-  if (/^---(\s|$)/.test(text)) return true;
-  const contentLines = text.split(/\r\n|\r|\n/).filter((line) => line.trim() !== '' && !/^\s*#/.test(line));
-  if (contentLines.length < 2) return false;
-  const structural = /^\s*(- |-$|("[^"]*"|'[^']*'|[^\s:=#][^:=]*):(\s|$))/;
-  const nested = /^\s{2,}\S/;
-  return (
-    structural.test(contentLines[0] as string) &&
-    contentLines.every((line) => structural.test(line) || nested.test(line))
-  );
 }

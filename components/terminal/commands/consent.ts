@@ -1,6 +1,11 @@
+import type { Advice, ChangeGroup, IntendedWrite } from '@/lib/api/advice';
+import { noAdvice, warns } from '@/lib/api/advice-rules';
 import { confirmOf, reviewReasonOf, textToType } from '@/lib/api/job-risk';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { confirms } from '@/lib/base/typed-name';
+import type { StoredChange } from '@/lib/data/editing/review/stored-change';
+import { pathError } from '@/lib/protocol/path';
+import { readAdvice } from '@/lib/queries/advice';
 import { pagePaths } from '@/lib/queries/paths';
 import { pollUntilDone, TerminalRefusal, type TerminalContext, type TerminalNote } from './context';
 import { throwIfFailed } from './output';
@@ -26,14 +31,40 @@ export async function consent(context: TerminalContext, isDangerous = false): Pr
   return requireReason ? context.reason() : '';
 }
 
+/** Returns the advice for a direct write. If the user will be asked, it prints the review. */
+export async function review(
+  context: TerminalContext,
+  write: IntendedWrite,
+  change: Pick<ChangeGroup, 'acl'> | StoredChange,
+): Promise<Advice> {
+  const { cluster, send, print } = context;
+  const { op, path } = write;
+  // The server will refuse the change and explain why.
+  if (cluster.refusesChanges !== null || pathError(path) !== null) return noAdvice;
+  const { problem, ...shown } =
+    'after' in change
+      ? await (await import('@/lib/data/editing/review/stored-change')).reviewStored(change)
+      : { ...change, problem: null };
+  const advice = {
+    ...(await readAdvice(send, [write])),
+    groups: [{ op, paths: [path], ...shown }],
+    syntax: problem === null ? [] : [{ path, problem }],
+  };
+  if (cluster.production || warns(advice)) print({ job: undefined, advice });
+  return advice;
+}
+
 async function consentToPlan(context: TerminalContext, plan: JobView): Promise<string> {
   const { production, requireReason } = context.cluster;
-  context.print({ job: plan });
+  const advice = await readAdvice(context.send, plan.id);
+  context.print({ job: plan, advice });
   if (plan.lockout.length > 0) await confirm(context, 'askLockout');
   const word = production ? (textToType(plan, true) ?? 'yes') : 'yes';
   // Deleting a leaf needs no more than the `delete` command does.
   const isLeaf =
-    plan.kind === 'deleteTree' && reviewReasonOf(plan, { production, requireReason: false }) === null;
+    plan.kind === 'deleteTree' &&
+    !warns(advice) &&
+    reviewReasonOf(plan, { production, requireReason: false }) === null;
   if (!isLeaf)
     await confirm(
       context,
@@ -66,7 +97,7 @@ export async function runPlan(
     throwIfFailed(plan.error);
     await check?.(plan);
     if (plan.items === 0) {
-      print({ job: plan });
+      print({ job: plan, advice: noAdvice });
       if (plan.leftCount > 0) throw new TerminalRefusal({ note: 'declined' });
       await discard();
       return;

@@ -1,3 +1,4 @@
+import type { Advice } from '@/lib/api/advice';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobView } from '@/lib/api/jobs';
 import type { terminal } from '@/lib/i18n/en/terminal';
@@ -15,12 +16,18 @@ export interface TerminalNote {
 
 export type Span = string | { readonly text: string; readonly href: string };
 
+/** A review, which has no job for a direct write, or the progress of a job. */
+export interface JobOutput {
+  readonly job: JobView | undefined;
+  readonly advice?: Advice;
+}
+
 export type Output =
   | TerminalNote
   | { readonly text: readonly Span[]; readonly hasColumns?: boolean }
   | { readonly failure: unknown }
   | { readonly help: readonly string[] }
-  | { readonly job: JobView };
+  | JobOutput;
 
 /** Thrown if the terminal does not run a command. The note explains why. */
 export class TerminalRefusal extends Error {

@@ -1,14 +1,18 @@
+import { presets } from '@/lib/api/acl-rules';
+import { warns } from '@/lib/api/advice-rules';
 import type { StatView } from '@/lib/api/common';
 import { isApiError } from '@/lib/api/errors';
 import type { PlannedChange } from '@/lib/api/jobs';
+import type { NodeResponse } from '@/lib/api/znodes';
+import { confirms } from '@/lib/base/typed-name';
 import { aclView } from '@/lib/protocol/acl';
 import { pagePaths } from '@/lib/queries/paths';
 import { creationOf, pathOf, versionOf } from '@/lib/shell/operands';
 import { parseAcl } from '@/lib/shell/text';
 import { valueToSet } from '@/lib/shell/values';
 import type { Arguments } from '@/lib/shell/words';
-import { encodeText, toBase64 } from '@/lib/data/values/bytes';
-import { confirm, consent, runPlan } from './consent';
+import { encodeText, fromBase64, toBase64 } from '@/lib/data/values/bytes';
+import { confirm, consent, review, runPlan } from './consent';
 import { TerminalRefusal, type TerminalContext, type Run } from './context';
 import { keeperFailure, linkTo, printStat } from './output';
 import { nodeAt } from './reads';
@@ -40,9 +44,21 @@ async function writeOrPlan(
 
 const create: Run = async (context, args) => {
   const { path, mode, ttlMs, ...typed } = creationOf(args);
-  const data = typed.data === null ? null : toBase64(encodeText(typed.data));
-  const acl = typed.acl && aclView(typed.acl);
-  const reason = await consent(context);
+  const after = typed.data === null ? null : encodeText(typed.data);
+  const data = after && toBase64(after);
+  let acl = typed.acl && aclView(typed.acl);
+  const named = mode.includes('Sequential') ? `${path}0000000000` : path;
+  const advice = await review(
+    context,
+    { op: 'create', path: named, acl: acl ?? [...presets.open] },
+    { path, before: undefined, after },
+  );
+  if (advice.parentAcl !== undefined) {
+    const answer = await context.ask({ note: 'askParentAcl', values: { word: 'parent', other: 'open' } });
+    if (confirms(answer, 'parent')) acl = advice.parentAcl;
+    else if (!confirms(answer, 'open')) throw new TerminalRefusal({ note: 'declined' });
+  }
+  const reason = await consent(context, warns(advice) && advice.parentAcl === undefined);
   await writeOrPlan(context, mode === 'persistent' ? { op: 'create', path, data, acl } : null, async () => {
     const body = { path, data, acl, mode, ttlMs };
     const created = await context.send('POST clusters/[cluster]/node', { body, reason });
@@ -57,10 +73,10 @@ async function expectedOf(
   path: string,
   field: 'version' | 'aversion',
   typed: number,
-): Promise<{ readonly version: number; readonly czxid?: string }> {
+): Promise<{ readonly version: number; readonly czxid?: string; readonly node?: NodeResponse }> {
   try {
-    const { stat } = await nodeAt(context, path, '1');
-    return { version: typed === -1 ? stat[field] : typed, czxid: stat.czxid };
+    const node = await nodeAt(context, path, '1');
+    return { version: typed === -1 ? node.stat[field] : typed, czxid: node.stat.czxid, node };
   } catch (error) {
     if (typed === -1 || !isApiError(error, 'NO_AUTH')) throw error;
     return { version: typed };
@@ -69,11 +85,14 @@ async function expectedOf(
 
 const set: Run = async (context, args) => {
   const [path, wanted] = [pathOf(args), versionOf(args, 2)];
-  const expected = await expectedOf(context, path, 'version', wanted);
-  const body = { path, data: toBase64(valueToSet(args)), ...expected };
-  const { warnings } = await context.send('GET clusters/[cluster]/lenses/warnings', { query: { path } });
-  for (const { name, text } of warnings) context.print({ text: [`${name}: ${text}`] });
-  const reason = await consent(context, warnings.length > 0);
+  const { node, ...expected } = await expectedOf(context, path, 'version', wanted);
+  const after = valueToSet(args);
+  const body = { path, data: toBase64(after), ...expected };
+  const before = typeof node?.data === 'string' ? fromBase64(node.data) : undefined;
+  const reason = await consent(
+    context,
+    warns(await review(context, { op: 'set', path }, { path, before, after })),
+  );
   await writeOrPlan(context, { op: 'set', ...body }, async () =>
     printSaved(context, args, await context.send('PUT clusters/[cluster]/data', { body, reason })),
   );
@@ -85,8 +104,14 @@ const setAcl: Run = async (context, args) => {
     if (args.version !== -1) throw new TerminalRefusal({ note: 'together', values: { options: '-R -v' } });
     return runPlan(context, { kind: 'aclTree', paths: [path], acl });
   }
-  const { version: aversion, czxid } = await expectedOf(context, path, 'aversion', args.version);
-  const reason = await consent(context);
+  const { version: aversion, czxid, node } = await expectedOf(context, path, 'aversion', args.version);
+  const advice = await review(
+    context,
+    { op: 'acl', path, acl },
+    node?.acl ? { acl: { before: node.acl, after: acl } } : {},
+  );
+  // A lockout has its own question.
+  const reason = await consent(context, warns({ ...advice, lockout: [] }));
   const save = (allowLockout: boolean) =>
     context.send('PUT clusters/[cluster]/acl', {
       body: { path, acl, aversion, czxid, allowLockout },

@@ -88,6 +88,10 @@ export const tasks = {
       replaceInValue(wanted, { path, data, schema: schemaOf(message) }, bytesMax);
   },
 
+  async review(_: null) {
+    return (await import('@/lib/data/editing/review/stored-change')).reviewStored;
+  },
+
   async checkValue(_: null) {
     const { valueMismatch: mismatchOf } = await import('@/lib/data/checks/value');
     return ({ path, text, expected }: { path: string; text: string; expected: ExpectedValue }) =>

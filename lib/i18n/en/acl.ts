@@ -76,20 +76,16 @@ export const acl = {
   system: 'ZooKeeper manages the ACL of this znode.',
   incomplete: 'Complete the entries to save the ACL',
   save: {
-    title: 'Save this ACL?',
-    description: 'This replaces ACL version {version}. Children keep their own ACLs.',
+    title: 'Change the ACL of {name}?',
     confirm: 'Save',
     saved: 'ACL saved',
-    planFirst: 'Nothing changes until you have reviewed the plan.',
     subtree: 'Apply to subtree',
     how: 'How to apply it',
     scopes: { change: 'Same change', replace: 'Replace every ACL' },
     scopeHelp: {
-      change: 'This znode and all below it get these changes, and keep their other entries:',
+      change: 'This znode and all below it get this change, and keep their other entries.',
       replace: 'This znode and all below it get exactly this ACL. Their other entries are removed.',
     },
-    grant: 'Grant {permissions} to <who></who>',
-    revoke: 'Revoke {permissions} from <who></who>',
   },
   lockout: {
     title: 'This would lock the console out',

@@ -28,8 +28,6 @@ export const editing = {
     compare: 'Compare',
   },
   merge: {
-    changed:
-      'Your changes are not saved yet. You started from version {base}, and the current version is {theirs}.',
     recreated: 'Your draft began with the earlier znode. Check that your changes also suit the new one.',
     outdated: 'Nothing was saved, because the znode had changed. Review it again.',
     clean: 'The changes do not overlap, so saving keeps both theirs and yours.',

@@ -38,6 +38,7 @@ import { quota } from './quota';
 import { reconfig } from './reconfig';
 import { recorder } from './recorder';
 import { restore } from './restore';
+import { review } from './review';
 import { search } from './search';
 import { transfer } from './transfer';
 import { sessions } from './sessions';
@@ -90,6 +91,7 @@ export const en = {
   reconfig,
   recorder,
   restore,
+  review,
   transfer,
   load,
   locks,

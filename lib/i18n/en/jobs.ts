@@ -17,7 +17,7 @@ export const jobs = {
     moveTree: 'Move {path}?',
     import: 'Import into {path}?',
     bringOver: 'Sync to {path}?',
-    replaceText: 'Replace text in values?',
+    replaceText: 'Replace in {count, plural, =0 {values} one {# value} other {# values}}?',
     undo: 'Undo {what}?',
     restoreBackup: 'Restore {path} from the backup of {time}?',
     restoreTime: 'Restore {path} to {time}?',
@@ -62,34 +62,16 @@ export const jobs = {
   planning: 'Preparing the plan: {read} znodes read',
   planningOf: 'Preparing the plan: {read} of {expected} znodes read',
   places: { from: 'From', to: 'To', below: 'Into' },
-  summaryDelete:
-    '{count, plural, one {# znode} other {# znodes}} with {bytes} of data {state, select, ahead {will be deleted.} now {{count, plural, one {is} other {are}} being deleted.} over {{count, plural, one {was} other {were}} deleted.} other {{count, plural, one {was} other {were}} to be deleted.}}',
-  summary: '{counts}.',
   counts: {
-    counter:
-      '{state, select, over {{count, plural, one {# sequence counter was advanced} other {# sequence counters were advanced}}} other {{count, plural, one {# sequence counter} other {# sequence counters}} to advance}}',
-    finalAcl:
-      '{state, select, over {{count, plural, one {# ACL was} other {# ACLs were}} set after the children} other {{count, plural, one {# ACL} other {# ACLs}} to set after the children}}',
-    create:
-      '{state, select, over {{count, plural, one {# znode was created} other {# znodes were created}}} other {{count, plural, one {# znode} other {# znodes}} to create}}',
-    set: '{state, select, over {{count, plural, one {# value was set} other {# values were set}}} other {{count, plural, one {# value} other {# values}} to set}}',
-    acl: '{state, select, over {{count, plural, one {# ACL was set} other {# ACLs were set}}} other {{count, plural, one {# ACL} other {# ACLs}} to set}}',
-    delete:
-      '{state, select, over {{count, plural, one {# znode was deleted} other {# znodes were deleted}}} other {{count, plural, one {# znode} other {# znodes}} to delete}}',
+    create: '{count, plural, one {# znode} other {# znodes}} to create',
+    set: '{count, plural, one {# value} other {# values}} to set',
+    acl: '{count, plural, one {# ACL} other {# ACLs}} to set',
+    delete: '{count, plural, one {# znode} other {# znodes}} to delete',
   },
-  ops: {
-    counter: 'counter',
-    finalAcl: 'final ACL',
-    create: 'create',
-    set: 'update',
-    acl: 'ACL',
-    delete: 'delete',
-  },
-  unchanged: '{count, plural, one {# znode} other {# znodes}} unchanged.',
+  unchanged: '{count, plural, one {# znode} other {# znodes}} unchanged',
   meantime: {
-    atomic: 'All values are set in one transaction. If one has changed in the meantime, none is set.',
+    atomic: 'This is one transaction. If a znode changes in the meantime, nothing is written.',
     move: 'A znode is deleted only while its copy has the same value. If one changes in the meantime, the move ends incomplete.',
-    atomicMove: 'The znodes are moved in one transaction. If one has changed in the meantime, none is moved.',
     znode: 'Znodes that change in the meantime are skipped.',
     child: 'If anything in a child’s subtree changes in the meantime, the whole child is skipped.',
   },
@@ -106,17 +88,11 @@ export const jobs = {
   undo: {
     all: 'You can undo this job later.',
     partial: 'You can undo only the changes that the history has.',
-    some: 'You can undo this job later, except for the znodes listed below.',
-    none: 'You cannot undo this job.',
     byOthers: 'Your roles do not let you undo this job. Someone with the “jobs” permission can.',
-    versions:
-      'You cannot undo this job, because its values are too large for the history. Export the znodes first if you may need them again.',
-    names:
-      'You cannot undo this job, because the history keeps only the paths of so many znodes. Export them first if you may need them again.',
-    nothing:
-      'You cannot undo this job, because it has too many znodes for the history. Its report lists them. Export them first if you may need them again.',
+    tooLarge:
+      'You cannot undo this job, because it is too large for the history. Export the znodes first if you may need them again.',
   },
-  takes: 'The job takes at least {time}.',
+  takes: 'takes at least {time}',
   unmasked:
     '{count, plural, one {# masked value} other {# masked values}} may not be masked at the new path, so that everyone who can read it sees the secret.',
   madePersistent:
@@ -191,23 +167,21 @@ export const jobs = {
     partOfMove: 'a move created it, so undo that job instead',
     changedAfterMove: 'changed or created after the move',
   },
-  summaryPlanned: 'The plan had {counts}.',
   nothingPossible: 'Nothing can be changed.',
   notUndone: '{count, plural, one {# change} other {# changes}} of the move cannot be undone:',
   unreadableCopies:
     'The console may not read some copies in the destination cluster, so their sources will stay. Give the console credentials there first.',
   quotasLeft: '{count, plural, one {# quota stays at its} other {# quotas stay at their}} old path:',
-  quotasLeftNext: 'Set it again at the new path after the move.',
   movedBack: '{count, plural, one {# znode is} other {# znodes are}} moved back with later changes:',
   oversized: '{count, plural, one {# value is} other {# values are}} too large to be written:',
   oversizedNext:
     'Members accept requests of up to {limit, number} bytes (jute.maxbuffer), including the path and the ACL. If these members have another limit, set juteMaxBuffer in zoodeck.yaml.',
   oversizedBytes: '{bytes, number} bytes',
-  unknownKinds: 'Without the recorder, an undo restores containers and TTL znodes as persistent ones.',
+  unknownKinds: 'Without the recorder, containers and TTL znodes are copied and restored as persistent ones.',
   parentsRestored:
     'A parent that the job saved gets its value and ACL back. Any other has no value, and gets the ACL of its first child.',
   partlyDone: 'Partly done: {done, number} of {total, plural, one {# change} other {# changes}}',
-  partialStatus: '{done} of {items} changes were made. The rest is listed below.',
+  partialStatus: '{done} of {items} changes were made.',
   notAttempted: '{faults, number} failed, and {count, plural, one {# was} other {# were}} not attempted.',
   unanswered:
     '{count, plural, one {# change was} other {# changes were}} sent without a reply, and {count, plural, one {is} other {are}} not counted yet. The console finds out the result as soon as the cluster answers.',
@@ -226,12 +200,8 @@ export const jobs = {
   },
   substitutions:
     'Rules make {count, plural, one {# substitution} other {# substitutions}} in {znodes, plural, one {# znode} other {# znodes}}:',
-  brokenFormats:
-    '{count, plural, one {# value has} other {# values have}} invalid syntax after the replacement:',
-  substitutionsNext: 'Open a change to see each substitution.',
   ignoredCopied:
     'Ignored fields are copied from the left side to {count, plural, one {# znode that has} other {# znodes that have}} no value yet:',
-  beginAnew: 'New znodes get new versions, times and zxids.',
   counters: 'The sequence counter of {count, plural, one {# znode} other {# znodes}} stays too low:',
   countersNext:
     'New sequential children there sort before the restored ones. When the counter reaches a restored name, sequential creates fail with NodeExists until that znode is deleted.',
@@ -269,7 +239,6 @@ export const jobs = {
   lacksAcls:
     'The file has no ACLs: everyone may read and change the new znodes. Existing znodes keep their ACLs.',
   refused: 'ACLs will probably deny {count, plural, one {# change} other {# changes}}:',
-  lockout: 'With this ACL, the console would lose {permissions} permission.',
   lockoutConfirm: 'Apply the ACL anyway',
   items: {
     rest: 'Not done',
@@ -338,14 +307,9 @@ export const jobs = {
   confirm: 'Confirm',
   notRun: {
     plan: 'Nothing has changed yet. Review the plan first.',
-    production: 'Nothing has changed yet, because this is a production cluster.',
-    approval: 'Nothing has changed yet, because this needs approval.',
-    ephemerals: 'Nothing has changed yet, because this affects ephemerals.',
     split:
       'Nothing has changed yet. Ephemerals cannot move, so they and their parents would stay at the old path.',
     watchers: 'Nothing has changed yet, because other clients watch these znodes.',
-    large: 'Nothing has changed yet, because this is a large change.',
-    reason: 'Nothing has changed yet, because this cluster requires a reason.',
   },
   run: {
     rename: 'Rename',
@@ -373,7 +337,6 @@ export const jobs = {
   resume: 'Resume',
   giveUp: 'Discard',
   hide: 'Run in background',
-  goesOn: 'You can close this dialog. The job continues, and Changes > Jobs shows its progress.',
   undoNow: 'Undo',
   undoing: 'Undoing…',
   undoFailed: 'The undo failed',
@@ -492,8 +455,6 @@ export const jobs = {
     to: 'To path',
     toWrong: 'Enter a valid path outside the subtree.',
     toSame: 'This is the current location. Enter another one.',
-    copyNote: 'Quotas are not copied. Without the recorder, containers and TTL znodes become persistent.',
-    moveNote: 'Quotas are not moved. Without the recorder, containers and TTL znodes become persistent.',
     parents: '{count, plural, one {The missing parent is} other {# missing parents are}} created too:',
     compare: 'Compare the two, and sync the differences',
     parentsHow: 'New parents have no value, and get the ACL of the znode below them.',
@@ -505,7 +466,6 @@ export const jobs = {
     ungrouped: '{count, plural, one {# more znode has} other {# more znodes have}} other ACLs.',
     password: '(password {number})',
     hash: '(hash {mark})',
-    noEntry: 'no entry',
     stillOpen:
       'Everyone keeps or can regain a revoked permission on {count, plural, one {# znode} other {# znodes}}:',
     stillOpenNext: 'To deny it there, no entry that matches everyone may have it, or Admin.',
@@ -587,4 +547,10 @@ export const jobs = {
     acl: 'Apply ACL to subtree',
     cleanup: 'Clean up children',
   },
+  size: '{count, plural, one {# znode} other {# znodes}}, {bytes}',
+  groups: 'Planned changes',
+  checking: 'Checking…',
+  cut: 'Details shows all changes in full.',
+  unchecked:
+    '{count, plural, one {# value was} other {# values were}} not checked: masked, too large or too many.',
 } as const;

@@ -273,9 +273,8 @@ export const node = {
     wrap: 'Wrap lines',
   },
   save: {
-    title: 'Save this value?',
-    setNullTitle: 'Set this value to null?',
-    description: 'This replaces version {version}, unless someone changes it first.',
+    title: 'Save {name}?',
+    setNullTitle: 'Set {name} to null?',
     before: 'Current, version {version}',
     after: 'New value',
     confirm: 'Save',
@@ -333,7 +332,6 @@ export const node = {
     save: {
       unsaved: '{count, plural, one {# unsaved value} other {# unsaved values}}',
       title: 'Save {count, plural, one {# value} other {# values}}?',
-      together: 'One transaction saves all of them, or none.',
       outdated: 'Nothing was saved, because another client has changed a value. Review it again.',
       excluded:
         '{count, plural, one {# value cannot be saved here. Its draft is kept.} other {# values cannot be saved here. Their drafts are kept.}}',
@@ -441,8 +439,6 @@ export const node = {
         'With the ACL of {path}, the console would lack the Read or Admin permission on the new znode.',
       unreadable: 'The console cannot read the complete ACL of {path}, so it cannot copy it.',
       unknown: 'The ACL of {path} is not available to you, so it cannot be copied.',
-      open: 'Every client will be able to read and change this znode. The ACL of {path} does not protect it.',
-      readable: 'Every client will be able to read this znode. The ACL of {path} does not protect it.',
     },
     aclAuth: 'Needs an authenticated session. This console authenticates with: {schemes}.',
     aclAuthNone: 'The console has no credentials for this cluster, so ZooKeeper will refuse it.',

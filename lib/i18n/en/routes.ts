@@ -8,6 +8,7 @@ export const routes = {
     'GET clusters/[cluster]/acl/denied': 'Lists permissions that the console is known to lack',
     'GET clusters/[cluster]/acl/identities': 'Lists identities that ACLs near a znode use',
     'POST clusters/[cluster]/acl/lockout': 'Checks whether an ACL would lock the console out',
+    'POST clusters/[cluster]/advice': 'Returns the warnings for intended writes',
     'POST clusters/[cluster]/digest': 'Computes the digest ACL id for a user name and password',
     'GET clusters/[cluster]/children': 'Lists the children of a znode, a page at a time',
     'POST clusters/[cluster]/stats': 'Reads the Stats of many znodes',
@@ -56,6 +57,7 @@ export const routes = {
     'DELETE clusters/[cluster]/jobs/[id]': 'Stops a job',
     'POST clusters/[cluster]/jobs/[id]/approval': 'Approves or rejects another user’s job',
     'GET clusters/[cluster]/jobs/[id]/commands': 'Returns a plan as zkCli commands',
+    'GET clusters/[cluster]/jobs/[id]/advice': 'Returns the warnings for a plan, and its grouped changes',
     'POST clusters/[cluster]/jobs/[id]/effects': 'Loads the watches and clients that a job affects',
     'GET clusters/[cluster]/jobs/[id]/items': 'Lists the changes of a job',
     'GET clusters/[cluster]/jobs/[id]/items/[seq]':

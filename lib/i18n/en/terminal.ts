@@ -10,11 +10,9 @@ export const terminal = {
   busy: 'Running…',
   open: 'Open',
   openPlan: 'Open the full plan',
-  planned: 'Znodes in the plan',
   forShell: 'for a shell',
   forZkCli: 'for zkCli.sh',
   forTerminal: 'for the terminal',
-  more: 'and {count, number} more',
   words: 'Sends this or another four-letter word to a member',
   same: {
     title: 'Show zkCli command',
@@ -101,5 +99,7 @@ export const terminal = {
     stepwise: 'The terminal changes members only with -add and -remove.',
     standalone: 'A standalone server has no members to change.',
     membersNow: 'These are the members now. The Members page shows what a change does to the quorum.',
+    askParentAcl: 'Type {word} to use the parent’s ACL, or {other} to leave the znode open.',
   },
+  more: 'and {count, number} more',
 } as const;

@@ -73,20 +73,16 @@ export const acl: Translation<typeof source> = {
   system: '此 znode 的 ACL 由 ZooKeeper 自身设置，不能在此修改。',
   incomplete: '填写完所有条目后才能保存 ACL',
   save: {
-    title: '保存此 ACL？',
-    description: '若期间无人修改，将替换 ACL 版本 {version}。子 znode 的 ACL 不受影响。',
+    title: '更改 {name} 的 ACL？',
     confirm: '保存',
     saved: 'ACL 已保存',
-    planFirst: '审阅计划之前，不会做任何修改。',
     subtree: '应用到子树',
     how: '应用方式',
     scopes: { change: '相同的变更', replace: '替换全部 ACL' },
     scopeHelp: {
-      change: '对此 znode 及其下所有 znode 执行以下变更，其他条目保持不变：',
+      change: '此 znode 及其所有下级都应用此更改，并保留其他条目。',
       replace: '此 znode 及其下所有 znode 都将使用这个 ACL，其他条目会被移除。',
     },
-    grant: '向 <who></who> 授予权限：{permissions}',
-    revoke: '收回 <who></who> 的权限：{permissions}',
   },
   lockout: {
     title: '这会使控制台失去访问权限',

@@ -31,7 +31,6 @@ export const editing: Translation<typeof source> = {
     compare: '比较',
   },
   merge: {
-    changed: '您的修改尚未保存。您从版本 {base} 开始编辑，现在是版本 {theirs}。',
     recreated: '您的草稿基于之前的 znode。请确认这些修改也适用于新的 znode。',
     outdated: '该 znode 已变更，因此未保存任何内容。请重新检查。',
     clean: '双方的修改互不重叠，保存后都会保留。',

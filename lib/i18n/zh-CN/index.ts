@@ -40,6 +40,7 @@ import { quota } from './quota';
 import { reconfig } from './reconfig';
 import { recorder } from './recorder';
 import { restore } from './restore';
+import { review } from './review';
 import { search } from './search';
 import { transfer } from './transfer';
 import { sessions } from './sessions';
@@ -91,6 +92,7 @@ export const zhCN: Translation<typeof en> = {
   reconfig,
   recorder,
   restore,
+  review,
   transfer,
   load,
   locks,

@@ -274,9 +274,8 @@ export const node: Translation<typeof source> = {
     wrap: '自动换行',
   },
   save: {
-    title: '保存此值？',
-    setNullTitle: '将此值设为 null？',
-    description: '仅当期间无人修改时，才会替换版本 {version}。',
+    title: '保存 {name}？',
+    setNullTitle: '将 {name} 设为 null？',
     before: '当前，版本 {version}',
     after: '新值',
     confirm: '保存',
@@ -331,7 +330,6 @@ export const node: Translation<typeof source> = {
     save: {
       unsaved: '{count, plural, other {#}} 个值未保存',
       title: '保存 {count, plural, other {#}} 个值？',
-      together: '在同一个事务中保存：全部成功，或全部不保存。',
       outdated: '另一个客户端修改了其中的值，因此没有保存任何内容。请重新检查。',
       excluded: '有 {count, plural, other {#}} 个值无法在此保存，草稿会保留。',
       onlyOthers: '只保存其余的值',
@@ -428,8 +426,6 @@ export const node: Translation<typeof source> = {
       lockout: '如果沿用 {path} 的 ACL，控制台将缺少新 znode 的读取或管理权限。',
       unreadable: '控制台无法读取 {path} 的完整 ACL，因此无法沿用。',
       unknown: '您无法获取 {path} 的 ACL，因此无法沿用。',
-      open: '所有客户端都将能够读取和修改此 znode，{path} 的 ACL 不会保护它。',
-      readable: '所有客户端都将能够读取此 znode，{path} 的 ACL 不会保护它。',
     },
     aclAuth: '需要已认证的会话；本控制台的认证方式：{schemes}。',
     aclAuthNone: '控制台没有该集群的凭据，ZooKeeper 会拒绝。',

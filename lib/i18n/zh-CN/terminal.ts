@@ -13,11 +13,9 @@ export const terminal: Translation<typeof source> = {
   busy: '正在执行…',
   open: '打开',
   openPlan: '打开完整计划',
-  planned: '计划涉及的 znode',
   forShell: '为 shell 命令',
   forZkCli: '为 zkCli.sh 命令',
   forTerminal: '为终端命令',
-  more: '还有 {count, number} 个',
   words: '向成员发送此命令或其他四字命令',
   same: {
     title: '显示 zkCli 命令',
@@ -101,5 +99,7 @@ export const terminal: Translation<typeof source> = {
     stepwise: '终端只支持用 -add 和 -remove 变更成员。',
     standalone: '单机服务器没有可变更的成员。',
     membersNow: '以上是当前成员。“成员”页面会显示变更对法定人数的影响。',
+    askParentAcl: '输入 {word} 使用父 znode 的 ACL，或输入 {other} 保持开放。',
   },
+  more: '还有 {count, number} 个',
 };

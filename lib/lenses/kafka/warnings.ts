@@ -7,6 +7,7 @@ import { toChange, toRead, type Cluster } from './cluster';
 function kraftWarning(root: string, kraft: number): Warning {
   return {
     at: joinPath(root, '**'),
+    coversCreates: true,
     tone: 'danger',
     text: say(
       `The KRaft controller ${kraft} is in charge of this Kafka cluster. It overwrites changes made here, or fails because of them.`,
@@ -91,6 +92,7 @@ export function warningsOf(cluster: Cluster): Warning[] {
     },
     {
       at: at('config/**'),
+      coversCreates: true,
       tone: 'warn',
       text: say(
         'Brokers do not notice changes that are made here. Use Kafka’s own tool:',
@@ -101,6 +103,7 @@ export function warningsOf(cluster: Cluster): Warning[] {
     },
     {
       at: at('kafka-acl/**'),
+      coversCreates: true,
       tone: 'danger',
       text: say(
         'These are Kafka’s ACLs. Change them with Kafka’s own tool. To list them:',
@@ -110,6 +113,7 @@ export function warningsOf(cluster: Cluster): Warning[] {
     },
     {
       at: at('controller_epoch'),
+      coversCreates: true,
       tone: 'danger',
       text: say(
         'Brokers reject a controller with a lower epoch. A wrong number here leaves the cluster without a controller.',

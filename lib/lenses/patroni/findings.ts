@@ -263,6 +263,7 @@ export function warningsOf(cluster: Cluster): Warning[] {
     },
     {
       at: joinPath(root, 'config'),
+      coversCreates: true,
       tone: 'warn',
       text: say(
         `These are the settings of ${scope}. Change them with:`,

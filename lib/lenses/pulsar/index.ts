@@ -114,6 +114,7 @@ function warningsOf(root: string, needs: Preconditions): Report['warnings'] {
     },
     ...['admin', 'namespace', 'loadbalance', 'schemas'].map((name) => ({
       at: joinPath(root, `${name}/**`),
+      coversCreates: true,
       tone: 'danger' as const,
       text: say(
         'Pulsar’s brokers use this znode. Change policies with Pulsar’s own tool. To show them:',

@@ -278,6 +278,7 @@ function warningsOf(root: string, api: string, toChange: Preconditions): Warning
     },
     {
       at: at('configs/**'),
+      coversCreates: true,
       tone: 'warn',
       text: say(
         'Collections use this config set after they are reloaded. To reload one:',

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { JobFacts } from '@/components/jobs/job-facts';
+import { PlanMethod } from '@/components/jobs/job-facts';
+import { JobNotes } from '@/components/jobs/job-notes';
 import { JobProgress } from '@/components/jobs/job-progress';
 import { shownCountOf } from '@/components/jobs/job-subject';
 import { reviewReasonOf, textToType } from '@/lib/api/job-risk';
@@ -19,6 +20,7 @@ const viewOf = (fields: Partial<JobView>): JobView =>
     by: { name: null, address: null, reason: null },
     resumable: false,
     mayUndo: true,
+    isOwn: true,
     read: 0,
     leastSeconds: 0,
     unchanged: 0,
@@ -42,7 +44,13 @@ const viewOf = (fields: Partial<JobView>): JobView =>
   });
 
 const textOf = (locale: 'en' | 'zh-CN', view: JobView): string =>
-  renderedText(<JobFacts view={view} />, locale);
+  renderedText(
+    <>
+      <JobNotes view={view} />
+      <PlanMethod view={view} />
+    </>,
+    locale,
+  );
 
 const cleanup = viewOf({
   kind: 'deleteChildren',
@@ -60,11 +68,13 @@ test('a plan promises no undo to a user whose roles do not allow it', () => {
   expect(textOf('en', { ...cleanup, mayUndo: false })).toContain('Your roles do not let you undo this job');
 });
 
-test('the skipped children directly follow the headline of a cleanup', () => {
+test('a cleanup names the children that it skipped', () => {
   const listed = [{ path: '/runs/a', why: 'value', znode: '/runs/a/state', restored: 0 } as const];
   const view: JobView = { ...cleanup, state: 'done', done: 10, skipped: { children: 1, znodes: 5, listed } };
-  expect(textOf('en', view)).toContain('10 znodes were deleted 1 child was skipped: /runs/a');
-  expect(textOf('zh-CN', view)).toContain('已删除 10 个 znode 已跳过 1 个子 znode： /runs/a');
+  expect(textOf('en', view)).toContain(
+    '1 child was skipped: The value of /runs/a/state was changed after the plan. /runs/a',
+  );
+  expect(textOf('zh-CN', view)).toContain('已跳过 1 个子 znode：');
 });
 
 test('the review of a restore names its quotas, and says that the zxid is that of the target', () => {
@@ -89,7 +99,7 @@ test('counter and final ACL steps count neither as copied znodes nor as undone c
   expect(countOf({ kind: 'copyTree' })).toBe(39);
   expect(countOf({ kind: 'undoChanges', undoes: { kinds: ['delete'] } })).toBe(39);
   expect(countOf({ kind: 'restore' })).toBe(39);
-  expect(countOf({ kind: 'import' })).toBe(44);
+  expect(countOf({ kind: 'import' })).toBe(39);
 });
 
 const deletion = (paths: readonly string[], fields: Partial<JobView> = {}): JobView =>
@@ -140,9 +150,7 @@ test.each(['done', 'failed'] as const)(
       isPartial: true,
       state,
     });
-    expect(renderedText(<JobProgress view={view} />, 'en')).toContain(
-      '40 of 41 changes were made. The rest is listed below.',
-    );
+    expect(renderedText(<JobProgress view={view} />, 'en')).toContain('40 of 41 changes were made.');
     expect(renderedText(<JobProgress view={view} />, 'zh-CN')).toContain('已完成 40 / 41 项变更');
   },
 );
@@ -152,4 +160,30 @@ test('a move can be undone although the history keeps none of its values', () =>
   const undo = { bytes: 0, isTooLarge: true, kept: 'nothing' } as const;
   const view = viewOf({ kind: 'moveTree', ops: { ...ops, create: 2, delete: 2 }, items: 4, move, undo });
   expect(textOf('en', view)).toContain('You can undo this job later.');
+});
+
+test('the review names each step and each counter that stays too low, in both languages', () => {
+  const view = viewOf({
+    kind: 'copyTree',
+    items: 11,
+    ops: { ...ops, counter: 1, finalAcl: 1 },
+    counterCount: 2,
+    counters: ['/far', '/lock'],
+    counterGaps: [
+      { path: '/far', next: 5_000_000, why: 'limit', breaksOrder: true },
+      { path: '/lock', next: 7, why: 'acl', breaksOrder: false },
+    ],
+    counterSteps: { numbers: 1_200, listed: [{ path: '/queue', next: 1_207 }] },
+    temporaryAcls: { listed: ['/frozen'], opensToAnyone: true },
+  });
+  expect(textOf('en', view)).toMatch(
+    /1 znode stays too low: too many numbers to skip \/far .*NodeExists.* reuse old numbers .* \/lock .* to 1,207 \/queue .* \/frozen Until then, anyone/,
+  );
+  expect(textOf('zh-CN', view)).toMatch(
+    /编号过多 \/far .*NodeExists.* \/lock .* 到 1,207 \/queue .* \/frozen 在此之前，任何人/,
+  );
+});
+
+test('a plan of an earlier release still lists its counters', () => {
+  expect(textOf('en', { ...cleanup, counterCount: 1, counters: ['/old'] })).toContain('stays too low: /old');
 });

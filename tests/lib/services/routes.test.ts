@@ -34,6 +34,7 @@ const harmless = [
   'POST clusters/[cluster]/values',
   'POST clusters/[cluster]/digest',
   'POST clusters/[cluster]/acl/lockout',
+  'POST clusters/[cluster]/advice',
   'POST clusters/[cluster]/jobs/[id]/effects',
   'POST clusters/[cluster]/exports',
   'DELETE clusters/[cluster]/exports/[id]',

@@ -3,6 +3,7 @@
 import { FileText, Plus } from 'lucide-react';
 import { useEffect, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { useSyntaxError } from '@/components/review/use-syntax-error';
 import { Button } from '@/components/ui/button';
 import { SearchInput } from '@/components/ui/input';
 import { shortcutOf } from '@/components/ui/shortcuts';
@@ -17,7 +18,6 @@ import {
 } from '@/lib/data/editing/fields/document';
 import { refusedField } from '@/lib/data/editing/fields/form';
 import { canAddTo } from '@/lib/data/editing/fields/tree-edits';
-import { useSyntaxError } from '../use-syntax-error';
 import { FieldList } from './field-list';
 import { useFields } from './use-fields';
 

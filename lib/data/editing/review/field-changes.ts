@@ -14,11 +14,11 @@ export interface FieldChanges {
 
 type Pair = readonly [before: Field | undefined, after: Field | undefined];
 
-const listedMax = 8;
+export const listedMax = 8;
 const summaryLength = 100;
 const nameLengthMax = 120;
 /** Values up to this length are shown from their start. */
-const wholeLengthMax = 60;
+export const wholeLengthMax = 60;
 /** Limits the search for the item that an edited item was. */
 const candidatesMax = 20;
 

@@ -11,7 +11,7 @@ export interface LocatedProblem extends Required<SyntaxProblem> {
 
 const subjectLengthMax = 40;
 
-export const hasSyntax = (shape: string): boolean => shape === 'json' || shape === 'yaml' || shape === 'xml';
+export const hasSyntax = (shape: string): boolean => ['json', 'yaml', 'xml', 'properties'].includes(shape);
 
 async function problemOf(
   shape: string,
@@ -19,6 +19,7 @@ async function problemOf(
   signal: AbortSignal | undefined,
 ): Promise<SyntaxProblem | null> {
   if (shape === 'json') return (await import('./json')).jsonProblem(text);
+  if (shape === 'properties') return (await import('./properties')).propertiesProblem(text);
   if (shape === 'xml') return (await import('./xml')).xmlProblem(text);
   return (await import('./yaml')).yamlProblem(text, async () => {
     await new Promise((resolve) => setTimeout(resolve));

@@ -1,4 +1,4 @@
-import { printParseErrorCode, visit } from 'jsonc-parser';
+import { createScanner, printParseErrorCode, visit } from 'jsonc-parser';
 import type { SyntaxCode, SyntaxProblem } from './problem';
 
 const codes: Partial<Record<ReturnType<typeof printParseErrorCode>, SyntaxCode>> = {
@@ -42,10 +42,28 @@ function explained(text: string, found: SyntaxProblem, closer: string | undefine
 export function jsonProblem(text: string): SyntaxProblem | null {
   try {
     JSON.parse(text);
-    return null;
   } catch {
     return locate(text);
   }
+  return repeatedKey(text);
+}
+
+/** The text must be valid JSON. Unlike the parser's visitor, this does not recurse. */
+function repeatedKey(text: string): SyntaxProblem | null {
+  const scanner = createScanner(text, true);
+  const objects: Set<string>[] = [];
+  let last = { offset: 0, length: 0, subject: '' };
+  while (scanner.getPosition() < text.length) {
+    scanner.scan();
+    const offset = scanner.getTokenOffset();
+    if (text[offset] === '{') objects.push(new Set());
+    else if (text[offset] === '}') objects.pop();
+    else if (text[offset] !== ':')
+      last = { offset, length: scanner.getTokenLength(), subject: scanner.getTokenValue() };
+    else if (objects.at(-1)!.has(last.subject)) return { ...last, code: 'duplicateKey' };
+    else objects.at(-1)!.add(last.subject);
+  }
+  return null;
 }
 
 function locate(text: string): SyntaxProblem {

@@ -4,4 +4,5 @@ export const lenses = {
   rootBelow: '{name} stores its data at {root}. Deleting this znode deletes that data too.',
   command: '{next} {line}',
   destructiveCommand: '{next} (Warning: this command can lose data. {dataLoss}) {line}',
+  aclUsed: '{name} uses these znodes in {root}. It fails if it loses access to them.',
 } as const;

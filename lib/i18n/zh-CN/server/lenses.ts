@@ -7,4 +7,5 @@ export const lenses: Translation<typeof source> = {
   rootBelow: '{name} 的数据保存在 {root}。删除此 znode 会一并删除这些数据。',
   command: '{next} {line}',
   destructiveCommand: '{next}（警告：此命令可能丢失数据。{dataLoss}）{line}',
+  aclUsed: '{name} 正在使用 {root} 中的这些 znode，失去访问权限会导致其出错。',
 };

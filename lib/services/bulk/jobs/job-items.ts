@@ -252,16 +252,19 @@ export class JobItems {
   }
 
   /** Yields the paths that pending items create, set or delete. ACL changes fire no watches, so they are optional. */
-  *pending(job: string, withAcls = false): Generator<{ cluster: string; path: string }> {
+  *pending(
+    job: string,
+    withAcls = false,
+  ): Generator<{ seq: number; cluster: string; op: ItemOp; path: string }> {
     const query = this.db.prepare(
       `SELECT seq, cluster, op, path FROM ${byState} WHERE job = ? AND state = ${pending} AND seq > ?
        ORDER BY seq LIMIT ${pageRows}`,
     );
     for (let after = -1; ;) {
       const rows = query.all(job, after) as { seq: number; cluster: string; op: JobOp; path: string }[];
-      for (const { cluster, op, path } of rows)
+      for (const { seq, cluster, op, path } of rows)
         if (withAcls || (op !== 'acl' && !isStep({ op })))
-          yield { cluster: clusterOfKey(this.db, cluster), path };
+          yield { seq, cluster: clusterOfKey(this.db, cluster), op, path };
       if (rows.length < pageRows) return;
       after = rows.at(-1)!.seq;
     }

@@ -14,6 +14,7 @@ import { requireAllowed } from '@/lib/services/core/access/decide';
 import { needsLogin } from '@/lib/services/core/access/person';
 import { pathNeedsApproval } from '@/lib/services/core/access/second-person';
 import { decide, noteApproval, applyApprovalRule, applyNewApprovalRules } from './approval';
+import { Exposure } from './checks/exposure';
 import { discard, saveJob } from './job-end';
 import { openHead } from './job-head';
 import type { JobRecord } from './job-store';
@@ -92,6 +93,7 @@ export async function planJob(
     () => active.stopAsked,
     pathNeedsApproval,
   );
+  if ('parentAcl' in request) plan.exposure = new Exposure(request.parentAcl);
   plan.facts.roots = roots.length;
   Object.assign(plan.facts, requestFacts);
   if (proposal !== undefined) plan.facts.proposal = proposal;

@@ -87,7 +87,7 @@ export class PlanFacts {
     for (const path of paths) list(this.facts.lost, { path, why });
   }
 
-  protected noteQuotaLeft(path: string): void {
+  noteQuotaLeft(path: string): void {
     list((this.facts.quotasLeft ??= []), path);
   }
 

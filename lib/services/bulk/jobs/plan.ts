@@ -16,6 +16,7 @@ import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
 import { undoBytesMax } from '@/lib/services/core/disk/allowances';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { someMemberLacks } from '@/lib/services/tree/edit/create-modes';
+import { Exposure } from './checks/exposure';
 import { expiringKindOf, ItemChecks } from './checks/item-checks';
 import { JournalForecast } from './checks/journal-forecast';
 import { expiringParentsOf, missingParentsOf } from './checks/needed-parents';
@@ -62,6 +63,7 @@ const seenEntriesMax = 8;
 export class PlanBuilder extends PlanFacts {
   readonly quotas = new QuotaForecast();
   parents = new PlannedParents();
+  exposure = new Exposure();
   /** For an undo: returns a missing parent as the undone job found it. */
   savedParent: (path: string) => SavedParent | null = () => null;
   private readonly writer: PlanWriter;
@@ -166,6 +168,7 @@ export class PlanBuilder extends PlanFacts {
       return this.leaveOut(path, 'noParent');
     const now = op === 'create' ? null : (seen ?? (await checks.read(path)));
     const args = this.argsOf(given, now, parent, checks);
+    if (op === 'create' && !this.onlyRenames()) args.acl = await this.exposure.check(given, checks);
     if (op === 'create' && args.kind !== undefined && !(await checks.canCreate(args.kind))) {
       this.facts.madePersistent += 1;
       args.kind = undefined;
@@ -184,13 +187,21 @@ export class PlanBuilder extends PlanFacts {
     checks.note(item, now, stage);
     this.noteItem(item, found);
     this.quotas.grow(item, bytes, stage);
-    if (op === 'delete' && this.facts.pairs !== undefined && this.quotas.hasQuota(cluster, path))
-      this.noteQuotaLeft(path);
     if (op === 'create' && stage !== lastStage) this.parents.noteCreate(item, seq);
     this.facts.undo = this.history.add(item, bytes);
     // The delete of a move may come with a check of its copy.
     this.requestBytes += op === 'delete' ? 2 * found.requestBytes : found.requestBytes;
     return { seq, item, bytes, isLost: found.loss !== null };
+  }
+
+  /** A rename does not change who can access the children of a parent. */
+  private onlyRenames(): boolean {
+    const { from, to, roots } = this.facts.pairs ?? {};
+    return (
+      roots?.length === 1 &&
+      from!.cluster === to!.cluster &&
+      parentPath(roots[0]!.from) === parentPath(roots[0]!.to)
+    );
   }
 
   private leaveOut(path: string, why: PlanSkipReason): null {
@@ -290,6 +301,7 @@ export class PlanBuilder extends PlanFacts {
   async finish(): Promise<void> {
     const { facts } = this;
     this.writer.flush();
+    facts.exposed = this.exposure.found;
     for (const checks of this.checks.values())
       for (const { paths, count } of checks.uncreatableDeletes())
         this.noteLosses(paths, 'createDenied', count);

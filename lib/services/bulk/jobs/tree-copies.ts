@@ -68,6 +68,7 @@ export class TreeCopies {
     if ((await plan.addFound(item)) === null) return false;
     if (bytes > 0 && isKnownMasked(source, path) && !isKnownMasked(target, at))
       plan.facts.unmaskedCount = (plan.facts.unmaskedCount ?? 0) + 1;
+    if (plan.quotas.hasQuota(source.id, path)) plan.noteQuotaLeft(path);
     plan.facts.bytes += bytes;
     if (stat.numChildren === 0) plan.closeParent(target.id, at);
     // A move reads the copy before it deletes the source, and the console may have other identities there.

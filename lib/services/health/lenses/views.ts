@@ -1,22 +1,13 @@
 import 'server-only';
-import { patternMatchesPath, pathPattern } from '@/lib/access/path-pattern';
 import type { ClusterPermissions } from '@/lib/access/roles';
 import { ApiError } from '@/lib/api/errors';
-import type {
-  LensCell,
-  LensesResponse,
-  LensNames,
-  LensReport,
-  LensWarnings,
-  SuggestedCommand,
-} from '@/lib/api/lenses';
+import type { LensCell, LensesResponse, LensNames, LensReport, SuggestedCommand } from '@/lib/api/lenses';
 import { inLanguage } from '@/lib/base/localized-text';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Locale } from '@/lib/i18n/locale';
 import { explanation, localize } from '@/lib/i18n/localize';
 import type { Command } from '@/lib/lenses/command';
-import type { Cell, LensText, Warning } from '@/lib/lenses/lens';
-import { isDescendant } from '@/lib/protocol/path';
+import type { Cell, LensText } from '@/lib/lenses/lens';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -30,7 +21,6 @@ const readyMs = 25_000;
 /** A longer scan goes on after the response. */
 const scanMs = 10_000;
 const namesMax = 5_000;
-const warningsMax = 5;
 
 /** An empty list would wrongly suggest that there is no system. */
 async function requireRead(cluster: ClusterSettings): Promise<void> {
@@ -61,7 +51,7 @@ export function applicationCount(cluster: ClusterSettings): number {
   return visibleRoots(cluster, currentPermissions(cluster.id)).length;
 }
 
-const commandIn = (locale: Locale, command: Command | null): SuggestedCommand => ({
+export const commandIn = (locale: Locale, command: Command | null): SuggestedCommand => ({
   command: command?.line ?? null,
   dataLoss: command?.dataLoss ? textIn(locale, command.dataLoss) : null,
 });
@@ -165,31 +155,4 @@ export function lensNamesOf(cluster: ClusterSettings): LensNames {
   const roots = visibleRoots(cluster, currentPermissions(cluster.id));
   const names = roots.flatMap(({ report }) => [...(report?.names ?? [])]);
   return { names: Object.fromEntries(names.slice(0, namesMax)) };
-}
-
-const patterns = new WeakMap<Warning, ReturnType<typeof pathPattern>>();
-function appliesTo(warning: Warning, path: string): boolean {
-  const pattern = patterns.get(warning) ?? pathPattern(warning.at);
-  patterns.set(warning, pattern);
-  return patternMatchesPath(pattern, path);
-}
-
-/** Returns each system's most specific warning for the path, and a warning for each system below the path. */
-export function lensWarningsOf(cluster: ClusterSettings, path: string, locale: Locale): LensWarnings {
-  const roots = visibleRoots(cluster, currentPermissions(cluster.id));
-  const warnings = roots.flatMap(({ lens, path: root, report }): LensWarnings['warnings'] => {
-    const own = report?.warnings.find((warning) => appliesTo(warning, path));
-    const { system, name } = lens;
-    if (own !== undefined) {
-      const command = own.commandAt?.(path) ?? own.command;
-      return [
-        { system, name, tone: own.tone, text: textIn(locale, own.text), ...commandIn(locale, command) },
-      ];
-    }
-    // The root also gets the warning of a system that uses the root itself.
-    if (report === null || (path !== '/' && !isDescendant(root, path))) return [];
-    const text = localize('lenses.rootBelow', { name, root });
-    return [{ system, name, tone: 'danger', text: textIn(locale, text), ...noCommand }];
-  });
-  return { warnings: warnings.slice(0, warningsMax) };
 }

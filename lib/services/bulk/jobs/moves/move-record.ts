@@ -27,6 +27,8 @@ export interface CreatedCopy extends Partial<Pick<NodeImage, 'czxid' | 'aversion
 export interface DeletedSource {
   readonly entry?: number;
   readonly counter?: number;
+  /** Only kept if the copy got another one: that of its protected parent. */
+  acl?: readonly AclEntry[] | null | undefined;
   /** Only kept if the move found the copy in place, so that its versions show no later change. */
   hashes?: Pick<NodeImage, 'dataHash' | 'aclHash'> | undefined;
 }
@@ -99,6 +101,7 @@ async function summarise(pages: AsyncIterable<readonly Entry[]>, move: Pairs): P
   const pairs = new Map<string, PairRecord>();
   const record: MoveRecord = { pairs, parents: [], deletedParents: new Map(), unpaired: [] };
   const [copyOf, sourceOf] = [copyPaths(move.roots), copyPaths(reversed(move).roots)];
+  const acls = new Map<string | null | undefined, NodeImage['acl']>();
   const at = (copy: string): PairRecord => {
     if (!pairs.has(copy)) pairs.set(copy, {});
     return pairs.get(copy)!;
@@ -109,7 +112,10 @@ async function summarise(pages: AsyncIterable<readonly Entry[]>, move: Pairs): P
       const pair = at(path);
       pair.created = createdOf(entry);
       pair.kind ??= kindOfImage(entry.after);
-      if (pair.deleted !== undefined) pair.deleted.hashes = undefined;
+      if (pair.deleted === undefined) return;
+      const hash = pair.deleted.hashes?.aclHash;
+      if (entry.after !== null && entry.after.aclHash !== hash) pair.deleted.acl = acls.get(hash);
+      pair.deleted.hashes = undefined;
     } else if (move.roots.some(({ to }) => isDescendant(to, path)))
       record.parents.push({ ...createdOf(entry), path });
     else record.unpaired.push(path);
@@ -118,6 +124,7 @@ async function summarise(pages: AsyncIterable<readonly Entry[]>, move: Pairs): P
     const copy = copyOf(row.path);
     if (copy === null) return void record.deletedParents.set(row.path, parentOf(row.path, before));
     const hashes = before === null ? undefined : { dataHash: before.dataHash, aclHash: before.aclHash };
+    if (before !== null) acls.set(before.aclHash, before.acl);
     at(copy).deleted = { entry: row.id, counter: counterOf(before), hashes };
     at(copy).kind ??= kindOfImage(before);
     for (

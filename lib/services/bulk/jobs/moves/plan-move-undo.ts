@@ -176,13 +176,16 @@ class MoveUndo {
     // The move was stopped before it set the ACL.
     const isTemporary =
       final !== undefined && node.stat!.aversion === 0 && isTemporaryAcl(node.acl!, aclOf(final));
+    const hasChanged = isChanged(node, pair, this.valueHashes.get(node.path));
     const more = {
       undoes: deleted?.entry,
       ...(!isReplaced(node, pair) && { kind }),
       ...(isTemporary && { acl: final }),
+      // A value that was written under the stricter ACL stays protected.
+      ...(deleted?.acl && !hasChanged && { acl: deleted.acl }),
     };
     if (!(await this.copies.add(node, oldPath, more, deleted?.counter))) return false;
-    if (isChanged(node, pair, this.valueHashes.get(node.path))) this.plan.skip(oldPath, 'changedAfterMove');
+    if (hasChanged) this.plan.skip(oldPath, 'changedAfterMove');
     return true;
   }
 

@@ -30,6 +30,7 @@ PUT    clusters/[cluster]/acl                           login      no         no
 GET    clusters/[cluster]/acl/denied                    login      yes        no         yes        yes
 GET    clusters/[cluster]/acl/identities                login      no         no         yes        yes
 POST   clusters/[cluster]/acl/lockout                   login      no         no         yes        yes
+POST   clusters/[cluster]/advice                        login      yes        yes        yes        yes
 POST   clusters/[cluster]/acl-scans                     login      yes        no         yes        yes
 GET    clusters/[cluster]/acl-scans/[id]                login      yes        yes        yes        yes
 DELETE clusters/[cluster]/acl-scans/[id]                login      yes        yes        yes        yes
@@ -92,6 +93,7 @@ DELETE clusters/[cluster]/jobs/[id]                     login      yes        ye
 POST   clusters/[cluster]/jobs/[id]/approval            login      no         yes        yes        yes
 POST   clusters/[cluster]/jobs/[id]/effects             login      no         yes        yes        yes
 GET    clusters/[cluster]/jobs/[id]/commands            login      yes        yes        yes        yes
+GET    clusters/[cluster]/jobs/[id]/advice              login      yes        yes        yes        yes
 GET    clusters/[cluster]/jobs/[id]/items               login      yes        yes        yes        yes
 GET    clusters/[cluster]/jobs/[id]/items/[seq]         login      yes        yes        yes        yes
 GET    clusters/[cluster]/jobs/[id]/plan                login      yes        yes        yes        yes

@@ -7,14 +7,13 @@ import type { FieldChanges } from '@/lib/data/editing/review/field-changes';
 export function ChangedFields({ changes, more }: FieldChanges) {
   const t = useTranslations('editor.review');
   const common = useTranslations('common');
-  if (changes.length === 0) return <p className="text-sm">{t('noFields')}</p>;
   return (
     <ul aria-label={t('label')} className="flex flex-col gap-1 font-mono text-xs wrap-anywhere">
       {changes.map(({ field = '', before, after }, index) => (
         <li key={index}>
           <VisibleText text={field} />
           {field !== '' && ': '}
-          {(before === undefined || after === undefined) && (
+          {field !== '' && (before === undefined || after === undefined) && (
             <span className="font-sans text-ink-2">{t(before === undefined ? 'added' : 'removed')} </span>
           )}
           {before !== undefined && (

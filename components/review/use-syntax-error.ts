@@ -3,7 +3,7 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { checkSyntax, hasSyntax, type LocatedProblem } from '@/lib/data/editing/syntax/check';
-import type { Shape } from './open-value';
+import type { Shape } from '@/lib/data/editing/syntax/shape';
 
 interface SyntaxErrorNote {
   /** A translated sentence that names the position. */

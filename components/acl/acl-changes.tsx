@@ -1,1 +1,0 @@
-export { AclChanges } from '@/components/ui/acl-change';

@@ -1,0 +1,95 @@
+'use client';
+
+import { useId } from 'react';
+import { useTranslations } from 'use-intl';
+import { CommandLine } from '@/components/lenses/command-line';
+import { useReadablePath } from '@/components/ui/readable-path';
+import type { Advice } from '@/lib/api/advice';
+import type { LocatedProblem } from '@/lib/data/editing/syntax/check';
+import { Note } from './note';
+import { useSyntaxMessage } from './use-syntax-error';
+
+export interface AdviceNotesProps {
+  /** A plan counts more losses than it lists. */
+  readonly advice: Advice & { readonly lostCount?: number };
+  /** The path that the review already names. */
+  readonly path?: string;
+  /** Chooses whether new znodes get the ACL of their protected parent. */
+  readonly onParentAcl?: (isUsed: boolean) => void;
+}
+
+export function AdviceNotes({ advice, path: named, onParentAcl }: AdviceNotesProps) {
+  const t = useTranslations();
+  const messageOf = useSyntaxMessage();
+  const { applications, exposed, lost, lostCount = lost.length, lockout } = advice;
+  const syntax = advice.syntax.map(({ path, problem }) => ({
+    path,
+    note: problem && messageOf(problem as LocatedProblem),
+  }));
+  const only = syntax.length === 1 && syntax[0]!.path === named && syntax[0]!.note;
+  return (
+    <div aria-live="polite" className="flex flex-col gap-2 empty:absolute">
+      {advice.isIncomplete && <Note text={t('review.incomplete')} />}
+      {applications.length > 0 && (
+        <ul aria-label={t('lenses.warnings')} className="flex flex-col gap-2">
+          {applications.map(({ name, tone, text, ...command }, index) => (
+            <li key={index}>
+              <Note tone={tone} text={text.includes(name) ? text : `${name}: ${text}`}>
+                <CommandLine {...command} />
+              </Note>
+            </li>
+          ))}
+        </ul>
+      )}
+      {exposed && <Exposed exposed={exposed} onParentAcl={onParentAcl} />}
+      {lockout.length > 0 && (
+        <Note role="alert" tone="danger" text={t('acl.lockout.title')} next={t('acl.lockout.body')} />
+      )}
+      {syntax.length > 0 && (
+        <Note
+          role="alert"
+          text={only || t('review.syntax', { count: syntax.length })}
+          paths={only ? [] : syntax}
+        />
+      )}
+      {lostCount > 0 && (
+        <Note
+          text={t('jobs.lost', { count: lostCount })}
+          paths={lost.map(({ path, why }) => ({ path, note: t(`jobs.lostWhy.${why}`) }))}
+        />
+      )}
+    </div>
+  );
+}
+
+function Exposed({
+  exposed,
+  onParentAcl,
+}: Required<Pick<Advice, 'exposed'>> & Pick<AdviceNotesProps, 'onParentAcl'>) {
+  const t = useTranslations('review');
+  const name = useId();
+  const { count, permission, protectable, isProtected } = exposed;
+  const values = { count, permission, parent: useReadablePath()(exposed.parent) };
+  return (
+    <Note
+      text={t('exposed', values)}
+      next={protectable < count && t('unprotectable', { count: count - protectable })}
+    >
+      <div className="flex flex-wrap gap-x-4 empty:hidden">
+        {(protectable === 0 || !(onParentAcl ?? isProtected) ? [] : [true, false]).map((isUsed) => (
+          <label key={String(isUsed)} className="flex min-h-6 items-center gap-1.5">
+            <input
+              type="radio"
+              name={name}
+              className="accent-accent"
+              checked={isUsed === isProtected}
+              disabled={!onParentAcl}
+              onChange={() => onParentAcl?.(isUsed)}
+            />
+            {t(isUsed ? 'parentAcl' : 'ownAcl', values)}
+          </label>
+        ))}
+      </div>
+    </Note>
+  );
+}

@@ -1,0 +1,53 @@
+import { z } from 'zod';
+import { lockoutPermissions } from './acl-change';
+import { aclEntry, znodePath } from './common';
+import { jobOps, jobView } from './jobs';
+import { lensWarnings } from './lenses';
+import { setValuesMax } from './limits';
+
+/** What a review says before a write: POST /advice for direct writes, and GET /jobs/:id/advice for a plan. */
+
+/** It has no value, so that a page can ask while the user is still typing. */
+const intendedWrite = z.object({
+  op: z.enum(jobOps),
+  path: znodePath,
+  acl: z.array(aclEntry).max(1000).optional(),
+});
+export type IntendedWrite = z.infer<typeof intendedWrite>;
+export const adviceRequest = z.object({ writes: z.array(intendedWrite).min(1).max(setValuesMax) });
+
+const valueSummary = z.object({
+  changes: z.array(z.object({ field: z.string(), before: z.string(), after: z.string() }).partial()),
+  /** The changes that are not listed. */
+  more: z.int(),
+  /** A diff would show more. */
+  isPartial: z.boolean(),
+});
+export type ValueSummary = z.infer<typeof valueSummary>;
+
+/** The znodes that change in the same way. Values that the caller may not see are left out. */
+const changeGroup = z.object({
+  op: z.enum(jobOps),
+  paths: z.array(z.string()),
+  value: valueSummary.optional(),
+  acl: z.object({ before: z.array(aclEntry), after: z.array(aclEntry) }).optional(),
+});
+export type ChangeGroup = z.infer<typeof changeGroup>;
+
+const syntaxProblem = z.object({ code: z.string(), subject: z.string(), line: z.int(), column: z.int() });
+
+export const advice = z.object({
+  groups: z.array(changeGroup),
+  /** The values of a plan that are not in `syntax`, because they are masked, too large or too many. */
+  unchecked: z.int(),
+  syntax: z.array(z.object({ path: z.string(), problem: syntaxProblem.nullable() })),
+  applications: lensWarnings.shape.warnings,
+  /** The cluster's applications are not known yet. */
+  isIncomplete: z.boolean(),
+  exposed: jobView.shape.exposed,
+  /** For one direct create: the ACL that would protect it. */
+  parentAcl: z.array(aclEntry).optional(),
+  lost: jobView.shape.lost.unwrap(),
+  lockout: lockoutPermissions,
+});
+export type Advice = z.infer<typeof advice>;

@@ -1,0 +1,66 @@
+import { isContinued } from '@/lib/base/properties';
+import { isReadable } from '@/lib/base/readable';
+
+export const shapes = ['text', 'json', 'xml', 'yaml', 'properties', 'hex', 'base64'] as const;
+export type Shape = (typeof shapes)[number];
+
+/** Detects the shape of a text. Returns hex for null (not UTF-8) and for unreadable text. */
+export function shapeOf(text: string | null): Shape {
+  if (text === null || !isReadable(text)) return 'hex';
+  const body = text.replace(/^\uFEFF/, '').trim();
+  if (/^[{["]/.test(body) && isJson(body)) return 'json';
+  if (/^<(\?xml|!DOCTYPE|!--|[A-Za-z_])/.test(body) && body.endsWith('>')) return 'xml';
+  if (looksLikeYaml(body)) return 'yaml';
+  if (looksLikeProperties(body)) return 'properties';
+  return 'text';
+}
+
+export function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Every line must be a mapping, a list item, a comment or indented. A single `key: value` is more likely a sentence. */
+function looksLikeYaml(text: string): boolean {
+  if (/^---(\s|$)/.test(text)) return true;
+  const contentLines = text.split(/\r\n|\r|\n/).filter((line) => line.trim() !== '' && !/^\s*#/.test(line));
+  if (contentLines.length < 2) return false;
+  const structural = /^\s*(- |-$|("[^"]*"|'[^']*'|[^\s:=#][^:=]*):(\s|$))/;
+  const nested = /^\s{2,}\S/;
+  return (
+    structural.test(contentLines[0] as string) &&
+    contentLines.every((line) => structural.test(line) || nested.test(line))
+  );
+}
+
+/** Whether all lines except blanks and comments look like `name=…`. With four or more lines, 80% are enough. */
+export function looksLikeProperties(text: string): boolean {
+  const contentLines = text
+    .split(/\r\n|\r|\n/)
+    .filter(
+      (line, index, lines) =>
+        !isContinued(lines[index - 1] ?? '') && line.trim() !== '' && !/^\s*[#!]/.test(line),
+    );
+  if (contentLines.length === 0) return false;
+  const named = contentLines.filter((line) => /^\s*[\w.\-/[\]]+\s*=/.test(line));
+  return (
+    named.length === contentLines.length ||
+    (contentLines.length >= 4 && named.length >= contentLines.length * 0.8)
+  );
+}
+
+/** Returns the shape that a new text is meant to have, also if it is broken. */
+export function intendedShape(text: string, old: string | null = null): Shape {
+  if (/^\s*(\[\s*)*(\{\s*"|\[\s*")/.test(text) && !looksLikeJsonLines(text)) return 'json';
+  const shape = shapeOf(old);
+  return shape === 'text' || shape === 'hex' ? shapeOf(text) : shape;
+}
+
+function looksLikeJsonLines(text: string): boolean {
+  const lines = text.trim().split('\n');
+  return lines.length > 1 && lines.every(isJson);
+}

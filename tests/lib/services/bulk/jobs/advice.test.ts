@@ -1,0 +1,129 @@
+import { gzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { noAdvice } from '@/lib/api/advice-rules';
+import { confirmOf } from '@/lib/api/job-risk';
+import type { JobRequest, JobView } from '@/lib/api/jobs';
+import { aclView } from '@/lib/protocol/acl';
+import { openAcl, type Acl } from '@/lib/protocol/data';
+import { Random } from '../../../../sim/random';
+import { cluster } from '../../../../support/console-host';
+import { asUser, rulesWith } from '../../../../support/people';
+import { plant } from '../../../../support/plant';
+import { serviceScene } from '../../../../support/service-scene';
+import { apiOf } from '../../../../support/terminal';
+import { until } from '../../../../support/wait';
+
+const roles = [
+  { name: 'all', who: ['user:ann'], can: ['all'] },
+  { name: 'team', who: ['user:bob'], can: ['edit'], on: { paths: ['/hidden/team/**'] } },
+];
+const scene = serviceScene(
+  'advice',
+  (port) => [cluster('c', [port])],
+  rulesWith(roles, { masked: [{ paths: ['/*/secret'] }] }),
+);
+const send = apiOf('c', asUser('ann'));
+
+const settled = ({ id }: JobView) =>
+  until(
+    'the job settles',
+    async () => {
+      const view = await send('GET clusters/[cluster]/jobs/[id]', { id });
+      return ['planning', 'running'].includes(view.state) ? undefined : view;
+    },
+    undefined,
+    5,
+  );
+const plan = async (body: JobRequest) => settled(await send('POST clusters/[cluster]/jobs', { body }));
+const run = async (view: JobView) =>
+  settled(
+    await send('POST clusters/[cluster]/jobs/[id]', { id: view.id, body: { confirm: confirmOf(view) } }),
+  );
+const adviceOf = async (body: JobRequest) =>
+  send('GET clusters/[cluster]/jobs/[id]/advice', { id: (await plan(body)).id });
+const aclAt = async (path: string) => (await scene.client.getACL(path)).value.acl;
+/** The console can do everything, and everyone has these permission bits. */
+const withPublic = (perms: number, id = '127.0.0.1'): Acl[] => [
+  { scheme: 'ip', id, perms: 31 },
+  ...(perms === 0 ? [] : [{ ...openAcl[0]!, perms }]),
+];
+
+test('equal changes are grouped with sorted paths, and a masked value is neither shown nor checked', async () => {
+  const names = ['t10', 't9', 'packed', 'other', 'secret'];
+  const valueOf = (name: string, ms: number) =>
+    (name === 'packed' ? gzipSync : (text: string) => Buffer.from(text))(
+      `{"name":"${name}","ms":${name === 'other' ? -ms : ms}}`,
+    );
+  await plant(scene.client, { '/groups': '' });
+  for (const name of names)
+    await scene.client.create(`/groups/${name}`, valueOf(name, 1), openAcl, 'persistent');
+  const values = names.map((name) => ({
+    path: `/groups/${name}`,
+    version: 0,
+    data: name === 'secret' ? btoa('{"a":hunter2}') : valueOf(name, 2).toString('base64'),
+  }));
+  const { groups, syntax, unchecked } = await adviceOf({ kind: 'setValues', values });
+  expect(groups.map(({ paths, value }) => [paths.join(), value?.changes])).toEqual([
+    ['/groups/packed,/groups/t9,/groups/t10', [{ field: 'ms', before: '1', after: '2' }]],
+    ['/groups/other', [{ field: 'ms', before: '-1', after: '-2' }]],
+    ['/groups/secret', undefined],
+  ]);
+  expect([syntax, unchecked]).toEqual([[], 1]);
+  expect((await adviceOf({ kind: 'deleteTree', paths: ['/groups/secret'] })).groups).toEqual([
+    { op: 'delete', paths: ['/groups/secret'] },
+  ]);
+});
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
+  'parentAcl changes exactly the ACLs that the plan counts, and an undo restores them (seed %i)',
+  async (seed) => {
+    const random = new Random(seed);
+    const levels = [0, 1, 31];
+    const [from, to, names] = [`/from${seed}`, `/to${seed}`, ['', '/a', '/a/b', '/c']];
+    const [above, own] = [levels[seed % 3]!, names.map(() => random.pick(levels))];
+    const parent = withPublic(above, '127.0.0.0/8');
+    await scene.client.create(to, null, parent, 'persistent');
+    for (const [at, name] of names.entries())
+      await scene.client.create(from + name, null, withPublic(own[at]!), 'persistent');
+    const parentAcl = seed > 3 || undefined;
+    const kind = seed % 2 === 0 ? 'moveTree' : 'copyTree';
+    const done = await run(
+      await plan({ kind, from: { cluster: 'c', paths: [from] }, to: `${to}/x`, into: false, parentAcl }),
+    );
+    expect(done.exposed?.count ?? 0).toBe(own.filter((perms) => perms > above).length);
+    expect(await Promise.all(names.map((name) => aclAt(`${to}/x${name}`)))).toEqual(
+      own.map((perms) => (parentAcl && perms > above ? parent : withPublic(perms))),
+    );
+    expect(await run(await plan({ kind: 'restore', job: done.id }))).toMatchObject({
+      state: 'done',
+      leftCount: 0,
+    });
+    expect(await Promise.all(names.map((name) => aclAt(from + name)))).toEqual(
+      own.map((perms) => withPublic(perms)),
+    );
+  },
+);
+
+test('an ACL that would lock the console out is not used, and a rename exposes nothing', async () => {
+  await plant(scene.client, { '/box/open': '' });
+  await scene.client.setACL('/box', [{ scheme: 'ip', id: '127.0.0.1', perms: 15 }], -1);
+  const request = {
+    from: { cluster: 'c', paths: ['/box/open'] },
+    to: '/box/new',
+    into: false,
+    parentAcl: true,
+  };
+  expect((await plan({ kind: 'moveTree', ...request })).exposed).toBeUndefined();
+  expect((await run(await plan({ kind: 'copyTree', ...request }))).exposed).toMatchObject({
+    count: 1,
+    protectable: 0,
+  });
+  expect(await aclAt('/box/new')).toEqual(openAcl);
+});
+
+test('the advice does not reveal the ACL of a parent that the roles hide', async () => {
+  await scene.client.create('/hidden', null, withPublic(0), 'persistent');
+  const body = { writes: [{ op: 'create' as const, path: '/hidden/team', acl: aclView(openAcl) }] };
+  expect((await send('POST clusters/[cluster]/advice', { body })).parentAcl).toEqual(aclView(withPublic(0)));
+  expect(await apiOf('c', asUser('bob'))('POST clusters/[cluster]/advice', { body })).toEqual(noAdvice);
+});
