@@ -32,7 +32,7 @@ export const suites = {
     files: {
       e2e: `
         explorer edges places marks tabs reader hex protobuf znode-status form-input readable-names
-        hostile-names`,
+        hostile-names rows`,
       interop: 'console-forms tree-copy',
       field: 'console-names console-trees',
     },

@@ -66,7 +66,13 @@ export function SearchPane({ cluster, selected, onSelect }: SearchPaneProps) {
         onClose={() => void setChoice(closed, { history: 'push' }).then(focusTree)}
         replace={replace}
       />
-      {request !== null && <SearchStatus search={search} isReplacing={replacement !== null} />}
+      {request !== null && (
+        <SearchStatus
+          search={search}
+          isReplacing={replacement !== null}
+          onOpen={(path) => onChoose({ path, match: null })}
+        />
+      )}
       {usePointInTime() !== null && <p className="px-3 py-1 text-xs text-warn-text">{t('present')}</p>}
       {isEmpty && <EmptyState title={t('nothing')}>{t('nothingNext')}</EmptyState>}
       {view !== undefined && view.results.length > 0 && (

@@ -4,6 +4,7 @@ import { Download } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { ProgressBar } from '@/components/ui/progress-bar';
+import { ReadablePath } from '@/components/ui/readable-path';
 import { saveText } from '@/components/ui/save-text';
 import { SpeedNote } from '@/components/ui/speed-note';
 import { ErrorNote } from '@/components/ui/states';
@@ -17,10 +18,11 @@ import type { LiveSearch } from '@/lib/queries/searches';
 export interface SearchStatusProps {
   readonly search: LiveSearch;
   readonly isReplacing: boolean;
+  readonly onOpen: (path: string) => void;
 }
 
 /** Says what was found, and what a search or a replacement does not cover. */
-export function SearchStatus({ search, isReplacing }: SearchStatusProps) {
+export function SearchStatus({ search, ...notes }: SearchStatusProps) {
   const t = useTranslations('search');
   const { view, isRunning } = search;
   const error =
@@ -39,7 +41,7 @@ export function SearchStatus({ search, isReplacing }: SearchStatusProps) {
         )}
       </div>
       <SpeedNote speed={view?.speed} className="pb-0.5" />
-      {view !== undefined && <Notes view={view} isReplacing={isReplacing} />}
+      {view !== undefined && <Notes view={view} {...notes} />}
       {view?.source === 'recorder' && <TreeOriginNote origin={view} />}
       {error && <ErrorNote error={error} className="my-1" />}
       {total !== null && (
@@ -60,7 +62,11 @@ function Summary({ view }: { readonly view: SearchView }) {
   return t(`states.${view.state}`, counts);
 }
 
-function Notes({ view, isReplacing }: { readonly view: SearchView; readonly isReplacing: boolean }) {
+function Notes({
+  view,
+  isReplacing,
+  onOpen,
+}: Omit<SearchStatusProps, 'search'> & { readonly view: SearchView }) {
   const t = useTranslations('search');
   const { results, masked, unreadable } = view;
   const keptAs = (why: string): number => results.filter(({ preview }) => preview?.kept === why).length;
@@ -72,14 +78,28 @@ function Notes({ view, isReplacing }: { readonly view: SearchView; readonly isRe
     owned: isReplacing ? keptAs('ephemeral') + keptAs('system') : 0,
     cutShort: isReplacing && isCutShort ? results.length : 0,
   };
-  return (['cutShort', 'masked', 'binary', 'owned', 'unreadable'] as const).map(
-    (note) =>
-      counts[note] > 0 && (
+  return (['cutShort', 'masked', 'binary', 'owned', 'unreadable'] as const).map((note) => {
+    if (counts[note] <= 0) return null;
+    const text = t(`notes.${note}`, { count: counts[note] });
+    if (note !== 'masked' && note !== 'unreadable')
+      return (
         <p key={note} className="pb-0.5 text-warn-text">
-          {t(`notes.${note}`, { count: counts[note] })}
+          {text}
         </p>
-      ),
-  );
+      );
+    const paths = view.skipped[note];
+    return (
+      <details key={note} open={counts[note] === 1}>
+        <summary className="cursor-pointer py-1 text-warn-text">{text}</summary>
+        {paths.map((path) => (
+          <button key={path} type="button" onClick={() => onOpen(path)} className="link block h-6 max-w-full">
+            <ReadablePath path={path} truncate />
+          </button>
+        ))}
+        {counts[note] > paths.length && t('notes.more', { count: counts[note] - paths.length })}
+      </details>
+    );
+  });
 }
 
 /** Saves the results as CSV. The file is built in the browser, which already has the data. */

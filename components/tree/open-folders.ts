@@ -2,7 +2,7 @@ import { truncateForUrl } from '@/lib/base/url-limit';
 import { ancestorPaths } from '@/lib/protocol/path';
 
 /** Each open folder costs a list and a watch whenever the address is opened. */
-const openFoldersMax = 50;
+export const openFoldersMax = 50;
 
 /**
  * Returns the open folders that an address lists, oldest first. Beyond the limit it keeps those that were opened last,

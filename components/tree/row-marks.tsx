@@ -1,10 +1,10 @@
 'use client';
 
-import { EyeOff, Hash, Settings2, Zap, type LucideIcon } from 'lucide-react';
+import { EyeOff, Hash, Settings2, Zap } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { CertaintyMark } from '@/components/ui/certainty-note';
-import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { ProtectedMark, RowMark } from '@/components/ui/row-mark';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { isSystem } from '@/lib/protocol/path';
 import type { RowStat } from '@/lib/queries/row-stats';
@@ -16,15 +16,14 @@ export function sequenceOf(name: string): string | null {
   return /(?:^|\D)(\d{10})$/.exec(name)?.[1] ?? null;
 }
 
-export function RowMarks({
-  path,
-  name,
-  row,
-}: {
+interface RowMarksProps {
   readonly path: string;
   readonly name: string;
   readonly row: RowStat | undefined;
-}) {
+  readonly isProtected: boolean;
+}
+
+export function RowMarks({ path, name, row, isProtected }: RowMarksProps) {
   const t = useTranslations('tree');
   const { locale } = useDisplay();
   const stat = row?.stat ?? null;
@@ -35,14 +34,15 @@ export function RowMarks({
   return (
     <span className="ml-auto flex shrink-0 items-center gap-1.5 pl-2 text-xs text-ink-3">
       <CertaintyMark certainty={row?.certainty} />
+      {isProtected && <ProtectedMark />}
       {row?.fault?.code === 'NO_AUTH' && (
-        <Mark icon={EyeOff} word={t('unreadable')} hint={t('unreadableHint')} className="text-warn-text" />
+        <RowMark icon={EyeOff} word={t('unreadable')} hint={t('unreadableHint')} className="text-warn-text" />
       )}
       {(isSystem(path) || row?.system === true) && (
-        <Mark icon={Settings2} word={t('system')} hint={t('systemHint')} />
+        <RowMark icon={Settings2} word={t('system')} hint={t('systemHint')} />
       )}
       {ephemeral && (
-        <Mark
+        <RowMark
           icon={Zap}
           word={t('ephemeral')}
           hint={t('ephemeralHint', { owner: stat.ephemeralOwner })}
@@ -51,7 +51,7 @@ export function RowMarks({
         />
       )}
       {sequence !== null && (
-        <Mark icon={Hash} word={t('sequential')} hint={t('sequentialHint', { sequence })} quiet />
+        <RowMark icon={Hash} word={t('sequential')} hint={t('sequentialHint', { sequence })} quiet />
       )}
       {stat !== null && stat.dataLength > 0 && !isLong && (
         <span className="tnum hidden text-right whitespace-nowrap @[250px]:inline" title={t('bytes')}>
@@ -67,24 +67,6 @@ export function RowMarks({
           <span className="sr-only">{t('children', { count: stat.numChildren })}</span>
         </span>
       )}
-    </span>
-  );
-}
-
-interface MarkProps {
-  readonly icon: LucideIcon;
-  readonly word: string;
-  readonly hint: string;
-  /** Whether the label is for screen readers only. */
-  readonly quiet?: boolean;
-  readonly className?: string;
-}
-
-function Mark({ icon: Icon, word, hint, quiet = false, className }: MarkProps) {
-  return (
-    <span title={hint} className={cx('inline-flex items-center gap-0.5', className)}>
-      <Icon aria-hidden size={12} />
-      <span className={quiet ? 'sr-only' : 'max-w-20 truncate @max-[240px]:sr-only'}>{word}</span>
     </span>
   );
 }

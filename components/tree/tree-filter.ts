@@ -35,6 +35,13 @@ export function matcherOf({ text, clock }: Pick<TreeFilter, 'text' | 'clock'>): 
   return (path) => nameHas(nodeName(path), wanted, clock);
 }
 
+/** Returns the text to mark in a row's name. A typed path marks only its last name. */
+export function matchIn(path: string, text: string): string {
+  const wanted = text.toLowerCase();
+  if (!text.startsWith('/')) return wanted;
+  return path.toLowerCase().startsWith(wanted) ? wanted.slice(path.lastIndexOf('/') + 1) : '';
+}
+
 export function filteredTree(input: TreeInput, filter: TreeFilter): FilteredTree {
   const { found, closed } = filter;
   const isMatch = matcherOf(filter);

@@ -3,18 +3,14 @@ import type { NodeRow, TreeRow } from './tree-model';
 
 /** Maps the keys of the WAI-ARIA treeview pattern to commands, which the view performs. */
 
-/** `*` expands at most this many siblings, because each needs a request to ZooKeeper. */
-export const expandSiblingsMax = 50;
+type PathCommand = 'expandSubtree' | 'collapse' | 'select' | 'mark' | 'markSiblings';
 
 export type TreeCommand =
   | { readonly kind: 'move'; readonly index: number }
   | { readonly kind: 'expand'; readonly paths: readonly string[] }
-  | { readonly kind: 'collapse'; readonly path: string }
-  | { readonly kind: 'select'; readonly path: string }
-  | { readonly kind: 'mark'; readonly path: string }
+  | { readonly kind: PathCommand; readonly path: string }
   /** Marks the range from the anchor to this row, and focuses this row. */
   | { readonly kind: 'markTo'; readonly index: number }
-  | { readonly kind: 'markSiblings'; readonly path: string }
   | { readonly kind: 'unmark' };
 
 export interface KeyContext {
@@ -34,7 +30,7 @@ export function commandFor(press: KeyPress, context: KeyContext): TreeCommand | 
   if (row === undefined) return null;
   const clamp = (to: number): number => Math.max(0, Math.min(rows.length - 1, to));
   const move = (to: number): TreeCommand => ({ kind: 'move', index: clamp(to) });
-  const ofNode = (kind: 'select' | 'mark' | 'markSiblings'): TreeCommand | null =>
+  const ofNode = (kind: PathCommand): TreeCommand | null =>
     row.kind === 'node' ? { kind, path: row.path } : null;
   switch (shortcutOf(press, 'tree')) {
     case 'treeNext':
@@ -55,8 +51,8 @@ export function commandFor(press: KeyPress, context: KeyContext): TreeCommand | 
       return closeOrLeave(context, row);
     case 'treeShow':
       return ofNode('select');
-    case 'treeSiblings':
-      return expandSiblings(context, row);
+    case 'treeSubtree':
+      return row.kind === 'node' && context.isLeaf(row) ? null : ofNode('expandSubtree');
     case 'treeMark':
       return ofNode('mark');
     case 'treeMarkNext':
@@ -87,21 +83,6 @@ function closeOrLeave(context: KeyContext, row: TreeRow): TreeCommand | null {
   if (row.kind === 'node' && row.expanded) return { kind: 'collapse', path: row.path };
   const parent = parentIndex(context.rows, context.index);
   return parent === null ? null : { kind: 'move', index: parent };
-}
-
-function expandSiblings(context: KeyContext, row: TreeRow): TreeCommand {
-  const siblings: string[] = [];
-  const visit = (step: 1 | -1): void => {
-    for (let index = context.index + (step === 1 ? 0 : -1); ; index += step) {
-      const other = context.rows[index];
-      if (other === undefined || other.level < row.level || siblings.length >= expandSiblingsMax) return;
-      if (other.kind !== 'node' || other.level !== row.level) continue;
-      if (!other.expanded && !context.isLeaf(other)) siblings.push(other.path);
-    }
-  };
-  visit(1);
-  visit(-1);
-  return { kind: 'expand', paths: siblings };
 }
 
 /** Returns the index of the parent row, or null for the first level. */

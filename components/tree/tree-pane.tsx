@@ -30,7 +30,7 @@ export interface TreePaneProps extends FindOptions {
 }
 
 export function TreePane(props: TreePaneProps) {
-  const { cluster, expansion } = props;
+  const { cluster } = props;
   const t = useTranslations('tree');
   const labels = useLensNames(cluster);
   const pane = useRef<HTMLDivElement>(null);
@@ -42,7 +42,7 @@ export function TreePane(props: TreePaneProps) {
     <div ref={pane} onKeyDown={onKeyDown} className="flex h-full min-h-0 flex-col bg-surface">
       <div className="flex items-center gap-1 border-b border-line p-2">
         <SearchInput label={t('find.label')} {...field} className="grow" />
-        <IconButton icon={ChevronsDownUp} label={t('collapseAll')} onClick={expansion.collapseAll} />
+        <IconButton icon={ChevronsDownUp} label={t('collapseAll')} onClick={view.onCollapseAll} />
         {props.tools}
       </div>
       <div className="min-h-0 grow">
@@ -51,6 +51,7 @@ export function TreePane(props: TreePaneProps) {
           cluster={cluster}
           labels={labels}
           drafts={draftMarks}
+          filter={tree.text}
           rows={tree.rows}
           folders={tree.folders}
           selected={props.selected}

@@ -19,7 +19,9 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
+import { PendingMark } from '@/components/ui/row-mark';
 import { SiblingName } from '@/components/ui/sibling-name';
+import type { PendingChange } from '@/components/ui/znode-commands';
 import { urlOfName } from '@/lib/base/url-names';
 import type { RowStat } from '@/lib/queries/row-stats';
 import { DraftMark, type DraftMarkKind } from './draft-marks';
@@ -46,7 +48,9 @@ export function indent(level: number): CSSProperties {
   };
 }
 
-function iconOf({ expanded, isDeleted }: NodeRow, stat: RowStat | undefined, leaf: boolean) {
+function iconOf({ row: { expanded, isDeleted }, stat, leaf, marked, isCut }: NodeRowProps) {
+  if (marked) return <CheckSquare aria-hidden size={14} />;
+  if (isCut) return <Scissors aria-hidden size={14} />;
   if (isDeleted === true) return <Trash2 aria-hidden size={14} />;
   if (expanded) return <FolderOpen aria-hidden size={14} />;
   // Until its Stat is read, a row could be either.
@@ -72,6 +76,9 @@ export interface NodeRowProps {
   readonly around: string;
   readonly stat: RowStat | undefined;
   readonly draft: DraftMarkKind | undefined;
+  readonly match: string;
+  readonly pending: PendingChange | undefined;
+  readonly isProtected: boolean;
   readonly leaf: boolean;
   readonly loading: boolean;
   /** Whether the page shows this znode. */
@@ -88,7 +95,7 @@ export interface NodeRowProps {
 
 /** One node of the tree. Clicks are handled by the tree, which finds the row by its `data-index`. */
 export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { readonly index: number }) {
-  const { id, row, label, around, stat, leaf, loading, shown, selected, marked, active, top, index } = props;
+  const { id, row, label, around, stat, leaf, loading, shown, selected, active, top, index } = props;
   const t = useTranslations('tree');
   const changes = stat?.changes ?? 0;
   const isDeleted = row.isDeleted === true;
@@ -137,15 +144,16 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
           !isDeleted && (selected ? 'text-accent-text' : 'text-ink-3'),
         )}
       >
-        {marked ? (
-          <CheckSquare aria-hidden size={14} />
-        ) : props.isCut ? (
-          <Scissors aria-hidden size={14} />
-        ) : (
-          iconOf(row, stat, leaf)
-        )}
+        {iconOf(props)}
       </span>
-      <Name name={row.name} around={around} isDeleted={isDeleted} />
+      <span className={cx('relative min-w-0', isDeleted && 'line-through')}>
+        <SiblingName
+          name={row.name}
+          around={around}
+          quiet={sequenceOf(row.name)?.length}
+          match={props.match}
+        />
+      </span>
       {/* A URL's short name already has the address that its label would repeat. */}
       {label !== undefined && urlOfName(row.name) === null && (
         <span className="relative ml-2 truncate text-xs text-ink-2">{label}</span>
@@ -156,8 +164,10 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
         )}
         {isDeleted ? (
           <span className="pl-2 text-xs">{t('deleted')}</span>
+        ) : props.pending !== undefined ? (
+          <PendingMark change={props.pending} />
         ) : (
-          <RowMarks path={row.path} name={row.name} row={stat} />
+          <RowMarks path={row.path} name={row.name} row={stat} isProtected={props.isProtected} />
         )}
         {changes > 0 && <span className="sr-only">{t('changed')}</span>}
         {/* Not every phone opens a context menu on a long press. */}
@@ -172,17 +182,6 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
     </div>
   );
 });
-
-/** Dims the digits of a sequential name, so that its prefix is easier to read. */
-function Name(props: { readonly name: string; readonly around: string; readonly isDeleted: boolean }) {
-  const { name, around } = props;
-  const sequence = sequenceOf(name);
-  return (
-    <span className={cx('relative min-w-0', props.isDeleted && 'line-through')}>
-      <SiblingName name={name} around={around} quiet={sequence?.length ?? 0} />
-    </span>
-  );
-}
 
 export interface NoteRowProps {
   readonly id: string;
@@ -242,24 +241,17 @@ function useNoteText(row: NoteRow): string {
       return t('loadingMore', { shown: formatNumber(row.shown, locale), total });
     case 'empty':
       return t('empty');
-    case 'fault':
-      return errorText(t, row.fault?.code ?? 'INTERNAL');
+    case 'fault': {
+      const code = row.fault?.code ?? 'INTERNAL';
+      return code in errorNotes ? t(errorNotes[code as keyof typeof errorNotes]) : t('otherNote', { code });
+    }
   }
 }
 
-function errorText(t: ReturnType<typeof useTranslations<'tree'>>, code: string): string {
-  switch (code) {
-    case 'TOO_LARGE':
-      return t('tooLargeNote');
-    case 'NO_AUTH':
-      return t('noAuthNote');
-    case 'NO_NODE':
-      return t('noNodeNote');
-    case 'MOMENT_UNKNOWN':
-      return t('unknownPastNote');
-    case 'DISCONNECTED':
-      return t('disconnectedNote');
-    default:
-      return t('otherNote', { code });
-  }
-}
+const errorNotes = {
+  TOO_LARGE: 'tooLargeNote',
+  NO_AUTH: 'noAuthNote',
+  NO_NODE: 'noNodeNote',
+  MOMENT_UNKNOWN: 'unknownPastNote',
+  DISCONNECTED: 'disconnectedNote',
+} as const;

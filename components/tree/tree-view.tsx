@@ -14,7 +14,7 @@ import {
   type RefObject,
 } from 'react';
 import { useTranslations } from 'use-intl';
-import { useZnodeCommands } from '@/components/ui/znode-commands';
+import { pointedIndex, useZnodeCommands } from '@/components/ui/znode-commands';
 import { parentPath } from '@/lib/protocol/path';
 import { useRowStats } from '@/lib/queries/live';
 import type { RowStats } from '@/lib/queries/row-stats';
@@ -22,18 +22,19 @@ import { useZnodeClipboard } from '@/lib/queries/znode-clipboard';
 import type { DraftMarks } from './draft-marks';
 import { successorOf, type Marks } from './marks';
 import { RenameField } from './rename-field';
+import { matchIn } from './tree-filter';
 import { namesAround, type Folder, type NodeRow, type TreeRow } from './tree-model';
 import { TreeNodeRow, TreeNoteRow, indent, rowHeightPx } from './tree-row';
 import { useDrag } from './use-drag';
 import { useMarks } from './use-marks';
-import { indexOf, pointedIndex, useTreeInput } from './use-tree-input';
+import { indexOf, useTreeInput, type TreeHandlers } from './use-tree-input';
 import { useVisibleWatches } from './use-visible-watches';
 
 const MarksBar = dynamic(() => import('./marks-bar').then((module) => module.MarksBar), { ssr: false });
 
 const overscanRows = 24;
 
-export interface TreeViewProps {
+export interface TreeViewProps extends TreeHandlers {
   readonly cluster: string;
   readonly rows: readonly TreeRow[];
   readonly folders: ReadonlyMap<string, Folder>;
@@ -41,10 +42,7 @@ export interface TreeViewProps {
   readonly labels: Readonly<Record<string, string>>;
   readonly drafts: DraftMarks;
   readonly selected: string;
-  readonly onSelect: (path: string) => void;
-  readonly onExpand: (paths: readonly string[]) => void;
-  readonly onCollapse: (path: string) => void;
-  readonly onReload: (path: string) => void;
+  readonly filter: string;
 }
 
 /**
@@ -171,37 +169,20 @@ function RowRenamer({ rows, folders, tree }: RowRenamerProps) {
   );
 }
 
-interface RowsProps {
+interface RowsProps extends TreeViewProps {
   readonly base: string;
   readonly items: readonly VirtualItem[];
-  readonly rows: readonly TreeRow[];
-  readonly folders: ReadonlyMap<string, Folder>;
   readonly stats: RowStats;
   readonly activeIndex: number;
-  readonly selected: string;
   readonly marks: Marks;
   readonly cut: readonly string[];
   readonly target: string | null;
   readonly isLeaf: (row: NodeRow) => boolean;
-  readonly labels: Readonly<Record<string, string>>;
-  readonly drafts: DraftMarks;
 }
 
-function Rows({
-  base,
-  items,
-  rows,
-  folders,
-  stats,
-  activeIndex,
-  selected,
-  marks,
-  cut,
-  target,
-  isLeaf,
-  labels,
-  drafts,
-}: RowsProps) {
+function Rows({ base, items, stats, activeIndex, marks, cut, target, isLeaf, ...tree }: RowsProps) {
+  const { rows, folders, selected, labels, drafts, filter } = tree;
+  const { pending } = useZnodeCommands();
   return items.map((item) => {
     const row = rows[item.index];
     if (row === undefined) return null;
@@ -221,6 +202,9 @@ function Rows({
         draft={drafts.get(row.path)}
         around={namesAround(rows, item.index)}
         stat={stats.get(row.path)}
+        match={matchIn(row.path, filter)}
+        pending={pending[row.path]}
+        isProtected={stats.isProtected(row.path)}
         leaf={isLeaf(row)}
         loading={row.expanded && folder?.total === null && folder.fault === null}
         shown={row.path === selected}

@@ -13,9 +13,10 @@ import { isComposing } from '@/components/ui/composition';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { ancestorPaths, isWithin } from '@/lib/protocol/path';
 import type { FoundZnodes } from './tree-filter';
-import { withExpanded } from './tree-model';
+import { withExpanded, withoutSubtree } from './tree-model';
+import { useExpandSubtree } from './use-expand-subtree';
 import type { Expansion } from './use-expanded';
-import { useTree } from './use-tree';
+import { useTree, type Tree } from './use-tree';
 
 export interface FindOptions {
   readonly cluster: string;
@@ -102,18 +103,37 @@ export function useFind(options: FindOptions, pane: RefObject<HTMLElement | null
     wanted.current = isInTree ? 'tree' : null;
     clear(selected);
   };
+  const view = useFolding(options, tree, closed, (paths) => setCollapsed({ text, paths }));
+  return { text, tree, viewKey, field, view, onKeyDown, setFound };
+}
+
+function useFolding(
+  { cluster, expansion }: FindOptions,
+  tree: Tree,
+  closed: ReadonlySet<string>,
+  setClosed: (paths: ReadonlySet<string>) => void,
+) {
+  const subtree = useExpandSubtree(cluster, expansion.expand);
   /** The ancestors of matches are open only while the text is there. */
   const isAncestor = (path: string): boolean =>
     tree.text !== '' && !tree.matches.some((match) => isWithin(path, match));
-  const view = {
+  return {
     onExpand(paths: readonly string[]): void {
-      setCollapsed({ text, paths: new Set([...closed].filter((path) => !paths.includes(path))) });
+      setClosed(new Set([...closed].filter((path) => !paths.includes(path))));
       expansion.expand(paths.flatMap((path) => (isAncestor(path) ? [] : [...ancestorPaths(path), path])));
     },
+    onExpandSubtree(path: string): void {
+      setClosed(withoutSubtree(closed, path));
+      void subtree.start(isAncestor(path) ? tree.matches.filter((match) => isWithin(match, path)) : [path]);
+    },
     onCollapse(path: string): void {
-      if (isAncestor(path)) setCollapsed({ text, paths: withExpanded(closed, [path]) });
+      subtree.stop();
+      if (isAncestor(path)) setClosed(withExpanded(closed, [path]));
       else expansion.collapse(path);
     },
+    onCollapseAll(): void {
+      subtree.stop();
+      expansion.collapseAll();
+    },
   };
-  return { text, tree, viewKey, field, view, onKeyDown, setFound };
 }

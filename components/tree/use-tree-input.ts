@@ -1,7 +1,7 @@
 'use client';
 
 import { useEffect, useRef, type KeyboardEvent, type MouseEvent } from 'react';
-import { selectionFor, useZnodeCommands } from '@/components/ui/znode-commands';
+import { pointedIndex, selectionFor, useMiddleClick, useZnodeCommands } from '@/components/ui/znode-commands';
 import type { RowStats } from '@/lib/queries/row-stats';
 import { setZnodeClipboard } from '@/lib/queries/znode-clipboard';
 import { pathsBetweenRows, selectionOf, siblings } from './marks';
@@ -12,8 +12,16 @@ import type { Marking } from './use-marks';
 
 const typeAheadMs = 700;
 
+export interface TreeHandlers {
+  readonly onSelect: (path: string) => void;
+  readonly onExpand: (paths: readonly string[]) => void;
+  readonly onExpandSubtree: (path: string) => void;
+  readonly onCollapse: (path: string) => void;
+  readonly onReload: (path: string) => void;
+}
+
 /** What the handlers of the tree's keys and clicks need to know. */
-export interface TreeInputContext {
+export interface TreeInputContext extends TreeHandlers {
   readonly rows: readonly TreeRow[];
   readonly stats: RowStats;
   readonly selected: string;
@@ -26,10 +34,6 @@ export interface TreeInputContext {
   readonly isLeaf: (row: NodeRow) => boolean;
   readonly scroller: { readonly current: HTMLDivElement | null };
   readonly scrollToIndex: (index: number) => void;
-  readonly onSelect: (path: string) => void;
-  readonly onExpand: (paths: readonly string[]) => void;
-  readonly onCollapse: (path: string) => void;
-  readonly onReload: (path: string) => void;
 }
 
 type Perform = (command: TreeCommand) => void;
@@ -47,11 +51,6 @@ function activeKey(row: TreeRow): string {
 export function indexOf(rows: readonly TreeRow[], active: string): number {
   const index = rows.findIndex((row) => activeKey(row) === active);
   return index >= 0 ? index : nearestRow(rows, active.split('\0')[0] ?? '/');
-}
-
-/** Returns the index of the row under the pointer, or -1. */
-export function pointedIndex({ target }: MouseEvent): number {
-  return Number((target as Element).closest<HTMLElement>('[data-index]')?.dataset['index'] ?? -1);
 }
 
 function usePerform(context: TreeInputContext): Perform {
@@ -75,6 +74,8 @@ function usePerform(context: TreeInputContext): Perform {
     switch (command.kind) {
       case 'expand':
         return context.onExpand(command.paths);
+      case 'expandSubtree':
+        return context.onExpandSubtree(command.path);
       case 'collapse':
         setActive(command.path);
         marking.clearBelow(command.path);
@@ -155,7 +156,8 @@ function usePointer(context: TreeInputContext, perform: Perform) {
         : { x: event.clientX, y: event.clientY };
     setMenu({ paths: isKey ? selectionOf(marking.marks, row.path) : ['/'], anchor });
   };
-  return { onClick, onContextMenu };
+  const middleClick = useMiddleClick((index) => (rows[index]?.kind === 'node' ? rows[index].path : null));
+  return { onClick, onContextMenu, ...middleClick };
 }
 
 function useKeys(context: TreeInputContext, perform: Perform): (event: KeyboardEvent) => void {

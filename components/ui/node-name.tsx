@@ -17,18 +17,34 @@ export interface NodeNameProps {
   readonly onCopy?: ClipboardEventHandler<HTMLElement>;
   /** Underlines the name, because it is stored differently. */
   readonly isDecoded?: boolean;
+  /** A filter's text, in lower case. Its first occurrence is marked, and stays visible. */
+  readonly match?: string;
 }
 
 /** A name or a path, truncated to fit without hiding the part that differs. Pages use `ReadablePath` for znodes. */
 export function NodeName(props: NodeNameProps) {
-  const { name, quietFrom = name.length, title = name, others = [], onCopy } = props;
+  const { name, quietFrom = name.length, title = name, others = [], match = '', onCopy } = props;
   const look = cx('min-w-0 font-mono text-xs whitespace-pre', props.isDecoded === true && 'explained');
-  const segments = segmentsOf(name, others).filter(({ from }, index, all) => from !== all[index + 1]?.from);
-  const parts = segments.map(({ from }, index) => (
-    <bdi key={index} dir="ltr">
-      <Part name={name} from={from} to={segments[index + 1]?.from ?? name.length} quietFrom={quietFrom} />
-    </bdi>
-  ));
+  const at = match === '' ? -1 : indexOfMatch(name, match);
+  const plain = segmentsOf(name, others, at >= 0);
+  const segments = (at < 0 ? plain : withMatch(plain, at, at + match.length)).filter(
+    ({ from }, index, all) => from !== (all[index + 1]?.from ?? name.length),
+  );
+  const parts = segments.map(({ from }, index) => {
+    const part = (
+      <Part
+        name={name}
+        from={from}
+        to={segments[index + 1]?.from ?? name.length}
+        quietFrom={from === at ? name.length : quietFrom}
+      />
+    );
+    return (
+      <bdi key={index} dir="ltr">
+        {from === at ? <mark className="bg-warn-soft font-semibold text-ink">{part}</mark> : part}
+      </bdi>
+    );
+  });
   if (segments.length === 1) {
     return (
       <span className={cx('block', segments[0]!.look, look)} title={title} onCopy={onCopy}>
@@ -60,19 +76,39 @@ const whole = { from: 0, look: 'truncate' };
 const withoutStart = 'truncate text-left [direction:rtl]';
 const shortUrl = /^(.*?)([a-z][a-z\d+.-]*:\/\/)([^ /]*)[^#]*( #[\da-f]{6})$/i;
 
-function segmentsOf(name: string, others: readonly string[]): Segment[] {
+/** Only İ gets longer in lower case, which would shift the index. */
+export const indexOfMatch = (name: string, match: string): number =>
+  name.replaceAll('İ', 'i').toLowerCase().indexOf(match);
+
+/** Gives the match its own segment. All segments before it can shrink, so that they never push it out of view. */
+function withMatch(segments: readonly Segment[], start: number, end: number): Segment[] {
+  const shrinkable = (look: string): string => cx(look.replace(/shrink-0|min-w-\S+/, ''), 'truncate');
+  return [
+    ...segments
+      .filter(({ from }) => from < start)
+      .map(({ from, look }, index, all) => ({
+        from,
+        look: cx(shrinkable(look), (all[index + 1]?.from ?? start) - from > 1 && 'min-w-[2ch]'),
+      })),
+    { from: start, look: 'max-w-full shrink-0 truncate' },
+    { from: end, look: segments.findLast(({ from }) => from <= end)!.look.replace(/min-w-\S+/, '') },
+    ...segments.filter(({ from }) => from > end),
+  ];
+}
+
+function segmentsOf(name: string, others: readonly string[], hasMatch: boolean): Segment[] {
   const url = checksumAtEnd.test(name) ? shortUrl.exec(name) : null;
   if (url !== null) {
     const [, parent = '', protocol = '', host = '', checksum = ''] = url;
     return [
       { from: 0, look: cx('shrink-[100000000]', withoutStart) },
-      { from: parent.length, look: 'truncate' },
+      { from: parent.length, look: cx('truncate', hasMatch && 'shrink-[10000]') },
       { from: parent.length + protocol.length, look: 'max-w-[calc(100%-8ch)] shrink-0 truncate' },
       {
         from: parent.length + protocol.length + host.length,
         look: 'shrink-[10000] overflow-hidden text-ellipsis',
       },
-      { from: name.length - checksum.length, look: 'shrink-0' },
+      { from: name.length - checksum.length, look: hasMatch ? 'shrink-[10000] truncate' : 'shrink-0' },
     ];
   }
   const difference = differenceOf(name, others);

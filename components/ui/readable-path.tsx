@@ -11,7 +11,7 @@ import {
   shortPath,
 } from '@/lib/base/readable-names';
 import { useDisplay } from './display';
-import { NodeName } from './node-name';
+import { indexOfMatch, NodeName } from './node-name';
 import { VisibleText } from './visible-text';
 
 /** Returns a function that makes a path or a name readable for a plain text: a title, a toast or a label. */
@@ -35,10 +35,18 @@ export interface ReadablePathProps {
   readonly among?: readonly string[];
   /** The number of trailing characters to dim when it is truncated. */
   readonly quiet?: number;
+  /** The text to mark when it is truncated, in lower case. */
+  readonly match?: string;
 }
 
 /** A znode's path or name, decoded and short. Hovering shows all of it, decoded and as stored. Copying copies the stored text. */
-export function ReadablePath({ path, truncate = false, among = [], quiet = 0 }: ReadablePathProps) {
+export function ReadablePath({
+  path,
+  truncate = false,
+  among = [],
+  quiet = 0,
+  match = '',
+}: ReadablePathProps) {
   const clock = clockOf(useDisplay().zone);
   const shown = distinctName(path, among, clock);
   const isDecoded = shown !== path;
@@ -52,8 +60,14 @@ export function ReadablePath({ path, truncate = false, among = [], quiet = 0 }: 
   if (truncate) {
     // A name that stays encoded must be compared with the stored names.
     const others = shown === shortPath(path, clock) ? among.map((other) => shortPath(other, clock)) : among;
-    const quietFrom = shown.length - (checksum || quiet);
-    return <NodeName name={shown} others={others} isDecoded={isDecoded} quietFrom={quietFrom} {...stored} />;
+    // A match that the short name omits is added before the checksum.
+    const source = indexOfMatch(shown, match) < 0 ? `${whole()}\n${path}` : '';
+    const at = indexOfMatch(source, match);
+    const omitted = source !== '' && at >= 0 ? ` …${source.slice(at, at + match.length)}` : '';
+    const end = shown.length - checksum;
+    const name = shown.slice(0, end) + omitted + shown.slice(end);
+    const quietFrom = name.length - (checksum || quiet);
+    return <NodeName {...{ name, others, isDecoded, quietFrom, match }} {...stored} />;
   }
   if (!isDecoded) return <VisibleText text={path} />;
   return (

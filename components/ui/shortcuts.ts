@@ -37,7 +37,7 @@ export const shortcutTable = {
     treeFirst: ['Home'],
     treeLast: ['End'],
     treeShow: ['Enter'],
-    treeSiblings: ['*'],
+    treeSubtree: ['*'],
     treeMark: [' '],
     treeMarkNext: ['Shift+ArrowDown'],
     treeMarkPrevious: ['Shift+ArrowUp'],

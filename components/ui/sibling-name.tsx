@@ -1,7 +1,7 @@
 'use client';
 
 import { dependsOnSiblings } from '@/lib/base/readable-names';
-import { ReadablePath } from './readable-path';
+import { ReadablePath, type ReadablePathProps } from './readable-path';
 
 /** The number of neighbours to compare on each side: about one screen. */
 const neighboursMax = 30;
@@ -12,17 +12,13 @@ export function namesAround(names: readonly string[], index: number): string {
   return names.slice(Math.max(0, index - neighboursMax), index + neighboursMax + 1).join('/');
 }
 
-/** A child's readable name, truncated so that it still differs from its neighbours. The stored name shows on hover. */
-export function SiblingName({
-  name,
-  around,
-  quiet = 0,
-}: {
+interface SiblingNameProps extends Pick<ReadablePathProps, 'quiet' | 'match'> {
   readonly name: string;
   /** The result of `namesAround`. */
   readonly around: string;
-  /** The number of trailing characters to dim. */
-  readonly quiet?: number;
-}) {
-  return <ReadablePath path={name} truncate among={around === '' ? [] : around.split('/')} quiet={quiet} />;
+}
+
+/** A child's readable name, truncated so that it still differs from its neighbours. The stored name shows on hover. */
+export function SiblingName({ name, around, ...rest }: SiblingNameProps) {
+  return <ReadablePath path={name} truncate among={around === '' ? [] : around.split('/')} {...rest} />;
 }

@@ -1,10 +1,12 @@
 'use client';
 
-import { createContext, useContext, type RefObject } from 'react';
+import { createContext, useContext, type MouseEvent, type RefObject } from 'react';
 import type { KeyPress, ShortcutOf } from './shortcuts';
 
 /** The commands that have a key. */
 export type ZnodeCommand = ShortcutOf<'selection'>;
+
+export type PendingChange = 'renaming' | 'moving' | 'deleting';
 
 export interface MenuRequest {
   readonly paths: readonly string[];
@@ -32,6 +34,9 @@ export interface ZnodeCommands {
   readonly rename: (path: string, name: string) => void;
   /** Copies or moves the paths below `at`, after a confirmation. */
   readonly drop: (paths: readonly string[], at: string, isMove: boolean) => void;
+  readonly openInTab: (path: string) => void;
+  /** This tab's changes that are under way, by path. */
+  readonly pending: Readonly<Record<string, PendingChange>>;
   readonly menu: MenuRequest | null;
   /** Opens the one menu of znodes. Null closes it. */
   readonly setMenu: (request: MenuRequest | null) => void;
@@ -54,4 +59,21 @@ export function useZnodeCommands(): ZnodeCommands {
   const commands = useContext(ZnodeCommandsContext);
   if (commands === null) throw new Error('Znode commands are only available on the Tree page');
   return commands;
+}
+
+/** Returns the index of the row under the pointer, or -1. */
+export const pointedIndex = ({ target }: MouseEvent): number =>
+  Number((target as Element).closest<HTMLElement>('[data-index]')?.dataset['index'] ?? -1);
+
+/** Returns the handlers that open a list's rows in a new tab. In a field, the middle button still pastes. */
+export function useMiddleClick(pathAt: (index: number) => string | null) {
+  const { openInTab } = useZnodeCommands();
+  const handle = (event: MouseEvent): void => {
+    const path = pathAt(pointedIndex(event));
+    if (event.button !== 1 || path === null || event.target instanceof HTMLInputElement) return;
+    // Pressing the button would start the browser's automatic scrolling.
+    event.preventDefault();
+    if (event.type === 'auxclick') openInTab(path);
+  };
+  return { onMouseDown: handle, onAuxClick: handle };
 }

@@ -77,6 +77,9 @@ export const searchView = z.object({
   read: z.int(),
   unreadable: z.int(),
   masked: z.int().describe('The unreadable znodes whose values are masked'),
+  skipped: z
+    .object({ masked: z.array(z.string()), unreadable: z.array(z.string()) })
+    .describe('Up to 5 paths of the masked znodes, and of the other unreadable ones'),
   expected: z
     .int()
     .nullable()

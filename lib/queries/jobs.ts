@@ -1,5 +1,6 @@
 import {
   keepPreviousData,
+  queryOptions,
   useMutation,
   useQuery,
   useQueryClient,
@@ -48,8 +49,8 @@ export function useJobs(cluster: string) {
 }
 
 /** Polls a job while it is being planned, waits for approval or is running. */
-export function useJob(cluster: string, id: string | undefined) {
-  return useQuery({
+export function jobQuery(cluster: string, id: string | undefined) {
+  return queryOptions({
     ...apiQuery('GET clusters/[cluster]/jobs/[id]', id === undefined ? null : { cluster, id }),
     staleTime: 0,
     refetchInterval: ({ state }) =>
@@ -58,6 +59,8 @@ export function useJob(cluster: string, id: string | undefined) {
         : isInProgress(state.data) && pollBackoffMs(pollMaxMs, state),
   });
 }
+
+export const useJob = (cluster: string, id: string | undefined) => useQuery(jobQuery(cluster, id));
 
 export const itemsPerPage = 100;
 
@@ -118,6 +121,7 @@ export async function showJob(client: QueryClient, view: JobView): Promise<void>
 export function useJobStep(cluster: string) {
   const client = useQueryClient();
   return useMutation({
+    mutationKey: ['jobStep'],
     mutationFn: (step: JobStep) => {
       const job = { cluster, id: step.id };
       if (step.step === 'stop') return api('DELETE clusters/[cluster]/jobs/[id]', job);

@@ -28,6 +28,7 @@ const typingPauseMs = 400;
 export function usePlannedJob(cluster: string, request: JobRequest | null, revision = '') {
   const client = useQueryClient();
   const planning = useMutation({
+    mutationKey: ['jobPlan'],
     mutationFn: (asked: { cluster: string; request: JobRequest; revision: string }) =>
       planJob(asked.cluster, asked.request),
   });

@@ -1,5 +1,5 @@
-import type { StatView } from '@/lib/api/common';
-import type { ChildSummary } from '@/lib/api/znodes';
+import type { AclEntry, StatView } from '@/lib/api/common';
+import type { ChildSummary, NodeResponse } from '@/lib/api/znodes';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { api } from './api';
 import { statsPageMax } from '@/lib/api/limits';
@@ -21,8 +21,14 @@ export interface RowStat {
 
 type Listener = () => void;
 
+const letsEveryoneChange = ({ scheme, id, permissions }: AclEntry): boolean =>
+  (scheme === 'world' || (scheme === 'ip' && id.endsWith('/0'))) &&
+  permissions.some((name) => name !== 'READ');
+
 export class RowStats {
   private readonly rows = new Map<string, RowStat>();
+  /** The Stats with which znodes were found to be protected. */
+  private readonly protectedAt = new Map<string, StatView>();
   private readonly stale = new Set<string>();
   private readonly inFlight = new Set<string>();
   private readonly listeners = new Set<Listener>();
@@ -40,6 +46,23 @@ export class RowStats {
 
   get(path: string): RowStat | undefined {
     return this.rows.get(path);
+  }
+
+  /** False also if the ACL was never read, or has changed since. */
+  isProtected(path: string): boolean {
+    const known = this.protectedAt.get(path);
+    const stat = this.rows.get(path)?.stat ?? known;
+    return known !== undefined && stat?.czxid === known.czxid && stat.aversion === known.aversion;
+  }
+
+  /** Takes the ACL from a znode that was read for another purpose. */
+  noteAcl({ path, stat, acl, dataOmitted }: NodeResponse): void {
+    const { protectedAt } = this;
+    const before = this.isProtected(path);
+    protectedAt.delete(path);
+    if (acl === null ? dataOmitted === 'noAuth' : !acl.some(letsEveryoneChange)) protectedAt.set(path, stat);
+    if (protectedAt.size > rowsMax) protectedAt.delete(protectedAt.keys().next().value!);
+    if (this.isProtected(path) !== before) this.notify();
   }
 
   readonly getRevision = (): number => this.revision;

@@ -88,6 +88,7 @@ export class RowValues {
       entries.delete(path);
       entries.set(path, { value, stat, refreshes });
       if (entries.size > entriesMax) entries.delete(entries.keys().next().value!);
+      if (node !== null) rows.noteAcl(node);
       if (node === null || isNewer(node.stat, stat)) rows.expire([path]);
       else if (isNewer(stat, node.stat)) isCurrent = false;
     }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { foundZnodesOf } from '@/components/tree/found-znodes';
 import { filteredTree } from '@/components/tree/tree-filter';
-import { commandFor, expandSiblingsMax, typeAhead } from '@/components/tree/tree-keys';
+import { commandFor, typeAhead } from '@/components/tree/tree-keys';
 import {
   countRows,
   nearestRow,
@@ -208,16 +208,9 @@ describe('keys', () => {
     );
   });
 
-  test('* expands the collapsed siblings, up to a limit', () => {
-    expect(press('*', '/c')).toEqual({ kind: 'expand', paths: ['/c', '/cc'] });
-    const many = visibleRows(
-      input(Object.fromEntries(Array.from({ length: 200 }, (_, n) => [`n${n}`, {}])), ['/']),
-    );
-    const command = commandFor(
-      { key: '*' },
-      { rows: many, index: 100, pageRows: 10, isLeaf: () => false, marked: false },
-    );
-    expect(command?.kind === 'expand' && command.paths.length).toBe(expandSiblingsMax);
+  test('* expands the subtree of a folder', () => {
+    expect(press('*', '/c')).toEqual({ kind: 'expandSubtree', path: '/c' });
+    expect(press('*', '/c', true)).toBeNull();
   });
 
   test('bare letters are never commands', () => {

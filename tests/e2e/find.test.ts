@@ -110,7 +110,8 @@ test('an old address searches with patterns, never in masked values, and a slow 
   const page = await open(undefined, { user: 'rita' });
   await page.goto(`${stage.running.url}/c/dev/search?path=%2Fsecrets&text=hunter2&value=true`);
   await status(page, /^0 found in 2 znodes$/);
-  await page.getByText('2 masked values are not searched or replaced.').waitFor();
+  await page.getByText('2 masked values are not searched or replaced.').click();
+  await button(page, '/secrets/db').waitFor();
   expect(await page.getByLabel('Replace with', { exact: true }).count()).toBe(0);
   await button(page, 'Regular expression').click();
   await searchField(page).fill('(hunter');

@@ -10,9 +10,11 @@ import { useDisplay } from '@/components/ui/display';
 import { useNow } from '@/components/ui/now';
 import { phoneRowClass } from '@/components/ui/phone-row';
 import { useReadablePath } from '@/components/ui/readable-path';
+import { PendingMark, ProtectedMark } from '@/components/ui/row-mark';
 import { SiblingName } from '@/components/ui/sibling-name';
 import { Time } from '@/components/ui/time';
 import { Bytes, Num } from '@/components/ui/values';
+import type { PendingChange } from '@/components/ui/znode-commands';
 import type { StatView } from '@/lib/api/common';
 import type { SubtreeSize } from '@/lib/api/sizes';
 import type { ListedValue } from '@/lib/api/znodes';
@@ -22,7 +24,7 @@ import { nodeName } from '@/lib/protocol/path';
 import type { RowStat } from '@/lib/queries/row-stats';
 import { isValueRecord } from '../value/value-record';
 import { cellValueOf } from './cell-value';
-import { nameClass, rowClass, type Columns, type Figure } from './columns';
+import { nameClass, rowClass, wideValueClass, type Columns, type Figure } from './columns';
 import { DraftMark, ValueInput, ValueText, type CellExit } from './value-cell';
 
 interface ChildRowProps {
@@ -37,6 +39,8 @@ interface ChildRowProps {
   readonly listed: ListedValue | undefined;
   /** Undefined if the subtree was not measured. */
   readonly size: SubtreeSize | undefined;
+  readonly pending: PendingChange | undefined;
+  readonly isProtected: boolean;
   readonly isDeleted: boolean;
   readonly isActive: boolean;
   readonly isSelected: boolean;
@@ -60,6 +64,8 @@ export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
         rowClass,
         phoneRowClass,
         'absolute top-0 left-0 w-full border-b border-line text-sm max-sm:content-center',
+        // Figures that do not fit beside the value wrap out of view.
+        'sm:flex-wrap sm:content-start sm:overflow-clip',
         isDeleted ? 'bg-danger-soft' : isSelected ? 'bg-selected' : 'hover:bg-hover',
         props.isActive && '-outline-offset-2 outline-accent-text group-focus-visible/grid:outline-2',
       )}
@@ -67,35 +73,44 @@ export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
       <NameCell {...props} />
       {columns.hasValues && <ValueCell {...props} />}
       {/* The field of a value takes the room of the figures. */}
-      {props.onExit === null &&
-        columns.figures.map(([figure, look]) => {
-          const content = figureOf(figure, row?.stat ?? null, size);
-          return (
-            <span
-              key={figure}
-              role="gridcell"
-              className={cx('relative shrink-0 truncate text-right text-xs text-ink-2', look)}
-            >
-              {content !== null && figure !== 'modified' && (
-                <span aria-hidden className="mr-1 sm:hidden">
-                  {t(figure)}
+      {props.pending !== undefined && !isDeleted ? (
+        <span role="gridcell" className="flex">
+          <PendingMark change={props.pending} />
+        </span>
+      ) : (
+        props.onExit === null && (
+          <div className="flex gap-x-2 max-sm:contents">
+            {columns.figures.map(([figure, look]) => {
+              const content = figureOf(figure, row?.stat ?? null, size);
+              return (
+                <span
+                  key={figure}
+                  role="gridcell"
+                  className={cx('relative shrink-0 truncate text-right text-xs text-ink-2', look)}
+                >
+                  {content !== null && figure !== 'modified' && (
+                    <span aria-hidden className="mr-1 sm:hidden">
+                      {t(figure)}
+                    </span>
+                  )}
+                  {content}
                 </span>
-              )}
-              {content}
-            </span>
-          );
-        })}
+              );
+            })}
+          </div>
+        )
+      )}
     </div>
   );
 });
 
-function NameCell({ path, around, columns, row, isDeleted }: ChildRowProps) {
+function NameCell({ path, around, columns, row, isDeleted, isProtected }: ChildRowProps) {
   const t = useTranslations('node.children');
   const owner = row?.stat?.ephemeralOwner ?? '0x0';
   return (
     <span
       role="gridcell"
-      className={cx('flex items-center gap-1 max-sm:-order-3 max-sm:flex-1', nameClass(columns))}
+      className={cx('flex items-center gap-1 max-sm:-order-3 max-sm:flex-1 sm:h-full', nameClass(columns))}
     >
       {row !== undefined && row.changes > 0 && (
         <span key={row.changes} data-glow aria-hidden className="pointer-events-none absolute inset-0" />
@@ -118,6 +133,7 @@ function NameCell({ path, around, columns, row, isDeleted }: ChildRowProps) {
           <Zap aria-hidden size={12} />
         </span>
       )}
+      {isProtected && <ProtectedMark />}
       {isDeleted && <span className="shrink-0 text-xs font-medium text-danger-text">{t('deleted')}</span>}
       <CertaintyMark certainty={row?.certainty} />
       <button
@@ -133,7 +149,7 @@ function NameCell({ path, around, columns, row, isDeleted }: ChildRowProps) {
   );
 }
 
-function ValueCell({ cluster, path, row, listed, isDeleted, onExit }: ChildRowProps) {
+function ValueCell({ cluster, path, row, listed, columns, pending, isDeleted, onExit }: ChildRowProps) {
   const t = useTranslations('node.children');
   const readable = useReadablePath();
   const kept = useDraft(cluster, path, 'value', isValueRecord);
@@ -146,6 +162,7 @@ function ValueCell({ cluster, path, row, listed, isDeleted, onExit }: ChildRowPr
       title={row?.fault?.message}
       className={cx(
         'relative flex h-6 min-w-0 flex-1 cursor-text items-center gap-1 rounded-base px-1.5 max-sm:-ml-1.5',
+        !columns.keepsFigures && pending === undefined && wideValueClass,
         record !== null && 'bg-accent-soft',
       )}
     >

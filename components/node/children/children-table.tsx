@@ -17,6 +17,7 @@ import { cx } from '@/components/ui/cx';
 import { namesAround } from '@/components/ui/sibling-name';
 import { ErrorNote } from '@/components/ui/states';
 import { usePhone } from '@/components/ui/use-phone';
+import { useZnodeCommands } from '@/components/ui/znode-commands';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { SizesView } from '@/lib/api/sizes';
 import { joinPath } from '@/lib/protocol/path';
@@ -28,7 +29,7 @@ import { isValueRecord } from '../value/value-record';
 import { cellValueOf, inPlaceText } from './cell-value';
 import { ChildRow } from './child-row';
 import { ChildrenHead, headPx } from './children-head';
-import { columnsOf, contentsWith, nameWidthPx, noContents } from './columns';
+import { columnsOf, contentsWith, nameWidthPx, noContents, type Columns } from './columns';
 import { useChildOrder, useChildSort } from './use-child-order';
 import { useTableInput, type Cursor, type TableContext } from './use-table-input';
 import { useVisibleRows } from './use-visible-rows';
@@ -100,6 +101,17 @@ function useEditPlace(
   };
 }
 
+function useColumns(visible: readonly string[], isMeasured: boolean, keepsFigures: boolean): Columns {
+  const { rows } = useRowStats();
+  const [known, setKnown] = useState(noContents);
+  const contents = contentsWith(
+    known,
+    visible.map((child) => rows.get(child)),
+  );
+  if (contents !== known) setKnown(contents);
+  return useMemo(() => columnsOf(contents, isMeasured, keepsFigures), [contents, isMeasured, keepsFigures]);
+}
+
 /** Renders only the visible rows. It is one tab stop. */
 export function ChildrenTable(props: ChildrenTableProps) {
   const { cluster, path, deleted, sizes } = props;
@@ -119,13 +131,8 @@ export function ChildrenTable(props: ChildrenTableProps) {
     .slice(Math.max(0, first - 1), last + 1 + rowsAhead)
     .map((name) => joinPath(path, name));
   const { rows } = useRowStats();
-  const [known, setKnown] = useState(noContents);
-  const contents = contentsWith(
-    known,
-    visible.map((child) => rows.get(child)),
-  );
-  if (contents !== known) setKnown(contents);
-  const columns = useMemo(() => columnsOf(contents, sizes !== null), [contents, sizes]);
+  const { pending } = useZnodeCommands();
+  const columns = useColumns(visible, sizes !== null, sort !== null && sort.column !== 'name');
   const values = useVisibleRows(cluster.id, visible, columns.hasValues);
   const editPlaceOf = useEditPlace(cluster, path, values, columns.hasValues);
   const pageRows = Math.max(1, last - first - 1);
@@ -180,6 +187,8 @@ export function ChildrenTable(props: ChildrenTableProps) {
                 row={isDeleted ? undefined : rows.get(child)}
                 listed={values.get(child)}
                 size={sizes !== null && Object.hasOwn(sizes, name) ? sizes[name] : undefined}
+                pending={pending[child]}
+                isProtected={rows.isProtected(child)}
                 isActive={at === index}
                 isSelected={selected.length > 0 ? selected.includes(child) : at === index}
                 onExit={at === index && cursor!.isEditing ? onExit : null}

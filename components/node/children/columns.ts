@@ -7,6 +7,8 @@ export type Figure = 'znodes' | 'bytes' | 'added' | 'size' | 'children' | 'versi
 
 export interface Columns {
   readonly hasValues: boolean;
+  /** Whether a long value must leave room for the figures, because the rows are sorted by one. */
+  readonly keepsFigures: boolean;
   /** The figures, with their classes. */
   readonly figures: readonly (readonly [Figure, string])[];
 }
@@ -29,7 +31,7 @@ export function contentsWith(known: Contents, rows: readonly (RowStat | undefine
 }
 
 /** Once subtree sizes are measured, their columns replace value, version and time. */
-export function columnsOf(contents: Contents, isMeasured: boolean): Columns {
+export function columnsOf(contents: Contents, isMeasured: boolean, keepsFigures: boolean): Columns {
   const hasValues = contents.hasValues && !isMeasured;
   // The value needs the room on a phone and in a narrow pane.
   const besideValue = (hidden: string): string => (hasValues ? hidden : '');
@@ -44,6 +46,7 @@ export function columnsOf(contents: Contents, isMeasured: boolean): Columns {
   ];
   return {
     hasValues,
+    keepsFigures,
     figures: figures.flatMap(([figure, isShown, look]) => (isShown ? [[figure, look] as const] : [])),
   };
 }
@@ -51,6 +54,7 @@ export function columnsOf(contents: Contents, isMeasured: boolean): Columns {
 export const rowClass = 'flex items-center gap-x-2 px-3';
 export const nameClass = ({ hasValues }: Columns): string =>
   hasValues ? 'min-w-0 sm:w-(--name-width) sm:max-w-1/2 sm:shrink-0' : 'min-w-0 flex-1';
+export const wideValueClass = 'sm:max-w-[calc(100%-min(var(--name-width),50%)-9px)] sm:flex-auto';
 
 const sampledNames = 500;
 /** Room for the mark of an ephemeral. */

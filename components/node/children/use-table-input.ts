@@ -4,7 +4,7 @@ import { useEffect, useMemo, useRef, type KeyboardEvent, type MouseEvent, type R
 import { useTranslations } from 'use-intl';
 import { shortcutOf, type ShortcutOf } from '@/components/ui/shortcuts';
 import { useToast } from '@/components/ui/toast';
-import { useZnodeCommands } from '@/components/ui/znode-commands';
+import { pointedIndex, useMiddleClick, useZnodeCommands } from '@/components/ui/znode-commands';
 import { jobRootsMax } from '@/lib/api/limits';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import type { CellExit } from './value-cell';
@@ -122,8 +122,6 @@ function rowAfter(key: ShortcutOf<'tree'> | null, { index, names, pageRows }: Ta
 
 const isIn = ({ target }: MouseEvent | KeyboardEvent, selector: string): boolean =>
   (target as Element).closest(selector) !== null;
-const pointedIndex = ({ target }: MouseEvent): number =>
-  Number((target as Element).closest<HTMLElement>('[data-index]')?.dataset['index'] ?? -1);
 /** A value's field and the sort buttons handle their own input. */
 const ownInput = 'input, [role=columnheader]';
 
@@ -184,5 +182,6 @@ export function useTableInput(context: TableContext) {
     else return void runKey(event, selected.length > 0 ? selected : isPresent(index) ? [pathAt(index)] : []);
     event.preventDefault();
   };
-  return { selected, onExit, handlers: { onClick, onContextMenu, onKeyDown } };
+  const middleClick = useMiddleClick((at) => (isPresent(at) ? pathAt(at) : null));
+  return { selected, onExit, handlers: { onClick, onContextMenu, onKeyDown, ...middleClick } };
 }

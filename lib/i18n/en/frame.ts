@@ -218,7 +218,7 @@ export const frame = {
     treeFirst: 'First row',
     treeLast: 'Last row',
     treeShow: 'Show the znode',
-    treeSiblings: 'Open all siblings',
+    treeSubtree: 'Expand the subtree',
     treeMark: 'Select or unselect the row',
     treeMarkNext: 'Extend the selection down',
     treeMarkPrevious: 'Extend the selection up',

@@ -36,6 +36,7 @@ export const search = {
     owned:
       '{count, plural, one {# ephemeral or system znode is} other {# ephemeral or system znodes are}} not changed.',
     unreadable: '{count, plural, one {# znode} other {# znodes}} could not be read.',
+    more: 'and {count, number} more',
   },
   kept: {
     name: 'name only',

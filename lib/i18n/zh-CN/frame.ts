@@ -226,7 +226,7 @@ export const frame: Translation<typeof source> = {
     treeFirst: '首行',
     treeLast: '末行',
     treeShow: '显示该 znode',
-    treeSiblings: '展开所有同级 znode',
+    treeSubtree: '展开子树',
     treeMark: '选中或取消选中该行',
     treeMarkNext: '向下扩展选择',
     treeMarkPrevious: '向上扩展选择',

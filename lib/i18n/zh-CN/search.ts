@@ -37,6 +37,7 @@ export const search: Translation<typeof source> = {
     binary: '{count, plural, other {#}} 个二进制或已编码的值不会被替换。',
     owned: '{count, plural, other {#}} 个临时或系统 znode 不会被修改。',
     unreadable: '{count, plural, other {#}} 个 znode 无法读取。',
+    more: '另有 {count, number} 个',
   },
   kept: { name: '仅名称匹配', binary: '二进制', ephemeral: '临时', system: '系统', role: '没有权限' },
   more: '还有 {count, plural, other {#}} 处匹配',

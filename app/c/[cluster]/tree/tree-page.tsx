@@ -10,7 +10,7 @@ import {
   useQueryState,
   useQueryStates,
 } from 'nuqs';
-import { useCallback, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { NodePane } from '@/components/node/node-pane';
 import { nodeTabs, type NodeTab } from '@/components/node/tab-names';
@@ -30,10 +30,12 @@ import type { ClusterView } from '@/lib/api/clusters';
 import type { JobRequest } from '@/lib/api/jobs';
 import { isWithin, parentPath } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
+import { useLive } from '@/lib/queries/live';
 import { PointInTimeProvider, usePointInTime } from '@/lib/queries/point-in-time';
 import { useSavedPaths } from '@/lib/queries/saved-paths';
 import { useHomePath } from '@/lib/queries/permissions';
 import { forgetMoved } from '@/lib/queries/znode-clipboard';
+import { useNode } from '@/lib/queries/znodes';
 import type { SubtreeDialog } from './subtree-dialog';
 import { TreeJobs } from './tree-jobs';
 import { useCommands } from './use-znode-commands';
@@ -85,9 +87,7 @@ const SearchPane = dynamic(
 );
 const StartPane = dynamic(
   () => import('@/components/saved-paths/start-pane').then((module) => module.StartPane),
-  {
-    ssr: false,
-  },
+  { ssr: false },
 );
 const ZnodeMenu = dynamic(() => import('./znode-menu').then((module) => module.ZnodeMenu), { ssr: false });
 const RenameDialog = dynamic(
@@ -115,7 +115,7 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
   const [creating, setCreating] = useState<Creating | null>(null);
   const [dialog, setDialog] = useState<SubtreeDialog | null>(null);
   const [renaming, setRenaming] = useState<string | null>(null);
-  const commands = useCommands({ cluster, path, onDialog: setDialog, onRename: setRenaming });
+  const commands = useCommands({ cluster, path, dialog, onDialog: setDialog, onRename: setRenaming });
   const go = (to: string): void => {
     void setPath(to);
     if (to !== path) void url.setChildFilter(null);
@@ -284,6 +284,10 @@ function SelectedNode({ cluster, path, url, onGo, onCreate, onDialog }: Selected
   const refusal = useRefusal(cluster);
   const isPast = usePointInTime() !== null;
   const { id } = cluster;
+  const live = useLive();
+  const { rows } = usePointInTime() ?? live;
+  const { data: shown } = useNode(id, path, { full: false, sync: false, reveal: false });
+  useEffect(() => shown && rows.noteAcl(shown), [rows, shown]);
   return (
     <NodePane
       cluster={cluster}
@@ -369,21 +373,12 @@ function NodeDialogs(props: NodeDialogsProps) {
 }
 
 function useTreeUrlState() {
-  const [url, setUrl] = useQueryState('path', parseAsString.withOptions({ history: 'push' }));
+  const [path, setPath] = useQueryState('path', parseAsString.withOptions({ history: 'push' }));
   const [tab, setTab] = useQueryState('tab', parseAsStringLiteral(nodeTabs).withOptions({ history: 'push' }));
   const [filter, setFilter] = useQueryState('q', parseAsString.withDefault('').withOptions(replace));
   const [childFilter, setChildFilter] = useQueryState(
     'children',
     parseAsString.withDefault('').withOptions(replace),
   );
-  return {
-    path: url,
-    setPath: setUrl,
-    tab,
-    setTab,
-    filter,
-    setFilter,
-    childFilter,
-    setChildFilter,
-  };
+  return { path, setPath, tab, setTab, filter, setFilter, childFilter, setChildFilter };
 }

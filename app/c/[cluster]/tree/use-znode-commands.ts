@@ -12,22 +12,26 @@ import { copyText } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isSystem, isWithin, joinPath, parentPath } from '@/lib/protocol/path';
 import { useLive } from '@/lib/queries/live';
+import { basePath, pagePaths } from '@/lib/queries/paths';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { setZnodeClipboard, useZnodeClipboard } from '@/lib/queries/znode-clipboard';
 import { deletionOf, type SubtreeDialog } from './subtree-dialog';
+import { usePendingChanges } from './use-pending-changes';
 
 export interface CommandsInput {
   readonly cluster: ClusterView;
   /** The znode that the page shows. */
   readonly path: string;
+  readonly dialog: SubtreeDialog | null;
   readonly onDialog: (dialog: SubtreeDialog) => void;
   /** Asks for the name in a dialog, because the tree does not show the znode. */
   readonly onRename: (path: string) => void;
 }
 
 /** Returns the commands of a file manager for the znodes of the Tree page, and binds their keys. */
-export function useCommands({ cluster, path, onDialog, onRename }: CommandsInput): ZnodeCommands {
+export function useCommands({ cluster, path, dialog, onDialog, onRename }: CommandsInput): ZnodeCommands {
   const toast = useToast();
+  const time = usePointInTime()?.at;
   const clipboard = useZnodeClipboard();
   const refusal = useCommandRefusal(cluster, clipboard !== null);
   const [menu, setMenu] = useState<MenuRequest | null>(null);
@@ -73,6 +77,9 @@ export function useCommands({ cluster, path, onDialog, onRename }: CommandsInput
     drop: (paths, at, isMove) => {
       if (allows(isMove ? 'cut' : 'copy', paths)) onDialog({ kind: 'copy', from: from(paths), isMove, at });
     },
+    openInTab: (at) =>
+      void window.open(basePath + pagePaths.tree(cluster.id, at, time), '_blank', 'noopener'),
+    pending: usePendingChanges(cluster.id, dialog),
     menu,
     setMenu,
     marks: marked.marks,

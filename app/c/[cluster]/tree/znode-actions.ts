@@ -7,6 +7,7 @@ import {
   Copy,
   CopyPlus,
   Download,
+  ExternalLink,
   Eye,
   FilePlus2,
   FolderInput,
@@ -79,9 +80,17 @@ export function useZnodeActions(handlers: ActionHandlers, paths: readonly string
   const copyValueAction = ifExists(
     action('copyValue', ClipboardCopy, () => copyValue(path), refusal('read', 'at', path)),
   );
+  const { openInTab } = useZnodeCommands();
+  const tree = useTranslations('tree');
+  const newTab: Action = {
+    id: 'newTab',
+    icon: ExternalLink,
+    label: tree('newTab'),
+    run: () => openInTab(path),
+  };
   if (isPast)
     return {
-      menu: [isOne ? [copyPath, copyValueAction] : [copyPath], isOne ? links.slice(0, 1) : []],
+      menu: [isOne ? [copyPath, copyValueAction] : [copyPath], isOne ? [newTab, links[0]!] : []],
       others: [],
     };
   const exportAll = ifExists(action('export', Download, () => handlers.onExport(paths)));
@@ -98,6 +107,7 @@ export function useZnodeActions(handlers: ActionHandlers, paths: readonly string
       [isHidden ? { ...create, disabled: true } : create, commands.rename, ...commands.placing].map(ifExists),
       [...clipboard, copyPath, copyValueAction],
       [
+        newTab,
         { id: 'watch', icon: Eye, label: t('watch'), actions: watch(path) },
         { id: 'find', icon: ScanSearch, label: t('related'), actions: links },
         { id: 'tools', icon: Wrench, label: t('tools'), actions: tools.map(ifExists) },

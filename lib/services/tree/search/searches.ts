@@ -5,6 +5,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { TreeOrigin, TreeSource } from '@/lib/data/subtree/source';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { isEphemeral } from '@/lib/protocol/owners';
+import { parentPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { maskedPathHints, ValueGate } from '@/lib/services/core/redaction/gate';
 import { visibleSubtrees, type VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
@@ -20,6 +21,7 @@ import { BatchMatcher, requireValidPattern } from './batch-matcher';
 const runningMax = 4;
 /** The previews of one search. Beyond this, each value lists only its first match. */
 const previewsMax = 4_000;
+const skippedPathsMax = 5;
 
 /** A search with `readMax` also stops after this many bytes of values. */
 const boundedBytesMax = 32 * 1_048_576;
@@ -43,6 +45,7 @@ class Search extends Run {
   private read = 0;
   private unreadable = 0;
   private masked = 0;
+  private readonly skipped: SearchView['skipped'] = { masked: [], unreadable: [] };
   private previews = 0;
   private limited = false;
   private expected: number | null = null;
@@ -67,6 +70,7 @@ class Search extends Run {
       read,
       unreadable,
       masked,
+      skipped: structuredClone(this.skipped),
       expected,
       full,
       limited,
@@ -115,6 +119,16 @@ class Search extends Run {
       ...(preview !== null && { preview }),
     });
     this.full = this.results.length >= searchResultsMax;
+  }
+
+  private skip(why: keyof SearchView['skipped'], path: string, count: number): void {
+    this.unreadable += count;
+    if (why === 'masked') this.masked += 1;
+    const paths = this.skipped[why];
+    if (paths.length === skippedPathsMax) return;
+    // The recorder lists further siblings only if they match, so their names would reveal unreadable values.
+    const isFirstOnly = why === 'unreadable' && this.origin.source === 'recorder';
+    if (!isFirstOnly || !paths.some((other) => parentPath(other) === parentPath(path))) paths.push(path);
   }
 
   async search(tree: TreeSource, wanted: BoundedCriteria, seen: VisibleSubtrees): Promise<void> {
@@ -171,11 +185,10 @@ class Search extends Run {
         bytes += value?.length ?? 0;
         this.read += 1 + alike;
         if (readable) continue;
-        this.unreadable += 1 + alike;
-        if (data && (await gate.isMasked(path))) this.masked += 1;
+        this.skip(data && (await gate.isMasked(path)) ? 'masked' : 'unreadable', path, 1 + alike);
       }
       for await (const { node, match, isUnparsed } of matcher.matchesOf(nodes)) {
-        if (isUnparsed === true && node.readable) this.unreadable += 1;
+        if (isUnparsed === true && node.readable) this.skip('unreadable', node.path, 1);
         this.add(node, match);
         if (this.stopAsked || this.full) break;
       }

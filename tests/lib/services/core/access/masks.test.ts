@@ -90,6 +90,7 @@ test('no response contains a masked value: znode, conflict, history or search', 
     return view.body.state === 'running' ? undefined : view;
   });
   expect(found.body).toMatchObject({ state: 'done', results: [] });
+  expect(found.body.skipped.masked).toContain(secret);
   expect([read, conflict, list, kept, found].filter(tells)).toEqual([]);
 });
 
