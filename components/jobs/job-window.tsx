@@ -146,7 +146,8 @@ function JobChange({
   const wasDeclined = state === 'refused' || (state === 'cancelled' && approval?.decided === null);
   const listed = groups.reduce((sum, { paths }) => sum + paths.length, 0);
   const isCut = listed > 0 && listed < ops.create + ops.set + ops.acl + ops.delete;
-  const isOneLine = view.items === 1 && view.unchanged === 0 && Boolean(groups[0]?.value ?? groups[0]?.acl);
+  const isNamed = view.kind === 'deleteTree' || view.kind === 'change';
+  const isOneLine = isNamed && view.items === 1 && Boolean(groups[0]?.value ?? groups[0]?.acl);
   return (
     <>
       <JobProposal view={view} />
@@ -154,10 +155,7 @@ function JobChange({
       {!isAhead(view) && !wasDeclined && <JobProgress view={view} />}
       {isAhead(view) && (
         <>
-          <ChangeGroups
-            groups={groups}
-            path={['deleteTree', 'change'].includes(view.kind) ? view.path : undefined}
-          />
+          <ChangeGroups groups={groups} path={isNamed ? view.path : undefined} />
           {!isOneLine && <PlanSize view={view} />}
           {(isCut || groups.some(({ value }) => value?.isPartial)) && (
             <p className="text-xs text-ink-2">{t('cut')}</p>

@@ -42,7 +42,8 @@ test('Apply to subtree makes the same change, and keeps the other entries', asyn
   await permission('Write').click();
   await button('Review and save').click();
   await dialog().getByRole('switch', { name: 'Apply to subtree' }).click();
-  await dialog().getByText('Revoke Write from world:anyone').waitFor();
+  await dialog().getByText('Everyone loses Write').waitFor();
+  await button('Details').click();
   await dialog().getByLabel('Reason').fill('ticket 7');
   expect(await axeFaultsLightAndDark(stage.page)).toEqual([]);
   await button('Review changes').click();
@@ -73,7 +74,7 @@ test('a password is rotated from a suggested identity, and the plan leads back t
   await button('Use digest').waitFor({ state: 'detached' });
   expect(await axeFaultsLightAndDark(stage.page)).toEqual([]);
   await button('Review changes').click();
-  await dialog().getByText('no entry → Read, Write').waitFor();
+  await dialog().getByText('gains Read and Write').waitFor();
   await button('Back').click();
   expect(await field('New identity').getByLabel('ID').inputValue()).toBe(alice('new', 3).id);
   await button('Review changes').click();

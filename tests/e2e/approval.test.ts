@@ -163,6 +163,7 @@ test('saving a plan with a masked value needs the reveal permission, or shows an
       data: { kind: 'change', change },
     });
     await page.goto(`${running.url}${pagePaths.jobs('local', (await planned.json()).id)}`);
+    await page.getByRole('button', { name: 'Details' }).click();
     return { page, faults, close, save: page.getByRole('dialog').getByRole('link', { name: 'Save plan' }) };
   };
   const eve = await opened('eve');

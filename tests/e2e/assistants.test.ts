@@ -153,7 +153,6 @@ test('a user opens the URL of an assistant’s proposal and runs it', async () =
   const plan = page.getByRole('dialog');
   await plan.getByText('An assistant proposed this as bot').waitFor();
   await plan.getByText('<b>as asked</b>').waitFor();
-  await plan.getByText('Show zkCli command').click();
   await plan.getByText('set -v 0 /billing new', { exact: true }).waitFor();
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   const value = async () => (await clients[0]!.getData('/billing')).value.data?.toString();

@@ -35,6 +35,7 @@ const input = (page: Page, name: string) => page.getByRole('textbox', { name, ex
 const showFields = (page: Page, name = 'Fields') => button(page, name).click();
 
 async function changedFields(page: Page): Promise<string[]> {
+  await page.getByRole('dialog').getByRole('button', { name: 'Details' }).click();
   await page.locator('.cm-changedLine').first().waitFor();
   return page.getByRole('list', { name: 'Changed fields' }).getByRole('listitem').allTextContents();
 }

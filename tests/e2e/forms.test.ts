@@ -274,7 +274,8 @@ test('a deletion lists affected watches and clients on request, and shows as don
   await page.goto(pageUrl(console.url, 'zoodeck', 'tree', '/gone'));
   await page.getByRole('button', { name: 'More actions' }).click();
   await page.getByRole('menuitem', { name: /^Delete/ }).click();
-  await dialog.getByText('2 znodes with 1 B of data will be deleted.').waitFor();
+  await dialog.getByText('2 znodes, 1 B').waitFor();
+  await dialog.getByRole('button', { name: 'Details' }).click();
   await dialog.getByRole('button', { name: 'Show affected watches and clients' }).click();
   await dialog.getByText(/watch(es)? would fire/).waitFor();
   expect(await axeFaults(page)).toEqual([]);
@@ -294,7 +295,7 @@ test('a deletion lists affected watches and clients on request, and shows as don
   const box = (await state.boundingBox())!;
   expect(box.x + box.width).toBeLessThanOrEqual(390);
   await phone.page.getByRole('button', { name: 'Deleted subtree: /gone' }).click();
-  await phone.page.getByText('2 znodes with 1 B of data were deleted.').waitFor();
+  await phone.page.getByText('2 of 2 done').waitFor();
   expect(await axeFaults(phone.page)).toEqual([]);
   expect(phone.faults).toEqual([]);
   await phone.close();

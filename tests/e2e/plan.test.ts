@@ -36,6 +36,7 @@ test('a copy to production names the cluster everywhere, and lists each change o
 
   await dialog.getByRole('button', { name: 'Copy 121 znodes on Live' }).waitFor();
   expect(await dialog.innerText()).toMatch(/From\s+Trial\s+\/shop\s+To cluster\s+Live\s+Production/i);
+  await dialog.getByRole('button', { name: 'Details' }).click();
   await dialog.getByText('1–100 of 121').waitFor();
   await dialog.getByRole('button', { name: 'Next' }).click();
   await dialog.getByText('101–121 of 121').waitFor();

@@ -121,7 +121,7 @@ test('dialogs show an equivalent command that Apache’s zkCli.sh can run', asyn
   const work = async (page: Page): Promise<void> => {
     const dialog = page.getByRole('dialog');
     const runInstead = async (line: string): Promise<void> => {
-      await dialog.getByText('Show zkCli command').click();
+      await dialog.getByText(/^(Details|Show zkCli command)$/).click();
       await dialog.getByText(line, { exact: true }).waitFor();
       await runCopied(dialog);
     };

@@ -226,7 +226,7 @@ describe('against Apache’s server', () => {
         await replaceValue(page, '/conflict', 'my text');
         await page.getByRole('button', { name: 'Review and save' }).click();
         const dialog = page.getByRole('dialog');
-        await dialog.getByText('Save this value?').waitFor();
+        await dialog.getByText('Save conflict?').waitFor();
         await writer().set('/conflict', 'their text');
         await dialog.getByRole('button', { name: 'Save', exact: true }).click();
         await dialog.getByText('The znode changed while you were editing').waitFor();

@@ -129,8 +129,8 @@ export const jobMethods: Record<JobKind, Method> = {
       until(
         'the change is recorded',
         async () =>
-          (await send('GET clusters/[cluster]/changes', { query: { path: added } })).changes.length ===
-            count || undefined,
+          (await send('GET clusters/[cluster]/changes', { query: { path: added, by: 'all' } })).changes
+            .length === count || undefined,
       );
     recorder.start();
     await until('watches record', () => recorder.isInSync || undefined);
