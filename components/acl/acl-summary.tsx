@@ -42,15 +42,14 @@ export function useAccessWords() {
 export function AclSummary({ entries, isDraft, className }: AclSummaryProps) {
   const t = useTranslations('acl.summary');
   const { nameOf, sentence } = useAccessWords();
-  const { grants, others, hasNoAdmin } = accessOf(entries, isDraft);
+  const { grants: all, others, hasNoAdmin } = accessOf(entries, isDraft);
+  const grants = all.filter(({ permissions }) => permissions.length > others.length);
   return (
     <div className={className}>
       <p className="wrap-anywhere">
         {isDraft && `${t('draftTitle')} `}
         {grants.map((grant) => (
-          <span key={`${grant.scheme}:${grant.id}`}>
-            {sentence(nameOf(grant, grants), grant.permissions)}{' '}
-          </span>
+          <span key={`${grant.scheme}:${grant.id}`}>{sentence(nameOf(grant, all), grant.permissions)} </span>
         ))}
         {sentence(t(grants.length === 0 ? 'who.everyone' : 'who.others'), others)}
         {rangeNotesOf(entries).map((key) => ` ${t(key)}`)}

@@ -36,7 +36,9 @@ export function NodeSummary({ cluster, path, node }: NodeStatusProps) {
   const t = useTranslations('node.approval');
   return (
     <div className="flex h-full items-center gap-2 text-xs text-ink-2 @2xl:justify-end">
-      <span className="truncate">{node && <Changed cluster={cluster.id} node={node} />}</span>
+      <span className="line-clamp-1 @2xl:line-clamp-2 @2xl:text-right">
+        {node && <Changed cluster={cluster.id} node={node} />}
+      </span>
       <ChecksBadge cluster={cluster.id} path={path} />
       {needsApproval(cluster, path) && (
         <Badge icon={UserCheck} title={t('markHint')}>

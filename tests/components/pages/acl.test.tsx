@@ -56,6 +56,7 @@ test('a znode that the console can only read says why it cannot be edited', asyn
   expect(screen.queryByRole('button', { name: 'Add' })).toBeNull();
   await user.click(screen.getByRole('tab', { name: 'Value' }));
   const description = 'The console lacks the Write permission on this znode.';
-  const edit = await screen.findByRole('button', { name: 'Edit', description });
+  const edit = await button('Edit');
+  expect(edit.getAttribute('aria-description')).toBe(description);
   expect(edit.getAttribute('aria-disabled')).toBe('true');
 });
