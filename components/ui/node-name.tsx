@@ -57,7 +57,7 @@ export function NodeName(props: NodeNameProps) {
       {/* Screen readers would read the segments as separate words, so they get the whole name here. */}
       <span className="sr-only select-none">{name}</span>
       {segments.map((segment, index) => (
-        <span key={index} aria-hidden className={segment.look}>
+        <span key={index} aria-hidden className={cx(segment.look, 'whitespace-pre')}>
           {parts[index]}
         </span>
       ))}

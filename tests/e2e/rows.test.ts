@@ -103,8 +103,12 @@ test('rows show a rename and a deletion until they fail', async () => {
   await treeRow(page, 'old').click({ button: 'right' });
   await menuItem(page, /^Rename/).click();
   await page.getByRole('textbox', { name: 'New name' }).fill('new');
+  // The dialog of a slow job must not take over.
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
   await page.keyboard.press('Enter');
   await expectMarks('renaming…', 2);
+  await page.clock.resume();
   await (await plan).abort();
   await expectMarks('renaming…', 0);
   await page.keyboard.press('Escape');

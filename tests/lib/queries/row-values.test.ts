@@ -30,7 +30,7 @@ test.each([1, 2, 3, 4, 5])(
       const fate = isCalm ? 'current' : ['current', 'current', 'behind', 'failed'][random.int(0, 3)];
       const reply = asked.map((path): ListedValue => {
         const stat = versions.get(path)!.at(fate === 'behind' ? 0 : -1)!;
-        return { path, node: { stat, data: stat.mzxid } as NodeResponse, fault: null };
+        return { path, node: { acl: null, stat, data: stat.mzxid } as NodeResponse, fault: null };
       });
       await new Promise((resolve) => setTimeout(resolve, random.int(1, 300)));
       inFlight -= 1;
@@ -63,7 +63,9 @@ test('reads an unchanged value again only after a refresh', async () => {
   let requests = 0;
   const values = new RowValues(rows, () => {
     requests += 1;
-    return Promise.resolve([{ path: '/a', node: { stat: statOf(1) } as NodeResponse, fault: null }]);
+    return Promise.resolve([
+      { path: '/a', node: { acl: null, stat: statOf(1) } as NodeResponse, fault: null },
+    ]);
   });
   const show = async (): Promise<number> => {
     values.show(['/a']);
