@@ -344,7 +344,7 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of kind %s', (kind)
         read: 63,
         expected: 63,
         unreadable: 31,
-        skipped: { masked: [expect.any(String)], unreadable: [expect.stringMatching(/\/0$/)] },
+        skipped: { masked: ['/search/closed/7', '/search/open/7'], unreadable: ['/search/closed/29'] },
         results: found.map((path) => ({ path })),
       });
       expect(BigInt(view.zxid)).toBeGreaterThanOrEqual(zxid);
