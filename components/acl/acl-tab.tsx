@@ -1,6 +1,5 @@
 'use client';
 
-import { useQueryClient } from '@tanstack/react-query';
 import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { UnsavedBar } from '@/components/editing/edit-bars';
@@ -14,7 +13,6 @@ import type { NodeResponse } from '@/lib/api/znodes';
 import { driftOf, type Edit } from '@/lib/data/editing/edit';
 import { aclMerger, type Acl } from '@/lib/data/editing/merge-acl';
 import { useAclIdentities } from '@/lib/queries/acls';
-import { adviceQuery } from '@/lib/queries/advice';
 import { currentAcl, entriesToSave, isAclEdit, isComplete } from './acl-draft';
 import { AclTable } from './acl-table';
 import { AddMenu } from './add-menu';
@@ -58,7 +56,6 @@ interface AclEditorProps extends AclTabProps {
 
 function AclEditor(props: AclEditorProps) {
   const { cluster, node, target, readOnly, subtreeRefusal, kept, edit } = props;
-  const client = useQueryClient();
   const t = useTranslations('acl');
   const { base } = edit;
   const entries = entriesToSave(edit);
@@ -70,11 +67,10 @@ function AclEditor(props: AclEditorProps) {
   if (isReviewing && !dirty) setReviewed(null);
   // No watch reports a change of an ACL. If the read fails, the write still checks the version.
   const startReview = (): void =>
-    void Promise.all([
-      target.reread().catch(() => target.current),
-      // The dialog opens with its lockout warning, so that its buttons do not change under the pointer.
-      client.prefetchQuery(adviceQuery(cluster.id, [{ op: 'acl', path: node.path, acl: [...entries] }])),
-    ]).then(([current]) => setReviewed({ ...target, current }));
+    void target
+      .reread()
+      .catch(() => target.current)
+      .then((current) => setReviewed({ ...target, current }));
   // ZooKeeper's own znodes have ACL version -1, so a save cannot be version-checked.
   const locked = node.stat.aversion < 0 ? t('system') : (readOnly ?? denied);
   const change = (draft: Acl): void =>

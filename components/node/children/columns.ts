@@ -64,7 +64,8 @@ const namePxMin = 96;
 /** Returns the width that the names need, so that the values can have the rest. Rows off screen cannot be laid out. */
 export function nameWidthPx(names: readonly string[]): number {
   const style = getComputedStyle(document.body);
-  const canvas = document.createElement('canvas').getContext('2d')!;
+  const canvas = document.createElement('canvas').getContext('2d');
+  if (canvas === null) return 0;
   canvas.font = `12px ${style.getPropertyValue('--font-code')}`;
   const widths = names.slice(0, sampledNames).map((name) => canvas.measureText(shortPath(name)).width);
   return Math.max(namePxMin, Math.ceil(Math.max(...widths)) + marginPx);

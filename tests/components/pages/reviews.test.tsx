@@ -14,7 +14,6 @@ import {
   enter,
   id,
   jobMethods,
-  oldValue,
   terminalMethods,
   type Effect,
   type Place,
@@ -33,6 +32,7 @@ interface Warning {
   readonly parentAcl?: readonly Acl[];
 }
 
+const oldValue = '{"limit":1}';
 const all = ['set', 'create', 'copy', 'delete', 'acl'] as const;
 const closed = [{ scheme: 'ip', id: '127.0.0.1', perms: 31 }];
 const longAcl = Array.from({ length: journalAclEntriesMax }, (_, at) => ({
@@ -147,7 +147,11 @@ const confirmButton = (isFinal: boolean) =>
   });
 
 describe.each(Object.entries({ ...jobMethods, ...dialogMethods }))('%s', (method, [effect, start]) => {
-  test.each(applicable(effect))('warns of %s, also after an early confirmation', async (name) => {
+  // The console cannot have written a value that is too large for it.
+  const names = applicable(effect).filter(
+    (name) => method !== 'changes/change-dialog' || !warnings[name]!.oldValue,
+  );
+  test.each(names)('warns of %s, also after an early confirmation', async (name) => {
     const { place, release, expectUnchanged, expectWritten } = await arrange(name);
     const { text, parentAcl } = warnings[name]!;
     await start(place);

@@ -30,7 +30,6 @@ import { until } from '../../support/wait';
 /** Every method of writing znodes, up to its review. Each changes `old`, or creates `added` beside it. */
 
 export const id = 'reviews';
-export const oldValue = '{"limit":1}';
 
 export interface Place {
   readonly cluster: ClusterView;
@@ -145,9 +144,9 @@ export const jobMethods: Record<JobKind, Method> = {
     ({ old, value }) =>
       ({
         kind: 'replaceText',
-        text: oldValue,
+        text: '.+',
         replacement: value,
-        syntax: 'text',
+        syntax: 'regex',
         znodes: [{ path: old, version: 0 }],
       }) as JobRequest,
   ),

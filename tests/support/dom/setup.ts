@@ -27,6 +27,8 @@ window.ResizeObserver = class {
   disconnect = nothing;
 };
 Object.assign(Element.prototype, { scrollIntoView: nothing, scrollTo: nothing });
+Object.assign(Range.prototype, { getClientRects: () => [] });
+HTMLCanvasElement.prototype.getContext = () => null;
 
 afterEach(() => {
   cleanup();

@@ -44,11 +44,14 @@ async function* imagesOf(job: JobRecord, items: readonly JobItem[], signal: Abor
     op !== 'create' && (op !== 'delete' || job.facts.ops.delete <= valuesShownMax);
   const paths = items.filter(isRead).map(({ path }) => path);
   const wants = { acl: true, data: items.some(({ op }) => op !== 'acl') };
-  const nodes = await withTree(
-    findCluster(job.cluster),
-    () => signal.aborted,
-    (tree) => readZnodes(tree, paths, wants),
-  );
+  const nodes =
+    paths.length === 0
+      ? []
+      : await withTree(
+          findCluster(job.cluster),
+          () => signal.aborted,
+          (tree) => readZnodes(tree, paths, wants),
+        );
   const gate = new JobGate(job);
   for (const item of items) {
     const node = isRead(item) ? nodes.shift() : null;

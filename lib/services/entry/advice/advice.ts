@@ -25,9 +25,14 @@ import { readLockout } from '@/lib/services/tree/edit/acl';
 /** How long a review waits for the first scan for applications. */
 const lensesMs = 5_000;
 
-async function applicationsOf(cluster: ClusterSettings, writes: Iterable<PathWrite>, locale: Locale) {
+async function applicationsOf(
+  cluster: ClusterSettings,
+  writes: Iterable<PathWrite>,
+  locale: Locale,
+  signal?: AbortSignal,
+) {
   const isIncomplete = !(await clusterLenses(cluster).ready(lensesMs));
-  return { applications: (await lensWarningsOf(cluster, writes, locale)).warnings, isIncomplete };
+  return { applications: (await lensWarningsOf(cluster, writes, locale, signal)).warnings, isIncomplete };
 }
 
 async function checkWrites(cluster: ClusterSettings, writes: readonly IntendedWrite[], signal: AbortSignal) {
@@ -81,7 +86,9 @@ export async function adviseOnPlan(
   const { items } = jobs().store;
   const summary = await withApiErrors(clusterSession(cluster), job.path, () => summarizePlan(job, signal));
   const found = await Promise.all(
-    items.clustersOf(id).map((one) => applicationsOf(findCluster(one), items.pending(id, true), locale)),
+    items
+      .clustersOf(id)
+      .map((one) => applicationsOf(findCluster(one), items.pending(id, true), locale, signal)),
   );
   const applications = found.flatMap((one) => one.applications);
   return {

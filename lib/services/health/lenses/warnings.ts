@@ -64,6 +64,7 @@ export async function lensWarningsOf(
   cluster: ClusterSettings,
   writes: Iterable<PathWrite>,
   locale: Locale,
+  signal?: AbortSignal,
 ): Promise<LensWarnings> {
   const roots = visibleRoots(cluster, currentPermissions(cluster.id));
   // Two topmost paths are enough to know that no command fits all of them.
@@ -78,6 +79,7 @@ export async function lensWarningsOf(
         kinds.set(kind, [...others.slice(0, 1), write.path]);
     }
     await slice.yieldIfDue();
+    if (signal?.aborted) break;
   }
   const all = [...found].flatMap(([root, kinds]) =>
     [...kinds]
