@@ -54,10 +54,7 @@ describe.each(memberKinds)('against %s', (kind) => {
         pagePaths.tree(kind, '/names/null'),
         async (page) => {
           for (const name of ['Stat', 'History', 'ACL']) await page.getByRole('tab', { name }).click();
-          await page.waitForFunction(
-            (id) => [...document.querySelectorAll('input')].some(({ value }) => value.includes(id)),
-            'onerror=window.ran=1',
-          );
+          await page.getByRole('cell').getByTitle('onerror=window.ran=1').waitFor();
         },
       ],
       [
