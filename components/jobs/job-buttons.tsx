@@ -35,13 +35,13 @@ interface JobButtonsProps extends JobActions {
 /** Returns the buttons for the state of a job. */
 export function useJobButtons(
   props: JobButtonsProps,
-): Pick<ReviewDialogProps, 'actions' | 'cancel' | 'confirm'> {
+): Pick<ReviewDialogProps, 'actions' | 'cancel' | 'instead' | 'confirm'> {
   const { view, form, early, isPlanning, onClose, onBack, onPlan, onStore, onUndo } = props;
   const t = useTranslations('jobs');
   const common = useTranslations('common');
-  const button = (label: string, run: (() => void) | null | undefined, tone?: 'primary') =>
+  const button = (label: string, run: (() => void) | null | undefined) =>
     run && (
-      <Button tone={tone} disabled={form.isBusy} onClick={run}>
+      <Button disabled={form.isBusy} onClick={run}>
         {label}
       </Button>
     );
@@ -61,7 +61,9 @@ export function useJobButtons(
       cancel: { label: t('hide'), run: onClose },
     };
   const hasEnded = ['done', 'failed', 'cancelled', 'refused'].includes(state);
-  const isStorable = view.error?.storable === true;
+  const isStorable = view.error?.storable === true && onStore !== null;
+  const planAgain = hasEnded && state !== 'done' && !form.canRun && !isPartialCopy(view) ? onPlan : null;
+  const next = isStorable ? onStore : planAgain;
   const run = {
     label: view.resumable
       ? t('resume')
@@ -79,17 +81,14 @@ export function useJobButtons(
       {state === 'interrupted' && button(t('giveUp'), form.stop)}
       {state === 'waiting' && view.isOwn && button(t('approval.withdraw'), form.stop)}
       {state === 'planned' && button(t(view.kind === 'deleteChildren' ? 'cleanup.back' : 'back'), onBack)}
-      {hasEnded &&
-        state !== 'done' &&
-        !form.canRun &&
-        !isPartialCopy(view) &&
-        button(t('planAgain'), onPlan, isStorable ? undefined : 'primary')}
-      {isStorable && button(t('storeAsItIs'), onStore, 'primary')}
-      {view.mayDecide && button(t('approval.refuse'), form.reject)}
+      {isStorable && button(t('planAgain'), planAgain)}
     </>
   );
   return {
     actions,
+    instead: view.mayDecide
+      ? { label: t('approval.refuse'), run: form.reject }
+      : next && { label: t(isStorable ? 'storeAsItIs' : 'planAgain'), run: next, tone: 'primary' },
     cancel: { label: common(state === 'planned' && view.items > 0 ? 'cancel' : 'close'), run: onClose },
     confirm: view.mayDecide ? { label: t('approval.approve'), run: form.approve } : form.canRun ? run : null,
   };

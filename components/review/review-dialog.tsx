@@ -36,6 +36,8 @@ export interface ReviewDialogProps
   readonly refusal?: unknown;
   readonly isBusy?: boolean;
   readonly confirm: (ReviewAction & { readonly danger?: boolean; readonly disabled?: boolean }) | null;
+  /** Called for each confirmation, before it waits for the advice. A form shows its errors then. */
+  readonly onAttempt?: () => void;
   /** A safer step than confirming. It gets the focus, and the keys do not confirm. */
   readonly instead?: (ReviewAction & { readonly tone?: 'primary' }) | false | null;
   /** Further buttons. */
@@ -46,7 +48,7 @@ export interface ReviewDialogProps
 }
 
 /** A confirmation that comes before the advice waits for it, and counts only if there is nothing to warn of. */
-function useHeldConfirm({ advice, confirm, submission }: ReviewDialogProps): () => void {
+function useHeldConfirm({ advice, confirm, submission, onAttempt }: ReviewDialogProps): () => void {
   const [held, setHeld] = useState<string | null>(null);
   const settle = useEffectEvent(() => {
     setHeld(null);
@@ -56,7 +58,11 @@ function useHeldConfirm({ advice, confirm, submission }: ReviewDialogProps): () 
   useEffect(() => {
     if (held !== null && !advice.isPending) settle();
   }, [held, advice.isPending]);
-  return () => (advice.isPending ? setHeld(advice.key) : confirm?.run());
+  return () => {
+    onAttempt?.();
+    if (advice.isPending) setHeld(advice.key);
+    else confirm?.run();
+  };
 }
 
 /** The one review before a write of znodes. */

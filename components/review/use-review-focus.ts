@@ -9,7 +9,7 @@ const requiredFields = ['[data-typed]', '[data-reason]:invalid'];
 
 /** Where the focus begins: in the request's own field, at what the confirmation needs, or on Cancel. */
 const orders = {
-  request: ['[data-instead]', '[data-request]', ...requiredFields, confirmButton, '[data-review]'],
+  request: ['[data-request]', '[data-instead]', ...requiredFields, confirmButton, '[data-review]'],
   confirm: [...requiredFields, '[data-request]', confirmButton, '[data-review]'],
   cancel: [cancelButton],
 };

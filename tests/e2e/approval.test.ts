@@ -68,6 +68,7 @@ test('a value changes only after another user approves the request', async () =>
   await job.getByText('ticket 7').waitFor();
   await job.getByRole('textbox', { name: 'After' }).getByText('new').waitFor();
   expect(await job.locator('footer').getByRole('button').allInnerTexts()).toEqual([
+    'Details',
     'Close',
     'Reject',
     'Approve',

@@ -80,7 +80,7 @@ test('changes three settings with one review and one transaction, and undoes tha
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   await page.keyboard.press('Control+s');
   await focused(page, 'Save 3 values');
-  expect(await review(page).getByRole('listitem').allInnerTexts()).toEqual([
+  expect(await review(page).getByRole('list', { name: 'Changed fields' }).allInnerTexts()).toEqual([
     '8080 → 9090',
     '30000 → 5000',
     '20 → 40',
@@ -172,7 +172,7 @@ test('values that need approval become one request, and a reader cannot edit', a
   expect(await valuesOf(port, timeout)).toEqual(['8080', '30000']);
   const bob = await open('/live/shop', { user: 'bob' });
   await bob.getByRole('region', { name: '/live/shop' }).getByRole('link', { name: 'Review' }).click();
-  await bob.getByText('All values are set in one transaction.').waitFor();
+  await bob.getByText('This is one transaction.').waitFor();
   await bob.getByRole('button', { name: 'Approve', exact: true }).click();
   await shows(page, timeout, '5000');
   const rita = await open('/live/shop', { user: 'rita' });

@@ -27,7 +27,7 @@ describe('against our server', () => {
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('Name').fill('x/y/leaf');
     await dialog.getByText('2 parents do not exist').waitFor();
-    expect(await dialog.getByRole('listitem').allInnerTexts()).toEqual(['/lacks/x', '/lacks/x/y']);
+    expect(await dialog.locator('[data-note] li').allInnerTexts()).toEqual(['/lacks/x', '/lacks/x/y']);
     const submit = dialog.getByRole('button', { name: 'Create', exact: true });
     expect(await submit.isDisabled()).toBe(true);
     await dialog.getByRole('switch', { name: 'Create them too' }).click();

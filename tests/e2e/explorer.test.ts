@@ -102,7 +102,7 @@ describe('by keyboard and mouse', () => {
     await page.keyboard.press('Control+x');
     await treeRow(page, 'to').click();
     await page.keyboard.press('Control+v');
-    await page.getByText('3 znodes to create').waitFor();
+    await page.getByText(/^3 znodes, /).waitFor();
     await stage.dev.setData('/raced/from/written', Buffer.from('2'), -1);
     await page.keyboard.press('Enter');
     await page.getByText('its copies are still at the destination').waitFor();

@@ -172,6 +172,7 @@ test('the Find panel and the form are in Chinese, and fit a phone', () =>
       expect(await overflowOf(page)).toBe(0);
       expect(await axeFaultsLightAndDark(page)).toEqual([]);
       await page.keyboard.press('Control+s');
+      await button(page, '详情').click();
       expect(await shownChanges(page)).toEqual(['2']);
     },
     screens[1],

@@ -54,7 +54,7 @@ const closed: Acl[] = [{ scheme: 'ip', id: '127.0.0.1', perms: 31 }];
 const create = (path: string, acl: readonly Acl[] = openAcl) => client.create(path, null, acl, 'persistent');
 const aclOf = async (path: string) => (await client.getACL(path)).value.acl;
 const button = (name: string) => page.getByRole('button', { name, exact: true });
-const form = () => page.getByRole('dialog').filter({ has: page.locator('form') });
+const form = () => page.getByRole('dialog').filter({ has: page.locator('form, [data-request]') });
 const field = (name: string) => form().getByLabel(name, { exact: true });
 const open = (path: string, cluster = 'zk') => page.goto(pageUrl(running.url, cluster, 'tree', path));
 async function openCreate(path: string, cluster?: string): Promise<void> {
@@ -111,7 +111,7 @@ test('a new child’s draft survives Escape and a reload, and its toast undoes i
   await page.reload();
   await button('Continue').click();
   expect(await field('Value').inputValue()).toBe('typed');
-  await form().getByText('cdrwa ip:127.0.0.1').waitFor();
+  await form().getByText('127.0.0.1 has all permissions').waitFor();
   await field('Value').press('Control+Enter');
   await button('Undo').waitFor();
   expect(await aclOf('/jail/kept')).toEqual(closed);
@@ -159,7 +159,7 @@ test('a relative path gets the current ACL of its nearest ancestor', async () =>
 test('an approval request for a new znode includes the parent’s ACL', async () => {
   await openCreate('/jail');
   await field('Name').fill('live');
-  const sent = page.waitForRequest((request) => request.postData()?.includes('"op":"create"') === true);
+  const sent = page.waitForRequest((request) => request.postData()?.includes('"kind":"change"') === true);
   await button('Request approval').click();
   expect((await sent).postData()).toContain('"scheme":"ip"');
   await form().waitFor({ state: 'detached' });

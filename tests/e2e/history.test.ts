@@ -125,7 +125,7 @@ test('a subtree is copied, deleted after typing its name, and the deletion is un
   await page.goto(pageUrl(stage.console.url, 'plain', 'tree', '/fleet'));
   await chooseAction(page, 'Duplicate…');
   await dialog.getByLabel('To path').fill('/fleet-b');
-  await dialog.getByText('3 znodes to create').waitFor();
+  await dialog.getByText('3 znodes, 6 B').waitFor();
   expect(await axeFaults(page)).toEqual([]);
   await dialog.getByRole('button', { name: 'Copy 3 znodes' }).click();
   await page.getByText('Copied /fleet → /fleet-b').waitFor();

@@ -61,7 +61,6 @@ export function CreateDialog(props: CreateDialogProps) {
   const path = lookupPath(parent, form);
   const advice = useCreateAdvice(cluster.id, path, form);
   const submit = (): void => {
-    setTries(tries + 1);
     if (path !== null && isValid(faults)) create.mutate(path);
   };
   const cancel = (): void => {
@@ -81,6 +80,7 @@ export function CreateDialog(props: CreateDialogProps) {
       isBusy={create.isPending}
       confirm={{ label: t('submit'), disabled: blocked, run: submit }}
       cancel={{ label: common('cancel'), run: cancel }}
+      onAttempt={() => setTries(tries + 1)}
       onClose={onClose}
     >
       <form ref={fields} onSubmit={(event) => event.preventDefault()} className="flex flex-col gap-3">
