@@ -1,6 +1,6 @@
 'use client';
 
-import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
+import { useEffect, useEffectEvent, useRef, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { ChangeTargetNote } from '@/components/ui/change-target-note';
@@ -49,18 +49,18 @@ export interface ReviewDialogProps
 
 /** A confirmation that comes before the advice waits for it, and counts only if there is nothing to warn of. */
 function useHeldConfirm({ advice, confirm, submission, onAttempt }: ReviewDialogProps): () => void {
-  const [held, setHeld] = useState<string | null>(null);
+  const held = useRef<string>(null);
   const settle = useEffectEvent(() => {
-    setHeld(null);
-    if (held === advice.key && !warns(advice) && !confirm?.disabled && submission?.isReady !== false)
-      confirm?.run();
+    const isHeld = held.current === advice.key;
+    held.current = null;
+    if (isHeld && !warns(advice) && !confirm?.disabled && submission?.isReady !== false) confirm?.run();
   });
   useEffect(() => {
-    if (held !== null && !advice.isPending) settle();
-  }, [held, advice.isPending]);
+    if (!advice.isPending) settle();
+  }, [advice.isPending]);
   return () => {
     onAttempt?.();
-    if (advice.isPending) setHeld(advice.key);
+    if (advice.isPending) held.current = advice.key;
     else confirm?.run();
   };
 }

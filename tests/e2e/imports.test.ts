@@ -65,7 +65,7 @@ test('a large export is imported to its original path, and a plan names its only
 });
 
 test('a click on a button of a dialog counts, even if the dialog grows while the button is pressed', async () => {
-  const { page, faults, close } = await openPage(browser);
+  const { page, faults, close } = await openPage(browser, { viewport: { width: 1280, height: 1600 } });
   const dialog = page.getByRole('dialog');
   const itemsAsked = new Promise<Route>(
     (resolve) => void page.route('**/jobs/*/items?*', resolve, { times: 1 }),
@@ -78,10 +78,12 @@ test('a click on a button of a dialog counts, even if the dialog grows while the
     .getByLabel('File', { exact: true })
     .setInputFiles({ name: 'seven.json', mimeType: 'text/plain', buffer });
   await dialog.getByRole('button', { name: 'Review changes' }).click();
+  await dialog.getByRole('button', { name: 'Details' }).click();
+  await dialog.getByText('zkCli.sh needs its own').waitFor();
   await dialog.getByRole('button', { name: 'Import', exact: true }).hover();
   await page.mouse.down();
   await (await itemsAsked).continue();
-  await dialog.getByText('/pressed/g').waitFor();
+  await dialog.getByRole('button', { name: '/pressed/g' }).waitFor();
   await page.mouse.up();
   await page.getByText('Imported with 8 changes').waitFor();
   expect(faults).toEqual([]);

@@ -158,7 +158,7 @@ export async function followTutorial(browser: Browser, setup: TutorialSetup): Pr
   if (setup.delayMs)
     await page.route(
       /\/api\/(?!.*\/events)/,
-      (route) => void setTimeout(() => route.continue().catch(() => undefined), setup.delayMs),
+      (route) => void setTimeout(() => void route.continue().catch(() => undefined), setup.delayMs),
     );
   await page.goto(setup.url);
   await reader.control('button', 'Start the sample').click();
