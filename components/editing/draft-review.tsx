@@ -77,6 +77,7 @@ export function DraftReview<Content>(props: DraftReviewProps<Content>) {
       {...props}
       {...frame}
       title={plan.drift === 'none' ? texts.title : t(`drift.${plan.drift}`)}
+      isExpected={plan.drift === 'none' && submission.mode === 'direct'}
       staysOpen={isMerge(plan)}
       refusal={error ?? (save.wasOutdated && (save.node ?? 'deleted'))}
       submission={plan.state === 'same' ? undefined : submission}

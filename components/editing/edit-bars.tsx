@@ -3,6 +3,7 @@
 import { CircleAlert } from 'lucide-react';
 import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
+import { holdEnter } from '@/components/review/hold-enter';
 import { Button } from '@/components/ui/button';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import type { Drift } from '@/lib/data/editing/edit';
@@ -51,6 +52,7 @@ export function UnsavedBar({ kept, others = [], label, drift, onReview }: Unsave
       if (event.target instanceof Element && event.target.closest('[role=dialog], [role=alertdialog]'))
         return;
       event.preventDefault();
+      if (onReview !== null) holdEnter();
       onReview?.();
     };
     window.addEventListener('keydown', onKey);

@@ -5,6 +5,7 @@ import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useClusterDrafts, useDraft } from '@/components/editing/use-draft';
 import type { SaveTarget } from '@/components/editing/use-save';
+import { holdEnter } from '@/components/review/hold-enter';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { Tabs } from '@/components/ui/tabs';
 import { Num } from '@/components/ui/values';
@@ -84,6 +85,7 @@ export function NodeTabs(props: NodeTabsProps) {
   const review = (): void => {
     // Retries if loading failed.
     saveFlow.request();
+    if (value.dirty || draftStore.read(kept.key) !== null) holdEnter();
     setReviewAt(path);
   };
   const onEditing = (): void => {
@@ -188,7 +190,7 @@ function TabLabel({
     <>
       {t(tab)}
       {tab === 'children' && (
-        <span className="text-xs font-normal text-ink-3">
+        <span className="min-w-[3ch] text-left text-xs font-normal text-ink-3">
           <Num value={node.stat.numChildren} />
         </span>
       )}

@@ -117,10 +117,10 @@ function Ancestors({ path, onGo }: CrumbsProps) {
             {depth > 1 && <span aria-hidden>/</span>}
             <button
               type="button"
-              className={crumb}
+              className={cx(crumb, 'truncate')}
               onClick={() => onGo(`/${names.slice(0, depth).join('/')}`)}
             >
-              <ReadablePath path={name} truncate />
+              <ReadablePath path={name} />
             </button>
           </li>
         );

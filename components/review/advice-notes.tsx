@@ -52,6 +52,9 @@ export function AdviceNotes({ advice, path: named, onParentAcl }: AdviceNotesPro
           paths={only ? [] : syntax}
         />
       )}
+      {advice.refused && (
+        <Note text={t('jobs.refused', { count: advice.refused.length })} paths={advice.refused} />
+      )}
       {lostCount > 0 && (
         <Note
           text={t('jobs.lost', { count: lostCount })}
@@ -69,7 +72,7 @@ function Exposed({
   const t = useTranslations('review');
   const name = useId();
   const { count, permission, protectable, isProtected } = exposed;
-  const values = { count, permission, parent: useReadablePath()(exposed.parent) };
+  const values = { permission, parent: useReadablePath()(exposed.parent) };
   return (
     <Note
       text={t('exposed', values)}

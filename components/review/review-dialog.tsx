@@ -34,6 +34,8 @@ export interface ReviewDialogProps
   readonly error?: unknown;
   /** Changes when a write was refused, and the review shows something new. */
   readonly refusal?: unknown;
+  /** It writes only what the user has just typed, so an Enter from before it appeared may confirm it. */
+  readonly isExpected?: boolean;
   readonly isBusy?: boolean;
   readonly confirm: (ReviewAction & { readonly danger?: boolean; readonly disabled?: boolean }) | null;
   /** Called for each confirmation, before it waits for the advice. A form shows its errors then. */
@@ -117,6 +119,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
           danger={confirm.danger}
           disabled={confirm.disabled}
           aria-disabled={advice.isPending || undefined}
+          data-early={props.isExpected && !cluster?.production && !warns(advice)}
           busy={isBusy}
           // The Enter that opened the dialog may still be held down.
           onKeyDown={(event) => event.repeat && event.key === 'Enter' && event.preventDefault()}
@@ -132,8 +135,15 @@ export function ReviewDialog(props: ReviewDialogProps) {
       {...props}
       open
       size="fit"
-      title={<span className="wrap-anywhere">{props.title}</span>}
-      description={props.description ?? (path && <ChangeTargetNote path={path} />)}
+      title={<span className="line-clamp-4 wrap-anywhere">{props.title}</span>}
+      description={
+        props.description ??
+        (path && (
+          <span className="line-clamp-4">
+            <ChangeTargetNote path={path} />
+          </span>
+        ))
+      }
       initialFocus={initialFocus}
       onOpenChange={(open) => !open && !isBusy && onClose()}
       onSubmit={focus === 'cancel' ? undefined : () => instead || submit()}
@@ -143,7 +153,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
         <div ref={body} data-review tabIndex={-1} className="flex flex-col gap-3 text-sm outline-none">
           {Boolean(error) && <ErrorNote error={error} />}
           {props.children}
-          <AdviceNotes {...props} />
+          <AdviceNotes {...props} advice={error ? { ...advice, refused: undefined } : advice} />
           {props.options}
           {submission && <SubmitFields submission={submission} />}
           {isDetailed && props.details}

@@ -27,7 +27,9 @@ export function withPlanFacts<Given extends Advice>(advice: Given, plan: JobView
 
 const { compare } = new Intl.Collator('en', { numeric: true });
 
-/** Merges equal changes. The largest group comes first, and its paths are sorted. */
+const order = ['delete', 'acl', 'set', 'create'];
+
+/** Merges equal changes, and sorts their paths. The riskiest operation comes first, and then the largest group. */
 export function groupChanges(changes: readonly ChangeGroup[]): ChangeGroup[] {
   const groups = new Map<string, ChangeGroup>();
   for (const { paths, ...change } of changes) {
@@ -37,6 +39,9 @@ export function groupChanges(changes: readonly ChangeGroup[]): ChangeGroup[] {
   }
   for (const { paths } of groups.values()) paths.sort(compare);
   return [...groups.values()].sort(
-    (a, b) => b.paths.length - a.paths.length || compare(a.paths[0]!, b.paths[0]!),
+    (a, b) =>
+      order.indexOf(a.op) - order.indexOf(b.op) ||
+      b.paths.length - a.paths.length ||
+      compare(a.paths[0]!, b.paths[0]!),
   );
 }

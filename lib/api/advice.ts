@@ -47,6 +47,8 @@ export const advice = z.object({
   exposed: jobView.shape.exposed,
   /** For one direct create: the ACL that would protect it. */
   parentAcl: z.array(aclEntry).optional(),
+  /** The direct writes that ACLs appear to deny. Members may run with `skipACL`. */
+  refused: z.array(z.string()).optional(),
   lost: jobView.shape.lost.unwrap(),
   lockout: lockoutPermissions,
 });

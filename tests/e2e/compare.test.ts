@@ -101,7 +101,13 @@ test('finds the differences, ignores five of them by rules, and syncs the rest',
   await page.getByText('1 znode differs.').waitFor();
   await page.getByRole('button', { name: 'Copy missing znodes' }).click();
   await dialog.getByText('Rules make 1 substitution in 1 znode:').waitFor();
-  expect(await dialog.getByRole('insertion').first().textContent()).toBe('prod-db');
+  await dialog.getByRole('button', { name: 'Details' }).click();
+  expect(
+    await dialog
+      .getByRole('list', { name: '1 substitution', exact: true })
+      .getByRole('insertion')
+      .textContent(),
+  ).toBe('prod-db');
   expect(faults).toEqual([]);
   await close();
 });

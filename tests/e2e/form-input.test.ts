@@ -189,7 +189,7 @@ test.each([
   await form().getByText('The new znode needs an ACL').waitFor();
   await field('ACL').click();
   await page.getByRole('option', { name: /^Open/ }).click();
-  await form().getByText('lets everyone write').waitFor();
+  await form().getByText('everyone can write').waitFor();
   await button('Create').click();
   await page.getByText(`Created ${path}/child`).waitFor();
 });

@@ -98,6 +98,7 @@ test('the tree shows a broker’s address, and warns about the effect of deletin
     const dialog = page.getByRole('dialog');
     await dialog.getByText('Broker 1 is running.').waitFor();
     await dialog.getByText('kafka-server-stop.sh').waitFor();
+    await dialog.getByRole('button', { name: 'Details' }).click();
     // The value loads on demand, and axe must see its colours.
     await dialog.locator('.cm-line').first().waitFor();
   }));

@@ -85,7 +85,7 @@ describe('against Apache’s server', () => {
         expect(await writer().data('/palette/made')).toEqual({ text: 'by keyboard', version: 1 });
 
         await command(page, 'Delete');
-        await page.getByText('1 znode with').waitFor();
+        await page.getByRole('button', { name: 'Delete 1 znode' }).waitFor();
         await page.keyboard.press('Enter');
         await until('deleted', async () => ((await writer().exists('/palette/made')) ? undefined : true));
       },

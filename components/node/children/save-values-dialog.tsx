@@ -55,6 +55,7 @@ export function SaveValuesDialog(props: SaveValuesProps) {
       {...props}
       {...state}
       title={t('title', { count })}
+      isExpected={values.every(({ plan }) => plan.drift === 'none') && state.submission.mode === 'direct'}
       advice={advice}
       refusal={state.error ?? (wasOutdated && review)}
       confirm={isFinal(state.error) ? null : confirm}

@@ -1,6 +1,5 @@
 'use client';
 
-import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { UnsavedBar } from '@/components/editing/edit-bars';
 import type { KeptDraft } from '@/components/editing/use-draft';
@@ -33,21 +32,6 @@ export function SaveFlow(props: SaveFlowProps) {
   // A large value is still being loaded.
   const draft = readOnly === null && target.current?.dataOmitted !== 'tooLarge' ? value.draft : null;
   const isOpen = isReviewing && draft !== null;
-  useEffect(() => {
-    if (!isOpen) return;
-    // Until the review has appeared, the Enter that is meant for it would add a line to the value.
-    const onKey = (event: KeyboardEvent): void => {
-      if (
-        event.key !== 'Enter' ||
-        !(event.target instanceof HTMLElement && event.target.closest('main .cm-content'))
-      )
-        return;
-      event.preventDefault();
-      event.stopPropagation();
-    };
-    window.addEventListener('keydown', onKey, true);
-    return () => window.removeEventListener('keydown', onKey, true);
-  }, [isOpen]);
   return (
     <>
       {props.hasBar && (

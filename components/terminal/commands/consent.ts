@@ -47,6 +47,8 @@ export async function review(
       : { ...change, problem: null };
   const advice = {
     ...(await readAdvice(send, [write])),
+    // A lockout has its own question.
+    lockout: [],
     groups: [{ op, paths: [path], ...shown }],
     syntax: problem === null ? [] : [{ path, problem }],
   };

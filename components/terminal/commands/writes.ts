@@ -47,7 +47,7 @@ const create: Run = async (context, args) => {
   const after = typed.data === null ? null : encodeText(typed.data);
   const data = after && toBase64(after);
   let acl = typed.acl && aclView(typed.acl);
-  const named = mode.includes('Sequential') ? `${path}0000000000` : path;
+  const named = mode.includes('Sequential') ? `${path}…` : path;
   const advice = await review(
     context,
     { op: 'create', path: named, acl: acl ?? [...presets.open] },
@@ -110,8 +110,7 @@ const setAcl: Run = async (context, args) => {
     { op: 'acl', path, acl },
     node?.acl ? { acl: { before: node.acl, after: acl } } : {},
   );
-  // A lockout has its own question.
-  const reason = await consent(context, warns({ ...advice, lockout: [] }));
+  const reason = await consent(context, warns(advice));
   const save = (allowLockout: boolean) =>
     context.send('PUT clusters/[cluster]/acl', {
       body: { path, acl, aversion, czxid, allowLockout },

@@ -50,7 +50,7 @@ const warnings: Record<string, Warning> = {
   'a protected parent': {
     effects: ['create', 'copy'],
     parentAcl: closed,
-    text: /is protected, but .* everyone write/,
+    text: /is protected. Without its ACL, everyone can write/,
   },
   'a syntax error': { effects: ['set', 'create'], value: '{"limit":2,}', text: /Remove the comma/ },
   'a repeated key': {

@@ -16,7 +16,9 @@ function changedLines(before: string, after: string): [string | undefined, strin
   });
 }
 
-/** Lists the changed fields, or the changed lines of a text in which no field changes. */
+const commentOf = (line = ''): string | undefined => /(^!|^#|\s#).*/.exec(line.trim())?.[0];
+
+/** Lists the changed fields, or the changed lines if the fields would not show the change. */
 export async function summarize(
   before: string,
   after: string,
@@ -26,7 +28,8 @@ export async function summarize(
   // Java reads any text as properties, so both values must look like them.
   const hasFields =
     shape === 'json' || shape === 'yaml' || (shape === 'properties' && shapeOf(after) === shapeOf(before));
-  const fields = hasFields ? await fieldChanges(shape, before, after) : null;
+  const changesComment = shape !== 'json' && lines.some(([old, now]) => commentOf(old) !== commentOf(now));
+  const fields = hasFields && !changesComment ? await fieldChanges(shape, before, after) : null;
   const { changes, more } = fields?.changes.length
     ? fields
     : {
@@ -34,6 +37,11 @@ export async function summarize(
         more: Math.max(0, lines.length - listedMax),
       };
   const isCut = changes.some((one) => /[…↵\r]/.test(`${one.before}${one.after}`));
-  const isPartial = isCut || more > 0 || lines.length > changes.length || fields?.changes.length === 0;
+  const isPartial =
+    isCut ||
+    more > 0 ||
+    lines.length > changes.length ||
+    lines.some(([old, now]) => !old && !now) ||
+    fields?.changes.length === 0;
   return { changes: [...changes], more, isPartial };
 }

@@ -46,6 +46,7 @@ export class ConditionalItems {
 
   /** The items must be in execution order. */
   async add(items: readonly ConditionalItem[]): Promise<void> {
+    for (const item of items) this.checks.parents.expectAcl(item);
     for (let at = 0; at < items.length && !this.plan.cancelled(); at += batchItems) {
       const batch = items.slice(at, at + batchItems);
       // Below a znode that the plan creates, nothing exists that it has not created itself.

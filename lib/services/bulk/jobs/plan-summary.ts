@@ -18,7 +18,7 @@ import { jobs } from './registry';
 
 const itemsMax = 1_000;
 const bytesMax = 4 * 1_048_576;
-/** More creates or deletes than this are listed without their values. */
+/** More deletes than this are listed without their values. */
 const valuesShownMax = 3;
 
 /** Each operation has its own limit, so that many creates do not hide an update. */
@@ -99,8 +99,7 @@ export async function summarizePlan(
     if (outcome === null || !('value' in outcome)) continue;
     const { value, problem } = outcome.value;
     unchecked -= 1;
-    if (op === 'set' ? isShown(before) : ops.create <= valuesShownMax && after!.dataLength > 0)
-      change.value = value;
+    if (op === 'set' ? isShown(before) : after!.dataLength > 0) change.value = value;
     if (problem !== null) syntax.set(path, problem);
   }
   return {

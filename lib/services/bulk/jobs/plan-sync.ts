@@ -127,6 +127,17 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
   const counters = new SyncCounters(run.side('left'), request.path, plan);
   const add = async (items: readonly NewItem[]) => target.add(await counters.addTo(items));
   const slice = new TimeSlice();
+  const { parents } = await plan.checksOf(cluster.id);
+  for await (const rows of rowsOf(found, 'different')) {
+    await slice.yieldIfDue();
+    if (plan.cancelled()) return;
+    for await (const { brought } of planRows(
+      found,
+      rules,
+      rows.filter((one) => one.in.includes('acl') && wanted.has(one)),
+    ))
+      for (const line of brought?.lines ?? []) parents.expectAcl(itemOf(cluster, request.path, line));
+  }
   for (const is of ['left', 'different', 'right'] as const)
     for await (const rows of rowsOf(found, is)) {
       await slice.yieldIfDue();

@@ -45,7 +45,7 @@ async function checkWrites(cluster: ClusterSettings, writes: readonly IntendedWr
     { acl: true },
   );
   const exposure = new Exposure(true);
-  const found: Pick<Advice, 'lost' | 'lockout' | 'parentAcl'> = { lost: [], lockout: [] };
+  const found: Pick<Advice, 'lost' | 'lockout' | 'parentAcl' | 'refused'> = { lost: [], lockout: [] };
   for (const [index, { op, path, acl }] of writes.entries()) {
     const item = { cluster: cluster.id, op, path, args: { acl } };
     const now = nodes[index] ?? null;
@@ -57,7 +57,8 @@ async function checkWrites(cluster: ClusterSettings, writes: readonly IntendedWr
     if (op === 'acl' && acl && found.lockout.length === 0)
       found.lockout = await readLockout(cluster, { path, acl });
     const { loss, isDenied } = await checks.check(item, now, { stage: 0, isMove: false });
-    if (loss !== null && loss !== 'lockout' && !isDenied) found.lost.push({ path, why: loss });
+    if (isDenied) (found.refused ??= []).push(path);
+    else if (loss !== null && loss !== 'lockout') found.lost.push({ path, why: loss });
   }
   return { ...found, exposed: exposure.found && { ...exposure.found, isProtected: false } };
 }

@@ -37,8 +37,8 @@ export function readDenied(cluster: ClusterSettings, path: string): Promise<('WR
     const denied = (['WRITE', 'ADMIN'] as const).filter(lacks);
     // If the ACL forbids the read that has just succeeded, the member does not enforce it.
     if (denied.length === 0 || (lacks('READ') && lacks('ADMIN'))) return [];
-    // Only members that enforce ACLs hide hashes.
+    // Only members that enforce ACLs hide hashes. The bundled ones always enforce them.
     const hidesHashes = hiddenDigest(acl) !== null && lacks('ADMIN');
-    return ((await skipsAcls(cluster)) ?? !hidesHashes) ? [] : denied;
+    return ((await skipsAcls(cluster)) ?? !(hidesHashes || cluster.bundled)) ? [] : denied;
   });
 }

@@ -59,10 +59,11 @@ export class Exposure {
   }
 }
 
-/** Returns null if the caller's roles hide its ACL. */
+/** Returns it with the ACL that it has after the plan, or null if the caller's roles hide that. */
 async function ancestorOf(path: string, checks: ItemChecks): Promise<Ancestor | null> {
-  const { is, acl } = await checks.parents.at(path);
-  if (is !== 'existing') return path === '/' ? null : ancestorOf(parentPath(path), checks);
+  const state = await checks.parents.at(path);
+  const acl = checks.parents.aclAt(path, state, Infinity);
+  if (state.is !== 'existing') return path === '/' ? null : ancestorOf(parentPath(path), checks);
   if (isSystem(checks.cluster.chroot + path) || !currentPermissions(checks.cluster.id).at('read', path))
     return null;
   const keepsAccess = checks.acls.grants(acl, 'READ') && checks.acls.grants(acl, 'ADMIN');

@@ -7,6 +7,7 @@ import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { aclOf } from '@/lib/protocol/acl';
 import type { Acl } from '@/lib/protocol/data';
 import { parentPath } from '@/lib/protocol/path';
+import type { NewItem } from '../item';
 
 /** Tracks the parents of a plan's items in one cluster, as they will be when the items run. */
 
@@ -66,6 +67,11 @@ export class ParentStates {
 
   noteAcl(path: string, acl: readonly AclEntry[], stage: number): void {
     this.newAcls.set(path, { acl: aclOf(acl), stage });
+  }
+
+  /** Announces an ACL that a later item sets, for the znodes that the plan creates below it. */
+  expectAcl({ op, path, args: { acl = [] } }: NewItem): void {
+    if (op === 'acl' && !this.newAcls.has(path)) this.noteAcl(path, acl, Infinity);
   }
 
   /** Frees the memory of a new znode that gets no more children. */

@@ -6,6 +6,7 @@ import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { aclView } from '@/lib/protocol/acl';
 import { openAcl, type Acl } from '@/lib/protocol/data';
 import { Random } from '../../../../sim/random';
+import { compare, tree } from '../../../../support/comparisons';
 import { cluster } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
 import { plant } from '../../../../support/plant';
@@ -126,4 +127,43 @@ test('the advice does not reveal the ACL of a parent that the roles hide', async
   const body = { writes: [{ op: 'create' as const, path: '/hidden/team', acl: aclView(openAcl) }] };
   expect((await send('POST clusters/[cluster]/advice', { body })).parentAcl).toEqual(aclView(withPublic(0)));
   expect(await apiOf('c', asUser('bob'))('POST clusters/[cluster]/advice', { body })).toEqual(noAdvice);
+});
+
+test.each([
+  ['protects', 'left'],
+  ['opens', 'right'],
+])('a sync that %s the parent judges its new child by the final ACL', async (name, closed) => {
+  const [left, right] = [`/${name}/left`, `/${name}/right`];
+  await plant(scene.client, { [`${left}/new`]: '', [right]: null });
+  await scene.client.setACL(`/${name}/${closed}`, withPublic(0), -1);
+  const { id } = await compare({ left: tree('c', left), right: tree('c', right) }, asUser('ann'), 'c');
+  const done = await run(
+    await plan({
+      kind: 'bringOver',
+      path: right,
+      comparison: id,
+      lists: ['left', 'different'],
+      paths: [],
+      parentAcl: true,
+    }),
+  );
+  expect(done.exposed?.count).toBe(closed === 'left' ? 1 : undefined);
+  expect(await aclAt(`${right}/new`)).toEqual(await aclAt(left));
+});
+
+test('a changed comment is shown beside the changed field', async () => {
+  await plant(scene.client, { '/noted': 'host=a\n# a is primary\n' });
+  const { groups } = await adviceOf({
+    kind: 'setValues',
+    values: [{ path: '/noted', version: 0, data: btoa('host=b\n# b is primary\n') }],
+  });
+  expect(groups[0]!.value!.changes.map(({ after }) => after)).toEqual(['host=b', '# b is primary']);
+});
+
+test('a direct write is warned of an ACL that denies it', async () => {
+  await scene.client.create('/frozen', null, [{ ...openAcl[0]!, perms: 1 }], 'persistent');
+  expect(
+    (await send('POST clusters/[cluster]/advice', { body: { writes: [{ op: 'set', path: '/frozen' }] } }))
+      .refused,
+  ).toEqual(['/frozen']);
 });
