@@ -21,6 +21,7 @@ import { nodeName } from '@/lib/protocol/path';
 import { useSetAcl } from '@/lib/queries/znodes';
 import { aclCommands } from '@/lib/shell/changes';
 import { currentAcl, isComplete } from './acl-draft';
+import { AclSummary } from './acl-summary';
 import { changeBetween } from './change-form';
 import { SaveScopeField, type SaveScope } from './save-scope';
 
@@ -124,7 +125,14 @@ export function SaveAclDialog({ cluster, kept, edit, target, onPlan, onClose }: 
           {offersSubtree && <SaveScopeField scope={scope} onChange={setScope} />}
         </>
       }
-      showChange={(before, after) => <AclChanges before={before} after={after} />}
+      showChange={(before, after, whose) => (
+        <>
+          <AclChanges before={before} after={after} />
+          {whose === 'mine' && after.some(({ scheme }) => scheme !== 'world') && (
+            <AclSummary entries={after} isDraft className="text-ink-2" />
+          )}
+        </>
+      )}
       details={isSingle && <CommandLines cluster={cluster} list={aclCommands(path, content, aversion)} />}
       onWrite={isSingle ? write : planJob}
       onContinue={() => {

@@ -14,6 +14,7 @@ import type { NodeResponse } from '@/lib/api/znodes';
 import { urlOfName } from '@/lib/base/url-names';
 import { nodeName, parentPath } from '@/lib/protocol/path';
 import type { DraftKey } from '@/lib/queries/draft-store';
+import { drafts as draftStore } from '@/lib/queries/drafts';
 import { useRowStats } from '@/lib/queries/live';
 import { firstTab } from './first-tab';
 import { nodeTabs, type NodeTab } from './tab-names';

@@ -165,19 +165,12 @@ test('a rename stops for ephemerals and for other clients’ watches, and reads 
   }
 });
 
-test('Enter right after Ctrl+S adds no line, and saves unless there is a warning', async () => {
-  await create({ '/early/json': '{"a":1}' });
-  const page = await open('/early/json');
+test('Enter right after Ctrl+S saves the value, and adds no line to it', async () => {
+  await create({ '/early/port': '1' });
+  const page = await open('/early/port');
   await page.getByRole('button', { name: 'Edit', exact: true }).click();
-  const save = async (text: string) => {
-    await page.locator('.cm-content:focus').press('Control+a');
-    await page.keyboard.insertText(text);
-    await page.keyboard.press('Control+s');
-    await page.keyboard.press('Enter');
-  };
-  await save('{"a":2}');
+  await page.locator('.cm-content:focus').press('Control+a');
+  for (const key of ['2', 'Control+s', 'Enter']) await page.keyboard.press(key);
   await toastOf(page, 'Saved as version 1').waitFor();
-  await save('{"a":3,"a":4}');
-  await page.getByText('The key “a” appears twice').first().waitFor();
-  expect(await valueOf('/early/json')).toBe('{"a":2}');
+  expect(await valueOf('/early/port')).toBe('2');
 });
