@@ -30,7 +30,7 @@ PUT    clusters/[cluster]/acl                           login      no         no
 GET    clusters/[cluster]/acl/denied                    login      yes        no         yes        yes
 GET    clusters/[cluster]/acl/identities                login      no         no         yes        yes
 POST   clusters/[cluster]/acl/lockout                   login      no         no         yes        yes
-POST   clusters/[cluster]/advice                        login      yes        yes        yes        yes
+POST   clusters/[cluster]/advice                        login      yes        no         yes        yes
 POST   clusters/[cluster]/acl-scans                     login      yes        no         yes        yes
 GET    clusters/[cluster]/acl-scans/[id]                login      yes        yes        yes        yes
 DELETE clusters/[cluster]/acl-scans/[id]                login      yes        yes        yes        yes
