@@ -69,18 +69,8 @@ function useHeldConfirm({ advice, confirm, submission, onAttempt }: ReviewDialog
 
 /** The one review before a write of znodes. */
 export function ReviewDialog(props: ReviewDialogProps) {
-  const {
-    cluster,
-    path,
-    advice,
-    submission,
-    confirm,
-    instead,
-    error,
-    isBusy,
-    focus = 'request',
-    onClose,
-  } = props;
+  const { cluster, path, advice, submission, error, isBusy } = props;
+  const { confirm, instead, focus = 'request', onClose } = props;
   const t = useTranslations();
   const [chosen, setDetailed] = useState<boolean | null>(null);
   const isDetailed = chosen ?? props.startsDetailed === true;

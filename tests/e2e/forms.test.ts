@@ -107,7 +107,10 @@ test('creates a TTL znode if the members support TTLs', async () => {
 test('without TTL support, the disabled option names the setting that enables it', async () => {
   await isForEveryone(async (page) => {
     await openCreate(page, 'apache');
-    await page.getByRole('dialog').getByText('Everyone has all permissions').waitFor();
+    await page
+      .getByRole('dialog')
+      .getByText(/Everyone has all permissions|所有人：拥有全部权限/)
+      .waitFor();
   });
   const { page, close } = await openPage(browser);
   await openCreate(page, 'apache');
