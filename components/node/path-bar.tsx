@@ -117,10 +117,14 @@ function Ancestors({ path, onGo }: CrumbsProps) {
             {depth > 1 && <span aria-hidden>/</span>}
             <button
               type="button"
+              // Long names usually differ at their end.
+              dir="rtl"
               className={cx(crumb, 'truncate')}
               onClick={() => onGo(`/${names.slice(0, depth).join('/')}`)}
             >
-              <ReadablePath path={name} />
+              <bdi dir="ltr">
+                <ReadablePath path={name} />
+              </bdi>
             </button>
           </li>
         );

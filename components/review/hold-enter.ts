@@ -2,21 +2,29 @@ import { isComposing } from '@/components/ui/composition';
 
 const holdMs = 10_000;
 let holding: AbortController | undefined;
+let isPressed = false;
+
+/** Returns whether a requested review takes this key. Any other key ends the wait. */
+export function takesKey(event: KeyboardEvent): boolean {
+  if (event.key !== 'Enter' || isComposing(event)) holding?.abort();
+  if (holding?.signal.aborted !== false) return false;
+  isPressed ||= !event.repeat;
+  return true;
+}
 
 /**
  * Call this when a draft's review is requested. Until it has the focus, an Enter that is meant for it would add a line to
- * the value. Any other input ends the wait.
+ * the value.
  */
 export function holdEnter(): void {
   holding?.abort();
   const hold = (holding = new AbortController());
   const options = { capture: true, signal: hold.signal };
-  let isPressed = false;
+  isPressed = false;
   const onKey = (event: KeyboardEvent): void => {
-    if (event.key !== 'Enter' || isComposing(event)) return hold.abort();
+    if (!takesKey(event)) return;
     event.preventDefault();
     event.stopPropagation();
-    isPressed ||= !event.repeat;
   };
   const onFocus = ({ target }: FocusEvent): void => {
     if (!(target instanceof HTMLElement) || target.closest('[role=dialog]') === null) return;

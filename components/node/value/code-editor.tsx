@@ -4,6 +4,7 @@ import { history } from '@codemirror/commands';
 import { Compartment, EditorState, Prec, Transaction, type TransactionSpec } from '@codemirror/state';
 import { EditorView, keymap, runScopeHandlers } from '@codemirror/view';
 import { useEffect, useRef, type RefObject } from 'react';
+import { takesKey } from '@/components/review/hold-enter';
 import { spotOf, useFoundAnchor } from '@/components/ui/found-text';
 import { editorKey, shortcutTable } from '@/components/ui/shortcuts';
 import { changedText } from './changed-text';
@@ -127,6 +128,7 @@ function useFoundSelection(view: RefObject<EditorView | null>, revision: string)
 }
 
 function replay(view: EditorView, input: EarlyInput): void {
+  if (typeof input !== 'string' && takesKey(input)) return;
   if (typeof input !== 'string' && !isCharacter(input)) return void runScopeHandlers(view, input, 'editor');
   const { state } = view;
   const text = typeof input === 'string' ? input.replace(/\r\n|\r|\n/g, state.lineBreak) : input.key;
