@@ -156,7 +156,7 @@ test('a dialog that opens later does not hide the login dialog', async () => {
   await again.waitFor();
   // Simulates a dialog whose code was still loading when the login expired.
   await button.evaluate((element: HTMLElement) => element.click());
-  await page.locator('#create-node').waitFor();
+  await page.locator('[data-review] form').waitFor();
   await again.getByLabel('Password').click();
   await page.keyboard.type(passwordOf('ann'));
   await press(page, 'Enter');
