@@ -24,6 +24,7 @@ declare module '@/lib/queries/routes' {
     'clusters/[cluster]/changes/[id]': typeof import('./clusters/[cluster]/changes/[id]/route');
     'clusters/[cluster]/changes/[id]/undo': typeof import('./clusters/[cluster]/changes/[id]/undo/route');
     'clusters/[cluster]/changes/previews': typeof import('./clusters/[cluster]/changes/previews/route');
+    'clusters/[cluster]/changes/stream': typeof import('./clusters/[cluster]/changes/stream/route');
     'clusters/[cluster]/checks': typeof import('./clusters/[cluster]/checks/route');
     'clusters/[cluster]/checks/[id]': typeof import('./clusters/[cluster]/checks/[id]/route');
     'clusters/[cluster]/checks/preview': typeof import('./clusters/[cluster]/checks/preview/route');
@@ -97,6 +98,9 @@ declare module '@/lib/queries/routes' {
     'clusters/[cluster]/sample': typeof import('./clusters/[cluster]/sample/route');
     'clusters/[cluster]/saved-comparisons': typeof import('./clusters/[cluster]/saved-comparisons/route');
     'clusters/[cluster]/saved-comparisons/[id]': typeof import('./clusters/[cluster]/saved-comparisons/[id]/route');
+    'clusters/[cluster]/saved-watches': typeof import('./clusters/[cluster]/saved-watches/route');
+    'clusters/[cluster]/saved-watches/changes': typeof import('./clusters/[cluster]/saved-watches/changes/route');
+    'clusters/[cluster]/saved-watches/seen': typeof import('./clusters/[cluster]/saved-watches/seen/route');
     'clusters/[cluster]/searches': typeof import('./clusters/[cluster]/searches/route');
     'clusters/[cluster]/searches/[id]': typeof import('./clusters/[cluster]/searches/[id]/route');
     'clusters/[cluster]/sessions': typeof import('./clusters/[cluster]/sessions/route');

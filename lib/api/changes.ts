@@ -115,7 +115,9 @@ export const changeRow = z.object({
     .object({
       /** The znode was ephemeral, and was deleted when its session ended. */
       sessionEnded: z.boolean(),
-      /** The number of changes of this path that were omitted just before this one. */
+      /** Set if the znode is ephemeral. */
+      ephemeral: z.literal(true).optional(),
+      /** The number of changes of this path that were omitted just before this one. On a gap: of its list of children. */
       thinned: z.int(),
       /** If the exact time is unknown, as in a gap, the change happened between `since` and `at`. */
       since: epochMs.nullable(),
@@ -125,6 +127,8 @@ export const changeRow = z.object({
       own: z.literal(true).optional(),
       /** Set on a gap if the ensemble then had an older state or another tree. */
       replaced: z.literal(true).optional(),
+      /** Set on a gap whose net changes are listed. */
+      compared: z.literal(true).optional(),
       /** Set if the logs of an opened data folder do not show that the change was committed. */
       uncertain: z.literal(true).optional(),
     })
@@ -218,6 +222,8 @@ export const changePreview = z.object({
   after: z.string().optional(),
   /** Why there are no texts. */
   omitted: z.enum(['tooLarge', 'noAuth', 'masked', 'same']).optional(),
+  /** The history lacks the old value of a write, or both values. */
+  unknown: z.enum(['old', 'both']).optional(),
 });
 export type ChangePreview = z.infer<typeof changePreview>;
 /** Has no entry for an unknown or hidden change, or for one without a value. */

@@ -11,7 +11,7 @@ import { watchesPerStreamMax } from './limits';
  * query parameter `lastEventId`) gets the missed events, or a `dropped` event if some were not retained. The cookie
  * `zoodeck_browser` lets the console count a browser's open streams (lib/services/tree/live/held-streams.ts).
  *
- * The events are hello, session, watches, znode, dropped and overview. Each `data` is one JSON object. `watches` has
+ * The events are hello, session, watches, znode, dropped, overview and watched. Each `data` is one JSON object. `watches` has
  * the shape of the PUT response. It is sent when the upstream watches change without a request: the cluster
  * reconnected, or its member no longer supports such watches.
  */
@@ -64,6 +64,10 @@ export type DroppedEvent = z.infer<typeof droppedEvent>;
 /** The members were probed again, so pages should refetch the overview. */
 export const overviewEvent = z.object({ at: epochMs });
 export type OverviewEvent = z.infer<typeof overviewEvent>;
+
+/** One of the user's saved watches has a new change or a new state, so pages should refetch them. */
+export const watchedEvent = z.object({ at: epochMs });
+export type WatchedEvent = z.infer<typeof watchedEvent>;
 
 export const eventsQuery = z.object({
   lastEventId: z.string().optional().describe('Resumes after this event, like the Last-Event-ID header'),

@@ -42,6 +42,13 @@ export const routes = {
     'GET clusters/[cluster]/changes/previews': 'Returns the old and new value of up to 30 changes, shortened',
     'GET clusters/[cluster]/changes/[id]': 'Returns a change with the znode before and after it',
     'POST clusters/[cluster]/changes/[id]/undo': 'Undoes a change',
+    'GET clusters/[cluster]/changes/stream':
+      'Streams the changes of paths with their old and new values (server-sent events)',
+    'GET clusters/[cluster]/saved-watches': 'Lists your watches with their states and unread counts',
+    'PUT clusters/[cluster]/saved-watches': 'Adds or changes your watches',
+    'DELETE clusters/[cluster]/saved-watches': 'Removes one of your watches',
+    'GET clusters/[cluster]/saved-watches/changes': 'Lists the changes that your watches report',
+    'PUT clusters/[cluster]/saved-watches/seen': 'Marks the changes of your watches as read',
     'GET clusters/[cluster]/recorder': 'Reports whether the changes of all clients are recorded',
     'PUT clusters/[cluster]/recorder': 'Starts or stops recording the changes of all clients',
     'GET clusters/[cluster]/readers':

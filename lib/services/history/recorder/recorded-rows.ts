@@ -2,6 +2,7 @@ import 'server-only';
 import type { ChangeKind, ChangeRow, ChangesQuery, NodeImage } from '@/lib/api/changes';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isFrozen } from '@/lib/config/snapshot';
+import { isEphemeral } from '@/lib/protocol/owners';
 import { parseSessionId, formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ZnodeImage, RecordedKind } from '@/lib/data/history/changes';
@@ -35,13 +36,14 @@ const mayBeUncommitted = (cluster: ClusterSettings, { zxid }: ReadChange): boole
     .periods('uncertain')
     .some(({ key, detail }) => BigInt(key) <= zxid && zxid <= BigInt(detail!));
 
-/** Returns null for a change outside the cluster's chroot. A gap affects all paths. */
+/** Returns null for a change outside the cluster's chroot. A gap affects the subtree of its path. */
 export function rowOf(cluster: ClusterSettings, change: ReadChange): ChangeRow | null {
-  const path = change.kind === 'gap' ? '/' : belowChroot(cluster, change.path);
+  const path = change.kind === 'gap' && change.path === '/' ? '/' : belowChroot(cluster, change.path);
   if (path === null) return null;
   const session = known(change.session, formatSessionId);
   const client = session === null ? null : clientOf(cluster.id, session);
   const isUncertain = mayBeUncommitted(cluster, change);
+  const owner = (change.after ?? change.before)?.stat.ephemeralOwner ?? 0n;
   return {
     id: change.id,
     at: change.atMs,
@@ -63,11 +65,13 @@ export function rowOf(cluster: ClusterSettings, change: ReadChange): ChangeRow |
     zxid: known(change.zxid, formatZxid),
     recorded: {
       sessionEnded: change.kind === 'sessionEnd',
+      ...(isEphemeral(owner) && { ephemeral: true as const }),
       thinned: change.thinned,
       since: change.sinceMs,
       user: client?.user ?? null,
       ...(change.kind !== 'sessionEnd' && isOwnSession(cluster.id, change.session) && { own: true as const }),
       ...(isReplacement(cluster, change) && { replaced: true as const }),
+      ...(change.kind === 'gap' && change.before === null && { compared: true as const }),
       ...(isUncertain && { uncertain: true as const }),
     },
   };

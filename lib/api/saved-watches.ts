@@ -1,0 +1,158 @@
+import { z } from 'zod';
+import { changePreview, changeRow } from './changes';
+import { base64, epochMs, hexId, znodePath } from './common';
+import { changesPageMax } from './limits';
+import { watchLimits, watchScopes } from './watch-modes';
+
+/**
+ * A user's watches are saved filters on the recorded history. Without a login, they belong to the console. The stream
+ * of GET /events sends `watched` when one of them has a new change or a new state.
+ */
+
+const scope = z.enum(watchScopes);
+
+export const savedWatch = z.object({
+  path: z.string(),
+  mode: scope,
+  /** Its changes are listed, but neither counted nor announced. */
+  isMuted: z.boolean(),
+  /** The name of the alert target that also gets its changes. */
+  target: z.string().nullable(),
+  /** Why the target does not get them: it was removed, the user lost a permission, or the last attempt failed. */
+  targetFault: z.enum(['removed', 'forbidden', 'failing']).nullable(),
+  /** When it was added, or last got another mode. */
+  since: epochMs,
+  /**
+   * - `starting`: its znodes are being read.
+   * - `offline`: no member answers. `recorder`: the recorder is not in sync. Both catch up later.
+   * - `denied`: an ACL denies the console `READ`. `hidden`: the user's roles no longer show the path.
+   * - `paused`: nobody has opened it for 30 days. Saving it resumes it.
+   * - `failed`: see `reason`.
+   */
+  state: z.enum(['active', 'starting', 'offline', 'recorder', 'denied', 'hidden', 'paused', 'failed']),
+  reason: z.string().nullable(),
+  /** Its last pause, whose changes may be missing. `to` is null while it lasts. */
+  pause: z.object({ from: epochMs, to: epochMs.nullable() }).nullable(),
+  /** The znodes that it covers, including its own. Null if they are not counted, as with a recorder. */
+  znodes: z.int().nullable(),
+  /**
+   * Set if it is above a limit. Beyond that limit, it lacks the `oldValues` and the net changes of gaps, or with
+   * one-time watches the `changes` themselves. With `isShared`, all watches of the cluster have reached the limit.
+   */
+  leavesOut: z
+    .object({
+      what: z.enum(['oldValues', 'changes']),
+      limit: z.int(),
+      unit: z.enum(['znodes', 'bytes']),
+      isShared: z.boolean(),
+    })
+    .nullable(),
+  /** The user has read the changes up to this id, and last did so at `seenAt`. */
+  seen: z.int(),
+  seenAt: epochMs.nullable(),
+  /** Counted up to 100. Merged changes count once. */
+  unread: z.int(),
+});
+export type SavedWatch = z.infer<typeof savedWatch>;
+
+/** GET, PUT and DELETE /saved-watches, and PUT /saved-watches/seen, all return this. */
+export const savedWatchesResponse = z.object({
+  watches: z.array(savedWatch),
+  /** For all watches, counted up to 100. A change that several of them report counts once. */
+  unread: z.int(),
+  /** Later changes have higher ids. */
+  position: z.int(),
+  /** `leader` sees every transaction and its session. `watch` merges fast changes, and misses others' ACL changes. */
+  source: z.enum(['leader', 'watch']),
+  /** With `memory`, a restart of the console loses the values. */
+  values: z.enum(['disk', 'memory']),
+});
+export type SavedWatchesResponse = z.infer<typeof savedWatchesResponse>;
+
+/** PUT adds or changes these watches, and keeps the others. An omitted field keeps its value. */
+export const savedWatchesRequest = z.strictObject({
+  watches: z
+    .array(
+      z.strictObject({
+        path: znodePath,
+        mode: scope.optional().describe('A new watch covers the subtree by default'),
+        isMuted: z.boolean().optional(),
+        target: z.string().max(200).nullable().optional().describe('Needs the permission `settings`'),
+      }),
+    )
+    .max(watchLimits.watches),
+});
+export type SavedWatchesRequest = z.infer<typeof savedWatchesRequest>;
+
+export const savedWatchQuery = z.object({ path: znodePath });
+
+/** Marks the changes up to this id as read: of one watch, or of all. */
+export const seenRequest = z.strictObject({ upTo: z.int().min(0), watch: znodePath.optional() });
+export type SeenRequest = z.infer<typeof seenRequest>;
+
+/** GET /saved-watches/changes: newest first. */
+export const watchedChangesQuery = z.object({
+  watch: znodePath.optional().describe('The path of one watch, instead of all'),
+  before: z.coerce.number().int().positive().optional().describe('The `next` of the previous page'),
+  after: z.coerce.number().int().min(0).optional().describe('The `position` of an earlier response'),
+  limit: z.coerce.number().int().min(1).max(changesPageMax).default(50),
+});
+export type WatchedChangesQuery = z.output<typeof watchedChangesQuery>;
+
+export const watchedChange = changeRow.extend({ preview: changePreview.nullable() });
+export type WatchedChange = z.infer<typeof watchedChange>;
+
+export const watchedChangesResponse = z.object({
+  changes: z.array(watchedChange),
+  /** The `before` of the next page, or null at the end. A page may be short or empty if a longer search would be slow. */
+  next: z.int().nullable(),
+  /** Later changes have higher ids. */
+  position: z.int(),
+  /** On the last page: changes before this time have left the history. Null if none are missing. */
+  expiredBefore: epochMs.nullable(),
+});
+export type WatchedChangesResponse = z.infer<typeof watchedChangesResponse>;
+
+/** GET /changes/stream sends `ready`, and then `change` and `gap`. It resumes with Last-Event-ID. */
+export const changeStreamQuery = z.object({
+  path: znodePath.describe('Repeat it for up to 100 paths'),
+  mode: scope.default('subtree'),
+  lastEventId: z.string().optional().describe('Resumes after this event, like the Last-Event-ID header'),
+});
+
+/** Has one of `text`, `base64` and `omitted`. A znode without a value has the text null. */
+export const streamedValue = z.object({
+  text: z.string().nullable().optional(),
+  base64: base64.optional(),
+  omitted: z.enum(['tooLarge', 'noAuth', 'masked', 'unknown']).optional(),
+  version: z.int().nullable(),
+});
+export type StreamedValue = z.infer<typeof streamedValue>;
+
+export const streamedChange = z.object({
+  id: z.int(),
+  at: epochMs,
+  kind: z.enum(['create', 'set', 'acl', 'delete']),
+  path: z.string(),
+  zxid: hexId.nullable(),
+  /** Null if the znode did not exist. */
+  old: streamedValue.nullable(),
+  new: streamedValue.nullable(),
+  /** The number of writes just before this one that have no event of their own. */
+  merged: z.int(),
+  /** If the exact time is unknown, the change happened between `since` and `at`. */
+  since: epochMs.nullable(),
+  /** The user or the client's address, if it is known and the caller may see it. */
+  author: z.string().nullable(),
+});
+export type StreamedChange = z.infer<typeof streamedChange>;
+
+export const streamedGap = z.object({
+  path: z.string(),
+  /** Null if the start is unknown. */
+  from: epochMs.nullable(),
+  to: epochMs,
+  /** The events just before this one have the net changes of the gap. */
+  compared: z.boolean(),
+});
+export type StreamedGap = z.infer<typeof streamedGap>;
