@@ -2,6 +2,10 @@
 
 import { useMemo, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { isByConsole, RecordedClient, type ChangeAuthorProps } from '@/components/change-row/change-author';
+import { OutcomeBadge, UndoneLink } from '@/components/change-row/change-status';
+import { ImagePair } from '@/components/change-row/image-pair';
+import { limitsBetween, QuotaLimit } from '@/components/change-row/quota-limits';
 import { AclChange } from '@/components/ui/acl-change';
 import { CertaintyNote } from '@/components/ui/certainty-note';
 import { actionKindOf, useChangeAction } from '@/components/ui/change-kinds';
@@ -16,10 +20,6 @@ import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { fromBase64 } from '@/lib/data/values/bytes';
 import { valuePreview, type ValuePreview } from '@/lib/data/values/change-preview';
-import { isByConsole, RecordedClient, type ChangeAuthorProps } from './change-author';
-import { OutcomeBadge, UndoneLink } from './change-status';
-import { ImagePair } from './image-pair';
-import { limitsBetween, QuotaLimit } from './quota-limits';
 
 export interface ChangeFactsProps {
   readonly cluster: string;

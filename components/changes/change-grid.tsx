@@ -3,13 +3,19 @@
 import { EyeOff } from 'lucide-react';
 import { useId, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { useTranslations } from 'use-intl';
+import {
+  groupChanges,
+  groupOfOne,
+  isGap,
+  type ChangeGroup,
+  type LoadedChanges,
+} from '@/components/change-row/group-changes';
+import { GroupRow } from '@/components/change-row/group-row';
 import { cx } from '@/components/ui/cx';
 import { useReadablePath } from '@/components/ui/readable-path';
 import type { ChangeRow } from '@/lib/api/changes';
 import { parentPath } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
-import { groupChanges, groupOfOne, isGap, type ChangeGroup, type LoadedChanges } from './group-changes';
-import { GroupRow } from './group-row';
 import { useVirtualRows } from './use-virtual-rows';
 
 export interface ChangeGridProps extends LoadedChanges {
@@ -188,7 +194,7 @@ function HoverActions({ grid, group }: { readonly grid: ChangeGridProps; readonl
   const path = items.length > 1 && subject.endsWith('*') ? parentPath(subject) : subject;
   const { onHide } = grid;
   return (
-    <span className="hidden items-center gap-2 @min-[880px]:group-hover/row:flex">
+    <span className="hidden shrink-0 items-center gap-2 @min-[640px]:group-hover/row:flex">
       {onHide !== undefined && /^\/./.test(path) && (
         <button
           type="button"

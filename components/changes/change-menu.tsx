@@ -3,6 +3,8 @@
 import { Cable, ChevronDown, Download, EyeOff, FolderClock, Layers, Undo2 } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useTranslations } from 'use-intl';
+import { isByConsole } from '@/components/change-row/change-author';
+import { useClock } from '@/components/change-row/use-clock';
 import { Button } from '@/components/ui/button';
 import { Menu, MenuItem, MenuSeparator } from '@/components/ui/menu';
 import type { ChangeRow } from '@/lib/api/changes';
@@ -10,9 +12,7 @@ import type { JobRequest } from '@/lib/api/jobs';
 import { useGroupStart } from '@/lib/queries/changes';
 import { pagePaths } from '@/lib/queries/paths';
 import { useHomePath, usePermissions } from '@/lib/queries/permissions';
-import { isByConsole } from './change-author';
 import { pointsBefore } from './points-before';
-import { useClock } from './use-clock';
 
 export interface ChangeMenuProps {
   readonly cluster: string;

@@ -4,6 +4,7 @@ import { History } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useMemo, useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
+import { madeItem } from '@/components/change-row/change-item';
 import { EmptyState, ErrorState } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -11,7 +12,6 @@ import { useChanges } from '@/lib/queries/changes';
 import { useRecorder } from '@/lib/queries/recorder';
 import { ChangeGrid } from './change-grid';
 import { ListFooter } from './list-footer';
-import { madeItem } from './merge';
 import { RowsSkeleton } from './recent-changes';
 
 const ChangeDialog = dynamic(() => import('./change-dialog').then((module) => module.ChangeDialog), {

@@ -2,11 +2,11 @@
 
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import type { ChangeItem } from '@/components/change-row/change-item';
+import { isGap } from '@/components/change-row/group-changes';
 import { Button } from '@/components/ui/button';
 import { Time } from '@/components/ui/time';
 import type { useChanges } from '@/lib/queries/changes';
-import { isGap } from './group-changes';
-import type { ChangeItem } from './merge';
 import { BudgetNote } from '@/components/ui/budget-note';
 
 export interface ListFooterProps {

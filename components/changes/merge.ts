@@ -1,17 +1,12 @@
+import { kindOfEvent, madeItem, type ChangeItem } from '@/components/change-row/change-item';
 import type { ChangeRow } from '@/lib/api/changes';
-import type { ZnodeEventKind } from '@/lib/api/live';
 import { isDescendant } from '@/lib/protocol/path';
-import type { EventRow, FeedRow, GapRow } from '@/lib/queries/live-feed';
+import type { FeedRow } from '@/lib/queries/live-feed';
 
 /**
  * Merges the journal with watch events, which show other clients' changes while the recorder is off. Events for this
  * console's own changes are dropped, because the journal has them with author and reason.
  */
-
-export type ChangeItem =
-  | { readonly kind: 'made'; readonly key: string; readonly at: number; readonly change: ChangeRow }
-  | { readonly kind: 'seen'; readonly key: string; readonly at: number; readonly row: EventRow }
-  | { readonly kind: 'gap'; readonly key: string; readonly at: number; readonly row: GapRow };
 
 export const authorFilters = ['all', 'console', 'others'] as const;
 export type AuthorFilter = (typeof authorFilters)[number];
@@ -54,13 +49,6 @@ export function mergeChanges({ changes, hasOlder, feed }: ChangeSources, filter:
   return items;
 }
 
-export const madeItem = (change: ChangeRow): ChangeItem => ({
-  kind: 'made',
-  key: `made ${String(change.id)}`,
-  at: change.at,
-  change,
-});
-
 function seenItem(row: FeedRow): ChangeItem {
   const key = `seen ${String(row.key)}`;
   return row.kind === 'gap'
@@ -80,14 +68,6 @@ function isWanted(row: FeedRow, filter: ItemFilter): boolean {
   if (filter.hide.some((root) => matchesPath(path, { path: root, below: true }))) return false;
   return !own && matchesPath(path, filter) && matches(filter, [path]);
 }
-
-export const kindOfEvent: Readonly<Record<ZnodeEventKind, ItemFilter['kinds']>> = {
-  created: 'create',
-  dataChanged: 'set',
-  aclChanged: 'acl',
-  deleted: 'delete',
-  childrenChanged: null,
-};
 
 function matchesPath(path: string, filter: Pick<ItemFilter, 'path' | 'below'>): boolean {
   if (filter.path === null || path === filter.path) return true;

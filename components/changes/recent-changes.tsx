@@ -3,6 +3,9 @@
 import { History } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
+import { madeItem } from '@/components/change-row/change-item';
+import { groupChanges } from '@/components/change-row/group-changes';
+import { GroupRow } from '@/components/change-row/group-row';
 import { ChangeRows } from '@/components/ui/change-row';
 import { Skeleton } from '@/components/ui/panel';
 import { CompactEmptyState, ErrorNote } from '@/components/ui/states';
@@ -11,9 +14,6 @@ import { refreshEvery } from '@/lib/base/refresh';
 import { useNewestChanges } from '@/lib/queries/changes';
 import { pagePaths } from '@/lib/queries/paths';
 import { useRefreshChoice } from '@/lib/queries/refresh';
-import { groupChanges } from './group-changes';
-import { GroupRow } from './group-row';
-import { madeItem } from './merge';
 
 const pollMs = 10_000;
 
@@ -69,9 +69,9 @@ export function RecentChanges({ cluster, limit, session, address, from, to }: Re
 
 export function RowsSkeleton({ count }: { readonly count: number }) {
   return (
-    <div className="@container divide-y divide-line">
+    <div className="divide-y divide-line">
       {Array.from({ length: count }, (_, index) => (
-        <div key={index} className="box-content flex h-13 items-center px-3 @min-[880px]:h-8">
+        <div key={index} className="box-content flex h-13 items-center px-3">
           <Skeleton className="h-4 w-full" />
         </div>
       ))}

@@ -2,6 +2,10 @@
 
 import { Undo2 } from 'lucide-react';
 import { useTranslations } from 'use-intl';
+import { isByConsole } from '@/components/change-row/change-author';
+import { madeItem } from '@/components/change-row/change-item';
+import { groupChanges } from '@/components/change-row/group-changes';
+import { GroupRow } from '@/components/change-row/group-row';
 import { Button } from '@/components/ui/button';
 import { ChangeRows } from '@/components/ui/change-row';
 import { Link } from '@/components/ui/link';
@@ -11,10 +15,6 @@ import { changesPageMax } from '@/lib/api/limits';
 import { useNewestChanges } from '@/lib/queries/changes';
 import { pagePaths } from '@/lib/queries/paths';
 import { useHomePath } from '@/lib/queries/permissions';
-import { isByConsole } from './change-author';
-import { groupChanges } from './group-changes';
-import { GroupRow } from './group-row';
-import { madeItem } from './merge';
 
 const shownMax = 5;
 

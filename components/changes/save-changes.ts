@@ -1,7 +1,7 @@
+import type { ChangeItem } from '@/components/change-row/change-item';
 import { saveText } from '@/components/ui/save-text';
 import { csvLine, csvMark } from '@/lib/base/csv';
 import { protectCell } from '@/lib/base/csv-texts';
-import type { ChangeItem } from './merge';
 
 const head = ['time', 'change', 'path', 'name', 'address', 'reason', 'outcome', 'zxid', 'client', 'session'];
 

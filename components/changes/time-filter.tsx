@@ -2,13 +2,13 @@
 
 import { Clock } from 'lucide-react';
 import { useTranslations } from 'use-intl';
+import { useClock } from '@/components/change-row/use-clock';
 import { Button } from '@/components/ui/button';
 import { useNow } from '@/components/ui/now';
 import { Popover } from '@/components/ui/popover';
 import { TimeField } from '@/components/ui/time-field';
 import { minuteMs } from '@/lib/base/duration';
 import type { FilterProps } from './use-change-items';
-import { useClock } from './use-clock';
 
 const spans = { '15m': 15 * minuteMs, '1h': 60 * minuteMs, '24h': 1_440 * minuteMs, '7d': 10_080 * minuteMs };
 type Span = keyof typeof spans;

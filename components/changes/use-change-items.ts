@@ -10,11 +10,12 @@ import {
   type inferParserType,
 } from 'nuqs';
 import { useMemo, useState } from 'react';
+import type { ChangeItem } from '@/components/change-row/change-item';
 import type { ChangesQuery } from '@/lib/api/changes';
 import { useChanges, type ChangesFilter } from '@/lib/queries/changes';
 import type { FeedRow } from '@/lib/queries/live-feed';
 import { useRefreshChoice } from '@/lib/queries/refresh';
-import { authorFilters, mergeChanges, type ChangeItem } from './merge';
+import { authorFilters, mergeChanges } from './merge';
 
 // Repeats the API contract's values, because importing its module would add its parser to the bundle.
 export const shownKinds = ['create', 'set', 'acl', 'delete'] as const satisfies NonNullable<

@@ -1,30 +1,11 @@
 'use client';
 
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react';
-import { oneLineWidthPx } from '@/components/ui/change-row';
-
-/** The heights of a change row, with its border. */
-const oneLinePx = 33;
-const twoLinesPx = 53;
-
-function useRowHeight(scroller: RefObject<HTMLElement | null>): number {
-  const [heightPx, setHeightPx] = useState(oneLinePx);
-  useLayoutEffect(() => {
-    const element = scroller.current!;
-    const measure = (widthPx: number): void =>
-      setHeightPx(widthPx >= oneLineWidthPx ? oneLinePx : twoLinesPx);
-    measure(element.clientWidth);
-    const observer = new ResizeObserver(([entry]) => measure(entry!.contentRect.width));
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, [scroller]);
-  return heightPx;
-}
+import { useLayoutEffect, useRef, type RefObject } from 'react';
+import { changeRowPx as heightPx } from '@/components/ui/change-row';
 
 /** Renders only the visible change rows. In a scrolled list, they keep their place when rows are added above. */
 export function useVirtualRows(scroller: RefObject<HTMLElement | null>, keys: readonly string[]) {
-  const heightPx = useRowHeight(scroller);
   // oxlint-disable-next-line react/incompatible-library -- its functions are called in this render only
   const virtualizer = useVirtualizer({
     count: keys.length,
@@ -32,7 +13,6 @@ export function useVirtualRows(scroller: RefObject<HTMLElement | null>, keys: re
     estimateSize: () => heightPx,
     overscan: 8,
   });
-  useEffect(() => virtualizer.measure(), [virtualizer, heightPx]);
   const previous = useRef(keys);
   useLayoutEffect(() => {
     const element = scroller.current!;
@@ -41,7 +21,7 @@ export function useVirtualRows(scroller: RefObject<HTMLElement | null>, keys: re
     previous.current = keys;
     // A row that is now the first one is a series that continued, and the others did not move with it.
     if (element.scrollTop > 0 && now > 0 && now !== first) element.scrollBy(0, (now - first) * heightPx);
-  }, [scroller, keys, heightPx]);
+  }, [scroller, keys]);
   return {
     heightPx,
     totalPx: keys.length * heightPx,

@@ -34,9 +34,11 @@ export function JobRow({ view, onOpen }: { readonly view: JobView; readonly onOp
       action={action(view)}
       subject={view.copy === null ? view.path : routeOf(view.copy, view.cluster)}
       detail={
-        <span title={detail}>
-          <VisibleText text={detail} />
-        </span>
+        detail !== '' && (
+          <span title={detail} className="truncate">
+            <VisibleText text={detail} />
+          </span>
+        )
       }
       who={<Who view={view} />}
       status={<Status view={view} onOpen={onOpen} />}

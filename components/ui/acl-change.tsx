@@ -2,7 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import type { AclIdentity } from '@/lib/api/acl-change';
-import { allPermissions, diffAcl, isScheme } from '@/lib/api/acl-rules';
+import { allPermissions, diffAcl, isScheme, withSameHashesHidden } from '@/lib/api/acl-rules';
 import type { NodeImage } from '@/lib/api/changes';
 import type { AclEntry, PermissionName } from '@/lib/api/common';
 import { useDisplay } from './display';
@@ -22,16 +22,23 @@ export function useIdentityName(): (identity: AclIdentity, among?: readonly AclI
   };
 }
 
+/** Returns a function that lists permissions for a sentence. */
+export function usePermissionList(): (names: readonly PermissionName[]) => string {
+  const t = useTranslations('acl');
+  const { locale } = useDisplay();
+  return (names) =>
+    names.length === allPermissions.length
+      ? t('all')
+      : new Intl.ListFormat(locale === 'en' ? 'en-GB' : locale).format(
+          names.map((name) => t(`permissionNames.${name}`)),
+        );
+}
+
 /** Says what each entry gains and loses. If there is nothing to compare, or no difference, it lists the entries. */
 export function useAclSentences(before: Side, after: Side): { text: string; identity: string }[] {
   const t = useTranslations('acl');
   const nameOf = useIdentityName();
-  const { locale } = useDisplay();
-  const list = new Intl.ListFormat(locale === 'en' ? 'en-GB' : locale);
-  const named = (names: readonly PermissionName[]): string =>
-    names.length === allPermissions.length
-      ? t('all')
-      : list.format(names.map((name) => t(`permissionNames.${name}`)));
+  const named = usePermissionList();
   const changes = diffAcl(before ?? after ?? [], after ?? before ?? []);
   const isSame = changes.every(({ kind }) => kind === 'same');
   const open = changes.find(({ scheme }) => scheme === 'world')?.after ?? [];
@@ -68,12 +75,6 @@ export function AclChanges({ before, after }: { readonly before: Side; readonly 
 }
 
 export function AclChange({ before, after }: Readonly<Record<'before' | 'after', NodeImage | null>>) {
-  // A hash that only one side hides is not a change.
-  const ids = new Set([before, after].flatMap((image) => image?.acl?.map(({ id }) => id)));
-  const sideOf = (image: NodeImage | null): Side =>
-    image?.acl?.map((entry) => {
-      const id = entry.id.replace(/:.*/, ':x');
-      return entry.scheme === 'digest' && ids.has(id) ? { ...entry, id } : entry;
-    }) ?? null;
-  return <AclChanges before={sideOf(before)} after={sideOf(after)} />;
+  const [old, now] = withSameHashesHidden(before?.acl ?? null, after?.acl ?? null);
+  return <AclChanges before={old} after={now} />;
 }

@@ -6,6 +6,7 @@ import { useTranslations } from 'use-intl';
 import { formatNumber } from '@/lib/base/format';
 import type { Tone } from './badge';
 import type { ChangeAction } from './change-kinds';
+import { ChangePath } from './change-path';
 import { cx } from './cx';
 import { useDisplay } from './display';
 import { Link } from './link';
@@ -16,8 +17,12 @@ import { VisibleText } from './visible-text';
 export interface ChangeRowProps {
   readonly at: number;
   readonly action: ChangeAction;
+  /** The detail says what happened, so the action is only an icon. */
+  readonly isActionImplied?: boolean;
   /** A path, or whatever else was changed. Null in a list about one znode. */
   readonly subject: ReactNode;
+  /** The changed znode, if the subject is its parent. */
+  readonly path?: string;
   /** The number of equal changes that the row represents. */
   readonly repeats?: number;
   /** There may be more repeats than were counted. */
@@ -39,8 +44,8 @@ export interface ChangeRowProps {
   readonly href?: string;
 }
 
-/** A row has one line in a container of at least this width, and two lines in a narrower one. */
-export const oneLineWidthPx = 880;
+/** The height of a row whose texts do not wrap, with the border of its list. */
+export const changeRowPx = 53;
 
 const colors: Readonly<Record<Tone, string>> = {
   neutral: 'text-ink-3',
@@ -50,105 +55,133 @@ const colors: Readonly<Record<Tone, string>> = {
   good: 'text-good-text',
 };
 
-/** With two lines, `::after` is the line break. */
-const layout = cx(
-  'relative flex min-h-13 flex-wrap content-center items-center gap-x-3 px-3 text-sm after:order-4 after:h-0.5 after:basis-full',
-  '@min-[880px]:grid @min-[880px]:min-h-8 @min-[880px]:grid-cols-[144px_160px_minmax(0,1.15fr)_minmax(0,1.2fr)_minmax(0,0.9fr)] @min-[880px]:after:hidden',
-);
-const cell = 'min-w-0 truncate @min-[880px]:order-none';
-const second = 'text-xs text-ink-2 @max-[880px]:empty:hidden';
 /** Links and buttons in a cell stay above the row's own. */
 const controls = '[&_:is(a,button)]:relative';
 
 const isAbsent = (node: ReactNode): boolean => node === undefined || node === null || node === false;
 
-/** The row of every list of changes: Changes, a znode's history, jobs, watches, the timeline and the audit log. */
+/**
+ * The row of every list of changes: Changes, a znode's history, jobs, watches, the timeline and the audit log. In a
+ * narrow container, the author moves to the second line and leaves the first one to the path.
+ */
 export function ChangeRow(props: ChangeRowProps) {
-  const { at, subject, detail, who, status } = props;
-  const wide = '@min-[880px]:col-span-2';
+  const { at, subject, detail, who, status, repeats = 1, hasMore, isActionImplied = false } = props;
+  const { locale } = useDisplay();
+  const hasSubject = !isAbsent(subject);
   return (
-    <div data-change className={cx(layout, (props.onOpen ?? props.href) !== undefined && 'hover:bg-hover')}>
-      {/* An age that does not fit wraps out of sight, instead of being cut. */}
+    <div
+      data-change
+      className={cx(
+        'relative grid min-h-13 grid-cols-[auto_minmax(0,1fr)_auto_auto] content-center items-center px-3 py-1 text-sm',
+        (props.onOpen ?? props.href) !== undefined && 'hover:bg-hover',
+      )}
+    >
+      {/* A date wraps above its time. */}
       <Time
         at={at}
-        className="order-5 h-4 shrink-0 overflow-hidden text-xs text-ink-2 @min-[880px]:order-none"
-        ageClassName="text-ink-3 @max-[520px]:hidden"
+        className="col-1 row-[1/3] mr-3 w-min text-xs text-ink-2 *:first:whitespace-normal @min-[520px]:min-w-18"
+        ageClassName="hidden"
       />
-      <Action {...props} />
-      {!isAbsent(subject) && <Subject {...props} className={isAbsent(detail) ? wide : undefined} />}
-      {(!isAbsent(detail) || isAbsent(subject)) && (
-        <span
-          title={typeof detail === 'string' ? detail : undefined}
-          className={cx(cell, second, controls, 'order-6 flex-1', isAbsent(subject) && wide)}
-        >
-          {detail}
-        </span>
-      )}
-      <span className="contents min-w-0 items-center gap-3 @min-[880px]:flex">
-        <span className={cx(cell, second, controls, 'order-7 @max-[880px]:ml-auto @max-[880px]:max-w-[38%]')}>
-          {who}
-        </span>
-        <span
-          className={cx(
-            'order-3 ml-auto max-w-[45%] shrink-0 truncate text-xs empty:hidden @min-[880px]:order-none @min-[880px]:max-w-full',
-            controls,
-          )}
-        >
-          {status}
-        </span>
+      {hasSubject && <Subject {...props} />}
+      <div
+        className={cx(
+          'col-2 flex min-h-5 min-w-0 items-center gap-1.5 text-xs',
+          hasSubject ? 'row-2' : 'row-[1/3]',
+          props.isNested === true && 'pl-5',
+        )}
+      >
+        <Action {...props} />
+        {repeats > 1 && (
+          <CountChip
+            expanded={props.expanded}
+            onToggle={props.onToggle}
+          >{`×${formatNumber(repeats, locale)}${hasMore === true ? '+' : ''}`}</CountChip>
+        )}
+        {!isAbsent(detail) && (
+          <span
+            title={typeof detail === 'string' ? detail : undefined}
+            className={cx(
+              'flex min-w-0 flex-1 items-center text-ink-2 empty:hidden',
+              !isActionImplied && "before:mr-1.5 before:content-['·'_/_'']",
+              controls,
+            )}
+          >
+            {typeof detail === 'string' ? <span className="truncate">{detail}</span> : detail}
+          </span>
+        )}
+      </div>
+      <span
+        className={cx(
+          'col-3 row-[1/3] ml-3 max-w-[32cqw] truncate text-xs text-ink-2 empty:hidden @max-[520px]:max-w-[26cqw]',
+          hasSubject && '@max-[520px]:row-2',
+          controls,
+        )}
+      >
+        {who}
+      </span>
+      <span className={cx('col-4 row-[1/3] ml-3 max-w-[35cqw] truncate text-xs empty:hidden', controls)}>
+        {status}
       </span>
     </div>
   );
 }
 
-function Subject({ subject, isUndone = false, className }: ChangeRowProps & { readonly className?: string }) {
-  const classes = cx(cell, controls, 'order-2 flex-1', isUndone && 'text-ink-3 line-through', className);
+function Subject({ subject, isUndone = false, isNested = false }: ChangeRowProps) {
+  const classes = cx(
+    'col-2 row-1 min-w-0 truncate leading-5 @max-[520px]:col-[2/4]',
+    controls,
+    isNested && 'pl-5',
+    isUndone && 'text-ink-3 line-through',
+  );
   if (typeof subject !== 'string') return <span className={classes}>{subject}</span>;
   return (
     <span title={subject} className={classes}>
-      {subject.startsWith('/') ? <ReadablePath path={subject} truncate /> : <VisibleText text={subject} />}
+      {!subject.startsWith('/') ? (
+        <VisibleText text={subject} />
+      ) : subject.includes(' → ') ? (
+        <ReadablePath path={subject} truncate />
+      ) : (
+        <ChangePath path={subject} />
+      )}
     </span>
   );
 }
 
-function Action(props: ChangeRowProps) {
-  const { action, subject, repeats = 1, hasMore, expanded, onToggle, isNested = false, onOpen, href } = props;
+function Action({ action, isActionImplied, path, onOpen, href, ...props }: ChangeRowProps) {
   const t = useTranslations('changeRow');
   const readable = useReadablePath();
-  const { locale } = useDisplay();
   const { icon: Icon, label, tone } = action;
+  const subject = path ?? props.subject;
   const words = typeof subject === 'string' && subject.startsWith('/') ? readable(subject) : subject;
   const name = typeof words === 'string' ? t('open', { action: label, subject: words }) : undefined;
+  const look = 'flex max-w-full shrink-0 items-center gap-1.5 text-left';
   // The control's ::before covers the row, so that a click anywhere opens it.
-  const control =
-    'min-w-0 truncate text-left before:absolute before:inset-0 focus-visible:outline-none focus-visible:before:outline-2 focus-visible:before:-outline-offset-2 focus-visible:before:outline-accent-text';
-  return (
-    <span
-      title={label}
-      className={cx(
-        'order-1 flex min-w-0 items-center gap-1.5 @max-[880px]:max-w-[55%] @min-[880px]:order-none',
-        isNested && 'pl-5 text-ink-2',
-      )}
-    >
+  const control = cx(
+    look,
+    'before:absolute before:inset-0 focus-visible:outline-none focus-visible:before:outline-2 focus-visible:before:-outline-offset-2 focus-visible:before:outline-accent-text',
+  );
+  const content = (
+    <>
       <Icon aria-hidden size={14} className={cx('shrink-0', colors[tone])} />
-      {href !== undefined ? (
-        <Link href={href} aria-label={name} className={control}>
-          {label}
-        </Link>
-      ) : onOpen !== undefined ? (
-        <button type="button" aria-label={name} onClick={onOpen} className={control}>
-          {label}
-        </button>
-      ) : (
-        <span className="min-w-0 truncate">{label}</span>
-      )}
-      {repeats > 1 && (
-        <CountChip
-          expanded={expanded}
-          onToggle={onToggle}
-        >{`×${formatNumber(repeats, locale)}${hasMore === true ? '+' : ''}`}</CountChip>
-      )}
-    </span>
+      <span className={isActionImplied === true ? 'sr-only' : 'truncate'}>{label}</span>
+    </>
+  );
+  if (href !== undefined)
+    return (
+      <Link href={href} aria-label={name} className={control}>
+        {content}
+      </Link>
+    );
+  if (onOpen === undefined)
+    return (
+      <span title={label} className={look}>
+        {content}
+      </span>
+    );
+  return (
+    <button type="button" aria-label={name} onClick={onOpen} className={control}>
+      {content}
+    </button>
   );
 }
 
@@ -219,8 +252,11 @@ export function OldNew({ field, before, after, more = 0 }: OldNewProps) {
       className="flex min-w-0 items-center gap-1 font-mono text-xs"
     >
       {field !== undefined && (
-        <span className="max-w-2/5 shrink-0 truncate text-ink-2">
-          <VisibleText text={field} />
+        // The end of a field's name says the most, so it is cut at the start.
+        <span className="min-w-0 shrink-[3] truncate text-left text-ink-2 [direction:rtl]">
+          <bdi dir="ltr" className="after:content-[':']">
+            <VisibleText text={field} />
+          </bdi>
         </span>
       )}
       {before !== undefined && (

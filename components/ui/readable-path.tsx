@@ -1,6 +1,6 @@
 'use client';
 
-import { useCallback, type ClipboardEvent } from 'react';
+import { useCallback, type ClipboardEvent, type ClipboardEventHandler } from 'react';
 import { clockOf } from '@/lib/base/format';
 import {
   checksumAtEnd,
@@ -9,6 +9,7 @@ import {
   readablePath,
   shortenUrls,
   shortPath,
+  type Clock,
 } from '@/lib/base/readable-names';
 import { useDisplay } from './display';
 import { indexOfMatch, NodeName } from './node-name';
@@ -51,17 +52,12 @@ export function ReadablePath({
   const shown = distinctName(path, among, clock);
   const isDecoded = shown !== path;
   const checksum = isDecoded ? (checksumAtEnd.exec(shown)?.[0].length ?? 0) : 0;
-  const whole = (): string =>
-    path
-      .split('/')
-      .map((name) => readableName(name, clock))
-      .join('/');
-  const stored = isDecoded ? { title: `${whole()}\n${path}`, onCopy: copier(path) } : {};
+  const stored = isDecoded ? storedProps(path, clock) : {};
   if (truncate) {
     // A name that stays encoded must be compared with the stored names.
     const others = shown === shortPath(path, clock) ? among.map((other) => shortPath(other, clock)) : among;
     // A match that the short name omits is added before the checksum.
-    const source = indexOfMatch(shown, match) < 0 ? `${whole()}\n${path}` : '';
+    const source = indexOfMatch(shown, match) < 0 ? storedProps(path, clock).title : '';
     const at = indexOfMatch(source, match);
     const omitted = source !== '' && at >= 0 ? ` …${source.slice(at, at + match.length)}` : '';
     const end = shown.length - checksum;
@@ -75,6 +71,15 @@ export function ReadablePath({
       <VisibleText text={shown} />
     </span>
   );
+}
+
+/** Returns the tooltip and the copy handler of a path that is not shown as it is stored. */
+export function storedProps(
+  path: string,
+  clock: Clock,
+): { title: string; onCopy: ClipboardEventHandler<HTMLElement> } {
+  const names = path.split('/').map((name) => readableName(name, clock));
+  return { title: `${names.join('/')}\n${path}`, onCopy: copier(path) };
 }
 
 /** A short name is useless in a command or a configuration, so a selection of all of it copies the stored text. */

@@ -151,6 +151,20 @@ export function diffAcl(before: readonly AclEntry[], after: readonly AclEntry[])
   return changes;
 }
 
+/** A hash that only one side hides is not a change, so this hides it on both. */
+export function withSameHashesHidden<Acl extends readonly AclEntry[] | null>(
+  before: Acl,
+  after: Acl,
+): [Acl, Acl] {
+  const ids = new Set([before, after].flatMap((acl) => acl?.map(({ id }) => id)));
+  const hide = (acl: Acl): Acl =>
+    (acl?.map((entry) => {
+      const id = entry.id.replace(/:.*/, ':x');
+      return entry.scheme === 'digest' && ids.has(id) ? { ...entry, id } : entry;
+    }) ?? null) as Acl;
+  return [hide(before), hide(after)];
+}
+
 /** `cdrwa` in ZooKeeper's order of letters. */
 export function permissionLetters(permissions: readonly PermissionName[]): string {
   const letters: readonly (readonly [PermissionName, string])[] = [

@@ -212,10 +212,12 @@ export const previewsQuery = z.object({
     .optional(),
 });
 
+const { permissions } = aclEntry.shape;
+
 /** One line about a change of a value or an ACL. Long texts are shortened. */
 export const changePreview = z.object({
   id: z.int(),
-  /** The first field that differs, in JSON or properties. `more` counts the other ones. */
+  /** The first field that differs, in JSON, YAML or properties. `more` counts the other ones. */
   field: z.string().optional(),
   more: z.int().optional(),
   before: z.string().optional(),
@@ -224,6 +226,17 @@ export const changePreview = z.object({
   omitted: z.enum(['tooLarge', 'noAuth', 'masked', 'same']).optional(),
   /** The history lacks the old value of a write, or both values. */
   unknown: z.enum(['old', 'both']).optional(),
+  /** The permissions that identities lost and gained. A digest has no hash. `more` counts the unlisted identities. */
+  acl: z
+    .object({
+      changes: z.array(
+        aclEntry.omit({ permissions: true }).extend({ lost: permissions, gained: permissions }),
+      ),
+      more: z.int(),
+      /** The permissions that everyone has after the change. */
+      open: permissions,
+    })
+    .optional(),
 });
 export type ChangePreview = z.infer<typeof changePreview>;
 /** Has no entry for an unknown or hidden change, or for one without a value. */

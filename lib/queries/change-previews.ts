@@ -43,14 +43,15 @@ function readPreview(cluster: string, id: number, signal: AbortSignal): Promise<
   });
 }
 
-/** A row of repeats keeps the preview of its previous change until the next one has loaded. */
-export function useChangePreview(cluster: string, id: number): ChangePreview | null {
+/** A row of repeats keeps the preview of its previous change until the next one has loaded. A null id loads nothing. */
+export function useChangePreview(cluster: string, id: number | null): ChangePreview | null {
   const { data } = useQuery({
     queryKey: apiKey('GET clusters/[cluster]/changes/previews', { cluster, query: { ids: String(id) } }),
-    queryFn: ({ signal }) => readPreview(cluster, id, signal),
+    queryFn: ({ signal }) => readPreview(cluster, id!, signal),
+    enabled: id !== null,
     staleTime: Infinity,
     gcTime: 60_000,
     placeholderData: keepPreviousData,
   });
-  return data ?? null;
+  return id === null ? null : (data ?? null);
 }

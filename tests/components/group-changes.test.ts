@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { countOf, groupChanges } from '@/components/changes/group-changes';
-import { madeItem, type ChangeItem } from '@/components/changes/merge';
+import { madeItem, type ChangeItem } from '@/components/change-row/change-item';
+import { countOf, groupChanges } from '@/components/change-row/group-changes';
 import { pauseMaxMs, repeatsMin } from '@/lib/api/change-groups';
 import type { ChangeRow } from '@/lib/api/changes';
 

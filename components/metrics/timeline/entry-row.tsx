@@ -3,9 +3,11 @@
 import { ChartLine, ChevronDown, ChevronRight, Pencil, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { ChangeEffect } from '@/components/change-row/change-detail';
+import { usePreviewWords } from '@/components/change-row/use-preview-words';
 import { ClientName } from '@/components/clients/client-name';
 import { IconButton } from '@/components/ui/button';
-import { ChangeRow, ChangeRows, OldNew } from '@/components/ui/change-row';
+import { ChangeRow, ChangeRows } from '@/components/ui/change-row';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { useReadableText } from '@/components/ui/readable-path';
@@ -71,7 +73,7 @@ export function pageOfEntry(cluster: string, entry: TimelineEntry): string | und
 }
 
 /** Sentences wrap, unlike the paths and values in other lists of changes. */
-const wrapped = 'block py-1 whitespace-pre-wrap wrap-anywhere';
+const wrapped = 'block min-w-0 whitespace-pre-wrap wrap-anywhere';
 
 function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: TimelineEntry }) {
   const t = useTranslations('timeline');
@@ -95,10 +97,7 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
     kind === 'change' && entry.change.outcome === 'done' && ['set', 'acl'].includes(entry.change.kind);
   return (
     <>
-      <div
-        data-at={at}
-        className={cx('@max-[880px]:*:pb-1.5', Math.round(at) === pinnedAt && 'bg-accent-soft')}
-      >
+      <div data-at={at} className={cx(Math.round(at) === pinnedAt && 'bg-accent-soft')}>
         <ChangeRow
           at={at}
           action={action}
@@ -117,7 +116,7 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
           detail={
             (hasValues || details !== '') && (
               <span className={wrapped}>
-                {hasValues && <ValueChange cluster={cluster} id={entry.change.id} />}
+                {hasValues && <ValueChange cluster={cluster} id={entry.change.id} kind={entry.change.kind} />}
                 {details}
               </span>
             )
@@ -177,7 +176,14 @@ function Author(props: {
   return <ClientName cluster={cluster} session={session} address={client} user={user} />;
 }
 
-function ValueChange({ cluster, id }: { readonly cluster: string; readonly id: number }) {
-  const { field, before, after, more } = useChangePreview(cluster, id) ?? {};
-  return <OldNew field={field} before={before} after={after} more={more} />;
+function ValueChange({
+  cluster,
+  id,
+  kind,
+}: {
+  readonly cluster: string;
+  readonly id: number;
+  readonly kind: string;
+}) {
+  return <ChangeEffect words={usePreviewWords()(kind, useChangePreview(cluster, id))} />;
 }

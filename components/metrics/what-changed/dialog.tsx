@@ -135,7 +135,7 @@ function Events({ cluster, from, to }: Lookback) {
       {(entry) => {
         const { action, subject, detail, who } = textOf(entry);
         const wrapped = (
-          <span className="block py-1 whitespace-normal wrap-anywhere">
+          <span className="block whitespace-normal wrap-anywhere">
             <VisibleText text={readableText(subject)} />
           </span>
         );

@@ -3,6 +3,13 @@ export const changeRow = {
   expand: 'Show each change',
   collapse: 'Collapse',
   more: '+{count, number} more',
+  joined: 'joined',
+  left: 'left',
+  acl: {
+    gained: '{who} gained {what}',
+    lost: '{who} lost {what}',
+    lostButOpen: '{who} lost {what}, but everyone has {kept}',
+  },
   kinds: {
     create: 'Created',
     createPath: 'Created path',

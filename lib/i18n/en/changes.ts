@@ -22,7 +22,15 @@ export const changes = {
     sessionEnded: 'Its session ended',
     notBefore: 'at {from} or later',
     between: 'between {from} and {to}',
-    thinned: '{count, plural, one {# earlier write} other {# earlier writes}} not kept',
+    merged: '{count, plural, one {# more write} other {# more writes}} merged',
+    mergedWhy:
+      '{count, plural, one {# more write} other {# more writes}} happened in quick succession. The history does not have the values in between.',
+    unknown: {
+      old: 'Old value unknown',
+      both: 'Old and new value unknown',
+      value: 'Value unknown',
+      acl: 'Old ACL unknown',
+    },
     version: 'Version {version}',
     children: '{count, plural, one {# child} other {# children}}',
     folded: '{count, number} more at the same time',
@@ -41,6 +49,10 @@ export const changes = {
   },
   gaps: {
     recorder: 'Not recorded from {from} to {to}',
+    subtree: 'Not recorded from {from} to {to} in {path}',
+    compared: 'Net changes are listed',
+    brief:
+      '{count, plural, one {# change of the children of {path} was} other {# changes of the children of {path} were}} too brief to be seen',
     replaced:
       'The tree was replaced between {from} and {to}: the ensemble was recovered, or its members lost their data',
     resume: 'Some changes are missing, because the connection was lost',

@@ -6,6 +6,13 @@ export const changeRow: Translation<typeof source> = {
   expand: '展开每项变更',
   collapse: '收起',
   more: '另有 {count, number} 处',
+  joined: '已加入',
+  left: '已离开',
+  acl: {
+    gained: '{who}：获得了{what}权限',
+    lost: '{who}：失去了{what}权限',
+    lostButOpen: '{who}：失去了{what}权限，但所有人都有“{kept}”权限',
+  },
   kinds: {
     create: '创建',
     createPath: '创建路径',

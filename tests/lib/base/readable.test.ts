@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { previewOf } from '@/components/changes/preview';
+import { previewOf } from '@/components/change-row/preview';
 import { shapeOf } from '@/components/node/value/open-value';
 import { isReadable } from '@/lib/base/readable';
 

@@ -1,6 +1,7 @@
 import 'server-only';
-import { permissionLetters } from '@/lib/api/acl-rules';
+import { allPermissions, diffAcl, permissionLetters, withSameHashesHidden } from '@/lib/api/acl-rules';
 import type { ChangePreview, ChangeRow, NodeImage, PreviewsResponse } from '@/lib/api/changes';
+import type { AclEntry, PermissionName } from '@/lib/api/common';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { makerOf } from '@/lib/data/history/change-ids';
 import type { ReadChange } from '@/lib/data/history/reader';
@@ -23,12 +24,16 @@ import { isRecorded } from './undo';
 
 /** About the size from which the journal compresses a value. */
 const valueBytesMax = 48_000;
+const identitiesMax = 4;
+const idLengthMax = 200;
 
 type Preview = Omit<ChangePreview, 'id'>;
 
 interface Found {
   readonly row: ChangeRow | null;
   readonly isLarge: boolean;
+  /** What is known to be missing without loading the images. */
+  readonly missing?: Pick<Preview, 'unknown'>;
   readonly load: () => JournalEntry | null;
 }
 
@@ -49,14 +54,32 @@ function finder(cluster: ClusterSettings): (id: number) => Found | null {
     const isLarge = [change.before, change.after].some(
       (side) => (side?.stat.dataLength ?? 0) > valueBytesMax,
     );
-    return { row: rowOf(cluster, change), isLarge, load: () => keptChangeOf(cluster, change) };
+    const row = rowOf(cluster, change);
+    const missing = row === null ? {} : unknownOf(row.kind, change.before, change.after);
+    return { row, isLarge, missing, load: () => keptChangeOf(cluster, change) };
   };
 }
 
 const aclLines = ({ acl }: NodeImage): string[] =>
   (acl ?? []).map(({ scheme, id, permissions }) => `${permissionLetters(permissions)} ${scheme}:${id}`);
 
-/** Shows the first removed and the first added entry. */
+const without = (names: readonly PermissionName[], except: readonly PermissionName[]): PermissionName[] =>
+  allPermissions.filter((name) => names.includes(name) && !except.includes(name));
+
+function permissionChanges(before: AclEntry[], after: AclEntry[]): Preview['acl'] {
+  const all = diffAcl(...withSameHashesHidden(before, after));
+  const changed = all.filter(({ kind }) => kind !== 'same');
+  if (changed.length === 0) return undefined;
+  const changes = changed.slice(0, identitiesMax).map(({ scheme, id, before: old, after: now }) => {
+    const name = scheme === 'digest' ? id.replace(/:.*/s, '') : id;
+    const shown = name.length > idLengthMax ? `${name.slice(0, idLengthMax)}…` : name;
+    return { scheme, id: shown, lost: without(old, now), gained: without(now, old) };
+  });
+  const open = without(all.find(({ scheme }) => scheme === 'world')?.after ?? [], []);
+  return { changes, more: changed.length - changes.length, open };
+}
+
+/** `before` and `after` are the first removed and the first added entry. */
 function aclPreview(before: NodeImage, after: NodeImage): Preview {
   if (before.acl === null || after.acl === null) return { omitted: 'noAuth' };
   const [old, now] = [aclLines(before), aclLines(after)];
@@ -67,13 +90,27 @@ function aclPreview(before: NodeImage, after: NodeImage): Preview {
   const [from, to] = [removed, added].map(([line]) =>
     line === undefined ? undefined : Buffer.from(line.replace(/^(\S+ digest:[^:]*):.*/, '$1')),
   );
-  return { ...valuePreview(from, to), ...(more > 0 && { more }) };
+  const acl = permissionChanges(before.acl, after.acl);
+  return { ...valuePreview(from, to), ...(more > 0 && { more }), ...(acl && { acl }) };
 }
 
 const bytesOf = (image: NodeImage | null): Buffer | null | undefined =>
   image === null ? undefined : image.data === null ? null : Buffer.from(image.data, 'base64');
 
+/** A missing image means that there was no znode, except on a side where this kind of change requires one. */
+function unknownOf(kind: ChangeRow['kind'], before: unknown, after: unknown): Pick<Preview, 'unknown'> {
+  const isWrite = kind === 'set' || kind === 'acl';
+  if ((isWrite || kind === 'create') && !after) return { unknown: 'both' };
+  return (isWrite || kind === 'delete') && !before ? { unknown: 'old' } : {};
+}
+
 function previewOf({ kind }: ChangeRow, before: NodeImage | null, after: NodeImage | null): Preview | null {
+  const { unknown } = unknownOf(kind, before, after);
+  if (unknown !== undefined) {
+    if (kind !== 'set' || after === null) return { unknown };
+    const omitted = after.dataOmitted;
+    return { unknown, ...(omitted === null ? valuePreview(undefined, bytesOf(after)) : { omitted }) };
+  }
   if (kind === 'acl') return before && after && aclPreview(before, after);
   const omitted = before?.dataOmitted ?? after?.dataOmitted ?? null;
   if (omitted !== null) return { omitted };
@@ -91,8 +128,9 @@ async function gatedPreview(
   found: Found,
 ): Promise<Preview | null> {
   const row = found.row && visibleChange(cluster.id, found.row);
-  if (row === null || (row.outcome !== 'done' && row.recorded?.uncertain !== true)) return null;
-  if (found.isLarge) return row.kind === 'acl' ? null : { omitted: 'tooLarge' };
+  if (row === null || row.kind === 'gap' || (row.outcome !== 'done' && row.recorded?.uncertain !== true))
+    return null;
+  if (found.isLarge) return row.kind === 'acl' ? null : { omitted: 'tooLarge', ...found.missing };
   const entry = found.load();
   if (entry === null) return null;
   const origin = isRecorded(entry)

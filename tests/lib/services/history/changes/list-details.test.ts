@@ -7,6 +7,7 @@ import * as data from '@/app/api/clusters/[cluster]/data/route';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
+import { allPermissions } from '@/lib/api/acl-rules';
 import type { ChangePreview, ChangeRow } from '@/lib/api/changes';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { callRoute, cluster } from '../../../../support/console-host';
@@ -81,7 +82,14 @@ beforeEach(async () => {
 
 test('a preview shows the changed field or ACL entry and omits large values', async () => {
   expect(await previewOf('/orders/db', ann)).toEqual({ field: 'pool', before: '5', after: '20' });
-  expect(await previewOf('/acl')).toEqual({ after: '--r-- digest:alice' });
+  expect(await previewOf('/acl')).toEqual({
+    after: '--r-- digest:alice',
+    acl: {
+      changes: [{ scheme: 'digest', id: 'alice', lost: [], gained: ['READ'] }],
+      more: 0,
+      open: allPermissions,
+    },
+  });
   expect(await previewOf('/orders/large')).toEqual({ omitted: 'tooLarge' });
   await writeOwn('blue', 0);
   expect(await previewOf('/own')).toEqual({ before: 'null', after: 'blue' });

@@ -1,7 +1,7 @@
 import { patternOf, pauseMaxMs, repeatsMin } from '@/lib/api/change-groups';
 import { secondMs } from '@/lib/base/duration';
 import { parentPath } from '@/lib/protocol/path';
-import { kindOfEvent, type ChangeItem } from './merge';
+import { kindOfEvent, type ChangeItem } from './change-item';
 
 /** Groups repeated changes, and the deletions of a subtree, which clients make one znode at a time. Pure. */
 
@@ -154,6 +154,10 @@ export interface LoadedChanges {
 const thinnedOf = (item: ChangeItem): number =>
   item.kind === 'made' ? (item.change.recorded?.thinned ?? 0) : 0;
 
+/** Returns the number of writes that were merged into the changes of a group. */
+export const mergedOf = ({ items }: ChangeGroup): number =>
+  items.reduce((sum, item) => sum + thinnedOf(item), 0);
+
 /** The history keeps some writes of every session, so the dropped ones are this author's if there is no other. */
 function isOnlyWriter(
   { items: [first], subject }: ChangeGroup,
@@ -172,7 +176,8 @@ function isOnlyWriter(
 export function countOf(group: ChangeGroup, loaded: LoadedChanges): { repeats: number; hasMore: boolean } {
   const { kind, items } = group;
   if (kind === 'single') return { repeats: 1, hasMore: false };
-  const thinned = items.reduce((sum, item) => sum + thinnedOf(item), 0);
+  // The writes that were merged into a creation are not further creations.
+  const thinned = factsOf(items[0])?.kind === 'set' ? mergedOf(group) : 0;
   if (thinned > 0 && !isOnlyWriter(group, loaded)) return { repeats: items.length, hasMore: true };
   // A subtree is deleted at once, so it is complete unless its oldest deletion is at the end of the list.
   const reachMs = kind === 'repeats' ? pauseMaxMs.repeats : secondMs;

@@ -1,0 +1,71 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { useChangeAction } from '@/components/ui/change-kinds';
+import { ChangeRow, CountChip } from '@/components/ui/change-row';
+import { EventAuthor } from './change-author';
+import { EventDetail } from './change-detail';
+import { UndoneLink } from './change-status';
+import { countOf, mergedOf, type ChangeGroup, type LoadedChanges } from './group-changes';
+import { GapRow, RecordedChangeRow, WithActions, type RecordedChangeRowProps } from './recorded-change-row';
+
+type Passed = 'expanded' | 'onToggle' | 'isNested' | 'onOpen' | 'href' | 'status' | 'without' | 'actions';
+
+export interface GroupRowProps extends Pick<RecordedChangeRowProps, 'cluster' | Passed> {
+  readonly group: ChangeGroup;
+  readonly loaded: LoadedChanges;
+}
+
+/** Shows a change, or a group by its newest change. */
+export function GroupRow({ cluster, group, loaded, without, actions, ...row }: GroupRowProps) {
+  const t = useTranslations('changes');
+  const actionOf = useChangeAction();
+  const [item] = group.items;
+  if (item.kind === 'gap') {
+    const { reason, count = null } = item.row.gap;
+    const cause = t(`gaps.${reason}`);
+    return <GapRow text={count === null ? cause : `${cause} · ${t('gaps.count', { count })}`} />;
+  }
+  const count = countOf(group, loaded);
+  const subject = without === 'subject' ? null : group.subject;
+  const subtree = group.kind === 'subtree' && {
+    action: actionOf('deleteTree'),
+    isActionImplied: false,
+    subject,
+    detail: (
+      <span className="flex min-w-0 items-center gap-2">
+        <CountChip expanded={row.expanded} onToggle={row.onToggle}>
+          {t(count.hasMore ? 'detail.znodesOrMore' : 'detail.znodes', { count: count.repeats })}
+        </CountChip>
+        {item.kind === 'made' && <UndoneLink cluster={cluster} change={item.change} />}
+      </span>
+    ),
+  };
+  if (item.kind === 'made')
+    return (
+      <RecordedChangeRow
+        {...{ ...row, cluster, without, actions }}
+        {...(!subtree && count)}
+        change={item.change}
+        merged={mergedOf(group)}
+        ofGroup={subtree || (group.subject === item.change.path ? undefined : { subject })}
+      />
+    );
+  return (
+    <ChangeRow
+      {...row}
+      at={item.at}
+      action={actionOf(item.row.event.kind)}
+      subject={subject}
+      detail={<EventDetail row={item.row} />}
+      who={
+        without !== 'who' && (
+          <WithActions actions={actions}>
+            <EventAuthor cluster={cluster} row={item.row} />
+          </WithActions>
+        )
+      }
+      {...(subtree || count)}
+    />
+  );
+}
