@@ -12,6 +12,9 @@ function address(cluster: string, page: string, query: PageQuery = {}): string {
 
 export const targetsPage = (cluster: string): string => address(cluster, 'alerts', { tab: 'targets' });
 
+/** Its recipients may have no such watch, so this is the Changes page. */
+export const watchPage = (cluster: string, path: string): string => address(cluster, 'changes', { path });
+
 /** Returns the page with the evidence for a problem. */
 export function problemPage(cluster: string, { kind, member, origin, words }: Problem): string {
   const { page, query } = problemKinds[kind];

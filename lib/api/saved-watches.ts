@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { changePreview, changeRow } from './changes';
-import { base64, epochMs, hexId, znodePath } from './common';
+import { aclEntry, base64, epochMs, hexId, znodePath } from './common';
 import { changesPageMax } from './limits';
 import { watchLimits, watchScopes } from './watch-modes';
 
@@ -35,6 +35,8 @@ export const savedWatch = z.object({
   pause: z.object({ from: epochMs, to: epochMs.nullable() }).nullable(),
   /** The znodes that it covers, including its own. Null if they are not counted, as with a recorder. */
   znodes: z.int().nullable(),
+  /** The znodes within it that an ACL hides from the console. Their changes and their descendants are not reported. */
+  unreadable: z.int(),
   /**
    * Set if it is above a limit. Beyond that limit, it lacks the `oldValues` and the net changes of gaps, or with
    * one-time watches the `changes` themselves. With `isShared`, all watches of the cluster have reached the limit.
@@ -50,7 +52,7 @@ export const savedWatch = z.object({
   /** The user has read the changes up to this id, and last did so at `seenAt`. */
   seen: z.int(),
   seenAt: epochMs.nullable(),
-  /** Counted up to 100. Merged changes count once. */
+  /** Counted up to 100. */
   unread: z.int(),
 });
 export type SavedWatch = z.infer<typeof savedWatch>;
@@ -113,7 +115,7 @@ export const watchedChangesResponse = z.object({
 });
 export type WatchedChangesResponse = z.infer<typeof watchedChangesResponse>;
 
-/** GET /changes/stream sends `ready`, and then `change` and `gap`. It resumes with Last-Event-ID. */
+/** GET /changes/stream sends `ready` with the states of its watches, then `change`, `gap` and `state`. It resumes with Last-Event-ID. */
 export const changeStreamQuery = z.object({
   path: znodePath.describe('Repeat it for up to 100 paths'),
   mode: scope.default('subtree'),
@@ -126,6 +128,8 @@ export const streamedValue = z.object({
   base64: base64.optional(),
   omitted: z.enum(['tooLarge', 'noAuth', 'masked', 'unknown']).optional(),
   version: z.int().nullable(),
+  /** Only in a change of the ACL. Null if it is hidden. */
+  acl: z.array(aclEntry).nullable().optional(),
 });
 export type StreamedValue = z.infer<typeof streamedValue>;
 

@@ -16,6 +16,10 @@ export const watchLimits = {
   watches: 100,
   /** Different paths and modes of all users and scripts in a cluster. */
   clusterWatches: 1_000,
+  pathLength: 4_096,
+  /** Open streams of scripts in a cluster, and their different paths within an hour. */
+  streams: 200,
+  scriptWatches: 500,
   /** Without a recorder, old values are kept for this many znodes and bytes of one watch, and of all in a cluster. */
   znodes: 20_000,
   bytes: 64 * 2 ** 20,

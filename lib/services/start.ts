@@ -17,7 +17,9 @@ import { settleJobsOnEachSession } from '@/lib/services/bulk/jobs/unanswered/set
 import { startRestoringSceneValue } from '@/lib/services/entry/sample/borrowed-value';
 import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
 import { startElectionWatches } from '@/lib/services/ensemble/elections/election-watch';
-import { startRecorders } from '@/lib/services/history/recorder/recorder';
+import { startRecorders } from '@/lib/services/history/recorder/control';
+import { startWatches } from '@/lib/services/history/watches/cluster-watches';
+import { startWatchMessages } from '@/lib/services/health/alerts/watch-messages';
 import { recoveryBuilds } from '@/lib/services/history/restore/builds';
 import { startLearningLimits } from '@/lib/services/core/probes/member-limits';
 import { startRecordingProblems } from '@/lib/services/health/timeline/problem-recorder';
@@ -58,6 +60,8 @@ const starts: readonly (() => unknown)[] = [
   startForwarding,
   uploads,
   startRecorders,
+  startWatches,
+  startWatchMessages,
   recoveryBuilds,
   scanSnapshotsDirectly,
   startLenses,

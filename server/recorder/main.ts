@@ -70,6 +70,7 @@ async function start(settings: RecorderSettings): Promise<Recorder> {
     failed: fail,
     nowMs: Date.now,
     settledMs,
+    written: () => sendToConsole({ type: 'written' }),
   });
   await recorder.start();
   watch = (message) => reporter.watch(message, database.lastApplied, recorder.status().phase === 'level');

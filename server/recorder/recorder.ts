@@ -37,6 +37,9 @@ import { storageSettings, tickMs, tlsSettings, zabSettings } from './fixed-setti
 /** The limit on received but unapplied data. Above it, the recorder disconnects from the leader. */
 const queuedBytesMax = 64 << 20;
 const writeEveryMs = 200;
+/** Users' watches wait for each change, so it is written soon, though not sooner than this after the last one. */
+const promptGapMs = 80;
+const promptMs = 5;
 const tidyEveryMs = 10_000;
 const retryMsMin = 500;
 const retryMsMax = 30_000;
@@ -58,6 +61,8 @@ export interface RecorderParts {
   /** The clock for measuring lag. Defaults to `performance.now`. */
   readonly monotonicMs?: () => number;
   readonly failed: (error: Error) => void;
+  /** Called when the history has new changes. */
+  readonly written?: () => void;
 }
 
 export class Recorder {
@@ -75,6 +80,9 @@ export class Recorder {
   private retryMs = retryMsMin;
   private retry: NodeJS.Timeout | undefined;
   private isStopping = false;
+  private prompt: NodeJS.Timeout | null = null;
+  private promptedMs = -Infinity;
+  private writtenId = 0;
   private readonly timers: NodeJS.Timeout[] = [];
   private readonly transport: SocketTransport;
   private readonly network: SocketNetwork;
@@ -135,6 +143,24 @@ export class Recorder {
   private flush(): void {
     this.applier.flush();
     this.spans.writeEnd((write) => this.parts.storage.log.whenSynced(() => this.attempt(write)));
+    this.reportWritten();
+  }
+
+  private flushSoon(): void {
+    this.prompt ??= setTimeout(
+      () => {
+        this.prompt = null;
+        this.promptedMs = performance.now();
+        if (!this.isStopping) this.attempt(() => this.flush());
+      },
+      Math.max(promptMs, this.promptedMs + promptGapMs - performance.now()),
+    );
+  }
+
+  private reportWritten(): void {
+    const { writer, written } = this.parts;
+    if (writer.newestId !== this.writtenId) written?.();
+    this.writtenId = writer.newestId;
   }
 
   private tidy(): void {
@@ -300,6 +326,7 @@ export class Recorder {
 
   private received(payload: Buffer): void {
     this.applier.push(payload);
+    if (this.phase === 'level') this.flushSoon();
     const limit = this.parts.settings.queuedBytesMax ?? queuedBytesMax;
     if (this.applier.queuedBytes <= limit || this.phase === 'behind') return;
     this.parts.warn('The recorder is disconnecting from the leader until it has written what it received.');

@@ -43,6 +43,7 @@ export const boundedPer: Readonly<Record<string, string>> = {
   problems: 'cluster',
   terms: 'cluster',
   usageSummaries: 'cluster',
+  watches: 'cluster',
 };
 
 export function tablesOf(db: Db): string[] {

@@ -11,7 +11,7 @@ import { openAcl, type Acl } from '@/lib/protocol/data';
 import { isDescendant } from '@/lib/protocol/path';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { findCluster } from '@/lib/services/core/clusters/find';
-import { setRecorder } from '@/lib/services/history/recorder/recorder';
+import { setRecorder } from '@/lib/services/history/recorder/control';
 import { Random } from '../sim/random';
 import { AclWorld, aclWorldFlags, digestOf, isAllowed, logins } from '../support/acl-world';
 import { connectTo } from '../support/connect';

@@ -4,7 +4,7 @@ import type { AclScanView } from '@/lib/api/acl-scans';
 import { openAcl } from '@/lib/protocol/data';
 import { parentPath } from '@/lib/protocol/path';
 import { findCluster } from '@/lib/services/core/clusters/find';
-import { setRecorder } from '@/lib/services/history/recorder/recorder';
+import { setRecorder } from '@/lib/services/history/recorder/control';
 import { AclWorld, aclWorldFlags, digestOf, isAllowed, logins, scanAcls } from '../support/acl-world';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';

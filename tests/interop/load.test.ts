@@ -10,7 +10,7 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
 import { clusterSessions } from '@/lib/services/ensemble/sessions/session-reading';
 import { startCollectingLoad } from '@/lib/services/health/load/collector';
-import { setRecorder } from '@/lib/services/history/recorder/recorder';
+import { setRecorder } from '@/lib/services/history/recorder/control';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { MixedEnsemble } from '../support/ensemble-members';
 import { HostClient, loop } from '../support/host-client';

@@ -22,7 +22,7 @@ import { digestId } from '@/lib/services/core/acls/digest';
 import { treeReader } from '@/lib/services/core/clusters/walk';
 import { notHidden } from '@/lib/services/core/redaction/gate';
 import { openTree } from '@/lib/services/core/trees/source';
-import { setRecorder } from '@/lib/services/history/recorder/recorder';
+import { setRecorder } from '@/lib/services/history/recorder/control';
 import { Random } from '../sim/random';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { MixedEnsemble } from '../support/ensemble-members';

@@ -30,7 +30,7 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'bulk/jobs/upcoming-items',
     'core/journal/image',
     'core/journal/observe',
-    'history/recorder/watch-recorder',
+    'history/recorder/watching/watch-reads',
   ],
   'They make plans, whose items leave through JobGate': [
     'bulk/jobs/plan-change',
@@ -46,7 +46,7 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'core/trees/copy-access',
     'history/changes/own-rows',
     'history/changes/undo-counters',
-    'history/recorder/denied-root',
+    'history/recorder/watching/denied-root',
     'bulk/jobs/jobs',
     'bulk/jobs/moves/job-pairs',
     'bulk/jobs/only-copies',

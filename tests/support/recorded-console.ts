@@ -3,7 +3,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import type { AccessSettings } from '@/lib/config/access-settings';
 import { openAcl } from '@/lib/protocol/data';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
-import { setRecorder } from '@/lib/services/history/recorder/recorder';
+import { setRecorder } from '@/lib/services/history/recorder/control';
 import { cluster, startServices, type HostOptions, type ServicesHost } from './console-host';
 import { MixedEnsemble } from './ensemble-members';
 import type { ServerKind } from './member';

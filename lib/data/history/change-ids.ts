@@ -21,6 +21,9 @@ export function firstIdAt(atMs: number): number {
   return Math.floor(atMs) * perMs;
 }
 
+/** The earliest time at which a change with this id can have been recorded. */
+export const timeOfId = (id: number): number => Math.floor(id / perMs);
+
 /** Far above every sequential id, and far below every time-based id. */
 const sequentialMax = 2 ** 48;
 

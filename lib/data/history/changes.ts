@@ -6,7 +6,8 @@ import type { Acl, Stat } from '@/lib/protocol/data';
  * - `sessionEnd`: an ephemeral znode was deleted with its session.
  * - `gap`: nothing was recorded from `sinceMs` to `atMs`. If its `before` is null, the trees at both times were
  *   compared, and the preceding changes with the same `sinceMs` are all the differences. If it is undefined, the
- *   changes in the gap are unknown.
+ *   changes in the gap are unknown. A gap with another path than `/` concerns only the watches of that znode. If it has
+ *   a `thinned` count, that many changes of the znode's children were too brief for a one-time watch.
  */
 export const recordedKinds = ['create', 'set', 'acl', 'delete', 'sessionEnd', 'gap'] as const;
 export type RecordedKind = (typeof recordedKinds)[number];

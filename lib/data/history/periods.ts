@@ -28,7 +28,8 @@ export const periodsTable = `CREATE TABLE periods (
 ) WITHOUT ROWID;`;
 
 /** ZooKeeper allows no line break in a path. */
-export const watchedRoots = ({ detail }: Period): string[] => (detail ?? '/').split('\n');
+export const watchedRoots = ({ detail }: Period): string[] =>
+  detail === '' ? [] : (detail ?? '/').split('\n');
 
 function either(pick: typeof Math.min, one: number | null, other: number | null): number | null {
   return one === null || other === null ? (one ?? other) : pick(one, other);

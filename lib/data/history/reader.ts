@@ -1,7 +1,15 @@
 import { existsSync } from 'node:fs';
-import { isWithin, parentPath } from '@/lib/protocol/path';
+import { isDescendant, isWithin, parentPath } from '@/lib/protocol/path';
 import { DamagedBlockError, imageOf } from './block';
-import { recordedKinds, type ZnodeImage, type RecordedKind, type StoredChange } from './changes';
+import { nextChangeId } from './change-ids';
+import {
+  recordedKinds,
+  type ZnodeImage,
+  type RecordedKind,
+  type StoredChange,
+  type StoredImage,
+} from './changes';
+import { lacksValue, type MemoryValues } from './memory-values';
 import { Periods, type Period, type PeriodKind } from './periods';
 import { descendantLookupKey, childrenLookupKey, ownLookupKey, sessionLookupKey } from './lookup-keys';
 import { kindsMask, Segment, type WholeBlock } from './segment';
@@ -12,6 +20,15 @@ import { listSegments } from './segments';
  * other work and stop early.
  */
 
+/** A znode with its descendants down to a depth: 0, 1 or Infinity. */
+export interface HistoryRoot {
+  readonly path: string;
+  readonly depth: number;
+}
+
+export const reaches = ({ path: root, depth }: HistoryRoot, path: string): boolean =>
+  path === root || (depth > 1 ? isDescendant(path, root) : depth === 1 && parentPath(path) === root);
+
 export interface HistoryQuery {
   /** An absolute path, without any chroot. */
   readonly path?: string;
@@ -19,6 +36,8 @@ export interface HistoryQuery {
   readonly scope?: 'own' | 'below' | 'children';
   /** Instead of `path`: selects changes of these znodes and of their child lists. */
   readonly znodes?: ReadonlySet<string>;
+  /** Instead of `path`: selects the changes within these, and those of `/`, where gaps are. It may select more. */
+  readonly roots?: readonly HistoryRoot[];
   readonly sessions?: readonly bigint[];
   readonly kinds?: readonly RecordedKind[];
   readonly fromMs?: number;
@@ -26,15 +45,18 @@ export interface HistoryQuery {
   readonly untilMs?: number;
   /** Only changes with lower ids. */
   readonly before?: number;
+  /** Only changes with higher ids. */
+  readonly after?: number;
 }
 
 export interface ReadChange extends StoredChange {
   readonly images: () => Images;
 }
 
+/** An image is null if the znode did not exist, and undefined if it is not known. */
 export interface Images {
   readonly before: ZnodeImage | null | undefined;
-  readonly after: ZnodeImage | null;
+  readonly after: ZnodeImage | null | undefined;
 }
 
 /** Newest first. All ids from `from` upwards were searched. `isDamaged` means that some could not be read. */
@@ -46,8 +68,14 @@ const sessionKeysMax = 1_000;
 /** Later than every id and time. */
 const farFuture = Number.MAX_SAFE_INTEGER;
 
-function lookupKeysFor({ path, scope = 'own', znodes, sessions }: HistoryQuery): number[][] {
+function keysOfRoot({ path, depth }: HistoryRoot): number[] {
+  const own = [path, '/'].map(ownLookupKey);
+  return depth === 0 ? own : [...own, depth === 1 ? childrenLookupKey(path) : descendantLookupKey(path)];
+}
+
+function lookupKeysFor({ path, scope = 'own', znodes, roots, sessions }: HistoryQuery): number[][] {
   const keys: number[][] = [];
+  if (roots !== undefined) keys.push([...new Set(roots.flatMap(keysOfRoot))]);
   if (znodes !== undefined)
     keys.push([...znodes].flatMap((one) => [ownLookupKey(one), childrenLookupKey(one)]));
   if (path !== undefined && scope === 'own') keys.push([ownLookupKey(path)]);
@@ -70,7 +98,8 @@ export function matches(query: HistoryQuery, change: StoredChange): boolean {
   return scope !== 'children' || path === undefined || structural.has(change.kind);
 }
 
-function matchesPath({ path, scope = 'own', znodes }: HistoryQuery, changed: string): boolean {
+function matchesPath({ path, scope = 'own', znodes, roots }: HistoryQuery, changed: string): boolean {
+  if (roots !== undefined) return changed === '/' || roots.some((root) => reaches(root, changed));
   if (znodes !== undefined) return znodes.has(changed) || znodes.has(parentPath(changed));
   if (path === undefined) return true;
   if (scope === 'children') return changed !== '/' && parentPath(changed) === path;
@@ -81,7 +110,11 @@ export class HistoryReader {
   private readonly segments = new Map<string, Segment>();
   private blocks: readonly WholeBlock[] = [];
 
-  constructor(private readonly folder: string) {}
+  constructor(
+    private readonly folder: string,
+    /** The values that the files lack. */
+    private readonly memory?: MemoryValues,
+  ) {}
 
   /** A deleted file takes space as long as it is open. */
   closeDeleted(listed = listSegments(this.folder)): void {
@@ -115,14 +148,15 @@ export class HistoryReader {
 
   /** Yields the matches of each candidate block, newest first. Also yields empty lists, so that the caller can pause. */
   *find(query: HistoryQuery): Generator<FoundChanges> {
-    const { before = farFuture, kinds = recordedKinds, fromMs = 0, untilMs = farFuture } = query;
+    const { before = farFuture, after = -1, kinds = recordedKinds, fromMs = 0, untilMs = farFuture } = query;
     // A client that keeps reconnecting has too many sessions to search their list for each change.
     const [sessions, others] = [query.sessions && new Set(query.sessions), { ...query, sessions: undefined }];
     const isMatch = (change: StoredChange): boolean =>
-      sessions?.has(change.session) !== false && matches(others, change);
+      change.id > after && sessions?.has(change.session) !== false && matches(others, change);
     const isWanted = (path: string): boolean => matchesPath(query, path);
     const blocks = {
       before,
+      after,
       fromMs,
       untilMs,
       isWanted,
@@ -136,6 +170,7 @@ export class HistoryReader {
         const read = matching.map((change) => ({ ...change, images: () => this.images(change.id) }));
         yield Object.assign(read, { from, isDamaged });
       }
+      if (first <= after) return;
       // No block of this file may have matched.
       if (first > 0) yield Object.assign([], { from: first, isDamaged: false });
     }
@@ -149,12 +184,18 @@ export class HistoryReader {
   private images(id: number): Images {
     const block = this.blockWith(id);
     const change = block?.changes.find((one) => one.id === id);
-    if (block === null || change === undefined) return { before: undefined, after: null };
+    if (block === null || change === undefined) return { before: undefined, after: undefined };
+    const load = (stored: StoredImage): ZnodeImage | undefined => {
+      const image = imageOf(stored, block.body);
+      if (!lacksValue(image)) return image;
+      const data = this.memory?.get(change.path, image);
+      return data && { ...image, data };
+    };
     const { before, after } = change;
     try {
-      return { before: before && imageOf(before, block.body), after: after && imageOf(after, block.body) };
+      return { before: before && load(before), after: after && load(after) };
     } catch (error) {
-      if (error instanceof DamagedBlockError) return { before: undefined, after: null };
+      if (error instanceof DamagedBlockError) return { before: undefined, after: undefined };
       throw error;
     }
   }
@@ -173,6 +214,18 @@ export class HistoryReader {
   get sinceMs(): number | null {
     const began = this.current().at(-1)?.segment.state('began') ?? null;
     return began === null ? null : Number(began);
+  }
+
+  /** The id of the newest committed change, or 0. Later changes have higher ids. */
+  get newestId(): number {
+    const [newest] = this.current();
+    // A file is named after an id that no change has.
+    return newest === undefined ? 0 : (newest.segment.committedId() ?? newest.first);
+  }
+
+  /** Whether changes with a higher id have been deleted. */
+  hasExpiredAfter(id: number): boolean {
+    return (this.current().at(-1)?.first ?? 0) > nextChangeId(id, 0, 'recorder');
   }
 
   /** Returns the start and the size of the history, or null before the recorder was first in sync. */

@@ -136,6 +136,8 @@ export type FromRecorder =
   | { readonly type: 'status'; readonly status: RecorderStatus }
   /** Sent once a second, so that the console notices a hung process. */
   | { readonly type: 'alive' }
+  /** The history has new changes. */
+  | { readonly type: 'written' }
   /** New sessions, so that the console can record their client addresses while they are connected. */
   | { readonly type: 'sessions'; readonly began: readonly { readonly id: string; readonly atMs: number }[] }
   /** The requested Stats as of `zxid`, nodes first. Null while the recorder is not in sync and so reports late. */

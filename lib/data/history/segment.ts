@@ -44,6 +44,8 @@ export const kindsMask = (kinds: readonly RecordedKind[]): number =>
 export interface BlockQuery {
   /** Only changes with lower ids. */
   readonly before: number;
+  /** Skips the blocks that have no higher id. */
+  readonly after: number;
   readonly fromMs: number;
   /** Exclusive. */
   readonly untilMs: number;
@@ -210,19 +212,28 @@ export class Segment {
     return row.count === 0 ? null : row;
   }
 
+  /** Returns the id of the newest change that cannot be rolled back, or null if there is none. */
+  committedId(): number | null {
+    const sql = `SELECT coalesce((SELECT CAST(value AS INTEGER) FROM state WHERE name = 'tentative'),
+      (SELECT last FROM blocks ORDER BY first DESC LIMIT 1)) AS id`;
+    return (this.db.prepare(sql).get() as { id: number | null }).id;
+  }
+
   /** Yields blocks newest first. The changes in each block are oldest first. */
   *find(query: BlockQuery): Generator<FoundInBlock> {
     for (const span of spansToRead(this.db, query.places, query.before)) {
-      if (this.isClosed) return;
+      if (this.isClosed || span.to <= query.after) return;
       yield* this.findWithin(span, query);
     }
   }
 
   private *findWithin({ from, to }: ChangeIdRange, query: BlockQuery): Generator<FoundInBlock> {
-    const { fromMs, untilMs, kinds, places, isWanted } = query;
+    const { after, fromMs, untilMs, kinds, places, isWanted } = query;
     const rows = this.db.prepare(
       `SELECT first, open, places FROM blocks WHERE first IN (
-         SELECT first FROM blocks WHERE first < ? AND first >= ? AND toMs >= ? AND fromMs < ? AND (kinds & ?) <> 0
+         SELECT first FROM blocks
+         WHERE first < ? AND first >= max(?, coalesce((SELECT max(first) FROM blocks WHERE first <= ?), 0))
+           AND last > ? AND toMs >= ? AND fromMs < ? AND (kinds & ?) <> 0
          ORDER BY first DESC LIMIT ${blocksPerQuery}) ORDER BY first DESC`,
     );
     const head = this.db.prepare('SELECT open, head FROM blocks WHERE first = ?');
@@ -232,7 +243,7 @@ export class Segment {
     };
     // The writer may merge blocks while the reader is suspended.
     for (let below = to; !this.isClosed;) {
-      const some = rows.all(below, from, fromMs, untilMs, kinds) as FilterRow[];
+      const some = rows.all(below, from, after, after, fromMs, untilMs, kinds) as FilterRow[];
       let isCurrent = true;
       for (const one of some) {
         if (this.isClosed) return;

@@ -141,7 +141,9 @@ export class HistoryWriter {
     return this.watch && watchedRoots(this.watch);
   }
 
-  setWatched(roots: readonly string[] | null, fromMs: number): void {
+  setWatched(roots: readonly string[] | null, atMs: number): void {
+    // Periods with the same start would be merged.
+    const fromMs = Math.max(atMs, (this.watch?.fromMs ?? -1) + 1);
     if (this.watch !== null) this.note({ ...this.watch, toMs: fromMs });
     this.watch = roots && {
       kind: 'watch',

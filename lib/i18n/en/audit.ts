@@ -99,6 +99,8 @@ export const audit = {
     labelClient: 'Labelled client',
     unlabelClient: 'Removed label',
     saveCheck: 'Saved check',
+    watchTarget: 'Sent watch to target',
+    watchTargetRemoved: 'Stopped sending watch',
     testAlert: 'Sent test alert',
     removeCheck: 'Removed check',
     read: 'Tried to read',

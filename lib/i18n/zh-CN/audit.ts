@@ -98,6 +98,8 @@ export const audit = {
     labelClient: '标记客户端',
     unlabelClient: '删除客户端标签',
     saveCheck: '保存检查',
+    watchTarget: '将监听发送到告警目标',
+    watchTargetRemoved: '停止发送监听',
     testAlert: '发送测试告警',
     removeCheck: '删除检查',
     read: '尝试读取',

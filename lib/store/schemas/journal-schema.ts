@@ -208,4 +208,11 @@ export const journalMigrations: readonly string[] = [
    CREATE INDEX notesRemoved ON notes (removed) WHERE removed IS NOT NULL;
    CREATE INDEX sessionClientsByTime ON sessionClients (cluster, at);`,
   unansweredMigration,
+  // Users' watches. `added`, `started`, `seen` and `sent` are ids of recorded changes.
+  `CREATE TABLE watches (
+     cluster TEXT NOT NULL, owner TEXT NOT NULL, path TEXT NOT NULL, mode TEXT NOT NULL, muted INTEGER NOT NULL,
+     since INTEGER NOT NULL, added INTEGER NOT NULL, started INTEGER, seen INTEGER NOT NULL, seenAt INTEGER,
+     openedAt INTEGER NOT NULL, pausedAt INTEGER, resumedAt INTEGER, target TEXT, actor TEXT, sent INTEGER NOT NULL,
+     PRIMARY KEY (cluster, owner, path)
+   );`,
 ];

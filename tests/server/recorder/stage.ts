@@ -1,7 +1,8 @@
 import { JuteWriter } from '@/lib/jute/writer';
 import { openAcl, type Acl } from '@/lib/protocol/data';
 import { ops, type WriteCode } from '@/lib/protocol/ops';
-import type { ChangeDraft } from '@/lib/data/history/changes';
+import type { ChangeFacts } from '@/lib/data/history/changes';
+import type { Images } from '@/lib/data/history/reader';
 import { Database } from '@/server/processors/database';
 import { SessionTracker } from '@/server/session/session-tracker';
 import { Txn, writeTxn } from '@/server/tree/txn';
@@ -64,5 +65,5 @@ export function payload(one: Txn): Buffer {
 }
 
 /** Kind, path, and the values before and after: null for no znode, ? where it is not known. */
-export const told = ({ kind, path, before, after }: ChangeDraft): string =>
+export const told = ({ kind, path, before, after }: ChangeFacts & Images): string =>
   [kind, path, before === undefined ? '?' : (before?.data ?? null), after?.data ?? null].join(' ');

@@ -7,7 +7,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { currentActor, type Actor } from './actor';
 import { personOf } from './identify';
-import { needsLogin, type Person } from './person';
+import { nameOf, needsLogin, type Person } from './person';
 
 type Caller = Pick<Actor, 'person'>;
 
@@ -43,6 +43,12 @@ function keyOf({ person }: Caller, cluster: string | null): string {
  * user has a different key, and so has the same user after a change of their roles.
  */
 export const callerKey = (): string => keyOf(currentActor(), null);
+
+/** Names the owner of what is stored for each user. A personal token counts as its user. Empty without a login. */
+export function userKey(): string {
+  const { person } = currentActor();
+  return !needsLogin() || person === null || person === 'console' ? '' : nameOf(person).toLowerCase();
+}
 
 /** Like `callerKey`, for work that only shows which znodes of one cluster changed. Other changes of roles keep it. */
 export const readerKey = (cluster: string): string => keyOf(currentActor(), cluster);

@@ -2,6 +2,7 @@ import 'server-only';
 import path from 'node:path';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { MemoryValues } from '@/lib/data/history/memory-values';
 import { HistoryReader } from '@/lib/data/history/reader';
 import { journalSafely } from './journal';
 import { awaitsItsRows } from '../databases/ensembles';
@@ -30,9 +31,16 @@ function folderName(id: string): string {
 export const recorderFolder = ({ id, snapshot }: Pick<ClusterSettings, 'id' | 'snapshot'>): string =>
   snapshot ? path.join(snapshot.folder, 'recorder') : path.join(recordersFolder(), folderName(id));
 
+export const memoryValuesOf = perCluster(
+  'memoryValues',
+  (_: ClusterSettings) => new MemoryValues(),
+  'forget',
+);
+
 export const recordedHistoryOf = perCluster(
   'recordedHistory',
-  (cluster: ClusterSettings) => new HistoryReader(path.join(recorderFolder(cluster), 'changes')),
+  (cluster: ClusterSettings) =>
+    new HistoryReader(path.join(recorderFolder(cluster), 'changes'), memoryValuesOf(cluster)),
   (reader) => reader.close(),
   'databases',
 );

@@ -2,6 +2,7 @@ import 'server-only';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import type { KnownAcl } from './hidden-images';
 import { ownIdentities, reportedIdentities } from '../acls/identities';
 import type { Identity } from '../acls/lockout';
@@ -24,6 +25,22 @@ export async function laterAcls(cluster: ClusterSettings, path: string): Promise
   return [];
 }
 
+const reportedByConnection = singleton(
+  'reportedIdentities',
+  () => new WeakMap<ZooKeeperClient, { readonly since: number; readonly identities: Promise<Identity[]> }>(),
+);
+
+/** They are fixed for a connection, and every user's view of every recorded change needs them. */
+function sharedIdentities(client: ZooKeeperClient): Promise<Identity[]> {
+  const { since } = client.status;
+  const known = reportedByConnection().get(client);
+  if (known?.since === since) return known.identities;
+  const identities = reportedIdentities(client);
+  reportedByConnection().set(client, { since, identities });
+  identities.catch(() => reportedByConnection().delete(client));
+  return identities;
+}
+
 /** Returns the console's identities. If no member is reachable, returns only those known locally. */
 export async function knownIdentities(
   cluster: ClusterSettings,
@@ -31,7 +48,7 @@ export async function knownIdentities(
 ): Promise<Identity[]> {
   const own = ownIdentities(cluster, client);
   if (client.status.state !== 'connected') return own;
-  const reported = await reportedIdentities(client).catch((error: unknown) => {
+  const reported = await sharedIdentities(client).catch((error: unknown) => {
     if (isConnectionFault(error)) return [];
     throw error;
   });

@@ -132,17 +132,27 @@ export class Delivery {
 
   /** Sends one alert to all addresses, regardless of severity and silences. Returns the first failure. */
   async test(condition: Condition, now: number): Promise<DeliveryFailure | null> {
+    const failure = (await this.sendOnce(condition, now, true)).find((one) => one !== null) ?? null;
+    // The target works, so undelivered alerts need not wait for their next retry.
+    if (failure === null) for (const { attempts } of this.channels) attempts.reset();
+    return failure;
+  }
+
+  /** Sends an event that is never resolved, regardless of severity and silences. Returns whether any address took it. */
+  async notify(condition: Condition, now: number): Promise<boolean> {
+    return (await this.sendOnce(condition, now, false)).includes(null);
+  }
+
+  private async sendOnce(
+    condition: Condition,
+    now: number,
+    isTest: boolean,
+  ): Promise<(DeliveryFailure | null)[]> {
     const { target, channels } = this;
+    if (target.type === 'alertmanager') return this.postOnce(condition, now, isTest);
     const incident = randomBytes(8).toString('hex');
     const notices: Notice[] = [{ status: 'firing', condition, incident, event: 'opened' }];
-    const failures =
-      target.type === 'alertmanager'
-        ? await this.testAlertmanagers(condition, now)
-        : (await this.transmit(target, { notices, channels: [...channels] }, now, true)).failures;
-    const failure = failures.find((one) => one !== null) ?? null;
-    // The target works, so undelivered alerts need not wait for their next retry.
-    if (failure === null) for (const { attempts } of channels) attempts.reset();
-    return failure;
+    return (await this.transmit(target, { notices, channels: [...channels] }, now, isTest)).failures;
   }
 
   private namesOf(cluster: string): ClusterNames {
@@ -184,19 +194,22 @@ export class Delivery {
     await Promise.all(updates);
   }
 
-  private testAlertmanagers(condition: Condition, now: number): Promise<(DeliveryFailure | null)[]> {
+  private postOnce(condition: Condition, now: number, isTest: boolean): Promise<(DeliveryFailure | null)[]> {
     const alert = postableAlert(condition, this.namesOf(condition.cluster), consoleName());
-    // Without a label of its own, Alertmanager would take a second test for the first.
-    const unique = { ...alert, labels: { ...alert.labels, test: new Date(now).toISOString() } };
-    const tests = this.alertmanagers.map(async (alertmanager, index) => {
+    // Without a label of its own, Alertmanager would take a second one for the first.
+    const [label, value] = isTest
+      ? ['test', new Date(now).toISOString()]
+      : ['message', randomBytes(8).toString('hex')];
+    const unique = { ...alert, labels: { ...alert.labels, [label]: value } };
+    const posts = this.alertmanagers.map(async (alertmanager, index) => {
       const failure = await alertmanager.postOnce(unique, now).then(
         () => null,
         (error: unknown) => (this.warn(error), failureOf(error)),
       );
-      this.results.note(String(index), now, failure, true);
+      this.results.note(String(index), now, failure, isTest);
       return failure;
     });
-    return Promise.all(tests);
+    return Promise.all(posts);
   }
 
   /** Recipients with the same pending notices share a message. */

@@ -89,7 +89,8 @@ export async function send(
     return [];
   }
   const [first] = notices;
-  const subject = notices.length === 1 ? lineOf(first!) : `${notices.length} ZooKeeper alerts`;
+  const subject =
+    notices.length === 1 ? lineOf(first!).split('\n')[0]! : `${notices.length} ZooKeeper alerts`;
   const text = notices.map((notice) => linkedLine(notice, '\n')).join('\n\n');
   const mail = { subject, text };
   return sendMail(target, recipients ?? target.to, mail, targetTimeoutMs);

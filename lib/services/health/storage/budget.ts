@@ -20,7 +20,14 @@ import { allocate, budgetOf, type Consumer } from './allocation';
 import { diskReading } from './disk-watch';
 import { deviceOf } from './folder-usage';
 import { databaseFile, takeInventory, type Inventory } from './inventory';
-import { ageOut, noteOwner, noteRetention, trimChanges, type RecorderFolder } from './recorder-folders';
+import {
+  ageOut,
+  expireWatched,
+  noteOwner,
+  noteRetention,
+  trimChanges,
+  type RecorderFolder,
+} from './recorder-folders';
 import { removalTest } from './removed-clusters';
 import { rebuildIfSmall, shrink, trimHistory, trimMetrics } from './trimming';
 
@@ -73,6 +80,9 @@ const budgeted = ({ recorders, device }: Inventory): RecorderFolder[] =>
 
 const isRecording = ({ cluster }: RecorderFolder): boolean =>
   cluster !== null && (clusterRecorder.made(cluster.id)?.state ?? 'off') !== 'off';
+
+const isWritten = ({ cluster }: RecorderFolder): boolean =>
+  cluster !== null && clusterRecorder.made(cluster.id)?.isWriting === true;
 
 /** Only a running recorder can shorten its snapshots and logs, and it needs two snapshots. */
 function consumersOf(one: RecorderFolder): [changes: Consumer, restore: Consumer] {
@@ -144,8 +154,9 @@ async function limitRecorder(one: RecorderFolder, bytes: number): Promise<void> 
     recordedHistoryOf.made(cluster.id)?.closeDeleted();
   }
   const isCutByBudget = changes.bytes > bytes && bytes < (cluster?.history.bytes ?? Infinity);
-  if (isCutByBudget && !isRecording(one)) await trimChanges(one, { bytes, keptFrom: 0 });
+  if (isCutByBudget && !isWritten(one)) await trimChanges(one, { bytes, keptFrom: 0 });
   else if (cluster === null && removalTest()(one.key)) await ageOut(one);
+  else if (cluster !== null && !isWritten(one)) await expireWatched(one, cluster, () => isWritten(one));
 }
 
 /** One failure must not keep the other stores from making room. */

@@ -1,4 +1,5 @@
 import 'server-only';
+import { existsSync, rmSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
@@ -20,6 +21,8 @@ import {
   recordersFolder,
   writeOwnerFile,
 } from '@/lib/services/core/databases/recorder-owners';
+import { knownTreeName } from '@/lib/services/history/recorder/watching/known-tree';
+import { watchesMarkName } from '@/lib/services/history/recorder/watching/user-watches';
 import { updateFile } from '@/lib/store/files/durable-file';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { databaseUsage, deviceOf, namesIn, totalOf, usageOf, type Usage } from './folder-usage';
@@ -110,6 +113,26 @@ export async function trimChanges(
     for (const suffix of ['', '-wal', '-shm']) await rm(`${file}${suffix}`, { force: true });
     bytes -= usage.bytes;
   }
+}
+
+/** The values that users' watches have recorded expire also after the last watch has ended. */
+export async function expireWatched(
+  one: RecorderFolder,
+  { history }: ClusterSettings,
+  isWritten: () => boolean,
+): Promise<void> {
+  if (!existsSync(path.join(one.folder, watchesMarkName))) return;
+  const keptFrom = retentionNow() - history.days * dayMs;
+  if (one.changes.writtenAt >= keptFrom) return trimChanges(one, { bytes: Infinity, keptFrom });
+  if (isWritten()) return;
+  for (const name of [
+    'changes',
+    knownTreeName,
+    `${knownTreeName}-wal`,
+    `${knownTreeName}-shm`,
+    watchesMarkName,
+  ])
+    rmSync(path.join(one.folder, name), { recursive: true, force: true });
 }
 
 /** Applies the last known retention to the folder of a removed cluster. */

@@ -113,7 +113,7 @@ class DatabaseChecks {
 
   private async seeNextHistory(): Promise<void> {
     const recorded = consoleHost().settings.clusters.filter(
-      ({ id }) => (clusterRecorder.made(id)?.state ?? 'off') !== 'off',
+      ({ id }) => clusterRecorder.made(id)?.isWriting === true,
     );
     for (const id of this.histories.keys())
       if (!recorded.some((one) => one.id === id)) this.histories.delete(id);

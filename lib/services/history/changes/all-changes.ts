@@ -4,7 +4,7 @@ import type { ChangeRow, ChangesQuery, ChangesResponse } from '@/lib/api/changes
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isFrozen } from '@/lib/config/snapshot';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { isDescendant } from '@/lib/protocol/path';
+import { isDescendant, isWithin } from '@/lib/protocol/path';
 import { parseZxid, formatZxid } from '@/lib/protocol/zxid';
 import { firstIdAt } from '@/lib/data/history/change-ids';
 import { currentVisibility } from '@/lib/services/core/access/visibility';
@@ -79,16 +79,19 @@ async function* recorded(
 /** The authors of the changes in a gap are unknown, so a gap is also listed for any session that may have made some. */
 async function* gaps(
   cluster: ClusterSettings,
-  { from = 0, before }: ChangesQuery,
+  { from = 0, before, path = '/' }: ChangesQuery,
   { overlaps }: Completeness,
 ): Steps {
   const query = { fromMs: from, kinds: ['gap'], ...(before !== undefined && { before }) } as const;
+  const { seesBelow } = currentVisibility(cluster.id);
+  const isShown = (root: string): boolean =>
+    root === '/' || (seesBelow(root) && (isWithin(root, path) || isWithin(path, root)));
   const slice = new TimeSlice();
   for (const batch of recordedHistoryOf(cluster).find(query)) {
     await slice.yieldIfDue();
     for (const change of batch) {
       const row = rowOf(cluster, change);
-      if (row !== null && overlaps(change)) yield row;
+      if (row !== null && overlaps(change) && isShown(row.path)) yield row;
     }
     yield batch.from;
   }

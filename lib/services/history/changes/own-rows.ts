@@ -79,6 +79,19 @@ function matchByState(
   return ownChangesBetween(cluster.id, kind, path, range).find(isMatch) ?? null;
 }
 
+/** Returns the row of a recorded change as the caller may see it, with its author if the console made it. */
+export function authoredRow(cluster: ClusterSettings, change: ReadChange): ChangeRow | null {
+  const row = rowOf(cluster, change);
+  if (row === null || change.kind === 'gap') return row;
+  const isOwn = row.recorded?.own === true;
+  const own = (matchByState(cluster, change, row) ?? (isOwn ? journalEntryOf(cluster, row) : null))?.row;
+  const undoneBy = journal().undoneBy(cluster.id, row.id) ?? own?.undoneBy ?? null;
+  if (own === undefined) return withVisibleClient(cluster.id, { ...row, undoneBy });
+  const { name, address, reason, job, undoes } = own;
+  const recorded = { ...row.recorded!, own: true as const };
+  return withVisibleClient(cluster.id, { ...row, name, address, reason, job, undoes, undoneBy, recorded });
+}
+
 export class OwnRows {
   private readonly sessions: ReadonlySet<string> | null;
   /** For each job, whether the list has its row. */

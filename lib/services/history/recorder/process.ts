@@ -32,6 +32,7 @@ const niceness = 10;
 export interface RecorderEvents {
   status(status: RecorderStatus): void;
   sessions(): void;
+  written(): void;
   /** Reports changes of the znodes passed to `watch`. `isMissed` is set if some were dropped. */
   changed(changes: readonly RecorderChangeEvent[], isMissed: boolean): void;
   /** The process exited unexpectedly. */
@@ -119,6 +120,8 @@ export class RecorderProcess {
         return this.heartbeat.beat();
       case 'sessions':
         return this.events.sessions();
+      case 'written':
+        return this.events.written();
       case 'changed':
         return this.events.changed(message.changes, message.isMissed);
       case 'watched':

@@ -1,15 +1,13 @@
 import 'server-only';
-import { ApiError } from '@/lib/api/errors';
-import type { RecorderFailure, RecorderRequest, RecorderView } from '@/lib/api/recorder';
+import type { RecorderFailure, RecorderView } from '@/lib/api/recorder';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { roundTrip } from '@/lib/client/presence';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, onStop } from '@/lib/config/host';
-import { forEachCluster, onClusterChange } from '@/lib/config/live-settings';
+import { consoleHost } from '@/lib/config/host';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { resetBudget } from '@/lib/data/history/budget-file';
-import type { RecorderSettings, RecorderStatus } from '@/lib/data/history/recorder-messages';
+import type { HistoryRoot } from '@/lib/data/history/reader';
+import type { RecorderStatus } from '@/lib/data/history/recorder-messages';
 import { clusterDialer, hasTunnel } from '@/lib/services/core/clusters/dialer';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { recordedHistoryOf, recorderFolder } from '@/lib/services/core/journal/recorded-history';
@@ -27,10 +25,13 @@ import { LeaderSearch } from './leader-search';
 import { feedChanges, feedOf } from './live-feed';
 import { observerId } from './observer-id';
 import { RecorderProcess } from './process';
+import { processSettings } from './process-settings';
 import { limitsOf } from './retention';
 import { noteSessions } from './session-clients';
-import { choose, chosenSubtrees, isWanted } from './wanted';
-import { WatchRecorder, type HistoryScope } from './watch-recorder';
+import { chosenSubtrees } from './wanted';
+import { UserWatches } from './watching/user-watches';
+import { WatchRecorder, type HistoryScope } from './watching/watch-recorder';
+import { statusOfRecorder, type WatchStatus } from './watching/watch-status';
 import { speakTls, findQuorumAddresses, type QuorumAddresses } from './quorum-addresses';
 
 /**
@@ -53,8 +54,6 @@ const closedMs = 10_000;
 const closedRetryMs = 600_000;
 /** The most znodes that a watch may cover, because all their Stats are compared after each connection. */
 const watchedMax = 100_000;
-/** A console that exits right after its start needs no recorder. */
-const startAfterMs = 1_500;
 
 interface Fault {
   readonly fault: RecorderFailure;
@@ -63,9 +62,10 @@ interface Fault {
 
 export class ClusterRecorder {
   private isOn = false;
-  /** At most one of these runs, because both write the same history. */
+  /** At most one of these three runs, because all write the same history. */
   private process: RecorderProcess | null = null;
   private watcher: WatchRecorder | null = null;
+  private readonly users: UserWatches;
   private ending: Promise<void> = Promise.resolve();
   private status: RecorderStatus | null = null;
   private fault: Fault | null = null;
@@ -78,19 +78,57 @@ export class ClusterRecorder {
   private closedSince: number | null = null;
   private watchUntil = -Infinity;
   private ownId: number | null = null;
-  private readonly listeners = new Set<(status: RecorderStatus) => void>();
+  private readonly listeners = new Set<() => void>();
 
   readonly search: LeaderSearch;
   interruptions = new Interruptions();
 
   constructor(private readonly cluster: ClusterSettings) {
     this.search = new LeaderSearch(cluster);
+    this.users = new UserWatches(cluster, () => this.notify());
   }
 
-  /** Calls the listener when the recorder has new changes or a new state. Returns a function that unsubscribes. */
-  onStatus(listener: (status: RecorderStatus) => void): () => void {
+  /** Calls the listener when the history has new changes, or its writer a new state. */
+  onChange(listener: () => void): void {
     this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
+  }
+
+  private notify(): void {
+    for (const listener of this.listeners) listener();
+  }
+
+  /** Whether any watch records, also if it is only for users' watches. */
+  get hasWatcher(): boolean {
+    return (this.watcher ?? this.users.recorder) !== null;
+  }
+
+  get followsLeader(): boolean {
+    return this.process !== null;
+  }
+
+  /** Whether the history is open for writing, or about to be. */
+  get isWriting(): boolean {
+    return this.isOn || this.hasWatcher;
+  }
+
+  setWatched(roots: readonly HistoryRoot[]): void {
+    this.watcher?.setWatched(roots);
+    this.users.setRoots(roots);
+  }
+
+  runWatchesAlone(): void {
+    if (this.process === null && this.watcher === null) this.users.allow(this.ending);
+  }
+
+  renewWatcher(): void {
+    (this.watcher ?? this.users.recorder)?.renew();
+  }
+
+  watchStatus(root: HistoryRoot): WatchStatus {
+    const own = this.watcher?.statusOf(root) ?? this.users.statusOf(root);
+    if (own !== null) return own;
+    const isOffline = clusterSession(this.cluster).view().state === 'disconnected';
+    return statusOfRecorder(this.reading, this.status, isOffline);
   }
 
   /** Whether a watch is used, which reports only changes of znodes and not every transaction. */
@@ -109,7 +147,7 @@ export class ClusterRecorder {
 
   /** Makes the watch record everything up to now. Returns false if it cannot. */
   async catchUp(checked: HistoryScope): Promise<boolean> {
-    return (await this.watcher?.settle(checked)) ?? false;
+    return (await (this.watcher ?? this.users.recorder)?.settle(checked)) ?? false;
   }
 
   applyRetention(): void {
@@ -177,7 +215,7 @@ export class ClusterRecorder {
   }
 
   private follow(addresses: readonly Member[]): void {
-    if (this.watcher !== null) {
+    if (this.watcher !== null || this.users.isInTheWay) {
       this.endSources();
       return this.scheduleCheck(0);
     }
@@ -187,9 +225,11 @@ export class ClusterRecorder {
     // The members name the quorum addresses, and only the console's dialer enforces `manage.hosts` on them.
     const isRelayed = hasTunnel(this.cluster) || this.cluster.source === 'form';
     const tunnel = isRelayed ? clusterDialer(this.cluster) : null;
-    this.process ??= new RecorderProcess(this.settings(), tunnel, {
+    if (this.process === null) this.users.unmark();
+    this.process ??= new RecorderProcess(processSettings(this.cluster, this.serverId), tunnel, {
       status: (status) => this.handleStatus(status),
       sessions: () => noteSessions(this.cluster),
+      written: () => this.notify(),
       changed: (changes, isMissed) =>
         changeFeed(this.cluster.id).publish(feedChanges(this.cluster, changes), isMissed),
       ended: (reason) => this.onEnded(reason),
@@ -199,24 +239,6 @@ export class ClusterRecorder {
 
   private get serverId(): number {
     return (this.ownId ??= observerId(consoleHost().settings.dataDir, this.cluster.id));
-  }
-
-  private settings(): RecorderSettings {
-    const { juteMaxBuffer, history } = this.cluster;
-    const { tls, sasl, kerberos } = history;
-    return {
-      folder: recorderFolder(this.cluster),
-      serverId: this.serverId,
-      ...limitsOf(this.cluster),
-      tls: tls && {
-        ca: tls.ca ?? '',
-        cert: tls.cert,
-        key: tls.key?.reveal() ?? null,
-        checksNames: tls.checksNames,
-      },
-      sasl: sasl === null ? kerberos : { username: sasl.username, password: sasl.password.reveal() },
-      juteMaxBufferBytes: juteMaxBuffer ?? 1_048_576,
-    };
   }
 
   private handleStatus(status: RecorderStatus): void {
@@ -231,7 +253,7 @@ export class ClusterRecorder {
       if (status.phase === 'receiving' && (status.behindSeconds ?? 0) > 1)
         void this.reportWrites(this.process);
     }
-    for (const listener of this.listeners) listener(status);
+    this.notify();
   }
 
   /** Earlier connection failures no longer apply. The reason for a crash does, because it may have caused a pause. */
@@ -304,6 +326,7 @@ export class ClusterRecorder {
     this.fault = { fault: 'ended', reason };
     this.process = this.status = null;
     this.onSyncChanged();
+    this.notify();
     this.scheduleCheck(restartMs);
   }
 
@@ -311,25 +334,31 @@ export class ClusterRecorder {
 
   private watch(): void {
     if (this.watcher !== null) return;
-    if (this.process !== null) {
-      this.endSources();
-      return this.scheduleCheck(0);
-    }
     const { cluster } = this;
     const subtrees = chosenSubtrees(cluster);
     const { znodes } = costOf(cluster);
-    if (subtrees.length === 0 && (znodes ?? 0) > watchedMax)
-      return void (this.fault = { fault: 'tooLarge', reason: null });
+    const isTooLarge = subtrees.length === 0 && (znodes ?? 0) > watchedMax;
+    if (this.process !== null || (this.users.isInTheWay && !isTooLarge)) {
+      this.endSources();
+      return this.scheduleCheck(0);
+    }
+    if (isTooLarge) {
+      this.fault = { fault: 'tooLarge', reason: null };
+      return this.runWatchesAlone();
+    }
+    this.users.unmark();
     this.watcher = new WatchRecorder({
       cluster,
       folder: recorderFolder(cluster),
-      subtrees,
+      subtrees: subtrees.length === 0 ? ['/'] : subtrees,
+      watched: this.users.roots,
       status: (status) => this.handleStatus(status),
       failed: (fault, reason) => {
         this.endSources();
         // Members without recursive watches can still be followed, so that is what the user must fix.
         const isFixable = this.fault?.fault === 'unnamed' || this.fault?.fault === 'closed';
         if (fault !== 'noWatches' || !isFixable) this.fault = { fault, reason };
+        this.runWatchesAlone();
         this.scheduleCheck(closedRetryMs);
       },
     });
@@ -340,7 +369,7 @@ export class ClusterRecorder {
     this.process = this.watcher = this.status = null;
     this.onSyncChanged();
     const { log } = consoleHost();
-    this.ending = Promise.all([this.ending, process?.end(), watcher?.end()]).then(
+    this.ending = Promise.all([this.ending, process?.end(), watcher?.end(), this.users.stop()]).then(
       () => undefined,
       (error: unknown) =>
         log.warn({ event: 'recorderNotEnded', err: error }, 'a recorder did not shut down cleanly'),
@@ -405,43 +434,3 @@ export const clusterRecorder = perCluster(
   (cluster: ClusterSettings) => new ClusterRecorder(cluster),
   (recorder) => recorder.stop(),
 );
-
-export async function setRecorder(
-  cluster: ClusterSettings,
-  { on, subtrees }: RecorderRequest,
-): Promise<RecorderView> {
-  if (cluster.history.recorder !== null)
-    throw new ApiError(
-      'BAD_REQUEST',
-      `Whether changes of ${cluster.id} are recorded is set in the console's configuration file; change it there.`,
-    );
-  const recorder = clusterRecorder(cluster);
-  // New subtrees take effect at the next start.
-  if (subtrees !== undefined) await recorder.stop();
-  choose(cluster, on, subtrees ?? chosenSubtrees(cluster));
-  if (on) startIfWanted(cluster);
-  else {
-    await recorder.stop();
-    // This lets an operator end a pause after fixing its cause.
-    if (recorder.view().state === 'off') resetBudget(recorderFolder(cluster));
-  }
-  return recorder.view();
-}
-
-function startIfWanted(cluster: ClusterSettings): void {
-  if (!hasEnded(cluster) && isWanted(cluster)) clusterRecorder(cluster).start();
-}
-
-/** The process gets its settings when it starts. It resumes at the last recorded zxid. */
-async function restart(cluster: ClusterSettings): Promise<void> {
-  await clusterRecorder.made(cluster.id)?.stop();
-  startIfWanted(cluster);
-}
-
-export function startRecorders(): void {
-  const begin = (): void => {
-    forEachCluster(startIfWanted);
-    onClusterChange(['history', 'juteMaxBuffer', 'ssh', 'socks5'], (cluster) => void restart(cluster));
-  };
-  onStop('work', clock.after(startAfterMs, begin));
-}

@@ -11,11 +11,11 @@ import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history'
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { Coverage } from './coverage';
 import { clusterRecorder } from './recorder';
-import type { HistoryScope } from './watch-recorder';
+import type { HistoryScope } from './watching/watch-recorder';
 
 /** The time range of the recorded history: from its oldest point in time up to what the console has seen. */
 
-/** How long to wait for the recorder to catch up. It flushes every 200 ms. */
+/** How long to wait for the recorder to catch up. It flushes within 100 ms. */
 const catchUpMs = 3_000;
 const pollEveryMs = 25;
 /** How far a browser's clock may be ahead. */
@@ -57,7 +57,7 @@ async function oldestOf(cluster: ClusterSettings): Promise<number | null> {
   const slice = new TimeSlice();
   for (const batch of recordedHistoryOf(cluster).find({ kinds: ['gap'] })) {
     await slice.yieldIfDue();
-    const gap = batch.find(({ before }) => before === undefined);
+    const gap = batch.find(({ before, path }) => before === undefined && path === '/');
     if (gap !== undefined) return Math.max(oldest ?? 0, gap.atMs + 1);
   }
   return oldest;
@@ -107,9 +107,9 @@ export async function waitForRecorder(cluster: ClusterSettings, checked: History
   const recorder = clusterRecorder(cluster);
   for (const until = performance.now() + catchUpMs; ;) {
     // A watch only reports transactions that change a znode, so its position cannot be compared with the zxid.
-    if (recorder.isWatching && (await recorder.catchUp(checked))) return true;
+    if (recorder.hasWatcher && (await recorder.catchUp(checked))) return true;
     const hasAll = (recordedHistoryOf(cluster).position ?? -1n) >= zxid;
-    if (!recorder.isWatching && (hasAll || (recorder.isInSync && isFirstOfEpoch(zxid)))) return true;
+    if (!recorder.hasWatcher && (hasAll || (recorder.isInSync && isFirstOfEpoch(zxid)))) return true;
     if (performance.now() > until) return false;
     await new Promise((resolve) => setTimeout(resolve, pollEveryMs));
   }

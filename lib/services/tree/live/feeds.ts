@@ -19,8 +19,14 @@ export const liveHub = perCluster(
   (hub) => hub.stop(),
 );
 
+export const ownAclListeners = perCluster(
+  'ownAclListeners',
+  (_: string) => new Set<(path: string) => void>(),
+);
+
 /** ZooKeeper fires no watch for an ACL change, so the console publishes its own, unless a recorder reports them. */
 export function publishAclChange(cluster: ClusterSettings, path: string, stat: Stat, zxid: bigint): void {
+  for (const listener of ownAclListeners(cluster.id)) listener(path);
   const hub = liveHub.made(cluster.id);
   if (hub === undefined || hub.isRecorded) return;
   hub.publish({

@@ -9,7 +9,8 @@ import { onSettingsChange } from '@/lib/config/live-settings';
 import type { Stat } from '@/lib/protocol/data';
 import type { EventName } from '@/lib/protocol/proto';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { readerKey } from '@/lib/services/core/access/caller';
+import type { Visibility } from '@/lib/access/visibility';
+import { readerKey, userKey } from '@/lib/services/core/access/caller';
 import { currentVisibility } from '@/lib/services/core/access/visibility';
 import { statView } from '@/lib/services/core/clusters/views';
 import type { ClusterSession } from '@/lib/services/core/clusters/sessions';
@@ -161,6 +162,12 @@ export class LiveHub {
     for (const stream of this.streams.values()) stream.offerOverview(at);
   }
 
+  /** Notifies the streams of a user that see what happened to the user's saved watches. */
+  publishWatched(user: string, isVisible: (visibility: Visibility) => boolean): void {
+    for (const stream of this.streams.values())
+      if (stream.reader.user === user && isVisible(stream.reader.sight)) stream.offerWatched(clock.now());
+  }
+
   get isRecorded(): boolean {
     return this.upstream.isRecorded;
   }
@@ -199,11 +206,12 @@ export class LiveHub {
     if (this.streams.size >= streamsMax) {
       throw new ApiError('TOO_MANY', `${streamsMax} live streams are open on this cluster.`);
     }
+    const { id } = this.session.settings;
     const stream: LiveStream = new LiveStream(
       randomUUID(),
       this.ring,
       () => this.audience.waitingFrom(stream.targets),
-      { key: readerKey(this.session.settings.id), sight: currentVisibility(this.session.settings.id) },
+      { key: readerKey(id), sight: currentVisibility(id), user: userKey() },
     );
     this.streams.set(stream.id, stream);
     return stream;

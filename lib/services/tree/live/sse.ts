@@ -14,6 +14,13 @@ const proxyMs = 600_000;
 /** Shared by all clusters, because they share the browser's connections. */
 const heldStreams = singleton('heldStreams', () => new HeldStreams());
 
+export const eventStreamHeaders = {
+  'content-type': 'text/event-stream; charset=utf-8',
+  // Proxies must not cache, modify or buffer the stream.
+  'cache-control': 'no-cache, no-transform',
+  'x-accel-buffering': 'no',
+} as const;
+
 /** Returns the response of GET /events: server-sent events until either side closes it. */
 export function eventStream(
   cluster: ClusterSettings,
@@ -66,12 +73,5 @@ export function eventStream(
     },
     new ByteLengthQueuingStrategy({ highWaterMark: unreadBytesMax }),
   );
-  return new Response(body, {
-    headers: {
-      'content-type': 'text/event-stream; charset=utf-8',
-      // Proxies must not cache, modify or buffer the stream.
-      'cache-control': 'no-cache, no-transform',
-      'x-accel-buffering': 'no',
-    },
-  });
+  return new Response(body, { headers: eventStreamHeaders });
 }

@@ -5,6 +5,7 @@ import type {
   DroppedEvent,
   HelloEvent,
   OverviewEvent,
+  WatchedEvent,
   WatchesResponse,
   WatchTarget,
   ZnodeEvent,
@@ -68,9 +69,11 @@ function jsonOf(event: ZnodeEvent): string {
 export interface StreamOwner {
   readonly key: string;
   readonly sight: Visibility;
+  /** The owner of the saved watches that the stream reports. */
+  readonly user: string;
 }
 
-const everybody: StreamOwner = { key: '', sight: fullVisibility };
+const everybody: StreamOwner = { key: '', sight: fullVisibility, user: '' };
 
 export class LiveStream implements Listener {
   private wanted: ReadonlyMap<string, WatchTarget> = new Map();
@@ -90,6 +93,7 @@ export class LiveStream implements Listener {
   private session: SessionView | null = null;
   private watches: WatchesResponse | null = null;
   private overviewAt: number | null = null;
+  private watchedAt: number | null = null;
   private gap = false;
   private slow = false;
   /** Events up to this position were replayed from the ring, or predate the connection. */
@@ -239,6 +243,12 @@ export class LiveStream implements Listener {
     this.drain();
   }
 
+  offerWatched(at: number): void {
+    if (this.sink?.mayRead?.() === false) return this.detach();
+    this.watchedAt = at;
+    this.drain();
+  }
+
   offerGap(): void {
     if (this.wanted.size === 0) return;
     this.gap = true;
@@ -283,6 +293,9 @@ export class LiveStream implements Listener {
     if (this.gap) sink.write(message('dropped', lostSession, null));
     if (this.overviewAt !== null)
       sink.write(message('overview', { at: this.overviewAt } satisfies OverviewEvent, null));
+    if (this.watchedAt !== null)
+      sink.write(message('watched', { at: this.watchedAt } satisfies WatchedEvent, null));
+    this.watchedAt = null;
     this.session = null;
     this.watches = null;
     this.gap = false;

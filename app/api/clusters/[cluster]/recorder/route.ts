@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { recorderRequest, recorderView } from '@/lib/api/recorder';
-import { setRecorder } from '@/lib/services/history/recorder/recorder';
+import { setRecorder } from '@/lib/services/history/recorder/control';
 import { visibleRecorder } from '@/lib/services/history/recorder/visible-recorder';
 
 export const GET = clusterGet(

@@ -10,7 +10,7 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withTree } from '@/lib/services/core/trees/source';
 import { runCheck } from '@/lib/services/health/checks/rounds';
 import { LensZnodeCache } from '@/lib/services/health/lenses/znode-cache';
-import { setRecorder } from '@/lib/services/history/recorder/recorder';
+import { setRecorder } from '@/lib/services/history/recorder/control';
 import { leafName, startLeader, writeLargeTree } from '../../../../bench/large-tree';
 import { connectTo } from '../../../../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';

@@ -48,6 +48,7 @@ DELETE clusters/[cluster]/backups/[id]/run              login      no         ye
 GET    clusters/[cluster]/changes                       login      yes        yes        yes        yes
 GET    clusters/[cluster]/changes/[id]                  login      yes        yes        yes        yes
 POST   clusters/[cluster]/changes/[id]/undo             login      yes        yes        yes        yes
+GET    clusters/[cluster]/changes/stream                login      yes        no         yes        yes
 GET    clusters/[cluster]/changes/previews              login      yes        yes        yes        yes
 GET    clusters/[cluster]/children                      login      yes        no         yes        yes
 GET    clusters/[cluster]/client                        login      no         yes        yes        yes
@@ -154,6 +155,11 @@ POST   clusters/[cluster]/checks                        login      no         no
 POST   clusters/[cluster]/checks/preview                login      yes        no         yes        yes
 PUT    clusters/[cluster]/checks/[id]                   login      no         no         yes        yes
 DELETE clusters/[cluster]/checks/[id]                   login      no         yes        yes        yes
+GET    clusters/[cluster]/saved-watches                 login      yes        yes        yes        yes
+PUT    clusters/[cluster]/saved-watches                 login      yes        yes        yes        yes
+DELETE clusters/[cluster]/saved-watches                 login      yes        yes        yes        yes
+GET    clusters/[cluster]/saved-watches/changes         login      yes        yes        yes        yes
+PUT    clusters/[cluster]/saved-watches/seen            login      yes        yes        yes        yes
 GET    clusters/[cluster]/saved-comparisons             login      yes        yes        yes        yes
 POST   clusters/[cluster]/saved-comparisons             login      no         no         yes        yes
 PUT    clusters/[cluster]/saved-comparisons/[id]        login      no         yes        yes        yes

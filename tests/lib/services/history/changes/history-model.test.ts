@@ -5,7 +5,7 @@ import { HistoryWriter } from '@/lib/data/history/writer';
 import { Rewind } from '@/lib/services/history/changes/rewind';
 import * as undoPlan from '@/lib/services/history/changes/undo-plan';
 import { Coverage } from '@/lib/services/history/recorder/coverage';
-import { WatchRecorder } from '@/lib/services/history/recorder/watch-recorder';
+import { WatchRecorder } from '@/lib/services/history/recorder/watching/watch-recorder';
 import { Random } from '../../../../sim/random';
 import { extended } from '../../../../support/extended';
 import { runModel, troubles, type Trouble } from './model/run';

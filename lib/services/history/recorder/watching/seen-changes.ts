@@ -8,7 +8,8 @@ import type { Reported } from './reported';
 
 export interface ZnodeObservation {
   readonly path: string;
-  readonly before: ZnodeImage | null;
+  /** Null if the znode did not exist, and undefined if that is not known. */
+  readonly before: ZnodeImage | null | undefined;
   readonly after: ZnodeImage | null;
   readonly readMs: number;
   /** Null if no watch reported anything. */
@@ -21,7 +22,7 @@ export interface ZnodeObservation {
 
 /** Returns the members' time of the one create or write that an event reported. Null if anything else happened too. */
 export function soleChangeTime({ before, after, reported, gapFromMs }: ZnodeObservation): number | null {
-  if (after === null || reported?.count !== 1 || gapFromMs !== null) return null;
+  if (before === undefined || after === null || reported?.count !== 1 || gapFromMs !== null) return null;
   const { czxid, version, aversion, mtime } = after.stat;
   const was = before?.stat ?? { czxid, version: -1, aversion: 0 };
   return was.czxid === czxid && was.version + 1 === version && was.aversion === aversion
@@ -41,20 +42,43 @@ function timesOf(observation: ZnodeObservation): Pick<ChangeDraft, 'atMs' | 'sin
   return { atMs: after === null ? reported.lastMs : readMs, sinceMs: reported.earliestMs };
 }
 
+/** This includes a znode that was deleted again before it could be read. */
+function wasDeleted({ before, after, reported }: ZnodeObservation): boolean {
+  const { creations = 0, deletions = 0 } = reported ?? {};
+  if (before === null) return after === null ? creations > 0 : creations > 1 && deletions > 0;
+  if (before === undefined)
+    return after === null || (creations > 0 && deletions > 0) || reported?.first === 'NodeDeleted';
+  return before.stat.czxid !== after?.stat.czxid;
+}
+
+/** Counts the changes before a deletion that no read has seen. */
+function mergedIntoDeletion({ before, after, reported }: ZnodeObservation): number {
+  if (reported === null) return 0;
+  const writes = Math.max(0, reported.writes - (after?.stat.version ?? 0));
+  return writes + 2 * Math.max(0, reported.deletions - 1) + Number(before === null);
+}
+
 export function changesBetween(observation: ZnodeObservation): ChangeDraft[] {
   const { path, before, after, reported, readMs, offsetMs } = observation;
   const facts = { path, session: 0n, ...timesOf(observation) };
-  const isOther = before?.stat.czxid !== after?.stat.czxid;
+  // The first read of a znode, without an event, only finds its state.
+  if (before === undefined && reported === null) return [];
   const changes: ChangeDraft[] = [];
-  // This includes a znode that was deleted again before it could be read.
-  if (before === null ? after === null && reported?.hasCreation === true : isOther)
-    changes.push({ ...facts, kind: 'delete', zxid: reported?.deletedBy ?? 0n, before, after: null });
+  const isDeleted = wasDeleted(observation);
+  if (isDeleted) {
+    const thinned = mergedIntoDeletion(observation);
+    changes.push({ ...facts, kind: 'delete', zxid: reported?.deletedBy ?? 0n, before, after: null, thinned });
+  }
   if (after === null) return changes;
   const { stat } = after;
-  if (before === null || isOther) {
+  if (before === null || isDeleted) {
     // The owner of an ephemeral is its creator.
     const made = { kind: 'create', session: stat.ephemeralOwner, zxid: stat.czxid } as const;
     return [...changes, { ...facts, ...made, before: null, after, thinned: stat.version }];
+  }
+  if (before === undefined) {
+    const thinned = Math.max(0, Math.min(reported!.writes, stat.version) - 1);
+    return [{ ...facts, kind: 'set', zxid: stat.mzxid, before, after, thinned }];
   }
   const isSet = before.stat.mzxid !== stat.mzxid;
   let found = before;

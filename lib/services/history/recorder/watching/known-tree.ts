@@ -8,8 +8,11 @@ import { openDatabase } from '@/lib/store/sqlite/open';
 
 /**
  * The last known state of watched znodes. A watch only reports that a znode changed, and this store has its previous
- * state. It is on disk, so that it survives a restart.
+ * state. It is on disk, so that it survives a restart. Where values must not be on disk, they are in memory, and the
+ * images of a later start lack them.
  */
+
+export const knownTreeName = 'known.db';
 
 const migrations: readonly string[] = [
   `CREATE TABLE znodes (path TEXT PRIMARY KEY, stat BLOB NOT NULL, acl BLOB NOT NULL, data BLOB, walk INTEGER NOT NULL);
@@ -39,12 +42,17 @@ export class KnownTree {
   /** Not written until the history has their changes, so that a killed console detects them again. */
   private readonly staged = new Map<string, ZnodeImage | null>();
 
-  constructor(file: string) {
+  private readonly memory: Map<string, Buffer> | null;
+
+  constructor(file: string, isInMemory: boolean) {
     this.db = openDatabase(file, migrations);
+    this.memory = isInMemory ? new Map() : null;
+    if (isInMemory)
+      this.db.exec('PRAGMA secure_delete = ON; UPDATE znodes SET data = NULL WHERE length(data) > 0');
     this.walk = Number(this.state('walk') ?? 0);
   }
 
-  private state(name: string): string | null {
+  state(name: string): string | null {
     const row = this.db.prepare('SELECT value FROM state WHERE name = ?').get(name) as
       | { value: string }
       | undefined;
@@ -52,7 +60,8 @@ export class KnownTree {
   }
 
   private setState(name: string, value: string): void {
-    this.db.prepare('INSERT OR REPLACE INTO state VALUES (?, ?)').run(name, value);
+    if (this.state(name) !== value)
+      this.db.prepare('INSERT OR REPLACE INTO state VALUES (?, ?)').run(name, value);
   }
 
   /** The last transaction that this store includes, or null before the first walk has ended. */
@@ -65,8 +74,14 @@ export class KnownTree {
     this.staged.set(path, image);
   }
 
+  /** Stores a state that no change of the history depends on. */
+  put(path: string, image: ZnodeImage | null): void {
+    if (this.staged.has(path)) this.stage(path, image);
+    else this.set(path, image);
+  }
+
   /** Call this when passing changes to the history. Call the result once the history has stored them up to a zxid. */
-  prepare(): (zxid: bigint) => void {
+  prepare(states: Readonly<Record<string, string>>): (zxid: bigint) => void {
     const images = [...this.staged];
     return (zxid) =>
       this.inTransaction(() => {
@@ -74,6 +89,7 @@ export class KnownTree {
           this.set(path, image);
           if (this.staged.get(path) === image) this.staged.delete(path);
         }
+        for (const [name, value] of Object.entries(states)) this.setState(name, value);
         this.setState('position', String(zxid));
       });
   }
@@ -98,14 +114,16 @@ export class KnownTree {
     this.setState('walk', String(this.walk));
   }
 
-  /** Marks a znode as seen in this walk, and returns its known Stat. */
+  /** Marks a znode as seen in this walk, and returns its known Stat. Null if it must be read. */
   markSeen(path: string): Stat | null {
-    const row = this.db.prepare('SELECT stat FROM znodes WHERE path = ?').get(path) as
-      | Pick<Row, 'stat'>
+    const row = this.db.prepare('SELECT stat, length(data) AS bytes FROM znodes WHERE path = ?').get(path) as
+      | (Pick<Row, 'stat'> & { readonly bytes: number | null })
       | undefined;
+    if (row !== undefined) this.db.prepare('UPDATE znodes SET walk = ? WHERE path = ?').run(this.walk, path);
+    if (this.staged.has(path)) return this.staged.get(path)?.stat ?? null;
     if (row === undefined) return null;
-    this.db.prepare('UPDATE znodes SET walk = ? WHERE path = ?').run(this.walk, path);
-    return readStat(row.stat);
+    const stat = readStat(row.stat);
+    return row.bytes === null && stat.dataLength > 0 && this.memory?.has(path) !== true ? null : stat;
   }
 
   unseen(): string[] {
@@ -122,28 +140,33 @@ export class KnownTree {
     return {
       stat: readStat(row.stat),
       acl: readAcl(new JuteReader(Buffer.from(row.acl))),
-      data: row.data === null ? null : Buffer.from(row.data),
+      data: row.data === null ? (this.memory?.get(path) ?? null) : Buffer.from(row.data),
     };
   }
 
-  set(path: string, image: ZnodeImage | null): void {
+  private set(path: string, image: ZnodeImage | null): void {
     const { changes } = this.db.prepare('DELETE FROM znodes WHERE path = ?').run(path);
     if (this.count !== null) this.count += Number(image !== null) - changes;
+    this.memory?.delete(path);
     if (image === null) return;
     const { stat, acl, data } = image;
+    const isWithheld = this.memory !== null && data !== null && data.length > 0;
+    // A slice would keep the whole reply in memory.
+    if (isWithheld) this.memory.set(path, Buffer.from(data));
     this.db.prepare('INSERT INTO znodes VALUES (?, ?, ?, ?, ?)').run(
       path,
       packed((writer) => statRecord.write(writer, stat)),
       packed((writer) => writeAcl(writer, acl)),
-      data,
+      isWithheld ? null : data,
       this.walk,
     );
   }
 
   clear(): void {
     this.staged.clear();
+    this.memory?.clear();
     this.count = null;
-    this.db.exec("DELETE FROM znodes; DELETE FROM state WHERE name = 'position'");
+    this.db.exec("DELETE FROM znodes; DELETE FROM state WHERE name <> 'walk'");
   }
 
   close(): void {

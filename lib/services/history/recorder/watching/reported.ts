@@ -1,12 +1,16 @@
 import type { WatchEvent } from '@/lib/client/session-client';
 import { toleranceMs } from '@/lib/data/history/leader-clock';
 
-/** The queue of znodes that watches reported and that have not been read yet. Pure. */
+/** The queue of znodes that watches reported and that have not been read yet. A busy znode waits longer. Pure. */
 
 /** All events of one znode since it was last read. */
 export interface Reported {
   readonly count: number;
-  readonly hasCreation: boolean;
+  readonly first: WatchEvent['type'];
+  /** Only those that arrived before the read began. */
+  readonly creations: number;
+  readonly deletions: number;
+  readonly writes: number;
   /** The zxid of a deletion, if members report it. */
   readonly deletedBy: bigint;
   /** A lower bound for the time of the first change. */
@@ -17,12 +21,20 @@ export interface Reported {
   readonly order: number;
 }
 
+/** In the long run a znode is read once in this time, and once more for each `costBytes` of its reply. */
+const costMs = 200;
+const costBytes = 65_536;
+/** A znode that was quiet can be read this far ahead of that pace. */
+const creditMs = 4_000;
+
 function joined(first: Reported | undefined, later: Reported): Reported {
   if (first === undefined) return later;
   return {
     ...first,
     count: first.count + later.count,
-    hasCreation: first.hasCreation || later.hasCreation,
+    creations: first.creations + later.creations,
+    deletions: first.deletions + later.deletions,
+    writes: first.writes + later.writes,
     deletedBy: later.deletedBy || first.deletedBy,
     lastMs: later.lastMs,
   };
@@ -31,6 +43,8 @@ function joined(first: Reported | undefined, later: Reported): Reported {
 export class ReportedZnodes {
   /** Null for a znode that must be read although no event reported it. */
   private readonly waiting = new Map<string, Reported | null>();
+  /** The monotonic time until which earlier reads have used up each znode's pace. */
+  private readonly spent = new Map<string, number>();
   private events = 0;
   /** Events arrive in the order of their changes, so the time of one change is a lower bound for all later ones. */
   private dated = { order: 0, atMs: 0 };
@@ -44,12 +58,21 @@ export class ReportedZnodes {
     return this.dated.atMs;
   }
 
-  add({ type, path, zxid }: WatchEvent, nowMs: number): void {
+  /** A lower bound for the time of all changes that wait. */
+  get oldestMs(): number {
+    for (const reported of this.waiting.values()) if (reported !== null) return reported.earliestMs;
+    return Infinity;
+  }
+
+  add({ type, path, zxid }: WatchEvent, nowMs: number, earliestMs = nowMs - toleranceMs): void {
     const event = {
       count: 1,
-      hasCreation: type === 'NodeCreated',
+      first: type,
+      creations: Number(type === 'NodeCreated'),
+      deletions: Number(type === 'NodeDeleted'),
+      writes: Number(type === 'NodeDataChanged'),
       deletedBy: type === 'NodeDeleted' ? (zxid ?? 0n) : 0n,
-      earliestMs: nowMs - toleranceMs,
+      earliestMs,
       lastMs: nowMs,
       order: (this.events += 1),
     };
@@ -65,10 +88,22 @@ export class ReportedZnodes {
     if (!this.waiting.has(path)) this.waiting.set(path, null);
   }
 
-  next(count: number): string[] {
+  /** Returns the oldest znodes whose pace allows a read at this monotonic time. */
+  next(count: number, atMs: number): string[] {
     const paths: string[] = [];
-    for (const path of this.waiting.keys()) if (paths.push(path) === count) break;
+    for (const path of this.waiting.keys())
+      if ((this.spent.get(path) ?? 0) - creditMs <= atMs && paths.push(path) === count) break;
     return paths;
+  }
+
+  /** Counts a read toward the znode's pace. */
+  charge(path: string, bytes: number, atMs: number): void {
+    const from = Math.min(Math.max(this.spent.get(path) ?? 0, atMs), atMs + creditMs);
+    this.spent.set(path, from + costMs * (1 + bytes / costBytes));
+  }
+
+  forgetCharges(atMs: number): void {
+    for (const [path, untilMs] of this.spent) if (untilMs <= atMs) this.spent.delete(path);
   }
 
   /** Call this before the read, and the result after it: the reply may include events that arrive in between. */
@@ -77,7 +112,7 @@ export class ReportedZnodes {
     this.waiting.delete(path);
     return () => {
       const later = this.waiting.get(path) ?? null;
-      const all = later === null ? first : joined(first, { ...later, hasCreation: false });
+      const all = later === null ? first : joined(first, { ...later, creations: 0 });
       if (all === undefined) return null;
       const { order, atMs } = this.dated;
       return order < all.order && atMs > all.earliestMs

@@ -15,6 +15,7 @@ import { clusterConnections, type ConnectionReading } from '@/lib/services/ensem
 
 const writes = /^(CREA|DELE|SETD|SETA|MULT|Create|Remove|Set|Multi)/;
 const readBytesMax = 100_000;
+const readBytesPerMs = 50;
 
 export function writerOf({ connections }: Pick<ConnectionReading, 'connections'>, zxid: bigint): bigint {
   for (const [session, { lastOp, lastZxid }] of connections)
@@ -22,9 +23,21 @@ export function writerOf({ connections }: Pick<ConnectionReading, 'connections'>
   return 0n;
 }
 
+function listBytes(cluster: ClusterSettings): number {
+  const members = clusterProber(cluster).list();
+  return connectionsBytes(members.map(({ reading }) => reading?.connections ?? null));
+}
+
+/** The shortest time between two lookups. Longer lists of connections are read less often. */
+export function authorsEveryMs(cluster: ClusterSettings): number {
+  const bytes = listBytes(cluster);
+  return bytes > readBytesMax ? 0 : Math.max(150, bytes / readBytesPerMs);
+}
+
 export async function withAuthorSessions(
   cluster: ClusterSettings,
   changes: readonly ChangeDraft[],
+  asksMembers: boolean,
 ): Promise<readonly ChangeDraft[]> {
   const { writes: own, view } = ownSession(cluster);
   // A member sends the watch event before its reply to the writer.
@@ -34,10 +47,7 @@ export async function withAuthorSessions(
   const first = changes.map((change) =>
     isOpen(change) && own.has(change.zxid) ? { ...change, session } : change,
   );
-  const connections = clusterProber(cluster)
-    .list()
-    .map(({ reading }) => reading?.connections ?? null);
-  if (!first.some(isOpen) || connectionsBytes(connections) > readBytesMax) return first;
+  if (!asksMembers || !first.some(isOpen) || listBytes(cluster) > readBytesMax) return first;
   const reading = await clusterConnections(cluster)
     .fresh(clock.now())
     .catch(() => null);

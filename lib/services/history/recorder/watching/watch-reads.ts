@@ -1,0 +1,278 @@
+import 'server-only';
+import { LRUCache } from 'lru-cache';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import type { WatchEvent } from '@/lib/client/session-client';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
+import { toleranceMs } from '@/lib/data/history/leader-clock';
+import type { Pacer } from '@/lib/data/subtree/pace';
+import type { Stat } from '@/lib/protocol/data';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { parentPath } from '@/lib/protocol/path';
+import { fromChroot } from '@/lib/services/core/clusters/chroot';
+import { pacesOf } from '@/lib/services/core/clusters/paces';
+import { asPurpose } from '@/lib/services/core/meter/meter';
+import { everywhere, UnreadableZnodes } from '../unreadable';
+import { OneTimeWatches } from './one-time-watches';
+import { ReportedZnodes, type Reported } from './reported';
+import type { Roots } from './roots';
+import { changesBetween, soleChangeTime, type ZnodeObservation } from './seen-changes';
+import type { WatchHistory } from './watch-history';
+
+/** Reads the znodes that watches or scans have reported, and turns their differences from the known tree into changes. */
+
+export const readBatchSize = 32;
+const recentBytesMax = 8 * 2 ** 20;
+
+export interface Gap {
+  readonly fromMs: number;
+  /** Whether the known tree lacks this znode because it did not exist. */
+  readonly wasAbsent: (path: string) => boolean;
+}
+
+type Found = ZnodeImage | null | 'hidden';
+
+export class WatchReads {
+  readonly waiting = new ReportedZnodes();
+  /** The parents whose one-time watch on their children has fired. */
+  private readonly stale = new ReportedZnodes();
+  readonly unreadable = new UnreadableZnodes();
+  readonly oneTime: OneTimeWatches;
+  /** The last reads of znodes that the known tree does not have, because one read can answer several events. */
+  private readonly recent = new LRUCache<string, { readonly image: ZnodeImage | null }>({
+    maxSize: recentBytesMax,
+    sizeCalculation: ({ image }, path) => 300 + path.length + (image?.data?.length ?? 0),
+  });
+  /** The changes of children that were too brief to be seen, by parent. */
+  private readonly missed = new Map<string, { readonly count: number; readonly fromMs: number }>();
+  private turn: Promise<unknown> = Promise.resolve();
+  isStopped = false;
+
+  constructor(
+    private readonly cluster: ClusterSettings,
+    private readonly roots: Roots,
+    private readonly history: WatchHistory,
+    /** Called when a user's watch has a new change. */
+    private readonly onWatched: () => void,
+  ) {
+    this.oneTime = new OneTimeWatches(roots);
+  }
+
+  get size(): number {
+    return this.waiting.size + this.stale.size;
+  }
+
+  get oldestMs(): number {
+    return Math.min(this.waiting.oldestMs, this.stale.oldestMs);
+  }
+
+  get hasMissed(): boolean {
+    return this.missed.size > 0;
+  }
+
+  /** Call this on each new connection. */
+  reset(): void {
+    this.recent.clear();
+    this.stale.clear();
+    this.oneTime.reset();
+  }
+
+  /** Call this after a root was removed: nothing reports the changes of its znodes any more. */
+  dropUncovered(): void {
+    this.recent.clear();
+    this.oneTime.dropUnused();
+  }
+
+  /** Runs work that must not overlap with a read, because it uses or changes what is known. */
+  inTurn<T>(work: () => Promise<T> | T): Promise<T> {
+    const result = this.turn.then(work);
+    this.turn = result.catch(() => undefined);
+    return result;
+  }
+
+  onEvent(event: WatchEvent): void {
+    if (event.type === 'NodeChildrenChanged') {
+      if (this.oneTime.follows(event.path)) this.stale.add(event, clock.now());
+      return;
+    }
+    this.oneTime.onEvent(event);
+    if (this.roots.covering(event.path).length === 0) return;
+    this.waiting.add(event, clock.now());
+    this.unreadable.onEvent(event);
+  }
+
+  /** Checks for changes that watches do not report. */
+  check(node: string, stat: Stat): void {
+    const covering = this.roots.covering(node);
+    if (covering.some(({ depth }) => depth > 1)) this.unreadable.check(node, stat);
+    const known = covering.length === 0 || stat.aversion === 0 ? null : this.history.known.get(node);
+    if (known !== null && known.stat.aversion !== stat.aversion) this.waiting.forceRead(node);
+  }
+
+  noteUnreadable(): void {
+    for (const parent of this.unreadable.parents)
+      this.history.writer.note({
+        kind: 'unreadable',
+        key: parent === everywhere ? parent : fromChroot(this.cluster, parent),
+        fromMs: null,
+        toMs: clock.now(),
+        detail: null,
+      });
+  }
+
+  tidy(): void {
+    for (const queue of [this.waiting, this.stale]) queue.forgetCharges(performance.now());
+  }
+
+  /** Reads one batch. `isUrgent` ignores the pace of busy znodes. Returns false if nothing was due. */
+  async readSome(client: ZooKeeperClient, isUrgent: boolean): Promise<boolean> {
+    const atMs = isUrgent ? Infinity : performance.now();
+    const [parents, nodes] = [this.stale.next(readBatchSize, atMs), this.waiting.next(readBatchSize, atMs)];
+    const { reads } = pacesOf(this.cluster);
+    if (nodes.length > 0) await this.look(client, nodes, null, reads);
+    if (parents.length > 0) {
+      await reads.wait(parents.length);
+      await this.inTurn(() => this.asLive(() => Promise.all(parents.map((one) => this.relist(client, one)))));
+    }
+    return parents.length + nodes.length > 0;
+  }
+
+  private asLive<T>(work: () => T): T {
+    return asPurpose(this.cluster.id, 'live', work);
+  }
+
+  private async relist(client: ZooKeeperClient, parent: string): Promise<void> {
+    const reported = this.stale.take(parent)();
+    const fromMs = reported?.earliestMs ?? clock.now() - toleranceMs;
+    const { added, areNew, missed, bytes } = await this.oneTime.relist(client, parent);
+    this.stale.charge(parent, bytes, performance.now());
+    for (const path of added) {
+      const event = { type: 'NodeCreated', path, zxid: null } as const;
+      if (areNew) this.waiting.add(event, clock.now(), fromMs);
+      else this.waiting.forceRead(path);
+      this.unreadable.onEvent(event);
+    }
+    const earlier = this.missed.get(parent) ?? { count: 0, fromMs };
+    if (missed > 0) this.missed.set(parent, { ...earlier, count: earlier.count + missed });
+  }
+
+  /** Adds one gap for each parent with missed changes. They are collected, because a lock can have many a second. */
+  addMissed(): void {
+    for (const [parent, { count, fromMs }] of this.missed) this.history.addGap(parent, fromMs, null, count);
+    this.missed.clear();
+  }
+
+  /** Reads znodes and records their changes. Returns the number of changes. */
+  async look(
+    client: ZooKeeperClient,
+    nodes: readonly string[],
+    gap: Gap | null,
+    pace: Pacer,
+  ): Promise<number> {
+    let found = 0;
+    for (let at = 0; at < nodes.length && !this.isStopped; at += readBatchSize) {
+      const batch = nodes.slice(at, at + readBatchSize);
+      await pace.wait(batch.length * 2);
+      found += await this.inTurn(() => this.lookNow(client, batch, gap));
+    }
+    return found;
+  }
+
+  private async lookNow(client: ZooKeeperClient, batch: readonly string[], gap: Gap | null): Promise<number> {
+    const { roots, history } = this;
+    const all = batch.map((node) => ({ node, report: this.waiting.take(node) }));
+    const wanted = all.filter(({ node }) => roots.covering(node).length > 0);
+    const images = await this.asLive(() => Promise.all(wanted.map(({ node }) => this.imageOf(client, node))));
+    if (this.isStopped) return 0;
+    const read = wanted.map(({ node, report }, index) => {
+      const [after, reported] = [images[index]!, report()];
+      if (after === 'hidden') return { node, after, changes: [] };
+      const before = this.before(node, after, reported, gap);
+      const seen = { path: fromChroot(this.cluster, node), before, after, reported };
+      return { node, after, changes: this.changesOf({ ...seen, gapFromMs: gap?.fromMs ?? null }) };
+    });
+    const changes = read.flatMap((one) => one.changes);
+    const drafts =
+      gap === null ? await Promise.all(changes.map((one) => this.withDeleteZxid(client, one))) : changes;
+    if (this.isStopped) return 0;
+    history.add(drafts);
+    history.known.inTransaction(() => read.forEach((one) => this.remember(one.node, one.after, one.changes)));
+    const isWatched = (node: string): boolean => roots.covering(node).some(({ isUnlimited }) => !isUnlimited);
+    if (read.some((one) => one.changes.length > 0 && isWatched(one.node))) this.onWatched();
+    return changes.length;
+  }
+
+  /** Returns the state of the last read: null if the znode did not exist, and undefined if that is not known. */
+  private before(node: string, after: ZnodeImage | null, reported: Reported | null, gap: Gap | null) {
+    const known = this.history.known.get(node);
+    if (known !== null) return known;
+    const recent = this.recent.get(node);
+    if (recent !== undefined) return recent.image;
+    if (gap?.wasAbsent(node) === true) return null;
+    if (reported === null) return undefined;
+    if (reported.first === 'NodeCreated') return null;
+    // In a complete root, an earlier read has already found this deletion.
+    const isGone = reported.first === 'NodeDeleted' || after === null;
+    return isGone && this.roots.covering(node).some(({ isComplete }) => isComplete) ? null : undefined;
+  }
+
+  private remember(node: string, after: Found, changes: readonly ChangeDraft[]): void {
+    const { roots, history } = this;
+    const image = after === 'hidden' ? null : after;
+    const isKept = roots.update(node, after === 'hidden' ? after : (image?.stat.dataLength ?? null));
+    if (after === 'hidden') this.unreadable.refused(node);
+    // The recorder keeps the last state of a hidden znode, because it still exists.
+    if (after === 'hidden' && isKept) return;
+    if (changes.length > 0) history.known.stage(node, isKept ? image : null);
+    else history.known.put(node, isKept ? image : null);
+    if (isKept || after === 'hidden') this.recent.delete(node);
+    else this.recent.set(node, { image: image && { ...image, data: image.data && Buffer.from(image.data) } });
+    if (changes.length > 0) this.waiting.charge(node, image?.stat.dataLength ?? 0, performance.now());
+    const isNew = changes.some(({ kind }) => kind === 'create');
+    if (this.oneTime.onRead(node, image?.stat ?? null, isNew)) this.stale.forceRead(node);
+  }
+
+  private async imageOf(client: ZooKeeperClient, node: string): Promise<Found> {
+    const isOneTime = !this.roots.hasRecursiveWatch(node);
+    try {
+      const [read, acls] = await Promise.all([client.getData(node, isOneTime), client.getACL(node)]);
+      return { data: read.value.data, stat: read.value.stat, acl: acls.value.acl };
+    } catch (error) {
+      if (isKeeperError(error, 'NOAUTH')) return 'hidden';
+      if (!isKeeperError(error, 'NONODE')) throw error;
+    }
+    // The list of its parent reports any other znode again.
+    if (isOneTime && this.roots.covering(node).some(({ path }) => path === node))
+      await this.awaitCreation(client, node);
+    return null;
+  }
+
+  private async awaitCreation(client: ZooKeeperClient, path: string): Promise<void> {
+    const isBack = await client.exists(path, true).then(
+      ({ value }) => value !== null,
+      (error: unknown) => (isKeeperError(error, 'NOAUTH') ? true : Promise.reject(error as Error)),
+    );
+    if (isBack) this.waiting.add({ type: 'NodeCreated', path, zxid: null }, clock.now());
+  }
+
+  private changesOf(seen: Omit<ZnodeObservation, 'readMs' | 'offsetMs'>): ChangeDraft[] {
+    const leaderClock = this.history.writer.clock;
+    const look = { ...seen, readMs: clock.now(), offsetMs: 0 };
+    const leaderMs = soleChangeTime(look);
+    const { reported } = look;
+    if (leaderMs !== null && reported !== null) {
+      const atMs = leaderClock.convert({ leaderMs, receivedMs: reported.lastMs, isLive: true });
+      if (!leaderClock.isLate) this.waiting.date(reported, atMs);
+    }
+    return changesBetween({ ...look, offsetMs: leaderClock.offsetMs });
+  }
+
+  /** Members before 3.9 omit the zxid of a deletion. The parent's `pzxid` has it until the next child change. */
+  private async withDeleteZxid(client: ZooKeeperClient, change: ChangeDraft): Promise<ChangeDraft> {
+    if (change.kind !== 'delete' || change.zxid !== 0n) return change;
+    const parent = parentPath(change.path.slice(this.cluster.chroot.length) || '/');
+    const stat = await client.exists(parent).catch(() => null);
+    return { ...change, zxid: stat?.value?.pzxid ?? 0n };
+  }
+}

@@ -1,0 +1,37 @@
+import 'server-only';
+import { ApiError, shortened } from '@/lib/api/errors';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { currentActor } from '@/lib/services/core/access/actor';
+import { userKey } from '@/lib/services/core/access/caller';
+import { currentVisibility } from '@/lib/services/core/access/visibility';
+import { plainStatus, type WatchStatus } from '../recorder/watching/watch-status';
+import { clusterWatches } from './cluster-watches';
+import { isPaused, type StoredWatch } from './watch-store';
+
+/** The caller's watches, and what the caller may know about them. */
+
+/** Returns the caller's watches. A limited token does not learn the paths that only its user may see. */
+export function ownWatches(cluster: ClusterSettings): StoredWatch[] {
+  const [owner, { person }, { showsName }] = [userKey(), currentActor(), currentVisibility(cluster.id)];
+  const isLimited = person !== null && person !== 'console' && person.limits !== null;
+  return clusterWatches(cluster).all.filter(
+    (watch) => watch.owner === owner && (!isLimited || showsName(watch.path)),
+  );
+}
+
+/** Returns the caller's watch of this path, or without a path all of them. */
+export function chosenWatches(cluster: ClusterSettings, path: string | undefined): StoredWatch[] {
+  const chosen = ownWatches(cluster).filter((watch) => path === undefined || watch.path === path);
+  if (path === undefined || chosen.length > 0) return chosen;
+  throw new ApiError('BAD_REQUEST', `You have no watch of ${shortened(path, 300)}.`, { path });
+}
+
+/** The size of a subtree would reveal hidden znodes. */
+export function visibleStatus(cluster: ClusterSettings, watch: StoredWatch): WatchStatus {
+  const { showsName, seesBelow, isWhole } = currentVisibility(cluster.id);
+  if (!showsName(watch.path)) return plainStatus('hidden');
+  if (isPaused(watch)) return plainStatus('paused');
+  const status = clusterWatches(cluster).statusOf(watch);
+  const reason = isWhole ? status.reason : null;
+  return seesBelow(watch.path) ? { ...status, reason } : { ...status, reason, znodes: null, unreadable: 0 };
+}

@@ -1,0 +1,101 @@
+import 'server-only';
+import type { ChangeRow, NodeImage } from '@/lib/api/changes';
+import type { StreamedChange, StreamedGap, StreamedValue } from '@/lib/api/saved-watches';
+import { isReadable } from '@/lib/base/readable';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { ReadChange } from '@/lib/data/history/reader';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { imageOf } from '@/lib/services/core/journal/image';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import type { KnownAcl } from '@/lib/services/core/redaction/hidden-images';
+import { laterAcls } from '@/lib/services/core/redaction/recorded-acls';
+import { authoredRow } from '../changes/own-rows';
+import { MergedWrites } from './matching';
+import { scanWatched, type IdRange, type ScannedWatch } from './watch-scan';
+
+/** Produces the events of a script's stream, oldest first and with whole values. */
+
+export type StreamEvent =
+  | { readonly name: 'change'; readonly id: number; readonly data: StreamedChange }
+  | { readonly name: 'gap'; readonly id: number; readonly data: StreamedGap };
+
+/** About this many changes are held in memory. */
+const partChanges = 1_000;
+/** A script gets this many writes of one znode at a time, and the number of the others. */
+const writesMax = 100;
+
+/** The history is read newest first, so a long range is read once to divide it, and once more part by part. */
+async function* oldestFirst(cluster: ClusterSettings, watches: readonly ScannedWatch[], range: IdRange) {
+  const ranges = [range];
+  for (let part = ranges.pop(); part !== undefined; part = ranges.pop()) {
+    let [merged, { upTo }] = [new MergedWrites<ReadChange>(writesMax), part];
+    for await (const { changes } of scanWatched(cluster, watches, part)) {
+      if (changes.length > 0 && merged.kept.length >= partChanges) {
+        ranges.push({ after: changes[0]!.id, upTo });
+        [merged, upTo] = [new MergedWrites(writesMax), changes[0]!.id];
+      }
+      for (const change of changes) if (!merged.merge(change)) merged.keep(change);
+    }
+    yield merged.kept.toReversed();
+  }
+}
+
+function valueOf(image: NodeImage, hasAcl: boolean): StreamedValue {
+  const { data, dataOmitted, version, acl } = image;
+  const facts = { version, ...(hasAcl && { acl }) };
+  if (dataOmitted !== null) return { omitted: dataOmitted, ...facts };
+  if (data === null) return { text: null, ...facts };
+  const bytes = Buffer.from(data, 'base64');
+  const text = bytes.toString();
+  return isReadable(text) && bytes.equals(Buffer.from(text))
+    ? { text, ...facts }
+    : { base64: data, ...facts };
+}
+
+export const authorOf = ({ name, recorded, client, address }: ChangeRow): string | null =>
+  name ?? recorded?.user ?? address ?? client ?? null;
+
+export async function* streamEvents(
+  cluster: ClusterSettings,
+  watches: readonly ScannedWatch[],
+  range: IdRange,
+): AsyncGenerator<StreamEvent, void> {
+  const slice = new TimeSlice();
+  for await (const changes of oldestFirst(cluster, watches, range)) {
+    const gate = new ValueGate(cluster);
+    const aclsByPath = new Map<string, readonly KnownAcl[]>();
+    for (const change of changes) {
+      await slice.yieldIfDue();
+      const row = authoredRow(cluster, change);
+      if (row === null) continue;
+      const { id, at, path, zxid = null } = row;
+      const { sinceMs: since, thinned: merged } = change;
+      if (change.kind === 'gap') {
+        yield {
+          name: 'gap',
+          id,
+          data: { path, from: since, to: at, compared: change.before === null && merged === 0 },
+        };
+        continue;
+      }
+      const acls = aclsByPath.get(path) ?? (await laterAcls(cluster, path));
+      aclsByPath.set(path, acls);
+      const kind = change.kind === 'sessionEnd' ? 'delete' : change.kind;
+      const images = change.images();
+      const sideOf = async (side: 'before' | 'after'): Promise<StreamedValue | null> => {
+        if (kind === (side === 'before' ? 'create' : 'delete')) return null;
+        const image = images[side];
+        const shown = image && (await gate.image(path, imageOf(image), { isRecorded: true, acls }));
+        return shown
+          ? valueOf(shown, kind === 'acl')
+          : { omitted: 'unknown', version: change[side]?.stat.version ?? null };
+      };
+      const values = { old: await sideOf('before'), new: await sideOf('after') };
+      yield {
+        name: 'change',
+        id,
+        data: { id, at, kind, path, ...values, merged, since, zxid, author: authorOf(row) },
+      };
+    }
+  }
+}

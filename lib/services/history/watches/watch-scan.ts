@@ -1,0 +1,81 @@
+import 'server-only';
+import type { Visibility } from '@/lib/access/visibility';
+import type { WatchFilter } from '@/lib/api/watch-modes';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { timeOfId } from '@/lib/data/history/change-ids';
+import type { StoredChange } from '@/lib/data/history/changes';
+import type { ReadChange } from '@/lib/data/history/reader';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { currentVisibility } from '@/lib/services/core/access/visibility';
+import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { reports, rootOf } from './matching';
+import type { StoredWatch } from './watch-store';
+
+/** Filters the history by watches, and by the caller's present roles. */
+
+export type ScannedWatch = WatchFilter & Pick<StoredWatch, 'added' | 'started'>;
+
+/** The ids above `after`, up to and including `upTo`. */
+export interface IdRange {
+  readonly after: number;
+  readonly upTo: number;
+}
+
+export interface WatchedBatch {
+  /** Newest first. */
+  readonly changes: readonly ReadChange[];
+  /** All ids from this one upwards were searched. */
+  readonly from: number;
+}
+
+/** Returns the path relative to the chroot, or null if it is outside. */
+export const ownPathOf = (cluster: ClusterSettings, { kind, path }: StoredChange): string | null =>
+  kind === 'gap' && path === '/' ? path : belowChroot(cluster, path);
+
+/** A count of missed children would reveal hidden ones. */
+export function isVisibleChange(
+  visibility: Visibility,
+  { kind, thinned }: StoredChange,
+  path: string,
+): boolean {
+  if (kind !== 'gap') return visibility.sees(path);
+  return thinned === 0 || visibility.seesBelow(path);
+}
+
+/** Stands for changes that cannot be read. */
+function damageAt(id: number): ReadChange {
+  const facts = { id, path: '/', atMs: timeOfId(id), sinceMs: null, zxid: 0n, session: 0n, thinned: 0 };
+  return {
+    kind: 'gap',
+    ...facts,
+    before: undefined,
+    after: null,
+    images: () => ({ before: undefined, after: null }),
+  };
+}
+
+export async function* scanWatched(
+  cluster: ClusterSettings,
+  watches: readonly ScannedWatch[],
+  range: IdRange,
+): AsyncGenerator<WatchedBatch, void> {
+  const visibility = currentVisibility(cluster.id);
+  const shown = watches.filter(({ path }) => visibility.showsName(path));
+  const after = Math.max(range.after, Math.min(...shown.map(({ added }) => added)));
+  if (after >= range.upTo) return;
+  const isReported = (change: StoredChange): boolean => {
+    const path = ownPathOf(cluster, change);
+    if (path === null || !isVisibleChange(visibility, change, path)) return false;
+    const fromOf = ({ added, started }: ScannedWatch): number =>
+      change.kind === 'gap' ? (started ?? Infinity) : added;
+    return shown.some((watch) => change.id > fromOf(watch) && reports(watch, change, path));
+  };
+  const roots = shown.map((watch) => ({ ...rootOf(watch), path: fromChroot(cluster, watch.path) }));
+  const slice = new TimeSlice();
+  for (const batch of recordedHistoryOf(cluster).find({ roots, after, before: range.upTo + 1 })) {
+    const changes = batch.isDamaged ? [damageAt(Math.max(batch.from, after + 1))] : batch.filter(isReported);
+    yield { changes, from: batch.from };
+    await slice.yieldIfDue();
+  }
+}

@@ -1,0 +1,77 @@
+import 'server-only';
+import type { WatchFilter } from '@/lib/api/watch-modes';
+import { awaitsItsRows } from '@/lib/services/core/databases/ensembles';
+import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+
+/** The stored watches of users and scripts. */
+
+export interface StoredWatch extends WatchFilter {
+  /** See `userKey`, and `scriptOwner`. */
+  readonly owner: string;
+  readonly muted: 0 | 1;
+  /** When it was added, or last got another mode. */
+  readonly since: number;
+  /** It reports the changes with higher ids. */
+  readonly added: number;
+  /** The newest id when it was first active, or null until then. Earlier gaps do not concern it. */
+  readonly started: number | null;
+  readonly seen: number;
+  readonly seenAt: number | null;
+  readonly openedAt: number;
+  /** The last pause. It lasts while `resumedAt` is null. */
+  readonly pausedAt: number | null;
+  readonly resumedAt: number | null;
+  readonly target: string | null;
+  /** The user whose permissions apply to the target's messages, as JSON. */
+  readonly actor: string | null;
+  /** The target has the changes up to this id. */
+  readonly sent: number;
+}
+
+const columns = [
+  ...(['owner', 'path', 'mode', 'muted', 'since', 'added', 'started', 'seen', 'seenAt', 'openedAt'] as const),
+  ...(['pausedAt', 'resumedAt', 'target', 'actor', 'sent'] as const),
+] satisfies (keyof StoredWatch)[];
+
+export const isPaused = ({ pausedAt, resumedAt }: StoredWatch): boolean =>
+  pausedAt !== null && resumedAt === null;
+
+/** The paths of open streams are stored too, so that a script can resume after a restart of the console. */
+export const scriptOwner = (mode: WatchFilter['mode']): string => `script ${mode}`;
+export const isOfScript = ({ owner }: StoredWatch): boolean => owner.startsWith('script ');
+
+export function newWatch(
+  owner: string,
+  { path, mode }: WatchFilter,
+  position: number,
+  now: number,
+): StoredWatch {
+  const ids = { added: position, started: null, seen: position, sent: position };
+  const times = { since: now, seenAt: null, openedAt: now, pausedAt: null, resumedAt: null };
+  return { owner, path, mode, muted: 0, target: null, actor: null, ...ids, ...times };
+}
+
+/** Returns them in the order in which they were added. */
+export function storedWatches(cluster: string): StoredWatch[] {
+  if (awaitsItsRows(cluster)) return [];
+  const select = `SELECT ${columns.join()}, rowid AS seq FROM watches WHERE cluster = ?`;
+  const rows = journalDatabase().prepare(select).all(cluster) as (StoredWatch & { seq: number })[];
+  return rows.sort((one, other) => one.seq - other.seq);
+}
+
+export function writeWatches(
+  cluster: string,
+  saved: readonly StoredWatch[],
+  removed: readonly StoredWatch[],
+): void {
+  const db = journalDatabase();
+  const upsert = db.prepare(
+    `INSERT INTO watches (cluster, ${columns.join()}) VALUES (?${', ?'.repeat(columns.length)})
+     ON CONFLICT (cluster, owner, path) DO UPDATE SET ${columns.map((name) => `${name} = excluded.${name}`).join()}`,
+  );
+  const remove = db.prepare('DELETE FROM watches WHERE cluster = ? AND owner = ? AND path = ?');
+  db.transaction(() => {
+    for (const watch of saved) upsert.run(cluster, ...columns.map((name) => watch[name]));
+    for (const { owner, path } of removed) remove.run(cluster, owner, path);
+  })();
+}

@@ -1,0 +1,67 @@
+import 'server-only';
+import type { WatchedChange, WatchedChangesQuery, WatchedChangesResponse } from '@/lib/api/saved-watches';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { ReadChange } from '@/lib/data/history/reader';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { authoredRow } from '../changes/own-rows';
+import { readPreviews } from '../changes/previews';
+import { withUndoAndJob } from '../changes/undone';
+import { MergedWrites } from './matching';
+import { chosenWatches } from './own-watches';
+import { scanWatched, type IdRange, type ScannedWatch } from './watch-scan';
+
+/** Lists the changes that watches report, with their authors and previews. */
+
+/** The time budget of one page. The next request continues from there. */
+const workMs = 1_000;
+/** As many as the history keeps whole. */
+const writesMax = 10;
+
+/** Returns up to `limit` changes, newest first, and the `before` of the next page. */
+export async function watchedPage(
+  cluster: ClusterSettings,
+  watches: readonly ScannedWatch[],
+  range: IdRange,
+  limit: number,
+): Promise<{ readonly changes: readonly ReadChange[]; readonly next: number | null }> {
+  const merged = new MergedWrites<ReadChange>(writesMax);
+  const endMs = performance.now() + workMs;
+  for await (const { changes, from } of scanWatched(cluster, watches, range)) {
+    for (const change of changes) {
+      if (merged.merge(change)) continue;
+      if (merged.kept.length === limit) return { changes: merged.kept, next: change.id + 1 };
+      merged.keep(change);
+    }
+    if (performance.now() > endMs && from > range.after + 1) return { changes: merged.kept, next: from };
+  }
+  return { changes: merged.kept, next: null };
+}
+
+export async function watchedRows(
+  cluster: ClusterSettings,
+  changes: readonly ReadChange[],
+): Promise<WatchedChange[]> {
+  const rows = changes.flatMap((change) => authoredRow(cluster, change) ?? []);
+  const ids = rows.flatMap(({ id, kind }) => (kind === 'gap' ? [] : id));
+  const { previews } = ids.length === 0 ? { previews: [] } : await readPreviews(cluster, ids);
+  const byId = new Map(previews.map((preview) => [preview.id, preview]));
+  return rows.map((row) => ({ ...withUndoAndJob(cluster.id, row), preview: byId.get(row.id) ?? null }));
+}
+
+export async function listWatchedChanges(
+  cluster: ClusterSettings,
+  { watch, before = Infinity, after = 0, limit }: WatchedChangesQuery,
+): Promise<WatchedChangesResponse> {
+  const watches = chosenWatches(cluster, watch);
+  const history = recordedHistoryOf(cluster);
+  const position = history.newestId;
+  const { changes, next } = await watchedPage(
+    cluster,
+    watches,
+    { after, upTo: Math.min(position, before - 1) },
+    limit,
+  );
+  const oldest = Math.max(after, Math.min(...watches.map(({ added }) => added)));
+  const expiredBefore = next === null && history.hasExpiredAfter(oldest) ? history.sinceMs : null;
+  return { changes: await watchedRows(cluster, changes), next, position, expiredBefore };
+}

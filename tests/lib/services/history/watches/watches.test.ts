@@ -1,0 +1,332 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import * as acl from '@/app/api/clusters/[cluster]/acl/route';
+import * as data from '@/app/api/clusters/[cluster]/data/route';
+import * as node from '@/app/api/clusters/[cluster]/node/route';
+import * as recorder from '@/app/api/clusters/[cluster]/recorder/route';
+import { watchLimits } from '@/lib/api/watch-modes';
+import { dayMs } from '@/lib/base/duration';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { defaultHistorySettings } from '@/lib/config/history-schema';
+import { openAcl } from '@/lib/protocol/data';
+import { ops } from '@/lib/protocol/ops';
+import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
+import { connectTo } from '../../../../support/connect';
+import {
+  callRoute,
+  cluster,
+  startServices,
+  type HostOptions,
+  type ServicesHost,
+} from '../../../../support/console-host';
+import { startInProcess, type InProcessServer } from '../../../../support/in-process';
+import { plant } from '../../../../support/plant';
+import { watchesOf } from '../../../../support/saved-watches';
+import { startTcpProxy, type TcpProxy } from '../../../../support/tcp-proxy';
+import { removeDir, tempDir } from '../../../../support/temp';
+import { installTestClock } from '../../../../support/test-clock.mjs';
+
+let dir: string;
+let server: InProcessServer;
+let proxy: TcpProxy;
+let client: ZooKeeperClient;
+let host: ServicesHost;
+let restarts = 0;
+const me = watchesOf('main');
+
+const start = (options: HostOptions = {}, dataDir?: string): void =>
+  void (host = startServices([cluster('main', [proxy.port], options)], dataDir));
+const set = (at: string, text: string) => client.setData(at, Buffer.from(text), -1);
+const create = (at: string, text = '') => client.create(at, Buffer.from(text), openAcl, 'persistent');
+const closedAcl = [{ perms: 31, scheme: 'digest', id: 'other:aGFzaA==' }];
+
+async function restart(meanwhile: () => Promise<unknown>, options: HostOptions = {}): Promise<void> {
+  const keptAs = path.join(dir, `console-${(restarts += 1)}`);
+  await host.stop({ keptAs });
+  await meanwhile();
+  start(options, keptAs);
+}
+
+beforeEach(async () => {
+  dir = await tempDir('watches');
+  server = await startInProcess(path.join(dir, 'server'), { forceSync: 'no' });
+  proxy = await startTcpProxy(server.port);
+  client = connectTo(server.port);
+  await plant(client, { '/config/a': '1', '/config/b/c': '2', '/other': 'x' });
+});
+afterEach(async () => {
+  await client.close();
+  await host.stop();
+  await proxy.stop();
+  await server.close();
+  await removeDir(dir);
+});
+
+describe.each([
+  ['recursive watches', []],
+  ['one-time watches', [ops.addWatch.code, ops.removeWatches.code]],
+])('with %s', (_, refused) => {
+  beforeEach(() => {
+    proxy.refuseOps(refused);
+    start();
+  });
+
+  test('a subtree reports each change with its old value, and nothing outside it', async () => {
+    expect(await me.add({ path: '/config' })).toMatchObject({ mode: 'subtree', znodes: 4, leavesOut: null });
+    const steps = [
+      [() => set('/other', 'y').then(() => set('/config/b/c', '3')), 'set /config/b/c 2 → 3'],
+      [() => create('/config/b/d', 'new'), 'create /config/b/d new'],
+      [() => create('/config/b/d/e', 'deep'), 'create /config/b/d/e deep'],
+      [() => set('/config/b/d/e', 'deeper'), 'set /config/b/d/e deep → deeper'],
+      [() => client.delete('/config/a', -1), 'delete /config/a 1'],
+      [() => create('/config/a', 'back'), 'create /config/a back'],
+    ] as const;
+    for (const [change, line] of steps) {
+      await change();
+      await me.untilLine(line);
+    }
+    expect(await me.lines()).toEqual(steps.map(([, line]) => line));
+    expect((await me.list()).watches).toMatchObject([{ znodes: 6, unread: 6 }]);
+  });
+
+  test('each mode reports its own changes, also of a znode that does not exist yet', async () => {
+    await me.add({ path: '/config', mode: 'children' });
+    await me.add({ path: '/config/b', mode: 'value' });
+    await me.add({ path: '/later/x', mode: 'node' });
+    await Promise.all([
+      set('/config', 'v'),
+      set('/config/a', '5'),
+      set('/config/b', 'b'),
+      create('/config/b/n'),
+    ]);
+    await Promise.all([create('/config/n', 'n'), create('/later'), create('/later/x', 'x')]);
+    await me.untilLine('create /later/x x');
+    await create('/later/x/y', 'y');
+    await me.untilLine('create /later/x/y y');
+    expect(await me.lines('/config')).toEqual(['create /config/n n']);
+    expect(await me.lines('/config/b')).toEqual([expect.stringMatching(/^set \/config\/b .*b$/)]);
+  });
+
+  test('after a restart it reports the net changes and the gap, and keeps the read position', async () => {
+    await me.add({ path: '/config' });
+    await set('/config/a', '2');
+    await me.untilLine('set /config/a 1 → 2');
+    await me.markSeen((await me.list()).position);
+    await restart(() =>
+      Promise.all([
+        set('/config/a', '3'),
+        set('/config/a', '4'),
+        client.delete('/config/b/c', -1),
+        create('/config/n', 'n'),
+      ]),
+    );
+    await me.untilState('/config', 'active');
+    const lines = await me.lines();
+    expect(lines.at(-1)).toBe('gap / compared');
+    expect(lines.slice(1, -1).sort()).toEqual([
+      'create /config/n n',
+      'delete /config/b/c 2',
+      'set /config/a 2 → 4 +1',
+    ]);
+    expect((await me.list()).unread).toBe(4);
+    await set('/config/n', 'm');
+    await me.untilLine('set /config/n n → m');
+  });
+
+  test('adding, narrowing and removing watches loses no change of the others', async () => {
+    await me.add({ path: '/config/b', mode: 'node' });
+    await me.add({ path: '/config' });
+    await me.add({ path: '/other' });
+    await me.add({ path: '/config', mode: 'value' });
+    await me.remove('/other');
+    await me.add({ path: '/config/a', mode: 'value' });
+    await Promise.all([set('/config', 'v'), create('/config/b/n', 'n'), set('/config/a', '2')]);
+    await expect.poll(async () => (await me.rows()).filter(({ kind }) => kind !== 'gap').length).toBe(3);
+    expect(await me.lines('/config/a')).not.toContain('gap / compared');
+    expect(await me.lines()).toEqual(expect.arrayContaining(['create /config/b/n n', 'set /config/a 1 → 2']));
+  });
+
+  test('a child that comes and goes in one transaction is shown or counted', async () => {
+    await me.add({ path: '/config' });
+    const at = '/config/brief';
+    await client.multi([
+      { op: 'create', path: at, data: null, acl: openAcl, flags: 0 },
+      { op: 'delete', path: at, version: -1 },
+    ]);
+    await me.untilLine(refused.length === 0 ? `delete ${at} ? +1` : 'gap /config compared +2');
+  });
+
+  test('a busy znode is read a few times, and its rows account for every write', async () => {
+    await me.add({ path: '/config' });
+    let reads = 0;
+    proxy.onFrame(
+      (frame) => void (reads += Number(frame.length > 8 && frame.readInt32BE(4) === ops.getData.code)),
+    );
+    const began = performance.now();
+    for (let count = 1; count <= 1_000; count += 1) await set('/config/a', `v${count}`);
+    await expect.poll(async () => (await me.rows()).at(-1)?.preview?.after).toBe('v1000');
+    expect((await me.rows()).reduce((sum, row) => sum + 1 + row.recorded!.thinned, 0)).toBe(1_000);
+    expect(reads).toBeGreaterThan(0);
+    // The credit of a quiet znode, then five a second. A read can also find that nothing is new.
+    expect(reads).toBeLessThan(2 * (22 + (performance.now() - began) / 200));
+  });
+});
+
+test('a subtree above the limit says so, reports every change, and never guesses an old value', async () => {
+  start();
+  const value = Buffer.alloc(1_000_000, 'x');
+  await create('/big');
+  const names = Array.from(
+    { length: Math.ceil(watchLimits.bytes / value.length) + 2 },
+    (_, n) => `/big/${n}`,
+  );
+  for (const name of names) await client.create(name, value, openAcl, 'persistent');
+  const { leavesOut } = await me.add({ path: '/big' });
+  expect(leavesOut).toEqual({ what: 'oldValues', limit: watchLimits.bytes, unit: 'bytes', isShared: false });
+  await Promise.all(names.map((name) => set(name, 'small')));
+  await expect.poll(async () => (await me.rows()).length).toBe(names.length);
+  const rows = await me.rows();
+  expect(new Set(rows.map(({ kind }) => kind))).toEqual(new Set(['set']));
+  expect(rows.filter(({ preview }) => preview?.unknown === 'old')).toHaveLength(3);
+  await restart(() => set(names[0]!, 'again'));
+  await me.untilLine('gap /big');
+});
+
+test('where the recorder is forbidden, no value reaches the disk, and a restart loses only the old ones', async () => {
+  const options = { history: { ...defaultHistorySettings, recorder: false } };
+  await Promise.all([set('/config/a', 'secret-1'), set('/config/b/c', 'secret-c')]);
+  start(options);
+  await me.add({ path: '/config' });
+  await set('/config/a', 'secret-2');
+  await me.untilLine('set /config/a secret-1 → secret-2');
+  expect((await me.list()).values).toBe('memory');
+  await restart(() => set('/config/a', 'secret-3'), options);
+  await me.untilState('/config', 'active');
+  await set('/config/b/c', 'secret-d');
+  await me.untilLine('set /config/b/c secret-c → secret-d');
+  const rows = await me.rows();
+  expect(rows.map(({ preview }) => preview?.unknown)).toEqual(['both', 'old', undefined, undefined]);
+  expect(rows[1]!.preview!.after).toBe('secret-3');
+  const files = readdirSync(host.dataDir, { recursive: true, withFileTypes: true }).filter((one) =>
+    one.isFile(),
+  );
+  expect(files.map(({ name }) => name)).toContain('known.db');
+  expect(
+    files.filter((one) => readFileSync(path.join(one.parentPath, one.name)).includes('secret-')),
+  ).toEqual([]);
+});
+
+test('below a chroot, paths are relative', async () => {
+  start({ chroot: '/config' });
+  await me.add({ path: '/' });
+  await Promise.all([set('/other', 'y'), set('/config/b/c', '3')]);
+  await me.untilLine('set /b/c 2 → 3');
+  await restart(() => client.delete('/config/a', -1), { chroot: '/config' });
+  await me.untilState('/', 'active');
+  expect(await me.lines()).toEqual(['set /b/c 2 → 3', 'delete /a 1', 'gap / compared']);
+});
+
+test('the console’s own changes have their author, also a new ACL, which no watch reports', async () => {
+  start();
+  await me.add({ path: '/config' });
+  const headers = { 'x-forwarded-user': 'ann' };
+  await callRoute(data.PUT, 'PUT', 'main', {
+    headers,
+    body: { path: '/config/a', data: 'Mg==', version: 0 },
+  });
+  await me.untilLine('set /config/a 1 → 2');
+  const entry = { scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] };
+  await callRoute(acl.PUT, 'PUT', 'main', {
+    headers,
+    body: { path: '/config/a', acl: [entry], aversion: 0 },
+  });
+  await me.untilLine('acl /config/a');
+  await expect.poll(async () => (await me.rows()).map(({ name }) => name)).toEqual(['ann', 'ann']);
+});
+
+test('znodes that an ACL hides are counted, and opening one is not a creation', async () => {
+  start();
+  await client.create(
+    '/config/closed',
+    Buffer.from('c'),
+    [...closedAcl, { perms: 16, scheme: 'world', id: 'anyone' }],
+    'persistent',
+  );
+  expect(await me.add({ path: '/config' })).toMatchObject({ unreadable: 1 });
+  await me.put({ path: '/config/closed' });
+  await me.untilState('/config/closed', 'denied');
+  await restart(() => client.setACL('/config/closed', openAcl, -1));
+  expect(await me.untilState('/config', 'active')).toMatchObject({ unreadable: 0 });
+  await set('/config/closed', 'd');
+  await me.untilLine('set /config/closed c → d');
+  expect((await me.rows()).map(({ kind }) => kind)).not.toContain('create');
+});
+
+test('a lost connection shows as offline, and then as a gap with its net changes', async () => {
+  start();
+  await me.add({ path: '/config' });
+  proxy.refuse(true);
+  proxy.cut();
+  await me.untilState('/config', 'offline');
+  await set('/config/a', '2');
+  proxy.refuse(false);
+  await me.untilState('/config', 'active');
+  expect(await me.lines()).toEqual(['set /config/a 1 → 2', 'gap / compared']);
+});
+
+test('watches continue while the recorder is started and stopped, and only watched paths have a past', async () => {
+  start();
+  await me.add({ path: '/config' });
+  const at = Date.now() + 1;
+  await expect.poll(() => Date.now()).toBeGreaterThan(at);
+  const past = async (of: string) =>
+    (await callRoute(node.GET, 'GET', 'main', { query: { path: of, at } })).status;
+  expect([await past('/config/a'), await past('/other')]).toEqual([200, 410]);
+  expect((await callRoute(recorder.GET, 'GET', 'main')).body.state).toBe('off');
+  for (const [index, on] of [true, false].entries()) {
+    await callRoute(recorder.PUT, 'PUT', 'main', { body: { on } });
+    await expect
+      .poll(async () => (await callRoute(recorder.GET, 'GET', 'main')).body.state)
+      .toBe(on ? 'level' : 'off');
+    await me.untilState('/config', 'active');
+    await set('/config/a', String(index + 2));
+    await me.untilLine(`set /config/a ${index + 1} → ${index + 2}`);
+  }
+  expect(await past('/other')).toBe(410);
+});
+
+test('a watch that nobody opens pauses, ends its upstream watch, and resumes when it is saved', async () => {
+  const clock = installTestClock();
+  start();
+  await me.add({ path: '/config' });
+  await restart(() => clock.advance((watchLimits.idleDays - 1) * dayMs));
+  await me.untilState('/config', 'active');
+  await restart(() => clock.advance(watchLimits.idleDays * dayMs));
+  expect((await me.list()).watches).toMatchObject([{ state: 'paused', pause: { to: null } }]);
+  expect(clusterRecorder.made('main')?.hasWatcher).toBe(false);
+  expect((await me.add({ path: '/config' })).pause).toEqual({
+    from: expect.any(Number),
+    to: expect.any(Number),
+  });
+  await set('/config/a', '2');
+  await me.untilLine('set /config/a 1 → 2');
+});
+
+test('bad input names the limit and the value, and changes nothing', async () => {
+  start();
+  const many = Array.from({ length: watchLimits.watches }, (_, n) => ({
+    path: `/w${n}`,
+    mode: 'value' as const,
+  }));
+  expect((await me.put(...many)).status).toBe(200);
+  const messageOf = async (...wanted: { path: string }[]) => (await me.put(...wanted)).body.error.message;
+  expect(await messageOf({ path: '/w0' }, { path: '/more' })).toMatch(
+    /at most 100 watches on main; this would be 101/,
+  );
+  expect(await messageOf({ path: `/${'a'.repeat(5_000)}` })).toMatch(
+    /at most 4096 characters; this one has 5001/,
+  );
+  expect(await messageOf({ path: '/a/' })).toContain('ends with /');
+  expect((await me.list()).watches.map(({ mode }) => mode)).toEqual(many.map(({ mode }) => mode));
+});
