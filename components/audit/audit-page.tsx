@@ -13,7 +13,7 @@ import { apiUrl } from '@/lib/queries/api';
 import { useAudit, type AuditFilters } from '@/lib/queries/audit';
 import { AuditFilter } from './audit-filter';
 import { withoutFinishedStarts } from './line-details';
-import { LineDialog } from './line-dialog';
+import { LineDialog, type LineDialogProps } from './line-dialog';
 import { LineList } from './line-list';
 import { periodStartOf } from './periods';
 import { useAuditUrlState, type AuditUrlState } from './use-audit-url-state';
@@ -33,7 +33,7 @@ function filtersOf({ query }: AuditUrlState, now: number): AuditFilters {
   };
 }
 
-export function AuditPage() {
+export function AuditPage({ valueChange }: Pick<LineDialogProps, 'valueChange'>) {
   const t = useTranslations('audit');
   const url = useAuditUrlState();
   const filters = filtersOf(url, useNow());
@@ -77,7 +77,14 @@ export function AuditPage() {
           )}
         </Panel>
       )}
-      {opened !== null && <LineDialog line={opened} onWho={url.setWho} onClose={() => setOpened(null)} />}
+      {opened !== null && (
+        <LineDialog
+          line={opened}
+          valueChange={valueChange}
+          onWho={url.setWho}
+          onClose={() => setOpened(null)}
+        />
+      )}
     </Page>
   );
 }

@@ -22,3 +22,19 @@ export function withoutFinishedStarts(lines: readonly AuditLineView[]): AuditLin
     (line) => line.result !== 'started' || keyOf(line) === null || !finished.has(keyOf(line)),
   );
 }
+
+const withDifference: ReadonlySet<string> = new Set([
+  'create',
+  'set',
+  'acl',
+  'delete',
+  'quota',
+  'reconfig',
+  'change',
+]);
+
+/** Returns the id of the entry's change, if it can have an old and a new state. */
+export const differingChangeOf = (line: AuditLineView): number | null =>
+  line.cluster !== null && line.result === 'done' && withDifference.has(line.act)
+    ? numberOf(line, 'change')
+    : null;

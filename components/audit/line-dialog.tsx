@@ -1,28 +1,35 @@
 'use client';
 
-import { Fragment, type ReactNode } from 'react';
+import { Fragment, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { ChangeDifference } from '@/components/change-row/change-difference';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { Link } from '@/components/ui/link';
+import { Skeleton } from '@/components/ui/panel';
 import { ReadablePath } from '@/components/ui/readable-path';
+import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
+import type { ValueChangeProps } from '@/components/ui/value-change';
 import { CopyLine } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { AuditLineView } from '@/lib/api/audit';
+import { isApiError } from '@/lib/api/errors';
+import { useChange } from '@/lib/queries/changes';
 import { pagePaths } from '@/lib/queries/paths';
 import { useAuditAction } from './action-names';
-import { numberOf, textOf } from './line-details';
+import { differingChangeOf, numberOf, textOf } from './line-details';
 import { useLineTexts } from './use-line-texts';
 
 export interface LineDialogProps {
   readonly line: AuditLineView;
   readonly onWho: (who: string) => void;
   readonly onClose: () => void;
+  readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
-/** Shows all of one entry, with links to its change or job. */
-export function LineDialog({ line, onWho, onClose }: LineDialogProps) {
+/** Shows all of one entry, with the difference that it made and links to its change or job. */
+export function LineDialog({ line, onWho, onClose, valueChange }: LineDialogProps) {
   const t = useTranslations('audit');
   const { who, cluster, subject, facts } = useLineTexts()(line);
   const { label } = useAuditAction()(line);
@@ -31,6 +38,7 @@ export function LineDialog({ line, onWho, onClose }: LineDialogProps) {
     textOf(line, 'job'),
     line.who ?? line.from,
   ] as const;
+  const differing = differingChangeOf(line);
   const more = [...(line.path === null && subject !== null ? [subject] : []), ...facts];
   const rows = {
     at: <Time at={Date.parse(line.at)} precise />,
@@ -72,7 +80,13 @@ export function LineDialog({ line, onWho, onClose }: LineDialogProps) {
     </>
   );
   return (
-    <Dialog open onOpenChange={(open) => !open && onClose()} title={label} footer={footer}>
+    <Dialog
+      open
+      onOpenChange={(open) => !open && onClose()}
+      size={differing === null ? undefined : 'fit'}
+      title={label}
+      footer={footer}
+    >
       <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 gap-y-1.5">
         {Object.entries(rows)
           .filter(([, value]) => value !== null && value !== false)
@@ -83,10 +97,36 @@ export function LineDialog({ line, onWho, onClose }: LineDialogProps) {
             </Fragment>
           ))}
       </dl>
+      {differing !== null && <Difference cluster={line.cluster!} id={differing} valueChange={valueChange} />}
       <details className="mt-3 text-xs text-ink-2">
         <summary className="cursor-pointer py-1">{t('recorded')}</summary>
         <CopyLine line={JSON.stringify(line)} what={t('entry')} />
       </details>
     </Dialog>
+  );
+}
+
+interface DifferenceProps extends Pick<LineDialogProps, 'valueChange'> {
+  readonly cluster: string;
+  readonly id: number;
+}
+
+function Difference({ cluster, id, valueChange }: DifferenceProps) {
+  const t = useTranslations('audit');
+  const { data, error, refetch } = useChange(cluster, id);
+  return (
+    <div data-wide className="mt-3 flex flex-col gap-3">
+      {data !== undefined ? (
+        <ChangeDifference data={data} valueChange={valueChange} />
+      ) : error === null ? (
+        <Skeleton className="h-24" />
+      ) : (['UNKNOWN_CHANGE', 'UNKNOWN_CLUSTER', 'FORBIDDEN'] as const).some((code) =>
+          isApiError(error, code),
+        ) ? (
+        <p className="text-ink-3">{t('noDifference')}</p>
+      ) : (
+        <ErrorNote error={error} onRetry={() => void refetch()} />
+      )}
+    </div>
   );
 }

@@ -39,6 +39,7 @@ export function ChangeEffect({
           {values === undefined ? unknown : `${unknown} →`}
         </span>
       )}
+      {words.fate !== undefined && <span className="shrink-0 text-ink">{words.fate}</span>}
       {values !== undefined && <OldNew {...values} />}
       {instance !== undefined && (
         <span className="flex min-w-0 items-center text-ink">

@@ -16,9 +16,7 @@ export interface ChangeText {
 }
 
 function valuesText({ field, before, after }: OldNewProps, unknown: string | undefined): string {
-  // Without colours, a single value of a field would not say whether it was added or removed.
-  const absent = field === undefined ? undefined : '∅';
-  const sides = [unknown ?? before ?? absent, after ?? absent].filter((side) => side !== undefined);
+  const sides = [unknown ?? before, after].filter((side) => side !== undefined);
   return `${field === undefined ? '' : `${field}: `}${sides.join(' → ')}`;
 }
 
@@ -36,7 +34,7 @@ export function useChangeText(
     const { values = {}, instance, notes = [] } = words;
     const parts = [
       words.isActionImplied !== true && words.action.label,
-      valuesText(values, words.unknown),
+      [words.fate, valuesText(values, words.unknown)].filter(Boolean).join(' '),
       (values.more ?? 0) > 0 && t('more', { count: values.more! }),
       instance && `${instance.name} ${t(instance.hasJoined ? 'joined' : 'left')}`,
       words.sentence,

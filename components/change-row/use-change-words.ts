@@ -17,16 +17,9 @@ export interface ChangeWords extends EffectWords {
   readonly subject: string;
 }
 
-export const withValues: ReadonlySet<string> = new Set([
-  'create',
-  'set',
-  'acl',
-  'delete',
-  'quota',
-  'reconfig',
-]);
+const withValues: ReadonlySet<string> = new Set(['create', 'set', 'acl', 'delete', 'quota', 'reconfig']);
 
-const isApplied = ({ outcome, recorded }: ChangeRow): boolean =>
+export const isApplied = ({ outcome, recorded }: ChangeRow): boolean =>
   outcome === 'done' || recorded?.uncertain === true;
 
 function registrationOf(change: ChangeRow): RegisteredName | null {

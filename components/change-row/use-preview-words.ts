@@ -13,6 +13,8 @@ export interface EffectWords {
   /** Replaces the old value. */
   readonly unknown?: string;
   readonly values?: OldNewProps;
+  /** Precedes a field that was added or removed. */
+  readonly fate?: string;
   /** An instance of a service, which joined or left. */
   readonly instance?: { readonly name: string; readonly hasJoined: boolean };
   readonly sentence?: string;
@@ -39,8 +41,15 @@ export function usePreviewWords(): (kind: string, preview: ChangePreview | null)
     if (omitted !== undefined) return { notes };
     if (acl !== undefined) return { sentence: aclSentence(acl), isActionImplied: true };
     const limit = kind === 'quota' ? limitNames.find((name) => name === field) : undefined;
-    if (limit === undefined)
-      return { values: { field, before, after, more }, isActionImplied: kind === 'set' };
+    if (limit === undefined) {
+      const fate =
+        field === undefined ? null : before === undefined ? 'added' : after === undefined ? 'removed' : null;
+      return {
+        values: { field, before, after, more },
+        isActionImplied: kind === 'set',
+        ...(fate && { fate: t(fate) }),
+      };
+    }
     const none = quota('none');
     return {
       values: { field: quota(`limits.${limit}`), before: before ?? none, after: after ?? none, more },

@@ -1,25 +1,19 @@
 'use client';
 
-import { useMemo, type ComponentType, type ReactNode } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { isByConsole, RecordedClient, type ChangeAuthorProps } from '@/components/change-row/change-author';
+import { ChangeDifference } from '@/components/change-row/change-difference';
 import { OutcomeBadge, UndoneLink } from '@/components/change-row/change-status';
-import { ImagePair } from '@/components/change-row/image-pair';
-import { limitsBetween, QuotaLimit } from '@/components/change-row/quota-limits';
-import { AclChange } from '@/components/ui/acl-change';
-import { CertaintyNote } from '@/components/ui/certainty-note';
 import { actionKindOf, useChangeAction } from '@/components/ui/change-kinds';
-import { OldNew } from '@/components/ui/change-row';
 import { Link } from '@/components/ui/link';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { Time } from '@/components/ui/time';
 import { CopyId } from '@/components/ui/values';
-import type { ChangeResponse, ChangeRow, NodeImage } from '@/lib/api/changes';
+import type { ChangeResponse, ChangeRow } from '@/lib/api/changes';
 import { useApprovalRequests } from '@/lib/queries/approvals';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
-import { fromBase64 } from '@/lib/data/values/bytes';
-import { valuePreview, type ValuePreview } from '@/lib/data/values/change-preview';
 
 export interface ChangeFactsProps {
   readonly cluster: string;
@@ -30,9 +24,7 @@ export interface ChangeFactsProps {
 export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
   const t = useTranslations('journal');
   const status = useTranslations('changes.status');
-  const { change, before, after } = data;
-  const field = useMemo(() => changedField(before, after), [before, after]);
-  const limits = change.kind === 'quota' && change.outcome === 'done' ? limitsBetween(before, after) : [];
+  const { change } = data;
   return (
     <>
       <dl className="grid grid-cols-[max-content_minmax(0,1fr)] gap-x-4">
@@ -61,18 +53,8 @@ export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
             )}
           </Fact>
         )}
-        {limits.length === 0 && field?.field !== undefined && (
-          <Fact name={t('field')}>
-            <OldNew {...field} />
-          </Fact>
-        )}
       </dl>
-      <CertaintyNote certainty={data.certainty} className="rounded-base" />
-      {limits.length > 0 ? (
-        limits.map((limit) => <QuotaLimit key={limit.field} {...limit} />)
-      ) : (
-        <Difference data={data} valueChange={valueChange} />
-      )}
+      <ChangeDifference data={data} valueChange={valueChange} />
     </>
   );
 }
@@ -150,52 +132,6 @@ function Client({ cluster, change }: ChangeAuthorProps) {
           <CopyId id={session} what={t('session')} />
         </Fact>
       )}
-    </>
-  );
-}
-
-const fieldCharactersMax = 65_536;
-
-/** Two long lines of JSON hide their difference, so it is also named. */
-function changedField(before: NodeImage | null, after: NodeImage | null): ValuePreview | null {
-  const [old, now] = [before?.data, after?.data];
-  if (!old || !now || Math.max(old.length, now.length) > fieldCharactersMax) return null;
-  return valuePreview(fromBase64(old), fromBase64(now));
-}
-
-const hasLines = (bytes: Uint8Array): boolean => bytes.includes(10);
-
-/** Returns both values for a line diff if either has several lines. Single lines are easier to read without a diff. */
-function linesOf(before: NodeImage | null, after: NodeImage | null) {
-  if (before === null || after === null || before.dataHash === after.dataHash) return null;
-  if (before.data === null || after.data === null) return null;
-  const bytes = { before: fromBase64(before.data), after: fromBase64(after.data) };
-  return hasLines(bytes.before) || hasLines(bytes.after) ? bytes : null;
-}
-
-function Difference({ data, valueChange: Value }: Omit<ChangeFactsProps, 'cluster'>) {
-  const t = useTranslations('journal');
-  const { before, after, change } = data;
-  const lines = useMemo(() => linesOf(before, after), [before, after]);
-  if (before === null && after === null) return null;
-  const isRecreated = change.code === 'RECREATED_DURING_WRITE';
-  const isAcl = (change.itemKind ?? change.kind) === 'acl';
-  if (isAcl && before?.acl && after?.acl) return <AclChange before={before} after={after} />;
-  return (
-    <>
-      {lines !== null && <Value {...lines} beforeLabel={t('before')} afterLabel={t('after')} />}
-      <ImagePair
-        before={before}
-        after={after}
-        withValue={lines === null && !isAcl}
-        fallback={{
-          before: t(isRecreated ? 'recreatedBefore' : 'noNode'),
-          after:
-            change.outcome === 'done' || change.recorded?.uncertain === true
-              ? t('noNode')
-              : t(`noChange.${change.outcome}`),
-        }}
-      />
     </>
   );
 }

@@ -112,8 +112,8 @@ export function ChangeRow(props: ChangeRowProps) {
       </div>
       <span
         className={cx(
-          'col-3 row-[1/3] ml-3 max-w-[32cqw] truncate text-xs text-ink-2 empty:hidden @max-[520px]:max-w-[26cqw]',
-          hasSubject && '@max-[520px]:row-2',
+          'col-3 row-[1/3] ml-3 max-w-[32cqw] truncate text-xs text-ink-2 empty:hidden @max-[520px]:max-w-[21cqw]',
+          hasSubject && '@max-[720px]:row-2',
           controls,
         )}
       >
@@ -128,7 +128,7 @@ export function ChangeRow(props: ChangeRowProps) {
 
 function Subject({ subject, isUndone = false, isNested = false }: ChangeRowProps) {
   const classes = cx(
-    'col-2 row-1 min-w-0 truncate leading-5 @max-[520px]:col-[2/4]',
+    'col-2 row-1 min-w-0 truncate leading-5 @max-[720px]:col-[2/4]',
     controls,
     isNested && 'pl-5',
     isUndone && 'text-ink-3 line-through',

@@ -30,8 +30,7 @@ function clipper(name: string, rivals: Iterable<string>): (length: number) => st
   return (length) => {
     if (characters.length <= length) return name;
     const head = Math.floor((length - 1) / 2);
-    const tailFrom = characters.length - (length - 1 - head);
-    if (differsAt < head || differsAt >= tailFrom) return `${part(0, head)}…${part(tailFrom)}`;
+    if (differsAt < head) return `${part(0, head)}…${part(head + 1 - length)}`;
     const from = differsAt - Math.floor((length - 2) / 3);
     if (characters.length - from < length) return `…${part(1 - length)}`;
     return from <= 1 ? `${part(0, length - 1)}…` : `…${part(from, from + length - 2)}…`;

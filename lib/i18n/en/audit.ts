@@ -47,6 +47,7 @@ export const audit = {
   byToken: 'token {token}',
   onlyThis: 'Show only {what}',
   history: 'Show change',
+  noDifference: 'The history no longer has this change, or you don’t have permission to view it.',
   changes: '{items, plural, one {# change} other {# changes}}',
   items: '{items, plural, one {# znode} other {# znodes}}',
   requestedBy: 'requested by {name}',

@@ -22,6 +22,8 @@ export const changes = {
     sessionEnded: 'Its session ended',
     notBefore: 'at {from} or later',
     between: 'between {from} and {to}',
+    added: 'Added',
+    removed: 'Removed',
     merged: '{count, plural, one {# more write} other {# more writes}} merged',
     mergedWhy:
       '{count, plural, one {# more write} other {# more writes}} happened in quick succession. The history does not have the values in between.',

@@ -114,7 +114,7 @@ export const journal = {
       notDone: 'It failed, or its outcome is unknown.',
       alreadyUndone: 'It was already undone.',
       ephemeral: 'The znode was ephemeral, so only its own session could create it.',
-      valueNotKept: 'The history does not have the old value, because it was too large or not readable.',
+      valueNotKept: 'The history does not have the old value. It was too large, not readable or not stored.',
       aclNotKept: 'The history does not have the old ACL, because it was too long or not readable.',
       aclHidden:
         'ZooKeeper hid the password digests of the old ACL from the console. Setting it again would lock the owners out.',

@@ -47,6 +47,7 @@ export const audit = {
   byToken: '使用令牌 {token}',
   onlyThis: '只显示 {what}',
   history: '查看变更',
+  noDifference: '历史中已没有此变更，或您无权查看。',
   changes: '{items, plural, other {# 项变更}}',
   items: '{items, plural, other {# 个 znode}}',
   requestedBy: '由 {name} 申请',

@@ -25,6 +25,8 @@ export const changes: Translation<typeof source> = {
     sessionEnded: '所属会话已结束',
     notBefore: '发生于 {from} 或之后',
     between: '发生于 {from} 至 {to} 之间',
+    added: '新增',
+    removed: '移除',
     merged: '另有 {count, plural, other {#}} 次写入已合并',
     mergedWhy: '短时间内另有 {count, plural, other {#}} 次写入，历史中没有其间的值。',
     unknown: { old: '旧值未知', both: '新旧值均未知', value: '值未知', acl: '原 ACL 未知' },

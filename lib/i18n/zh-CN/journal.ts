@@ -113,7 +113,7 @@ export const journal: Translation<typeof source> = {
       notDone: '该变更已失败，或结果未知。',
       alreadyUndone: '该变更已被撤销。',
       ephemeral: '这是临时 znode，只能由所属会话创建。',
-      valueNotKept: '旧值过大或无权读取，历史中没有保留。',
+      valueNotKept: '旧值过大、无权读取或未曾保存，历史中没有保留。',
       aclNotKept: '旧的 ACL 过长或无权读取，历史中没有保留。',
       aclHidden: 'ZooKeeper 对控制台隐藏了旧 ACL 中的密码摘要，写回会使其所有者失去权限。',
       valueHidden: '旧值曾受 ACL 保护，而当前 ACL 会使其可见。请先撤销 ACL 变更。',

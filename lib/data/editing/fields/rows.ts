@@ -1,4 +1,4 @@
-import { fieldName } from '@/lib/data/values/change-preview';
+import { fieldName } from '@/lib/data/values/leaf-fields';
 import { topOf, type Field, type FieldDocument, type FieldNode } from './document';
 import type { FieldInput } from './form';
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { stringify } from 'yaml';
 import { encodeText } from '@/lib/data/values/bytes';
 import { valuePreview } from '@/lib/data/values/change-preview';
 
@@ -16,7 +17,24 @@ test.each([
   ['{"id":9007199254740992}', '{"id":9007199254740993}', { field: 'id', before: '…40992', after: '…40993' }],
   ['# pool\na=1\nb=2\n', 'a=1\nb = 3\n', { field: 'b', before: '2', after: '3' }],
   ['jdbc:mysql://db.example/one', 'jdbc:mysql://db.example/two', { before: '…ple/one', after: '…ple/two' }],
-  ['a: 1\nb: 2', 'a: 1\nb: 3', { before: 'a: 1↵b: 2', after: 'a: 1↵b: 3' }],
+  ['a[0]=1,\\\n  2\nb=2', 'a[0]=1,\\\n  3\nb=2', { field: 'a[0]', before: '1,2', after: '1,3' }],
+  [
+    'log:\n  root: WARN # why\n',
+    'log:\r\n  root: ERROR\r\n',
+    { field: 'log.root', before: 'WARN', after: 'ERROR' },
+  ],
+  [
+    'to:\n- a: 1\n  b: x\nc: 1',
+    'to:\n- a: 1\n  b: y\nc: 2',
+    { field: 'to[0].b', before: 'x', after: 'y', more: 1 },
+  ],
+  ['a: 1\n---\na: 2', 'a: 1\n---\na: 3', { field: 'a', before: '2', after: '3' }],
+  ['a: &x\n  b: 1\nc: *x', 'a: &x\n  b: 2\nc: *x', { field: 'a.b', before: '1', after: '2' }],
+  ['a: |\n  b: 1\nc: 1', 'a: |\n  b: 2\nc: 1', { field: 'a', before: '|↵b: 1', after: '|↵b: 2' }],
+  ['a: "x # 1"\nb:', 'a: "x # 2"\nb:', { field: 'a', before: '"x # 1"', after: '"x # 2"' }],
+  ['a: 1\nb: 2', 'a: 1', { before: 'a: 1↵b: 2', after: 'a: 1' }],
+  ['a: 1\na: 2', 'a: 1\na: 3', { before: 'a: 1↵a: 2', after: 'a: 1↵a: 3' }],
+  ['To: me\nHi', 'To: us\nHi', { before: 'To: me↵Hi', after: 'To: us↵Hi' }],
 ])('previews the change from %j to %j', (before, after, expected) => {
   expect(preview(before, after)).toEqual(expected);
 });
@@ -38,6 +56,29 @@ test('the one changed field of any JSON document is found', () => {
     });
   });
   fc.assert(property, { seed: 26 });
+});
+
+test('the one changed field of any block-style YAML document is found', () => {
+  const line = fc.string({ unit: fc.constantFrom(...'ab :#-"\'\\[{|&'), maxLength: 12 });
+  const scalar = fc.oneof(
+    line,
+    fc.array(line).map((lines) => lines.join('\n')),
+    fc.lorem({ maxCount: 40, size: 'max' }),
+    fc.integer(),
+  );
+  const { value: other } = fc.letrec((tie) => ({
+    value: fc.oneof({ maxDepth: 4 }, scalar, fc.array(tie('value')), fc.dictionary(line, tie('value'))),
+  }));
+  const style = fc.record({ indent: fc.integer({ min: 2, max: 4 }), indentSeq: fc.boolean() });
+  const property = fc.property(other, other, style, fc.nat(1_000), (first, last, options, number) => {
+    const text = (value: number) => stringify({ first, in: [{ value }], last }, options);
+    expect(preview(text(number), text(number + 1))).toEqual({
+      field: 'in[0].value',
+      before: String(number),
+      after: String(number + 1),
+    });
+  });
+  fc.assert(property, { numRuns: 60 });
 });
 
 test('a preview is short and well-formed, also of deep JSON', () => {

@@ -76,6 +76,16 @@ beforeEach(async () => {
     set('/ordersx', 'a', 'b'),
     set('/guarded', 'a', 'b'),
     { kind: 'acl', path: '/acl', atMs, before: one, after: imageWith('1', {}, [...openAcl, ...closedAcl]) },
+    { kind: 'set', path: '/orders/lost/old', atMs, before: undefined, after: two },
+    {
+      kind: 'set',
+      path: '/orders/lost/large',
+      atMs,
+      before: undefined,
+      after: imageWith('x'.repeat(100_000)),
+    },
+    { kind: 'set', path: '/orders/lost/both', atMs, before: undefined },
+    { kind: 'delete', path: '/orders/lost/deleted', atMs, before: undefined },
     { kind: 'create', path: '/orders/leader', atMs, after: imageWith('me', { ephemeralOwner: 7n }) },
   ]);
 });
@@ -95,6 +105,20 @@ test('a preview shows the changed field or ACL entry and omits large values', as
   expect(await previewOf('/own')).toEqual({ before: 'null', after: 'blue' });
   await writeOwn('x'.repeat(100_000), 1);
   expect(await previewOf('/own')).toEqual({ omitted: 'tooLarge' });
+});
+
+test('a preview says which values the history lacks, and such a change cannot be undone', async () => {
+  expect(await previewOf('/orders/lost/old')).toEqual({ unknown: 'old', after: '2' });
+  expect(await previewOf('/orders/lost/large')).toEqual({ unknown: 'old', omitted: 'tooLarge' });
+  expect(await previewOf('/orders/lost/both')).toEqual({ unknown: 'both' });
+  expect(await previewOf('/orders/lost/deleted')).toEqual({ unknown: 'old' });
+  for (const path of ['/orders/lost', '/orders/lost/both'])
+    await scene.client.create(path, null, openAcl, 'persistent');
+  for (const path of ['/orders/lost/both', '/orders/lost/deleted']) {
+    const params = { id: String((await list({ path }))[0]!.id) };
+    const { body } = await callRoute(change.GET, 'GET', 'main', { params, headers: sam });
+    expect(body.undo.block, path).toBe('valueNotKept');
+  }
 });
 
 test('a preview respects masks, ACLs and roles', async () => {
