@@ -18,6 +18,8 @@ import { choose, chosenSubtrees, isWanted } from './wanted';
 
 /** A console that exits right after its start needs no recorder. */
 const startAfterMs = 1_500;
+/** Operators end a pause by stopping and starting. Watches in between would cost the recorder its place in the history. */
+const restartGraceMs = 120_000;
 
 export async function setRecorder(
   cluster: ClusterSettings,
@@ -29,6 +31,7 @@ export async function setRecorder(
       `Whether changes of ${cluster.id} are recorded is set in the console's configuration file; change it there.`,
     );
   const recorder = clusterRecorder(cluster);
+  const wasPaused = recorder.state === 'paused';
   // New subtrees take effect at the next start.
   if (subtrees !== undefined) await recorder.stop();
   choose(cluster, on, subtrees ?? chosenSubtrees(cluster));
@@ -37,6 +40,7 @@ export async function setRecorder(
     await recorder.stop();
     // This lets an operator end a pause after fixing its cause.
     if (recorder.view().state === 'off') resetBudget(recorderFolder(cluster));
+    if (wasPaused) recorder.users.postpone(restartGraceMs);
     runWatchesIfOff(cluster);
   }
   return recorder.view();

@@ -65,7 +65,7 @@ export class ClusterRecorder {
   /** At most one of these three runs, because all write the same history. */
   private process: RecorderProcess | null = null;
   private watcher: WatchRecorder | null = null;
-  private readonly users: UserWatches;
+  readonly users: UserWatches;
   private ending: Promise<void> = Promise.resolve();
   private status: RecorderStatus | null = null;
   private fault: Fault | null = null;

@@ -288,17 +288,15 @@ export class LiveStream implements Listener {
   }
 
   private sendStateUpdates(sink: StreamSink): void {
-    if (this.session !== null) sink.write(message('session', this.session, null));
-    if (this.watches !== null) sink.write(message('watches', this.watches, null));
-    if (this.gap) sink.write(message('dropped', lostSession, null));
-    if (this.overviewAt !== null)
-      sink.write(message('overview', { at: this.overviewAt } satisfies OverviewEvent, null));
-    if (this.watchedAt !== null)
-      sink.write(message('watched', { at: this.watchedAt } satisfies WatchedEvent, null));
-    this.watchedAt = null;
-    this.session = null;
-    this.watches = null;
+    const { session, watches, gap, overviewAt, watchedAt } = this;
+    // A write can call `drain` again.
+    this.session = this.watches = this.overviewAt = this.watchedAt = null;
     this.gap = false;
-    this.overviewAt = null;
+    if (session !== null) sink.write(message('session', session, null));
+    if (watches !== null) sink.write(message('watches', watches, null));
+    if (gap) sink.write(message('dropped', lostSession, null));
+    if (overviewAt !== null)
+      sink.write(message('overview', { at: overviewAt } satisfies OverviewEvent, null));
+    if (watchedAt !== null) sink.write(message('watched', { at: watchedAt } satisfies WatchedEvent, null));
   }
 }

@@ -103,11 +103,15 @@ export class UserWatches {
       log.warn({ event: 'watchesFailed', cluster: this.cluster.id, reason }, 'watches stopped');
     this.failure = reason;
     this.end(false);
-    this.cancelRetry ??= clock.after(retryMs, () => {
+    this.postpone(retryMs);
+    this.onChange();
+  }
+
+  postpone(delayMs: number): void {
+    this.cancelRetry ??= clock.after(delayMs, () => {
       this.cancelRetry = null;
       this.startSoon();
     });
-    this.onChange();
   }
 
   /** With `isUnused`, the values of the known tree are deleted too. */

@@ -15,10 +15,12 @@ import { cluster, startServices, type ServicesHost } from '../../../../support/c
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
 import { asUser } from '../../../../support/people';
 import { bodies, routes, type Route } from '../../../../support/routes';
+import { watchesOf } from '../../../../support/saved-watches';
 import { removeDir, tempDir } from '../../../../support/temp';
 import { answered, Caller, fullId, refusals } from './markers/caller';
 import { wordsIn } from './markers/decode';
 import * as scene from './markers/scene';
+import { until } from '../../../../support/wait';
 
 /**
  * Three users call every route, download and MCP tool, and each response is searched for the markers in
@@ -215,13 +217,16 @@ function leaks(): string[] {
 const withMethod = (...methods: string[]): Route[] =>
   routes.filter(({ method }) => methods.includes(method)).sort((one, other) => (one.id < other.id ? -1 : 1));
 
+/** A watch begins a new part of the planted history, after which its earlier points in time cannot be read. */
+const isOfWatches = ({ id }: Route): boolean => /saved-watches|changes\/stream/.test(id);
+
 /** No read, download or tool shows what a user may not see. */
 async function checkReads(): Promise<void> {
   for (const read of ['sessions', 'watches', 'ensemble']) await operator.json(`POST ./${read}`);
   const isExport = ({ id }: Route): boolean => id.endsWith('/export');
   await callAll(withMethod('GET').filter(isExport), ['/', `${own}/kafka/config`]);
   await callAll(
-    withMethod('GET').filter((route) => !isExport(route)),
+    withMethod('GET').filter((route) => !isExport(route) && !isOfWatches(route)),
     places,
   );
   for (const user of users) await callTools(user);
@@ -265,7 +270,7 @@ async function checkPlans(): Promise<string> {
   expect(await ann.ended('jobs', id)).toMatchObject({ state: 'done' });
   await callAll(ofJob, [own], id);
   await callAll(
-    withMethod('GET').filter((route) => /changes|node$/.test(route.id)),
+    withMethod('GET').filter((route) => /changes|node$/.test(route.id) && !isOfWatches(route)),
     places,
   );
   for (const user of users) user.ids['jobs'] = user.ids['jobs']?.slice(-2) ?? [];
@@ -296,6 +301,23 @@ async function checkStream(): Promise<void> {
   await readUpTo(/(orders\/cart)/);
   await reader.cancel();
   ann.search(Buffer.from(text), 'the stream');
+  expect(leaks()).toEqual([]);
+}
+
+/** Watches, and a script that resumes from the start of the history, get only what their user may see. */
+async function checkWatches(): Promise<void> {
+  for (const user of users) await watchesOf('main', user.headers).add({ path: '/' });
+  await clients[0]!.setData(scene.payroll, Buffer.from(markers.outside), -1);
+  await clients[0]!.setData(paths.credential, Buffer.from(markers.credential), -1);
+  await clients[0]!.setData(`${own}/live`, Buffer.from(`${markers.masked} again`), -1);
+  await clients[0]!.setData(`${own}/cart`, Buffer.from('watched'), -1);
+  for (const user of users) {
+    const script = await watchesOf('main', user.headers).openChanges('path=/&lastEventId=0');
+    await until('the last change', () => (script.text().includes('"text":"watched"') ? true : undefined));
+    script.close();
+    user.search(Buffer.from(script.text()), 'the stream of changes');
+  }
+  await callAll(withMethod('GET').filter(isOfWatches), [own]);
   expect(leaks()).toEqual([]);
 }
 
@@ -352,6 +374,7 @@ test('no route, download, tool, plan or stream shows what a user may not see', a
   await checkUndo();
   const planned = await checkPlans();
   await checkStream();
+  await checkWatches();
   checkMarkersAppear(planned);
   await checkWrites();
   checkEveryRouteSucceeded();

@@ -1,0 +1,121 @@
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { minuteMs } from '@/lib/base/duration';
+import { alertEntry, alertTargetOf } from '@/lib/config/alert-targets';
+import { consoleHost } from '@/lib/config/host';
+import { setConfiguredSettings } from '@/lib/config/live-settings';
+import { sendWatchMessages } from '@/lib/services/health/alerts/watch-messages';
+import { cluster } from '../../../../support/console-host';
+import { asUser, rulesWith } from '../../../../support/people';
+import { plant } from '../../../../support/plant';
+import { watchesOf } from '../../../../support/saved-watches';
+import { serviceScenePerTest } from '../../../../support/service-scene';
+import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
+import { startWebhook, type Webhook } from '../../../../support/webhook';
+
+const reader = { name: 'readers', who: ['user:rita', 'user:admin'], can: ['read'] };
+const admin = { name: 'admins', who: ['user:admin'], can: ['all'] };
+const accessWith = (...roles: unknown[]) => rulesWith(roles, { masked: [{ paths: ['/config/password'] }] });
+const scene = serviceScenePerTest(
+  'watch-messages',
+  (port) => [cluster('main', [port])],
+  accessWith(reader, admin),
+);
+const me = watchesOf('main', asUser('admin'));
+let clock: TestClock;
+let hook: Webhook;
+
+const reload = (roles: unknown[], names = ['ops']) =>
+  setConfiguredSettings({
+    ...consoleHost().settings,
+    access: accessWith(...roles),
+    alerts: names.map((name) =>
+      alertTargetOf(alertEntry.parse({ type: 'webhook', name, url: hook.url }), () => '')!,
+    ),
+  });
+
+async function change(path: string, text: string): Promise<void> {
+  const { position } = await me.list();
+  await scene.client.setData(path, Buffer.from(text), -1);
+  await expect.poll(async () => (await me.list()).position).toBeGreaterThan(position);
+}
+
+/** The first round finds the changes, and the second finds that they have stopped. */
+async function messages(): Promise<string[]> {
+  await sendWatchMessages();
+  await sendWatchMessages();
+  return hook.take().map(({ text }) => text.replace(/ http\S+$/, ''));
+}
+
+const faultNow = async () => (await me.list()).watches[0]!.targetFault;
+
+beforeEach(async () => {
+  clock = installTestClock();
+  hook = await startWebhook();
+  await reload([reader, admin]);
+  await plant(scene.client, {
+    '/config/app': '{"pool":20}',
+    '/config/password': 'old-secret',
+    '/config/n': '0',
+  });
+  await me.add({ path: '/config', target: 'ops' });
+});
+afterEach(() => hook.stop());
+
+test('a burst becomes one message, without masked values', async () => {
+  await change('/config/app', '{"pool":50}');
+  await sendWatchMessages();
+  await change('/config/password', 'new-secret');
+  await sendWatchMessages();
+  expect(hook.take()).toEqual([]);
+  expect(await messages()).toEqual([
+    [
+      '2 changes in the watch of /config',
+      '/config/app changed: pool: "20" → "50"',
+      '/config/password changed: value masked',
+    ].join('\n'),
+  ]);
+  await change('/config/n', '1');
+  expect(await messages()).toEqual([]);
+  await clock.advance(minuteMs);
+  expect(await messages()).toEqual(['1 change in the watch of /config\n/config/n changed: "0" → "1"']);
+  await clock.advance(minuteMs);
+  expect(await messages()).toEqual([]);
+});
+
+test('a long burst lists its newest changes, and counts the others', async () => {
+  await plant(scene.client, Object.fromEntries(Array.from({ length: 25 }, (_, n) => [`/config/k${n}`, 'v'])));
+  await me.untilLine('create /config/k24 v');
+  const [first, second, ...lines] = (await messages())[0]!.split('\n');
+  expect([first, second, lines.length]).toEqual([
+    '25 changes in the watch of /config',
+    '15 earlier changes not listed',
+    10,
+  ]);
+});
+
+test('a message that the target refuses is sent later, with the changes since then', async () => {
+  hook.status = 500;
+  await change('/config/n', '1');
+  await messages();
+  expect(await faultNow()).toBe('failing');
+  hook.status = 200;
+  await change('/config/app', '{"pool":50}');
+  await clock.advance(minuteMs);
+  expect(await messages()).toEqual([expect.stringMatching(/^2 changes/)]);
+  expect(await faultNow()).toBeNull();
+});
+
+test('it needs the permission settings, when it is set and when it sends', async () => {
+  const rita = watchesOf('main', asUser('rita'));
+  expect((await rita.put({ path: '/config', target: 'ops' })).body.error.code).toBe('FORBIDDEN');
+  expect((await me.put({ path: '/config', target: 'other' })).body.error.code).toBe('UNKNOWN_TARGET');
+  await change('/config/n', '1');
+  await reload([reader]);
+  expect([await messages(), await faultNow()]).toEqual([[], 'forbidden']);
+  expect((await me.put({ path: '/config', mode: 'node' })).status).toBe(403);
+  await reload([reader, admin], []);
+  expect([await messages(), await faultNow()]).toEqual([[], 'removed']);
+  expect((await me.put({ path: '/config', target: null })).body.watches).toMatchObject([
+    { targetFault: null },
+  ]);
+});

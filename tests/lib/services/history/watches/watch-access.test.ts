@@ -1,0 +1,115 @@
+import { beforeEach, expect, test } from 'vitest';
+import { consoleHost } from '@/lib/config/host';
+import { setConfiguredSettings } from '@/lib/config/live-settings';
+import { ops } from '@/lib/protocol/ops';
+import { accounts } from '@/lib/services/core/access/accounts';
+import { lineageOf } from '@/lib/services/core/clusters/lineage';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { cluster } from '../../../../support/console-host';
+import { asUser, rulesWith } from '../../../../support/people';
+import { plant } from '../../../../support/plant';
+import { watchesOf } from '../../../../support/saved-watches';
+import { serviceScenePerTest } from '../../../../support/service-scene';
+
+const readers = { name: 'readers', who: ['group:readers'], can: ['read'] };
+const team = (...paths: string[]) => ({ name: 'team', who: ['user:ann'], on: { paths }, can: ['read'] });
+const scene = serviceScenePerTest(
+  'watch-access',
+  (_, proxyPort) => [cluster('main', [proxyPort])],
+  rulesWith([readers, team('/config/a/**', '/config/b/**')], {}),
+);
+const [ann, rita] = [watchesOf('main', asUser('ann')), watchesOf('main', asUser('rita', 'readers'))];
+
+const set = (path: string, text: string) => scene.client.setData(path, Buffer.from(text), -1);
+const reload = (roles: readonly unknown[], masked: readonly unknown[] = []) =>
+  setConfiguredSettings({ ...consoleHost().settings, access: rulesWith(roles, { masked }) });
+
+beforeEach(() => plant(scene.client, { '/config/a': '1', '/config/b': '1', '/config/hidden': '1' }));
+
+test('each user has their own watches and read position, and sees only what their roles show', async () => {
+  expect(await ann.add({ path: '/config' })).toMatchObject({ znodes: null });
+  expect((await rita.list()).watches).toEqual([]);
+  expect(await rita.add({ path: '/config' })).toMatchObject({ znodes: 4 });
+  expect((await ann.put({ path: '/config/hidden' })).status).toBe(403);
+  await Promise.all([set('/config/hidden', '2'), set('/config/a', '2')]);
+  await rita.untilLine('set /config/a 1 → 2');
+  expect(await ann.lines()).toEqual(['set /config/a 1 → 2']);
+  expect((await ann.markSeen(Number.MAX_SAFE_INTEGER)).unread).toBe(0);
+  expect((await rita.list()).unread).toBe(2);
+  await set('/config/a', '3');
+  await expect.poll(async () => (await ann.list()).unread).toBe(1);
+  expect((await rita.put({ path: '/config', isMuted: true })).body).toMatchObject({ unread: 0 });
+});
+
+test('a page is notified only of changes that it may see', async () => {
+  await Promise.all([ann, rita].map((user) => user.add({ path: '/config' })));
+  const [annsPage, ritasPage] = [await ann.openEvents(), await rita.openEvents()];
+  await set('/config/hidden', '2');
+  await ritasPage.untilCount('watched', 1);
+  await set('/config/a', '2');
+  await ritasPage.untilCount('watched', 2);
+  expect(await annsPage.untilCount('watched', 1)).toHaveLength(1);
+});
+
+test('a removed role and a new mask apply to earlier rows, to counts and to open streams', async () => {
+  await ann.add({ path: '/config' });
+  await ann.add({ path: '/config/b' });
+  const script = await ann.openChanges('path=/config');
+  await script.untilCount('ready', 1);
+  await Promise.all([set('/config/a', 'secret'), set('/config/b', '2')]);
+  await script.untilCount('change', 2);
+  expect((await ann.list()).unread).toBe(2);
+  await reload([readers, team('/config/a/**')], [{ paths: ['/config/a'] }]);
+  expect(await ann.lines()).toEqual(['set /config/a masked']);
+  expect(await ann.list()).toMatchObject({
+    unread: 1,
+    watches: [{ state: 'active' }, { state: 'hidden', unread: 0 }],
+  });
+  await Promise.all([set('/config/a', 'later'), set('/config/b', '3')]);
+  await script.ended;
+  expect(script.all('change')).toHaveLength(2);
+  const resumed = await ann.openChanges('path=/config', { 'last-event-id': script.all('ready')[0]!.id! });
+  const masked = { path: '/config/a', old: { omitted: 'masked' }, new: { omitted: 'masked' } };
+  expect((await resumed.untilCount('change', 2)).map(({ data }) => data)).toMatchObject([masked, masked]);
+  expect(resumed.text()).not.toMatch(/secret|later|config\/b/);
+});
+
+test('a limited token has its user’s watches only within its own paths', async () => {
+  await rita.add({ path: '/config/a' });
+  await rita.add({ path: '/config/hidden' });
+  const limits = { can: ['read' as const], clusters: null, paths: ['/config/a/**'] };
+  const secret = accounts().tokens.add({
+    name: 'ci',
+    owner: 'rita',
+    groups: ['readers'],
+    limits,
+    ends: null,
+  });
+  const token = watchesOf('main', { authorization: `Bearer ${secret}` });
+  expect((await token.remove('/config/hidden')).watches.map(({ path }) => path)).toEqual(['/config/a']);
+  expect((await rita.list()).watches).toHaveLength(2);
+});
+
+test('a hundred users with the same watch send the members what one user does', async () => {
+  const names = new Map<number, string>(Object.entries(ops).map(([name, { code }]) => [code, name]));
+  let requests: string[] = [];
+  scene.proxy.onFrame((frame) => void requests.push(names.get(frame.readInt32BE(4)) ?? 'other'));
+  const change = async (
+    users: readonly (typeof rita)[],
+    before: string,
+    after: string,
+  ): Promise<string[]> => {
+    requests = [];
+    for (const user of users) await user.add({ path: '/config' });
+    await set('/config/a', after);
+    for (const user of users) await user.untilLine(`set /config/a ${before} → ${after}`);
+    return requests.filter((name) => name !== 'ping');
+  };
+  // The shared session reads a few znodes when it opens.
+  await clusterSession(consoleHost().settings.clusters[0]!).use().sync('/');
+  await lineageOf('main').wasReplacedSince(0);
+  await change([rita], '1', '2');
+  expect(await change([rita], '2', '3')).toEqual(['getData', 'getACL']);
+  const users = Array.from({ length: 100 }, (_, n) => watchesOf('main', asUser(`u${n}`, 'readers')));
+  expect(await change(users, '3', '4')).toEqual(['getData', 'getACL']);
+});
