@@ -134,6 +134,10 @@ function fillOperations(db: Db, age: Age): void {
     secretRoots: { system: "'kafka'", path: "'/kafka'" },
     silences: { kind: "'slowDisk'", member: "''", until: age.now + dayMs },
   };
+  insertPerCluster(db, age, 'watches', 200, () => ({
+    ...{ owner: "'user:u' || (n % 50)", path: "'/apps/a' || n", mode: "'subtree'", muted: 0, since: age.now },
+    ...{ added: 0, seen: 0, sent: 0, openedAt: age.now - 60 * dayMs, pausedAt: age.now - 30 * dayMs },
+  }));
   for (const [table, columns] of Object.entries(oneEach)) insertPerCluster(db, age, table, 1, () => columns);
   insertPerCluster(db, age, 'recorderFolders', 1, (cluster) => ({ folder: `'${cluster}'` }));
 }

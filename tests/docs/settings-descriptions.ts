@@ -161,7 +161,8 @@ const cluster: Descriptions = {
 
   history: 'Records the changes of all clients.',
   ...below('history', {
-    recorder: '`true` starts the recorder and `false` forbids it; if omitted, the Changes page decides.',
+    recorder:
+      '`true` starts the recorder and `false` forbids it; if omitted, the Changes page decides. With `false`, watches keep their values in memory.',
     days: 'Number of days to keep changes.',
     bytes: 'Maximum disk space for changes, in bytes.',
     restore: 'Snapshots and logs for point-in-time recovery; if omitted, the Backups page decides.',

@@ -4,6 +4,7 @@ import type { MetricsResponse } from '@/lib/api/metrics';
 import type { RecorderView } from '@/lib/api/recorder';
 import type { RestartsResponse } from '@/lib/api/restarts';
 import type { SavedResponse } from '@/lib/api/saved-comparisons';
+import type { SavedWatchesResponse } from '@/lib/api/saved-watches';
 import type { TimelineResponse } from '@/lib/api/timeline';
 import type { NewTokenResponse } from '@/lib/api/tokens';
 import { base64, type ConsoleApi } from '../support/console-api';
@@ -100,6 +101,12 @@ const steps: Record<Feature, (api: ConsoleApi, serverPort: number) => Promise<Pa
       ({ entries }) => entries.some(({ kind }) => kind === 'problem'),
       300_000,
     );
+  },
+  async 'saved-watches'(api) {
+    await api.create('/watched', 'old');
+    await api.send('PUT', 'saved-watches', { watches: [{ path: '/watched', mode: 'node' }] });
+    await api.send('PUT', 'data', { path: '/watched', data: base64('new'), version: 0 });
+    await api.when<SavedWatchesResponse>('saved-watches', ({ unread }) => unread > 0);
   },
   async recorder(api, serverPort) {
     const other = new Writer(serverPort);

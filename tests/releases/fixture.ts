@@ -13,6 +13,7 @@ export const features = [
   'tokens',
   'saved-comparisons',
   'checks',
+  'saved-watches',
   'recorder',
   'restarts',
 ] as const;

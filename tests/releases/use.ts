@@ -10,6 +10,7 @@ import type { JobItemResponse, JobItemsResponse, JobsResponse, JobView } from '@
 import type { RecorderView } from '@/lib/api/recorder';
 import type { RestartsResponse } from '@/lib/api/restarts';
 import type { SavedResponse } from '@/lib/api/saved-comparisons';
+import type { SavedWatchesResponse, WatchedChangesResponse } from '@/lib/api/saved-watches';
 import type { TimelineResponse } from '@/lib/api/timeline';
 import type { UploadView } from '@/lib/api/transfer';
 import type { NodeResponse } from '@/lib/api/znodes';
@@ -180,6 +181,17 @@ function testBackgroundWork(fixture: Fixture): void {
     expect(entries).toContainEqual(
       expect.objectContaining({ problem: expect.objectContaining({ check: 'owner' }) }),
     );
+  });
+
+  testWith(fixture, 'saved-watches', 'a watch has its unread change, with the old value', async () => {
+    const { watches } = await api.get<SavedWatchesResponse>('saved-watches');
+    expect(watches).toMatchObject([{ path: '/watched', mode: 'node' }]);
+    expect(watches[0]!.unread).toBeGreaterThan(0);
+    const { changes } = await api.get<WatchedChangesResponse>('saved-watches/changes');
+    expect(changes.find(({ kind }) => kind === 'set')!.preview).toMatchObject({
+      before: 'old',
+      after: 'new',
+    });
   });
 
   testWith(fixture, 'recorder', 'a past value is read, and another client’s change is undone', async () => {

@@ -88,6 +88,7 @@ const blocksPerQuery = 200;
 /** Open blocks follow all packed ones, so they are found from the end. */
 const afterPacked =
   'first > coalesce((SELECT first FROM blocks WHERE open = 0 ORDER BY first DESC LIMIT 1), -1)';
+const startOfBlock = 'SELECT first FROM blocks WHERE first <= ? ORDER BY first DESC LIMIT 1';
 const nothing = Buffer.alloc(0);
 
 /** Returns null if the block is damaged, so that the other blocks can still be read. */
@@ -232,7 +233,7 @@ export class Segment {
     const rows = this.db.prepare(
       `SELECT first, open, places FROM blocks WHERE first IN (
          SELECT first FROM blocks
-         WHERE first < ? AND first >= max(?, coalesce((SELECT max(first) FROM blocks WHERE first <= ?), 0))
+         WHERE first < ? AND first >= max(?, coalesce((${startOfBlock}), 0))
            AND last > ? AND toMs >= ? AND fromMs < ? AND (kinds & ?) <> 0
          ORDER BY first DESC LIMIT ${blocksPerQuery}) ORDER BY first DESC`,
     );

@@ -5,6 +5,7 @@ import { nodeResponse, type NodeResponse } from '@/lib/api/znodes';
 import { permissions } from '@/lib/protocol/data';
 import { callRoute } from '../../support/console-host';
 import { Browser } from '../../support/live-browser';
+import { watchesOf } from '../../support/saved-watches';
 import { typeInto } from '../../support/terminal';
 import { until } from '../../support/wait';
 import { api, completeJob, plantTree, type Task } from './requests';
@@ -154,6 +155,18 @@ const watchSubtree: Task = async (scene) => {
   await reports('deleted', `${path}/a/leaf`);
 };
 
+const saveWatch: Task = async (scene) => {
+  const path = '/app/saved';
+  await plantTree(scene, path);
+  const watches = watchesOf('c');
+  expect(await watches.add({ path })).toMatchObject({ leavesOut: null });
+  await scene.kazoo.call('set', `${path}/a`, 'changed');
+  await watches.untilLine(`set ${path}/a one → changed`);
+  await scene.kazoo.call('create', `${path}/a/new`, 'added');
+  await watches.untilLine(`create ${path}/a/new added`);
+  await watches.remove(path);
+};
+
 const useTerminal: Task = async (scene) => {
   const path = '/app/terminal';
   const values = await plantTree(scene, path);
@@ -181,5 +194,6 @@ export const treeTasks: Readonly<Record<string, Task>> = {
   'reads and edits an ACL': editAcl,
   'watches a value and children': watchZnode,
   'watches a subtree': watchSubtree,
+  'keeps a watch of a subtree, with old values': saveWatch,
   'runs commands in the terminal': useTerminal,
 };

@@ -82,7 +82,7 @@ function byToken(request: RequestWithHeaders): Person | null {
 }
 
 /** Returns the token owner's groups: the current ones for a local user, otherwise those of the last login. */
-function ownerGroups({ name, owner, way, groups }: TokenRecord): readonly string[] {
+export function ownerGroups({ name, owner, way, groups }: TokenRecord): readonly string[] {
   if (owner === null || way !== 'password') return groups;
   const user = accounts().users.find(owner);
   if (user !== null) return user.groups;

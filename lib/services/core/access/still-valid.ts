@@ -2,18 +2,29 @@ import 'server-only';
 import { clock } from '@/lib/config/clock';
 import { accounts } from './accounts';
 import type { Actor } from './actor';
+import { ownerGroups } from './identify';
 
 /**
- * Whether the token or local user that started some background work is still valid. Other accounts count as valid,
- * because only their provider or proxy knows.
+ * Returns the actor of some background work with its present groups, or null if its token or local user is no longer
+ * valid. Other accounts stay as they are, because only their provider or proxy knows.
  */
-export function isAccountValid({ person }: Actor, now = clock.now()): boolean {
-  if (person === null || person === 'console') return true;
+export function presentActor(actor: Actor, now = clock.now()): Actor | null {
+  const { person } = actor;
+  if (person === null || person === 'console') return actor;
   const { way, claims, facts } = person;
-  if (way === 'password') return claims.user !== null && accounts().users.find(claims.user) !== null;
-  if (way !== 'token') return true;
+  const withGroups = (groups: readonly string[]): Actor => ({
+    ...actor,
+    person: { ...person, claims: { ...claims, groups } },
+  });
+  const user = claims.user === null ? null : accounts().users.find(claims.user);
+  if (way === 'password') return user && withGroups(user.groups);
+  if (way !== 'token') return actor;
   const token = accounts()
     .tokens.list()
     .find(({ name, owner }) => name === facts['token'] && owner === claims.user);
-  return token !== undefined && (token.ends === null || token.ends > now);
+  if (token === undefined || (token.ends !== null && token.ends <= now)) return null;
+  if (token.owner === null) return actor;
+  return token.way === 'password' && user === null ? null : withGroups(ownerGroups(token));
 }
+
+export const isAccountValid = (actor: Actor, now = clock.now()): boolean => presentActor(actor, now) !== null;

@@ -10,7 +10,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { ReadChange } from '@/lib/data/history/reader';
 import { asActor, type Actor } from '@/lib/services/core/access/actor';
 import { mayChangeSettings } from '@/lib/services/core/access/person';
-import { isAccountValid } from '@/lib/services/core/access/still-valid';
+import { presentActor } from '@/lib/services/core/access/still-valid';
 import { storedActor } from '@/lib/services/core/access/stored-actor';
 import { currentVisibility } from '@/lib/services/core/access/visibility';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
@@ -51,8 +51,8 @@ const findTarget = ({ id }: ClusterSettings, name: string | null): ActiveTarget 
 
 /** Returns null if the user may no longer send this watch. */
 function senderOf({ id }: ClusterSettings, { actor: text, path }: StoredWatch): Actor | null {
-  const actor = text === null ? null : parseStored(storedActor, text, 'user of a watch');
-  if (actor === null || !isAccountValid(actor) || !mayChangeSettings(actor.person)) return null;
+  const actor = text === null ? null : presentActor(parseStored(storedActor, text, 'user of a watch'));
+  if (actor === null || !mayChangeSettings(actor.person)) return null;
   return currentVisibility(id, actor).showsName(path) ? actor : null;
 }
 

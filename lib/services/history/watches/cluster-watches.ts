@@ -48,8 +48,8 @@ export class ClusterWatches {
 
   constructor(private readonly cluster: ClusterSettings) {
     this.notices = new WatchNotices(cluster);
-    clusterRecorder(cluster).onChange(() => this.followSoon());
     this.reload();
+    clusterRecorder(cluster).onChange(() => this.followSoon());
   }
 
   get all(): StoredWatch[] {

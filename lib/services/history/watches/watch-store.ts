@@ -54,7 +54,7 @@ export function newWatch(
 /** Returns them in the order in which they were added. */
 export function storedWatches(cluster: string): StoredWatch[] {
   if (awaitsItsRows(cluster)) return [];
-  const select = `SELECT ${columns.join()}, rowid AS seq FROM watches WHERE cluster = ?`;
+  const select = `SELECT *, rowid AS seq FROM watches WHERE cluster = ?`;
   const rows = journalDatabase().prepare(select).all(cluster) as (StoredWatch & { seq: number })[];
   return rows.sort((one, other) => one.seq - other.seq);
 }

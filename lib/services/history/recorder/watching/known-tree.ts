@@ -47,8 +47,11 @@ export class KnownTree {
   constructor(file: string, isInMemory: boolean) {
     this.db = openDatabase(file, migrations);
     this.memory = isInMemory ? new Map() : null;
-    if (isInMemory)
-      this.db.exec('PRAGMA secure_delete = ON; UPDATE znodes SET data = NULL WHERE length(data) > 0');
+    if (isInMemory && this.state('values') !== 'memory') {
+      this.db.exec('PRAGMA secure_delete = ON');
+      this.clear();
+    }
+    this.setState('values', isInMemory ? 'memory' : 'disk');
     this.walk = Number(this.state('walk') ?? 0);
   }
 
@@ -166,7 +169,7 @@ export class KnownTree {
     this.staged.clear();
     this.memory?.clear();
     this.count = null;
-    this.db.exec("DELETE FROM znodes; DELETE FROM state WHERE name <> 'walk'");
+    this.db.exec("DELETE FROM znodes; DELETE FROM state WHERE name NOT IN ('walk', 'values')");
   }
 
   close(): void {

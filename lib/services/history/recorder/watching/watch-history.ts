@@ -1,5 +1,5 @@
 import 'server-only';
-import { rmSync } from 'node:fs';
+import { chmodSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { dayMs } from '@/lib/base/duration';
@@ -53,6 +53,8 @@ export class WatchHistory {
     const { bounds } = limitsOf(cluster);
     this.isInMemory = cluster.history.recorder === false;
     this.writer = new HistoryWriter(path.join(folder, 'changes'), bounds, () => clock.now(), settledTime);
+    // The known tree has values that ACLs protect.
+    chmodSync(folder, 0o700);
     this.known = new KnownTree(path.join(folder, knownTreeName), this.isInMemory);
     this.newestZxid = this.writer.position ?? 0n;
     if (this.isContinuous) this.restoreRoots();

@@ -79,6 +79,8 @@ export class WatchRecorder {
   /** How many callers of `settle` wait. */
   private urgent = 0;
   private checks = 0;
+  /** Set while a check waits for other scans. */
+  private checking: RootScans | null = null;
   private isFirstWalk = false;
   private isStopped = false;
   private readonly timers: NodeJS.Timeout[];
@@ -210,8 +212,10 @@ export class WatchRecorder {
   private checkRoots(): void {
     this.cancelCheck = clock.after(minuteMs, () => this.checkRoots());
     const { scans } = this;
-    if (scans === null) return;
+    if (scans === null || this.checking === scans) return;
+    this.checking = scans;
     this.enqueue(scans, async () => {
+      this.checking = null;
       if (scans.hasUnusedWatches) return this.renew();
       this.checks += 1;
       await scans.checkRoots(this.checks % checksPerRetry === 0);

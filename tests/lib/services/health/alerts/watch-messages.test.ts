@@ -3,6 +3,7 @@ import { minuteMs } from '@/lib/base/duration';
 import { alertEntry, alertTargetOf } from '@/lib/config/alert-targets';
 import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
+import { accounts } from '@/lib/services/core/access/accounts';
 import { sendWatchMessages } from '@/lib/services/health/alerts/watch-messages';
 import { cluster } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
@@ -103,6 +104,29 @@ test('a message that the target refuses is sent later, with the changes since th
   await clock.advance(minuteMs);
   expect(await messages()).toEqual([expect.stringMatching(/^2 changes/)]);
   expect(await faultNow()).toBeNull();
+});
+
+test('a local user who leaves the group of a role stops sending', async () => {
+  await reload([reader, { ...admin, who: ['user:admin', 'group:sre'] }]);
+  await me.remove('/config');
+  const { users, tokens } = accounts();
+  await users.add('lee', 'a long enough password', ['sre']);
+  const secret = tokens.add({
+    name: 'own',
+    owner: 'lee',
+    way: 'password',
+    groups: [],
+    limits: null,
+    ends: null,
+  });
+  const lee = watchesOf('main', { authorization: `Bearer ${secret}` });
+  await lee.add({ path: '/config', target: 'ops' });
+  await change('/config/n', '1');
+  expect(await messages()).toHaveLength(1);
+  await users.update('lee', { groups: [] });
+  await change('/config/n', '2');
+  await clock.advance(minuteMs);
+  expect(await messages()).toEqual([]);
 });
 
 test('it needs the permission settings, when it is set and when it sends', async () => {

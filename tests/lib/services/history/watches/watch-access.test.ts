@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { beforeEach, expect, test } from 'vitest';
 import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
@@ -15,7 +16,7 @@ const readers = { name: 'readers', who: ['group:readers'], can: ['read'] };
 const team = (...paths: string[]) => ({ name: 'team', who: ['user:ann'], on: { paths }, can: ['read'] });
 const scene = serviceScenePerTest(
   'watch-access',
-  (_, proxyPort) => [cluster('main', [proxyPort])],
+  (_, proxyPort) => [cluster('main', [proxyPort], { sessionTimeoutMs: 40_000 })],
   rulesWith([readers, team('/config/a/**', '/config/b/**')], {}),
 );
 const [ann, rita] = [watchesOf('main', asUser('ann')), watchesOf('main', asUser('rita', 'readers'))];
@@ -100,7 +101,11 @@ test('a hundred users with the same watch send the members what one user does', 
     after: string,
   ): Promise<string[]> => {
     requests = [];
-    for (const user of users) await user.add({ path: '/config' });
+    for (const user of users) {
+      await user.add({ path: '/config' });
+      // Real requests arrive over sockets, so the sessions get a turn between them.
+      await setImmediate();
+    }
     await set('/config/a', after);
     for (const user of users) await user.untilLine(`set /config/a ${before} → ${after}`);
     return requests.filter((name) => name !== 'ping');

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import * as acl from '@/app/api/clusters/[cluster]/acl/route';
+import * as changes from '@/app/api/clusters/[cluster]/changes/route';
 import * as data from '@/app/api/clusters/[cluster]/data/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as recorder from '@/app/api/clusters/[cluster]/recorder/route';
@@ -11,7 +12,9 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { defaultHistorySettings } from '@/lib/config/history-schema';
 import { openAcl } from '@/lib/protocol/data';
 import { ops } from '@/lib/protocol/ops';
+import { applyBudget } from '@/lib/services/health/storage/budget';
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
+import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { connectTo } from '../../../../support/connect';
 import {
   callRoute,
@@ -41,10 +44,13 @@ const set = (at: string, text: string) => client.setData(at, Buffer.from(text), 
 const create = (at: string, text = '') => client.create(at, Buffer.from(text), openAcl, 'persistent');
 const closedAcl = [{ perms: 31, scheme: 'digest', id: 'other:aGFzaA==' }];
 
-async function restart(meanwhile: () => Promise<unknown>, options: HostOptions = {}): Promise<void> {
+async function restart(
+  meanwhile: (dataDir: string) => Promise<unknown>,
+  options: HostOptions = {},
+): Promise<void> {
   const keptAs = path.join(dir, `console-${(restarts += 1)}`);
   await host.stop({ keptAs });
-  await meanwhile();
+  await meanwhile(keptAs);
   start(options, keptAs);
 }
 
@@ -311,6 +317,38 @@ test('a watch that nobody opens pauses, ends its upstream watch, and resumes whe
   });
   await set('/config/a', '2');
   await me.untilLine('set /config/a 1 → 2');
+});
+
+test('the values of a removed watch leave the disk with the history’s days', async () => {
+  const clock = installTestClock();
+  start({ history: { ...defaultHistorySettings, days: 1 } });
+  await me.add({ path: '/config' });
+  await set('/config/a', '2');
+  await me.untilLine('set /config/a 1 → 2');
+  await me.remove('/config');
+  const files = () => readdirSync(path.join(host.dataDir, 'recorder', 'main'));
+  await expect.poll(files).not.toContain('known.db');
+  await applyBudget();
+  expect(files()).toContain('changes');
+  await clock.advance(2 * dayMs);
+  await applyBudget();
+  expect(files()).not.toContain('changes');
+});
+
+test('a recorder of an earlier release continues with the net changes, although it stored no list of subtrees', async () => {
+  start();
+  await callRoute(recorder.PUT, 'PUT', 'main', { body: { on: true } });
+  await expect.poll(async () => (await callRoute(recorder.GET, 'GET', 'main')).body.state).toBe('level');
+  await restart(async (dataDir) => {
+    const db = connectDatabase(path.join(dataDir, 'recorder', 'main', 'known.db'), {});
+    db.exec("DELETE FROM state WHERE name IN ('roots', 'quiet')");
+    db.close();
+    await set('/other', 'y');
+  });
+  await callRoute(recorder.PUT, 'PUT', 'main', { body: { on: true } });
+  const rows = async () =>
+    (await callRoute(changes.GET, 'GET', 'main', { query: { by: 'all' } })).body.changes;
+  await expect.poll(rows).toMatchObject([{ kind: 'gap', recorded: { compared: true } }, { path: '/other' }]);
 });
 
 test('bad input names the limit and the value, and changes nothing', async () => {
