@@ -69,6 +69,10 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     ['DELETE FROM ⟦table⟧ WHERE period <= ?', '(period<?)'],
     ['SELECT id, state, at, head FROM jobs', 'SCAN jobs'],
   ),
+  ...accept('The subquery stops at its first row, and the search is bounded on both sides.', [
+    'SELECT first FROM blocks WHERE first <= ? ORDER BY first DESC LIMIT 1), 0))',
+    '<?)',
+  ]),
   ...accept('A job has one summary row.', ['WHERE c.job = ? AND c.head = 1', '(head=? AND job=?)']),
   ...accept(
     'It runs once, at the start, and reads only an index.',

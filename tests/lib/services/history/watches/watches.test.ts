@@ -326,7 +326,7 @@ test('the values of a removed watch leave the disk with the history’s days', a
   await set('/config/a', '2');
   await me.untilLine('set /config/a 1 → 2');
   await me.remove('/config');
-  const files = () => readdirSync(path.join(host.dataDir, 'recorder', 'main'));
+  const files = () => readdirSync(path.join(host.dataDir, 'console', 'recorder', 'main'));
   await expect.poll(files).not.toContain('known.db');
   await applyBudget();
   expect(files()).toContain('changes');
@@ -340,7 +340,7 @@ test('a recorder of an earlier release continues with the net changes, although 
   await callRoute(recorder.PUT, 'PUT', 'main', { body: { on: true } });
   await expect.poll(async () => (await callRoute(recorder.GET, 'GET', 'main')).body.state).toBe('level');
   await restart(async (dataDir) => {
-    const db = connectDatabase(path.join(dataDir, 'recorder', 'main', 'known.db'), {});
+    const db = connectDatabase(path.join(dataDir, 'console', 'recorder', 'main', 'known.db'), {});
     db.exec("DELETE FROM state WHERE name IN ('roots', 'quiet')");
     db.close();
     await set('/other', 'y');
