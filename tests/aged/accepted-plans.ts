@@ -69,10 +69,6 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     ['DELETE FROM ⟦table⟧ WHERE period <= ?', '(period<?)'],
     ['SELECT id, state, at, head FROM jobs', 'SCAN jobs'],
   ),
-  ...accept('The subquery stops at its first row, and the search is bounded on both sides.', [
-    'SELECT first FROM blocks WHERE first <= ? ORDER BY first DESC LIMIT 1), 0))',
-    '<?)',
-  ]),
   ...accept('A job has one summary row.', ['WHERE c.job = ? AND c.head = 1', '(head=? AND job=?)']),
   ...accept(
     'It runs once, at the start, and reads only an index.',
@@ -115,7 +111,7 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     ['DELETE FROM periods WHERE fromMs > ?1', 'SCAN periods'],
     ['DELETE FROM chapters WHERE last > ?', 'SCAN chapters'],
     ['DELETE FROM blocks WHERE first > ?', 'SEARCH blocks'],
-    ['FROM blocks WHERE first < ? AND first >= ?', 'blocks'],
+    ['FROM blocks WHERE first < ? AND first >= max(', 'blocks'],
     ['coalesce(sum(count), 0) AS count FROM blocks', 'blocks'],
   ),
   ...accept('It reads from the end to the last packed block.', [
