@@ -24,7 +24,7 @@ export const sessionViews = ['hosts', 'watches', 'labels'] as const;
  */
 const keptParams: Partial<Record<PageName, readonly string[]>> = {
   tree: ['path', 'tab', 'open', 'q', 'children', 'sort'],
-  watches: ['q'],
+  watches: ['selected', 'q'],
   changes: ['path', 'below', 'q', 'by', 'kinds', 'session', 'client', 'from', 'hide', 'ephemerals'],
   jobs: [],
   usage: ['path', 'by', 'sort', 'idle', 'range'],

@@ -1,31 +1,49 @@
 'use client';
 
 import { parseAsArrayOf, parseAsString, useQueryStates } from 'nuqs';
-import { useEffect } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { useStorageOwner } from '@/components/account/visitor';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { useToast } from '@/components/ui/toast';
 import { browserStore } from '@/lib/queries/browser-store';
-import { watchListStore } from './use-watch-list';
-import { fullList, parseLinkedWatches, parseStoredList, withLinked } from './watch-address';
-import { watchesMax } from './watch-list';
+import { pagePaths } from '@/lib/queries/paths';
+import { useMayWatch, useWatchRequests } from '@/lib/queries/saved-watches';
+import { uploadWatches } from './upload-watches';
+import { fullList, parseLinkedWatches, parseStoredList } from './watch-address';
 
 const longLists = browserStore('watches', parseStoredList);
 const parsers = { watch: parseAsArrayOf(parseAsString, ','), path: parseAsString };
 
-/** Adds the watches that the URL names, and removes them from it, so that a reload does not undo a later removal. */
-export function useLinkedWatches(cluster: string): void {
+/**
+ * Adds the watches that the URL names, and then removes them from it, so that a reload does not undo a later removal.
+ * Returns whether they are still being added.
+ */
+export function useLinkedWatches(cluster: string): boolean {
   const t = useTranslations('watches');
+  const readable = useReadablePath();
   const toast = useToast();
-  const owner = useStorageOwner(cluster);
+  const requests = useWatchRequests(cluster);
+  const mayWatch = useMayWatch(cluster) === true;
   const [{ watch, path }, setQuery] = useQueryStates(parsers);
+  const link = mayWatch && (watch !== null || path !== null) ? JSON.stringify([watch, path]) : null;
+  const handled = useRef<string | null>(null);
+  const [failed, setFailed] = useState<string | null>(null);
   useEffect(() => {
-    if (watch === null && path === null) return;
+    if (handled.current === link) return;
+    handled.current = link;
+    if (link === null) return;
     const texts = [...fullList(watch ?? [], longLists.read(cluster)), ...(path === null ? [] : [path])];
-    const all = withLinked(watchListStore.read(owner), parseLinkedWatches(texts));
-    watchListStore.write(owner, JSON.stringify(all.slice(0, watchesMax)));
-    if (all.length > watchesMax) toast({ tone: 'danger', title: t('full', { max: watchesMax }) });
-    // Deferred, because nuqs drops URL updates while the navigation to this page finishes.
-    queueMicrotask(() => void setQuery(null));
-  }, [cluster, owner, watch, path, setQuery, t, toast]);
+    void uploadWatches(cluster, requests, parseLinkedWatches(texts)).then((failures) => {
+      const [first] = failures;
+      if (first !== undefined) {
+        const title = t('linkFailed', { path: readable(first[0]), others: failures.size - 1 });
+        toast({ tone: 'danger', title, detail: first[1].message });
+      }
+      // Other pages have a `path` of their own. After a temporary failure, a reload tries again.
+      const isDone = [...failures.values()].every(({ isRefusal }) => isRefusal);
+      if (isDone && location.pathname.endsWith(pagePaths.watches(cluster))) void setQuery(null);
+      else setFailed(link);
+    });
+  });
+  return link !== null && link !== failed;
 }

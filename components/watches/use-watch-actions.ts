@@ -6,6 +6,7 @@ import { useTranslations } from 'use-intl';
 import type { Action } from '@/components/ui/actions';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { useToast } from '@/components/ui/toast';
+import type { WatchScope } from '@/lib/api/watch-modes';
 import { useWatchList } from './use-watch-list';
 
 const offered = ['value', 'children', 'subtree'] as const;
@@ -18,20 +19,29 @@ export function useWatchActions(cluster: string): (path: string) => readonly Act
   const { watches, put, remove } = useWatchList(cluster);
   return useCallback(
     (path) => {
-      const current = watches.find((watch) => watch.path === path)?.mode;
+      const current = watches.find((watch) => watch.path === path);
+      const start = async (mode: WatchScope): Promise<void> => {
+        // What the watch leaves out replaces this toast, and so does an error.
+        toast({
+          id: `watch ${path}`,
+          title: t('started', { path: readable(path) }),
+          detail: t(`help.${mode}`),
+        });
+        await put({ path, mode });
+      };
       const actions = offered
-        .filter((mode) => mode !== current)
+        .filter((mode) => mode !== current?.mode)
         .map((mode): Action => ({
           id: `watch-${mode}`,
           label: t(`start.${mode}`),
           icon: Eye,
-          run: () => {
-            if (put({ path, mode }))
-              toast({ title: t('started', { path: readable(path) }), detail: t(`help.${mode}`) });
-          },
+          run: () => void start(mode),
         }));
       if (current === undefined) return actions;
-      return [...actions, { id: 'watch-stop', label: t('stop'), icon: EyeOff, run: () => remove(path) }];
+      return [
+        ...actions,
+        { id: 'watch-stop', label: t('stop'), icon: EyeOff, run: () => void remove(current) },
+      ];
     },
     [watches, put, remove, t, readable, toast],
   );

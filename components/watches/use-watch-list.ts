@@ -1,42 +1,58 @@
 'use client';
 
-import { useMemo, useSyncExternalStore } from 'react';
+import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
-import { useStorageOwner } from '@/components/account/visitor';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { useToast } from '@/components/ui/toast';
-import { browserStore } from '@/lib/queries/browser-store';
-import { noWatches, parseWatches, watchesMax, withWatch, type Watch } from './watch-list';
+import type { SavedWatch } from '@/lib/api/saved-watches';
+import { useSavedWatches, useWatchRequests, type WatchUpdate } from '@/lib/queries/saved-watches';
+import { newWatches } from './new-watches';
 
-export const watchListStore = browserStore('watched', parseWatches);
+const noWatches: readonly SavedWatch[] = [];
 
 export interface WatchList {
-  readonly watches: readonly Watch[];
-  /** Adds or changes a watch. If the list is full, it shows an error and returns false. */
-  readonly put: (watch: Watch) => boolean;
-  readonly remove: (path: string) => void;
+  readonly watches: readonly SavedWatch[];
+  /** Adds or changes a watch. After a failure, it shows the error and resolves with false. */
+  readonly put: (watch: WatchUpdate) => Promise<boolean>;
+  /** Removes a watch, and offers to undo that. It never rejects. */
+  readonly remove: (watch: SavedWatch) => Promise<void>;
 }
 
-/** Returns the user's watches on a cluster. They are stored in the browser, and all tabs share them. */
+/** Returns the user's watches on a cluster, with actions that report their failures in toasts. */
 export function useWatchList(cluster: string): WatchList {
   const t = useTranslations('watches');
+  const readable = useReadablePath();
   const toast = useToast();
-  const owner = useStorageOwner(cluster);
-  const watches = useSyncExternalStore(
-    watchListStore.subscribe,
-    () => watchListStore.read(owner),
-    () => noWatches,
-  );
-  return useMemo(() => {
-    const save = (next: readonly Watch[]): void => watchListStore.write(owner, JSON.stringify(next));
-    return {
-      watches,
-      put: (watch) => {
-        const next = withWatch(watchListStore.read(owner), watch);
-        if (next === null) toast({ tone: 'danger', title: t('full', { max: watchesMax }) });
-        else save(next);
-        return next !== null;
-      },
-      remove: (path) => save(watchListStore.read(owner).filter((watch) => watch.path !== path)),
+  const requests = useWatchRequests(cluster);
+  const watches = useSavedWatches(cluster).data?.watches ?? noWatches;
+  return useMemo((): WatchList => {
+    const attempt = (
+      request: Promise<unknown>,
+      failure: 'notSaved' | 'notRemoved',
+      path: string,
+    ): Promise<boolean> =>
+      request.then(
+        () => true,
+        (error: Error) => {
+          const title = t(failure, { path: readable(path) });
+          toast({ id: `watch ${path}`, tone: 'danger', title, detail: error.message });
+          return false;
+        },
+      );
+    const put = async (watch: WatchUpdate): Promise<boolean> => {
+      const isSaved = await attempt(requests.save([watch]), 'notSaved', watch.path);
+      if (isSaved && watch.mode !== undefined) newWatches.add(cluster, watch.path);
+      return isSaved;
     };
-  }, [owner, watches, t, toast]);
+    const remove = async ({ path, mode, isMuted, target }: SavedWatch): Promise<void> => {
+      if (!(await attempt(requests.remove(path), 'notRemoved', path))) return;
+      const onClick = (): void => void put({ path, mode, isMuted, target: target ?? undefined });
+      toast({
+        id: `watch ${path}`,
+        title: t('removed', { path: readable(path) }),
+        action: { label: t('undo'), onClick },
+      });
+    };
+    return { watches, put, remove };
+  }, [cluster, watches, requests, t, readable, toast]);
 }

@@ -1,5 +1,5 @@
+import type { WatchFilter } from '@/lib/api/watch-modes';
 import { pathError } from '@/lib/protocol/path';
-import type { Watch } from './watch-list';
 
 /** Reads the `watch` parameter of a link: a plain path watches its subtree, and `node:PATH` the znode and its children. */
 
@@ -8,9 +8,9 @@ const nodePrefix = 'node:';
 const moreMarker = 'more';
 
 /** Skips invalid paths, because people type and paste URLs. */
-export function parseLinkedWatches(texts: readonly string[]): Watch[] {
+export function parseLinkedWatches(texts: readonly string[]): WatchFilter[] {
   return texts
-    .map((text): Watch =>
+    .map((text): WatchFilter =>
       text.startsWith(nodePrefix)
         ? { path: text.slice(nodePrefix.length), mode: 'node' }
         : { path: text, mode: 'subtree' },
@@ -32,14 +32,4 @@ export function parseStoredList(text: string | null): readonly string[] {
   } catch {
     return [];
   }
-}
-
-/** Adds the watches of a link. It never narrows an existing watch. */
-export function withLinked(watches: readonly Watch[], linked: readonly Watch[]): Watch[] {
-  const byPath = new Map(watches.map((watch) => [watch.path, watch]));
-  for (const watch of linked) {
-    const known = byPath.get(watch.path);
-    if (known?.mode !== 'subtree') byPath.set(watch.path, { ...known, ...watch });
-  }
-  return [...byPath.values()];
 }

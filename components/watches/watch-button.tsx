@@ -2,12 +2,13 @@
 
 import { Eye, EyeOff, List } from 'lucide-react';
 import { useRouter } from 'next/navigation';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Menu, MenuChoice, MenuItem, MenuSeparator } from '@/components/ui/menu';
+import { watchScopes, type WatchFilter, type WatchScope } from '@/lib/api/watch-modes';
 import { pagePaths } from '@/lib/queries/paths';
 import { useWatchList } from './use-watch-list';
-import { watchScopes, type WatchScope } from './watch-list';
 
 export interface WatchButtonProps {
   readonly cluster: string;
@@ -19,7 +20,15 @@ export function WatchButton({ cluster, path }: WatchButtonProps) {
   const t = useTranslations('watches');
   const router = useRouter();
   const { watches, put, remove } = useWatchList(cluster);
-  const current = watches.find((watch) => watch.path === path)?.mode;
+  const watch = watches.find((one) => one.path === path);
+  // The console answers when it has read the znodes, which can take seconds.
+  const [saving, setSaving] = useState<WatchFilter | null>(null);
+  const save = async (next: WatchFilter): Promise<void> => {
+    setSaving(next);
+    await put(next);
+    setSaving((latest) => (latest === next ? null : latest));
+  };
+  const current = saving?.path === path ? saving.mode : watch?.mode;
   const isWatched = current !== undefined;
   return (
     <Menu
@@ -36,12 +45,12 @@ export function WatchButton({ cluster, path }: WatchButtonProps) {
       <MenuChoice<WatchScope | ''>
         label={t('choose')}
         value={current ?? ''}
-        onChange={(mode) => mode !== '' && put({ path, mode })}
+        onChange={(mode) => mode !== '' && void save({ path, mode })}
         options={watchScopes.map((mode) => ({ value: mode, label: t(`modes.${mode}`) }))}
       />
       <MenuSeparator />
-      {isWatched && (
-        <MenuItem icon={EyeOff} onSelect={() => remove(path)}>
+      {watch !== undefined && (
+        <MenuItem icon={EyeOff} onSelect={() => void remove(watch)}>
           {t('stop')}
         </MenuItem>
       )}

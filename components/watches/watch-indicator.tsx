@@ -2,28 +2,38 @@
 
 import { Eye } from 'lucide-react';
 import { useTranslations } from 'use-intl';
+import { useStorageOwner } from '@/components/account/visitor';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { pagePaths } from '@/lib/queries/paths';
-import { useWatchList } from './use-watch-list';
+import { useSavedWatches } from '@/lib/queries/saved-watches';
+import { useStoredWatches } from './stored-watches';
 
 const active = onDemand(() => import('./active-watches'));
+const carryOver = onDemand(() => import('./carry-over'));
 
-/** The top bar's button for watches. It runs them on every page, and loads that code only if there are any. */
+/** The top bar's button for watches. It announces their changes on every page, and loads that code only if there are any. */
 export function WatchIndicator({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('watches');
-  const hasWatches = useWatchList(cluster).watches.length > 0;
+  const list = useSavedWatches(cluster).data;
+  const hasWatches = list !== undefined && list.watches.length > 0;
+  const hasStored = useStoredWatches(useStorageOwner(cluster)).length > 0 && list !== undefined;
   const impl = useOnDemand(active, hasWatches);
-  if (!hasWatches) return null;
-  if (impl !== null) return <impl.ActiveWatches cluster={cluster} />;
+  const stored = useOnDemand(carryOver, hasStored);
   return (
-    <Link
-      href={pagePaths.watches(cluster)}
-      aria-label={t('showAll')}
-      className={buttonClass('quiet', 'w-7 !px-0')}
-    >
-      <Eye aria-hidden size={15} />
-    </Link>
+    <>
+      {hasStored && stored !== null && <stored.CarryOver cluster={cluster} />}
+      {hasWatches && impl !== null && <impl.ActiveWatches cluster={cluster} list={list} />}
+      {hasWatches && impl === null && (
+        <Link
+          href={pagePaths.watches(cluster)}
+          aria-label={t('showAll')}
+          className={buttonClass('quiet', 'w-7 !px-0')}
+        >
+          <Eye aria-hidden size={15} />
+        </Link>
+      )}
+    </>
   );
 }

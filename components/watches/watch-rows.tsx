@@ -1,98 +1,123 @@
 'use client';
 
+import { Fragment, memo, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { Badge } from '@/components/ui/badge';
-import { useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
-import { ChangeRow, ChangeRows, OldNew } from '@/components/ui/change-row';
-import { useDisplay } from '@/components/ui/display';
+import { madeItem, type ListedChange } from '@/components/change-row/change-item';
+import { groupChanges, groupOfOne, type ChangeGroup } from '@/components/change-row/group-changes';
+import { GroupRow } from '@/components/change-row/group-row';
+import { GapRow, RecordedChangeRow } from '@/components/change-row/recorded-change-row';
+import { useClock } from '@/components/change-row/use-clock';
+import { Link } from '@/components/ui/link';
 import { useReadablePath } from '@/components/ui/readable-path';
-import { formatDuration } from '@/lib/base/format';
-import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import type { SavedWatch, WatchedChange } from '@/lib/api/saved-watches';
 import { pagePaths } from '@/lib/queries/paths';
-import { unseenOf, type WatchEntry } from './watch-log';
-
-export interface EntryText {
-  readonly action: ChangeAction;
-  readonly subject: string;
-  /** Says what the row cannot show, and why. It may be empty. */
-  readonly note: string;
-  /** The znode that the row leads to. */
-  readonly target: string | null;
-}
-
-/** Returns the words of an entry, which rows, toasts and desktop notifications share. */
-export function useEntryText(): (entry: WatchEntry) => EntryText {
-  const t = useTranslations('watches');
-  const readable = useReadablePath();
-  const actionOf = useChangeAction();
-  const { locale } = useDisplay();
-  return (entry) => {
-    const { kind, path, group, gap, children, omitted, skipped, preview } = entry;
-    if (gap !== undefined) {
-      return {
-        action: { ...actionOf('gap'), label: t('gap') },
-        subject: path === '' ? t('allSubtrees') : path,
-        note: t(`gaps.${gap.reason}`, { time: formatDuration(Math.max(1_000, gap.ms ?? 0), locale) }),
-        target: null,
-      };
-    }
-    const notes = [
-      group === 'subtree' && t('notes.znodes', { count: entry.repeats }),
-      group === 'siblings' && t('notes.latest', { name: readable(nodeName(path)) }),
-      children?.from !== undefined && t('notes.childrenFrom', { from: children.from, to: children.to }),
-      children !== undefined && children.from === undefined && t('children', { count: children.to }),
-      omitted !== undefined && t(`omitted.${omitted}`),
-      preview !== undefined && skipped !== undefined && t('notes.skipped', { count: skipped }),
-      kind === 'set' && preview !== undefined && !entry.hasOld && skipped === undefined && t('notes.noOld'),
-      entry.isLate === true && t('notes.late'),
-    ];
-    const target = group === 'siblings' ? parentPath(path) : path;
-    return {
-      action: actionOf(group === 'subtree' ? 'deleteTree' : kind),
-      subject: group === 'siblings' ? joinPath(target, '*') : path,
-      note: notes.filter((note) => note !== false).join(' · '),
-      target,
-    };
-  };
-}
-
-function EntryDetail({ entry, note }: { readonly entry: WatchEntry; readonly note: string }) {
-  const preview = entry.group === undefined ? entry.preview : undefined;
-  return (
-    <span className="flex min-w-0 items-center gap-2" title={note === '' ? undefined : note}>
-      {preview !== undefined && <OldNew {...preview} />}
-      {note !== '' && <span className="min-w-0 shrink-2 truncate text-ink-3">{note}</span>}
-    </span>
-  );
-}
+import { isUnread, sectionsOf, type Marker } from './sections';
 
 export interface WatchRowsProps {
   readonly cluster: string;
-  readonly entries: readonly WatchEntry[];
-  /** Entries after this position are marked as new. */
-  readonly seen: number;
+  readonly changes: readonly WatchedChange[];
+  /** Their read positions decide which rows have a dot. */
+  readonly watches: readonly SavedWatch[];
+  readonly hasOlder: boolean;
+  /** Shows only the newest rows, with a link to the others, and does not expand repeats. */
+  readonly rowsMax?: number;
+  readonly onOpen: (id: number) => void;
 }
 
-export function WatchRows({ cluster, entries, seen }: WatchRowsProps) {
+export function WatchRows({ cluster, changes, watches, hasOlder, rowsMax, onOpen }: WatchRowsProps) {
   const t = useTranslations('watches');
-  const textOf = useEntryText();
-  return (
-    <ChangeRows label={t('changes')} items={entries} itemKey={({ id }) => id}>
-      {(entry) => {
-        const { action, subject, note, target } = textOf(entry);
+  const [expanded, setExpanded] = useState<ReadonlySet<string>>(new Set());
+  const toggle = (key: string): void =>
+    setExpanded(new Set(expanded.has(key) ? [...expanded].filter((one) => one !== key) : [...expanded, key]));
+  const unread = new Set(changes.filter((change) => isUnread(watches, change)).map(({ id }) => id));
+  const sections = sectionsOf(changes, watches, hasOlder);
+  const lines = sections.flatMap(({ key: section, marker, changes: part }, index): ReactNode[] => {
+    const items = part.map(madeItem);
+    const loaded = { items, hasOlder: hasOlder && index === sections.length - 1, hasAllAuthors: true };
+    const rowOf = (group: ChangeGroup, isNested: boolean): ReactNode => {
+      const key = `${section} ${group.key}`;
+      const [item] = group.items;
+      if (item.kind !== 'made') return null;
+      const { change } = item;
+      if (group.kind === 'single')
         return (
-          <ChangeRow
-            at={entry.at}
-            action={action}
-            subject={subject}
-            repeats={entry.group === 'subtree' ? 1 : entry.repeats}
-            detail={(note !== '' || entry.preview !== undefined) && <EntryDetail entry={entry} note={note} />}
-            who={entry.by === null ? undefined : t(`by.${entry.by}`)}
-            status={unseenOf(entry, seen) > 0 ? <Badge tone="accent">{t('new')}</Badge> : undefined}
-            href={target === null ? undefined : pagePaths.tree(cluster, target)}
-          />
+          <SingleRow key={key} {...{ cluster, change, isNested, onOpen }} isUnread={unread.has(change.id)} />
         );
-      }}
-    </ChangeRows>
+      return (
+        <Fragment key={key}>
+          <li>
+            <GroupRow
+              {...{ cluster, group, loaded }}
+              expanded={expanded.has(key)}
+              onToggle={rowsMax === undefined ? () => toggle(key) : undefined}
+              onOpen={() => onOpen(change.id)}
+              status={<Dot isUnread={unread.has(change.id)} />}
+            />
+          </li>
+          {expanded.has(key) && group.items.map((one) => rowOf(groupOfOne(one), true))}
+        </Fragment>
+      );
+    };
+    const rows = groupChanges(items).map((group) => rowOf(group, false));
+    return marker === null ? rows : [<MarkerRow key={section} marker={marker} />, ...rows];
+  });
+  if (lines.length === 0) return null;
+  return (
+    <>
+      <ul aria-label={t('changes')} className="@container *:border-b *:border-line">
+        {lines.slice(0, rowsMax)}
+      </ul>
+      {rowsMax !== undefined && (hasOlder || lines.length > rowsMax) && (
+        <p className="px-3 py-2 text-xs">
+          <Link href={pagePaths.watches(cluster)} className="link">
+            {t('older')}
+          </Link>
+        </p>
+      )}
+    </>
+  );
+}
+
+interface SingleRowProps extends Pick<WatchRowsProps, 'cluster' | 'onOpen'> {
+  readonly change: ListedChange;
+  readonly isNested: boolean;
+  readonly isUnread: boolean;
+}
+
+/** Each new change renders the list again, and must not wait for hundreds of unchanged rows. */
+const SingleRow = memo(function SingleRow({ onOpen, isUnread: hasDot, ...row }: SingleRowProps) {
+  return (
+    <li className={row.isNested ? 'bg-sunken' : undefined}>
+      <RecordedChangeRow {...row} onOpen={() => onOpen(row.change.id)} status={<Dot isUnread={hasDot} />} />
+    </li>
+  );
+});
+
+/** A read row keeps the dot's space, so that the authors line up. */
+function Dot({ isUnread: isShown }: { readonly isUnread: boolean }) {
+  const t = useTranslations('watches');
+  if (!isShown) return <span className="block size-2" />;
+  return (
+    <span
+      role="img"
+      aria-label={t('unread')}
+      className="block size-2 rounded-full bg-accent forced-colors:bg-[CanvasText]"
+    />
+  );
+}
+
+function MarkerRow({ marker }: { readonly marker: Marker }) {
+  const t = useTranslations('watches');
+  const clock = useClock();
+  const readable = useReadablePath();
+  if (marker.kind === 'seen')
+    return (
+      <li className="bg-sunken px-3 py-1.5 text-xs text-ink-2">{t('seenAt', { time: clock(marker.at) })}</li>
+    );
+  const { path, from, to } = marker;
+  return (
+    <li>
+      <GapRow text={t('pastPause', { path: readable(path), from: clock(from), to: clock(to) })} />
+    </li>
   );
 }

@@ -1,116 +1,126 @@
 'use client';
 
-import { Eraser, Eye, Pause, Play, SearchX } from 'lucide-react';
+import { Eye, Plus } from 'lucide-react';
 import { parseAsString, useQueryState } from 'nuqs';
-import { useState, useSyncExternalStore } from 'react';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { useStorageOwner } from '@/components/account/visitor';
 import { Button } from '@/components/ui/button';
-import { useDisplay } from '@/components/ui/display';
-import { SearchInput } from '@/components/ui/input';
-import { Page, PageHeader, Panel } from '@/components/ui/panel';
-import { CompactEmptyState, EmptyState } from '@/components/ui/states';
-import { clockOf } from '@/lib/base/format';
-import { pathHas } from '@/lib/base/readable-names';
-import { AddWatch } from './add-watch';
-import { DesktopSwitch } from './desktop';
+import { PageHeader, Skeleton } from '@/components/ui/panel';
+import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
+import type { SavedWatchesResponse } from '@/lib/api/saved-watches';
+import { useMayWatch, useSavedWatches } from '@/lib/queries/saved-watches';
+import { AddWatchDialog } from './add-watch';
+import { ChangesPane } from './changes-pane';
+import { NotificationsMenu } from './notifications-menu';
+import { StoredRows, useStoredEntries } from './stored-rows';
+import { useStoredWatches } from './stored-watches';
 import { useLinkedWatches } from './use-linked-watches';
-import { useMarkSeen } from './use-mark-seen';
-import { useWatchList } from './use-watch-list';
-import { useWatchLog, type ShownLog } from './use-watch-log';
-import { entriesMax } from './watch-log';
-import { WatchRows } from './watch-rows';
-import { WatchTable } from './watch-table';
+import { useVisitStart } from './use-mark-seen';
+import { WatchList } from './watch-list';
+import { StoredWatchNotes } from './watch-notes';
 
-const subscribeToNothing = () => () => undefined;
+export interface WatchesPageProps {
+  readonly cluster: string;
+  /** Opens the difference of a change. */
+  readonly onOpen: (id: number) => void;
+}
 
-/** Lists the user's watches and their changes. The indicator in the top bar runs them. */
-export function WatchesPage({ cluster }: { readonly cluster: string }) {
+const box = 'min-w-0 rounded-base border border-line bg-surface';
+const panes = 'flex min-h-0 grow flex-col gap-3 lg:flex-row';
+const listPane = 'shrink-0 max-lg:max-h-44 lg:w-72';
+
+/** Lists the user's watches and their changes. */
+export function WatchesPage({ cluster, onOpen }: WatchesPageProps) {
   const t = useTranslations('watches');
-  const { watches } = useWatchList(cluster);
-  const log = useWatchLog(cluster);
-  useLinkedWatches(cluster);
-  // The server cannot know the watches, and must not claim that there are none.
-  const isLoaded = useSyncExternalStore(
-    subscribeToNothing,
-    () => true,
-    () => false,
-  );
+  const mayWatch = useMayWatch(cluster);
+  const { data: list, error, refetch } = useSavedWatches(cluster);
+  const [selected, setSelected] = useQueryState('selected', parseAsString);
+  const [isAdding, setAdding] = useState(false);
+  const isLinking = useLinkedWatches(cluster);
+  const isUploading = useStoredWatches(useStorageOwner(cluster)).some(({ failure }) => failure === undefined);
+  const retry = (): void => void refetch();
+  const onSelect = (path: string | null): void => void setSelected(path);
   return (
-    <Page>
-      <PageHeader title={t('title')} note={t('note')}>
-        <DesktopSwitch cluster={cluster} />
+    <div className="flex h-full min-h-[560px] flex-col px-3 py-4 sm:px-5">
+      <PageHeader title={t('title')}>
+        <NotificationsMenu cluster={cluster} />
+        <Button tone="primary" icon={Plus} disabled={mayWatch === false} onClick={() => setAdding(true)}>
+          {t('add')}
+        </Button>
       </PageHeader>
-      {isLoaded && (
-        <div className="flex flex-col gap-3">
-          <Panel flush>
-            <AddWatch cluster={cluster} />
-            {watches.length > 0 ? (
-              <WatchTable cluster={cluster} log={log} />
-            ) : (
-              <EmptyState icon={Eye} title={t('empty')}>
-                {t('emptyNext')}
-              </EmptyState>
-            )}
-          </Panel>
-          {watches.length > 0 && <Changes cluster={cluster} log={log} />}
+      <StoredWatchNotes cluster={cluster} />
+      {list !== undefined && error !== null && <ErrorNote error={error} onRetry={retry} className="mb-3" />}
+      {mayWatch === false ? (
+        <EmptyState icon={Eye} title={t('unavailable')} className={box}>
+          {t('unavailableNext')}
+        </EmptyState>
+      ) : list === undefined && error !== null ? (
+        <ErrorState error={error} onRetry={retry} className={box} />
+      ) : list !== undefined && list.watches.length > 0 ? (
+        <Panes {...{ cluster, list, selected, onSelect, onOpen }} />
+      ) : list === undefined || isLinking || isUploading ? (
+        <div aria-busy className={panes}>
+          <Skeleton className={`${listPane} max-lg:h-24`} />
+          <Skeleton className="grow" />
         </div>
+      ) : (
+        <NoWatches cluster={cluster} />
       )}
-    </Page>
+      {isAdding && (
+        <AddWatchDialog
+          cluster={cluster}
+          onClose={() => setAdding(false)}
+          onAdded={() => {
+            setAdding(false);
+            if (selected !== null) onSelect(null);
+          }}
+        />
+      )}
+    </div>
   );
 }
 
-function Changes({ cluster, log }: { readonly cluster: string; readonly log: ShownLog }) {
+function NoWatches({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('watches');
-  const [filter, setFilter] = useQueryState('q', parseAsString.withDefault(''));
-  const [paused, setPaused] = useState<ShownLog | null>(null);
-  const { entries } = paused ?? log;
-  const seen = useMarkSeen(paused ?? log);
-  const clock = clockOf(useDisplay().zone);
-  const needle = filter.trim().toLowerCase();
-  const shown = entries.filter(({ kind, path }) => kind === 'gap' || pathHas(path, needle, clock));
-  const clear = (): void => {
-    setPaused(null);
-    log.clear();
-  };
-  const count =
-    shown.length < entries.length
-      ? t('shownOf', { shown: shown.length, total: entries.length })
-      : t(entries.length < entriesMax ? 'rows' : 'newestRows', { count: entries.length });
   return (
-    <Panel
-      flush
-      title={t('changesTitle')}
-      note={entries.length > 0 ? count : undefined}
-      actions={
-        <>
-          <SearchInput
-            label={t('filter')}
-            value={filter}
-            onChange={(event) => void setFilter(event.target.value)}
-            className="w-36 sm:w-56"
-          />
-          <Button
-            icon={paused === null ? Pause : Play}
-            tone={paused === null ? 'quiet' : 'primary'}
-            onClick={() => setPaused(paused === null ? log : null)}
-          >
-            {t(paused === null ? 'pause' : 'resume')}
-          </Button>
-          <Button icon={Eraser} tone="quiet" disabled={entries.length === 0} onClick={clear}>
-            {t('clear')}
-          </Button>
-        </>
-      }
-    >
-      {shown.length > 0 ? (
-        <WatchRows cluster={cluster} entries={shown} seen={seen} />
-      ) : entries.length > 0 ? (
-        <CompactEmptyState icon={SearchX} title={t('noMatch')} />
-      ) : (
-        <CompactEmptyState icon={Eye} title={t('noChanges')}>
-          {t('noChangesNext')}
-        </CompactEmptyState>
-      )}
-    </Panel>
+    <div className={`${box} overflow-y-auto`}>
+      <EmptyState icon={Eye} title={t('empty')}>
+        {t('emptyNext')}
+      </EmptyState>
+      <StoredRows cluster={cluster} entries={useStoredEntries({ cluster, watches: [] })} />
+    </div>
+  );
+}
+
+interface PanesProps extends WatchesPageProps {
+  readonly list: SavedWatchesResponse;
+  readonly selected: string | null;
+  readonly onSelect: (path: string | null) => void;
+}
+
+function Panes({ cluster, list, selected: wanted, onSelect, onOpen }: PanesProps) {
+  const t = useTranslations('watches');
+  // The address may name a watch that was removed, or another user's.
+  const selected = list.watches.find(({ path }) => path === wanted)?.path;
+  const isInScope = ({ path }: { readonly path: string }): boolean => (selected ?? path) === path;
+  const watches = list.watches.filter(isInScope);
+  const atStart = useVisitStart(list.watches).filter(isInScope);
+  return (
+    <div className={panes}>
+      <div className={`${box} ${listPane} flex flex-col justify-between overflow-y-auto`}>
+        <WatchList {...{ cluster, list, selected, onSelect }} />
+        {list.values === 'memory' && <p className="px-3 py-2 text-xs text-ink-3">{t('inMemory')}</p>}
+      </div>
+      <div className={`${box} flex min-h-0 grow basis-0 flex-col overflow-hidden`}>
+        <ChangesPane
+          key={selected}
+          scope={{ cluster, watches, selected }}
+          unread={selected === undefined ? list.unread : watches[0]!.unread}
+          atStart={atStart}
+          onOpen={onOpen}
+        />
+      </div>
+    </div>
   );
 }

@@ -107,6 +107,8 @@ export type LiveMessage =
   | { readonly kind: 'znode'; readonly event: ZnodeEvent }
   | { readonly kind: 'dropped'; readonly event: DroppedEvent }
   | { readonly kind: 'overview' }
+  /** The user's saved watches may have a new change or a new state. */
+  | { readonly kind: 'watched' }
   | { readonly kind: 'session'; readonly session: SessionView }
   /** Changes may have been missed, so everything on screen must be read again. */
   | { readonly kind: 'resync' }
@@ -188,6 +190,7 @@ export class LiveClient {
       this.step({ kind: 'watches', answer, refused });
     });
     on('overview', () => this.emit({ kind: 'overview' }));
+    on('watched', () => this.emit({ kind: 'watched' }));
     source.onerror = () => this.onError(source);
   }
 
@@ -237,6 +240,8 @@ export class LiveClient {
     this.step({ kind: 'hello', hello });
     this.emit({ kind: 'session', session: hello.session });
     if (this.hadHello && !hello.resumed) this.emit({ kind: 'resync' });
+    // The console sends `watched` only to open streams.
+    this.emit({ kind: 'watched' });
     this.hadHello = true;
     this.scheduleWatchUpdate();
   }

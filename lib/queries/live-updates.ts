@@ -11,6 +11,7 @@ import { Coalescer } from './coalescer';
 import type { LiveMessage } from './live-client';
 import { refreshChoice } from './refresh';
 import type { RowStats } from './row-stats';
+import { refetchSavedWatches } from './saved-watches';
 import { childrenDiffer, nodeDiffers, noOlder } from './stat-compare';
 import { childrenKey, listsKey, nodeKey, nodesKey } from './tree-keys';
 
@@ -45,6 +46,8 @@ export class LiveUpdates {
             refetchType: refreshChoice() === 'auto' && !document.hidden ? 'active' : 'none',
           }),
         );
+      case 'watched':
+        return this.nodes.request('watched', () => refetchSavedWatches(this.client, this.cluster));
       default:
         return;
     }

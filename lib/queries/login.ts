@@ -17,7 +17,7 @@ export async function logIn(name: string, password: string): Promise<Me> {
   return me;
 }
 
-/** The name in browser storage of the changes that watches reported. They include parts of values. */
+/** The name in browser storage of the changes that earlier releases kept there. They include parts of values. */
 export const watchLogName = 'watch-log';
 
 export async function logOut(): Promise<LogoutResponse> {

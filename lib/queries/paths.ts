@@ -121,7 +121,9 @@ export const pagePaths = {
   /** Opens the form that plans to delete the children of `path` that are older than `days`. */
   cleanup: (cluster: string, path: string, days = 30) =>
     withQuery(page(cluster, 'jobs'), { cleanup: path, days }),
-  watches: (cluster: string) => page(cluster, 'watches'),
+  /** `selected` is the path of one watch, and `change` the id of the change to open. */
+  watches: (cluster: string, view: { selected?: string; change?: number } = {}) =>
+    withQuery(page(cluster, 'watches'), view),
   change: (cluster: string, id: number) => withQuery(page(cluster, 'changes'), { change: id }),
   audit: (cluster: string) => page(cluster, 'audit'),
   api: () => '/api-docs',

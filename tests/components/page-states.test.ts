@@ -21,6 +21,7 @@ test.each([
   ['checks', 'path=%2Fa', ''],
   ['members', 'members=true&since=5&sort=lag', 'sort=lag'],
   ['watches', 'watch=%2Fa&path=%2Fb', ''],
+  ['watches', 'selected=%2Fa&q=db&change=7', 'selected=%2Fa&q=db'],
   [
     'compare',
     'left=tree:a:/&right=tree:b:/&run=r&substitute=x',

@@ -1,55 +1,89 @@
 import { describe, expect, test } from 'vitest';
+import { Announcer } from '@/components/watches/announcer';
 import { NoticePace, promptMax, quietMs } from '@/components/watches/notice-pace';
-import {
-  fullList,
-  parseLinkedWatches,
-  parseStoredList,
-  withLinked,
-} from '@/components/watches/watch-address';
-import { parseWatches, watchesMax, withWatch, type Watch } from '@/components/watches/watch-list';
-import {
-  emptyLog,
-  entriesMax,
-  parseLog,
-  unseenCount,
-  withChange,
-  withinWatches,
-  type WatchChange,
-  type WatchLog,
-} from '@/components/watches/watch-log';
+import { sectionsOf } from '@/components/watches/sections';
+import { parseStoredLog, visibleEntries } from '@/components/watches/stored-log';
+import { parseStoredWatches } from '@/components/watches/stored-watches';
+import { updatesFor, uploadWatches } from '@/components/watches/upload-watches';
+import { visitCounts } from '@/components/watches/visit-counts';
+import { fullList, parseLinkedWatches, parseStoredList } from '@/components/watches/watch-address';
+import { ApiError } from '@/lib/api/errors';
+import type { SavedWatch, WatchedChange } from '@/lib/api/saved-watches';
 import { truncateForUrl } from '@/lib/base/url-limit';
+import type { WatchRequests } from '@/lib/queries/saved-watches';
+import { savedWatch, storedLogText, watchedChange, watchList } from '../support/watch-samples';
 
-describe('the list of watches', () => {
-  test('has one watch for each path, up to a limit', () => {
-    const muted: Watch = { path: '/a', mode: 'value', isMuted: true };
-    expect(withWatch([muted], { path: '/a', mode: 'subtree' })).toEqual([{ ...muted, mode: 'subtree' }]);
-    const full = Array.from({ length: watchesMax }, (_, index): Watch => ({
-      path: `/${index}`,
-      mode: 'value',
-    }));
-    expect(withWatch(full, muted)).toBeNull();
-    expect(withWatch(full, { path: '/0', mode: 'children' })).toHaveLength(watchesMax);
-  });
-
+describe('browser storage', () => {
   test.each([null, '', 'null', '7', '{}', '[null,{"path":"/a","mode":"other"}]', '{"entries":[null]}'])(
-    'damaged storage (%s) counts as empty',
+    'counts as empty if it is damaged (%s)',
     (text) => {
-      expect(parseWatches(text)).toEqual([]);
-      expect(parseLog(text)).toEqual(emptyLog);
+      expect(parseStoredWatches(text)).toEqual([]);
+      expect(parseStoredLog(text)).toEqual([]);
     },
   );
+
+  test('shows only the rows and values that the watches and the present roles cover', () => {
+    const entries = parseStoredLog(storedLogText('/a'));
+    const all = { sees: () => true, showsName: () => true };
+    const subtree = [{ path: '/a', mode: 'subtree' }] as const;
+    expect(visibleEntries(entries, subtree, all)).toEqual(entries);
+    expect(visibleEntries(entries, [{ path: '/a', mode: 'value' }], all).map(({ kind }) => kind)).toEqual([
+      'set',
+    ]);
+    const withoutValues = visibleEntries(entries, subtree, { ...all, sees: () => false });
+    expect(JSON.stringify(withoutValues)).not.toContain('stored-');
+    const withoutNames = visibleEntries(entries, subtree, { ...all, showsName: () => false });
+    expect(withoutNames.map(({ path }) => path)).toEqual(['']);
+  });
+});
+
+describe('an upload', () => {
+  const watches = ['/a', '/refused', '/b', '/c'].map((path) => ({ path, mode: 'value' }) as const);
+  const requestsWith = (save: (paths: string[]) => void): WatchRequests => {
+    const read = async () => watchList([]);
+    return {
+      read,
+      remove: read,
+      markSeen: read,
+      save: async (updates) => (save(updates.map(({ path }) => path)), read()),
+    };
+  };
+
+  test('never narrows or mutes an existing watch', () => {
+    const existing = [savedWatch('/a'), savedWatch('/b', { mode: 'value' })];
+    const added = ['/a', '/b', '/c'].map((path) => ({ path, mode: 'children', isMuted: true }) as const);
+    expect(updatesFor(existing, added)).toEqual([
+      { path: '/b', mode: 'node' },
+      { path: '/c', mode: 'children', isMuted: true },
+    ]);
+  });
+
+  test('saves the other watches if one is refused', async () => {
+    const saved: string[] = [];
+    const requests = requestsWith((paths) => {
+      if (paths.includes('/refused')) throw new ApiError('FORBIDDEN', 'No.');
+      saved.push(...paths);
+    });
+    const failures = await uploadWatches('upload', requests, watches);
+    expect([...failures]).toEqual([['/refused', { message: 'No.', isRefusal: true }]]);
+    expect(saved).toEqual(['/a', '/b', '/c']);
+  });
+
+  test.each(['TIMEOUT', 'LOGIN_REQUIRED'] as const)('does not take %s for a refusal', async (code) => {
+    let count = 0;
+    const requests = requestsWith(() => {
+      count += 1;
+      throw new ApiError(code, 'Later.');
+    });
+    const failures = await uploadWatches('upload', requests, watches);
+    expect([count, failures.size, failures.get('/a')?.isRefusal]).toEqual([1, 4, false]);
+  });
 });
 
 describe('watches in a link', () => {
-  test('skip invalid paths, and never narrow an existing watch', () => {
-    const linked = parseLinkedWatches(['node:/a', 'node:/b', 'none', '/c', 'node:/c', '/d/']);
-    const existing: Watch[] = [
-      { path: '/a', mode: 'subtree' },
-      { path: '/b', mode: 'value', isMuted: true },
-    ];
-    expect(withLinked(existing, linked)).toEqual([
-      { path: '/a', mode: 'subtree' },
-      { path: '/b', mode: 'node', isMuted: true },
+  test('skip invalid paths, and keep the wider of two modes', () => {
+    expect(updatesFor([], parseLinkedWatches(['node:/a', 'none', '/c', 'node:/c', '/d/']))).toEqual([
+      { path: '/a', mode: 'node' },
       { path: '/c', mode: 'subtree' },
     ]);
   });
@@ -71,50 +105,65 @@ test('truncates a list in a URL to a length that proxies accept', () => {
   expect(truncateForUrl(['/a', '/b'])).toEqual(['/a', '/b']);
 });
 
-describe('the log', () => {
-  const change = (kind: WatchChange['kind'], path: string, at = 0): WatchChange => ({
-    kind,
-    path,
-    at,
-    repeats: 1,
-    by: null,
-  });
-  const logOf = (changes: readonly WatchChange[], from = emptyLog, seen = 0): WatchLog =>
-    changes.reduce((log, one) => withChange(log, one, seen, false), from);
-  const rows = ({ entries }: WatchLog): string[] =>
-    entries.map(({ kind, path, repeats, group }) => `${kind} ${path} ${repeats} ${group ?? ''}`.trim());
-
-  test('groups repeats, but not across a deletion or a long pause', () => {
-    const kinds = ['set', 'set', 'delete', 'create', 'set'] as const;
-    const log = logOf([...kinds.map((kind) => change(kind, '/a')), change('set', '/a', 600_000)]);
-    expect(rows(log)).toEqual(['set /a 1', 'set /a 1', 'create /a 1', 'delete /a 1', 'set /a 2']);
-  });
-
-  test('groups the children of a lock, and long runs of other siblings', () => {
-    const locks = [1, 2, 3].flatMap((n) =>
-      (['create', 'delete'] as const).map((kind) => change(kind, `/l/lock-000000000${n}`)),
-    );
-    expect(rows(logOf(locks))).toEqual([
-      'delete /l/lock-0000000003 3 siblings',
-      'create /l/lock-0000000003 3 siblings',
+describe('the markers among the rows', () => {
+  const changes = [5, 4, 3, 2].map((id) => watchedChange(id));
+  const layout = (watch: Partial<SavedWatch>, hasOlder = false) =>
+    sectionsOf(changes, [savedWatch('/a', watch)], hasOlder).flatMap(({ marker, changes: part }) => [
+      ...(marker === null ? [] : [marker.kind]),
+      ...part.map(({ id }) => id),
     ]);
-    const many = Array.from({ length: 500 }, (_, index) => change('create', `/p/${index}`));
-    expect(logOf(many).entries.map(({ repeats }) => repeats)).toEqual([496, 1, 1, 1, 1]);
+
+  test('divide unread from read rows, if there are both', () => {
+    expect(layout({ seen: 3, seenAt: 1 })).toEqual([5, 4, 'seen', 3, 2]);
+    for (const watch of [{ seen: 5 }, { seen: 1 }, { seen: 3, isMuted: true }])
+      expect(layout({ ...watch, seenAt: 1 })).toEqual([5, 4, 3, 2]);
   });
 
-  test('counts only the repeats since the log was last viewed as unseen', () => {
-    const first = logOf([change('set', '/a'), change('set', '/a')]);
-    expect(unseenCount(first.entries, 0)).toBe(2);
-    expect(unseenCount(first.entries, first.seq)).toBe(0);
-    const second = logOf([change('set', '/a')], first, first.seq);
-    expect([second.entries[0]!.repeats, unseenCount(second.entries, first.seq)]).toEqual([3, 1]);
+  test('show a past pause where it ended, once that page is loaded', () => {
+    expect(layout({ pause: { from: 4_100, to: 4_900 } })).toEqual([5, 'pause', 4, 3, 2]);
+    expect(layout({ pause: { from: 1, to: 2 } })).toEqual([5, 4, 3, 2, 'pause']);
+    expect(layout({ pause: { from: 1, to: 2 } }, true)).toEqual([5, 4, 3, 2]);
+  });
+});
+
+test('the counts of a visit keep the changes that it has read, until their watch is removed', () => {
+  const listOf = (...counts: number[]) =>
+    watchList(counts.map((unread, at) => savedWatch(`/${at}`, { unread })));
+  let counts = visitCounts(listOf(2, 1));
+  for (const list of [listOf(0, 0), listOf(1, 0), listOf(0, 0)]) counts = visitCounts(list, counts);
+  expect([counts.all, ...counts.byPath.values()]).toEqual([4, 3, 1]);
+  expect(visitCounts(listOf(0), counts).all).toBe(3);
+});
+
+describe('announcements', () => {
+  /** Returns the ids that are announced when the watches go from one state to the next, with these changes between. */
+  async function announced(before: SavedWatch[], after: SavedWatch[], changes: WatchedChange[]) {
+    const shown: number[] = [];
+    const announcer = new Announcer(watchList(before, 1), async ({ watch }) => ({
+      changes: changes.filter(({ path }) => path === (watch ?? path)),
+      next: null,
+      position: 9,
+      expiredBefore: null,
+    }));
+    announcer.receive(watchList(after, 9), ({ id }) => shown.push(id));
+    await new Promise(setImmediate);
+    return shown;
+  }
+  const changes = [watchedChange(9, '/b'), watchedChange(8), watchedChange(7)];
+
+  test('name the newest change of a watch that is not muted', async () => {
+    const watches = (unread: number) => [
+      savedWatch('/b', { unread, isMuted: true }),
+      savedWatch('/a', { unread }),
+    ];
+    expect(await announced(watches(0), watches(2), changes)).toEqual([8]);
+    expect(await announced(watches(2), watches(2), changes)).toEqual([]);
   });
 
-  test('is bounded, and forgets the changes of a removed watch', () => {
-    const log = logOf(Array.from({ length: 300 }, (_, index) => change('set', `/t/${index}`)));
-    expect(log.entries).toHaveLength(entriesMax);
-    expect(rows(withinWatches(log, [{ path: '/t/299', mode: 'value' }]))).toEqual(['set /t/299 1']);
-    expect(rows(withinWatches(log, [{ path: '/t/2', mode: 'subtree' }]))).toEqual([]);
+  test('continue when the count is at its limit', async () => {
+    const full = [savedWatch('/a', { unread: 100 })];
+    expect(await announced(full, full, changes)).toEqual([8]);
+    expect(await announced(full, full, changes.slice(0, 1))).toEqual([]);
   });
 });
 

@@ -67,13 +67,13 @@ test('a provider has the same short name on every page', async () => {
   await page.getByRole('menuitemradio', { name: 'Children', exact: true }).click();
   await go(pagePaths.watches('dev'));
   // The watch reports changes once it has read the children.
-  await main.getByText('4 children').waitFor();
+  await main.getByText(/^Children(, \d+ znodes)?$/).waitFor();
   await stage.dev.delete(path, -1);
   await create({ [restarted]: '10.20.4.1' });
   await expectReadable(page, main, path);
   await expectReadable(page, main, restarted);
-  await main.getByPlaceholder('Filter by path').fill(readablePath(nodeName(restarted)));
-  await main.getByRole('link', { name: /^Deleted/ }).waitFor({ state: 'hidden' });
+  await main.getByPlaceholder('Filter').fill(readablePath(nodeName(restarted)));
+  await main.getByRole('button', { name: /^Deleted/ }).waitFor({ state: 'hidden' });
   await expectReadable(page, main, restarted);
   expect(readablePath(restarted)).not.toBe(readablePath(path));
 

@@ -75,14 +75,14 @@ async function edit(reader: Reader): Promise<void> {
   await save(reader);
 }
 
-async function watch({ page, control, open, picture, runCommand }: Reader): Promise<void> {
+async function watch({ page, label, control, open, picture, runCommand }: Reader): Promise<void> {
   await control('button', 'Watch').click();
   await control('menuitemradio', 'Value').click();
   await open('Watches');
+  // Until the console has read the znode, the line below the path begins with "Starting".
   await page
     .getByRole('main')
-    .getByRole('table')
-    .getByText(/"retries": ?5/)
+    .getByText(new RegExp(`^${label('Value')}$`))
     .waitFor();
   await runCommand();
   await page

@@ -1,136 +1,219 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { SavedWatchesResponse } from '@/lib/api/saved-watches';
 import { closePages, sharedBrowser } from '../support/browser';
 import type { RunningConsole } from '../support/console';
+import { storedLogText } from '../support/watch-samples';
 import { Writer } from '../support/writer';
 import { axeFaults } from './axe';
-import { pageUrl, valueText } from './pages';
+import { overflowOf, pageUrl, replaceValue, valueText } from './pages';
 import { openPageAs, passwordOf, startWithLogin } from './people';
 
-/** Watches: they notify on every page, survive a reload, and belong to one user. */
+/** Watches: they run in the console, notify on every page, and belong to one user. */
+
+const config = `masked: [{ paths: ['/vault/key'] }]
+alerts: [{ name: ops, type: webhook, url: 'http://127.0.0.1:PORT/' }]
+`;
 
 let running: RunningConsole;
 let browser: Browser;
 let writer: Writer;
+const receiver = createServer((_request, response) => response.end());
 beforeAll(async () => {
+  await once(receiver.listen(0, '127.0.0.1'), 'listening');
+  const port = String((receiver.address() as AddressInfo).port);
   [running, browser] = await Promise.all([
-    startWithLogin({ users: { ann: [], sam: [] }, config: "masked: [{ paths: ['/vault/key'] }]\n" }),
+    startWithLogin({
+      users: { ann: [], bob: [], eve: [], joe: [], kim: [], sam: [] },
+      config: config.replace('PORT', port),
+    }),
     sharedBrowser(),
   ]);
   writer = new Writer(running.serverPort);
 });
-afterAll(() => Promise.all([closePages(), running?.stop()]));
+afterAll(async () => {
+  await Promise.all([closePages(), running?.stop()]);
+  receiver.close();
+});
 
-const patiently = { timeout: 60_000 };
 const indicator = (page: Page, text: string) => page.getByRole('button', { name: `My watches: ${text}` });
-const watchRows = (page: Page) => page.getByRole('region', { name: 'Watched paths' }).locator('tbody tr');
+const watchRows = (page: Page) => page.getByRole('list', { name: 'Watched paths' }).getByRole('listitem');
 const changes = (page: Page) =>
   page.getByRole('list', { name: 'Changes of watched paths' }).getByRole('listitem');
+
+async function savedWatches(page: Page): Promise<string[]> {
+  const reply = await page.context().request.get(`${running.url}/api/clusters/local/saved-watches`);
+  const { watches } = (await reply.json()) as SavedWatchesResponse;
+  return watches.map(({ path, mode, state }) => `${path} ${mode} ${state}`).sort();
+}
 
 async function goTo(page: Page, name: string): Promise<void> {
   await page.getByRole('navigation').first().getByRole('link', { name, exact: true }).click();
   await page.getByRole('heading', { level: 1, name }).waitFor();
 }
 
-async function addWatch(page: Page, path: string): Promise<void> {
-  await page.getByLabel('Path to watch').fill(path);
-  await page.getByRole('button', { name: 'Add watch' }).click();
-}
-
-test('a watched znode notifies on another page with a count and old → new, also after a reload', async () => {
+test('a watch notifies on another page, and keeps old values while no tab is open', async () => {
   await writer.create('/pool', '{"host":"db","size":5}');
   const { page, faults, close } = await openPageAs(browser, running, 'ann');
   await page.goto(pageUrl(running.url, 'local', 'tree', '/pool'));
   await valueText(page, '/pool').waitFor();
   await page.getByRole('button', { name: 'Watch', exact: true }).click();
   await page.getByRole('menuitemradio', { name: 'Value', exact: true }).click();
-  await page.getByRole('button', { name: 'Watching', exact: true }).waitFor();
-  await goTo(page, 'Watches');
-  await watchRows(page).getByText('"size":5').waitFor();
+  await indicator(page, 'no new changes').waitFor();
+  await expect.poll(() => savedWatches(page)).toEqual(['/pool value active']);
   await goTo(page, 'Backups');
 
-  const toast = page.getByRole('dialog', { name: 'Updated /pool' });
-  const toastText = toast.textContent();
+  const toastText = page.getByRole('dialog', { name: '/pool' }).textContent();
   await writer.set('/pool', '{"host":"db","size":20}');
-  expect(await toastText).toMatch(/size.*5→20/);
+  expect(await toastText).toContain('size: 5 → 20');
   await indicator(page, '1 new change').waitFor();
 
   await page.reload();
   await indicator(page, '1 new change').click();
-  await expect
-    .poll(() => changes(page).allTextContents(), patiently)
-    .toEqual([expect.stringMatching(/5→20/)]);
+  await expect.poll(() => changes(page).allTextContents()).toEqual([expect.stringMatching(/5→20/)]);
   await indicator(page, 'no new changes').waitFor();
   expect(await axeFaults(page)).toEqual([]);
 
-  // A change while no tab is open is found later, and has no old value.
   await page.goto('about:blank');
-  await writer.set('/pool', 'away');
+  await writer.set('/pool', '{"host":"db","size":50}');
   await page.goto(pageUrl(running.url, 'local', 'watches'));
-  const late = changes(page).filter({ hasText: 'Changed while not watching' });
-  await late.getByText('away', { exact: true }).waitFor();
-  expect(await late.locator('del').count()).toBe(0);
-  expect(faults).toEqual([]);
-  await close();
-});
-
-test('the old URL of the live page opens its watches, and masked values stay hidden', async () => {
-  for (const path of ['/members', '/vault', '/vault/key']) await writer.create(path, 'hunter1');
-  const { page, faults, close } = await openPageAs(browser, running, 'ann');
-  await page.goto(`${running.url}/c/local/live?watch=node:/members,/vault`);
-  await watchRows(page).filter({ hasText: '/members' }).getByText('No children').waitFor();
-  await watchRows(page).filter({ hasText: '/vault' }).getByText('hunter1').waitFor();
-  expect(await watchRows(page).getByRole('combobox').allTextContents()).toEqual([
-    'Value and children',
-    'Subtree',
-  ]);
-  await page.waitForURL(({ pathname, search }) => pathname.endsWith('/watches') && search === '');
-
-  await writer.create('/members/one');
-  await changes(page).getByRole('link', { name: 'Created: /members/one' }).waitFor();
-  await writer.set('/vault/key', 'hunter2');
-  await changes(page).filter({ hasText: '/vault/key' }).getByText('Value is masked').waitFor();
-  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('hunter2');
+  await expect
+    .poll(() => changes(page).allTextContents())
+    .toEqual([/20→50/, /^Seen at/, /5→20/].map((text) => expect.stringMatching(text)));
+  await changes(page).first().getByRole('img', { name: 'Unread' }).waitFor();
   expect(await axeFaults(page)).toEqual([]);
 
-  await page.goto(`${running.url}/c/local/changes?watch=%2Flater`);
-  await watchRows(page).filter({ hasText: '/later' }).getByText('Does not exist').waitFor();
-  expect(await watchRows(page).count()).toBe(3);
+  await changes(page).first().getByRole('button', { name: 'Updated: /pool' }).press('Enter');
+  await page.waitForURL(/change=\d+/);
+  await page.reload();
+  await page.getByRole('dialog', { name: 'Updated' }).getByRole('button', { name: 'Close' }).first().click();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect.poll(() => overflowOf(page)).toBe(0);
   expect(faults).toEqual([]);
   await close();
 });
 
-test('a watch persists across pages and tabs, and belongs to one user', async () => {
-  await writer.create('/chosen', 'first');
-  const { page, faults, close } = await openPageAs(browser, running, 'ann');
-  await page.goto(pageUrl(running.url, 'local', 'watches'));
-  await addWatch(page, 'chosen');
-  await page.getByText('Enter a valid path').waitFor();
-  await addWatch(page, '/chosen');
-  await goTo(page, 'Backups');
-  await goTo(page, 'Watches');
-  await watchRows(page).getByText('first').waitFor();
+test('an edit in this tab is listed, but neither announced nor left unread', async () => {
+  await writer.create('/own', 'first');
+  const { page, faults, close } = await openPageAs(browser, running, 'joe');
+  const address = `${running.url}/api/clusters/local/saved-watches`;
+  await page.context().request.put(address, { data: { watches: [{ path: '/own' }] } });
+  await expect.poll(() => savedWatches(page)).toEqual(['/own subtree active']);
+  await page.goto(pageUrl(running.url, 'local', 'tree', '/own'));
+  await indicator(page, 'no new changes').waitFor();
+  const marked = page.waitForResponse(`${address}/seen`);
+  await replaceValue(page, '/own', 'second');
+  await page.getByRole('button', { name: 'Review and save' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
+  expect(await (await marked).json()).toMatchObject({ unread: 0 });
+  expect(await page.getByRole('dialog', { name: '/own', exact: true }).count()).toBe(0);
+  await indicator(page, 'no new changes').click();
+  await changes(page).getByText('second').waitFor();
+  expect(faults).toEqual([]);
+  await close();
+});
 
-  // A second tab shows the same, and the first keeps watching after the second closes.
-  const other = await page.context().newPage();
-  await other.goto(pageUrl(running.url, 'local', 'watches'));
-  await watchRows(other).getByText('first').waitFor();
+test('old links add their watches, masked values stay hidden, and a watch goes to an alert target', async () => {
+  for (const path of ['/members', '/vault', '/vault/key']) await writer.create(path, 'hunter1');
+  const { page, faults, close } = await openPageAs(browser, running, 'bob');
+  await page.goto(`${running.url}/c/local/live?watch=node:/members,/vault`);
+  await page.waitForURL(({ pathname, search }) => pathname.endsWith('/watches') && search === '');
+  await expect.poll(() => savedWatches(page)).toEqual(['/members node active', '/vault subtree active']);
+
+  await writer.create('/members/one');
+  await changes(page).getByRole('button', { name: 'Created: /members/one' }).waitFor();
+  await writer.set('/vault/key', 'hunter2');
+  await changes(page)
+    .filter({ hasText: '/vault/key' })
+    .getByText(/masked/i)
+    .waitFor();
+  expect(await page.content()).not.toContain('hunter2');
+
+  await page.goto(`${running.url}/c/local/changes?watch=%2Flater`);
+  await page.getByRole('button', { name: 'Actions for /later' }).click();
+  await page.getByRole('menuitem', { name: 'Send to alert target' }).click();
+  await page.getByRole('menuitemradio', { name: 'ops' }).click();
+  await watchRows(page).filter({ hasText: '/later' }).getByText('also to ops').waitFor();
+  expect(faults).toEqual([]);
+  await close();
+});
+
+test('watches and rows in browser storage carry over on any page, and belong to one user', async () => {
+  await writer.create('/chosen', 'first');
+  const { page, faults, close } = await openPageAs(browser, running, 'eve');
+  await page.goto(pageUrl(running.url, 'local', 'backups'));
+  const me = await (await page.context().request.get(`${running.url}/api/me`)).json();
+  const owner = JSON.stringify(['local', me.person.way, 'eve']);
+  const stored = {
+    [`zoodeck.watched:${owner}`]: '[{"path":"/chosen","mode":"subtree"}]',
+    [`zoodeck.watch-log:${owner}`]: storedLogText('/chosen'),
+    [`zoodeck.watch-log-seen:${owner}`]: '3',
+  };
+  await page.evaluate((items) => void Object.assign(localStorage, items), stored);
+  await page.reload();
+  await expect.poll(() => savedWatches(page)).toEqual(['/chosen subtree active']);
+  await page.waitForFunction((key) => localStorage.getItem(key) === '[]', `zoodeck.watched:${owner}`);
+  await goTo(page, 'Watches');
   await writer.set('/chosen', 'second');
-  for (const tab of [page, other]) await changes(tab).getByText('second').waitFor();
-  await other.goto('about:blank');
-  await writer.set('/chosen', 'third');
-  await changes(page).getByText('third').waitFor();
+  await expect
+    .poll(() => page.getByRole('main').textContent())
+    .toMatch(/first→second.*stored-old→stored-new/);
+  expect(await axeFaults(page)).toEqual([]);
 
   // The next user of this browser has their own watches, and finds no stored values.
-  await page.getByRole('button', { name: /ann/ }).click();
+  await page.getByRole('button', { name: /eve/ }).first().click();
   await page.getByRole('menuitem', { name: 'Log out' }).click();
   await page.waitForURL(({ pathname }) => !pathname.startsWith('/c/'));
-  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('third');
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('stored-new');
   await page
     .context()
     .request.post(`${running.url}/api/login`, { data: { name: 'sam', password: passwordOf('sam') } });
-  await other.goto(pageUrl(running.url, 'local', 'watches'));
-  await other.getByText('No watches yet').waitFor();
+  await page.goto(pageUrl(running.url, 'local', 'watches'));
+  await page.getByText('No watches yet').waitFor();
   expect(faults.filter((fault) => !fault.includes('401'))).toEqual([]);
+  await close();
+});
+
+test('one of several tabs sends the desktop notification, and another takes over when it closes', async () => {
+  await writer.create('/desk', 'first');
+  const { page, faults, close } = await openPageAs(browser, running, 'kim');
+  const context = page.context();
+  const notices: string[] = [];
+  await context.exposeFunction('noteNotice', (body: string) => notices.push(body.split('\n')[0]!));
+  // Headless Chromium shows no notifications, and each of its pages has the focus.
+  await context.addInitScript(`
+    document.hasFocus = () => false;
+    window.Notification = class {
+      static permission = 'granted';
+      static requestPermission = async () => 'granted';
+      constructor(title, { body }) { noteNotice(body); }
+    };`);
+  const locks = (tab: Page) =>
+    tab.evaluate(async () => {
+      const { held, pending } = await navigator.locks.query();
+      return [held?.length, pending?.length];
+    });
+  await page.goto(`${pageUrl(running.url, 'local', 'watches')}?watch=/desk`);
+  await page.waitForURL(({ search }) => search === '');
+  await expect.poll(() => savedWatches(page)).toEqual(['/desk subtree active']);
+  await page.getByRole('button', { name: 'Notifications' }).click();
+  await page.getByRole('menuitemcheckbox', { name: 'Desktop notifications' }).click();
+  await goTo(page, 'Backups');
+  const other = await context.newPage();
+  await other.goto(pageUrl(running.url, 'local', 'backups'));
+  await expect.poll(() => locks(page)).toEqual([1, 1]);
+
+  await writer.set('/desk', 'second');
+  for (const tab of [page, other]) await tab.getByRole('dialog', { name: '/desk' }).waitFor();
+  await other.evaluate(() => dispatchEvent(new Event('focus')));
+  await expect.poll(() => locks(page)).toEqual([1, 1]);
+  await other.close();
+  await expect.poll(() => locks(page)).toEqual([1, 0]);
+  await writer.set('/desk', 'third');
+  await expect.poll(() => notices).toEqual(['first → second', 'second → third']);
+  expect(faults).toEqual([]);
   await close();
 });

@@ -1,11 +1,11 @@
 import type { Metadata } from 'next';
-import { WatchesPage } from '@/components/watches/watches-page';
 import { pageTitle } from '../../page-title';
+import { WatchesWithDialogs } from './watches-client';
 
 export function generateMetadata(): Promise<Metadata> {
   return pageTitle('watches');
 }
 
 export default async function Page({ params }: { readonly params: Promise<{ readonly cluster: string }> }) {
-  return <WatchesPage cluster={decodeURIComponent((await params).cluster)} />;
+  return <WatchesWithDialogs cluster={decodeURIComponent((await params).cluster)} />;
 }

@@ -1,0 +1,54 @@
+'use client';
+
+import { useEffect, useRef } from 'react';
+import { useTranslations } from 'use-intl';
+import { useStorageOwner } from '@/components/account/visitor';
+import { useToast } from '@/components/ui/toast';
+import { useWatchRequests } from '@/lib/queries/saved-watches';
+import { storedWatches, type StoredWatch } from './stored-watches';
+import { uploadWatches } from './upload-watches';
+
+export interface StoredWatchActions {
+  /** Removes each watch from the storage once the console has it. Resolves with the number of failures. */
+  readonly upload: (watches: readonly StoredWatch[]) => Promise<number>;
+  readonly discard: (path: string) => void;
+}
+
+export function useStoredWatchActions(cluster: string): StoredWatchActions {
+  const owner = useStorageOwner(cluster);
+  const requests = useWatchRequests(cluster);
+  const update = (change: (watch: StoredWatch) => readonly StoredWatch[]): void =>
+    storedWatches.write(owner, JSON.stringify(storedWatches.read(owner).flatMap(change)));
+  return {
+    async upload(watches) {
+      const failures = await uploadWatches(cluster, requests, watches);
+      // A tab of the earlier release may have stored others meanwhile.
+      update((watch) => {
+        if (!watches.some(({ path, mode }) => path === watch.path && mode === watch.mode)) return [watch];
+        return failures.has(watch.path) ? [{ ...watch, failure: failures.get(watch.path) }] : [];
+      });
+      return failures.size;
+    },
+    discard: (path) => update((watch) => (watch.path === path ? [] : [watch])),
+  };
+}
+
+/** Uploads the stored watches that the console has not refused, once for each load of a page. */
+export function CarryOver({ cluster }: { readonly cluster: string }): null {
+  const t = useTranslations('watches.stored');
+  const toast = useToast();
+  const owner = useStorageOwner(cluster);
+  const { upload } = useStoredWatchActions(cluster);
+  const hasStarted = useRef(false);
+  useEffect(() => {
+    if (hasStarted.current) return;
+    hasStarted.current = true;
+    const due = storedWatches.read(owner).filter(({ failure }) => failure?.isRefusal !== true);
+    if (due.length === 0) return;
+    void upload(due).then(
+      (count) =>
+        count > 0 && toast({ tone: 'danger', title: t('failed', { count }), detail: t('failedNext') }),
+    );
+  });
+  return null;
+}

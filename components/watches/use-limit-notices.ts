@@ -1,0 +1,34 @@
+'use client';
+
+import { useEffect, useSyncExternalStore } from 'react';
+import { useTranslations } from 'use-intl';
+import { useReadablePath } from '@/components/ui/readable-path';
+import { useToast } from '@/components/ui/toast';
+import type { SavedWatch } from '@/lib/api/saved-watches';
+import { newWatches } from './new-watches';
+import { useWatchTexts } from './use-watch-texts';
+
+/** A watch in one of these states has yet to read its znodes. */
+const waitingStates: readonly SavedWatch['state'][] = ['starting', 'offline', 'recorder'];
+
+/** Says at once if a new watch is above a limit, or cannot run. A large one knows that only when it has been read. */
+export function useLimitNotices(cluster: string, watches: readonly SavedWatch[]): void {
+  const t = useTranslations('watches');
+  const readable = useReadablePath();
+  const toast = useToast();
+  const texts = useWatchTexts();
+  const waiting = useSyncExternalStore(newWatches.subscribe, newWatches.get, newWatches.get);
+  useEffect(() => {
+    const done = waiting.filter((added) => {
+      const watch = watches.find(({ path }) => added.cluster === cluster && path === added.path);
+      if (watch === undefined || waitingStates.includes(watch.state)) return false;
+      const detail = texts.state(watch) ?? texts.limit(watch);
+      if (detail !== null) {
+        const title = t(watch.state === 'active' ? 'limited' : 'inactive', { path: readable(watch.path) });
+        toast({ id: `watch ${watch.path}`, tone: 'danger', title, detail });
+      }
+      return true;
+    });
+    if (done.length > 0) newWatches.remove(done);
+  });
+}

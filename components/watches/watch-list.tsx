@@ -1,0 +1,99 @@
+'use client';
+
+import { Info } from 'lucide-react';
+import { useState, type ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { IconButton } from '@/components/ui/button';
+import { cx } from '@/components/ui/cx';
+import { ReadablePath } from '@/components/ui/readable-path';
+import type { SavedWatchesResponse } from '@/lib/api/saved-watches';
+import { unreadText } from './unread-count';
+import { useWatchTexts } from './use-watch-texts';
+import { visitCounts } from './visit-counts';
+import { WatchMenu } from './watch-menu';
+
+export interface WatchListProps {
+  readonly cluster: string;
+  readonly list: SavedWatchesResponse;
+  readonly selected: string | undefined;
+  readonly onSelect: (path: string | null) => void;
+}
+
+export function WatchList({ cluster, list, selected, onSelect }: WatchListProps) {
+  const t = useTranslations('watches');
+  const texts = useWatchTexts();
+  const [counts, setCounts] = useState(() => visitCounts(list));
+  if (counts.list !== list) setCounts(visitCounts(list, counts));
+  const paths = list.watches.map(({ path }) => path);
+  return (
+    <ul aria-label={t('paths')}>
+      <Entry
+        unread={counts.all}
+        isSelected={selected === undefined}
+        onSelect={() => onSelect(null)}
+        aside={<IconButton icon={Info} label={t('about')} hint={t(`sources.${list.source}`)} />}
+      >
+        {t('all')}
+      </Entry>
+      {list.watches.map((watch) => {
+        const { text, isWarning } = texts.summary(watch);
+        return (
+          <Entry
+            key={watch.path}
+            unread={counts.byPath.get(watch.path) ?? 0}
+            isSelected={selected === watch.path}
+            onSelect={() => onSelect(watch.path)}
+            aside={<WatchMenu cluster={cluster} watch={watch} />}
+          >
+            <ReadablePath path={watch.path} among={paths} truncate />
+            <span
+              title={text}
+              className={cx('truncate text-xs', isWarning ? 'text-warn-text' : 'text-ink-2')}
+            >
+              {text}
+            </span>
+          </Entry>
+        );
+      })}
+    </ul>
+  );
+}
+
+interface EntryProps {
+  readonly unread: number;
+  readonly isSelected: boolean;
+  readonly onSelect: () => void;
+  readonly aside: ReactNode;
+  readonly children: ReactNode;
+}
+
+function Entry({ unread, isSelected, onSelect, aside, children }: EntryProps) {
+  const t = useTranslations('watches');
+  return (
+    <li
+      className={cx(
+        'flex items-center border-b border-line pr-1.5',
+        isSelected ? 'bg-selected' : 'hover:bg-hover',
+      )}
+    >
+      <button
+        type="button"
+        aria-current={isSelected || undefined}
+        onClick={onSelect}
+        className="flex min-h-11 min-w-0 grow items-center gap-2 py-2 pr-1 pl-3 text-left text-sm focus-visible:-outline-offset-2"
+      >
+        <span className="flex min-w-0 grow flex-col gap-0.5">{children}</span>
+        {unread > 0 && (
+          <span
+            role="img"
+            aria-label={t('unreadCount', { count: unreadText(unread) })}
+            className="tnum font-semibold text-accent-text"
+          >
+            {unreadText(unread)}
+          </span>
+        )}
+      </button>
+      {aside}
+    </li>
+  );
+}

@@ -1,0 +1,183 @@
+import type { WatchedChange, WatchedChangesQuery, WatchedChangesResponse } from '@/lib/api/saved-watches';
+import { minuteMs } from '@/lib/base/duration';
+
+/** The loaded changes of a user's watches: an unbroken, bounded part of the history, newest first. */
+
+export const feedPageSize = 100;
+export const feedRowsMax = 400;
+/** The console ends a slow search early. A read continues it this many times. */
+const shortPagesMax = 5;
+/** The rows of one znode's writes in a minute, as in the console's pages. */
+export const writesMax = 10;
+
+export interface WatchedRows {
+  /** Null until the first page has arrived. */
+  readonly changes: readonly WatchedChange[] | null;
+  /** Every change up to this id has been looked at. */
+  readonly position: number;
+  /** The `before` of the next older page, or null at the end. */
+  readonly next: number | null;
+  readonly expiredBefore: number | null;
+  /** The newest rows made room for older ones. */
+  readonly lacksNewest: boolean;
+  /** Changes may have arrived while the feed was held. */
+  readonly isBehind: boolean;
+  readonly isLoadingOlder: boolean;
+  readonly error: unknown;
+}
+
+type Range = Partial<Pick<WatchedChangesQuery, 'before' | 'after' | 'limit'>>;
+
+/** Sends one request at a time. Demands during a request are merged into one further request. */
+export class WatchedFeed {
+  private rows: WatchedRows = {
+    changes: null,
+    position: 0,
+    next: null,
+    expiredBefore: null,
+    lacksNewest: false,
+    isBehind: false,
+    isLoadingOlder: false,
+    error: null,
+  };
+  private readonly wanted = new Set<'all' | 'newer' | 'older'>();
+  private isBusy = false;
+  private isHeld = false;
+  /** No first page has arrived since the last reload, so the rows cannot be continued. */
+  private isOutdated = true;
+  private readonly listeners = new Set<() => void>();
+
+  constructor(private readonly request: (range: Range) => Promise<WatchedChangesResponse>) {}
+
+  readonly get = (): WatchedRows => this.rows;
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  };
+
+  /** Starts again with the newest page, even while the feed is held. The old rows stay until it arrives. */
+  readonly reload = (): void => this.want('all');
+
+  readonly loadNewer = (): void => this.want('newer');
+
+  readonly loadOlder = (): void => {
+    this.update({ isLoadingOlder: true });
+    this.want('older');
+  };
+
+  /** A held feed adds no new rows, and catches up when it is released. */
+  hold(isHeld: boolean): void {
+    this.isHeld = isHeld;
+    if (!isHeld && this.rows.isBehind) this.loadNewer();
+  }
+
+  private want(part: 'all' | 'newer' | 'older'): void {
+    this.wanted.add(part);
+    if (!this.isBusy) void this.run();
+  }
+
+  private async run(): Promise<void> {
+    this.isBusy = true;
+    while (this.wanted.size > 0) {
+      try {
+        if (this.wanted.delete('all') || this.isOutdated) await this.readAll();
+        else if (this.wanted.delete('older')) await this.readOlder();
+        else if (this.wanted.delete('newer')) await this.readNewer();
+      } catch (error) {
+        this.update({ error, isLoadingOlder: this.wanted.has('older') });
+      }
+    }
+    this.isBusy = false;
+  }
+
+  private async readAll(): Promise<void> {
+    this.wanted.clear();
+    this.isOutdated = true;
+    const page = await this.read({});
+    this.isOutdated = false;
+    this.update({ ...page, lacksNewest: false, isBehind: false, isLoadingOlder: false, error: null });
+  }
+
+  private async readNewer(): Promise<void> {
+    const isStill = (): boolean => this.isHeld || this.rows.lacksNewest;
+    const page = isStill() ? null : await this.read({ after: this.rows.position });
+    if (page === null || isStill()) return this.update({ isBehind: true });
+    // The history was deleted, and counts from the start again.
+    if (page.position < this.rows.position) return this.readAll();
+    // The rows between the page and the loaded ones are missing, so those become older pages again.
+    if (page.next !== null) return this.update({ ...page, isBehind: false, error: null });
+    const known = this.rows.changes!;
+    const all =
+      page.changes.length === 0
+        ? known
+        : withMergedWrites([...page.changes, ...withUndone(known, page.changes)]);
+    const kept = all.length > feedRowsMax && {
+      changes: all.slice(0, feedRowsMax),
+      next: all[feedRowsMax]!.id + 1,
+      expiredBefore: null,
+    };
+    this.update({ changes: all, ...kept, position: page.position, isBehind: false, error: null });
+  }
+
+  private async readOlder(): Promise<void> {
+    if (this.rows.next === null) return this.update({ isLoadingOlder: false });
+    const { changes, next, expiredBefore } = await this.read({ before: this.rows.next });
+    const all = [...this.rows.changes!, ...changes];
+    this.update({
+      changes: all.slice(-feedRowsMax),
+      next,
+      expiredBefore,
+      lacksNewest: this.rows.lacksNewest || all.length > feedRowsMax,
+      isLoadingOlder: false,
+      error: null,
+    });
+  }
+
+  private async read(range: Range): Promise<WatchedChangesResponse> {
+    let page = await this.request({ ...range, limit: feedPageSize });
+    for (let count = 0; count < shortPagesMax; count += 1) {
+      const limit = feedPageSize - page.changes.length;
+      // New rows must reach the loaded ones. Any other page is shown as soon as it has a row.
+      const isEnough = range.after === undefined ? page.changes.length > 0 : limit <= 0;
+      if (page.next === null || isEnough) break;
+      const more = await this.request({ ...range, before: page.next, limit });
+      page = { ...more, position: page.position, changes: [...page.changes, ...more.changes] };
+    }
+    return page;
+  }
+
+  private update(next: Partial<WatchedRows>): void {
+    this.rows = { ...this.rows, ...next };
+    for (const listener of this.listeners) listener();
+  }
+}
+
+/** Loaded rows are not read again, so they learn of their undo from the new ones. */
+function withUndone(known: readonly WatchedChange[], added: readonly WatchedChange[]): WatchedChange[] {
+  const undoneBy = new Map(added.map(({ id, undoes }) => [undoes, id]));
+  return known.map((row) => (undoneBy.has(row.id) ? { ...row, undoneBy: undoneBy.get(row.id)! } : row));
+}
+
+/** Counts the older writes of a busy znode in a later one, so that they do not push all other rows out of the list. */
+function withMergedWrites(changes: readonly WatchedChange[]): WatchedChange[] {
+  const kept: WatchedChange[] = [];
+  const runs = new Map<string, { readonly minute: number; readonly count: number; readonly index: number }>();
+  for (const change of changes) {
+    const { kind, path, at, recorded } = change;
+    const minute = Math.floor(at / minuteMs);
+    const run = runs.get(path)?.minute === minute ? runs.get(path) : undefined;
+    if (kind === 'gap') runs.clear();
+    else if (kind !== 'set' || !recorded) runs.delete(path);
+    else if (run === undefined || run.count < writesMax)
+      runs.set(path, { minute, count: (run?.count ?? 0) + 1, index: kept.length });
+    else {
+      const later = kept[run.index]!;
+      const thinned = later.recorded!.thinned + recorded.thinned + 1;
+      kept[run.index] = { ...later, recorded: { ...later.recorded!, thinned } };
+      continue;
+    }
+    kept.push(change);
+  }
+  return kept;
+}
