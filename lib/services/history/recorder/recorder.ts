@@ -29,8 +29,9 @@ import { processSettings } from './process-settings';
 import { limitsOf } from './retention';
 import { noteSessions } from './session-clients';
 import { chosenSubtrees } from './wanted';
+import type { HistoryScope } from './watching/history-scope';
 import { UserWatches } from './watching/user-watches';
-import { WatchRecorder, type HistoryScope } from './watching/watch-recorder';
+import { WatchRecorder } from './watching/watch-recorder';
 import { statusOfRecorder, type WatchStatus } from './watching/watch-status';
 import { speakTls, findQuorumAddresses, type QuorumAddresses } from './quorum-addresses';
 

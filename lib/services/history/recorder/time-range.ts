@@ -11,7 +11,7 @@ import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history'
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { Coverage } from './coverage';
 import { clusterRecorder } from './recorder';
-import type { HistoryScope } from './watching/watch-recorder';
+import type { HistoryScope } from './watching/history-scope';
 
 /** The time range of the recorded history: from its oldest point in time up to what the console has seen. */
 

@@ -25,7 +25,7 @@ export class Root implements WatchRoot {
   /** The known tree has all its readable znodes. So one that it lacks did not exist. */
   isComplete = false;
   needsScan = true;
-  /** Set from the end of a recursive watch that it relied on, until it has its own watches. */
+  /** Set while its events are lost: it was set aside in a flood, or a recursive watch that it relied on has ended. */
   lapse: { readonly fromMs: number; readonly zxid: bigint } | null = null;
   /** Otherwise each of its znodes has one-time watches, unless a recursive watch above covers it. */
   isRecursive = false;

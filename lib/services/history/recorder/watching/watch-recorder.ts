@@ -10,17 +10,15 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { toleranceMs } from '@/lib/data/history/leader-clock';
 import type { HistoryRoot } from '@/lib/data/history/reader';
 import type { RecorderPhase, RecorderStatus } from '@/lib/data/history/recorder-messages';
-import { walkTree } from '@/lib/data/subtree/walk';
-import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
-import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { ClusterSession, clusterSession } from '@/lib/services/core/clusters/sessions';
-import { treeReader } from '@/lib/services/core/clusters/walk';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { ownAclListeners } from '@/lib/services/tree/live/feeds';
 import { authorsEveryMs } from './authors';
 import { deniedRoot } from './denied-root';
+import { FloodGuard } from './flood-guard';
+import { checkScope, type HistoryScope } from './history-scope';
 import { RootScans, type ScanParts } from './root-scans';
 import { rootKey, Roots, type Root, type WatchRoot } from './roots';
 import { WatchHistory } from './watch-history';
@@ -55,16 +53,12 @@ export interface WatchRecorderParts {
   readonly failed: (fault: RecorderFailure, reason: string) => void;
 }
 
-/** The subject of an upcoming history query: znodes with their Stats, or a subtree. */
-export type HistoryScope =
-  | { readonly stats: readonly { readonly path: string; readonly stat: Stat | null }[] }
-  | { readonly below: string };
-
 export class WatchRecorder {
   private readonly session: ClusterSession;
   private readonly roots = new Roots();
   private readonly history: WatchHistory;
   private readonly reads: WatchReads;
+  private readonly flood: FloodGuard;
   private wanted = new Set<string>();
   private phase: RecorderPhase = 'connecting';
   /** The work of the current connection. */
@@ -92,6 +86,7 @@ export class WatchRecorder {
     this.setWatched(parts.watched);
     this.history = new WatchHistory(cluster, folder, this.roots);
     this.reads = new WatchReads(cluster, this.roots, this.history, () => this.writeSoon());
+    this.flood = new FloodGuard(this.roots, this.reads.waiting);
     this.session = new ClusterSession(cluster);
     this.session.onOpen((client) => {
       client.onWatch((event) => this.onWatch(event));
@@ -280,7 +275,13 @@ export class WatchRecorder {
   // --- changes ----------------------------------------------------------------------------------------------------
 
   private onWatch(event: WatchEvent): void {
+    if (this.flood.ignores(event.path)) return;
     this.reads.onEvent(event);
+    const lapseOf = () => ({
+      fromMs: Math.min(this.reads.oldestMs, clock.now()),
+      zxid: this.history.quietZxid,
+    });
+    if (this.flood.relieve(lapseOf, performance.now())) this.reads.dropUncovered();
     if (this.reads.waiting.size <= waitingMax) return this.readSoon();
     this.reads.waiting.clear();
     this.catchUp(this.session.use());
@@ -293,7 +294,7 @@ export class WatchRecorder {
 
   private readSoon(): void {
     if (this.phase !== 'level' || this.reads.size === 0 || this.isStopped) return;
-    this.reading ??= this.reads.readSome(this.session.use(), this.urgent > 0).then(
+    this.reading ??= this.readSome().then(
       (wasDue) => {
         this.reading = null;
         if (wasDue) return this.readSoon();
@@ -311,6 +312,13 @@ export class WatchRecorder {
     );
   }
 
+  private async readSome(): Promise<boolean> {
+    const [isUrgent, atMs] = [this.urgent > 0, performance.now()];
+    if (!isUrgent && !this.flood.mayRead(atMs)) return false;
+    this.flood.charge(this.reads.waiting.next(readBatchSize, atMs), atMs);
+    return this.reads.readSome(this.session.use(), isUrgent);
+  }
+
   /** Events precede later replies. So if none are pending, the history is complete up to the reply's zxid. */
   private async advance(): Promise<void> {
     const seen = parseZxid(clusterSession(this.parts.cluster).view().zxid) ?? 0n;
@@ -322,7 +330,12 @@ export class WatchRecorder {
   }
 
   private get isIdle(): boolean {
-    return this.phase === 'level' && this.reads.size === 0 && this.reading === null;
+    return (
+      this.phase === 'level' &&
+      this.reads.size === 0 &&
+      this.reading === null &&
+      this.flood.lapsedMs === Infinity
+    );
   }
 
   private markComplete(untilMs: number): void {
@@ -334,23 +347,8 @@ export class WatchRecorder {
     const { scans } = this;
     const isOn = (): boolean => this.phase === 'level' && scans === this.scans && !this.isStopped;
     const beganMs = clock.now();
-    try {
-      if (!isOn()) return false;
-      // A page waits for this, so it does not slow down like a scan.
-      const { run } = treeReader(this.parts.cluster, () => !isOn());
-      const reader = { run, reads: pacesOf(this.parts.cluster).reads };
-      const batches = 'stats' in checked ? [checked.stats] : walkTree(reader, [checked.below], {});
-      for await (const nodes of batches) {
-        // These were read in another session. The events that they reflect arrive before this reply.
-        await this.session.use().sync('/');
-        if (!isOn()) return false;
-        for (const { path, stat } of nodes) if (stat !== null) this.reads.check(path, stat);
-      }
-      if ('below' in checked) await this.session.use().sync('/');
-    } catch (error) {
-      if (isConnectionFault(error)) return false;
-      throw error;
-    }
+    if (!isOn() || !(await checkScope(this.parts.cluster, this.session, this.reads, checked, isOn)))
+      return false;
     this.urgent += 1;
     // Do not wait for an empty queue: under constant writes, it never is. A list leads to more reads.
     for (let left = Math.ceil(this.reads.size / readBatchSize) + 2; left > 0 && isOn(); left -= 1) {
@@ -358,7 +356,7 @@ export class WatchRecorder {
       await this.reading;
     }
     this.urgent -= 1;
-    if (!isOn()) return false;
+    if (!isOn() || this.flood.lapsedMs < Infinity) return false;
     this.markComplete(beganMs);
     this.reads.noteUnreadable();
     await this.writeAll();
@@ -385,7 +383,9 @@ export class WatchRecorder {
 
   private writeAll(): Promise<void> {
     this.reads.addMissed();
-    for (const root of this.roots.all) root.needsScan ||= this.scans?.outgrowsOneTime(root) === true;
+    for (const root of this.roots.all)
+      root.needsScan ||=
+        this.scans?.outgrowsOneTime(root) === true || this.flood.isDue(root, performance.now());
     this.scanSoon();
     return this.write();
   }
@@ -406,7 +406,10 @@ export class WatchRecorder {
     // A connection that is silent for a whole session timeout is dropped, so older events cannot be missing.
     const silentMs = clock.now() - this.parts.cluster.sessionTimeoutMs;
     if (isIdle) this.markComplete(Math.max(reads.waiting.datedMs, silentMs));
-    else if (this.phase === 'level' && reads.oldestMs > (silentMs + clock.now()) / 2)
+    else if (
+      this.phase === 'level' &&
+      Math.min(reads.oldestMs, this.flood.lapsedMs) > (silentMs + clock.now()) / 2
+    )
       this.markComplete(silentMs);
     const quietZxid = isIdle && !reads.hasMissed ? this.session.use().lastZxid : comparedZxid;
     const count = await this.history.write({ completeMs: this.completeMs, quietZxid }, this.findsAuthors);

@@ -12,6 +12,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { defaultHistorySettings } from '@/lib/config/history-schema';
 import { openAcl } from '@/lib/protocol/data';
 import { ops } from '@/lib/protocol/ops';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { applyBudget } from '@/lib/services/health/storage/budget';
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
@@ -197,6 +198,21 @@ test('a subtree above the limit says so, reports every change, and never guesses
   expect(rows.filter(({ preview }) => preview?.unknown === 'old')).toHaveLength(3);
   await restart(() => set(names[0]!, 'again'));
   await me.untilLine('gap /big');
+});
+
+test('a flood becomes a gap of its own watch, with the net changes', async () => {
+  start();
+  await me.add({ path: '/config' });
+  await me.add({ path: '/other' });
+  const paths = Array.from({ length: 9_000 }, (_, n) => `/config/${n}`);
+  await client.multi(paths.map((at) => ({ op: 'create', path: at, data: null, acl: openAcl, flags: 0 })));
+  await set('/other', 'y');
+  await expect
+    .poll(async () => (await me.page({ watch: '/config', limit: 1 })).changes[0]?.recorded.compared)
+    .toBe(true);
+  const created = [...recordedHistoryOf.made('main')!.find({ kinds: ['create'] })].flat();
+  expect(created.map((one) => one.path).sort()).toEqual(paths.sort());
+  expect(await me.lines('/other')).toEqual(['set /other x → y']);
 });
 
 test('where the recorder is forbidden, no value reaches the disk, and a restart loses only the old ones', async () => {
