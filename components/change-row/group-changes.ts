@@ -35,7 +35,7 @@ function factsOf(item: ChangeItem): Facts | null {
   const { undoneBy, undone, undoes } = item.change;
   const undo = [undoneBy !== null, undone?.name, undone?.address, undoes !== null];
   const isEnded = recorded?.sessionEnded === true;
-  const author = recorded ? [session, recorded.own, recorded.since, isEnded] : [];
+  const author = recorded ? [session, recorded.own, isEnded] : [];
   const origin = JSON.stringify([author, name, address, reason, job, outcome, undo]);
   const isApplied = outcome === 'done' || recorded?.uncertain === true;
   return { kind, path, origin, isDeletion: kind === 'delete' && isApplied && !isEnded };

@@ -1,11 +1,15 @@
 import { kindOfEvent, madeItem, type ChangeItem } from '@/components/change-row/change-item';
 import type { ChangeRow } from '@/lib/api/changes';
+import type { ZnodeEvent } from '@/lib/api/live';
+import { minuteMs } from '@/lib/base/duration';
+import { groupBy } from '@/lib/base/group-by';
 import { isDescendant } from '@/lib/protocol/path';
 import type { FeedRow } from '@/lib/queries/live-feed';
 
 /**
  * Merges the journal with watch events, which show other clients' changes while the recorder is off. Events for this
- * console's own changes are dropped, because the journal has them with author and reason.
+ * console's own changes are dropped, because the journal has them with author and reason. So are those that a user's watch
+ * has recorded with their values.
  */
 
 export const authorFilters = ['all', 'console', 'others'] as const;
@@ -37,8 +41,17 @@ export interface ChangeSources {
 export function mergeChanges({ changes, hasOlder, feed }: ChangeSources, filter: ItemFilter): ChangeItem[] {
   const made = changes.filter((change) => change.kind === 'gap' || matches(filter, textsOf(change)));
   const end = hasOlder ? (changes.at(-1)?.at ?? -Infinity) : -Infinity;
+  const recorded = groupBy(
+    changes.filter((change) => change.recorded),
+    ({ path }) => path,
+  );
+  const isListed = (row: FeedRow): boolean =>
+    row.kind === 'event' &&
+    recorded.get(row.event.path)?.some((change) => includes(change, row.event)) === true;
   const seen =
-    filter.by === 'console' ? [] : feed.filter((row) => timeOf(row) >= end && isWanted(row, filter));
+    filter.by === 'console'
+      ? []
+      : feed.filter((row) => timeOf(row) >= end && isWanted(row, filter) && !isListed(row));
   const items: ChangeItem[] = [];
   let next = 0;
   for (const row of seen) {
@@ -47,6 +60,17 @@ export function mergeChanges({ changes, hasOlder, feed }: ChangeSources, filter:
   }
   for (; next < made.length; next += 1) items.push(madeItem(made[next]!));
   return items;
+}
+
+/** An event can reach the page this long after a user's watch has read its change. */
+const eventLagMs = 2_000;
+
+function includes({ kind, zxid, at, recorded }: ChangeRow, event: ZnodeEvent): boolean {
+  const { since = null, thinned = 0 } = recorded ?? {};
+  const isSameKind = kind === kindOfEvent[event.kind];
+  if (isSameKind && event.zxid !== null && zxid === event.zxid) return true;
+  if (since === null && thinned === 0) return false;
+  return (isSameKind || thinned > 0) && (since ?? at - minuteMs) <= event.at && event.at <= at + eventLagMs;
 }
 
 function seenItem(row: FeedRow): ChangeItem {

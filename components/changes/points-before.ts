@@ -16,9 +16,9 @@ const previous = (zxid: string | null | undefined): string | null =>
 /** `group` is undefined if it could not be read. */
 export function pointsBefore(change: ChangeRow, group: GroupStart | null | undefined): PointBefore[] {
   const since = change.recorded?.since ?? null;
-  if (since !== null) return [{ of: 'change', at: since, zxid: null }];
-  const own = { at: change.at, zxid: previous(change.zxid) };
-  if (group === null) return [{ of: 'change', ...own }];
+  const own = since === null ? { at: change.at, zxid: previous(change.zxid) } : { at: since, zxid: null };
+  // The changes of one gap have one start.
+  if (group === null || group?.first?.at === since) return [{ of: 'change', ...own }];
   const single: PointBefore = { of: 'single', ...own };
   if (!group?.first) return [single];
   const whole = { of: group.kind, at: group.first.at, zxid: previous(group.first.zxid) };

@@ -147,7 +147,8 @@ export class Recorder {
   }
 
   private flushSoon(): void {
-    this.prompt ??= setTimeout(
+    if (this.prompt !== null) return;
+    this.prompt = setTimeout(
       () => {
         this.prompt = null;
         this.promptedMs = performance.now();

@@ -45,6 +45,24 @@ describe('the list of changes', () => {
     expect(items.map(({ key }) => key)).toEqual(['made 1', 'seen 1']);
   });
 
+  test('shows a change once that a user’s watch has recorded', () => {
+    const recorded = { sessionEnded: false, thinned: 0, since: null, user: null };
+    const changes = [
+      change(2, 50_000, '/busy', { recorded: { ...recorded, thinned: 3, since: 49_000 } }),
+      change(1, 10, '/a', { recorded, zxid: '0x5' }),
+    ];
+    const withZxid = (row: FeedRow, zxid: string) =>
+      row.kind === 'event' ? { ...row, event: { ...row.event, zxid } } : row;
+    const feed = [
+      seen(4, 60_000, '/busy'),
+      seen(3, 49_500, '/busy'),
+      withZxid(seen(2, 20, '/a'), '0x6'),
+      withZxid(seen(1, 11, '/a'), '0x5'),
+    ];
+    const items = mergeChanges({ changes, hasOlder: false, feed }, all);
+    expect(items.map(({ key }) => key)).toEqual(['seen 4', 'made 2', 'seen 2', 'made 1']);
+  });
+
   test('ends where the loaded part of the history ends', () => {
     const sources = { changes: [change(9, 30)], hasOlder: true, feed: [seen(2, 40), seen(1, 20)] };
     expect(mergeChanges(sources, all).map(({ key }) => key)).toEqual(['seen 2', 'made 9']);

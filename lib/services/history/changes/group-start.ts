@@ -52,8 +52,7 @@ async function startOf(
       // An earlier deletion of the root belongs to an earlier subtree.
       if (kind === 'subtree' && change.path === last.path) break search;
       if (place.scope === 'children' && patternOf(change.path) !== pattern) continue;
-      if (change.sinceMs === null && sees(belowChroot(cluster, change.path) ?? '/'))
-        [first, count] = [change, count + 1];
+      if (sees(belowChroot(cluster, change.path) ?? '/')) [first, count] = [change, count + 1];
     }
     if (batch.isDamaged) return { kind, first: null };
     if (batch.from <= Math.max(gapId, firstIdAt(first.atMs - pauseMaxMs[kind]))) break;
@@ -62,13 +61,14 @@ async function startOf(
     await slice.yieldIfDue();
   }
   if (count < (kind === 'subtree' ? 2 : repeatsMin)) return null;
-  return { kind, first: { at: first.atMs, zxid: first.zxid === 0n ? null : formatZxid(first.zxid) } };
+  const isExact = first.sinceMs === null && first.zxid !== 0n;
+  return { kind, first: { at: first.sinceMs ?? first.atMs, zxid: isExact ? formatZxid(first.zxid) : null } };
 }
 
-/** `row` is as the caller may see it. Returns null if it is in no group, or its group has one common `since`. */
+/** `row` is as the caller may see it. Returns null if it is in no group. */
 export async function groupStartOf(cluster: ClusterSettings, row: ChangeRow): Promise<GroupStart | null> {
   const history = recordedHistoryOf(cluster);
-  const last = row.recorded?.since === null ? history.get(row.id) : null;
+  const last = row.recorded && row.kind !== 'gap' ? history.get(row.id) : null;
   if (last === null) return null;
   const seesSession = typeof row.session === 'string';
   const search = { cluster, last, seesSession, gapId: gapBefore(history, last.id) };

@@ -46,6 +46,7 @@ export function planUndo(change: JournalEntry, found: UndoTargetState | 'noParen
   }
   if (does === 'quota') return undoQuota(change, now);
   if (now === null) return blocked(does, 'gone');
+  if (after === null && row.recorded) return blocked(does, 'valueNotKept');
   const left = after?.czxid ?? now.czxid;
   if (left !== now.czxid) return blocked(does, 'changedSince');
   if (does === 'set') {

@@ -62,7 +62,7 @@ export class FloodGuard {
   /** Sets the root with the most waiting znodes aside if there are too many. Returns whether it did. */
   relieve(lapseOf: () => NonNullable<Root['lapse']>, atMs: number): boolean {
     const { roots, waiting } = this;
-    if (waiting.size <= (this.mayRead(atMs + 100) ? burstMax : backlogMax)) return false;
+    if (waiting.size <= (this.mayRead(atMs - backlogMax * readMs) ? burstMax : backlogMax)) return false;
     if (Math.abs(waiting.size - this.triedAtSize) < backlogMax / 2) return false;
     this.triedAtSize = waiting.size;
     const candidates = roots.all.filter((root) => root.isLoaded && root.lapse === null && root.isRecursive);

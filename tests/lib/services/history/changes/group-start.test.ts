@@ -46,6 +46,10 @@ const counts = [1, 2, 3].map(() => add('set', '/count'));
 add('delete', '/orders');
 const items = [1, 2, 3].map((index) => add('delete', `/queue/item-000000000${index}`));
 const alone = add('delete', '/queue/other');
+// A watch knows only a time range for each deletion.
+const watchedSince = atMs;
+add('delete', '/watched/child', { sinceMs: watchedSince });
+add('delete', '/watched', { sinceMs: atMs });
 
 beforeAll(() => {
   writeHistory('main', startMs, history);
@@ -75,6 +79,7 @@ test.each([
       { of: 'single', ...items[2] },
     ],
   ],
+  ['/watched', [{ of: 'subtree', at: watchedSince, zxid: null }]],
   ['/queue/other', [{ of: 'change', ...alone }]],
 ])('returns the points in time before the row of %s', async (znode, expected) => {
   const [row] = await list(znode);

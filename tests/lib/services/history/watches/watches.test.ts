@@ -356,7 +356,7 @@ test('a recorder of an earlier release continues with the net changes, although 
   await callRoute(recorder.PUT, 'PUT', 'main', { body: { on: true } });
   await expect.poll(async () => (await callRoute(recorder.GET, 'GET', 'main')).body.state).toBe('level');
   await restart(async (dataDir) => {
-    const db = connectDatabase(path.join(dataDir, 'console', 'recorder', 'main', 'known.db'), {});
+    const db = connectDatabase(path.join(dataDir, 'console', 'recorder', 'main', 'known.db'));
     db.exec("DELETE FROM state WHERE name IN ('roots', 'quiet')");
     db.close();
     await set('/other', 'y');
