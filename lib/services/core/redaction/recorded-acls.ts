@@ -10,20 +10,34 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { recordedHistoryOf } from '../journal/recorded-history';
 import { fromChroot } from '../clusters/chroot';
 
-/** Returns the last recorded ACL of a znode, if any. Restricting a znode also restricts its older values. */
-export async function laterAcls(cluster: ClusterSettings, path: string): Promise<readonly KnownAcl[]> {
+/** Returns the last recorded ACL of each znode, if any, from one search. Restricting a znode also restricts its older values. */
+export async function laterAclsOf(
+  cluster: ClusterSettings,
+  paths: readonly string[],
+): Promise<ReadonlyMap<string, readonly KnownAcl[]>> {
+  const found = new Map<string, readonly KnownAcl[]>(paths.map((path) => [path, []]));
+  const open = new Map(paths.map((path) => [fromChroot(cluster, path), path]));
+  if (open.size === 0) return found;
   const slice = new TimeSlice();
-  for (const batch of recordedHistoryOf(cluster).find({ path: fromChroot(cluster, path) })) {
+  const query = open.size === 1 ? { path: [...open.keys()][0]! } : { znodes: new Set(open.keys()) };
+  for (const batch of recordedHistoryOf(cluster).find(query)) {
     await slice.yieldIfDue();
-    // Watches record some znodes only by their deletion.
-    const last = batch.find(({ before, after }) => before !== null || after !== null);
-    if (last === undefined) continue;
-    const { before, after } = last.images();
-    const image = after ?? before;
-    return image ? [image.acl] : [];
+    for (const change of batch) {
+      const path = open.get(change.path);
+      // Gaps have no image, and watches record some znodes only by their deletion.
+      if (path === undefined || !(change.before ?? change.after)) continue;
+      const { before, after } = change.images();
+      const image = after ?? before;
+      if (image) found.set(path, [image.acl]);
+      open.delete(change.path);
+    }
+    if (open.size === 0) break;
   }
-  return [];
+  return found;
 }
+
+export const laterAcls = async (cluster: ClusterSettings, path: string): Promise<readonly KnownAcl[]> =>
+  (await laterAclsOf(cluster, [path])).get(path)!;
 
 const reportedByConnection = singleton(
   'reportedIdentities',

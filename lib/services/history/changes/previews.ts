@@ -16,7 +16,8 @@ import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { laterAcls } from '@/lib/services/core/redaction/recorded-acls';
+import type { KnownAcl } from '@/lib/services/core/redaction/hidden-images';
+import { laterAclsOf } from '@/lib/services/core/redaction/recorded-acls';
 import { keptChangeOf, rowOf } from '../recorder/recorded-rows';
 import { isRecorded } from './undo';
 
@@ -126,6 +127,7 @@ async function gatedPreview(
   cluster: ClusterSettings,
   gate: ValueGate,
   found: Found,
+  later: ReadonlyMap<string, readonly KnownAcl[]>,
 ): Promise<Preview | null> {
   const row = found.row && visibleChange(cluster.id, found.row);
   if (row === null || row.kind === 'gap' || (row.outcome !== 'done' && row.recorded?.uncertain !== true))
@@ -133,9 +135,7 @@ async function gatedPreview(
   if (found.isLarge) return row.kind === 'acl' ? null : { omitted: 'tooLarge', ...found.missing };
   const entry = found.load();
   if (entry === null) return null;
-  const origin = isRecorded(entry)
-    ? { isRecorded: true, acls: await laterAcls(cluster, row.path) }
-    : { isRecorded: false };
+  const origin = { isRecorded: isRecorded(entry), acls: later.get(row.path) };
   const before = await gate.image(row.path, entry.before, origin);
   return previewOf(row, before, await gate.image(row.path, entry.after, origin));
 }
@@ -145,11 +145,19 @@ export function readPreviews(cluster: ClusterSettings, ids: readonly number[]): 
     const gate = new ValueGate(cluster);
     const find = finder(cluster);
     const slice = new TimeSlice();
-    const previews: ChangePreview[] = [];
+    const all = new Map<number, Found | null>();
     for (const id of [...new Set(ids)].sort((one, other) => other - one)) {
       await slice.yieldIfDue();
-      const found = find(id);
-      const preview = found && (await gatedPreview(cluster, gate, found));
+      all.set(id, find(id));
+    }
+    const paths = [...all.values()].flatMap((found) =>
+      found?.row?.recorded && found.row.kind !== 'gap' ? found.row.path : [],
+    );
+    const later = await laterAclsOf(cluster, paths);
+    const previews: ChangePreview[] = [];
+    for (const [id, found] of all) {
+      await slice.yieldIfDue();
+      const preview = found && (await gatedPreview(cluster, gate, found, later));
       if (preview !== null) previews.push({ id, ...preview });
     }
     return { previews };

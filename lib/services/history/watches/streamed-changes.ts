@@ -5,10 +5,10 @@ import { isReadable } from '@/lib/base/readable';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { ReadChange } from '@/lib/data/history/reader';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { imageOf } from '@/lib/services/core/journal/image';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import type { KnownAcl } from '@/lib/services/core/redaction/hidden-images';
-import { laterAcls } from '@/lib/services/core/redaction/recorded-acls';
+import { laterAclsOf } from '@/lib/services/core/redaction/recorded-acls';
 import { authoredRow } from '../changes/own-rows';
 import { MergedWrites } from './matching';
 import { scanWatched, type IdRange, type ScannedWatch } from './watch-scan';
@@ -63,7 +63,10 @@ export async function* streamEvents(
   const slice = new TimeSlice();
   for await (const changes of oldestFirst(cluster, watches, range)) {
     const gate = new ValueGate(cluster);
-    const aclsByPath = new Map<string, readonly KnownAcl[]>();
+    const paths = changes.flatMap(({ kind, path }) =>
+      kind === 'gap' ? [] : (belowChroot(cluster, path) ?? []),
+    );
+    const later = await laterAclsOf(cluster, paths);
     for (const change of changes) {
       await slice.yieldIfDue();
       const row = authoredRow(cluster, change);
@@ -78,8 +81,7 @@ export async function* streamEvents(
         };
         continue;
       }
-      const acls = aclsByPath.get(path) ?? (await laterAcls(cluster, path));
-      aclsByPath.set(path, acls);
+      const acls = later.get(path);
       const kind = change.kind === 'sessionEnd' ? 'delete' : change.kind;
       const images = change.images();
       const sideOf = async (side: 'before' | 'after'): Promise<StreamedValue | null> => {
