@@ -123,7 +123,7 @@ async function stopLeader({ page, label, control, open, picture }: Reader): Prom
 async function undo({ page, label, control, open, picture, runCommand }: Reader): Promise<void> {
   await open('Changes');
   await control('button', 'This console').click();
-  await page.getByRole('row').getByText(label('Changed ACL'), { exact: true }).click();
+  await page.getByRole('row').getByText(label('Everyone lost Write')).click();
   const button = control('button', 'Undo change', page.getByRole('dialog'));
   await button.waitFor();
   await picture('undo.png');
