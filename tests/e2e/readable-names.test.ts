@@ -70,15 +70,23 @@ test('a provider has the same short name on every page', async () => {
   await main.getByText(/^Children(, \d+ znodes)?$/).waitFor();
   await stage.dev.delete(path, -1);
   await create({ [restarted]: '10.20.4.1' });
-  await expectReadable(page, main, path);
-  await expectReadable(page, main, restarted);
+  // A row shows only the address of a provider. Its accessible name has the short name.
+  const row = (action: string, of: string) =>
+    main.getByRole('button', { name: `${action}: ${readablePath(of)}` });
+  await row('Deleted', path).waitFor();
+  await row('Created', restarted).waitFor();
+  expect(await encodedLines(page)).toEqual([]);
   await main.getByPlaceholder('Filter').fill(readablePath(nodeName(restarted)));
-  await main.getByRole('button', { name: /^Deleted/ }).waitFor({ state: 'hidden' });
-  await expectReadable(page, main, restarted);
+  await row('Deleted', path).waitFor({ state: 'hidden' });
+  await row('Created', restarted).waitFor();
   expect(readablePath(restarted)).not.toBe(readablePath(path));
 
   await go(pagePaths.changes('dev'));
-  await expectReadable(page, main, path);
+  await main
+    .getByRole('row')
+    .filter({ hasText: /10\.20\.4\.1:20880.*left/ })
+    .waitFor();
+  expect(await encodedLines(page)).toEqual([]);
   await go(pagePaths.usage('dev', providers));
   await expectReadable(page, main, restarted);
   await go(pagePaths.compare('dev', { left: `tree:dev:${providers}`, right: 'tree:staging:/' }));
