@@ -2,10 +2,14 @@ import 'server-only';
 import { watchLimits } from '@/lib/api/watch-modes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { WatchEvent } from '@/lib/client/session-client';
+import { clock } from '@/lib/config/clock';
+import { toleranceMs } from '@/lib/data/history/leader-clock';
 import type { Pacer } from '@/lib/data/subtree/pace';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
+import { isEphemeral } from '@/lib/protocol/owners';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import { ChildList } from './child-list';
 import type { Root, Roots } from './roots';
 
 /**
@@ -16,22 +20,26 @@ import type { Root, Roots } from './roots';
 const batchSize = 32;
 const tooMany = { limit: watchLimits.oneTimeZnodes, unit: 'znodes', isShared: false } as const;
 
-interface ChildList {
-  readonly czxid: bigint;
-  readonly cversion: number;
-  readonly names: ReadonlySet<string>;
-  /** The children whose deletion was reported since this list. */
-  readonly deleted: Set<string>;
+export interface Relisted {
+  /** The new children that no root has yet. */
+  readonly created: readonly string[];
+  /** Other children that must be read. */
+  readonly unread: readonly string[];
+  readonly bytes: number;
 }
 
-export interface Relisted {
-  /** The children that no root has yet. */
-  readonly added: readonly string[];
-  /** False if there was no earlier list, so that they may be old. */
-  readonly areNew: boolean;
-  /** The number of creations and deletions that left no other trace. */
-  readonly missed: number;
-  readonly bytes: number;
+/** What the read of a znode has found. */
+export interface ZnodeRead {
+  readonly stat: Stat | 'hidden' | null;
+  /** A lower bound for the time of its creation or deletion, if the read found one. */
+  readonly createdMs: number | null;
+  readonly deletedMs: number | null;
+}
+
+export interface MissedChildren {
+  readonly parent: string;
+  readonly count: number;
+  readonly fromMs: number;
 }
 
 export interface ScannedZnode {
@@ -40,17 +48,7 @@ export interface ScannedZnode {
   readonly stat: Stat | null;
 }
 
-const unchanged: Relisted = { added: [], areNew: false, missed: 0, bytes: 0 };
-
-const listOf = (
-  { czxid, cversion }: Pick<Stat, 'czxid' | 'cversion'>,
-  names: readonly string[],
-): ChildList => ({
-  czxid,
-  cversion,
-  names: new Set(names),
-  deleted: new Set(),
-});
+const unchanged: Relisted = { created: [], unread: [], bytes: 0 };
 
 function unlessUnreadable(error: unknown): null {
   if (isKeeperError(error, 'NONODE') || isKeeperError(error, 'NOAUTH')) return null;
@@ -61,17 +59,62 @@ export class OneTimeWatches {
   private readonly lists = new Map<string, ChildList>();
   private readonly tooLong = new Set<string>();
 
-  constructor(private readonly roots: Roots) {}
+  /** The lists that have counted more changes than reads have found. */
+  private readonly owing = new Map<string, ChildList>();
+  /** The children that were created or deleted before the read of their parent, which may be new too. */
+  private readonly early = new Map<string, { readonly name: string; readonly czxid: bigint | null }[]>();
 
-  /** Call this on each new connection. */
+  constructor(
+    private readonly roots: Roots,
+    /** Called if children of the znode can have come and gone, and nothing can count them any more. */
+    private readonly onUncounted: (parent: string, fromMs: number) => void,
+    /** Whether a change of the znode's children waits for a list. */
+    private readonly isStale: (parent: string) => boolean,
+    /** Whether the znode waits to be read. */
+    private readonly isWaiting: (path: string) => boolean,
+  ) {}
+
+  /** Call this on each new connection. Its comparison covers the changes that no list has counted. */
   reset(): void {
-    this.lists.clear();
-    this.tooLong.clear();
+    for (const [path, { isOwing, countedMs }] of this.owing) if (isOwing) this.onUncounted(path, countedMs!);
+    for (const all of [this.lists, this.tooLong, this.owing, this.early]) all.clear();
   }
 
   /** Call this after a root was removed, or got a recursive watch. */
   dropUnused(): void {
-    for (const path of this.lists.keys()) if (!this.roots.needsList(path)) this.lists.delete(path);
+    for (const [path, list] of this.lists)
+      if (!this.roots.needsList(path)) this.drop(path, list.changedMs === null && !list.isOwing);
+    for (const path of this.early.keys()) if (!this.roots.needsList(path)) this.early.delete(path);
+  }
+
+  private drop(path: string, isComplete: boolean): void {
+    const { changedMs, countedMs } = this.lists.get(path)!;
+    if (!isComplete) this.onUncounted(path, countedMs ?? changedMs ?? clock.now() - toleranceMs);
+    this.lists.delete(path);
+    this.owing.delete(path);
+  }
+
+  /** A lower bound for the time of the changes that `takeMissed` may return. */
+  get owedMs(): number {
+    let earliestMs = Infinity;
+    for (const list of this.owing.values())
+      if (list.isOwing) earliestMs = Math.min(earliestMs, list.countedMs!);
+    return earliestMs;
+  }
+
+  /** `waiting` has the znodes that wait to be read. */
+  takeMissed(waiting: () => Iterable<string>): MissedChildren[] {
+    if (this.owing.size === 0) return [];
+    const children = new Map<string, number>();
+    for (const path of waiting()) children.set(parentPath(path), (children.get(parentPath(path)) ?? 0) + 1);
+    return [...this.owing].flatMap(([parent, list]) => {
+      const missed = { parent, count: list.takeMissed(children.get(parent) ?? 0), fromMs: list.countedMs! };
+      if (!list.isOwing && !children.has(parent)) {
+        this.owing.delete(parent);
+        list.countedMs = null;
+      }
+      return missed.count > 0 ? missed : [];
+    });
   }
 
   /** Whether a change of the znode's children must be followed by a list. */
@@ -79,17 +122,40 @@ export class OneTimeWatches {
     return !this.tooLong.has(path) && this.roots.needsList(path);
   }
 
-  onEvent({ type, path }: WatchEvent): void {
-    if (type === 'NodeDeleted') this.lists.get(parentPath(path))?.deleted.add(nodeName(path));
+  onChildrenChanged({ path }: WatchEvent): void {
+    const list = this.lists.get(path);
+    if (list !== undefined) list.changedMs ??= clock.now() - toleranceMs;
   }
 
   /** Notes the read of a znode. Returns whether its children must be listed. */
-  onRead(path: string, stat: Stat | null, isNew: boolean): boolean {
-    if (stat?.czxid === this.lists.get(path)?.czxid) return false;
-    this.lists.delete(path);
-    if (stat === null || !this.mayList(path, stat.numChildren)) return false;
-    if (isNew) this.lists.set(path, listOf({ czxid: stat.czxid, cversion: 0 }, []));
+  onRead(path: string, { stat, createdMs, deletedMs }: ZnodeRead): boolean {
+    const czxid = stat === null || stat === 'hidden' ? stat : stat.czxid;
+    if (path !== '/') this.onChildRead(parentPath(path), nodeName(path), czxid, createdMs !== null);
+    const early = this.early.get(path) ?? [];
+    this.early.delete(path);
+    const known = this.lists.get(path);
+    if (czxid === known?.czxid) return false;
+    if (known !== undefined) this.drop(path, stat === 'hidden' || known.endsComplete);
+    else if (deletedMs !== null && this.roots.needsList(path)) this.onUncounted(path, deletedMs);
+    if (stat === null || stat === 'hidden' || !this.mayList(path, stat.numChildren)) return false;
+    if (createdMs === null) return true;
+    const list = new ChildList({ czxid: stat.czxid, cversion: 0, pzxid: stat.czxid }, []);
+    // An ephemeral cannot have children.
+    if (!isEphemeral(stat.ephemeralOwner)) list.changedMs = createdMs;
+    for (const child of early)
+      if ((child.czxid ?? stat.czxid) >= stat.czxid) list.onRead(child.name, child.czxid);
+    this.lists.set(path, list);
     return true;
+  }
+
+  private onChildRead(parent: string, name: string, czxid: bigint | 'hidden' | null, isNew: boolean): void {
+    const list = this.lists.get(parent);
+    list?.onRead(name, czxid);
+    if (czxid === 'hidden' || (czxid === null ? !this.early.has(parent) : !isNew)) return;
+    if ((list !== undefined && !this.isWaiting(parent)) || !this.follows(parent)) return;
+    const early = this.early.get(parent) ?? [];
+    early.push({ name, czxid });
+    this.early.set(parent, early);
   }
 
   /** Each change of a list needs all of it again, so a long one is not watched. */
@@ -106,21 +172,30 @@ export class OneTimeWatches {
   async relist(client: ZooKeeperClient, path: string): Promise<Relisted> {
     if (!this.roots.needsList(path)) return unchanged;
     const known = this.lists.get(path);
-    const deleted = [...(known?.deleted ?? [])];
+    const changedMs = known?.changedMs ?? null;
+    // The next event can arrive together with the reply.
+    if (known !== undefined) known.changedMs = null;
     const listed = (await client.getChildren(path, true).catch(unlessUnreadable))?.value;
-    if (listed === undefined) return unchanged;
+    if (listed === undefined || (known !== undefined && known.czxid !== listed.stat.czxid)) {
+      // The znode itself has an event, and its read ends this list.
+      if (known !== undefined) known.changedMs = changedMs ?? known.changedMs;
+      return unchanged;
+    }
     const { children, stat } = listed;
-    const list = listOf(stat, children);
-    if (this.mayList(path, children.length)) this.lists.set(path, list);
-    else this.lists.delete(path);
-    const added = children.map((name) => joinPath(path, name)).filter((child) => this.admit(child));
     const bytes = children.reduce((sum, name) => sum + name.length, 0);
-    if (known === undefined) return { ...unchanged, added, bytes };
-    const before = known.czxid === stat.czxid ? known : listOf({ ...stat, cversion: 0 }, []);
-    const kept = children.filter((name) => before.names.has(name)).length;
-    const replaced = deleted.filter((name) => before.names.has(name) && list.names.has(name)).length;
-    const explained = children.length + before.names.size - 2 * kept + 2 * replaced;
-    return { added, areNew: true, missed: Math.max(0, stat.cversion - before.cversion - explained), bytes };
+    const pathsOf = (names: readonly string[]): string[] => names.map((name) => joinPath(path, name));
+    if (known === undefined) {
+      if (this.mayList(path, children.length)) this.lists.set(path, new ChildList(stat, children));
+      return { created: [], unread: pathsOf(children).filter((child) => this.admit(child)), bytes };
+    }
+    const { added, removed } = known.update(stat, children);
+    known.countedMs ??= changedMs ?? clock.now() - toleranceMs;
+    this.owing.set(path, known);
+    const held = pathsOf(added).filter((child) => this.roots.holds(child));
+    const created = pathsOf(added).filter((child) => this.admit(child));
+    for (const child of created) known.announce(nodeName(child));
+    if (!this.mayList(path, children.length)) this.drop(path, true);
+    return { created, unread: [...held, ...pathsOf(removed)], bytes };
   }
 
   /** Returns whether the znode is new to all roots, and fits one of them. */
@@ -163,8 +238,11 @@ export class OneTimeWatches {
     if (known !== undefined) return { names: known.names, stat };
     if (!this.mayList(path, stat.numChildren)) return null;
     const listed = (await client.getChildren(path, true).catch(unlessUnreadable))?.value;
-    if (listed !== undefined && !this.lists.has(path))
-      this.lists.set(path, listOf(listed.stat, listed.children));
+    if (listed !== undefined && !this.lists.has(path)) {
+      const list = new ChildList(listed.stat, listed.children);
+      if (this.isStale(path)) list.changedMs = clock.now() - toleranceMs;
+      this.lists.set(path, list);
+    }
     return listed && { names: listed.children, stat: listed.stat };
   }
 }

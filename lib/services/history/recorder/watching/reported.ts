@@ -7,11 +7,14 @@ import { toleranceMs } from '@/lib/data/history/leader-clock';
 export interface Reported {
   readonly count: number;
   readonly first: WatchEvent['type'];
-  /** Only those that arrived before the read began. */
+  readonly last: WatchEvent['type'];
   readonly creations: number;
   readonly deletions: number;
   readonly writes: number;
-  /** The zxid of a deletion, if members report it. */
+  /** The writes since the last creation or deletion. Null without either. */
+  readonly writesOfNew: number | null;
+  /** The zxids of the first change and of a deletion, if members report them. */
+  readonly firstZxid: bigint;
   readonly deletedBy: bigint;
   /** A lower bound for the time of the first change. */
   readonly earliestMs: number;
@@ -19,6 +22,13 @@ export interface Reported {
   readonly lastMs: number;
   /** The sequence number of the first event. */
   readonly order: number;
+}
+
+/** The events that arrive during a read, each with the session's last zxid at that time. */
+interface OpenRead {
+  readonly lastZxid: () => bigint;
+  readonly events: { readonly event: Reported; readonly afterZxid: bigint }[];
+  isForced: boolean;
 }
 
 /** In the long run a znode is read once in this time, and once more for each `costBytes` of its reply. */
@@ -29,8 +39,12 @@ const creditMs = 4_000;
 
 function joined(first: Reported | undefined, later: Reported): Reported {
   if (first === undefined) return later;
+  // A new connection repeats a deletion for each kind of watch, and a list repeats the creation of a watched znode.
+  if (later.first === first.last && later.writes === 0) return first;
   return {
     ...first,
+    last: later.last,
+    writesOfNew: later.writesOfNew ?? (first.writesOfNew === null ? null : first.writesOfNew + later.writes),
     count: first.count + later.count,
     creations: first.creations + later.creations,
     deletions: first.deletions + later.deletions,
@@ -40,22 +54,35 @@ function joined(first: Reported | undefined, later: Reported): Reported {
   };
 }
 
+/** Returns how many of the events that arrived during a read its reply includes. `zxid` is null if it found no znode. */
+function includedCount({ events }: OpenRead, zxid: bigint | null): number {
+  // An event precedes every reply that includes its change, and a reply raises the session's last zxid to its own.
+  if (zxid !== null) return events.filter(({ afterZxid }) => afterZxid < zxid).length;
+  const deleted = events.findLastIndex(({ event }) => event.deletions > 0);
+  const created = events.findIndex(({ event }, index) => index > deleted && event.creations > 0);
+  return created < 0 ? events.length : created;
+}
+
 export class ReportedZnodes {
   /** Null for a znode that must be read although no event reported it. */
   private readonly waiting = new Map<string, Reported | null>();
   /** The monotonic time until which earlier reads have used up each znode's pace. */
   private readonly spent = new Map<string, number>();
+  private readonly open = new Map<string, OpenRead>();
   private events = 0;
   /** Events arrive in the order of their changes, so the time of one change is a lower bound for all later ones. */
   private dated = { order: 0, atMs: 0 };
+
+  /** `unmarkedMs` returns the earliest time of the missed changes that no gap marks yet. */
+  constructor(private readonly unmarkedMs: () => number = () => Infinity) {}
 
   get size(): number {
     return this.waiting.size;
   }
 
-  /** The time of the newest change whose time is known exactly. */
+  /** The time of the newest change whose time is known exactly, and before which nothing is missing. */
   get datedMs(): number {
-    return this.dated.atMs;
+    return Math.min(this.dated.atMs, this.unmarkedMs());
   }
 
   /** A lower bound for the time of all changes that wait. */
@@ -64,19 +91,32 @@ export class ReportedZnodes {
     return Infinity;
   }
 
+  has(path: string): boolean {
+    return this.waiting.has(path);
+  }
+
+  paths(): Iterable<string> {
+    return this.waiting.keys();
+  }
+
   add({ type, path, zxid }: WatchEvent, nowMs: number, earliestMs = nowMs - toleranceMs): void {
     const event = {
       count: 1,
       first: type,
+      last: type,
       creations: Number(type === 'NodeCreated'),
       deletions: Number(type === 'NodeDeleted'),
       writes: Number(type === 'NodeDataChanged'),
+      writesOfNew: type === 'NodeDataChanged' ? null : 0,
+      firstZxid: zxid ?? 0n,
       deletedBy: type === 'NodeDeleted' ? (zxid ?? 0n) : 0n,
       earliestMs,
       lastMs: nowMs,
       order: (this.events += 1),
     };
     this.waiting.set(path, joined(this.waiting.get(path) ?? undefined, event));
+    const read = this.open.get(path);
+    read?.events.push({ event, afterZxid: read.lastZxid() });
   }
 
   /** Call this after the clock was set back. */
@@ -86,6 +126,8 @@ export class ReportedZnodes {
 
   forceRead(path: string): void {
     if (!this.waiting.has(path)) this.waiting.set(path, null);
+    const read = this.open.get(path);
+    if (read !== undefined) read.isForced = true;
   }
 
   /** Returns the oldest znodes whose pace allows a read at this monotonic time. */
@@ -106,19 +148,34 @@ export class ReportedZnodes {
     for (const [path, untilMs] of this.spent) if (untilMs <= atMs) this.spent.delete(path);
   }
 
-  /** Call this before the read, and the result after it: the reply may include events that arrive in between. */
-  take(path: string): () => Reported | null {
+  /**
+   * Removes the events of a znode. A read passes the session's `lastZxid`, and calls the result with the zxid of its
+   * reply. It then also gets the events that arrived in between and that the reply includes, so that none counts twice.
+   */
+  take(path: string, lastZxid?: () => bigint): (zxid?: bigint | null) => Reported | null {
     const first = this.waiting.get(path) ?? undefined;
     this.waiting.delete(path);
-    return () => {
-      const later = this.waiting.get(path) ?? null;
-      const all = later === null ? first : joined(first, { ...later, creations: 0 });
+    if (lastZxid === undefined) return () => first ?? null;
+    const read: OpenRead = { lastZxid, events: [], isForced: false };
+    this.open.set(path, read);
+    return (zxid = null) => {
+      this.open.delete(path);
+      const [events, count] = [read.events.map(({ event }) => event), includedCount(read, zxid)];
+      const later = events.slice(count).reduce<Reported | undefined>(joined, undefined);
+      if (later !== undefined || read.isForced) this.waiting.set(path, later ?? null);
+      else this.waiting.delete(path);
+      const all = events.slice(0, count).reduce(joined, first);
       if (all === undefined) return null;
       const { order, atMs } = this.dated;
       return order < all.order && atMs > all.earliestMs
         ? { ...all, earliestMs: Math.min(atMs, all.lastMs) }
         : all;
     };
+  }
+
+  /** Call this when reads have failed. */
+  closeReads(): void {
+    this.open.clear();
   }
 
   date({ order }: Reported, atMs: number): void {

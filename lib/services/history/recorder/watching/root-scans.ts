@@ -76,6 +76,21 @@ export class RootScans {
 
   /** Reads every znode that differs from the known tree, up to the root's limit. Returns whether the root exists. */
   private async scan(root: Root, gap: Gap | null): Promise<boolean> {
+    const { reads } = this.parts;
+    const hasLapsed = root.lapse !== null;
+    reads.scanned = root;
+    try {
+      const changedZxid = await reads.inTurn(() => reads.ancestors.renew(this.client, root.path));
+      const exists = await this.scanZnodes(root, gap);
+      // A znode that came and went leaves a trace only in its nearest ancestor.
+      if (hasLapsed && !exists && changedZxid > this.quietZxid) this.hasTraces = true;
+      return exists;
+    } finally {
+      reads.scanned = null;
+    }
+  }
+
+  private async scanZnodes(root: Root, gap: Gap | null): Promise<boolean> {
     const { roots, history, reads } = this.parts;
     const reader = this.reader(gap !== null || root.isUnlimited);
     let [exists, isFull] = [false, false];
@@ -192,6 +207,7 @@ export class RootScans {
         const { value } = await this.client.exists(path);
         if (this.isOver()) return;
         if (value !== null) reads.check(path, value);
+        await reads.inTurn(() => reads.ancestors.renew(this.client, path));
       } catch (error) {
         if (!isKeeperError(error, 'NOAUTH')) throw error;
         reads.waiting.forceRead(path);

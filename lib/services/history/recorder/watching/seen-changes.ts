@@ -51,10 +51,14 @@ function wasDeleted({ before, after, reported }: ZnodeObservation): boolean {
   return before.stat.czxid !== after?.stat.czxid;
 }
 
-/** Counts the changes before a deletion that no read has seen. */
-function mergedIntoDeletion({ before, after, reported }: ZnodeObservation): number {
+/** Counts the changes before a deletion that no read has seen. With one-time watches, this is a lower bound. */
+function mergedIntoDeletion({ before, after, reported, gapFromMs }: ZnodeObservation): number {
   if (reported === null) return 0;
-  const writes = Math.max(0, reported.writes - (after?.stat.version ?? 0));
+  // A new connection reports a znode that was deleted and created again as a write.
+  if (gapFromMs !== null) return Number(before === null);
+  // Without the event of the deletion, only the first write is certain to precede it.
+  const writesOfNew = reported.writesOfNew ?? reported.writes - 1;
+  const writes = reported.writes - (after === null ? 0 : writesOfNew);
   return writes + 2 * Math.max(0, reported.deletions - 1) + Number(before === null);
 }
 

@@ -9,14 +9,16 @@ import { toleranceMs } from '@/lib/data/history/leader-clock';
 import type { Pacer } from '@/lib/data/subtree/pace';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { parentPath } from '@/lib/protocol/path';
+import { isEphemeral } from '@/lib/protocol/owners';
+import { ancestorPaths, joinPath, parentPath } from '@/lib/protocol/path';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { everywhere, UnreadableZnodes } from '../unreadable';
 import { OneTimeWatches } from './one-time-watches';
 import { ReportedZnodes, type Reported } from './reported';
-import type { Roots } from './roots';
+import { RootAncestors } from './root-ancestors';
+import type { Root, Roots } from './roots';
 import { changesBetween, soleChangeTime, type ZnodeObservation } from './seen-changes';
 import type { WatchHistory } from './watch-history';
 
@@ -34,19 +36,23 @@ export interface Gap {
 type Found = ZnodeImage | null | 'hidden';
 
 export class WatchReads {
-  readonly waiting = new ReportedZnodes();
+  readonly waiting = new ReportedZnodes(() => this.unmarkedMs);
   /** The parents whose one-time watch on their children has fired. */
   private readonly stale = new ReportedZnodes();
   readonly unreadable = new UnreadableZnodes();
   readonly oneTime: OneTimeWatches;
+  readonly ancestors: RootAncestors;
   /** The last reads of znodes that the known tree does not have, because one read can answer several events. */
   private readonly recent = new LRUCache<string, { readonly image: ZnodeImage | null }>({
     maxSize: recentBytesMax,
     sizeCalculation: ({ image }, path) => 300 + path.length + (image?.data?.length ?? 0),
   });
-  /** The changes of children that were too brief to be seen, by parent. */
-  private readonly missed = new Map<string, { readonly count: number; readonly fromMs: number }>();
+  /** The roots in which znodes can have come and gone without being counted, each with the earliest time. */
+  private readonly uncounted = new Map<string, number>();
+  private reading: readonly string[] = [];
   private turn: Promise<unknown> = Promise.resolve();
+  /** The root that a scan is reading. The known tree may still lack its znodes. */
+  scanned: Root | null = null;
   isStopped = false;
 
   constructor(
@@ -56,7 +62,20 @@ export class WatchReads {
     /** Called when a user's watch has a new change. */
     private readonly onWatched: () => void,
   ) {
-    this.oneTime = new OneTimeWatches(roots);
+    const onUncounted = (parent: string, fromMs: number): void => {
+      for (const { path } of roots.covering(joinPath(parent, 'child'))) this.noteUncounted(path, fromMs);
+    };
+    const isWaiting = (path: string): boolean => this.waiting.has(path) || this.reading.includes(path);
+    this.oneTime = new OneTimeWatches(roots, onUncounted, (parent) => this.stale.has(parent), isWaiting);
+    this.ancestors = new RootAncestors(roots, (path) => this.waiting.has(path));
+  }
+
+  private noteUncounted(root: string, fromMs: number): void {
+    this.uncounted.set(root, Math.min(fromMs, this.uncounted.get(root) ?? Infinity));
+  }
+
+  private get unmarkedMs(): number {
+    return Math.min(this.oneTime.owedMs, ...this.uncounted.values());
   }
 
   get size(): number {
@@ -68,7 +87,7 @@ export class WatchReads {
   }
 
   get hasMissed(): boolean {
-    return this.missed.size > 0;
+    return this.unmarkedMs < Infinity;
   }
 
   /** Call this on each new connection. */
@@ -76,12 +95,14 @@ export class WatchReads {
     this.recent.clear();
     this.stale.clear();
     this.oneTime.reset();
+    this.ancestors.reset();
   }
 
   /** Call this after a root was removed: nothing reports the changes of its znodes any more. */
   dropUncovered(): void {
     this.recent.clear();
     this.oneTime.dropUnused();
+    this.ancestors.dropUnused();
   }
 
   /** Runs work that must not overlap with a read, because it uses or changes what is known. */
@@ -94,9 +115,8 @@ export class WatchReads {
   onEvent(event: WatchEvent): void {
     if (event.type === 'NodeChildrenChanged') {
       if (this.oneTime.follows(event.path)) this.stale.add(event, clock.now());
-      return;
+      return this.oneTime.onChildrenChanged(event);
     }
-    this.oneTime.onEvent(event);
     if (this.roots.covering(event.path).length === 0) return;
     this.waiting.add(event, clock.now());
     this.unreadable.onEvent(event);
@@ -143,24 +163,23 @@ export class WatchReads {
   }
 
   private async relist(client: ZooKeeperClient, parent: string): Promise<void> {
-    const reported = this.stale.take(parent)();
-    const fromMs = reported?.earliestMs ?? clock.now() - toleranceMs;
-    const { added, areNew, missed, bytes } = await this.oneTime.relist(client, parent);
+    const fromMs = this.stale.take(parent)()?.earliestMs ?? clock.now() - toleranceMs;
+    const { created, unread, bytes } = await this.oneTime.relist(client, parent);
     this.stale.charge(parent, bytes, performance.now());
-    for (const path of added) {
+    for (const path of created) {
       const event = { type: 'NodeCreated', path, zxid: null } as const;
-      if (areNew) this.waiting.add(event, clock.now(), fromMs);
-      else this.waiting.forceRead(path);
+      this.waiting.add(event, clock.now(), fromMs);
       this.unreadable.onEvent(event);
     }
-    const earlier = this.missed.get(parent) ?? { count: 0, fromMs };
-    if (missed > 0) this.missed.set(parent, { ...earlier, count: earlier.count + missed });
+    for (const path of unread) this.waiting.forceRead(path);
   }
 
-  /** Adds one gap for each parent with missed changes. They are collected, because a lock can have many a second. */
+  /** Adds one gap for each parent or root with missed changes. They are collected, because a lock can have many a second. */
   addMissed(): void {
-    for (const [parent, { count, fromMs }] of this.missed) this.history.addGap(parent, fromMs, null, count);
-    this.missed.clear();
+    const missed = this.oneTime.takeMissed(() => [...this.waiting.paths(), ...this.reading]);
+    for (const { parent, fromMs, count } of missed) this.history.addGap(parent, fromMs, null, count);
+    for (const [root, fromMs] of this.uncounted) this.history.addGap(root, fromMs, null);
+    this.uncounted.clear();
   }
 
   /** Reads znodes and records their changes. Returns the number of changes. */
@@ -174,32 +193,47 @@ export class WatchReads {
     for (let at = 0; at < nodes.length && !this.isStopped; at += readBatchSize) {
       const batch = nodes.slice(at, at + readBatchSize);
       await pace.wait(batch.length * 2);
-      found += await this.inTurn(() => this.lookNow(client, batch, gap));
+      found += await this.inTurn(() => {
+        this.reading = batch;
+        return this.lookNow(client, batch, gap).finally(() => {
+          this.reading = [];
+          this.waiting.closeReads();
+        });
+      });
     }
     return found;
   }
 
   private async lookNow(client: ZooKeeperClient, batch: readonly string[], gap: Gap | null): Promise<number> {
     const { roots, history } = this;
-    const all = batch.map((node) => ({ node, report: this.waiting.take(node) }));
+    const all = batch.map((node) => ({ node, report: this.waiting.take(node, () => client.lastZxid) }));
     const wanted = all.filter(({ node }) => roots.covering(node).length > 0);
     const images = await this.asLive(() => Promise.all(wanted.map(({ node }) => this.imageOf(client, node))));
     if (this.isStopped) return 0;
     const read = wanted.map(({ node, report }, index) => {
-      const [after, reported] = [images[index]!, report()];
-      if (after === 'hidden') return { node, after, changes: [] };
+      const { after, zxid } = images[index]!;
+      const reported = report(zxid);
+      if (after === 'hidden') return { node, after, reported, changes: [] };
       const before = this.before(node, after, reported, gap);
       const seen = { path: fromChroot(this.cluster, node), before, after, reported };
-      return { node, after, changes: this.changesOf({ ...seen, gapFromMs: gap?.fromMs ?? null }) };
+      return { node, after, reported, changes: this.changesOf({ ...seen, gapFromMs: gap?.fromMs ?? null }) };
     });
     const changes = read.flatMap((one) => one.changes);
     const drafts =
       gap === null ? await Promise.all(changes.map((one) => this.withDeleteZxid(client, one))) : changes;
     if (this.isStopped) return 0;
     history.add(drafts);
-    history.known.inTransaction(() => read.forEach((one) => this.remember(one.node, one.after, one.changes)));
+    history.known.inTransaction(() =>
+      read.forEach((one) => this.remember(one.node, one.after, one.changes, gap !== null)),
+    );
     const isWatched = (node: string): boolean => roots.covering(node).some(({ isUnlimited }) => !isUnlimited);
     if (read.some((one) => one.changes.length > 0 && isWatched(one.node))) this.onWatched();
+    const checks = read.map(async ({ node, after, reported, changes: own }) => {
+      if (after === 'hidden' || !(await this.ancestors.onRead(client, node, after !== null, own, reported)))
+        return;
+      if (gap === null) this.noteUncounted(node, reported?.earliestMs ?? clock.now() - toleranceMs);
+    });
+    await this.asLive(() => Promise.all(checks));
     return changes.length;
   }
 
@@ -210,14 +244,25 @@ export class WatchReads {
     const recent = this.recent.get(node);
     if (recent !== undefined) return recent.image;
     if (gap?.wasAbsent(node) === true) return null;
-    if (reported === null) return undefined;
+    if (reported === null) return this.isKnownAbsent(node) ? null : undefined;
     if (reported.first === 'NodeCreated') return null;
     // In a complete root, an earlier read has already found this deletion.
     const isGone = reported.first === 'NodeDeleted' || after === null;
     return isGone && this.roots.covering(node).some(({ isComplete }) => isComplete) ? null : undefined;
   }
 
-  private remember(node: string, after: Found, changes: readonly ChangeDraft[]): void {
+  /** A scan for one root can find a new znode before the lists of another root do. */
+  private isKnownAbsent(node: string): boolean {
+    const line = [...ancestorPaths(node), node];
+    const knowsAll = (root: Root): boolean =>
+      root.isComplete &&
+      !root.needsScan &&
+      root !== this.scanned &&
+      !line.some((one) => root.hidden.has(one));
+    return this.roots.covering(node).some((root) => !root.isUnlimited && knowsAll(root));
+  }
+
+  private remember(node: string, after: Found, changes: readonly ChangeDraft[], isInGap: boolean): void {
     const { roots, history } = this;
     const image = after === 'hidden' ? null : after;
     const isKept = roots.update(node, after === 'hidden' ? after : (image?.stat.dataLength ?? null));
@@ -229,23 +274,40 @@ export class WatchReads {
     if (isKept || after === 'hidden') this.recent.delete(node);
     else this.recent.set(node, { image: image && { ...image, data: image.data && Buffer.from(image.data) } });
     if (changes.length > 0) this.waiting.charge(node, image?.stat.dataLength ?? 0, performance.now());
-    const isNew = changes.some(({ kind }) => kind === 'create');
-    if (this.oneTime.onRead(node, image?.stat ?? null, isNew)) this.stale.forceRead(node);
+    const sinceOf = (change: ChangeDraft | undefined): number | null =>
+      change === undefined ? null : (change.sinceMs ?? change.atMs - toleranceMs);
+    const mayHaveChildren = ({ before }: ChangeDraft): boolean =>
+      !isEphemeral(before?.stat.ephemeralOwner ?? 0n);
+    const read = {
+      stat: after === 'hidden' ? after : (image?.stat ?? null),
+      createdMs: sinceOf(changes.find(({ kind }) => kind === 'create')),
+      deletedMs: isInGap
+        ? null
+        : sinceOf(changes.find((one) => one.kind === 'delete' && mayHaveChildren(one))),
+    };
+    if (this.oneTime.onRead(node, read)) this.stale.forceRead(node);
   }
 
-  private async imageOf(client: ZooKeeperClient, node: string): Promise<Found> {
+  /** Also returns the zxid up to which the result includes all changes, unless the znode does not exist. */
+  private async imageOf(
+    client: ZooKeeperClient,
+    node: string,
+  ): Promise<{ after: Found; zxid: bigint | null }> {
     const isOneTime = !this.roots.hasRecursiveWatch(node);
     try {
-      const [read, acls] = await Promise.all([client.getData(node, isOneTime), client.getACL(node)]);
-      return { data: read.value.data, stat: read.value.stat, acl: acls.value.acl };
+      const [{ value, zxid }, acls] = await Promise.all([
+        client.getData(node, isOneTime),
+        client.getACL(node),
+      ]);
+      return { after: { data: value.data, stat: value.stat, acl: acls.value.acl }, zxid };
     } catch (error) {
-      if (isKeeperError(error, 'NOAUTH')) return 'hidden';
+      if (isKeeperError(error, 'NOAUTH')) return { after: 'hidden', zxid: client.lastZxid + 1n };
       if (!isKeeperError(error, 'NONODE')) throw error;
     }
     // The list of its parent reports any other znode again.
     if (isOneTime && this.roots.covering(node).some(({ path }) => path === node))
       await this.awaitCreation(client, node);
-    return null;
+    return { after: null, zxid: null };
   }
 
   private async awaitCreation(client: ZooKeeperClient, path: string): Promise<void> {

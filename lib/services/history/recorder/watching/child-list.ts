@@ -1,0 +1,74 @@
+import type { Stat } from '@/lib/protocol/data';
+
+/**
+ * The children of a znode that one-time watches follow. Its `cversion` counts every creation and deletion of a child.
+ * Those that no read has found are missed. Pure.
+ */
+export class ChildList {
+  readonly czxid: bigint;
+  names: readonly string[];
+  /** A lower bound for the time of the changes since the last list. Null if there are none. */
+  changedMs: number | null = null;
+  /** The same for the changes that lists have counted and no read has found yet. */
+  countedMs: number | null = null;
+  private cversion: number;
+  /** Negative while reads are ahead of the last list. */
+  private unexplained = 0;
+  /** The children that existed when they were last read, each with a zxid from their creation on. */
+  private readonly found: Map<string, bigint>;
+  /** The new children that a list had, and that wait to be read. */
+  private readonly announced = new Set<string>();
+
+  constructor(
+    { czxid, cversion, pzxid }: Pick<Stat, 'czxid' | 'cversion' | 'pzxid'>,
+    names: readonly string[],
+  ) {
+    this.czxid = czxid;
+    this.cversion = cversion;
+    this.names = names;
+    this.found = new Map(names.map((name) => [name, pzxid]));
+  }
+
+  get isOwing(): boolean {
+    return this.unexplained > 0;
+  }
+
+  /** Whether the rows of its known children explain everything, once the znode itself is deleted. */
+  get endsComplete(): boolean {
+    return this.changedMs === null && this.unexplained <= this.found.size + 2 * this.announced.size;
+  }
+
+  /** Returns the children in which the list differs from the reads. */
+  update({ cversion }: Stat, names: readonly string[]): { added: string[]; removed: string[] } {
+    this.unexplained += cversion - this.cversion;
+    this.cversion = cversion;
+    this.names = names;
+    const listed = new Set(names);
+    return {
+      added: names.filter((name) => !this.found.has(name)),
+      removed: [...this.found.keys()].filter((name) => !listed.has(name)),
+    };
+  }
+
+  announce(name: string): void {
+    this.announced.add(name);
+  }
+
+  /** `czxid` is null if the child does not exist. */
+  onRead(name: string, czxid: bigint | 'hidden' | null): void {
+    const [known, wasAnnounced] = [this.found.get(name), this.announced.delete(name)];
+    if (czxid === null) {
+      this.unexplained -= this.found.delete(name) ? 1 : 2 * Number(wasAnnounced);
+    } else if (known === undefined || (czxid !== 'hidden' && czxid > known)) {
+      this.unexplained -= known === undefined ? 1 : 2;
+      this.found.set(name, czxid === 'hidden' ? this.czxid : czxid);
+    }
+  }
+
+  /** Returns the number of missed changes once. Each child that waits to be read may explain two. */
+  takeMissed(waiting: number): number {
+    const missed = Math.max(0, this.unexplained - 2 * waiting);
+    this.unexplained -= missed;
+    return missed;
+  }
+}
