@@ -26,7 +26,7 @@ export const slowFiles = {
   'lib/services/health': `
     checks/checks diagnosis/generated/clients/experience diagnosis/generated/incidents diagnosis/latency
     diagnosis/slow-harm diagnosis/slow-probes lenses-recorded overview/clusters`,
-  'lib/services/history': 'changes/history-model recorder/readers restore/builds',
+  'lib/services/history': 'changes/history-model recorder/readers restore/builds watches/watch-model',
   rules: 'report docs imports lint ports query-plans size',
   server: `
     net/fuzz net/limits recorder/spans recover/build recover/out-folder source/load storage/power-loss

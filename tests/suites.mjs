@@ -72,6 +72,11 @@ export const suites = {
       field: 'console-history keeper-recorder',
     },
   },
+  watches: {
+    about: 'Users’ watches against a model, and at their limits',
+    share: 1,
+    files: { interop: 'watch-limits watch-model' },
+  },
   charts: {
     about: 'Latency probes, load, Prometheus and Grafana',
     share: 2,
