@@ -22,6 +22,7 @@ import { benchQuiet } from './console-quiet';
 import { benchRest } from './console-rest';
 import { benchScripts } from './console-scripts';
 import { benchTyping } from './console-typing';
+import { benchWatches } from './console-watches';
 import { LoadConnection } from './load-connection';
 import { median, percentile } from './median';
 import { fill } from './memory';
@@ -31,7 +32,7 @@ import { createTemplate, plainCreate } from './requests';
  * Measures the console's cost and speed in Chromium. Against our server: script size, a parent with 100,000 children,
  * latency from a write to the screen, the upstream load of many browsers, response time, interaction with a million
  * znodes, a job over them, and a tab on a busy feed. Against an Apache ensemble: the throughput that many browsers cost
- * it.
+ * it, and users' watches.
  */
 export interface ConsoleBenchOptions {
   readonly figures: readonly ConsoleFigure[];
@@ -39,6 +40,8 @@ export interface ConsoleBenchOptions {
   /** The number of znodes for backups and for `interaction` (on top of the 100,000 children of one parent). */
   readonly nodes: number;
   readonly feedSeconds: number;
+  /** The number of changes in each measurement of `watches`. */
+  readonly watched: number;
   readonly pairs: number;
   readonly browsers: number;
   /** Servers into which a backup is restored. */
@@ -237,6 +240,7 @@ export const consoleFigures = [
   'interaction',
   'feed',
   'jobs',
+  'watches',
   'harm',
   'restore',
   'rest',
@@ -253,6 +257,7 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
   const wants = (figure: ConsoleFigure) => options.figures.includes(figure);
   const lines: Line[] = [];
   const own: readonly ConsoleFigure[] = [
+    'watches',
     'harm',
     'restore',
     'rest',
@@ -263,6 +268,7 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
     'aged',
   ];
   if (options.figures.some((figure) => !own.includes(figure))) lines.push(...(await benchOverOurs(options)));
+  if (wants('watches')) lines.push(...(await benchWatches(options.watched)));
   if (wants('harm')) {
     const { pairs, browsers } = options;
     lines.push(...(await benchHarm({ pairs, browsers })));
