@@ -29,7 +29,7 @@ export interface Verdict {
 
 const rowText = ({ kind, old, value, merged }: ShownChange): string =>
   `${kind} ${old ?? '-'}→${value ?? '-'}${merged > 0 ? ` +${merged}` : ''}`;
-const changeText = ({ kind, index }: TrueChange): string => `${kind} v${index}`;
+const changeText = ({ kind, index, ackMs }: TrueChange): string => `${kind} v${index} at ${ackMs}`;
 
 const isDuring = ({ sentMs, ackMs }: TrueChange, { from, to }: ShownGap): boolean =>
   ackMs >= (from ?? 0) && sentMs <= to;
@@ -63,9 +63,12 @@ class PathCheck {
     const near = this.truth.slice(from, from + 12).map(changeText);
     const row = this.rows.findIndex(({ value }) => value === this.truth[this.at]?.value);
     const shown = this.rows.slice(Math.max(0, row), row + 7).map(rowText);
+    const gaps = this.gaps
+      .slice(-4)
+      .map(({ path: at, from: since, to, missed }) => `${at} ${since}..${to} +${missed}`);
     const { path } = (this.truth[0] ?? this.rows[0])!;
     this.verdict.faults.push(
-      `${kind}: ${path}: ${text}. True: ${near.join(', ')}. Shown: ${shown.join(', ')}`,
+      `${kind}: ${path}: ${text}. True: ${near.join(', ')}. Shown: ${shown.join(', ')}. Gaps: ${gaps.join(', ')}`,
     );
   }
 

@@ -6,6 +6,8 @@ import type { Stat } from '@/lib/protocol/data';
  */
 export class ChildList {
   readonly czxid: bigint;
+  /** Children were deleted before its first list. */
+  readonly beginsLate: boolean;
   names: readonly string[];
   /** A lower bound for the time of the changes since the last list. Null if there are none. */
   changedMs: number | null = null;
@@ -24,6 +26,7 @@ export class ChildList {
     names: readonly string[],
   ) {
     this.czxid = czxid;
+    this.beginsLate = cversion > names.length;
     this.cversion = cversion;
     this.names = names;
     this.found = new Map(names.map((name) => [name, pzxid]));

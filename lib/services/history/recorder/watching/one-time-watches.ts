@@ -34,6 +34,8 @@ export interface ZnodeRead {
   /** A lower bound for the time of its creation or deletion, if the read found one. */
   readonly createdMs: number | null;
   readonly deletedMs: number | null;
+  /** A gap already marks what the read cannot know. */
+  readonly isInGap: boolean;
 }
 
 export interface MissedChildren {
@@ -58,6 +60,8 @@ function unlessUnreadable(error: unknown): null {
 export class OneTimeWatches {
   private readonly lists = new Map<string, ChildList>();
   private readonly tooLong = new Set<string>();
+  /** The `czxid` of each znode that a read has found without its creation, and that has no list yet. */
+  private readonly unlisted = new Map<string, bigint>();
 
   /** The lists that have counted more changes than reads have found. */
   private readonly owing = new Map<string, ChildList>();
@@ -77,14 +81,15 @@ export class OneTimeWatches {
   /** Call this on each new connection. Its comparison covers the changes that no list has counted. */
   reset(): void {
     for (const [path, { isOwing, countedMs }] of this.owing) if (isOwing) this.onUncounted(path, countedMs!);
-    for (const all of [this.lists, this.tooLong, this.owing, this.early]) all.clear();
+    for (const all of [this.lists, this.tooLong, this.owing, this.early, this.unlisted]) all.clear();
   }
 
   /** Call this after a root was removed, or got a recursive watch. */
   dropUnused(): void {
     for (const [path, list] of this.lists)
       if (!this.roots.needsList(path)) this.drop(path, list.changedMs === null && !list.isOwing);
-    for (const path of this.early.keys()) if (!this.roots.needsList(path)) this.early.delete(path);
+    for (const all of [this.early, this.unlisted])
+      for (const path of all.keys()) if (!this.roots.needsList(path)) all.delete(path);
   }
 
   private drop(path: string, isComplete: boolean): void {
@@ -128,17 +133,26 @@ export class OneTimeWatches {
   }
 
   /** Notes the read of a znode. Returns whether its children must be listed. */
-  onRead(path: string, { stat, createdMs, deletedMs }: ZnodeRead): boolean {
+  onRead(path: string, { stat, createdMs, deletedMs, isInGap }: ZnodeRead): boolean {
     const czxid = stat === null || stat === 'hidden' ? stat : stat.czxid;
     if (path !== '/') this.onChildRead(parentPath(path), nodeName(path), czxid, createdMs !== null);
     const early = this.early.get(path) ?? [];
     this.early.delete(path);
     const known = this.lists.get(path);
-    if (czxid === known?.czxid) return false;
+    this.unlisted.delete(path);
+    if (czxid === known?.czxid) {
+      // The scan for another root has listed it first.
+      const sinceMs = deletedMs ?? (known.beginsLate ? createdMs : null);
+      if (sinceMs !== null && !isInGap) this.onUncounted(path, sinceMs);
+      return false;
+    }
     if (known !== undefined) this.drop(path, stat === 'hidden' || known.endsComplete);
-    else if (deletedMs !== null && this.roots.needsList(path)) this.onUncounted(path, deletedMs);
+    else if (deletedMs !== null && !isInGap && this.roots.needsList(path)) this.onUncounted(path, deletedMs);
     if (stat === null || stat === 'hidden' || !this.mayList(path, stat.numChildren)) return false;
-    if (createdMs === null) return true;
+    if (createdMs === null) {
+      this.unlisted.set(path, stat.czxid);
+      return true;
+    }
     const list = new ChildList({ czxid: stat.czxid, cversion: 0, pzxid: stat.czxid }, []);
     // An ephemeral cannot have children.
     if (!isEphemeral(stat.ephemeralOwner)) list.changedMs = createdMs;
@@ -176,8 +190,8 @@ export class OneTimeWatches {
     // The next event can arrive together with the reply.
     if (known !== undefined) known.changedMs = null;
     const listed = (await client.getChildren(path, true).catch(unlessUnreadable))?.value;
-    if (listed === undefined || (known !== undefined && known.czxid !== listed.stat.czxid)) {
-      // The znode itself has an event, and its read ends this list.
+    if (listed === undefined || (known?.czxid ?? this.unlisted.get(path)) !== listed.stat.czxid) {
+      // The znode itself has an event, and its read begins the next list.
       if (known !== undefined) known.changedMs = changedMs ?? known.changedMs;
       return unchanged;
     }
@@ -185,6 +199,7 @@ export class OneTimeWatches {
     const bytes = children.reduce((sum, name) => sum + name.length, 0);
     const pathsOf = (names: readonly string[]): string[] => names.map((name) => joinPath(path, name));
     if (known === undefined) {
+      this.unlisted.delete(path);
       if (this.mayList(path, children.length)) this.lists.set(path, new ChildList(stat, children));
       return { created: [], unread: pathsOf(children).filter((child) => this.admit(child)), bytes };
     }

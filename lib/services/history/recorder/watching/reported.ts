@@ -20,7 +20,7 @@ export interface Reported {
   readonly earliestMs: number;
   /** When the last event arrived. */
   readonly lastMs: number;
-  /** The sequence number of the first event. */
+  /** The sequence number of the first event. It is 0 if a list found the change, because later ones may precede it. */
   readonly order: number;
 }
 
@@ -99,7 +99,7 @@ export class ReportedZnodes {
     return this.waiting.keys();
   }
 
-  add({ type, path, zxid }: WatchEvent, nowMs: number, earliestMs = nowMs - toleranceMs): void {
+  add({ type, path, zxid }: WatchEvent, nowMs: number, listedFromMs?: number): void {
     const event = {
       count: 1,
       first: type,
@@ -110,9 +110,9 @@ export class ReportedZnodes {
       writesOfNew: type === 'NodeDataChanged' ? null : 0,
       firstZxid: zxid ?? 0n,
       deletedBy: type === 'NodeDeleted' ? (zxid ?? 0n) : 0n,
-      earliestMs,
+      earliestMs: listedFromMs ?? nowMs - toleranceMs,
       lastMs: nowMs,
-      order: (this.events += 1),
+      order: listedFromMs === undefined ? (this.events += 1) : 0,
     };
     this.waiting.set(path, joined(this.waiting.get(path) ?? undefined, event));
     const read = this.open.get(path);

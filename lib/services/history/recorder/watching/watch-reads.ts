@@ -281,9 +281,8 @@ export class WatchReads {
     const read = {
       stat: after === 'hidden' ? after : (image?.stat ?? null),
       createdMs: sinceOf(changes.find(({ kind }) => kind === 'create')),
-      deletedMs: isInGap
-        ? null
-        : sinceOf(changes.find((one) => one.kind === 'delete' && mayHaveChildren(one))),
+      deletedMs: sinceOf(changes.find((one) => one.kind === 'delete' && mayHaveChildren(one))),
+      isInGap,
     };
     if (this.oneTime.onRead(node, read)) this.stale.forceRead(node);
   }
