@@ -4,8 +4,8 @@ import { Info } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
+import { ChangePath } from '@/components/ui/change-path';
 import { cx } from '@/components/ui/cx';
-import { ReadablePath } from '@/components/ui/readable-path';
 import type { SavedWatchesResponse } from '@/lib/api/saved-watches';
 import { unreadText } from './unread-count';
 import { useWatchTexts } from './use-watch-texts';
@@ -24,7 +24,6 @@ export function WatchList({ cluster, list, selected, onSelect }: WatchListProps)
   const texts = useWatchTexts();
   const [counts, setCounts] = useState(() => visitCounts(list));
   if (counts.list !== list) setCounts(visitCounts(list, counts));
-  const paths = list.watches.map(({ path }) => path);
   return (
     <ul aria-label={t('paths')}>
       <Entry
@@ -45,7 +44,7 @@ export function WatchList({ cluster, list, selected, onSelect }: WatchListProps)
             onSelect={() => onSelect(watch.path)}
             aside={<WatchMenu cluster={cluster} watch={watch} />}
           >
-            <ReadablePath path={watch.path} among={paths} truncate />
+            <ChangePath path={watch.path} />
             <span
               title={text}
               className={cx('truncate text-xs', isWarning ? 'text-warn-text' : 'text-ink-2')}

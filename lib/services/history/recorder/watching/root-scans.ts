@@ -32,6 +32,8 @@ export class RootScans {
   /** Whether a znode was seen that may have changed after the history's last complete transaction. */
   private hasTraces = false;
   private quietZxid = 0n;
+  /** The znodes of a lapsed root that its scan has not found again. */
+  private unseen = new Set<string>();
 
   constructor(
     private readonly parts: ScanParts,
@@ -105,6 +107,7 @@ export class RootScans {
           if (isTooWide === true && !root.isUnlimited)
             root.exceed({ limit: watchLimits.znodes, unit: 'znodes', isShared: false });
           if ((isFull ||= stat !== null && !roots.admit(root, path, stat.dataLength))) return;
+          this.unseen.delete(path);
           const before = history.known.markSeen(path);
           if (stat === null || before?.mzxid !== stat.mzxid || before.aversion !== stat.aversion)
             changed.push(path);
@@ -133,14 +136,15 @@ export class RootScans {
     if (this.outgrowsOneTime(root) && !this.isOver()) await this.load(root);
   }
 
-  /** A lapse is a gap of one root. It lasts a moment, so it is marked only if something changed. */
+  /** A lapse is a gap of one root. It is marked only if something changed. */
   private async bridge(root: Root, { fromMs, zxid }: NonNullable<Root['lapse']>): Promise<void> {
     const { cluster, history, reads } = this.parts;
-    const [gap, known] = [this.gapOf([root], fromMs), [...root.sizes.keys()]];
+    const gap = this.gapOf([root], fromMs);
+    this.unseen = new Set(root.sizes.keys());
     this.quietZxid = zxid;
     this.hasTraces = false;
     await this.scan(root, gap);
-    const found = await reads.look(this.client, known, gap, pacesOf(cluster).reads);
+    const found = await reads.look(this.client, [...this.unseen], gap, pacesOf(cluster).reads);
     if (this.hasTraces || found > 0) history.addGap(root.path, fromMs, root.isComplete ? null : undefined);
   }
 
