@@ -29,7 +29,9 @@ const iconClass = 'mr-1.5 inline align-[-2px] text-ink-3';
 /** Shows who made a change, and the reason that they gave. */
 export function ChangeAuthor({ cluster, change }: ChangeAuthorProps) {
   const t = useTranslations('changes.author');
-  if (!isByConsole(change)) return <RecordedClient cluster={cluster} change={change} />;
+  // The details of the change say why a client has no name.
+  if (!isByConsole(change))
+    return change.session ? <RecordedClient cluster={cluster} change={change} /> : null;
   const { name, address, reason } = change;
   const who = name ?? t('console');
   const purpose = purposeOf(change);
@@ -59,10 +61,7 @@ export function RecordedClient({
   const maySee = usePermissions(cluster).at('clients', path);
   if (session === null)
     return (
-      <Unnamed
-        text={t(maySee ? 'unknown' : withAddress === true ? 'hiddenHint' : 'hidden')}
-        hint={t(maySee ? 'unknownHint' : 'hiddenHint')}
-      />
+      <Unnamed text={t(maySee ? 'unknown' : 'hiddenHint')} hint={t(maySee ? 'unknownHint' : 'hiddenHint')} />
     );
   return (
     <ClientName

@@ -93,7 +93,9 @@ function seriesOf(runs: readonly Run[]): Map<ChangeItem, Series> {
     if (facts === null) continue;
     // Only the names of new and deleted znodes follow a pattern: updates of different znodes are not repeats.
     const path = facts.kind === 'create' || facts.kind === 'delete' ? patternOf(facts.path) : facts.path;
-    const signature = JSON.stringify([facts.kind, path, facts.origin]);
+    // A row shows only its newest values, which would hide the change of another field.
+    const field = item.kind === 'made' && facts.kind === 'set' ? item.change.preview?.field : undefined;
+    const signature = JSON.stringify([facts.kind, path, facts.origin, field]);
     const run = open.get(signature)?.items;
     if (continues(run, item, pauseMaxMs.repeats)) run.push(item);
     else {

@@ -11,6 +11,9 @@ import { parentPath } from '@/lib/protocol/path';
 import { useClock } from './use-clock';
 import { usePreviewWords, type EffectWords } from './use-preview-words';
 
+/** A time range up to this length is shown as one time. */
+const momentMs = 2_000;
+
 export interface ChangeWords extends EffectWords {
   readonly action: ChangeAction;
   /** The path as it is stored, the parent of a registration, or the route of a copy. */
@@ -66,7 +69,10 @@ export function useChangeWords(
   return (change, preview, merged = change.recorded?.thinned ?? 0) => {
     const { at, kind, itemKind, path, copy, recorded } = change;
     const effect = effectOf(change, preview);
-    const [from, to] = [recorded?.since ?? null, at].map((time) => (time === null ? null : clock(time)));
+    const since = recorded?.since ?? at;
+    const [from, to] = [at - since > momentMs ? since : null, at].map((time) =>
+      time === null ? null : clock(time),
+    );
     return {
       ...effect,
       action: actionOf(actionKindOf(itemKind ?? kind, change, cluster)),
@@ -75,7 +81,7 @@ export function useChangeWords(
       notes: [
         ...(effect.notes ?? []),
         ...(recorded?.sessionEnded === true ? [t('sessionEnded')] : []),
-        ...(from ? [t(from === to ? 'notBefore' : 'between', { from, to: to! })] : []),
+        ...(from ? [t('between', { from, to: to! })] : []),
       ],
     };
   };
@@ -91,6 +97,7 @@ export function useGapText(): (gap: ChangeRow) => string {
     if (thinned > 0) return t('brief', { count: thinned, path: readable(path) });
     const values = { from: clock(since ?? at), to: clock(at), path: readable(path) };
     if (replaced) return t('replaced', values);
+    if (compared && path !== '/' && at - (since ?? at) <= 2 * momentMs) return t('moment', values);
     const text = t(path === '/' ? 'recorder' : 'subtree', values);
     return compared ? `${text} · ${t('compared')}` : text;
   };

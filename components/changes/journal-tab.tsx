@@ -11,7 +11,7 @@ import type { ValueChangeProps } from '@/components/ui/value-change';
 import { useChanges } from '@/lib/queries/changes';
 import { useRecorder } from '@/lib/queries/recorder';
 import { ChangeGrid } from './change-grid';
-import { ListFooter } from './list-footer';
+import { isPartlyWatched, ListFooter } from './list-footer';
 import { RowsSkeleton } from './recent-changes';
 
 const ChangeDialog = dynamic(() => import('./change-dialog').then((module) => module.ChangeDialog), {
@@ -45,7 +45,9 @@ export function JournalTab({ cluster, path, onGo, valueChange }: JournalTabProps
       <div className="min-h-24 grow basis-0">
         {items.length === 0 ? (
           <EmptyState icon={History} title={t('empty')}>
-            {since === null ? t('emptyNext') : t.rich('emptySince', { time: () => <Time at={since} /> })}
+            {since === null || isPartlyWatched(pages[0])
+              ? t('emptyNext')
+              : t.rich('emptySince', { time: () => <Time at={since} /> })}
           </EmptyState>
         ) : (
           <ChangeGrid

@@ -6,6 +6,7 @@ import type { ChangeItem } from '@/components/change-row/change-item';
 import { isGap } from '@/components/change-row/group-changes';
 import { Button } from '@/components/ui/button';
 import { Time } from '@/components/ui/time';
+import type { ChangesResponse } from '@/lib/api/changes';
 import type { useChanges } from '@/lib/queries/changes';
 import { BudgetNote } from '@/components/ui/budget-note';
 
@@ -22,6 +23,9 @@ export interface ListFooterProps {
   readonly children?: ReactNode;
 }
 
+export const isPartlyWatched = (page: ChangesResponse | undefined): boolean =>
+  page?.certainty?.reasons.includes('notWatched') === true;
+
 /** Says how many changes a list has and how far back they go, and loads older ones. */
 export function ListFooter({ items, query, since, isHeld, evicted = 0, children }: ListFooterProps) {
   const t = useTranslations('changes.footer');
@@ -34,9 +38,11 @@ export function ListFooter({ items, query, since, isHeld, evicted = 0, children 
       <span className="min-w-0 flex-1 basis-24 truncate">
         {isHeld
           ? t('held')
-          : since !== null && (
-              <span className="max-sm:hidden">{t.rich('since', { time: () => <Time at={since} /> })}</span>
-            )}
+          : isPartlyWatched(page)
+            ? t('onlyWatched')
+            : since !== null && (
+                <span className="max-sm:hidden">{t.rich('since', { time: () => <Time at={since} /> })}</span>
+              )}
       </span>
       {evicted > 0 && <span>{t('evicted', { count: evicted })}</span>}
       {!hasNextPage && (page?.kept?.dropped ?? 0) > 0 && <span>{t('dropped')}</span>}

@@ -66,7 +66,7 @@ export function ActiveWatches({ cluster, list }: ActiveWatchesProps) {
                 {t('showAll')}
               </Link>
             </div>
-            <Newest scope={{ cluster, watches }} onOpen={openChange} />
+            <Newest scope={{ cluster, watches }} showsAllUnread={unread <= rowsMax} onOpen={openChange} />
           </Popover.Popup>
         </Popover.Positioner>
       </Popover.Portal>
@@ -74,11 +74,17 @@ export function ActiveWatches({ cluster, list }: ActiveWatchesProps) {
   );
 }
 
-function Newest({ scope, onOpen }: { readonly scope: WatchedScope; readonly onOpen: (id: number) => void }) {
+interface NewestProps {
+  readonly scope: WatchedScope;
+  readonly showsAllUnread: boolean;
+  readonly onOpen: (id: number) => void;
+}
+
+function Newest({ scope, showsAllUnread, onOpen }: NewestProps) {
   const t = useTranslations('watches');
   const [rows, feed] = useWatchedRows(scope, false);
   const atStart = useVisitStart(scope.watches);
-  useMarkSeen(scope, rows, true);
+  useMarkSeen(scope, rows, showsAllUnread);
   if (rows.error !== null) return <ErrorNote error={rows.error} onRetry={feed.reload} className="m-3" />;
   if (rows.changes === null) return <Skeleton className="m-3 h-10" />;
   if (rows.changes.length === 0) {

@@ -15,6 +15,7 @@ export interface Section {
 }
 
 export const isUnread = (watches: readonly SavedWatch[], change: WatchedChange): boolean =>
+  change.recorded?.compared !== true &&
   watches.some((watch) => !watch.isMuted && change.id > watch.seen && watchCovers(watch, change));
 
 /** Takes changes newest first. With `hasOlder`, a pause before the oldest of them waits for its page. */

@@ -37,7 +37,9 @@ export function useWatchTexts(): WatchTexts {
       targetFault === null ? null : t(`targetFaults.${targetFault}`, { target: target ?? '' }),
     summary: (watch) => {
       const { mode, state, znodes, leavesOut, unreadable, isMuted, target, targetFault } = watch;
-      const size = mode === 'value' || znodes === null ? null : t('znodes', { count: znodes });
+      const sizeOf = (count: number): string =>
+        mode === 'subtree' ? t('znodes', { count }) : t('children', { count: Math.max(0, count - 1) });
+      const size = mode === 'value' || znodes === null ? null : sizeOf(znodes);
       const parts = [
         state !== 'active' && t(`states.${state}`),
         leavesOut !== null && t('aboveLimit'),

@@ -25,7 +25,7 @@ export function WatchList({ cluster, list, selected, onSelect }: WatchListProps)
   const [counts, setCounts] = useState(() => visitCounts(list));
   if (counts.list !== list) setCounts(visitCounts(list, counts));
   return (
-    <ul aria-label={t('paths')}>
+    <ul data-watch-list aria-label={t('paths')}>
       <Entry
         unread={counts.all}
         isSelected={selected === undefined}

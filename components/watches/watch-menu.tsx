@@ -23,6 +23,12 @@ export interface WatchMenuProps {
   readonly watch: SavedWatch;
 }
 
+/** The menu's button has left with its watch. */
+function focusWatchList(): void {
+  const main = document.querySelector('main');
+  (main?.querySelector<HTMLElement>('[data-watch-list] button') ?? main?.querySelector('button'))?.focus();
+}
+
 export function WatchMenu({ cluster, watch }: WatchMenuProps) {
   const t = useTranslations('watches');
   const readable = useReadablePath();
@@ -84,7 +90,7 @@ function Items({ cluster, watch }: WatchMenuProps) {
         {t('menu.copy')}
       </MenuItem>
       <MenuSeparator />
-      <MenuItem danger icon={Trash2} onSelect={() => void remove(watch)}>
+      <MenuItem danger icon={Trash2} onSelect={() => void remove(watch).then(focusWatchList)}>
         {t('menu.remove')}
       </MenuItem>
     </>

@@ -31,7 +31,7 @@ export const savedWatch = z.object({
    */
   state: z.enum(['active', 'starting', 'offline', 'recorder', 'denied', 'hidden', 'paused', 'failed']),
   reason: z.string().nullable(),
-  /** Its last pause, whose changes may be missing. `to` is null while it lasts. */
+  /** Its last pause, or a slow start. The changes of that time may be missing. `to` is null while it lasts. */
   pause: z.object({ from: epochMs, to: epochMs.nullable() }).nullable(),
   /** The znodes that it covers, including its own. Null if they are not counted, as with a recorder. */
   znodes: z.int().nullable(),

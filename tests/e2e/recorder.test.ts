@@ -77,7 +77,9 @@ const openRow = (page: Page, what: string, path: string) =>
 test('one click starts recording all clients’ changes, after the page explains the cost', async () => {
   await inPage(async (page) => {
     await page.goto(pageUrl(stage.console.url, 'prod', 'changes'));
-    const offer = page.getByRole('region', { name: 'Changes by other clients are not recorded' });
+    const offer = page.getByRole('region', {
+      name: 'Changes by other clients are recorded only for watches',
+    });
     await offer.getByText(/^The leader sends its whole tree once/).waitFor();
     await offer.getByText(/regardless of their ACLs/).waitFor();
     expect(await axeFaultsLightAndDark(page)).toEqual([]);

@@ -40,7 +40,8 @@ export function excerpts(
 ): ValuePreview {
   let same = 0;
   while (before?.[same] !== undefined && before[same] === after?.[same]) same += 1;
-  const start = same <= shownPrefix ? 0 : same - contextCharacters;
+  const isShort = Math.max(before?.length ?? 0, after?.length ?? 0) <= 2 * shownPrefix;
+  const start = same <= shownPrefix || isShort ? 0 : same - contextCharacters;
   const from = start > 0 && isLowSurrogate(before ?? '', start) ? start - 1 : start;
   return {
     ...(before !== undefined && { before: excerpt(before, from) }),

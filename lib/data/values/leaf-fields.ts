@@ -61,7 +61,9 @@ export function propertyFields(text: string): Fields | null {
   const lines = text
     .split(/\r?\n/)
     .filter((line, at, all) => !/^\s*([#!]|$)/.test(line) && !isContinued(all[at - 1] ?? ''));
-  if (lines.length < 2 || !lines.every((line) => /^\s*[\w./[\]-]+\s*=/.test(line))) return null;
+  // Without any `=`, lines with colons are YAML or prose.
+  const separators = lines.map((line) => /^\s*(?:[^\s=:<>{}"\\]|\\.)+\s*([=:])/.exec(line)?.[1]);
+  if (lines.length < 2 || separators.includes(undefined) || !separators.includes('=')) return null;
   try {
     return new Map([...parseProperties(text)].map(([name, value]) => [name, { name, value }]));
   } catch (error) {

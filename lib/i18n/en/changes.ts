@@ -10,7 +10,6 @@ export const changes = {
     otherHint: 'A watch does not report which client made a change.',
     unknown: 'Unknown client',
     unknownHint: 'The recorder found this change afterwards, or through a watch, so the client is unknown.',
-    hidden: 'Hidden: needs clients permission',
     hiddenHint: 'Seeing the client requires the “clients” permission for this znode.',
   },
   detail: {
@@ -20,7 +19,6 @@ export const changes = {
     fromBackup: '{count, plural, one {# change} other {# changes}} from the backup of {time}',
     toTime: '{count, plural, one {# change} other {# changes}} to the state at {time}',
     sessionEnded: 'Its session ended',
-    notBefore: 'at {from} or later',
     between: 'between {from} and {to}',
     added: 'Added',
     removed: 'Removed',
@@ -52,6 +50,7 @@ export const changes = {
   gaps: {
     recorder: 'Not recorded from {from} to {to}',
     subtree: 'Not recorded from {from} to {to} in {path}',
+    moment: 'Znodes that came and went in {path} around {to} may be missing',
     compared: 'Net changes are listed',
     brief:
       '{count, plural, one {# change of the children of {path} was} other {# changes of the children of {path} were}} too brief to be seen',
@@ -105,6 +104,7 @@ export const changes = {
     count: '{count, plural, one {# change} other {# changes}}',
     newest: '{count, plural, one {# change} other {# changes}} loaded',
     since: 'History since <time></time>',
+    onlyWatched: 'Other clients’ changes are listed only where and while a watch covers them',
     held: 'Scroll to the top for new changes',
     evicted: '{count, plural, one {# older live change} other {# older live changes}} dropped',
     dropped: 'Older entries may have been deleted to free space.',

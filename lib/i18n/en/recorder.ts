@@ -95,12 +95,12 @@ export const recorder = {
   configuredOff: 'Turned off in the configuration file (history).',
   stop: 'Stop recording',
   offer: {
-    title: 'Changes by other clients are not recorded',
+    title: 'Changes by other clients are recorded only for watches',
     what: 'Record them to see who changed what and when, with the old value, and to undo it.',
     start: 'Start recording',
     noPermission: 'Requires the “members” permission for the whole cluster.',
     close: 'Not now',
-    closed: 'Changes by other clients are not recorded.',
+    closed: 'Changes by other clients are recorded only for watches.',
     reopen: 'Set up recording',
   },
   costs: {

@@ -45,6 +45,7 @@ export const watches = {
   },
   inMemory: 'Values are kept only in memory, so a restart of the console loses them.',
   znodes: '{count, plural, one {# znode} other {# znodes}}',
+  children: '{count, plural, one {# child} other {# children}}',
   modeAndSize: '{mode}, {size}',
   muted: 'muted',
   alsoTo: 'also to {target}',
@@ -69,7 +70,7 @@ export const watches = {
     failed: 'This watch failed. {reason}',
   },
   resumeWatch: 'Resume watch',
-  pastPause: 'The watch of {path} was paused from {from} to {to}. Changes in that time may be missing.',
+  pastPause: 'The watch of {path} was not running from {from} to {to}. Changes in that time may be missing.',
   limits: {
     oldValues:
       'Old values are kept only for the first {size}. Watch a smaller subtree, or turn on the recorder.',

@@ -13,7 +13,6 @@ export const changes: Translation<typeof source> = {
     otherHint: '监听不会报告变更来自哪个客户端。',
     unknown: '未知客户端',
     unknownHint: '记录器是事后或通过监听发现此变更的，因此无法确定客户端。',
-    hidden: '已隐藏：需要 clients 权限',
     hiddenHint: '查看客户端需要此 znode 的 clients 权限。',
   },
   detail: {
@@ -23,7 +22,6 @@ export const changes: Translation<typeof source> = {
     fromBackup: '{count, plural, other {#}} 项变更，来自 {time} 的备份',
     toTime: '{count, plural, other {#}} 项变更，恢复到 {time}',
     sessionEnded: '所属会话已结束',
-    notBefore: '发生于 {from} 或之后',
     between: '发生于 {from} 至 {to} 之间',
     added: '新增',
     removed: '移除',
@@ -49,6 +47,7 @@ export const changes: Translation<typeof source> = {
   gaps: {
     recorder: '{from} 至 {to} 未记录',
     subtree: '{from} 至 {to} 未记录 {path} 的变更',
+    moment: '{to} 前后在 {path} 中短暂存在的 znode 可能有遗漏',
     compared: '已列出净变更',
     brief: '{path} 的子 znode 有 {count, plural, other {#}} 次变更过于短暂，未能记录',
     replaced: '数据树在 {from} 至 {to} 之间被替换：集群做过恢复，或成员丢失了数据',
@@ -99,6 +98,7 @@ export const changes: Translation<typeof source> = {
     count: '共 {count, plural, other {#}} 项变更',
     newest: '已加载 {count, plural, other {#}} 项变更',
     since: '历史始于 <time></time>',
+    onlyWatched: '其他客户端的变更仅在有监听覆盖时列出',
     held: '滚动到顶部以查看新变更',
     evicted: '已丢弃 {count, plural, other {#}} 项较早的实时变更',
     dropped: '较早的记录可能已被删除以释放空间。',

@@ -87,12 +87,12 @@ export const recorder: Translation<typeof source> = {
   configuredOff: '已在配置文件中关闭（history）。',
   stop: '停止记录',
   offer: {
-    title: '未记录其他客户端的变更',
+    title: '仅为监听记录其他客户端的变更',
     what: '开始记录后，可以看到谁在何时改了什么、旧值是什么，并可撤销。',
     start: '开始记录',
     noPermission: '需要整个集群的 members 权限。',
     close: '暂不',
-    closed: '未记录其他客户端的变更。',
+    closed: '仅为监听记录其他客户端的变更。',
     reopen: '设置记录',
   },
   costs: {

@@ -46,6 +46,7 @@ export const watches: Translation<typeof source> = {
   },
   inMemory: '值只保存在内存中，控制台重启后会丢失。',
   znodes: '{count, plural, other {# 个 znode}}',
+  children: '{count, plural, other {# 个子 znode}}',
   modeAndSize: '{mode}，{size}',
   muted: '已静音',
   alsoTo: '同时发送到 {target}',
@@ -70,7 +71,7 @@ export const watches: Translation<typeof source> = {
     failed: '此监听失败。{reason}',
   },
   resumeWatch: '恢复监听',
-  pastPause: '{path} 的监听曾在 {from} 至 {to} 暂停，期间的变更可能有遗漏。',
+  pastPause: '{path} 的监听在 {from} 至 {to} 未运行，期间的变更可能有遗漏。',
   limits: {
     oldValues: '只保留前 {size} 的旧值。请监听更小的子树，或开启记录器。',
     changes: '只报告前 {size} 的变更。请监听更小的子树，或开启记录器。',

@@ -99,6 +99,18 @@ test('unread changes keep their dots and counts for the visit in which they are 
   expect(rows[1]!.textContent).toMatch(/^Seen at \d\d:/);
 });
 
+test('the top bar’s list marks nothing as read if it cannot show all unread changes', async () => {
+  await watch('/many', 'first');
+  for (const name of 'abcdefg') await create(`/many/${name}`);
+  await unreadIs(7);
+  const user = open(pagePaths.tree('watches'), <p />);
+  await user.click(await screen.findByRole('button', { name: 'My watches: 7 new changes' }));
+  expect((await changes()).getAllByRole('listitem')).toHaveLength(6);
+  await set('/many', 'second');
+  await screen.findByText('second');
+  expect((await saved()).unread).toBe(8);
+});
+
 test('a paused list neither moves nor marks changes as read', async () => {
   await watch('/held', 'first');
   const user = open(url, page);
@@ -175,7 +187,7 @@ test.each<[Partial<SavedWatch>, RegExp, RegExp]>([
   [{ state: 'failed', reason: 'Too many watches.' }, /^Failed/, /failed. Too many watches/],
   [{ unreadable: 2 }, /^Partly unreadable/, /ACLs hide 2 znodes/],
   [{ target: 'ops', targetFault: 'failing' }, /^Not sent to ops/, /last message to ops failed/],
-  [{ target: 'ops', pause: { from: 1, to: 2 } }, /also to ops$/, /was paused from/],
+  [{ target: 'ops', pause: { from: 1, to: 2 } }, /also to ops$/, /was not running from/],
   [
     { leavesOut: { what: 'changes', limit: 5_000, unit: 'znodes', isShared: true } },
     /^Above the limit/,

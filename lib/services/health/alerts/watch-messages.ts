@@ -98,7 +98,9 @@ async function send(
     for (const change of changes) {
       const count = change.kind === 'gap' ? 0 : 1 + change.thinned;
       totals.changes += count;
-      totals.hasGap ||= change.kind === 'gap';
+      // A short gap of one watch follows every fast recursive delete on old members.
+      totals.hasGap ||=
+        change.kind === 'gap' && (change.before !== null || change.path === '/' || change.thinned > 0);
       since = Math.min(since, change.atMs);
       if (change.kind === 'gap' || merged.merge(change)) continue;
       if (merged.kept.length < linesMax) merged.keep(change);

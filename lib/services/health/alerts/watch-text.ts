@@ -33,7 +33,7 @@ function valuesOf({ kind, preview }: WatchedChange): string | null {
   const { omitted, unknown, field, before, after, more = 0 } = preview;
   if (omitted !== undefined) return omissions[omitted];
   if (unknown === 'both') return 'value unknown';
-  const sides = [before, after].flatMap((text) => (text === undefined ? [] : JSON.stringify(text)));
+  const sides = [before, after].flatMap((text) => (text === undefined ? [] : text));
   const values = [...(unknown === 'old' ? ['(unknown)'] : []), ...sides].join(' → ');
   return `${field === undefined ? '' : `${field}: `}${values}${more > 0 ? ` and ${counted(more, 'other field')}` : ''}`;
 }

@@ -12,9 +12,10 @@ import { journal, journalSize } from '@/lib/services/core/journal/journal';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { listChanges, visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { isOfEphemeral } from '@/lib/services/core/journal/change-facts';
-import { belowChroot } from '@/lib/services/core/clusters/chroot';
+import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import type { StoredChange } from '@/lib/data/history/changes';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { Coverage } from '../recorder/coverage';
 import { historyQuery, rowOf } from '../recorder/recorded-rows';
 import { lacksSnapshotHistory } from '../recorder/snapshot-history';
 import { idAfter } from '../recorder/transactions';
@@ -79,19 +80,25 @@ async function* recorded(
 /** The authors of the changes in a gap are unknown, so a gap is also listed for any session that may have made some. */
 async function* gaps(
   cluster: ClusterSettings,
-  { from = 0, before, path = '/' }: ChangesQuery,
+  { from = 0, before, path = '/', below }: ChangesQuery,
   { overlaps }: Completeness,
 ): Steps {
   const query = { fromMs: from, kinds: ['gap'], ...(before !== undefined && { before }) } as const;
   const { seesBelow } = currentVisibility(cluster.id);
-  const isShown = (root: string): boolean =>
-    root === '/' || (seesBelow(root) && (isWithin(root, path) || isWithin(path, root)));
+  const coverage = Coverage.of(recordedHistoryOf(cluster));
+  const isShown = ({ atMs, before: known }: StoredChange, root: string): boolean => {
+    const isUnwatched = coverage.isWatchedAt(atMs) && coverage.of(fromChroot(cluster, path), atMs) === 'none';
+    // Its net changes are those of other znodes.
+    if (known === null && (isUnwatched || (root !== '/' && root !== path && below === '0' && path !== '/')))
+      return false;
+    return root === '/' || (seesBelow(root) && (isWithin(root, path) || isWithin(path, root)));
+  };
   const slice = new TimeSlice();
   for (const batch of recordedHistoryOf(cluster).find(query)) {
     await slice.yieldIfDue();
     for (const change of batch) {
       const row = rowOf(cluster, change);
-      if (row !== null && overlaps(change) && isShown(row.path)) yield row;
+      if (row !== null && overlaps(change) && isShown(change, row.path)) yield row;
     }
     yield batch.from;
   }

@@ -73,7 +73,9 @@ export async function requirePointInTime(cluster: ClusterSettings, atMs: number)
   const slice = new TimeSlice();
   for (const batch of recordedHistoryOf(cluster).find({ kinds: ['gap'], fromMs: atMs })) {
     await slice.yieldIfDue();
-    const gap = batch.find(({ sinceMs, atMs: endMs }) => (sinceMs ?? endMs) < atMs && atMs <= endMs);
+    // The coverage already lacks the znodes of an uncompared gap of one path.
+    const gaps = batch.filter(({ path, before }) => path === '/' || before === null);
+    const gap = gaps.find(({ sinceMs, atMs: endMs }) => (sinceMs ?? endMs) < atMs && atMs <= endMs);
     if (gap === undefined) continue;
     const [from, to] = [gap.sinceMs ?? gap.atMs, gap.atMs];
     const times = `${new Date(from).toISOString()} to ${new Date(to).toISOString()}`;

@@ -163,7 +163,14 @@ export class ClusterWatches {
       ['active', 'denied'].includes(statuses.get(filterKey(watch))!.state);
     const starting = running.filter((watch) => watch.started === null && isLive(watch));
     const started = starting.length === 0 ? 0 : recordedHistoryOf(this.cluster).newestId;
-    this.note(starting.map((watch) => ({ ...watch, started })));
+    const now = clock.now();
+    // Its user has stopped waiting, and must learn that it did not run from the start. A leader sends what was missed.
+    const { followsLeader } = clusterRecorder(this.cluster);
+    const delayOf = ({ since, pausedAt, added }: StoredWatch) =>
+      pausedAt === null &&
+      now - since > startWaitMs &&
+      !(followsLeader && added > 0) && { pausedAt: since, resumedAt: now };
+    this.note(starting.map((watch) => ({ ...watch, started, ...delayOf(watch) })));
     const changed = running.filter(
       (watch) => this.states.get(filterKey(watch)) !== before.get(filterKey(watch)),
     );

@@ -14,10 +14,12 @@ export const rootOf = ({ path, mode }: WatchFilter): HistoryRoot => ({ path, dep
 export const filterKey = ({ path, mode }: WatchFilter): string => `${mode} ${path}`;
 
 /** `path` is the change's path, relative to the chroot. */
-export function reports(watch: WatchFilter, { kind, thinned }: StoredChange, path: string): boolean {
+export function reports(watch: WatchFilter, { kind, thinned, before }: StoredChange, path: string): boolean {
   if (kind !== 'gap') return watchCovers(watch, { kind, path });
   if (thinned > 0) return watchCovers(watch, { kind: 'create', path: joinPath(path, 'child') });
-  return path === '/' || path === watch.path;
+  return (
+    path === '/' || (before === null ? path === watch.path : watchCovers(watch, { kind: 'create', path }))
+  );
 }
 
 /** Takes changes newest first. Of a znode's writes within a minute it keeps the newest, and counts the others. */

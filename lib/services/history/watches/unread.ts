@@ -34,7 +34,9 @@ export async function unreadIds(
   const ids = [...known.ids];
   if (ids.length >= watchLimits.unread) return ids;
   for await (const { changes } of scanWatched(cluster, [watch], { after: known.upTo, upTo })) {
-    for (const { id } of changes.slice(0, watchLimits.unread - ids.length)) ids.push(id);
+    // The net changes of a gap are counted themselves.
+    const counted = changes.filter(({ kind, before }) => kind !== 'gap' || before !== null);
+    for (const { id } of counted.slice(0, watchLimits.unread - ids.length)) ids.push(id);
     if (ids.length >= watchLimits.unread) break;
   }
   counts(cluster).set(key, { upTo: Math.max(upTo, watch.seen), ids });

@@ -40,7 +40,7 @@ export function isVisibleChange(
   path: string,
 ): boolean {
   if (kind !== 'gap') return visibility.sees(path);
-  return thinned === 0 || visibility.seesBelow(path);
+  return thinned === 0 ? visibility.showsName(path) : visibility.seesBelow(path);
 }
 
 /** Stands for changes that cannot be read. */

@@ -14,7 +14,11 @@ test.each([
   ['{"db":{"pool":5},"a":1}', '{"a":1,"db":{"pool":20}}', { field: 'db.pool', before: '5', after: '20' }],
   ['{"a":[1,"x,]"]}', '{"a":[1,"y",{}]}', { field: 'a[1]', before: '"x,]"', after: '"y"', more: 1 }],
   ['{"a":1,"b":2}', '{"a":1}', { field: 'b', before: '2' }],
-  ['{"id":9007199254740992}', '{"id":9007199254740993}', { field: 'id', before: '…40992', after: '…40993' }],
+  [
+    '{"id":9007199254740992}',
+    '{"id":9007199254740993}',
+    { field: 'id', before: '9007199254740992', after: '9007199254740993' },
+  ],
   ['# pool\na=1\nb=2\n', 'a=1\nb = 3\n', { field: 'b', before: '2', after: '3' }],
   ['jdbc:mysql://db.example/one', 'jdbc:mysql://db.example/two', { before: '…ple/one', after: '…ple/two' }],
   ['a[0]=1,\\\n  2\nb=2', 'a[0]=1,\\\n  3\nb=2', { field: 'a[0]', before: '1,2', after: '1,3' }],
@@ -38,6 +42,13 @@ test.each([
 ])('previews the change from %j to %j', (before, after, expected) => {
   expect(preview(before, after)).toEqual(expected);
 });
+
+test.each(['欢迎语=你好', 'Foo$Bar.timeout=3', '/api/**=anon', 'c: 2', 'a\\ b=1'])(
+  'names a property beside the line %s',
+  (line) => {
+    expect(preview(`a.b=1\n${line}`, `a.b=9\n${line}`)).toEqual({ field: 'a.b', before: '1', after: '9' });
+  },
+);
 
 test('binary data is shown in hex, from just before the first difference', () => {
   const [before, after] = [Uint8Array.of(0, 1, 2, 3), Uint8Array.of(0, 1, 2, 255)];

@@ -2,7 +2,6 @@ import 'server-only';
 import { watchLimits } from '@/lib/api/watch-modes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';
-import type { ClusterSettings } from '@/lib/config/settings';
 import { reaches } from '@/lib/data/history/reader';
 import { retryOnConnectionLoss } from '@/lib/data/subtree/retry';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -12,18 +11,12 @@ import { ancestorPaths, isWithin } from '@/lib/protocol/path';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { treeReader } from '@/lib/services/core/clusters/walk';
 import type { ScannedZnode } from './one-time-watches';
-import type { Root, Roots } from './roots';
-import type { WatchHistory } from './watch-history';
-import type { Gap, WatchReads } from './watch-reads';
+import type { Root } from './roots';
+import type { ScanParts } from './scan-parts';
+import { StatSweep } from './stat-sweep';
+import type { Gap } from './watch-reads';
 
 /** Sets the watches of roots on one connection, and reads their znodes: for the first time, or after a gap. */
-
-export interface ScanParts {
-  readonly cluster: ClusterSettings;
-  readonly roots: Roots;
-  readonly history: WatchHistory;
-  readonly reads: WatchReads;
-}
 
 const forgetBatchSize = 200;
 const unusedWatchesMax = 1_000;
@@ -32,6 +25,7 @@ export class RootScans {
   /** Whether a znode was seen that may have changed after the history's last complete transaction. */
   private hasTraces = false;
   private quietZxid = 0n;
+  private readonly sweep: StatSweep;
   /** The znodes of a lapsed root that its scan has not found again. */
   private unseen = new Set<string>();
 
@@ -40,7 +34,9 @@ export class RootScans {
     private readonly client: ZooKeeperClient,
     /** Whether the connection has ended, or the recorder. */
     readonly isOver: () => boolean,
-  ) {}
+  ) {
+    this.sweep = new StatSweep(parts);
+  }
 
   /** A watch of children is recursive only if they are too many, because it would report all their descendants. */
   async setWatch(root: Root): Promise<void> {
@@ -196,7 +192,7 @@ export class RootScans {
     return this.client.watchCount > 4 * history.known.size + 2 * roots.all.length + unusedWatchesMax;
   }
 
-  /** Reads the Stat of each user's root, for its ACL. With `retries`, those with room to double are due for a scan. */
+  /** Reads the Stats that no event reports. With `retries`, those with room to double are due for a scan. */
   async checkRoots(retries: boolean): Promise<void> {
     const { cluster, roots, reads } = this.parts;
     const own = roots.all.filter(({ isUnlimited }) => !isUnlimited);
@@ -207,16 +203,10 @@ export class RootScans {
     }
     for (const path of pathsOf(own)) {
       await pacesOf(cluster).reads.wait(1);
-      try {
-        const { value } = await this.client.exists(path);
-        if (this.isOver()) return;
-        if (value !== null) reads.check(path, value);
-        await reads.inTurn(() => reads.ancestors.renew(this.client, path));
-      } catch (error) {
-        if (!isKeeperError(error, 'NOAUTH')) throw error;
-        reads.waiting.forceRead(path);
-      }
+      if (this.isOver()) return;
+      await reads.inTurn(() => reads.ancestors.renew(this.client, path));
     }
+    await this.sweep.round(this.client, this.isOver);
   }
 
   /** Ends a root that nobody wants any more. The roots that relied on its recursive watch need their own. */

@@ -37,6 +37,22 @@ export interface WriteProgress {
   readonly quietZxid: bigint | null;
 }
 
+const draftsMax = 4_096;
+
+/** A comparison finds deletions last. A provider that restarted in a gap would then seem to have joined, and then left. */
+function withDeletionsFirst(drafts: readonly ChangeDraft[]): readonly ChangeDraft[] {
+  const sinceMs = drafts.findLast(({ kind, path }) => kind === 'gap' && path === '/')?.sinceMs;
+  const first = drafts.findIndex((draft) => draft.sinceMs === sinceMs);
+  if (first < 0) return drafts;
+  const later = drafts.slice(first);
+  const isDeletion = (draft: ChangeDraft): boolean => draft.kind === 'delete' && draft.sinceMs === sinceMs;
+  return [
+    ...drafts.slice(0, first),
+    ...later.filter(isDeletion),
+    ...later.filter((draft) => !isDeletion(draft)),
+  ];
+}
+
 export class WatchHistory {
   readonly writer: HistoryWriter;
   readonly known: KnownTree;
@@ -135,13 +151,17 @@ export class WatchHistory {
     this.drafts.push({ kind: 'gap', ...facts, before, after: null });
   }
 
+  get hasManyDrafts(): boolean {
+    return this.drafts.length >= draftsMax;
+  }
+
   noteZxid(zxid: bigint): void {
     if (zxid > this.newestZxid) this.newestZxid = zxid;
   }
 
   /** Calls must not overlap, because the history must be in the order of the changes. Returns the number of changes. */
   async write({ completeMs, quietZxid }: WriteProgress, asksMembers: boolean): Promise<number> {
-    const drafts = this.drafts.splice(0);
+    const drafts = withDeletionsFirst(this.drafts.splice(0));
     this.noteCoverage();
     const commit = this.known.prepare({
       roots: this.rootsText(),

@@ -19,8 +19,9 @@ import { authorsEveryMs } from './authors';
 import { deniedRoot } from './denied-root';
 import { FloodGuard } from './flood-guard';
 import { checkScope, type HistoryScope } from './history-scope';
-import { RootScans, type ScanParts } from './root-scans';
+import { RootScans } from './root-scans';
 import { rootKey, Roots, type Root, type WatchRoot } from './roots';
+import type { ScanParts } from './scan-parts';
 import { WatchHistory } from './watch-history';
 import { readBatchSize, WatchReads } from './watch-reads';
 import { plainStatus, statusOfRoot, type WatchStatus } from './watch-status';
@@ -76,6 +77,7 @@ export class WatchRecorder {
   /** Set while a check waits for other scans. */
   private checking: RootScans | null = null;
   private isFirstWalk = false;
+  private isComparing = false;
   private isStopped = false;
   private readonly timers: NodeJS.Timeout[];
   private cancelCheck: () => void;
@@ -193,6 +195,8 @@ export class WatchRecorder {
       const due = this.roots.all.filter((root) => root.needsScan && !this.isUnwanted(root));
       const next = due.sort((one, other) => one.depth - other.depth || 0)[0];
       const unwanted = this.roots.all.find((root) => this.isUnwanted(root));
+      // Their changes are reported while a large root is read, though without old values.
+      for (const root of due.filter(({ isRecursive }) => !isRecursive)) await scans.setWatch(root);
       if (next !== undefined) await scans.load(next);
       else if (unwanted !== undefined) await scans.remove(unwanted);
       else return;
@@ -247,6 +251,7 @@ export class WatchRecorder {
   /** The first walk only fills the known tree. */
   private async compare(scans: RootScans, from: bigint): Promise<void> {
     const { roots, history } = this;
+    this.isComparing = false;
     if (history.isContinuous) await this.write();
     if (scans.isOver()) return;
     const sinceMs = history.writer.knownMs;
@@ -255,6 +260,7 @@ export class WatchRecorder {
       history.known.clear();
       for (const root of roots.all) root.isLoaded = root.isComplete = false;
     } else history.noteCoverage();
+    this.isComparing = true;
     const addGap = this.isFirstWalk ? null : await scans.compare(sinceMs!);
     for (const root of roots.all)
       if (!root.isLoaded && (addGap === null || root.isUnlimited) && !scans.isOver()) await scans.load(root);
@@ -265,7 +271,7 @@ export class WatchRecorder {
       history.takeOver();
       if (sinceMs !== null) history.addGap(null, sinceMs, undefined);
     }
-    this.isFirstWalk = false;
+    this.isFirstWalk = this.isComparing = false;
     this.reads.noteUnreadable();
     this.completeMs = clock.now();
     history.noteZxid(from);
@@ -402,6 +408,8 @@ export class WatchRecorder {
     if (this.isStopped || this.isFirstWalk || this.phase === 'connecting') return;
     // The known tree is not yet the state at the end of the history.
     if (comparedZxid === null && this.phase !== 'level' && !this.history.isContinuous) return;
+    // The net changes of a gap are written together, so that they can be put in order.
+    if (comparedZxid === null && this.isComparing && !this.history.hasManyDrafts) return;
     const { reads, isIdle } = this;
     // A connection that is silent for a whole session timeout is dropped, so older events cannot be missing.
     const silentMs = clock.now() - this.parts.cluster.sessionTimeoutMs;

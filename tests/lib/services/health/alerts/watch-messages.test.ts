@@ -71,14 +71,14 @@ test('a burst becomes one message, without masked values', async () => {
   expect(await messages()).toEqual([
     [
       '2 changes in the watch of /config',
-      '/config/app changed: pool: "20" → "50"',
+      '/config/app changed: pool: 20 → 50',
       '/config/password changed: value masked',
     ].join('\n'),
   ]);
   await change('/config/n', '1');
   expect(await messages()).toEqual([]);
   await clock.advance(minuteMs);
-  expect(await messages()).toEqual(['1 change in the watch of /config\n/config/n changed: "0" → "1"']);
+  expect(await messages()).toEqual(['1 change in the watch of /config\n/config/n changed: 0 → 1']);
   await clock.advance(minuteMs);
   expect(await messages()).toEqual([]);
 });

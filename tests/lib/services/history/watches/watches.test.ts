@@ -7,7 +7,7 @@ import * as data from '@/app/api/clusters/[cluster]/data/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as recorder from '@/app/api/clusters/[cluster]/recorder/route';
 import { watchLimits } from '@/lib/api/watch-modes';
-import { dayMs } from '@/lib/base/duration';
+import { dayMs, minuteMs } from '@/lib/base/duration';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { defaultHistorySettings } from '@/lib/config/history-schema';
 import { openAcl } from '@/lib/protocol/data';
@@ -29,13 +29,14 @@ import { plant } from '../../../../support/plant';
 import { watchesOf } from '../../../../support/saved-watches';
 import { startTcpProxy, type TcpProxy } from '../../../../support/tcp-proxy';
 import { removeDir, tempDir } from '../../../../support/temp';
-import { installTestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
 
 let dir: string;
 let server: InProcessServer;
 let proxy: TcpProxy;
 let client: ZooKeeperClient;
 let host: ServicesHost;
+let clock: TestClock;
 let restarts = 0;
 const me = watchesOf('main');
 
@@ -56,6 +57,7 @@ async function restart(
 }
 
 beforeEach(async () => {
+  clock = installTestClock();
   dir = await tempDir('watches');
   server = await startInProcess(path.join(dir, 'server'), { forceSync: 'no' });
   proxy = await startTcpProxy(server.port);
@@ -136,7 +138,8 @@ describe.each([
       'delete /config/b/c 2',
       'set /config/a 2 → 4 +1',
     ]);
-    expect((await me.list()).unread).toBe(4);
+    expect(lines[1]).toMatch(/^delete/);
+    expect((await me.list()).unread).toBe(3);
     await set('/config/n', 'm');
     await me.untilLine('set /config/n n → m');
   });
@@ -285,6 +288,31 @@ test('znodes that an ACL hides are counted, and opening one is not a creation', 
   expect((await me.rows()).map(({ kind }) => kind)).not.toContain('create');
 });
 
+test('another client’s new ACL is found within a minute, also if it locks the console out', async () => {
+  start();
+  await me.add({ path: '/config' });
+  await client.setACL('/config/a', [{ perms: 1, scheme: 'world', id: 'anyone' }], -1);
+  await client.setACL('/config/b/c', closedAcl, -1);
+  await clock.advance(minuteMs);
+  await expect.poll(async () => (await me.lines()).sort()).toEqual(['acl /config/a', 'gap /config/b/c']);
+  expect(await me.list()).toMatchObject({ unread: 2, watches: [{ unreadable: 1, znodes: 4 }] });
+  await client.delete('/config/b/c', -1);
+  await clock.advance(minuteMs);
+  await expect.poll(async () => (await me.list()).watches).toMatchObject([{ unreadable: 0, znodes: 3 }]);
+});
+
+test('a watch that starts late says from when to when it was not running', async () => {
+  proxy.refuse(true);
+  start();
+  await me.put({ path: '/config' });
+  await clock.advance(minuteMs);
+  proxy.refuse(false);
+  const { since } = await me.untilState('/config', 'active');
+  await expect
+    .poll(async () => (await me.list()).watches[0]!.pause)
+    .toEqual({ from: since, to: expect.any(Number) });
+});
+
 test('a lost connection shows as offline, and then as a gap with its net changes', async () => {
   start();
   await me.add({ path: '/config' });
@@ -295,13 +323,15 @@ test('a lost connection shows as offline, and then as a gap with its net changes
   proxy.refuse(false);
   await me.untilState('/config', 'active');
   expect(await me.lines()).toEqual(['set /config/a 1 → 2', 'gap / compared']);
+  const { body } = await callRoute(changes.GET, 'GET', 'main', { query: { by: 'all', path: '/other' } });
+  expect(body).toMatchObject({ changes: [], certainty: { reasons: expect.arrayContaining(['notWatched']) } });
 });
 
 test('watches continue while the recorder is started and stopped, and only watched paths have a past', async () => {
   start();
   await me.add({ path: '/config' });
-  const at = Date.now() + 1;
-  await expect.poll(() => Date.now()).toBeGreaterThan(at);
+  const at = clock.now() + 1;
+  await expect.poll(() => clock.now()).toBeGreaterThan(at);
   const past = async (of: string) =>
     (await callRoute(node.GET, 'GET', 'main', { query: { path: of, at } })).status;
   expect([await past('/config/a'), await past('/other')]).toEqual([200, 410]);
@@ -319,7 +349,6 @@ test('watches continue while the recorder is started and stopped, and only watch
 });
 
 test('a watch that nobody opens pauses, ends its upstream watch, and resumes when it is saved', async () => {
-  const clock = installTestClock();
   start();
   await me.add({ path: '/config' });
   await restart(() => clock.advance((watchLimits.idleDays - 1) * dayMs));
@@ -336,7 +365,6 @@ test('a watch that nobody opens pauses, ends its upstream watch, and resumes whe
 });
 
 test('the values of a removed watch leave the disk with the history’s days', async () => {
-  const clock = installTestClock();
   start({ history: { ...defaultHistorySettings, days: 1 } });
   await me.add({ path: '/config' });
   await set('/config/a', '2');
