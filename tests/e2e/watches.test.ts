@@ -100,6 +100,11 @@ test('an edit in this tab is listed, but neither announced nor left unread', asy
   await writer.create('/own', 'first');
   const { page, faults, close } = await openPageAs(browser, running, 'joe');
   const address = `${running.url}/api/clusters/local/saved-watches`;
+  // A new watch waits only three seconds for a recorder that lags, and then counts the creation as new.
+  const history = `${running.url}/api/clusters/local/changes?by=others&path=/own`;
+  await expect
+    .poll(async () => (await (await page.context().request.get(history)).json()).changes)
+    .toHaveLength(1);
   await page.context().request.put(address, { data: { watches: [{ path: '/own' }] } });
   await expect.poll(() => savedWatches(page)).toEqual(['/own subtree active']);
   await page.goto(pageUrl(running.url, 'local', 'tree', '/own'));

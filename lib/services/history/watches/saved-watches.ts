@@ -8,6 +8,7 @@ import type {
 } from '@/lib/api/saved-watches';
 import { watchLimits } from '@/lib/api/watch-modes';
 import { hourMs } from '@/lib/base/duration';
+import { isConnectionFault } from '@/lib/client/faults';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor } from '@/lib/services/core/access/actor';
@@ -15,8 +16,10 @@ import { userKey } from '@/lib/services/core/access/caller';
 import { requireSettings } from '@/lib/services/core/access/decide';
 import { currentVisibility, requireVisible } from '@/lib/services/core/access/visibility';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { clusterRecorder } from '../recorder/recorder';
+import { waitForRecorder } from '../recorder/time-range';
 import { clusterWatches } from './cluster-watches';
 import { chosenWatches, ownWatches, visibleStatus } from './own-watches';
 import { unreadIds } from './unread';
@@ -111,12 +114,27 @@ function auditTarget(
   recordAuditEvent({ act, cluster: id, paths: [path], details: { name: after ?? before } });
 }
 
+/** A new watch begins at the end of the history, so a change that is still on its way there would count as new. */
+async function recordEarlierChanges(cluster: ClusterSettings): Promise<void> {
+  const session = clusterSession(cluster);
+  const { state } = clusterRecorder(cluster);
+  if ((state !== 'level' && state !== 'lagging') || session.view().state !== 'connected') return;
+  try {
+    await session.use().sync('/');
+    await waitForRecorder(cluster, { stats: [] });
+  } catch (error) {
+    if (!isConnectionFault(error)) throw error;
+  }
+}
+
 export async function saveWatches(
   cluster: ClusterSettings,
   targets: WatchTargets,
   request: SavedWatchesRequest,
 ): Promise<SavedWatchesResponse> {
   const [watches, owner] = [clusterWatches(cluster), userKey()];
+  if (request.watches.some(({ path }) => watches.find(owner, path) === undefined))
+    await recordEarlierChanges(cluster);
   const position = recordedHistoryOf(cluster).newestId;
   const saved = new Map<string, StoredWatch>();
   for (const wanted of request.watches) {

@@ -348,6 +348,18 @@ test('watches continue while the recorder is started and stopped, and only watch
   expect(await past('/other')).toBe(410);
 });
 
+test('a change just before a watch is added is not listed, although the recorder writes it later', async () => {
+  start();
+  await callRoute(recorder.PUT, 'PUT', 'main', { body: { on: true } });
+  await expect.poll(async () => (await callRoute(recorder.GET, 'GET', 'main')).body.state).toBe('level');
+  await callRoute(node.GET, 'GET', 'main', { query: { path: '/' } });
+  await set('/config/a', '2');
+  await me.add({ path: '/config' });
+  await set('/config/a', '3');
+  await me.untilLine('set /config/a 2 → 3');
+  expect(await me.lines()).toHaveLength(1);
+});
+
 test('a watch that nobody opens pauses, ends its upstream watch, and resumes when it is saved', async () => {
   start();
   await me.add({ path: '/config' });
