@@ -1,5 +1,6 @@
 'use client';
 
+import { Layers } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { OldNew } from '@/components/ui/change-row';
@@ -56,8 +57,13 @@ export function ChangeEffect({
         </span>
       )}
       {merged !== undefined && (
-        <Badge tone="warn" title={merged} className="min-w-8 shrink-[4]">
-          <span className="truncate">{merged}</span>
+        <Badge
+          tone="warn"
+          title={merged}
+          className="min-w-8 shrink-[4] @max-[520px]:min-w-0 @max-[520px]:shrink-0"
+        >
+          <span className="truncate @max-[520px]:sr-only">{merged}</span>
+          <Layers aria-hidden size={12} className="@min-[520px]:hidden" />
         </Badge>
       )}
       {note !== '' && (

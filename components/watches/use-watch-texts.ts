@@ -45,7 +45,11 @@ export function useWatchTexts(): WatchTexts {
         leavesOut !== null && t('aboveLimit'),
         unreadable > 0 && t('partlyUnreadable'),
         target !== null && targetFault !== null && t('notSentTo', { target }),
-        size === null ? t(`modes.${mode}`) : t('modeAndSize', { mode: t(`modes.${mode}`), size }),
+        size === null
+          ? t(`modes.${mode}`)
+          : mode === 'children'
+            ? size
+            : t('modeAndSize', { mode: t(`modes.${mode}`), size }),
         isMuted && t('muted'),
         target !== null && targetFault === null && t('alsoTo', { target }),
       ];
