@@ -9,6 +9,9 @@ import { api, bodies, routeFiles, routes } from '../../support/routes';
 
 /** Routes that are not GET but change nothing in the cluster. */
 const harmless = [
+  'PUT clusters/[cluster]/saved-watches',
+  'DELETE clusters/[cluster]/saved-watches',
+  'PUT clusters/[cluster]/saved-watches/seen',
   'POST settings/reload',
   'PUT me/password',
   'POST settings/users',
