@@ -332,6 +332,6 @@ describe('by menu on a phone', () => {
       .toEqual([false, false]);
     // Their parent still exists, so the history must not say that it was deleted.
     await page.goto(`${stage.running.url}/c/dev/changes`);
-    await page.getByRole('row', { name: 'Deleted children / 2 znodes' }).waitFor();
+    await page.getByRole('row', { name: /\/ Deleted children\W+2 znodes/ }).waitFor();
   });
 });

@@ -67,7 +67,7 @@ test('a provider has the same short name on every page', async () => {
   await page.getByRole('menuitemradio', { name: 'Children', exact: true }).click();
   await go(pagePaths.watches('dev'));
   // The watch reports changes once it has read the children.
-  await main.getByText(/^Children(, \d+ znodes)?$/).waitFor();
+  await main.getByText(/^(Children|\d+ child(ren)?)$/).waitFor();
   await stage.dev.delete(path, -1);
   await create({ [restarted]: '10.20.4.1' });
   // A row shows only the address of a provider. Its accessible name has the short name.

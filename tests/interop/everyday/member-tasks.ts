@@ -179,7 +179,8 @@ const record: Task = async (scene) => {
   expect(state).toMatchObject({ active: true });
   await kazoo.call('set', `${path}/a/leaf`, 'changed');
   await reports('dataChanged', `${path}/a/leaf`);
-  const query = { by: 'others', path, below: '1' } as const;
+  // An earlier task's watch has left a gap in the history.
+  const query = { by: 'others', path, below: '1', kinds: 'set' } as const;
   const change = await until(
     'the change',
     async () => (await api('GET clusters/[cluster]/changes', { query })).changes[0],
