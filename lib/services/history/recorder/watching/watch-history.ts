@@ -10,6 +10,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { ChangeDraft } from '@/lib/data/history/changes';
 import { closeSpans } from '@/lib/data/history/closed-spans';
 import { HistoryWriter } from '@/lib/data/history/writer';
+import { ancestorPaths } from '@/lib/protocol/path';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { memoryValuesOf } from '@/lib/services/core/journal/recorded-history';
 import { limitsOf } from '../retention';
@@ -40,17 +41,23 @@ export interface WriteProgress {
 const draftsMax = 4_096;
 
 /** A comparison finds deletions last. A provider that restarted in a gap would then seem to have joined, and then left. */
-function withDeletionsFirst(drafts: readonly ChangeDraft[]): readonly ChangeDraft[] {
+export function withDeletionsFirst(drafts: readonly ChangeDraft[]): readonly ChangeDraft[] {
   const sinceMs = drafts.findLast(({ kind, path }) => kind === 'gap' && path === '/')?.sinceMs;
   const first = drafts.findIndex((draft) => draft.sinceMs === sinceMs);
   if (first < 0) return drafts;
-  const later = drafts.slice(first);
-  const isDeletion = (draft: ChangeDraft): boolean => draft.kind === 'delete' && draft.sinceMs === sinceMs;
-  return [
-    ...drafts.slice(0, first),
-    ...later.filter(isDeletion),
-    ...later.filter((draft) => !isDeletion(draft)),
-  ];
+  const ordered = drafts.slice(0, first);
+  const rest: ChangeDraft[] = [];
+  const changed = new Set<string>();
+  for (const draft of drafts.slice(first)) {
+    // A deletion must stay after every change of the znode and its descendants.
+    if (draft.kind === 'delete' && draft.sinceMs === sinceMs && !changed.has(draft.path)) {
+      ordered.push(draft);
+      continue;
+    }
+    rest.push(draft);
+    if (draft.kind !== 'gap') for (const one of [...ancestorPaths(draft.path), draft.path]) changed.add(one);
+  }
+  return [...ordered, ...rest];
 }
 
 export class WatchHistory {
