@@ -139,7 +139,8 @@ export class RootScans {
     this.unseen = new Set(root.sizes.keys());
     this.quietZxid = zxid;
     this.hasTraces = false;
-    await this.scan(root, gap);
+    reads.lapse = gap;
+    await this.scan(root, gap).finally(() => (reads.lapse = null));
     const found = await reads.look(this.client, [...this.unseen], gap, pacesOf(cluster).reads);
     if (this.hasTraces || found > 0) history.addGap(root.path, fromMs, root.isComplete ? null : undefined);
   }

@@ -53,6 +53,8 @@ export class WatchReads {
   private turn: Promise<unknown> = Promise.resolve();
   /** The root that a scan is reading. The known tree may still lack its znodes. */
   scanned: Root | null = null;
+  /** The gap of the root that is being compared while the other roots are live. */
+  lapse: Gap | null = null;
   isStopped = false;
 
   constructor(
@@ -214,9 +216,12 @@ export class WatchReads {
       const { after, zxid } = images[index]!;
       const reported = report(zxid);
       if (after === 'hidden') return { node, after, reported, changes: [] };
-      const before = this.before(node, after, reported, gap);
-      const seen = { path: fromChroot(this.cluster, node), before, after, reported };
-      return { node, after, reported, changes: this.changesOf({ ...seen, gapFromMs: gap?.fromMs ?? null }) };
+      const known = this.before(node, after, reported, gap);
+      // A write can be reported before the comparison has found the znode's creation.
+      const lapse = known === undefined && this.lapse?.wasAbsent(node) === true ? this.lapse : null;
+      const seen = { path: fromChroot(this.cluster, node), before: lapse ? null : known, after, reported };
+      const gapFromMs = (gap ?? lapse)?.fromMs ?? null;
+      return { node, after, reported, changes: this.changesOf({ ...seen, gapFromMs }) };
     });
     const changes = read.flatMap((one) => one.changes);
     const drafts =

@@ -218,6 +218,27 @@ test('a flood becomes a gap of its own watch, with the net changes', async () =>
   expect(await me.lines('/other')).toEqual(['set /other x → y']);
 });
 
+test('a znode that is created in a gap, and written before the comparison finds it, is a creation', async () => {
+  start();
+  await me.add({ path: '/config' });
+  await me.add({ path: '/config/b' });
+  proxy.delayReplies(100);
+  const sent = (code: number): Promise<unknown> =>
+    new Promise((resolve) =>
+      proxy.onFrame((frame) => frame.readInt32BE(4) === code && resolve(client.sync('/'))),
+    );
+  const write = async (): Promise<void> => {
+    // The removal of the inner watch is a gap of the outer one, which is then set again.
+    await sent(ops.removeWatches.code);
+    await Promise.all([sent(ops.addWatch.code), create('/config/b/new', '1')]);
+    await set('/config/b/new', '2');
+  };
+  await Promise.all([write(), me.remove('/config/b')]);
+  await expect
+    .poll(async () => (await me.lines('/config')).filter((line) => line.includes('/new')).join('\n'))
+    .toMatch(/^create \/config\/b\/new/m);
+});
+
 test('where the recorder is forbidden, no value reaches the disk, and a restart loses only the old ones', async () => {
   const options = { history: { ...defaultHistorySettings, recorder: false } };
   await Promise.all([set('/config/a', 'secret-1'), set('/config/b/c', 'secret-c')]);
