@@ -9,7 +9,7 @@ import { busyAddress, firstSession, type Age } from './rows';
 /** Every GET route, with the filters that make it read the most from an aged folder. */
 
 /** These have no answer without a browser, or never end. */
-const omitted = /\/events$|^login\//;
+const omitted = /\/(events|stream)$|^login\//;
 
 function getRoutes(): string[] {
   const api = path.join(root, 'app/api');
