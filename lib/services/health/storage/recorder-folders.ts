@@ -10,7 +10,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { retentionNow } from '@/lib/config/retention-clock';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { listSegments } from '@/lib/data/history/segments';
+import { listSegments, removeSegment } from '@/lib/data/history/segments';
 import type { Ensemble } from '@/lib/services/core/assignment/ensemble';
 import { ensembleRegistry } from '@/lib/services/core/databases/ensembles';
 import {
@@ -125,14 +125,9 @@ export async function expireWatched(
   const keptFrom = retentionNow() - history.days * dayMs;
   if (one.changes.writtenAt >= keptFrom) return trimChanges(one, { bytes: Infinity, keptFrom });
   if (isWritten()) return;
-  for (const name of [
-    'changes',
-    knownTreeName,
-    `${knownTreeName}-wal`,
-    `${knownTreeName}-shm`,
-    watchesMarkName,
-  ])
-    rmSync(path.join(one.folder, name), { recursive: true, force: true });
+  rmSync(path.join(one.folder, 'changes'), { recursive: true, force: true });
+  removeSegment(path.join(one.folder, knownTreeName));
+  rmSync(path.join(one.folder, watchesMarkName), { force: true });
 }
 
 /** Applies the last known retention to the folder of a removed cluster. */
