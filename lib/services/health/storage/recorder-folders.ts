@@ -22,7 +22,7 @@ import {
   writeOwnerFile,
 } from '@/lib/services/core/databases/recorder-owners';
 import { knownTreeName } from '@/lib/services/history/recorder/watching/known-tree';
-import { watchesMarkName } from '@/lib/services/history/recorder/watching/user-watches';
+import { watchesMarkName } from '@/lib/services/history/recorder/watching/watch-history';
 import { updateFile } from '@/lib/store/files/durable-file';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { databaseUsage, deviceOf, namesIn, totalOf, usageOf, type Usage } from './folder-usage';

@@ -5,17 +5,16 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { HistoryRoot } from '@/lib/data/history/reader';
-import { removeSegment } from '@/lib/data/history/segments';
+import { listSegments, removeSegment } from '@/lib/data/history/segments';
 import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { knownTreeName } from './known-tree';
+import { watchesMarkName } from './watch-history';
 import { WatchRecorder } from './watch-recorder';
 import { plainStatus, type WatchStatus } from './watch-status';
 
 /** Runs a watch recorder for users' watches while the cluster's own recorder does not write the history. */
 
-/** Marks a history that users' watches wrote last. Unlike that of a stopped recorder, it expires while nothing runs. */
-export const watchesMarkName = 'watches';
 const retryMs = 30_000;
 
 export class UserWatches {
@@ -89,8 +88,9 @@ export class UserWatches {
     try {
       const folder = recorderFolder(cluster);
       const failed = (_: unknown, reason: string): void => this.fail(reason);
+      const isNew = listSegments(path.join(folder, 'changes')).length === 0;
       this.recorder = new WatchRecorder({ cluster, folder, subtrees: [], watched, status, failed });
-      writeFileSync(path.join(folder, watchesMarkName), '', { mode: 0o600 });
+      if (isNew) writeFileSync(path.join(folder, watchesMarkName), '', { mode: 0o600 });
       this.failure = null;
     } catch (error) {
       this.fail((error as Error).message);

@@ -1,5 +1,5 @@
 import 'server-only';
-import { chmodSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { dayMs } from '@/lib/base/duration';
@@ -9,7 +9,7 @@ import { retentionNow, settledTime } from '@/lib/config/retention-clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { ChangeDraft } from '@/lib/data/history/changes';
 import { closeSpans } from '@/lib/data/history/closed-spans';
-import { HistoryWriter } from '@/lib/data/history/writer';
+import { HistoryWriter, type HistoryBounds } from '@/lib/data/history/writer';
 import { ancestorPaths } from '@/lib/protocol/path';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { memoryValuesOf } from '@/lib/services/core/journal/recorded-history';
@@ -37,6 +37,9 @@ export interface WriteProgress {
   /** No change up to this transaction waits to be read. Null if some do. */
   readonly quietZxid: bigint | null;
 }
+
+/** Marks a history that only users' watches have written. That of a stopped recorder does not expire. */
+export const watchesMarkName = 'watches';
 
 const draftsMax = 4_096;
 
@@ -73,7 +76,7 @@ export class WatchHistory {
     private readonly folder: string,
     private readonly roots: Roots,
   ) {
-    const { bounds } = limitsOf(cluster);
+    const { bounds } = this;
     this.isInMemory = cluster.history.recorder === false;
     this.writer = new HistoryWriter(path.join(folder, 'changes'), bounds, () => clock.now(), settledTime);
     // The known tree has values that ACLs protect.
@@ -81,6 +84,17 @@ export class WatchHistory {
     this.known = new KnownTree(path.join(folder, knownTreeName), this.isInMemory);
     this.newestZxid = this.writer.position ?? 0n;
     if (this.isContinuous) this.restoreRoots();
+  }
+
+  private get isRecorder(): boolean {
+    return this.roots.all.some(({ isUnlimited }) => isUnlimited);
+  }
+
+  /** A user's watch must not cost an operator the history of a stopped recorder. */
+  private get bounds(): HistoryBounds {
+    const { bounds } = limitsOf(this.cluster);
+    const expires = this.isRecorder || existsSync(path.join(this.folder, watchesMarkName));
+    return expires ? bounds : { ...bounds, days: Infinity };
   }
 
   /** Whether the known tree is the state at the end of the history. */
@@ -127,8 +141,7 @@ export class WatchHistory {
 
   /** The tree of a recorder that followed the leader is stale from now on, but a recovery may still need it. */
   takeOver(): void {
-    const { folder, cluster } = this;
-    const isRecorder = this.roots.all.some(({ isUnlimited }) => isUnlimited);
+    const { folder, cluster, isRecorder } = this;
     // A user's watch must not cost an operator a restorable span.
     closeSpans(path.join(folder, 'tree'), isRecorder ? retentionNow() - cluster.history.days * dayMs : 0);
     rmSync(path.join(folder, 'before'), { recursive: true, force: true });
@@ -195,7 +208,7 @@ export class WatchHistory {
   /** Returns the time to which the history was set back, if the clock had been ahead. */
   tidy(): number | null {
     const jumpedMs = this.writer.returnToPresent();
-    this.writer.bounds = limitsOf(this.cluster).bounds;
+    this.writer.bounds = this.bounds;
     this.writer.tidy();
     return jumpedMs;
   }

@@ -412,6 +412,32 @@ test('the values of a removed watch leave the disk with the history’s days', a
   expect(files()).not.toContain('changes');
 });
 
+test('a watch does not make the history of a stopped recorder expire', async () => {
+  start({ history: { ...defaultHistorySettings, days: 1 } });
+  const record = async (on: boolean): Promise<void> => {
+    await callRoute(recorder.PUT, 'PUT', 'main', { body: { on } });
+    await expect
+      .poll(async () => (await callRoute(recorder.GET, 'GET', 'main')).body.state)
+      .toBe(on ? 'level' : 'off');
+  };
+  const written = () =>
+    [...(recordedHistoryOf.made('main')?.find({ kinds: ['set'] }) ?? [])].flat().map((one) => one.path);
+  await record(true);
+  await set('/other', 'y');
+  await callRoute(changes.GET, 'GET', 'main', { query: { by: 'all' } });
+  await expect.poll(written).toEqual(['/other']);
+  await record(false);
+  await me.add({ path: '/config' });
+  await set('/config/a', '2');
+  await me.untilLine('set /config/a 1 → 2');
+  await me.remove('/config');
+  await expect.poll(() => clusterRecorder.made('main')!.isWriting).toBe(false);
+  await clock.advance(2 * dayMs);
+  await applyBudget();
+  expect(readdirSync(path.join(host.dataDir, 'console', 'recorder', 'main'))).toContain('changes');
+  expect(written()).toContain('/other');
+});
+
 test('a recorder of an earlier release continues with the net changes, although it stored no list of subtrees', async () => {
   start();
   await callRoute(recorder.PUT, 'PUT', 'main', { body: { on: true } });
