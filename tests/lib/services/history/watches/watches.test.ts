@@ -1,76 +1,17 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import * as acl from '@/app/api/clusters/[cluster]/acl/route';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
 import * as data from '@/app/api/clusters/[cluster]/data/route';
-import * as node from '@/app/api/clusters/[cluster]/node/route';
-import * as recorder from '@/app/api/clusters/[cluster]/recorder/route';
 import { watchLimits } from '@/lib/api/watch-modes';
 import { dayMs, minuteMs } from '@/lib/base/duration';
-import type { ZooKeeperClient } from '@/lib/client/client';
-import { defaultHistorySettings } from '@/lib/config/history-schema';
 import { openAcl } from '@/lib/protocol/data';
 import { ops } from '@/lib/protocol/ops';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
-import { applyBudget } from '@/lib/services/health/storage/budget';
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
-import { connectDatabase } from '@/lib/store/sqlite/driver';
-import { connectTo } from '../../../../support/connect';
-import {
-  callRoute,
-  cluster,
-  startServices,
-  type HostOptions,
-  type ServicesHost,
-} from '../../../../support/console-host';
-import { startInProcess, type InProcessServer } from '../../../../support/in-process';
-import { plant } from '../../../../support/plant';
-import { watchesOf } from '../../../../support/saved-watches';
-import { startTcpProxy, type TcpProxy } from '../../../../support/tcp-proxy';
-import { removeDir, tempDir } from '../../../../support/temp';
-import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
+import { callRoute } from '../../../../support/console-host';
+import { client, clock, closedAcl, create, me, proxy, restart, set, start, useScene } from './scene';
 
-let dir: string;
-let server: InProcessServer;
-let proxy: TcpProxy;
-let client: ZooKeeperClient;
-let host: ServicesHost;
-let clock: TestClock;
-let restarts = 0;
-const me = watchesOf('main');
-
-const start = (options: HostOptions = {}, dataDir?: string): void =>
-  void (host = startServices([cluster('main', [proxy.port], options)], dataDir));
-const set = (at: string, text: string) => client.setData(at, Buffer.from(text), -1);
-const create = (at: string, text = '') => client.create(at, Buffer.from(text), openAcl, 'persistent');
-const closedAcl = [{ perms: 31, scheme: 'digest', id: 'other:aGFzaA==' }];
-
-async function restart(
-  meanwhile: (dataDir: string) => Promise<unknown>,
-  options: HostOptions = {},
-): Promise<void> {
-  const keptAs = path.join(dir, `console-${(restarts += 1)}`);
-  await host.stop({ keptAs });
-  await meanwhile(keptAs);
-  start(options, keptAs);
-}
-
-beforeEach(async () => {
-  clock = installTestClock();
-  dir = await tempDir('watches');
-  server = await startInProcess(path.join(dir, 'server'), { forceSync: 'no' });
-  proxy = await startTcpProxy(server.port);
-  client = connectTo(server.port);
-  await plant(client, { '/config/a': '1', '/config/b/c': '2', '/other': 'x' });
-});
-afterEach(async () => {
-  await client.close();
-  await host.stop();
-  await proxy.stop();
-  await server.close();
-  await removeDir(dir);
-});
+useScene();
 
 describe.each([
   ['recursive watches', []],
@@ -239,30 +180,6 @@ test('a znode that is created in a gap, and written before the comparison finds 
     .toMatch(/^create \/config\/b\/new/m);
 });
 
-test('where the recorder is forbidden, no value reaches the disk, and a restart loses only the old ones', async () => {
-  const options = { history: { ...defaultHistorySettings, recorder: false } };
-  await Promise.all([set('/config/a', 'secret-1'), set('/config/b/c', 'secret-c')]);
-  start(options);
-  await me.add({ path: '/config' });
-  await set('/config/a', 'secret-2');
-  await me.untilLine('set /config/a secret-1 → secret-2');
-  expect((await me.list()).values).toBe('memory');
-  await restart(() => set('/config/a', 'secret-3'), options);
-  await me.untilState('/config', 'active');
-  await set('/config/b/c', 'secret-d');
-  await me.untilLine('set /config/b/c secret-c → secret-d');
-  const rows = await me.rows();
-  expect(rows.map(({ preview }) => preview?.unknown)).toEqual(['both', 'old', undefined, undefined]);
-  expect(rows[1]!.preview!.after).toBe('secret-3');
-  const files = readdirSync(host.dataDir, { recursive: true, withFileTypes: true }).filter((one) =>
-    one.isFile(),
-  );
-  expect(files.map(({ name }) => name)).toContain('known.db');
-  expect(
-    files.filter((one) => readFileSync(path.join(one.parentPath, one.name)).includes('secret-')),
-  ).toEqual([]);
-});
-
 test('below a chroot, paths are relative', async () => {
   start({ chroot: '/config' });
   await me.add({ path: '/' });
@@ -348,39 +265,6 @@ test('a lost connection shows as offline, and then as a gap with its net changes
   expect(body).toMatchObject({ changes: [], certainty: { reasons: expect.arrayContaining(['notWatched']) } });
 });
 
-test('watches continue while the recorder is started and stopped, and only watched paths have a past', async () => {
-  start();
-  await me.add({ path: '/config' });
-  const at = clock.now() + 1;
-  await expect.poll(() => clock.now()).toBeGreaterThan(at);
-  const past = async (of: string) =>
-    (await callRoute(node.GET, 'GET', 'main', { query: { path: of, at } })).status;
-  expect([await past('/config/a'), await past('/other')]).toEqual([200, 410]);
-  expect((await callRoute(recorder.GET, 'GET', 'main')).body.state).toBe('off');
-  for (const [index, on] of [true, false].entries()) {
-    await callRoute(recorder.PUT, 'PUT', 'main', { body: { on } });
-    await expect
-      .poll(async () => (await callRoute(recorder.GET, 'GET', 'main')).body.state)
-      .toBe(on ? 'level' : 'off');
-    await me.untilState('/config', 'active');
-    await set('/config/a', String(index + 2));
-    await me.untilLine(`set /config/a ${index + 1} → ${index + 2}`);
-  }
-  expect(await past('/other')).toBe(410);
-});
-
-test('a change just before a watch is added is not listed, although the recorder writes it later', async () => {
-  start();
-  await callRoute(recorder.PUT, 'PUT', 'main', { body: { on: true } });
-  await expect.poll(async () => (await callRoute(recorder.GET, 'GET', 'main')).body.state).toBe('level');
-  await callRoute(node.GET, 'GET', 'main', { query: { path: '/' } });
-  await set('/config/a', '2');
-  await me.add({ path: '/config' });
-  await set('/config/a', '3');
-  await me.untilLine('set /config/a 2 → 3');
-  expect(await me.lines()).toHaveLength(1);
-});
-
 test('a watch that nobody opens pauses, ends its upstream watch, and resumes when it is saved', async () => {
   start();
   await me.add({ path: '/config' });
@@ -395,63 +279,6 @@ test('a watch that nobody opens pauses, ends its upstream watch, and resumes whe
   });
   await set('/config/a', '2');
   await me.untilLine('set /config/a 1 → 2');
-});
-
-test('the values of a removed watch leave the disk with the history’s days', async () => {
-  start({ history: { ...defaultHistorySettings, days: 1 } });
-  await me.add({ path: '/config' });
-  await set('/config/a', '2');
-  await me.untilLine('set /config/a 1 → 2');
-  await me.remove('/config');
-  const files = () => readdirSync(path.join(host.dataDir, 'console', 'recorder', 'main'));
-  await expect.poll(files).not.toContain('known.db');
-  await applyBudget();
-  expect(files()).toContain('changes');
-  await clock.advance(2 * dayMs);
-  await applyBudget();
-  expect(files()).not.toContain('changes');
-});
-
-test('a watch does not make the history of a stopped recorder expire', async () => {
-  start({ history: { ...defaultHistorySettings, days: 1 } });
-  const record = async (on: boolean): Promise<void> => {
-    await callRoute(recorder.PUT, 'PUT', 'main', { body: { on } });
-    await expect
-      .poll(async () => (await callRoute(recorder.GET, 'GET', 'main')).body.state)
-      .toBe(on ? 'level' : 'off');
-  };
-  const written = () =>
-    [...(recordedHistoryOf.made('main')?.find({ kinds: ['set'] }) ?? [])].flat().map((one) => one.path);
-  await record(true);
-  await set('/other', 'y');
-  await callRoute(changes.GET, 'GET', 'main', { query: { by: 'all' } });
-  await expect.poll(written).toEqual(['/other']);
-  await record(false);
-  await me.add({ path: '/config' });
-  await set('/config/a', '2');
-  await me.untilLine('set /config/a 1 → 2');
-  await me.remove('/config');
-  await expect.poll(() => clusterRecorder.made('main')!.isWriting).toBe(false);
-  await clock.advance(2 * dayMs);
-  await applyBudget();
-  expect(readdirSync(path.join(host.dataDir, 'console', 'recorder', 'main'))).toContain('changes');
-  expect(written()).toContain('/other');
-});
-
-test('a recorder of an earlier release continues with the net changes, although it stored no list of subtrees', async () => {
-  start();
-  await callRoute(recorder.PUT, 'PUT', 'main', { body: { on: true } });
-  await expect.poll(async () => (await callRoute(recorder.GET, 'GET', 'main')).body.state).toBe('level');
-  await restart(async (dataDir) => {
-    const db = connectDatabase(path.join(dataDir, 'console', 'recorder', 'main', 'known.db'));
-    db.exec("DELETE FROM state WHERE name IN ('roots', 'quiet')");
-    db.close();
-    await set('/other', 'y');
-  });
-  await callRoute(recorder.PUT, 'PUT', 'main', { body: { on: true } });
-  const rows = async () =>
-    (await callRoute(changes.GET, 'GET', 'main', { query: { by: 'all' } })).body.changes;
-  await expect.poll(rows).toMatchObject([{ kind: 'gap', recorded: { compared: true } }, { path: '/other' }]);
 });
 
 test('bad input names the limit and the value, and changes nothing', async () => {
