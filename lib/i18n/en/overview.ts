@@ -24,6 +24,9 @@ export const overview = {
     stalled: 'Writes do not complete',
     diverged: 'Members hold different data',
     refusing: 'Clients are refused',
+    intermittent: 'Requests keep stalling',
+    deserted: 'Working, but nearly all clients are gone',
+    recovered: 'Working again',
     showEvidence: 'Show evidence',
     hideEvidence: 'Hide evidence',
     assumes: {
@@ -50,6 +53,8 @@ export const overview = {
       dataLost: 'The cluster no longer has the data that it had before.',
       stalled: 'ZooKeeper is running, but its clients wait or lose their connections.',
       refusing: 'ZooKeeper is running, but its clients get no sessions.',
+      intermittent: 'ZooKeeper works in between, but clients wait or lose their connections.',
+      recovered: 'There was an outage in the last five minutes.',
       zxidBack: 'Members refuse clients that have seen the newer data, until these clients restart.',
       electing: 'Writes pause briefly while the leader restarts.',
       unknown: 'The console cannot determine whether the ensemble accepts writes.',

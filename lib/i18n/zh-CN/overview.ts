@@ -27,6 +27,9 @@ export const overview: Translation<typeof source> = {
     stalled: '写入无法完成',
     diverged: '各成员的数据不一致',
     refusing: '客户端被拒绝',
+    intermittent: '请求反复停滞',
+    deserted: '仍在服务，但几乎所有客户端都已断开',
+    recovered: '已恢复服务',
     showEvidence: '查看证据',
     hideEvidence: '收起证据',
     assumes: {
@@ -51,6 +54,8 @@ export const overview: Translation<typeof source> = {
       dataLost: '集群中已不是之前的数据。',
       stalled: 'ZooKeeper 仍在运行，但客户端在等待或连接中断。',
       refusing: 'ZooKeeper 仍在运行，但客户端无法建立会话。',
+      intermittent: 'ZooKeeper 在停滞间隙仍能工作，但客户端会等待或连接中断。',
+      recovered: '最近五分钟内发生过服务中断。',
       zxidBack: '见过较新数据的客户端在重启之前会被成员拒绝。',
       electing: 'Leader 重启期间，写入会短暂停顿。',
       unknown: '控制台无法判断集群是否接受写入。',

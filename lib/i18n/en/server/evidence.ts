@@ -68,6 +68,12 @@ export const evidence = {
     unanswered:
       'The counters of {member} show at least {count, number} requests without an answer in the last minute',
     noSession: 'The console’s attempts to open a session on {member} fail',
+    stalled: '{where, select, all {All writes} other {Requests on {member}}} waited for {seconds, number} s',
+    duringStalls:
+      '{what, select, paused {{member} did not answer four-letter words} fsync {{member} was slow to write to its disk} reconnects {Many clients reconnected} other {Many sessions expired}} in {count, plural, one {one stall} other {# stalls}}',
+    clientsFell: 'The number of clients fell from {from, number} to {to, number}',
+    clientsTry: 'Clients keep trying to connect, but do not stay connected',
+    hostConnections: '{host} has {count, number} connections to {member}',
     logLine: 'The log of {member} has this line',
   },
   figures,
@@ -318,6 +324,11 @@ export const evidence = {
       name: 'A client host reached maxClientCnxns',
       check: 'Look for “Too many connections from” in its log. The line names the host.',
       fix: 'Find the program on that host, or behind the same NAT, that keeps connections open. Or raise maxClientCnxns.',
+    },
+    clientsStopped: {
+      name: 'The applications were stopped, or moved to another ensemble',
+      check: 'Ask their owners, and look for a deployment at that time.',
+      fix: 'Start the applications, or correct their connection string.',
     },
     totalLimit: {
       name: 'It reached maxCnxns, its limit for all hosts together',

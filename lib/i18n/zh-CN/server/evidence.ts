@@ -60,6 +60,12 @@ export const evidence: Translation<typeof source> = {
     largestResponse: '有成员发送过 {bytes, number} 字节的响应',
     unanswered: '{member} 的计数器显示，最近一分钟内至少有 {count, number} 个请求未得到应答',
     noSession: '控制台在 {member} 上建立会话的尝试均告失败',
+    stalled: '{where, select, all {所有写入} other {{member} 上的请求}}等待了 {seconds, number} 秒',
+    duringStalls:
+      '有 {count, plural, other {#}} 次停滞期间，{what, select, paused {{member} 未应答四字命令} fsync {{member} 写盘缓慢} reconnects {大量客户端重连} other {大量会话过期}}',
+    clientsFell: '客户端数量从 {from, number} 降至 {to, number}',
+    clientsTry: '客户端不断尝试连接，但无法保持连接',
+    hostConnections: '{host} 与 {member} 之间有 {count, number} 个连接',
     logLine: '{member} 的日志中有这一行',
   },
   figures,
@@ -304,6 +310,11 @@ export const evidence: Translation<typeof source> = {
       name: '某台客户端主机达到了 maxClientCnxns',
       check: '请在其日志中查找“Too many connections from”，该行指出了主机。',
       fix: '请找出该主机上或同一 NAT 之后一直占用连接的程序，或提高 maxClientCnxns。',
+    },
+    clientsStopped: {
+      name: '应用已停止，或已迁移到另一个集群',
+      check: '请询问应用的负责人，并查看当时是否有部署。',
+      fix: '请启动这些应用，或更正它们的连接字符串。',
     },
     totalLimit: {
       name: '它达到了所有主机合计的上限 maxCnxns',

@@ -75,6 +75,13 @@ interface ObservationValues {
   /** Requests for a session that the member did not answer in the last minute. */
   unanswered: { count: number };
   noSession: None;
+  /** `at` is its end. Without a member, all writes waited. */
+  stalled: { seconds: number; where: 'member' | 'all' };
+  /** How many of a series of stalls had this effect. */
+  duringStalls: { what: 'paused' | 'fsync' | 'reconnects' | 'expired'; count: number };
+  clientsFell: { from: number; to: number };
+  clientsTry: None;
+  hostConnections: { host: string; count: number };
   logLine: { line: string };
 }
 
