@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { availabilityFigure } from './availability';
 import { rolePermissions } from '@/lib/access/permissions';
 import { epochMs, hexId } from './common';
 import { criterionNames } from './health-criteria';
@@ -78,6 +79,8 @@ export const clusterHealth = z.object({
   latencyMs: z.number().nullable(),
   /** For each kind of request, the slowest member's. */
   latency: currentLatency.optional(),
+  /** As on the Overview. Absent for a snapshot. */
+  availability: availabilityFigure.optional(),
 });
 export type ClusterHealth = z.infer<typeof clusterHealth>;
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { availabilityView } from './availability';
 import { backupProblem } from './backups';
 import { difference, problem, silence } from './problems';
 import { epochMs, hexId } from './common';
@@ -230,6 +231,8 @@ export const overviewResponse = z.object({
   /** The observations behind `quorum`, and the candidates of the worst problem of the members. */
   verdict: reasoning.optional(),
   criteria: healthCriteria.optional(),
+  /** Absent for a snapshot. */
+  availability: availabilityView.optional(),
   /** Newest first; empty for a standalone server. */
   terms: z.array(leaderTerm),
   events: z.array(clusterEvent),

@@ -74,7 +74,15 @@ export function problemFigures(problem: Problem, locale: string, as: 'page' | 'p
 
 export interface OriginSentence {
   /** A catalogue key below `problems.origin`. */
-  readonly key: OriginMessageKey | 'writes' | 'mayWrite' | 'owns' | 'reads' | 'session' | 'mayWatch';
+  readonly key:
+    | OriginMessageKey
+    | 'writes'
+    | 'mayWrite'
+    | 'owns'
+    | 'reads'
+    | 'busiestClient'
+    | 'session'
+    | 'mayWatch';
   readonly values: { readonly count: string; readonly watches: string };
   /** The content of the message's `subject` tag. */
   readonly subject:
@@ -105,7 +113,8 @@ export function originSentences({ kind, origin }: Problem, locale: string): Orig
   if (client !== null && (placeKey !== null || client.session !== null)) {
     const { address: text, session, count: figure, isCertain } = client;
     const values = { count: count(figure ?? 0, locale), watches: '' };
-    const key = clientKey === 'reads' ? clientKey : isCertain ? 'owns' : 'mayWatch';
+    const key =
+      clientKey === 'reads' || clientKey === 'busiestClient' ? clientKey : isCertain ? 'owns' : 'mayWatch';
     if (session === null) sentences.push({ key, values, subject: { kind: 'host', text } });
     else
       sentences.push({

@@ -25,7 +25,7 @@ type Page =
   | 'storage'
   | 'targets';
 /** A catalogue key below `problems.origin`. */
-export type OriginMessageKey = 'changes' | 'newZnodes' | 'newData' | 'at' | 'has';
+export type OriginMessageKey = 'changes' | 'newZnodes' | 'newData' | 'at' | 'has' | 'busiestPath';
 
 export type PageQuery = Readonly<Record<string, string | null | undefined>>;
 
@@ -56,8 +56,8 @@ interface ProblemDescriptor {
   readonly fails?: CriterionName;
   /** The message that names the znode. Null if the problem's own message already names the znode and the host. */
   readonly place?: OriginMessageKey | null;
-  /** The message that names the client, if it does not write, own or watch: `reads` for a host, or `session`. */
-  readonly client?: 'reads' | 'session';
+  /** The message that names the client, if it does not write, own or watch: `reads` or `busiestClient` for a host, or `session`. */
+  readonly client?: 'reads' | 'busiestClient' | 'session';
   /** The field that distinguishes problems of this kind in silences, if it is not `member`. */
   readonly subject?: 'check' | 'target';
   /** The meaning of `since`, if it is not the start of the problem: the time of a baseline, or of the last reading. */
@@ -77,6 +77,13 @@ interface ProblemDescriptor {
 }
 
 const lensFinding = { figure: 'count', page: 'systems', verdict: 'none', place: null } as const;
+const slowness = {
+  figure: 'millis',
+  page: 'metrics',
+  verdict: 'members',
+  place: 'busiestPath',
+  client: 'busiestClient',
+} as const;
 
 const kinds = {
   /** A jump host or proxy fails, so the console cannot reach the members. */
@@ -107,6 +114,14 @@ const kinds = {
     figure: 'duration',
     page: 'metrics',
     verdict: 'members',
+    fails: 'progress',
+    isOutage: true,
+  },
+  /** Requests stall again and again. The value is the number of stalls, and `against` the time in which they happened. */
+  recurringStalls: {
+    ...slowness,
+    figure: 'count',
+    against: 'duration',
     fails: 'progress',
     isOutage: true,
   },
@@ -161,6 +176,8 @@ const kinds = {
   outOfReach: { figure: 'duration', page: 'members', verdict: 'members', isOutage: true, namesAbsent: true },
   /** Members refuse clients that have seen a newer zxid. The value is the number of attempts. */
   clientsAhead: { figure: 'count', page: 'members', verdict: 'members', fails: 'admission' },
+  /** Nearly all clients have suddenly gone. The value is their number now, and `against` their number before. */
+  clientsGone: { figure: 'count', page: 'metrics', verdict: 'members', fails: 'admission' },
   /** The member serves according to its four-letter words, but the console gets no session there. */
   noSessions: { figure: 'duration', page: 'members', verdict: 'members', fails: 'admission' },
   /** The leader lacks voters that the connection string omits. `against` is the number of all voters. */
@@ -193,14 +210,14 @@ const kinds = {
     verdict: 'members',
     fails: 'stability',
   },
-  slowDisk: { figure: 'millis', page: 'metrics', verdict: 'members' },
+  slowDisk: slowness,
   /** Every response of the member has the same delay, although its own latency is low. */
   slowNetwork: { figure: 'millis', page: 'metrics', verdict: 'members' },
   /** The member responds late, or not at all for seconds. */
-  hangs: { figure: 'millis', page: 'metrics', verdict: 'members' },
+  hangs: slowness,
   /** Writes or reads are slow, and no member's disk or pause explains it. */
-  slowWrites: { figure: 'millis', page: 'metrics', verdict: 'members' },
-  slowReads: { figure: 'millis', page: 'metrics', verdict: 'members' },
+  slowWrites: slowness,
+  slowReads: slowness,
   /** The member serves, but has lacked committed transactions for the time in `value`. */
   memberBehind: { figure: 'duration', page: 'members', verdict: 'members', fails: 'agreement' },
   filesNearLimit: { figure: 'count', page: 'hosts', verdict: 'members', since: 'reading' },
@@ -208,6 +225,10 @@ const kinds = {
   watchStorm: { figure: 'count', page: 'watches', verdict: 'none', place: 'changes', causedBy: 'set' },
   /** The member rejected connections because of maxClientCnxns, maxCnxns or throttling. */
   refusesClients: { figure: 'count', page: 'hosts', verdict: 'members', fails: 'admission' },
+  /** One host has as many connections as maxClientCnxns allows, which is the value. */
+  hostAtLimit: { figure: 'count', page: 'hosts', verdict: 'members', fails: 'admission', place: null },
+  /** The value is the downtime in the last five minutes. */
+  recentOutage: { figure: 'duration', page: 'metrics', verdict: 'members' },
   /** A client's session keeps reconnecting. */
   breakingConnections: { figure: 'count', page: 'hosts', verdict: 'harm', place: null, client: 'session' },
   /** Sessions expire again and again. The value is their number, and `against` the time in which they did. */

@@ -78,6 +78,9 @@ export const verdictTitles = [
   'diverged',
   'refusing',
   'unchecked',
+  'intermittent',
+  'deserted',
+  'recovered',
 ] as const;
 
 interface Verdict {
@@ -92,6 +95,8 @@ interface Verdict {
     | 'dataLost'
     | 'stalled'
     | 'refusing'
+    | 'intermittent'
+    | 'recovered'
     | 'zxidBack'
     | 'assumed'
     | 'weighted';
@@ -138,6 +143,14 @@ export function verdictOf(health: Health & Pick<OverviewResponse, 'restart'>): V
   if (has('tunnel') || isTurnedAway) return { title: 'unreached', detail: 'unreached', tone: 'danger' };
   if (has('strangers')) return { title: 'strangers', detail: 'strangers', tone: 'danger' };
   if (kind === 'reading') return { title: kind, detail: kind, tone: 'neutral' };
+  const stalls = own.find((one) => one.kind === 'recurringStalls');
+  // During each stall the members' readings contradict each other, so only a lasting failure replaces this line.
+  if (stalls !== undefined && !own.some((one) => one !== stalls && one.tone === 'danger'))
+    return {
+      title: 'intermittent',
+      detail: 'intermittent',
+      tone: stalls.tone === 'danger' ? 'danger' : 'warn',
+    };
   if (has('noneAnswers') || !members.some(({ up }) => up))
     return { title: members.length === 1 ? 'standaloneSilent' : 'silent', detail: 'silent', tone: 'danger' };
   if (has('writesStalled')) return { title: 'stalled', detail: 'stalled', tone: 'danger' };
@@ -167,10 +180,14 @@ export function verdictOf(health: Health & Pick<OverviewResponse, 'restart'>): V
   if (isExpected && isAway && own.length === 0 && kind !== 'unknown')
     return { title: 'restarting', detail, tone: 'planned' };
   if (kind !== 'safe' && kind !== 'standaloneUp') return { title: kind, detail, tone: 'warn' };
+  const isFound = (wanted: ProblemKind) =>
+    [...own, ...(health.notes ?? [])].some((one) => one.kind === wanted);
+  if (isFound('clientsGone')) return { title: 'deserted', detail, tone: 'warn' };
   const isHarmed = health.problems.some((problem) => problemKinds[problem.kind].verdict === 'harm');
-  if (isHarmed || criteriaIn('failed', health.criteria).length > 0)
+  if (isHarmed || isFound('hostAtLimit') || criteriaIn('failed', health.criteria).length > 0)
     return { title: 'troubled', detail, tone: 'warn' };
   if (own.length > 0) return { title: kind === 'safe' ? 'troubled' : kind, detail, tone: 'warn' };
+  if (isFound('recentOutage')) return { title: 'recovered', detail: 'recovered', tone: 'warn' };
   if (growthOf(health) !== null) return { title: 'growing', detail, tone: 'warn' };
   return criteriaIn('unchecked', health.criteria).length > 0
     ? { title: 'unchecked', detail, tone: 'neutral' }

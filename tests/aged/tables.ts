@@ -22,6 +22,7 @@ export const smallTables: readonly string[] = [
     'comparisons',
     'electionRecords',
     'ensembles',
+    'harmRecords',
     'journal',
     'landmarks',
     'lineages',

@@ -1,9 +1,10 @@
 import type { Facts } from '@/lib/services/health/diagnosis/facts';
+import { withProgress } from '@/lib/services/core/harm/progress';
+import { HarmRecord } from '@/lib/services/core/harm/record';
+import type { ProbeResults } from '@/lib/services/core/latency/measurements';
 import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/probes/member-row';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { withProgress } from '@/lib/services/core/probes/progress';
 import { availabilityOf } from '@/lib/services/core/probes/quorum';
-import { noProbe } from '@/lib/services/core/probes/stalls';
 
 /** The inputs of a diagnosis. Rows and quorum are derived from the readings, as in the console. */
 
@@ -11,6 +12,18 @@ export function rowOf({ name, readings }: MemberTrail): MemberRow {
   let row = firstRow(name, readings[0]?.at ?? 0);
   for (const reading of readings) ({ row } = advanceMemberRow(row, reading));
   return row;
+}
+
+/** Replays the readings in time order. The record has the episodes of the members, but not those of the whole cluster. */
+export function recordOf(
+  trails: readonly MemberTrail[],
+  resultsOf: (member: string) => ProbeResults = () => () => [],
+): HarmRecord {
+  const record = new HarmRecord(resultsOf);
+  const all = trails.flatMap(({ name, readings }) => readings.map((reading) => ({ name, reading })));
+  for (const { name, reading } of all.sort((left, right) => left.reading.at - right.reading.at))
+    record.addReading(name, reading);
+  return record;
 }
 
 export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>): Facts {
@@ -22,10 +35,12 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
   }));
   const holder = rows.find(({ reading }) => reading?.up === true && reading.silence !== undefined);
   const session = holder && { member: holder.name, at: known.now, timeoutMs: 30_000 };
+  const record = recordOf(known.harm && known.availability ? [] : known.trails);
   return {
     rows,
-    availability:
-      known.availability ?? withProgress(availabilityOf(members, null, { session }), () => noProbe),
+    availability: known.availability ?? withProgress(availabilityOf(members, null, { session }), record),
+    harm: { episodes: record.episodes, observed: [] },
+    busiestHosts: [],
     dataLoss: null,
     openIdentity: null,
     agreement: { result: 'sameCounts', differences: [] },

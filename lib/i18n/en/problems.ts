@@ -72,6 +72,13 @@ export const problems = {
     noLeader:
       '{writes, select, no {Writes fail: {lost, select, yes {{bound, select, yes {at most} other {only}} {value} of {against} voters are up} other {the members have no leader}}} other {The members that answer have no leader}}{some, select, yes {. Missing: {members}} other {}}',
     writesStalled: 'Requests have been waiting on {members} for {value}, and no write has completed',
+    recurringStalls:
+      '{where, select, all {Writes} other {Requests on {members}}} stalled {value} times in {against}, for up to {seconds} s{why, select, paused {, while {suspects} did not respond} disk {, while {suspects} waited for storage} other {}}{harm, select, expired {. Sessions expired} reconnects {. Clients lost their connections} other {}}',
+    recentOutage: 'Clients could not write for {value} of the last five minutes',
+    clientsGone:
+      '{why, select, refused {Clients are locked out: they keep trying to connect, and} retrying {Clients seem to be locked out:} expired {The sessions of nearly all clients expired:} other {Nearly all clients have gone:}} their number fell from {against} to {value}',
+    hostAtLimit:
+      '{hasClient, select, yes {{client} has} other {One host {sure, select, yes {has} other {seems to have}}}} {value} connections to {members}, which is all that maxClientCnxns allows',
     memberStalled:
       '{of, select, disk {{member} has completed no write to its transaction log for {value}} other {Requests have been waiting on {member} for {value}}}',
     crashLoop: '{member} crashed or restarted {value} times in {against}',
@@ -179,6 +186,8 @@ export const problems = {
     newData: 'About {count} of new data is below <subject></subject>.',
     at: 'The znode is <subject></subject>.',
     has: '{count} of them are below <subject></subject>.',
+    busiestPath: 'Most requests are for <subject></subject> and its descendants.',
+    busiestClient: 'Most requests come from <subject></subject>: {count} a second.',
     writes: '<subject></subject> writes there.',
     mayWrite:
       '<subject></subject> probably writes there. It sends {count} requests per second, more than any other client that writes.',
@@ -223,6 +232,13 @@ export const problems = {
       '{lost, select, yes {Writes work again as soon as a majority of the voters is up.} other {{writes, select, no {An election normally takes a few seconds.} other {Voters that the console cannot see may still have a quorum.}}{some, select, yes { Follow the guided recovery before you start a member.} other {}}}}',
     writesStalled:
       'Check the disks of the transaction logs first. Take thread dumps before you restart a member.',
+    recurringStalls:
+      '{why, select, paused {Look for long garbage collections, swapping or CPU throttling at these times.} disk {Check what else uses the storage of the transaction logs at these times.} other {Compare these times with the members’ garbage collections and disk activity.}}',
+    recentOutage: 'The Timeline shows what happened.',
+    clientsGone:
+      'The console’s own session proves nothing about theirs. Read the log of one application, and check what changed at that time.',
+    hostAtLimit:
+      'Members refuse further connections from that host. Find the program there that leaks connections, or raise maxClientCnxns.',
     memberStalled:
       '{of, select, disk {Writes need the other voters, because this member acknowledges none. Check its disk.} other {Its clients cannot work until they move to another member. Take a thread dump before you restart it.}}',
     crashLoop: `Check its log just before each crash.${beforeStart}`,
@@ -240,7 +256,8 @@ export const problems = {
       'The member itself answers quickly. Check the network between it and the console. If the other members use the same network, {leads, select, yes {every write waits that long, because it is the leader} other {its clients wait that long for each write}}.',
     hangs:
       '{leads, select, yes {It is the leader, so every write waits for it. } other {}}Check its garbage collection, memory and CPU.',
-    slowWrites: 'Check the disks of the transaction logs first, and then the network between the members.',
+    slowWrites:
+      '{why, select, cpu {Four-letter words are slow too, so check the members’ CPU and its limits first.} other {Check the disks of the transaction logs first, and then the network and the CPU of the members.}}',
     slowReads: 'Check its CPU, and clients that read very large values or lists.',
     notJoined: `It has no vote until it joins. Its log usually names the cause.${beforeStart}`,
     notServing: `It has no vote until it joins again. Its log usually names the cause.${beforeStart}`,

@@ -68,6 +68,13 @@ export const problems: Translation<typeof source> = {
     noLeader:
       '{writes, select, no {无法写入：{lost, select, yes {{against} 个投票成员中{bound, select, yes {最多有} other {只有}} {value} 个正常} other {各成员没有 Leader}}} other {有应答的成员都没有 Leader}}{some, select, yes {。缺少：{members}} other {}}',
     writesStalled: '{members} 上的请求已等待 {value}，期间没有写入完成',
+    recurringStalls:
+      '{where, select, all {写入} other {{members} 上的请求}}在 {against}内停滞了 {value} 次，最长 {seconds} 秒{why, select, paused {，期间 {suspects} 没有响应} disk {，期间 {suspects} 在等待存储} other {}}{harm, select, expired {。有会话过期} reconnects {。客户端连接中断} other {}}',
+    recentOutage: '最近五分钟内，客户端有 {value}无法写入',
+    clientsGone:
+      '{why, select, refused {客户端被拒之门外：它们不断尝试连接，} retrying {客户端似乎被拒之门外：} expired {几乎所有客户端的会话都已过期：} other {几乎所有客户端都已断开：}}数量从 {against} 降至 {value}',
+    hostAtLimit:
+      '{hasClient, select, yes {{client} } other {某台主机{sure, select, yes {} other {似乎}}}}与 {members} 之间有 {value} 个连接，已达到 maxClientCnxns',
     memberStalled:
       '{of, select, disk {{member} 已有 {value} 未完成事务日志的写入} other {{member} 上的请求已等待 {value}}}',
     crashLoop: '{member} 在 {against}内退出并重新启动了 {value} 次',
@@ -171,6 +178,8 @@ export const problems: Translation<typeof source> = {
     newData: '<subject></subject> 下新增了约 {count} 的数据。',
     at: '位置：<subject></subject>。',
     has: '其中 {count} 个在 <subject></subject> 下。',
+    busiestPath: '大部分请求针对 <subject></subject> 及其后代。',
+    busiestClient: '大部分请求来自 <subject></subject>：每秒 {count} 个。',
     writes: '<subject></subject> 在写入该处。',
     mayWrite: '<subject></subject> 很可能在写入该处。它每秒发送 {count} 个请求，多于其他任何写入的客户端。',
     session: '该会话属于 <subject></subject>。',
@@ -211,6 +220,11 @@ export const problems: Translation<typeof source> = {
     noLeader:
       '{lost, select, yes {多数投票成员恢复后即可写入。} other {{writes, select, no {选举通常只需几秒钟。} other {控制台看不到的投票成员可能仍达到法定人数。}}{some, select, yes {启动成员之前，请先按恢复向导操作。} other {}}}}',
     writesStalled: '请先检查事务日志所在的磁盘。重启成员之前，请先获取线程转储。',
+    recurringStalls:
+      '{why, select, paused {请检查这些时刻是否有长时间的垃圾回收、内存交换或 CPU 限流。} disk {请检查这些时刻还有哪些程序在使用事务日志所在的存储。} other {请将这些时刻与各成员的垃圾回收和磁盘活动进行对比。}}',
+    recentOutage: '时间线显示了事情的经过。',
+    clientsGone: '控制台自身的会话不能说明其他客户端的情况。请查看某个应用的日志，并检查当时有哪些变更。',
+    hostAtLimit: '成员会拒绝该主机的更多连接。请找出该主机上泄漏连接的程序，或提高 maxClientCnxns。',
     memberStalled:
       '{of, select, disk {该成员不再确认写入，写入只能依靠其他投票成员。请检查其磁盘。} other {其客户端在切换到其他成员之前无法工作。重启之前，请先获取线程转储。}}',
     crashLoop: `请查看每次退出前的日志。${beforeStart}`,
@@ -227,7 +241,8 @@ export const problems: Translation<typeof source> = {
     slowNetwork:
       '该成员自身应答很快。请检查它与控制台之间的网络。如果其他成员使用同一网络，{leads, select, yes {每次写入都要等待这么长时间，因为它是 Leader} other {它的客户端每次写入都要等待这么长时间}}。',
     hangs: '{leads, select, yes {它是 Leader，每次写入都要等待它。} other {}}请检查其垃圾回收、内存和 CPU。',
-    slowWrites: '请先检查事务日志所在的磁盘，再检查成员之间的网络。',
+    slowWrites:
+      '{why, select, cpu {四字命令同样缓慢，请先检查各成员的 CPU 及其限额。} other {请先检查事务日志所在的磁盘，再检查成员的网络和 CPU。}}',
     slowReads: '请检查其 CPU，以及读取超大值或超长列表的客户端。',
     notJoined: `加入之前它没有投票权。其日志通常会给出原因。${beforeStart}`,
     notServing: `重新加入之前它没有投票权。其日志通常会给出原因。${beforeStart}`,

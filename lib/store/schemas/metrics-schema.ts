@@ -79,4 +79,6 @@ export const metricsMigrations: readonly string[] = [
   // For finding ongoing problems and expired summaries without reading the others.
   `CREATE INDEX problemsOpen ON problems (cluster) WHERE ended IS NULL;
    CREATE INDEX usageSummariesByTime ON usageSummaries (at);`,
+  // The recent episodes in which clients suffered, and the observed time and downtime of each hour.
+  'CREATE TABLE harmRecords (cluster TEXT PRIMARY KEY, record TEXT NOT NULL);',
 ];

@@ -247,6 +247,28 @@ export const ensembleProblems = {
     causes: ['stability.ts', 'repeatedElections'],
     more: 'The problem ends 3 to 15 minutes after the last election.',
   },
+  recurringStalls: {
+    subject: 'speed',
+    meaning: 'Requests stall again and again, although the cluster works in between.',
+    evidence:
+      'Twice within 150 seconds, a request waits for 3 seconds or a member accepts a connection and does not answer. The latency probe, the queues and the highest latency show it, also with only `srvr`.',
+    severity:
+      'Warning. Critical if sessions expire in the stalls, or if writes stall for a third of the time.',
+    cases: {
+      'A member pauses': { why: 'paused' },
+      'A disk stalls': { why: 'disk' },
+      'The cause is unknown': {},
+    },
+    causes: ['recurring-stalls.ts', 'hypothesesOf'],
+    more: 'It replaces the problems that each stall causes, and ends after three periods without one, but not within 90 seconds. Stalls that each cost a leader are `repeatedElections`.',
+  },
+  recentOutage: {
+    subject: 'outages',
+    meaning: 'The cluster works again after an outage.',
+    evidence:
+      'Its [downtime](../operate/diagnosis.md#availability) in the last five minutes is at least 20 seconds.',
+    severity: note,
+  },
   slowDisk: {
     subject: 'speed',
     meaning: "One member's transaction log is on a slow disk.",
@@ -275,7 +297,7 @@ export const ensembleProblems = {
     evidence:
       'Writes average at least 100 ms in three successive readings of `mntr`, over at least 15 requests. The [latency probe](../operate/latency.md#slow-writes) can also show it.',
     severity: bySlowness,
-    causes: ['slow-requests.ts', 'withSlowStorage'],
+    causes: ['slow-requests.ts', 'withSharedCause'],
   },
   slowReads: {
     subject: 'speed',
@@ -301,6 +323,24 @@ export const ensembleProblems = {
     meaning: 'A member sends very many watch notifications.',
     evidence: 'Its counters keep showing at least 2,000 per second.',
     severity: warning,
+  },
+  clientsGone: {
+    subject: 'access',
+    meaning: 'Nearly all clients have suddenly gone, although the members serve the console.',
+    evidence:
+      'Of at least five clients, four fifths go within 90 seconds. Every member must be listed. A return to a number that was usual in the last day does not count, as after a batch job.',
+    severity:
+      'Critical if the members count new attempts to connect. Warning if only `srvr` suggests them, or if the sessions of clients that had stayed for ten minutes expire. Otherwise a note.',
+    causes: ['missing-clients.ts', 'hypothesesOf'],
+    more: 'It ends when two fifths of the clients are back, or 15 minutes after their last attempt. After expiries, it lasts for up to a day.',
+  },
+  hostAtLimit: {
+    subject: 'access',
+    meaning: 'One host has all the connections that `maxClientCnxns` allows.',
+    evidence:
+      "`cons` lists them. Without that word, the problem is uncertain: every member's connections rose by the limit within 90 seconds, and then stayed.",
+    severity:
+      'Warning. A note if the members count rejected connections, because `refusesClients` then follows.',
   },
   refusesClients: {
     subject: 'access',

@@ -12,7 +12,7 @@ import { clusterSession } from '../clusters/sessions';
 import { isLargeFleet } from '../meter/large-fleet';
 import { meter } from '../meter/meter';
 import type { ProbeKind } from './measurements';
-import type { MemberProbe } from './member-probe';
+import { type MemberProbe, overdueMs } from './member-probe';
 import { memberProbes } from './own-probes';
 import type { ProbeConnection } from './probe-connection';
 import { ProbeSession } from './probe-session';
@@ -30,6 +30,10 @@ const probedRoles: ReadonlySet<MemberRole> = new Set([
 /** A member that needs longer for one step no longer holds up the others. */
 const stepWaitMs = 1_000;
 const syncGapMs = 300;
+/** The part of the interval over which the syncs between two samples are spread. */
+const between = { from: 0.3, length: 0.6 };
+/** Lets the event loop's delay pass, which does not count as the member's time. */
+const overdueSlackMs = 100;
 
 /** A member's session, and the cluster whose credentials it has. */
 interface Holding {
@@ -62,6 +66,8 @@ export interface Turn {
   /** The scheduled time of the sample, and the interval of samples. */
   readonly at: number;
   readonly everyMs: number;
+  /** Called when a request has had no reply for a second. */
+  readonly onOverdue?: () => void;
 }
 
 async function connect(target: Target): Promise<void> {
@@ -73,6 +79,7 @@ async function connect(target: Target): Promise<void> {
 class ClusterProbe {
   private isEnded = false;
   private zxids = '';
+  private sampleAt = 0;
 
   constructor(private readonly cluster: ClusterSettings) {}
 
@@ -85,9 +92,21 @@ class ClusterProbe {
       targets.length === 0 ? [] : this.own().filter((one) => targets.every(({ holding }) => holding !== one));
     for (const { session } of idle) void session.rescue();
     const zxids = [...readings.values()].map(({ zxid }) => zxid).join();
-    const spreads = zxids !== this.zxids && probeModeOf(this.cluster) === 'reads' && !isLargeFleet();
-    this.zxids = zxids;
-    await waitAtMost(Math.min(turn.everyMs / 2, 5 * stepWaitMs), this.timeAll(targets, turn, spreads));
+    const isSpread = probeModeOf(this.cluster) === 'reads' && !isLargeFleet();
+    const traffic = !isSpread ? 'unknown' : zxids === this.zxids ? 'reads' : 'writes';
+    [this.zxids, this.sampleAt] = [zxids, turn.at];
+    await waitAtMost(Math.min(turn.everyMs / 2, 5 * stepWaitMs), this.timeAll(targets, turn, traffic));
+  }
+
+  /** Sends an extra sync to each member. Only those that stall are kept, so that the samples remain comparable. */
+  look(): void {
+    if (this.isEnded || probeModeOf(this.cluster) === 'off') return;
+    for (const probe of memberProbes(this.cluster).values()) {
+      const connection = holdings().get(probe)?.session.open ?? null;
+      if (connection === null || probe.isWaiting) continue;
+      meter().request(this.cluster.id, 'probe');
+      void probe.time('sync', connection, this.sampleAt, overdueMs);
+    }
   }
 
   private targetOf(member: Member, readings: ReadonlyMap<string, MemberState>): Target | null {
@@ -108,26 +127,41 @@ class ClusterProbe {
 
   /**
    * Opening a session is a write, and so is the write probe. Nothing is timed beside them, or it would wait for them.
-   * While clients write, each member gets a second sync, and all are spread out, so that some of them meet a write.
+   * While clients write, each member gets a second sync, and all are spread out, so that some of them meet a write. One
+   * sync is sent between the samples, which would always miss a pause that recurs at a multiple of their interval.
    */
-  private async timeAll(targets: readonly Target[], turn: Turn, spreads: boolean): Promise<void> {
+  private async timeAll(
+    targets: readonly Target[],
+    turn: Turn,
+    traffic: 'writes' | 'reads' | 'unknown',
+  ): Promise<void> {
     // The last member's write must begin well before the next sample.
     const stepMs = Math.min(stepWaitMs, turn.everyMs / (2 * targets.length + 2));
     const closed = targets.filter(({ connection }) => connection === null);
     const opening = new Map(closed.map((target) => [target, connect(target)]));
     if (opening.size > 0) await waitAtMost(stepMs, Promise.all(opening.values()));
     const gapMs = Math.min(syncGapMs, stepMs / 3);
+    const laterMs = (share: number) => (between.from + share * between.length) * turn.everyMs;
+    // Without writes, the members share one timer.
+    const middle = traffic === 'reads' && sleep(laterMs(Math.random() * 0.6), undefined, { ref: false });
     const timed = targets.map(async (target, index) => {
       if (opening.has(target)) await opening.get(target);
       // A request that follows a slow one arrives just after a write to disk, so each sync has a time of its own.
-      const slotOf = (slot: number) => sleep((slot + Math.random()) * gapMs, undefined, { ref: false });
+      const slotOf = (ms: number) => sleep(ms, undefined, { ref: false });
       // The third request may be another cluster's write probe.
       const hasWrite = Math.abs(turn.at - (target.holding.turns.write?.at ?? -Infinity)) < 2 * turn.everyMs;
-      const second = spreads && !hasWrite && slotOf(targets.length + index + 1);
-      if (spreads) await slotOf(index);
-      await this.time('sync', target, turn);
+      const isFirst = target.probe.measurements('sync').length === 0;
+      const later =
+        traffic === 'writes' && !hasWrite
+          ? slotOf(laterMs((index + Math.random()) / targets.length))
+          : !isFirst && middle;
+      if (later !== false)
+        void later.then(() =>
+          this.time('sync', { ...target, connection: target.holding.session.open }, turn),
+        );
+      if (traffic === 'writes') await slotOf((index + Math.random()) * gapMs);
+      if (traffic !== 'reads' || isFirst) await this.time('sync', target, turn);
       if (target.timesRead) await this.time('read', target, turn);
-      if (second !== false) await second.then(() => this.time('sync', target, turn));
     });
     if (probeModeOf(this.cluster) !== 'writes') return void (await Promise.all(timed));
     await waitAtMost(stepMs, Promise.all(timed));
@@ -145,7 +179,9 @@ class ClusterProbe {
     if (connection === null || isDone || !isAllowed || probe.isWaiting) return;
     holding.turns[kind] = { by: this, at: turn.at };
     meter().request(this.cluster.id, 'probe');
+    const timer = turn.onOverdue && setTimeout(turn.onOverdue, overdueMs + overdueSlackMs).unref();
     await probe.time(kind, connection, turn.at);
+    clearTimeout(timer);
   }
 
   private own(): Holding[] {

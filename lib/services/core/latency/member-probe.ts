@@ -24,7 +24,7 @@ const sync = syncRequest.encode({ path: '/' });
 const codes = { read: ops.exists.code, sync: ops.sync.code, write: ops.multi.code } as const;
 
 /** A request without a reply is reported from this time on. */
-const overdueMs = 1_000;
+export const overdueMs = 1_000;
 /** A quicker sync hardly changes the mean of the reads. */
 const notableSyncMs = 5;
 /** About an hour of probes. */
@@ -67,22 +67,31 @@ export class MemberProbe implements SessionLedger {
     return ms < overdueMs ? null : { sample, from, to: from + seconds, ms: seconds, atLeast: true };
   }
 
-  /** Does nothing while an earlier request is waiting, because the member answers them in order. */
-  async time(kind: ProbeKind, connection: ProbeConnection, sample: number): Promise<void> {
+  /**
+   * Does nothing while an earlier request is waiting, because the member answers them in order. A result below `keptFromMs`
+   * is dropped.
+   */
+  async time(kind: ProbeKind, connection: ProbeConnection, sample: number, keptFromMs = 0): Promise<void> {
     if (this.pending !== null) return;
-    const measured = this.measure(kind, connection, sample);
+    const measured = this.measure(kind, connection, sample, keptFromMs);
     if (kind === 'write') this.writing = measured.finally(() => (this.writing = null));
     await (this.writing ?? measured);
   }
 
-  private async measure(kind: ProbeKind, connection: ProbeConnection, sample: number): Promise<void> {
+  private async measure(
+    kind: ProbeKind,
+    connection: ProbeConnection,
+    sample: number,
+    keptFromMs: number,
+  ): Promise<void> {
     const body = kind === 'write' ? checks[this.check] : kind === 'read' ? read : sync;
     const request = (this.pending = { kind, sample, from: clock.now(), timer: new RequestTimer() });
     const reply = await connection.request(codes[kind], body);
     const result = reply === null ? this.overdue() : this.answered(request, reply);
     request.timer.stop();
     this.pending = null;
-    if (result !== null) this.results[kind] = withMeasurement(this.results[kind], result);
+    if (result !== null && result.ms >= keptFromMs)
+      this.results[kind] = withMeasurement(this.results[kind], result);
   }
 
   private answered({ kind, sample, from, timer }: Request, reply: ProbeReply): Measurement | null {

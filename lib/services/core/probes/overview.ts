@@ -6,6 +6,7 @@ import { lineageOf } from '../clusters/lineage';
 import { clusterSession } from '../clusters/sessions';
 import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
+import { availabilityViewOf } from '../harm/harm-watch';
 import { currentLatencyOf, openProbeSessions } from './current-latency';
 import { memberView } from './member-row';
 import { ensembleHistoryOf, clusterProber } from './prober';
@@ -55,6 +56,7 @@ export async function overview(
       latency: currentLatencyOf(settings, row.name),
     })),
     quorum,
+    availability: availabilityViewOf(settings),
     terms: history.terms(termsShown),
     events,
     setBack: setBack !== null && now - setBack.at < rollbackShownMs ? setBack : null,

@@ -12,7 +12,8 @@ import { loadWatchOf } from '../clusters/load-watch';
 import { noteMemberVersion } from '../clusters/member-versions';
 import { ownTraffic } from '../clusters/own-traffic';
 import { clusterSession, type ClusterSession } from '../clusters/sessions';
-import { memberProbes, probeResultsOf } from '../latency/own-probes';
+import { harmRecordOf } from '../harm/stored-record';
+import { memberProbes } from '../latency/own-probes';
 import { isLargeFleet } from '../meter/large-fleet';
 import { Stopwatch } from '../meter/lateness';
 import { asPurpose, meter } from '../meter/meter';
@@ -33,7 +34,6 @@ import { reportedConfigs } from './read-config';
 import { isShared, type ProbeReading } from './reading';
 import { readingListeners } from './reading-listeners';
 import { SharedStall } from './shared-stall';
-import { needsCloserLook } from './stalls';
 import { adminTarget } from './admin-server';
 
 /**
@@ -246,6 +246,7 @@ function makeProber(settings: ClusterSettings): Prober {
   };
   const monitors = latestMonitors(settings);
   const history = ensembleHistoryOf(settings);
+  const harm = harmRecordOf(settings);
   const shares = new Map(
     settings.members.map((member) => [member, ownShareOf(settings, memberName(member))]),
   );
@@ -299,8 +300,7 @@ function makeProber(settings: ClusterSettings): Prober {
     onReading: (member, reading) => {
       noteMemberVersion(settings.id, member, reading.version);
       history.add(member, reading);
-      if (needsCloserLook(history.trailOf(member).list(), probeResultsOf(settings, member)))
-        prober.probeEarly();
+      harm.addReading(member, reading);
       if (!isShared(reading)) return;
       monitors.delete(member);
       reportedConfigs(settings).delete(member);

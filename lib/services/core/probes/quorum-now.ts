@@ -4,12 +4,12 @@ import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterSession } from '../clusters/sessions';
-import { probeResultsOf } from '../latency/own-probes';
+import { withProgress } from '../harm/progress';
+import { harmRecordOf } from '../harm/stored-record';
 import { overload } from '../meter/overload';
 import { listWatch } from './list-watch';
 import type { MemberTrail } from './not-serving';
 import { ensembleHistoryOf, clusterProber } from './prober';
-import { withProgress } from './progress';
 import { type Availability, availabilityOf } from './quorum';
 import { lastEnsembleConfig, reportedConfigs } from './read-config';
 import { restartLoop } from './restart-loop';
@@ -79,7 +79,7 @@ export function availabilityNow(cluster: ClusterSettings): Availability {
   const staleMs = Math.max(staleAfter.leastMs, staleAfter.intervals * consoleHost().settings.sampleEveryMs);
   const staleBefore = overload() === null ? undefined : now - staleMs;
   const byRoles = withoutUnsteady(availabilityOf(members, config, { session, staleBefore }), now);
-  const found = withProgress(byRoles, (member) => probeResultsOf(cluster, member));
+  const found = withProgress(byRoles, harmRecordOf(cluster));
   cache.last = { sources, at: now, found };
   return found;
 }

@@ -1,4 +1,5 @@
 import type { OverviewResponse } from '@/lib/api/overview';
+import type { Progress } from '../harm/stall-signs';
 import type { EnsembleConfig, EnsembleServer } from './ensemble-config';
 import { formerMembersOf } from './former-members';
 import {
@@ -14,7 +15,6 @@ import {
   servingRole,
 } from './observations';
 import type { Conclusion, Standing } from './quorum-conclusion';
-import type { Progress } from './stalls';
 import { servesWrites, whileServing } from './quorum-serving';
 import { noLists, type ServerLists, serverListsOf, withinLists } from './server-lists';
 import {

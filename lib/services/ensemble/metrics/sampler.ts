@@ -6,6 +6,7 @@ import { perCluster } from '@/lib/config/per-cluster';
 import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
+import { harmWatch } from '@/lib/services/core/harm/harm-watch';
 import { clusterProbe, type Turn } from '@/lib/services/core/latency/cluster-probe';
 import { memberProbes } from '@/lib/services/core/latency/own-probes';
 import { overload } from '@/lib/services/core/meter/overload';
@@ -173,10 +174,15 @@ const cursors = perCluster('probeCursors', (cluster: ClusterSettings) =>
 const sampled = (cluster: ClusterSettings): Sampled => ({
   id: cluster.id,
   // The prober reads stored rows, so it is created only when those of a reused id have been moved.
-  prober: { refresh: (ageMaxMs) => clusterProber(cluster).refresh(ageMaxMs) },
+  prober: {
+    refresh(ageMaxMs) {
+      harmWatch(cluster);
+      return clusterProber(cluster).refresh(ageMaxMs);
+    },
+  },
   trailOf: (member) => ensembleHistoryOf(cluster).trailOf(member).list(),
   async timeRequests(readings, turn) {
-    await clusterProbe(cluster).run(readings, turn);
+    await clusterProbe(cluster).run(readings, { ...turn, onOverdue: () => harmWatch(cluster).lookClosely() });
     const mode = probeModeOf(cluster);
     const probed = mode === 'off' ? [] : cursors(cluster);
     return new Map(

@@ -1,5 +1,6 @@
 import { isOutageKind } from '@/lib/api/problem-kinds';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
+import { stallEffects } from '../diagnosis/recurring-stalls';
 import { isApprovalKind } from './approval-alerts';
 import type { Condition } from './rounds';
 
@@ -31,8 +32,12 @@ export function ongoingOutage(
     // A member in a crash loop responds at times.
     ...current.filter(({ kind }) => isOutageKind(kind)).flatMap(({ member }) => member ?? []),
   ]);
+  const recurs = current.some(({ kind }) => kind === 'recurringStalls');
+  const isPartOfSeries = (kind: string) =>
+    recurs && (isOutageKind(kind) || stallEffects.some((one) => one === kind));
   return ({ kind, member }) =>
-    !isApprovalKind(kind) && (isClusterOut || (member !== null && affected.has(member)));
+    !isApprovalKind(kind) &&
+    (isClusterOut || isPartOfSeries(kind) || (member !== null && affected.has(member)));
 }
 
 /** The same for an alert of the console. `own` are the console's problems. */

@@ -1,9 +1,10 @@
 import type { CriterionReason } from '@/lib/api/health-criteria';
 import type { ProblemOf } from '@/lib/api/problems';
+import { hostLimitOf } from '@/lib/services/core/harm/client-signs';
+import { lastStallAt } from '@/lib/services/core/harm/episodes';
 import { growthOf, recurringCondition } from '@/lib/services/core/probes/intervals';
 import { observed } from '@/lib/services/core/probes/observations';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
-import { lastBacklogAt } from '@/lib/services/core/probes/stalls';
 import { withReasoning, type Cause, type Hypothesis, type LogFinding } from './candidates';
 import { clientHints, type Hint } from './client-hints';
 import { handshakesMin } from './clients';
@@ -144,9 +145,9 @@ function refusedLogins(
 }
 
 /** Attempts fail for other reasons while a member starts, takes part in an election, or while requests stall. */
-function steadySince({ row, readings }: JudgedMember, { trails }: Facts): number {
+function steadySince({ row, readings }: JudgedMember, { harm }: Facts): number {
   const otherRole = readings.findLast(({ role }) => role !== row.reading?.role);
-  return Math.max(row.since, row.starts.at(-1) ?? 0, otherRole?.at ?? 0, lastBacklogAt(trails));
+  return Math.max(row.since, row.starts.at(-1) ?? 0, otherRole?.at ?? 0, lastStallAt(harm.episodes));
 }
 
 /** Returns since when the console gets no session on a member that serves. */
@@ -207,12 +208,9 @@ export const admissionProblems: ProblemDetector<Kind> = (facts) => {
   ];
 };
 
-/** ZooKeeper's default for maxClientCnxns. */
-const usualHostLimit = 60;
-
 /** Whether one host may have all the connections that it is allowed, on a member that does not count the next ones. */
-function mayRefuseUnseen({ row: { reading }, report }: JudgedMember): boolean {
-  const limit = report?.maxClientCnxns ?? usualHostLimit;
+function mayRefuseUnseen(one: JudgedMember): boolean {
+  const [limit, { reading }] = [hostLimitOf(one), one.row];
   return limit > 0 && reading!.rejectedConnections === null && (reading!.connections ?? 0) >= limit;
 }
 

@@ -1,9 +1,9 @@
 import type { Problem, ProblemOf, ProblemOrigin } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { formatSessionId } from '@/lib/protocol/session-id';
+import { lastStallAt } from '@/lib/services/core/harm/episodes';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { observed } from '@/lib/services/core/probes/observations';
-import { lastBacklogAt } from '@/lib/services/core/probes/stalls';
 import { withReasoning } from './candidates';
 import { clientHints, steadySince, type ClientHints, type Hint } from './client-hints';
 import {
@@ -129,9 +129,12 @@ function reconnectingClient(snapshots: readonly ClientsSnapshot[], count: number
 const unnamed = { count: 10, forMs: 45_000 };
 
 /** The clients of a restarting member reconnect once. A client that is disconnected at once may never be seen. */
-const breakingConnections: FromHints = ({ trails, clients, answerLimit, now, logs }, { reconnecting }) => {
+const breakingConnections: FromHints = (
+  { trails, harm, clients, answerLimit, now, logs },
+  { reconnecting },
+) => {
   // Clients reconnect when their requests get no reply.
-  if (reconnecting.length === 0 || now - lastBacklogAt(trails) <= minuteMs) return [];
+  if (reconnecting.length === 0 || now - lastStallAt(harm.episodes) <= minuteMs) return [];
   const since = Math.min(...reconnecting.map((hint) => hint.since));
   const value = reconnecting.reduce((sum, hint) => sum + hint.value, 0);
   const isRare = reconnecting.some(({ member }) => member === '');

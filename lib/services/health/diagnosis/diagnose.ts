@@ -2,8 +2,10 @@ import { problemKindNames } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import { withReaders } from './clients';
 import type { Facts } from './facts';
+import { withOneRefusal } from './missing-clients';
 import { expectedByRestart } from './planned-restart';
 import { problemDetectors, problemRules, ruleOf } from './problem-rules';
+import { withOneStallProblem } from './recurring-stalls';
 
 /** Finds what is wrong, since when and at which member, from the changes between readings. Pure. */
 
@@ -42,5 +44,6 @@ export function diagnose(facts: Facts): Problem[] {
   const found = problemDetectors.flatMap((detect) => detect(facts));
   const isExpected = expectedByRestart(facts);
   const unexpected = found.filter((problem) => !isExpected(problem, problemRules[problem.kind].inRestart));
-  return ranked(unexpected.map((problem) => withStartAdvice(problem, facts)));
+  const distinct = withOneRefusal(withOneStallProblem(unexpected, facts));
+  return ranked(distinct.map((problem) => withStartAdvice(problem, facts)));
 }

@@ -15,6 +15,7 @@ const needs: Readonly<Partial<Record<ObservationKind, Evidence['needs']>>> = {
   logLine: 'members',
   sessionsEnded: 'clients',
   sameSession: 'clients',
+  hostConnections: 'clients',
 };
 
 export function evidenceOf(observations: readonly (Observation | null | undefined)[]): Evidence[] {

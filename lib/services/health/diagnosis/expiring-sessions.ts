@@ -1,10 +1,10 @@
 import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { groupBy } from '@/lib/base/group-by';
+import { lastStallAt, type Episode } from '@/lib/services/core/harm/episodes';
 import type { Interval } from '@/lib/services/core/probes/intervals';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed } from '@/lib/services/core/probes/observations';
-import { lastBacklogAt } from '@/lib/services/core/probes/stalls';
 import { withReasoning, type LogFinding } from './candidates';
 import { isStillRecurring, recentRises } from './client-hints';
 import { mainHolder } from './holders';
@@ -20,9 +20,13 @@ const unnamedSpanMs = 45_000;
 const followedMs = { single: minuteMs, several: 5 * minuteMs };
 
 /** Sessions that expire while requests pile up, or just afterwards, are not their clients' failure. */
-function expiriesOf(trails: readonly MemberTrail[], now: number): Interval[] {
+function expiriesOf(
+  trails: readonly MemberTrail[],
+  now: number,
+  episodes: readonly Episode[] = [],
+): Interval[] {
   const all = recentRises(trails, 'expiredSessions', now - windowMs);
-  const from = all.length === 0 ? 0 : lastBacklogAt(trails) + minuteMs;
+  const from = lastStallAt(episodes) + minuteMs;
   return all.filter(({ to }) => to > from);
 }
 
@@ -92,6 +96,7 @@ interface ExpiryFacts {
   readonly trails: readonly MemberTrail[];
   readonly clients: { readonly endings: readonly SessionEnding[] };
   readonly logs: readonly LogFinding[];
+  readonly harm: { readonly episodes: readonly Episode[] };
 }
 
 export function expiringSessions({
@@ -99,8 +104,9 @@ export function expiringSessions({
   now,
   clients,
   logs,
+  harm,
 }: ExpiryFacts): ProblemOf<'expiringSessions'>[] {
-  const expiries = expiriesOf(trails, now);
+  const expiries = expiriesOf(trails, now, harm.episodes);
   if (expiries.length < occasionsMin || !isStillRecurring(expiries, now)) return [];
   const [first, last] = [expiries[0]!, expiries.at(-1)!];
   const readAt = Math.max(...trails.map(({ readings }) => readings.at(-1)?.at ?? 0));

@@ -31,6 +31,7 @@ import { baselinesOf } from './baselines';
 import { logsWithin, type LogFinding } from './candidates';
 import { clientFacts } from './client-facts';
 import { closedFacts } from './closed-facts';
+import { busiestHostsOf, harmOf } from './harm-facts';
 import { currentLoss } from './intended-loss';
 import { limitFacts } from './limit-facts';
 import { waitingProbes } from './probe-facts';
@@ -107,6 +108,9 @@ const sources = {
   }),
   /** The largest reply that clients accept. */
   answerLimit: fact({ read: ({ id }) => knownRequestLimit(id), within: everybody, isDerived: true }),
+  harm: fact({ read: harmOf, within: everybody, isDerived: true }),
+  /** `problemWithin` removes the host. */
+  busiestHosts: fact({ read: busiestHostsOf, within: everybody, isDerived: true }),
   host: fact({ read: hostLoad, within: everybody, isDerived: true }),
   clients: fact({
     read: (cluster, now, trails) => clientFacts(cluster, trails, knownRequestLimit(cluster.id), now),

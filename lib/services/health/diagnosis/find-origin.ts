@@ -25,6 +25,7 @@ import {
 } from '@/lib/services/ensemble/sessions/watch-reading';
 import { requestRates } from './client-hosts';
 import { mainHolder, mainSubtree } from './holders';
+import { loadOrigin } from './load-origin';
 import { stormSource, type Version } from './storm';
 import { treeGrowth, type GrowthTreeReader } from './tree-growth';
 import { writerOf, type ConnectionsSnapshot } from './writers';
@@ -335,4 +336,5 @@ export const originFinders = {
   ephemerals: ephemeralsOrigin,
   queue: queueOrigin,
   tree: treeOrigin,
+  load: loadOrigin,
 } satisfies Readonly<Record<string, OriginFinder>>;

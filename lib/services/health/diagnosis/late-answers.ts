@@ -2,30 +2,24 @@ import { median } from '@/lib/base/median';
 import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { formatNumber } from '@/lib/base/format';
+import { type Episode, openEpisode } from '@/lib/services/core/harm/episodes';
+import { slowMs, verySlowMs, wordsMs } from '@/lib/services/core/harm/slow-signs';
+import { averagesOf, type Interval, intervalsBetween } from '@/lib/services/core/probes/intervals';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { observed } from '@/lib/services/core/probes/observations';
+import { observed, type Observation } from '@/lib/services/core/probes/observations';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { isUnconnectable } from '@/lib/services/core/probes/silence';
 import { withReasoning } from './candidates';
 import { evidenceOf } from './evidence';
 import type { Facts, ProblemDetector } from './facts';
-import {
-  averagesOf,
-  intervalsBetween,
-  recurringCondition,
-  type Interval,
-  type OngoingCondition,
-} from '@/lib/services/core/probes/intervals';
 
 /**
- * Diagnoses slow probes: a member hangs, the network to it is slow, or the console itself is slow. Compares all members
- * that answer, and subtracts the console's own delay. Pure.
+ * Explains the late answers of the record of harm: a member hangs, the network to it is slow, or the console itself is
+ * slow. Compares all members that answer, and subtracts the console's own delay. Pure.
  */
 
 export type LateAnswerKind = 'slowConsole' | 'slowNetwork' | 'hangs';
 
-const lateMs = 100;
-const veryLateMs = 1_000;
 /** On a busy host, any process waits up to this long for a CPU now and then. */
 const busyLateMs = 300;
 /** How many times slower than the others a member must be. */
@@ -45,32 +39,30 @@ const busy = { load: 1.5, loopMs: 50 };
 interface ProbeTimes {
   readonly name: string;
   readonly readings: readonly ProbeReading[];
-  readonly times: readonly Interval[];
   /** The probe times of the last minute. */
   readonly minute: readonly Interval[];
   /** The probe times of the last half minute, fastest first. */
   readonly last: readonly number[];
   /** A time that several probes reached in the last minute. */
   readonly often: number;
-  readonly late: OngoingCondition | null;
+  readonly late: Episode | null;
 }
 
 const sorted = (values: readonly number[]) => [...values].sort((left, right) => left - right);
 
-function probeTimesOf({ name, readings }: MemberTrail): ProbeTimes {
+function probeTimesOf({ name, readings }: MemberTrail, episodes: readonly Episode[] = []): ProbeTimes {
   const readAt = readings.at(-1)!.at;
-  const times = intervalsBetween(readings, (_, { probeMs, lateMs: own = 0 }) => Math.max(0, probeMs - own));
-  const minute = times.filter(({ to }) => readAt - to <= minuteMs);
+  const recent = readings.slice(
+    Math.max(
+      0,
+      readings.findLastIndex(({ at }) => readAt - at > minuteMs),
+    ),
+  );
+  const minute = intervalsBetween(recent, (_, after) => wordsMs(after));
   const values = minute.map(({ value }) => value);
-  return {
-    name,
-    readings,
-    times,
-    minute,
-    last: sorted(values.slice(-probesCompared)),
-    often: sorted(values).at(-probesMin) ?? 0,
-    late: recurringCondition(times, (value) => value >= lateMs, readAt),
-  };
+  const often = sorted(values).at(-probesMin) ?? 0;
+  const late = often >= slowMs ? (openEpisode(episodes, 'late', name) ?? null) : null;
+  return { name, readings, minute, last: sorted(values.slice(-probesCompared)), often, late };
 }
 
 /** Returns the member's own time per request, or null if it does not report one. */
@@ -113,9 +105,16 @@ function timesSeen({ name, readings, minute }: ProbeTimes) {
   return observed('probeTimes', name, 'console', readings.at(-1)!.at, values);
 }
 
+/** Returns the times of a member's answers if several were late and others quick. A distance delays each alike. */
+export function unevenAnswers(trail: MemberTrail): Observation | null {
+  if (trail.readings.length === 0) return null;
+  const times = probeTimesOf(trail);
+  return times.often - (times.last[0] ?? 0) >= slowMs / 2 ? timesSeen(times) : null;
+}
+
 function slowConsole(all: readonly ProbeTimes[], facts: Facts): ProblemOf<LateAnswerKind>[] {
   const { host } = facts;
-  const late = all.flatMap((one) => (median(one.last)! >= lateMs ? (one.late ?? []) : []));
+  const late = all.flatMap((one) => (median(one.last)! >= slowMs ? (one.late ?? []) : []));
   // With a single member, blame the console only if it is busy, and the delay is one that load explains.
   if (late.length === 0 || late.length < all.length) return [];
   if (all.length < 2 && (!isHostBusy(facts) || all[0]!.often >= 2 * busyLateMs)) return [];
@@ -126,7 +125,7 @@ function slowConsole(all: readonly ProbeTimes[], facts: Facts): ProblemOf<LateAn
     cores: String(host.cores),
     loop: formatNumber(host.loopMs, 'en'),
   };
-  const since = Math.max(...late.map((one) => one.since));
+  const since = Math.max(...late.map((one) => one.from));
   const tone = isHostBusy(facts) ? 'note' : 'warn';
   const figures = { since, value, against: null, evidence: evidenceOf(all.map(timesSeen)) };
   return [{ kind: 'slowConsole', tone, member: null, ...figures, isCertain: true, words }];
@@ -150,15 +149,17 @@ function hangingMember(
   others: readonly ProbeTimes[],
   facts: Facts,
 ): ProblemOf<LateAnswerKind>[] {
-  const { name: member, times, often, readings } = one;
-  const leastMs = isHostBusy(facts) ? busyLateMs : lateMs;
+  const { name: member, minute, often, readings } = one;
+  const leastMs = isHostBusy(facts) ? busyLateMs : slowMs;
   if (one.late === null || lateAlone(one, others, leastMs) < probesMin) return [];
   // Shorter delays keep the problem open, but do not date its start.
-  const start = recurringCondition(times, (ms) => ms >= leastMs, readings.at(-1)!.at) ?? one.late;
+  const first = readings.findIndex((reading) => reading.at > one.late!.from && wordsMs(reading) >= leastMs);
+  const since = readings[first - 1]?.at ?? one.late.from;
+  const late = minute.map(({ value }) => value).filter((ms) => ms >= leastMs);
+  const value = Math.max(...late.slice(-probesMin));
   const against = median(others.map((other) => other.often));
   if (against !== null && often < against * lateFactor) return [];
-  const { since, value } = start;
-  const tone = value >= veryLateMs ? 'danger' : 'warn';
+  const tone = value >= verySlowMs ? 'danger' : 'warn';
   const problem = { kind: 'hangs', tone, member, since, value, against, isCertain: false } as const;
   const hypotheses = [{ cause: 'paused' }, { cause: 'cpuStarved' }, { cause: 'packetLoss' }] as const;
   const evidence = [one, ...others].map(timesSeen);
@@ -171,7 +172,7 @@ function slowNetwork(one: ProbeTimes, others: readonly ProbeTimes[]): ProblemOf<
   // Observers are far away by design.
   const tone = readings.at(-1)!.role === 'observer' ? 'note' : 'warn';
   const figures = {
-    since: late!.since,
+    since: late!.from,
     value: median(last)!,
     against,
     evidence: evidenceOf([one, ...others].map(timesSeen)),
@@ -180,12 +181,14 @@ function slowNetwork(one: ProbeTimes, others: readonly ProbeTimes[]): ProblemOf<
 }
 
 export const lateAnswers: ProblemDetector<LateAnswerKind> = (facts) => {
+  const { episodes } = facts.harm;
+  if (!episodes.some(({ kind, isOpen }) => kind === 'late' && isOpen === true)) return [];
   // A member that does not answer at all is a different problem.
   const answers = ({ readings }: MemberTrail) =>
     readings.at(-1)?.up === true && !isUnconnectable(readings.at(-1)!);
-  const all = facts.trails.filter(answers).map(probeTimesOf);
+  const all = facts.trails.filter(answers).map((trail) => probeTimesOf(trail, episodes));
   const othersOf = (one: ProbeTimes) => all.filter((other) => other !== one);
-  const leastMs = isHostBusy(facts) ? steady.busyLeastMs : lateMs;
+  const leastMs = isHostBusy(facts) ? steady.busyLeastMs : slowMs;
   const far = all.filter((one) => one.late !== null && hasSlowNetwork(one, othersOf(one), leastMs));
   const near = all.filter((one) => !far.includes(one));
   const hanging = near.flatMap((one) => hangingMember(one, othersOf(one), facts));

@@ -25,8 +25,12 @@ interface Known {
 
 const isStorm = ({ kind }: Problem): boolean => ruleOf(kind)?.origin === 'storm';
 
-/** Only watch storms are retried without a suspect: a subtree or a queue may have stopped growing. */
+/**
+ * Watch storms are retried without a suspect, and so is the load, whose summary may still be to come. A subtree or a
+ * queue may have stopped growing.
+ */
 function isWriterUnproven(problem: Problem, origin: ProblemOrigin | null): boolean {
+  if (ruleOf(problem.kind)?.origin === 'load') return !origin?.client;
   if (origin === null) return false;
   return origin.client === null ? isStorm(problem) : !origin.client.isCertain;
 }

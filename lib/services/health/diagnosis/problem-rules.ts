@@ -19,13 +19,15 @@ import { identities } from './identities';
 import { largeSessions } from './large-sessions';
 import { limitProblems, type LimitKind } from './limits';
 import { lostData } from './lost-data';
+import { missingClients } from './missing-clients';
 import { outages } from './outages';
 import { overloadProblems } from './overload';
 import type { RestartEffect } from './planned-restart';
+import { recurringStalls } from './recurring-stalls';
 import { crashLoops } from './restarts';
 import { slowness } from './slow-requests';
 import { repeatedElections } from './stability';
-import { stalledRequests } from './stalled-requests';
+import { recentOutage, stalledRequests } from './stalled-requests';
 import { stoppedRestart } from './stopped-restart';
 import { stuckLocks } from './stuck-locks';
 import { stuckQueues } from './stuck-queues';
@@ -91,6 +93,7 @@ const rules = {
       'stuckQueue',
     ],
   },
+  recurringStalls: { detect: recurringStalls, reveals: 'members', origin: 'load', isTimed: true },
   dataLost: { detect: lostData, reveals: 'members' },
   dataDiffers: { detect: disagreements, reveals: 'members' },
   duplicateId: { detect: identities, reveals: 'members' },
@@ -129,6 +132,7 @@ const rules = {
   },
   outOfReach: { detect: outages, reveals: 'members', explains: ['hangs'], inRestart: 'absence' },
   clientsAhead: { detect: admissionProblems, reveals: 'members' },
+  clientsGone: { detect: missingClients, reveals: 'members', explainsAll: ['recentOutage'] },
   noSessions: { detect: admissionProblems, reveals: 'members', inRestart: 'absence', isTimed: true },
   unlistedDown: { detect: unlistedVotersDown, reveals: 'members' },
   twoQuorums: { detect: unsafeLists, reveals: 'members', inRestart: 'newSettings' },
@@ -146,11 +150,17 @@ const rules = {
   heavyReads: { detect: clientProblems, reveals: 'members', redact: withoutReadZnode },
   passingSessions: { detect: clientProblems, reveals: 'members', redact: withoutClient },
   repeatedElections: { detect: repeatedElections, reveals: 'members' },
-  slowDisk: { detect: slowness, reveals: 'members', inRestart: 'delay' },
+  slowDisk: { detect: slowness, reveals: 'members', inRestart: 'delay', origin: 'load' },
   slowNetwork: { detect: slowness, reveals: 'members', inRestart: 'delay', isTimed: true },
-  hangs: { detect: slowness, reveals: 'members', inRestart: 'delay', isTimed: true },
-  slowWrites: { detect: slowness, reveals: 'members', inRestart: 'writeDelay' },
-  slowReads: { detect: slowness, reveals: 'members', inRestart: 'delay' },
+  hangs: { detect: slowness, reveals: 'members', inRestart: 'delay', origin: 'load', isTimed: true },
+  slowWrites: { detect: slowness, reveals: 'members', inRestart: 'writeDelay', origin: 'load' },
+  slowReads: {
+    detect: slowness,
+    reveals: 'members',
+    explains: ['slowWrites'],
+    inRestart: 'delay',
+    origin: 'load',
+  },
   memberBehind: { detect: disagreements, reveals: 'members', inRestart: 'delay' },
   filesNearLimit: { detect: overloadProblems, reveals: 'members' },
   watchStorm: { detect: overloadProblems, reveals: 'members', origin: 'storm' },
@@ -158,8 +168,11 @@ const rules = {
     detect: admissionProblems,
     reveals: 'members',
     explains: ['noSessions'],
+    explainsAll: ['hostAtLimit'],
     origin: 'connections',
   },
+  hostAtLimit: { detect: missingClients, reveals: 'members' },
+  recentOutage: { detect: recentOutage, reveals: 'members' },
   breakingConnections: { detect: clientProblems, reveals: 'members', inRestart: 'reconnects' },
   expiringSessions: { detect: expiringSessions, reveals: 'members' },
   failedHandshakes: { detect: clientProblems, reveals: 'members' },

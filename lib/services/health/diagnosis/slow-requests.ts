@@ -1,73 +1,60 @@
-import { spans } from '@/lib/api/measures';
 import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { median } from '@/lib/base/median';
-import { averagesOf, growthOf, sustainedCondition } from '@/lib/services/core/probes/intervals';
+import { lengthOf, openEpisode } from '@/lib/services/core/harm/episodes';
+import {
+  meanBetween,
+  slowKinds,
+  slowMs,
+  type Timed,
+  verySlowMs,
+  wordsMs,
+} from '@/lib/services/core/harm/slow-signs';
+import { averagesOf } from '@/lib/services/core/probes/intervals';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed, sourceOf, type Observation } from '@/lib/services/core/probes/observations';
 import { withReasoning } from './candidates';
 import { evidenceOf } from './evidence';
 import type { Facts, ProblemDetector } from './facts';
-import { isHostBusy, lateAnswers, type LateAnswerKind } from './late-answers';
+import { isHostBusy, lateAnswers, type LateAnswerKind, unevenAnswers } from './late-answers';
 import { slowSyncs, slowWriteProbes, type ProbeSeries } from './slow-probes';
 
-/**
- * Finds slow disks, writes and reads from the members' own counters, and slow writes also from the latency probe. A few
- * slow requests prove nothing. Pure.
- */
+/** Reports the slow disks, writes and reads of the record of harm, and slow writes also from the latency probe. Pure. */
 
 type Kind = 'slowDisk' | 'slowWrites' | 'slowReads';
 
-/** Clients notice writes and reads that take longer. */
-const slowMs = 100;
-const verySlowMs = 1_000;
 /** A member is the cause if it is this many times slower than the others. */
 const slowFactor = 3;
-/** One stall can span two intervals, but not two long ones. */
-const intervalsMin = 3;
-const longIntervalMs = 30_000;
-/** Requests are counted over this time. Fewer are enough if each interval is very slow. */
-const countedMs = 2 * minuteMs;
-const requestsMin = { slow: 15, verySlow: 5 };
+/** The evidence has the mean of this time. */
+const meanOverMs = 2 * minuteMs;
+/** The number of four-letter words whose times are compared. */
+const wordsCompared = 6;
 /** The members may share the console's busy host, where the pings of idle sessions are slow as well. */
 const busyPerSecondMin = 0.5;
 
 /** On a busy host, each process that a probe passes through may have to wait for a CPU. */
 const busyProbeMs = { write: 250, sync: 150 };
 
-type Span = 'fsync' | 'update' | 'read';
-
 interface Slowness {
   readonly member: string;
   readonly since: number;
   readonly value: number;
-  readonly seen: Observation;
+  readonly seen: Observation | null;
 }
 
-function slownessOf({ name: member, readings }: MemberTrail, what: Span, facts: Facts): Slowness | null {
-  const { sum, count } = spans[what];
-  const last = readings.at(-1);
-  const averages = averagesOf(readings, sum, count);
-  const found = sustainedCondition(averages, (value) => value >= slowMs, last?.at ?? 0);
-  if (last === undefined || found === null) return null;
-  const run = averages.filter(
-    ({ from, to }, index) =>
-      from >= found.since && (last.at - to <= countedMs || index >= averages.length - intervalsMin),
+function slownessOf({ name: member, readings }: MemberTrail, what: Timed, facts: Facts): Slowness | null {
+  const slow = openEpisode(facts.harm.episodes, slowKinds[what], member);
+  if (slow === undefined) return null;
+  const isRare = (slow.count! * 1_000) / lengthOf(slow) < busyPerSecondMin;
+  if (isRare && slow.sign !== 'severe' && isHostBusy(facts)) return null;
+  const last = readings.findLast(
+    ({ readCount, updateCount, fsyncCount }) => (readCount ?? updateCount ?? fsyncCount) !== null,
   );
-  const longOnes = run.filter(({ from, to }) => to - from >= longIntervalMs);
-  if (run.length < intervalsMin && longOnes.length < 2) return null;
-  const counts = new Map(growthOf(readings, count).map(({ to, value }) => [to, value]));
-  const requests = run.reduce((total, { to }) => total + counts.get(to)!, 0);
-  // A burst of requests, as when a client starts, is one occasion.
-  const spread = requests - Math.max(...run.map(({ to }) => counts.get(to)!));
-  const perSecond = (spread * 1_000) / (run.at(-1)!.to - run[0]!.from);
-  const isMany = spread >= requestsMin.slow && (!isHostBusy(facts) || perSecond >= busyPerSecondMin);
-  const isSevere =
-    spread >= requestsMin.verySlow && run.slice(-intervalsMin).every(({ value }) => value >= verySlowMs);
-  if (!isMany && !isSevere) return null;
-  const ms = Math.round(run.reduce((total, { to, value }) => total + value * counts.get(to)!, 0) / requests);
-  const seen = observed('meanTime', member, sourceOf(last), last.at, { what, count: requests, ms });
-  return { member, ...found, seen };
+  const first = readings.find(({ at }) => at >= Math.max(slow.from, slow.to - meanOverMs));
+  const mean = first && last ? meanBetween(first, last, what) : null;
+  const values = mean && { what, count: mean.requests, ms: Math.round(mean.ms) };
+  const seen = values && observed('meanTime', member, sourceOf(last!), last!.at, values);
+  return { member, since: slow.from, value: slow.value!, seen };
 }
 
 function problemOf(kind: Kind, { seen, ...found }: Slowness, against: number | null): ProblemOf<Kind> {
@@ -88,7 +75,7 @@ const slowDisks: ProblemDetector<Kind> = (facts) =>
     return others !== null && found.value < others * slowFactor ? [] : [problemOf('slowDisk', found, others)];
   });
 
-function slowestMember(kind: Kind, what: Span, facts: Facts): ProblemOf<Kind>[] {
+function slowestMember(kind: Kind, what: Timed, facts: Facts): ProblemOf<Kind>[] {
   const [top] = facts.trails
     .flatMap((trail) => slownessOf(trail, what, facts) ?? [])
     .sort((left, right) => right.value - left.value);
@@ -103,7 +90,7 @@ function hasQuickWrites({ readings }: MemberTrail): boolean {
 
 /** How much the times of the last four-letter words vary. A distance adds the same time to each. */
 function jitterMs({ readings }: MemberTrail): number {
-  const times = readings.slice(-2 * intervalsMin).map(({ probeMs, lateMs = 0 }) => probeMs - lateMs);
+  const times = readings.slice(-wordsCompared).map(wordsMs);
   return (median(times) ?? 0) - Math.min(...times);
 }
 
@@ -118,6 +105,16 @@ function countedWrites(facts: Facts): ProblemOf<Kind>[] {
     : slowestMember('slowWrites', 'update', facts).map((one) => ofEnsemble(one, count > 1));
 }
 
+/** A sync waits by chance, so one member's slow syncs are its own only if the others' writes are quick, or its reads slow. */
+function onlySlowMember(judged: readonly ProbeSeries[], limitMs: number, { trails }: Facts): string | null {
+  const waiting = judged.filter(({ measurements }) =>
+    measurements.slice(-wordsCompared).some(({ ms }) => ms >= limitMs),
+  );
+  if (waiting.length !== 1) return null;
+  const { member, reads = [] } = waiting[0]!;
+  return trails.some(hasQuickWrites) || slowWriteProbes(reads, limitMs) !== null ? member : null;
+}
+
 function probedWrites(facts: Facts): ProblemOf<Kind>[] {
   const trailOf = ({ member }: ProbeSeries) => facts.trails.find(({ name }) => name === member)!;
   // Observers are far away by design.
@@ -130,16 +127,17 @@ function probedWrites(facts: Facts): ProblemOf<Kind>[] {
     ? Math.max(busyProbeMs[kind], ...judged.map(trailOf).map(jitterMs))
     : slowMs;
   const all = judged.flatMap(({ measurements }) => measurements);
+  const alone = kind === 'sync' ? onlySlowMember(judged, limitMs, facts) : null;
   const found =
     kind === 'sync'
-      ? [{ member: judged[0]!.member, slow: slowSyncs(all, limitMs) }]
+      ? [{ member: alone ?? judged[0]!.member, slow: slowSyncs(all, limitMs) }]
       : judged.map(({ member, measurements }) => ({ member, slow: slowWriteProbes(measurements, limitMs) }));
   const slow = found.flatMap(({ member, slow: one }) => (one === null ? [] : { member, ...one }));
   // A probe that arrives behind a client's write waits for both, so the quickest member is nearest to the truth.
   const [least] = slow.sort((left, right) => left.value - right.value);
   if (least === undefined) return [];
   const { member, value, count } = least;
-  const isShared = (kind === 'sync' ? facts.trails : slow).length > 1;
+  const isShared = alone === null && (kind === 'sync' ? facts.trails : slow).length > 1;
   const at = Math.max(...all.map(({ to }) => to));
   const seen = observed('probeLatency', null, 'console', at, { what: kind, count, ms: Math.round(value) });
   const since = Math.min(...slow.map((one) => one.since));
@@ -147,17 +145,23 @@ function probedWrites(facts: Facts): ProblemOf<Kind>[] {
   return [ofEnsemble({ ...problem, words: { timed: kind } }, isShared)];
 }
 
-/** If most disks are slow, none stands out, and yet every write waits for one of them. */
-function withSlowStorage(problem: ProblemOf<Kind>, facts: Facts, isPrompt: boolean): ProblemOf<Kind> {
+/** If most disks are slow, none stands out, and yet every write waits for one of them. A lack of CPU also delays `srvr`. */
+function withSharedCause(problem: ProblemOf<Kind>, facts: Facts, isPrompt: boolean): ProblemOf<Kind> {
   const disks = facts.trails.flatMap((trail) => slownessOf(trail, 'fsync', facts) ?? []);
-  if (disks.length * 2 <= facts.trails.length) return problem;
+  const isStorage = disks.length * 2 > facts.trails.length;
+  const uneven = facts.trails.flatMap((trail) =>
+    (problem.member ?? trail.name) === trail.name ? (unevenAnswers(trail) ?? []) : [],
+  );
+  if (!isStorage && uneven.length === 0) return problem;
   // Waiting for a CPU lengthens log writes too, but not by seconds in a process that answers promptly.
-  const isProven = isPrompt && disks.every(({ value }) => value >= verySlowMs);
+  const isProven = isStorage && isPrompt && disks.every(({ value }) => value >= verySlowMs);
   const hypotheses = [
-    { cause: 'slowStorage', supporting: disks.map(({ seen }) => seen), isProven },
-    { cause: 'cpuStarved' },
+    { cause: 'cpuStarved', supporting: uneven },
+    { cause: 'slowStorage', supporting: isStorage ? disks.map(({ seen }) => seen) : [], isProven },
   ] as const;
-  return { ...withReasoning(problem, [], hypotheses, facts.logs), evidence: problem.evidence };
+  const reasoned = withReasoning(problem, [], hypotheses, facts.logs);
+  const why = reasoned.candidates![0]!.cause === 'cpuStarved' ? 'cpu' : 'other';
+  return { ...reasoned, words: { ...problem.words, why }, evidence: problem.evidence };
 }
 
 /** Slow writes and reads are reported only if no single member explains them. */
@@ -175,9 +179,11 @@ export const slowness: ProblemDetector<Kind | LateAnswerKind> = (facts) => {
   if (disks.length > 0 || isOneMember) return [...late, ...disks];
   const counted = countedWrites(facts);
   const writes = counted.length > 0 ? counted : probedWrites(facts);
+  const isEverywhere = counted.some(({ member }) => member === null);
   return [
-    ...late,
-    ...writes.map((one) => withSlowStorage(one, facts, late.length === 0)),
-    ...slowestMember('slowReads', 'read', facts),
+    // The members' own counters show that it is not the console.
+    ...late.filter(({ kind }) => kind !== 'slowConsole' || counted.length === 0),
+    ...writes.map((one) => withSharedCause(one, facts, late.length === 0)),
+    ...(isEverywhere ? [] : slowestMember('slowReads', 'read', facts)),
   ];
 };

@@ -1,8 +1,12 @@
 import type { CriterionReason } from '@/lib/api/health-criteria';
 import type { ProblemOf } from '@/lib/api/problems';
+import { minuteMs } from '@/lib/base/duration';
+import { isOutage } from '@/lib/services/core/harm/episodes';
+import { seesAllWrites, serviceStateOf } from '@/lib/services/core/harm/service-state';
+import type { Stall } from '@/lib/services/core/harm/stall-signs';
+import { downMsIn } from '@/lib/services/core/harm/uptime';
 import { observed, servingRole, sourceOf, type Observation } from '@/lib/services/core/probes/observations';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
-import type { Stall } from '@/lib/services/core/probes/stalls';
 import { withReasoning, type Hypothesis } from './candidates';
 import type { Facts, ProblemDetector } from './facts';
 import { outageProblem } from './outages';
@@ -68,12 +72,23 @@ export const stalledRequests: ProblemDetector<Kind> = (facts) => {
     const stall = progress?.stalls.get(member.name);
     return stall?.isConfirmed === true ? [{ ...stall, member }] : [];
   });
-  // A single follower, or an unknown member behind a load balancer, does not show what the others do.
-  const witnesses = members.filter((one) => servingRole(one) !== null && one.row.reading!.zxid !== null);
-  const isSeen = witnesses.length > 1 || witnesses.some((one) => servingRole(one) !== 'follower');
-  if (progress?.isStalled !== true || !isSeen) return stalls.map((stall) => ofMember(stall, facts));
+  if (progress?.isStalled !== true || !seesAllWrites(facts.availability))
+    return stalls.map((stall) => ofMember(stall, facts));
   const disks = stalls.filter(({ of }) => of === 'disk');
   return [ofCluster(stalls, facts), ...disks.map((stall) => ofMember(stall, facts))];
+};
+
+/** A tenth of five minutes, less the error of a sample. */
+const recent = { withinMs: 5 * minuteMs, downMinMs: 20_000 };
+
+/** A cluster that has just failed its clients is not healthy, even if it works right now. */
+export const recentOutage: ProblemDetector<'recentOutage'> = ({ harm, now, availability }) => {
+  const from = now - recent.withinMs;
+  const outages = harm.episodes.filter((one) => isOutage(one) && one.to > from);
+  const value = Math.round(downMsIn(outages, harm.observed, { from, to: now }));
+  if (value < recent.downMinMs || serviceStateOf(availability) !== 'up') return [];
+  const since = Math.round(Math.min(...outages.map((one) => one.from)));
+  return [{ kind: 'recentOutage', tone: 'note', member: null, since, value, against: null, isCertain: true }];
 };
 
 /** Evidence is current for this long, or until the next reading if that is later. */

@@ -149,3 +149,16 @@ export async function readLoad(
     writes: await recordedWrites(cluster, range),
   };
 }
+
+/** Returns the busiest client and top-level znode of a time range. */
+export async function topLoadOf(
+  cluster: ClusterSettings,
+  range: TimeRange,
+): Promise<{ client: ClientLoad['top'][number] | undefined; path: PathLoad['top'][number] | undefined }> {
+  wantLoadUntil(cluster.id, range.to);
+  flushWrites(metricsDatabase());
+  return {
+    client: clientLoad(cluster, await summaryOf(cluster.id, 'clients', range)).top[0],
+    path: pathLoad(cluster, await summaryOf(cluster.id, 'paths', range)).top[0],
+  };
+}

@@ -20,6 +20,7 @@ import { currentGrants } from '@/lib/services/core/access/grants';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { healthOf } from '../diagnosis/diagnosis';
 import { jobsUnderWay } from '@/lib/services/bulk/jobs/read-jobs';
+import { availabilityFigureOf } from '@/lib/services/core/harm/harm-watch';
 import { clusterLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
@@ -103,6 +104,7 @@ function clusterHealth(
     dataBytes: highest('dataBytes'),
     latencyMs: highest('latencyAvg'),
     latency: clusterLatencyOf(settings),
+    availability: availabilityFigureOf(settings),
   };
 }
 

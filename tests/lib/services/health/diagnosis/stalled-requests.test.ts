@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
+import { withProgress } from '@/lib/services/core/harm/progress';
 import type { Measurement } from '@/lib/services/core/latency/measurements';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { withProgress } from '@/lib/services/core/probes/progress';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
-import { needsCloserLook, noProbe } from '@/lib/services/core/probes/stalls';
 import { judgeCriteria } from '@/lib/services/health/diagnosis/criteria';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import { factsWith } from '../../../../support/facts';
+import { factsWith, recordOf } from '../../../../support/facts';
 import { forSeeds, probeTimes, problemsEver, trailsAt } from './readings-model';
 
 const zxid = (counter: number) => `0x${(0x1_0000_0000 + Math.floor(counter)).toString(16)}`;
@@ -16,7 +15,7 @@ function judge(trails: readonly MemberTrail[], syncs: Readonly<Record<string, Me
   const now = trails[0]!.readings.at(-1)!.at;
   const resultsOf = (member: string) => (kind: string) => (kind === 'sync' ? (syncs[member] ?? []) : []);
   const byRoles = factsWith({ now, trails }).availability;
-  const facts = factsWith({ now, trails, availability: withProgress(byRoles, resultsOf) });
+  const facts = factsWith({ now, trails, availability: withProgress(byRoles, recordOf(trails, resultsOf)) });
   const problems = diagnose(facts);
   return {
     problems: problems.map(({ kind, member }) => `${kind} ${member ?? ''}`.trim()),
@@ -57,7 +56,7 @@ test('without an open page, a stall is reported within 30 s, whenever it begins'
     const times = [phase];
     const trails = () => trailsAt(times, backlog);
     while (!judge(trails()).problems.includes('writesStalled') && times.length < 30)
-      times.push(times.at(-1)! + (needsCloserLook(trails()[0]!.readings, noProbe) ? 1_000 : 10_000));
+      times.push(times.at(-1)! + (recordOf(trails()).needsReadings(false) ? 1_000 : 10_000));
     expect(times.at(-1)! - stallAt, `phase ${phase}`).toBeLessThanOrEqual(30_000);
   }
 });

@@ -15,6 +15,10 @@ export interface Event {
   readonly isVisible?: (world: ServiceWorld) => boolean;
   /** The console and all members stand still for this long. */
   readonly pauseSeconds?: number;
+  /** It comes back for `recursSeconds`, and must be one problem throughout. */
+  readonly recurs?: true;
+  /** It must change the verdict, but no problem needs to remain. */
+  readonly isQuiet?: true;
 }
 
 const followersOf = ({ members, leader }: ServiceWorld): Member[] => members.filter((one) => one !== leader);
@@ -30,7 +34,13 @@ const hasCounters = ({ setup }: ServiceWorld): boolean =>
 const hanging = (world: ServiceWorld, members: readonly Member[], part: 'disk' | 'pipeline'): Steps =>
   members.map((member) => [0, () => world.hang(member, part)]);
 
-function restart(world: ServiceWorld, member: Member, second: number, change?: () => void): Steps {
+function restart(
+  world: ServiceWorld,
+  member: Member,
+  second: number,
+  change?: () => void,
+  awaySeconds = 6,
+): Steps {
   const start = () => {
     Object.assign(member, { process: 'running', since: world.now, elections: 0 });
     world.resetCounters(member);
@@ -38,8 +48,32 @@ function restart(world: ServiceWorld, member: Member, second: number, change?: (
   };
   return [
     [second, () => faults.stopped(world, member)],
-    [second + 6, start],
+    [second + awaySeconds, start],
   ];
+}
+
+export const recursSeconds = 300;
+
+/** Stalls of 5 to 8 s, once or twice a minute. They are shorter than syncLimit, so no member leaves. */
+function recurring(random: Random, begin: () => void, end: () => void): Steps {
+  const [length, period] = [random.int(5, 8), random.pick([30, 60, random.int(31, 59)])];
+  return Array.from({ length: recursSeconds / period + 1 }).flatMap((_, turn): Steps => [
+    [turn * period, begin],
+    [turn * period + length, end],
+  ]);
+}
+
+const pausing = (random: Random, member: Member): Steps =>
+  recurring(
+    random,
+    () => (member.process = 'paused'),
+    () => (member.process = 'running'),
+  );
+
+/** Many clients are connected from the start, and are turned away after the console has seen them. */
+function lockout(world: ServiceWorld, random: Random, refusal: ServiceWorld['refusal']): Steps {
+  world.clients = random.int(5, 40);
+  return [[50, () => (world.refusal = refusal)]];
 }
 
 export const serviceFaults = {
@@ -81,6 +115,28 @@ export const serviceFaults = {
     steps: (world) => [[0, () => (world.refusal = 'connectionLimit')]],
     isVisible: hasCounters,
   },
+  disksStall: {
+    steps: (world, random) => {
+      const set = (part: 'disk' | null) => () => world.members.forEach((one) => world.hang(one, part));
+      return recurring(random, set('disk'), set(null));
+    },
+    recurs: true,
+  },
+  leaderPauses: { steps: (world, random) => pausing(random, world.leader!), recurs: true },
+  followerPauses: {
+    steps: ofEnsemble((world, random) => pausing(random, random.pick(followersOf(world)))),
+    recurs: true,
+  },
+  loginRequired: { steps: (world, random) => lockout(world, random, 'loginRequired') },
+  firewall: { steps: (world, random) => lockout(world, random, 'firewall'), isQuiet: true },
+  /** It is over after less than a minute. */
+  quorumLost: {
+    steps: ofEnsemble((world, random) => {
+      const seconds = random.int(32, 55);
+      return followersOf(world).flatMap((member) => restart(world, member, 0, undefined, seconds));
+    }),
+    isQuiet: true,
+  },
   /** The followers already have the server lines of two members that do not run yet. */
   halfResized: {
     steps: (world) =>
@@ -120,6 +176,18 @@ export const harmlessEvents = {
   },
   heavyReads: {
     steps: (world) => [[0, () => (world.load = { writeEverySeconds: 60, readsPerSecond: 20_000 })]],
+  },
+  laptopCloses: {
+    steps: (world) => (world.members.length > 1 ? null : [[50, () => (world.clients = 0)]]),
+  },
+  batchJobs: {
+    steps: (world, random) => {
+      const [usual, busy] = [world.clients, random.int(10, 50)];
+      return [35, 85].flatMap((second): Steps => [
+        [second, () => (world.clients = busy)],
+        [second + 35, () => (world.clients = usual)],
+      ]);
+    },
   },
   allPaused: { steps: () => [], pauseSeconds: 45 },
 } satisfies Record<string, Event>;

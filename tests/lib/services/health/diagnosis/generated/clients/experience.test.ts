@@ -5,6 +5,6 @@ import { eventNames, failuresOf } from './experience';
 const seeds = Number(process.env.INCIDENT_SEEDS ?? eventNames.length);
 const first = Number(process.env.INCIDENT_FIRST ?? 1);
 
-test('a cluster whose clients cannot work for 30 s is not healthy, and harmless events send no alert', async () => {
+test('a cluster whose clients could not work for 30 s of five minutes is not healthy, and harmless events send no alert', async () => {
   expect(await failuresOf(first, seeds)).toEqual([]);
 }, 600_000);

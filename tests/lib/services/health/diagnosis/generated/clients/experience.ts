@@ -5,7 +5,7 @@ import { verdictOf } from '@/lib/api/verdict';
 import { Random } from '../../../../../../sim/random';
 import { plainSetup } from '../faults';
 import { memberOf } from '../world';
-import { type Event, harmlessEvents, serviceFaults } from './events';
+import { type Event, harmlessEvents, recursSeconds, serviceFaults } from './events';
 import { ServiceObserver } from './service-observer';
 import { ServiceWorld } from './service-world';
 
@@ -14,7 +14,11 @@ import { ServiceWorld } from './service-world';
 const events: Readonly<Record<string, Event>> = { ...serviceFaults, ...harmlessEvents };
 export const eventNames = Object.keys(events);
 
-const lastSecond = 170;
+const lastSeconds = { lasting: 170, recurring: recursSeconds + 280 };
+/** Recurring stalls are a problem after this time. */
+const raisedSeconds = 180;
+/** If clients could not work for a tenth of this time, the cluster is not healthy. */
+const windowSeconds = 300;
 /** Neither "Healthy" may outlast an outage of this length, nor a problem a harmless event: it would send an alert. */
 const limitSeconds = 30;
 const sampleSeconds = 10;
@@ -22,6 +26,13 @@ const blamesClients: ReadonlySet<string> = new Set([
   'breakingConnections',
   'expiringSessions',
   'passingSessions',
+]);
+
+const needsPast: ReadonlySet<string> = new Set([
+  'repeatedElections',
+  'loginRequired',
+  'firewall',
+  'quorumLost',
 ]);
 
 function installationOf(random: Random): ServiceWorld {
@@ -58,9 +69,13 @@ function alerting(firstSeen: Map<string, number>, problems: readonly Problem[], 
 /** Returns the first thing that the console got wrong, with the story, or null. */
 async function judgeByClients(seed: number): Promise<string | null> {
   const { random, name, world, steps } = stage(seed);
-  const { isVisible = () => true, pauseSeconds = 0 } = events[name]!;
-  const [isFault, hasProbe, beginsAt] = [name in serviceFaults, random.chance(0.5), random.int(21, 40)];
-  const startsAt = name !== 'repeatedElections' && random.chance(0.2) ? 50 : 0;
+  const { isVisible = () => true, pauseSeconds = 0, recurs, isQuiet } = events[name]!;
+  const [isFault, hasProbe, beginsAt] = [
+    name in serviceFaults,
+    random.chance(0.5) || recurs === true,
+    random.int(21, 40),
+  ];
+  const startsAt = !needsPast.has(name) && random.chance(0.2) ? 50 : 0;
   const isWhole = world.members.every(({ isListed }) => isListed);
   const listed = world.members
     .map((one) => (one.isListed ? (one === world.leader ? 'L' : 'f') : '-'))
@@ -81,7 +96,9 @@ async function judgeByClients(seed: number): Promise<string | null> {
   let observer: ServiceObserver | undefined;
   let said = { tone: 'neutral', text: '', problems: [] as Problem[] };
   const wrong = (what: string) => `${what} at ${world.now} s: ${said.text} ${story}`;
-  for (; world.now <= lastSecond; world.step()) {
+  const [downSeconds, alerted] = [[] as number[], new Set<string>()];
+  let syncSecond = 5;
+  for (; world.now <= lastSeconds[recurs ? 'recurring' : 'lasting']; world.step()) {
     for (const [second, run] of steps) if (beginsAt + second === world.now) run();
     if (world.now === beginsAt) world.wroteAt = world.now += pauseSeconds;
     const { now } = world;
@@ -98,20 +115,42 @@ async function judgeByClients(seed: number): Promise<string | null> {
       const statements = observer.statements(false);
       const criteria = observer.criteria(statements.problems);
       const problems = statements.problems.filter(({ tone }) => tone !== 'note');
-      const { title, tone } = verdictOf({ ...statements, problems, criteria });
+      const notes = statements.problems.filter(({ tone }) => tone === 'note');
+      const { title, tone } = verdictOf({ ...statements, problems, notes, criteria });
       const open = criteriaIn('unchecked', criteria).map((one) => criteria[one].because);
       said = { tone, problems, text: [title, ...problems.map(({ kind }) => kind), ...open].join() };
-      if (!isFault && alerting(firstSeen, problems, now).length > 0) return wrong('a false alert');
+      for (const key of alerting(firstSeen, problems, now)) alerted.add(key);
+      if (!isFault && alerted.size > 0) return wrong('a false alert');
       if (problems.some(({ kind }) => blamesClients.has(kind))) return wrong('a client is blamed');
     }
-    observer.timeSyncs(isSample);
+    if (isSample) syncSecond = random.int(3, 8);
+    observer.timeSyncs(isSample || now % sampleSeconds === syncSecond);
+    if (!world.servesClients) downSeconds.push(now);
+    const hasSuffered =
+      downSeconds.filter((second) => now - second < windowSeconds).length >= windowSeconds / 10;
+    if (hasSuffered && said.tone === 'good' && isWhole && isVisible(world))
+      return wrong('healthy although clients have suffered');
+    const isRaised = now >= beginsAt + raisedSeconds && now <= beginsAt + recursSeconds;
+    if (recurs && isWhole && isRaised && !said.text.startsWith('intermittent,recurringStalls'))
+      return wrong('recurring stalls are not the first line');
     const isOutage = isFault && now - Math.max(world.wroteAt, startsAt) >= limitSeconds;
     if (isOutage && said.tone === 'good' && isVisible(world))
       return wrong('healthy while clients cannot work');
   }
   // The members that the connection string omits cannot be verified.
   if (!isWhole) return said.tone === 'good' ? wrong('healthy with one member listed') : null;
-  if (isFault) return isVisible(world) && said.problems.length === 0 ? wrong('no problem') : null;
+  const { downMs } = observer!.record.figure(0);
+  const errorSeconds = Math.abs(downMs / 1_000 - downSeconds.length);
+  if (name === 'quorumLost' && errorSeconds > Math.max(sampleSeconds, downSeconds.length / 5))
+    return wrong(`${downMs} ms of downtime instead of ${downSeconds.length} s`);
+  if (
+    downMs / 1_000 > downSeconds.length * 1.2 + sampleSeconds &&
+    world.members.every((one) => world.serverOf(one).hang === null)
+  )
+    return wrong(`${downMs} ms of downtime, but clients worked for all but ${downSeconds.length} s`);
+  if (recurs && [...alerted].join() !== 'recurringStalls ') return wrong(`alerts for ${[...alerted].join()}`);
+  if (recurs) return said.problems.length > 0 ? wrong('the problem does not end') : null;
+  if (isFault) return isVisible(world) && !isQuiet && said.problems.length === 0 ? wrong('no problem') : null;
   // Without writes, only the probe of a follower or a standalone server shows that a full queue is being served.
   const isProvable = name !== 'heavyReads' || hasProbe;
   return said.tone !== 'good' && isProvable ? wrong('not healthy') : null;

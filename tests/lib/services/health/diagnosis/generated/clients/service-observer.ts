@@ -1,10 +1,10 @@
 import type { Criteria } from '@/lib/api/health-criteria';
 import type { Problem } from '@/lib/api/problems';
 import { parseSrvr } from '@/lib/services/core/command-output/state';
+import { withProgress } from '@/lib/services/core/harm/progress';
+import { HarmRecord } from '@/lib/services/core/harm/record';
 import type { Measurement, ProbeResults } from '@/lib/services/core/latency/measurements';
 import { servesInEnsemble } from '@/lib/services/core/probes/observations';
-import { withProgress } from '@/lib/services/core/probes/progress';
-import { needsCloserLook } from '@/lib/services/core/probes/stalls';
 import { DataComparison } from '@/lib/services/ensemble/agreement/comparison';
 import { compareMembers, pauseAfter, type RoundPorts } from '@/lib/services/ensemble/agreement/round';
 import {
@@ -19,9 +19,10 @@ import { nameOf, Observer, timeOf } from '../observer';
 import type { Member } from '../world';
 import type { ServiceWorld } from './service-world';
 
-/** Adds the latency probe, the comparison of data and the record of elections. Only their schedules are simplified. */
+/** Adds the latency probe, the comparison of data, and the records of harm and elections. Only their schedules are simplified. */
 
 export class ServiceObserver extends Observer {
+  readonly record = new HarmRecord((name) => (kind) => this.resultsOf(name)(kind));
   private readonly syncs = new Map<Member, Measurement[]>();
   private readonly comparison = new DataComparison(this.watched.map(({ row }) => row.name));
   private readonly startedAt: number;
@@ -48,19 +49,21 @@ export class ServiceObserver extends Observer {
       this.elections = withChanges(elections, [timeOf(service)]);
   }
 
-  /** Call it every second. A sample sends one sync to each member whose last one has been answered. */
-  timeSyncs(isSample: boolean): void {
-    const { service } = this;
+  /** Call it every second. Sends a sync to each member whose last one has been answered, if it is due or the console looks closely. */
+  timeSyncs(isDue: boolean): void {
+    const { service, record } = this;
     const now = timeOf(service);
     for (const { member } of this.hasProbe ? this.watched : []) {
       const all = this.syncs.get(member) ?? [];
       this.syncs.set(member, all);
       const waiting = all.at(-1)?.atLeast === true ? all.pop() : undefined;
-      if (!service.joined.has(member) || (waiting === undefined && !isSample)) continue;
+      if (!service.joined.has(member) || (waiting === undefined && !isDue && !record.isSuspicious(now)))
+        continue;
       const [from, atLeast] = [waiting?.from ?? now, service.holdsSync(member)];
       if (atLeast && waiting === undefined) service.serverOf(member).waiting += 1;
-      all.push({ sample: from, from, to: now, ms: now - from, atLeast });
+      if (isDue || atLeast || now > from) all.push({ sample: from, from, to: now, ms: now - from, atLeast });
     }
+    record.addProbes();
   }
 
   private resultsOf(name: string): ProbeResults {
@@ -73,7 +76,8 @@ export class ServiceObserver extends Observer {
   }
 
   get needsCloserLook(): boolean {
-    return this.watched.some(({ row, readings }) => needsCloserLook(readings, this.resultsOf(row.name)));
+    const { record, hasProbe } = this;
+    return record.needsReadings(hasProbe) || (!hasProbe && record.isSuspicious(timeOf(this.service)));
   }
 
   private readonly ports: RoundPorts = {
@@ -92,6 +96,7 @@ export class ServiceObserver extends Observer {
     const { comparison } = this;
     const now = timeOf(this.service);
     const rows = this.watched.map(({ row }) => row);
+    for (const { name, reading } of rows) this.record.addReading(name, reading!);
     // Members count the two words of a probe as packets.
     for (const { counters } of this.watched.map(({ member }) => this.service.serverOf(member))) {
       counters.received += 2;
@@ -113,9 +118,13 @@ export class ServiceObserver extends Observer {
   }
 
   protected override complete(facts: Facts): Facts {
+    const { record } = this;
+    const availability = withProgress(facts.availability, record);
+    record.conclude(facts.now, availability, 30_000);
     return (this.facts = {
       ...facts,
-      availability: withProgress(facts.availability, (name) => this.resultsOf(name)),
+      availability,
+      harm: { episodes: record.episodes, observed: record.observed },
       agreement: this.comparison.view(),
       elections: this.elections.recent,
       ownSessions: { main: { state: 'connected', since: this.startedAt }, probes: [] },

@@ -40,7 +40,10 @@ const patienceSeconds = 20;
 
 export class ServiceWorld extends World {
   /** Why the members turn the clients away. The console's sessions are not affected. */
-  refusal: 'clientsAhead' | 'connectionLimit' | null = null;
+  refusal: 'clientsAhead' | 'connectionLimit' | 'loginRequired' | 'firewall' | null = null;
+  /** On each member. */
+  clients = 2;
+
   /** The second of the writer's last completed write. */
   wroteAt = 0;
   /** The writes that have been accepted and not committed. */
@@ -76,15 +79,24 @@ export class ServiceWorld extends World {
 
   /** The leader needs no acknowledgement of its own, but every write passes its pipeline. */
   get commits(): boolean {
-    if (this.leader === null || this.serverOf(this.leader).hang === 'pipeline') return false;
+    if (this.leader?.process !== 'running' || this.serverOf(this.leader).hang === 'pipeline') return false;
     const writing = [...this.actual().members].filter((one) => this.serverOf(one).hang !== 'disk');
     return this.isQuorum(this.idsOf(writing));
+  }
+
+  /** Whether a client could complete a write in this second. */
+  get servesClients(): boolean {
+    return this.refusal === null && this.commits;
   }
 
   /** Whether a sync that arrives now has to wait. */
   holdsSync(member: Member): boolean {
     const isOld = this.setup.product === '3.4' || this.setup.product === '3.5';
-    if (this.serverOf(member).hang === 'pipeline') return true;
+    if (
+      this.serverOf(member).hang === 'pipeline' ||
+      [member, this.leader].some((one) => one?.process === 'paused')
+    )
+      return true;
     if (this.leader !== null && this.serverOf(this.leader).hang === 'pipeline') return true;
     return this.pending > 0 && (member !== this.leader || isOld || this.members.length === 1);
   }
@@ -133,7 +145,15 @@ export class ServiceWorld extends World {
     if (this.refusal !== null) {
       const { counters } = this.serverOf(serving[this.now % serving.length] ?? this.members[0]!);
       if (this.refusal === 'connectionLimit') counters.rejected += 1;
-      else [counters.received, counters.connects] = [counters.received + 1, counters.connects + 1];
+      else if (this.refusal !== 'firewall')
+        [counters.received, counters.connects] = [counters.received + 1, counters.connects + 1];
+      // The session is created, and closed after its first request.
+      if (this.refusal === 'loginRequired')
+        [counters.sent, counters.updates, this.counter] = [
+          counters.sent + 1,
+          counters.updates + 1,
+          this.counter + 2,
+        ];
       return;
     }
     if (!serving.includes(this.writerAt!) || this.now - this.heardAt > patienceSeconds) {
@@ -173,7 +193,7 @@ export class ServiceWorld extends World {
       znodes: this.znodes - missingZnodes,
       received: counters.received,
       sent: counters.sent,
-      connections: this.refusal === null ? 2 : 0,
+      connections: this.refusal === null ? this.clients : 0,
       outstanding: waiting + busy,
       extraVoters,
       recent: {

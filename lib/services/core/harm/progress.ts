@@ -1,7 +1,7 @@
-import type { ProbeResults } from '../latency/measurements';
-import { servingRole, zxidAdvance } from './observations';
-import type { Availability, JudgedMember, QuorumView } from './quorum';
-import { type Stall, stallOf, syncedAt } from './stalls';
+import { servingRole, zxidAdvance } from '../probes/observations';
+import type { Availability, JudgedMember, QuorumView } from '../probes/quorum';
+import type { HarmRecord } from './record';
+import type { Stall } from './stall-signs';
 
 /** Corrects what the members' roles suggest by whether their requests complete. Pure. */
 
@@ -33,13 +33,11 @@ function quorumWithout(quorum: QuorumView, voters: number): QuorumView {
   return { ...quorum, canLose, canLoseAtLeast: undefined };
 }
 
-export function withProgress(found: Availability, resultsOf: (member: string) => ProbeResults): Availability {
+export function withProgress(found: Availability, record: HarmRecord): Availability {
   const serving = found.members.filter((one) => servingRole(one) !== null && !one.isRemoved);
-  const stalls = new Map<string, Stall>();
-  for (const { name, readings } of serving) {
-    const stall = stallOf(readings, resultsOf(name));
-    if (stall !== null) stalls.set(name, stall);
-  }
+  const stalls = new Map(
+    [...record.stalls].filter(([member]) => serving.some(({ name }) => name === member)),
+  );
   const confirmed = (of: Stall['of']) =>
     serving.filter(
       (one) =>
@@ -48,13 +46,13 @@ export function withProgress(found: Availability, resultsOf: (member: string) =>
         servingRole(one) !== 'observer',
     );
   const stalled = confirmed('requests');
-  const synced = Math.max(0, ...serving.map(({ name, row }) => syncedAt(row.reading!, resultsOf(name))));
+  const synced = Math.max(0, ...serving.map(({ name }) => record.syncedAt(name)));
   const since = Math.max(...stalled.map(({ name }) => stalls.get(name)!.since)) + roundMs;
   const others = serving.filter((one) => !stalled.includes(one));
   const isStalled =
     stalled.length > 0 &&
     zxidAdvance(others, since) === null &&
-    !others.some(({ name, row }) => syncedAt(row.reading!, resultsOf(name)) > since);
+    !others.some(({ name }) => record.syncedAt(name) > since);
   return {
     ...found,
     quorum: isStalled

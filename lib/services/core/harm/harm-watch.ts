@@ -1,0 +1,117 @@
+import 'server-only';
+import { type AvailabilityFigure, type AvailabilityView } from '@/lib/api/availability';
+import { hourMs } from '@/lib/base/duration';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { isFrozen } from '@/lib/config/snapshot';
+import { clusterProbe } from '../latency/cluster-probe';
+import { isLargeFleet } from '../meter/large-fleet';
+import { overload } from '../meter/overload';
+import { every, type Loop } from '../periodic/every';
+import { openProbeSessions } from '../probes/current-latency';
+import { clusterProber } from '../probes/prober';
+import { availabilityNow } from '../probes/quorum-now';
+import { readingListeners } from '../probes/reading-listeners';
+import { isOutage, isShownKind } from './episodes';
+import type { HarmRecord } from './record';
+import { harmRecordOf, storedRecordOf } from './stored-record';
+
+/** Brings a cluster's record of harm up to date after each reading, and looks closely after a sign. At rest it sends nothing. */
+
+const lookEveryMs = { usual: 1_000, largeFleet: 2_000 };
+/** The time between two readings counts as observed for this many samples. */
+const gapMax = { samples: 3, leastMs: 30_000 };
+
+class HarmWatch {
+  private readonly record: HarmRecord;
+  private loop: Loop | null = null;
+  private isStopped = false;
+
+  constructor(private readonly cluster: ClusterSettings) {
+    this.record = harmRecordOf(cluster);
+    readingListeners(cluster.id).add((at) => this.conclude(at));
+  }
+
+  private conclude(at: number): void {
+    const { cluster, record } = this;
+    if (this.isStopped) return;
+    const gapMaxMs = Math.max(gapMax.leastMs, gapMax.samples * consoleHost().settings.sampleEveryMs);
+    record.conclude(at, availabilityNow(cluster), gapMaxMs);
+    storedRecordOf(cluster).storeIfDue(at);
+    if (record.needsReadings(openProbeSessions(cluster) > 0)) clusterProber(cluster).probeEarly();
+    if (record.isSuspicious(at)) this.lookClosely();
+  }
+
+  /** Call this when a request of the latency probe is overdue. */
+  lookClosely(): void {
+    if (this.loop !== null || this.isStopped) return;
+    this.loop = every(
+      'probing',
+      () => lookEveryMs[isLargeFleet() ? 'largeFleet' : 'usual'],
+      () => this.look(),
+    );
+    this.loop.runIn(0);
+  }
+
+  /** A sync is cheaper than a four-letter word, and members do not log it. */
+  private look(): void {
+    const { cluster, record } = this;
+    record.addProbes();
+    if (!record.isSuspicious(clock.now())) return this.pause();
+    if (overload() !== null) return;
+    const hasProbe = openProbeSessions(cluster) > 0;
+    if (hasProbe) clusterProbe(cluster).look();
+    if (!hasProbe || record.needsReadings(true)) void clusterProber(cluster).refresh(lookEveryMs.usual / 2);
+  }
+
+  private pause(): void {
+    this.loop?.stop();
+    this.loop = null;
+  }
+
+  stop(): void {
+    this.isStopped = true;
+    this.pause();
+  }
+}
+
+export const harmWatch = perCluster(
+  'harmWatches',
+  (cluster: ClusterSettings) => new HarmWatch(cluster),
+  (watch) => watch.stop(),
+);
+
+/** Returns the availability of the last seven days. A snapshot has none. */
+export const availabilityFigureOf = (cluster: ClusterSettings): AvailabilityFigure | undefined =>
+  isFrozen(cluster) ? undefined : harmRecordOf(cluster).figure(clock.now());
+
+/** Adds the last hour to the figure. */
+export function availabilityViewOf(cluster: ClusterSettings): AvailabilityView | undefined {
+  const figure = availabilityFigureOf(cluster);
+  if (figure === undefined) return undefined;
+  const { episodes, observed } = harmRecordOf(cluster);
+  const to = clock.now();
+  const from = to - hourMs;
+  const shown = episodes.flatMap((one) =>
+    isShownKind(one.kind) && one.to >= from
+      ? {
+          kind: one.kind,
+          member: one.member,
+          from: Math.round(one.from),
+          to: Math.round(one.to),
+          isOutage: isOutage(one),
+        }
+      : [],
+  );
+  return {
+    ...figure,
+    lastHour: {
+      from,
+      to,
+      observed: observed.filter((span) => span.to >= from),
+      episodes: shown.sort((left, right) => left.from - right.from),
+    },
+  };
+}

@@ -1,0 +1,153 @@
+import { z } from 'zod';
+import type { AvailabilityFigure, Span } from '@/lib/api/availability';
+import { minuteMs } from '@/lib/base/duration';
+import type { ProbeResults } from '../latency/measurements';
+import type { Availability } from '../probes/quorum';
+import type { ProbeReading } from '../probes/reading';
+import { ClientSigns } from './client-signs';
+import { episode, type Episode, EpisodeLog } from './episodes';
+import { MemberHarm } from './member-harm';
+import { type ServiceState, serviceStateOf, sharedStall } from './service-state';
+import { type Stall, syncedAt } from './stall-signs';
+import { storedUptime, Uptime } from './uptime';
+
+/**
+ * One cluster's record of harm: the episodes in which its clients suffered, and the time that the console observed. The
+ * problems of stalls, slowness and vanished clients, and the availability, all follow from it. Pure.
+ */
+
+export const storedHarm = storedUptime.extend({ episodes: z.array(episode) });
+export type StoredHarm = z.infer<typeof storedHarm>;
+
+/** What the diagnosis needs. */
+export interface Harm {
+  readonly episodes: readonly Episode[];
+  readonly observed: readonly Span[];
+}
+
+/** Stalls that are further apart are separate events. After each sign, the console looks closely for this long. */
+export const recurrenceMaxMs = 2.5 * minuteMs;
+/** Clients that had vanished when the console stopped count as gone, unless it was away for longer. */
+const resumedWithinMs = 15 * minuteMs;
+/** A smaller step back is a correction of the clock. */
+const clockSlackMs = 5_000;
+
+export class HarmRecord implements Harm {
+  private readonly log: EpisodeLog;
+  private readonly uptime: Uptime;
+  private clients: ClientSigns;
+  private readonly members = new Map<string, MemberHarm>();
+  private readonly readings = new Map<string, ProbeReading>();
+  private last: { readonly at: number; readonly state: ServiceState } | null = null;
+  private waveAt = -Infinity;
+
+  constructor(
+    private readonly resultsOf: (member: string) => ProbeResults,
+    stored?: StoredHarm,
+    now = 0,
+  ) {
+    const resumes = ({ member, to }: Episode) => member === null && Math.abs(now - to) <= resumedWithinMs;
+    this.log = new EpisodeLog(
+      stored?.episodes.map((one) => (resumes(one) ? one : { ...one, isOpen: false })),
+    );
+    this.uptime = new Uptime(stored);
+    this.clients = new ClientSigns(this.log);
+    this.waveAt = Math.max(...this.log.all.map(({ kind, to }) => (kind === 'stall' ? to : -Infinity)));
+  }
+
+  get episodes(): readonly Episode[] {
+    return this.log.all;
+  }
+
+  get observed(): readonly Span[] {
+    return this.uptime.observed;
+  }
+
+  /** False until this process has added something to the stored record. */
+  get isConcluded(): boolean {
+    return this.last !== null;
+  }
+
+  addReading(name: string, reading: ProbeReading): void {
+    const member = this.members.get(name) ?? new MemberHarm(name, this.log, this.resultsOf(name));
+    this.members.set(name, member);
+    const before = this.readings.get(name);
+    this.readings.set(name, reading);
+    member.add(reading);
+    if (before === undefined || before.at > reading.at) return;
+    member.addCounted(before, reading, () => this.addProbes());
+    this.clients.addReading(before, reading);
+  }
+
+  /** Takes the results of the latency probe that have arrived since the last readings. */
+  addProbes(): void {
+    for (const member of this.members.values()) member.addProbes();
+  }
+
+  /** Concludes what the readings so far mean for the whole cluster. After more than `gapMaxMs`, the time between is unknown. */
+  conclude(at: number, found: Availability, gapMaxMs: number): void {
+    const { log, uptime } = this;
+    if (at < (uptime.observed.at(-1)?.to ?? at) - clockSlackMs) {
+      uptime.sumUp(log.all, at, true);
+      log.all = [];
+      this.clients = new ClientSigns(log);
+    }
+    const state = serviceStateOf(found);
+    const last = this.last !== null && at >= this.last.at && at - this.last.at <= gapMaxMs ? this.last : null;
+    this.last = { at, state };
+    if (last !== null && last.state !== null && state !== null) {
+      uptime.add({ from: last.at, to: at });
+      // A change happened at some time between the two readings.
+      const middle = Math.round((last.at + at) / 2);
+      if (last.state !== 'up') log.add({ kind: last.state, member: null, from: last.at, to: middle });
+      if (state !== 'up') log.add({ kind: state, member: null, from: middle, to: at });
+    }
+    for (const { fresh } of this.members.values())
+      for (const stall of fresh.splice(0)) {
+        const shared = sharedStall(stall, log.all, found);
+        if (shared !== null) log.add(shared);
+      }
+    if (state === 'stall') log.add({ kind: state, member: null, from: this.stalledSince(), to: at });
+    if (state === 'up' && this.clients.add(at, found)) this.waveAt = at;
+    uptime.sumUp(log.all, at);
+    log.prune(at);
+  }
+
+  private stalledSince(): number {
+    const confirmed = [...this.stalls.values()].filter(
+      ({ of, isConfirmed }) => of === 'requests' && isConfirmed,
+    );
+    return Math.min(this.last!.at, ...confirmed.map(({ since }) => since));
+  }
+
+  /** The stalls that last, or are suspected, by member. */
+  get stalls(): ReadonlyMap<string, Stall> {
+    return new Map([...this.members].flatMap(([name, { stall }]) => (stall === null ? [] : [[name, stall]])));
+  }
+
+  /** When the member's latency probe last proved that no write was stuck, or 0. */
+  syncedAt(name: string): number {
+    const reading = this.readings.get(name);
+    return reading === undefined ? 0 : syncedAt(reading, this.resultsOf(name));
+  }
+
+  /** Whether clients have suffered so recently that it may happen again. */
+  isSuspicious(now: number): boolean {
+    const isRecent = (at: number) => Math.abs(now - at) <= recurrenceMaxMs;
+    return isRecent(this.waveAt) || [...this.members.values()].some(({ signAt }) => isRecent(signAt));
+  }
+
+  /** Whether a few more readings would soon confirm or refute a stall. */
+  needsReadings(hasProbe: boolean): boolean {
+    return [...this.members.values()].some((member) => member.needsReading(hasProbe));
+  }
+
+  /** The figure changes only with a reading, so that all callers get the same one. */
+  figure(now: number): AvailabilityFigure {
+    return this.uptime.figure(this.log.all, this.last?.at ?? now);
+  }
+
+  toJSON(): StoredHarm {
+    return { ...this.uptime.toJSON(), episodes: [...this.log.all] };
+  }
+}

@@ -1,0 +1,36 @@
+import 'server-only';
+import { minuteMs } from '@/lib/base/duration';
+import { groupBy } from '@/lib/base/group-by';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { hostOf } from '@/lib/services/core/command-output/connections';
+import { harmWatch } from '@/lib/services/core/harm/harm-watch';
+import type { Harm } from '@/lib/services/core/harm/record';
+import { harmRecordOf } from '@/lib/services/core/harm/stored-record';
+import { clusterConnections } from '@/lib/services/ensemble/sessions/session-reading';
+import type { BusiestHost } from './missing-clients';
+
+/** Reads what clients have experienced. It queries no member. */
+
+export function harmOf(cluster: ClusterSettings): Harm {
+  harmWatch(cluster);
+  const { episodes, observed } = harmRecordOf(cluster);
+  return { episodes, observed };
+}
+
+/** The summaries of the load renew the lists much sooner, unless the clients send nothing. */
+const listValidMs = 10 * minuteMs;
+const counted = new WeakMap<object, BusiestHost[]>();
+
+export function busiestHostsOf(cluster: ClusterSettings, now: number): BusiestHost[] {
+  const reading = clusterConnections(cluster).current();
+  if (reading === null || Math.abs(now - reading.at) > listValidMs) return [];
+  const found =
+    counted.get(reading) ??
+    reading.members.flatMap(({ source: { member, truncated }, answer }) => {
+      const hosts = [...groupBy(truncated ? [] : (answer ?? []), ({ address }) => hostOf(address))];
+      const [top] = hosts.sort(([, left], [, right]) => right.length - left.length);
+      return top === undefined ? [] : { member, host: top[0], count: top[1].length, at: reading.at };
+    });
+  counted.set(reading, found);
+  return found;
+}
