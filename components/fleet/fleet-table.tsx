@@ -3,6 +3,7 @@
 import { Lock } from 'lucide-react';
 import { memo, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { AvailabilityValue } from '@/components/ui/availability';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { labelTexts } from '@/components/ui/cluster-options';
@@ -133,6 +134,13 @@ const latencyColumns = (t: Texts, latencyText: ReturnType<typeof useTranslations
   }));
 
 const figureColumns = (t: Texts): Column<FleetRow>[] => [
+  {
+    key: 'availability',
+    head: <span title={t('availabilityHint')}>{t('columns.availability')}</span>,
+    numeric: true,
+    sortKey: ({ health }) => health?.availability?.ratio ?? null,
+    cell: ({ health }) => <AvailabilityValue figure={health?.availability} />,
+  },
   {
     key: 'members',
     head: t('columns.members'),

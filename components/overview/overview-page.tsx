@@ -12,6 +12,7 @@ import type { OverviewResponse } from '@/lib/api/overview';
 import { overviewPollMs, useOverview, useOverviewRefresh } from '@/lib/queries/overview';
 import { pagePaths } from '@/lib/queries/paths';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
+import { AvailabilityStrip } from './availability-strip';
 import { liveRowClass, OverviewSkeleton } from './overview-skeleton';
 import { ProblemList, type ProblemListProps } from './problem-list';
 import { RecoveryPanel } from './recovery-panel';
@@ -89,6 +90,9 @@ function OverviewBody({
     <>
       <div className="overflow-clip rounded-base border border-line bg-surface">
         <VerdictLine cluster={cluster} overview={overview} />
+        {overview.availability && (
+          <AvailabilityStrip cluster={cluster} availability={overview.availability} />
+        )}
         <Restart cluster={cluster} overview={overview} />
         <ProblemList
           cluster={cluster}

@@ -7,7 +7,7 @@ export const liveRowClass = 'grid gap-3 lg:grid-cols-[minmax(0,5fr)_minmax(0,6fr
 export function OverviewSkeleton() {
   return (
     <div role="status" aria-busy className="flex flex-col gap-3">
-      <Skeleton className="h-13.5" />
+      <Skeleton className="h-27.5" />
       <Skeleton className="h-97" />
       <Skeleton className="h-41" />
     </div>

@@ -74,13 +74,20 @@ export const pagePaths = {
   tree: (cluster: string, path?: string, at?: number) => withQuery(page(cluster, 'tree'), { path, at }),
   metrics: (
     cluster: string,
-    options: { member?: string; range?: MetricRange; at?: number; view?: 'timeline' } = {},
+    options: {
+      member?: string;
+      range?: MetricRange;
+      at?: number;
+      view?: 'timeline';
+      zoom?: { from: number; to: number };
+    } = {},
   ) =>
     withQuery(page(cluster, 'metrics'), {
       view: options.view,
       members: options.member,
       range: options.range,
       to: options.at,
+      zoom: options.zoom && `${options.zoom.from}-${options.zoom.to}`,
     }),
   sessions: (
     cluster: string,

@@ -36,6 +36,7 @@ export const fleet = {
   columns: {
     cluster: 'Cluster',
     status: 'Status',
+    availability: 'Available',
     members: 'Members',
     version: 'Version',
     leader: 'Leader',
@@ -43,6 +44,9 @@ export const fleet = {
     size: 'Size',
     labels: 'Labels',
   },
+  availabilityHint: 'The availability in the observed time of the last 7 days',
+  percent: '{percent}%',
+  downtime: 'Downtime: {down} in {observed} observed',
   latencyHint: 'The current latency of the slowest member',
   up: '{up, number} of {members, number} up',
   unlisted: '{count, number} not listed',

@@ -64,6 +64,31 @@ export const overview = {
       stopped: 'There is no leader.',
     },
   },
+  availability: {
+    label: 'Availability',
+    start: '1 hour ago',
+    end: 'Now',
+    figure: 'Available {percent}% of the {whole, select, yes {last 7 days} other {{observed} observed}}',
+    method:
+      'Clients could not write for {down}. The console observed {observed} of the last 7 days, and leaves out the rest.',
+    none: 'Not observed yet',
+    good: '{time}: no trouble',
+    unknown: '{time}: unknown, not observed',
+    open: 'Show in Metrics',
+    episodes: {
+      stall:
+        '{where, select, all {Writes} other {Requests on {members}}} stalled {count, plural, one {for} other {# times, for up to}} {length}',
+      unanswered: '{members} did not answer the console',
+      noLeader: 'No leader {count, plural, one {for} other {# times, for up to}} {length}',
+      noAnswer: 'No member served {count, plural, one {for} other {# times, for up to}} {length}',
+      lockedOut: 'Clients were locked out for {length}',
+      vanished: 'Nearly all clients were gone for {length}',
+      reconnects: 'Many clients reconnected',
+      expired: 'Many sessions expired',
+      slowWrites: 'Writes were slow on {members}',
+      slowReads: 'Reads were slow on {members}',
+    },
+  },
   criteria: {
     label: 'Health criteria',
     notChecked: 'Not checked: {names}.',

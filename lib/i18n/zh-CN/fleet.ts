@@ -34,6 +34,7 @@ export const fleet = {
   columns: {
     cluster: '集群',
     status: '状态',
+    availability: '可用率',
     members: '成员',
     version: '版本',
     leader: 'Leader',
@@ -41,6 +42,9 @@ export const fleet = {
     size: '数据量',
     labels: '标签',
   },
+  availabilityHint: '最近 7 天内已观测时间的可用率',
+  percent: '{percent}%',
+  downtime: '已观测 {observed}，其中中断 {down}',
   latencyHint: '最慢成员的当前延迟',
   up: '{up, number}/{members, number} 在线',
   unlisted: '{count, number} 个未列出',

@@ -82,20 +82,19 @@ export class EpisodeLog {
   constructor(public all: readonly Episode[] = []) {}
 
   /** Replaces the episodes of the same kind and member that it overlaps, and extends over them. */
-  add(added: Episode): Episode {
+  add(exact: Episode): Episode {
+    const added = { ...exact, from: Math.round(exact.from), to: Math.round(exact.to) };
     const isSame = (one: Episode) =>
       one.kind === added.kind && one.member === added.member && overlap(one, added);
-    const joined = this.all
-      .filter(isSame)
-      .reduce(
-        (sum, one): Episode => ({
-          ...one,
-          ...sum,
-          from: Math.min(one.from, sum.from),
-          to: Math.max(one.to, sum.to),
-        }),
-        added,
-      );
+    const joined = this.all.filter(isSame).reduce(
+      (sum, one): Episode => ({
+        ...one,
+        ...sum,
+        from: Math.min(one.from, sum.from),
+        to: Math.max(one.to, sum.to),
+      }),
+      added,
+    );
     this.all = [...this.all.filter((one) => !isSame(one)), joined];
     return joined;
   }

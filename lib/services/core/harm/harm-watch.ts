@@ -99,8 +99,8 @@ export function availabilityViewOf(cluster: ClusterSettings): AvailabilityView |
       ? {
           kind: one.kind,
           member: one.member,
-          from: Math.round(one.from),
-          to: Math.round(one.to),
+          from: one.from,
+          to: one.to,
           isOutage: isOutage(one),
         }
       : [],

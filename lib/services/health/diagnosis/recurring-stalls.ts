@@ -154,9 +154,9 @@ export const recurringStalls: ProblemDetector<'recurringStalls'> = (facts) => {
     kind: 'recurringStalls',
     tone: of('expired').length > 0 || isMostly ? 'danger' : 'warn',
     member: null,
-    since: Math.round(span.from),
+    since: span.from,
     value: series.length,
-    against: Math.round(lengthOf(span)),
+    against: lengthOf(span),
     isCertain,
     words: {
       where: outages.length > 0 ? 'all' : 'members',
@@ -168,7 +168,7 @@ export const recurringStalls: ProblemDetector<'recurringStalls'> = (facts) => {
     },
   };
   const seen = (outages.length > 0 ? outages : stalls).slice(-evidenceMax).map((one) =>
-    observed('stalled', one.member, 'console', Math.round(one.to), {
+    observed('stalled', one.member, 'console', one.to, {
       seconds: Math.round(lengthOf(one) / 1_000),
       where: one.member === null ? 'all' : 'member',
     }),

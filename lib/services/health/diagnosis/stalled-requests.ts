@@ -87,7 +87,7 @@ export const recentOutage: ProblemDetector<'recentOutage'> = ({ harm, now, avail
   const outages = harm.episodes.filter((one) => isOutage(one) && one.to > from);
   const value = Math.round(downMsIn(outages, harm.observed, { from, to: now }));
   if (value < recent.downMinMs || serviceStateOf(availability) !== 'up') return [];
-  const since = Math.round(Math.min(...outages.map((one) => one.from)));
+  const since = Math.min(...outages.map((one) => one.from));
   return [{ kind: 'recentOutage', tone: 'note', member: null, since, value, against: null, isCertain: true }];
 };
 

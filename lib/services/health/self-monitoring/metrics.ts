@@ -15,6 +15,7 @@ import { visibleConsoleProblems } from '../alerts/console-problems';
 import { isStaleReading } from '../overview/stale-reading';
 import { diskMetricsText } from './disk-metrics';
 import { archiveMetricsText } from './archive-metrics';
+import { availabilityMetricsText } from './availability-metrics';
 import { memberMetricsText, requestRates, type MemberFigures } from './member-metrics';
 import { prometheusText, type ClusterProblem } from './prometheus';
 import { consoleReport } from './report';
@@ -86,5 +87,11 @@ export async function metricsText(wanted: readonly ClusterSettings[]): Promise<s
       ...results.totals,
     }));
   const own = prometheusText(consoleReport(clusters), meter(), backups, problems, targets);
-  return own + diskMetricsText() + archiveMetricsText() + memberMetricsText(clusters.flatMap(memberFigures));
+  return (
+    own +
+    diskMetricsText() +
+    archiveMetricsText() +
+    availabilityMetricsText(clusters) +
+    memberMetricsText(clusters.flatMap(memberFigures))
+  );
 }
