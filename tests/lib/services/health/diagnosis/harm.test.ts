@@ -1,0 +1,255 @@
+import { describe, expect, test } from 'vitest';
+import type { Problem } from '@/lib/api/problems';
+import { minuteMs } from '@/lib/base/duration';
+import { HarmRecord, storedHarm } from '@/lib/services/core/harm/record';
+import type { Measurement } from '@/lib/services/core/latency/measurements';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import { ongoingOutage } from '@/lib/services/health/alerts/ongoing-outage';
+import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
+import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
+import type { Facts } from '@/lib/services/health/diagnosis/facts';
+import { factsWith } from '../../../../support/facts';
+import { forSeeds, problemsAt, probeTimes, trailsAt } from './readings-model';
+
+interface Scene {
+  readonly read: (at: number, member: number) => Partial<ProbeReading>;
+  /** The syncs of a member that had to wait. */
+  readonly waits?: (member: string) => readonly (readonly [from: number, ms: number])[];
+  readonly restartAt?: number;
+  readonly facts?: Partial<Facts>;
+}
+
+/** Samples three members every 10 s. Returns the problems at a time, and the last record. */
+function watch(minutes: number, { read, waits = () => [], restartAt, facts }: Scene) {
+  const times = Array.from({ length: minutes * 6 + 1 }, (_, index) => index * 10_000);
+  const all = trailsAt(times, (at, member) => ({
+    zxid: '0x100000001',
+    outstanding: 0,
+    connections: 1,
+    ...read(at, member),
+  }));
+  const syncs = new Map(
+    all.map(({ name }) => [
+      name,
+      waits(name).map(([from, ms]): Measurement => ({
+        sample: from,
+        from,
+        to: from + ms,
+        ms,
+        atLeast: false,
+      })),
+    ]),
+  );
+  let now = 0;
+  const resultsOf = (member: string) => (kind: string) =>
+    kind === 'sync' ? syncs.get(member)!.filter(({ to }) => to <= now) : [];
+  let record = new HarmRecord(resultsOf);
+  const found = times.map((at, index): Problem[] => {
+    now = at;
+    if (at === restartAt)
+      record = new HarmRecord(resultsOf, storedHarm.parse(JSON.parse(JSON.stringify(record))), at);
+    for (const { name, readings } of all) record.addReading(name, readings[index]!);
+    const trails = all.map(({ name, readings }) => ({
+      name,
+      readings: readings.slice(Math.max(0, index - 12), index + 1),
+    }));
+    const known = factsWith({ now, trails, ...facts });
+    record.conclude(at, known.availability, 30_000);
+    return diagnose({ ...known, harm: record });
+  });
+  return { at: (seconds: number) => found[seconds / 10]!, ever: found.flat(), record };
+}
+
+describe('clients that vanish', () => {
+  const goneAt = 15 * minuteMs;
+  const lockout = (at: number) => ({
+    connections: at < goneAt ? 12 : 0,
+    connects: 12 + Math.max(0, at - goneAt + 10_000) / 2_000,
+  });
+
+  test('are locked out if they keep trying, also after a restart of the console, and that is downtime', () => {
+    const { at, record } = watch(20, { read: lockout, restartAt: 17 * minuteMs });
+    expect(at(890)).toEqual([]);
+    for (const seconds of [930, 1_020, 1_200])
+      expect(at(seconds)).toMatchObject([{ kind: 'clientsGone', tone: 'danger', value: 0, against: 36 }]);
+    expect(sentenceOf(at(930)[0]!)).toMatch(/^Clients are locked out.* fell from 36 to 0$/);
+    expect(record.figure(0).downMs).toBeGreaterThan(4.5 * minuteMs);
+  });
+
+  test('are a warning if their sessions expire, and a note for 15 minutes if they have left', () => {
+    const connections = (at: number) => (at < goneAt ? 12 : 0);
+    const cutOff = watch(40, {
+      read: (at) => ({ connections: connections(at), expiredSessions: at < goneAt ? 0 : 12 }),
+    });
+    expect(cutOff.at(2_400)).toMatchObject([{ kind: 'clientsGone', tone: 'warn' }]);
+    const left = watch(32, { read: (at) => ({ connections: connections(at), expiredSessions: 0 }) });
+    expect(left.at(920)).toMatchObject([{ kind: 'clientsGone', tone: 'note' }]);
+    expect(left.at(1_900)).toEqual([]);
+    expect([cutOff, left].map(({ record }) => record.figure(0).downMs)).toEqual([0, 0]);
+  });
+
+  test('raise no alert if they are batch jobs, even if these are killed, or if they are few', () => {
+    forSeeds(12, (random, seed) => {
+      const [usual, size] = [random.pick([0, 0, 1, 3]), random.int(2, 100)];
+      const [period, phase] = [random.int(6, 40) * 10_000, random.int(0, 400_000)];
+      const turnAt = (at: number) => Math.floor((2 * (at + phase)) / period);
+      const { ever, at } = watch(20, {
+        read: (time) => ({
+          connections: usual + (turnAt(time) % 2) * size,
+          connects: Math.ceil(turnAt(time) / 2) * size,
+          expiredSessions: Math.floor(turnAt(time) / 2) * size,
+        }),
+      });
+      expect(
+        ever.filter(({ tone }) => tone !== 'note'),
+        seed,
+      ).toEqual([]);
+      expect(
+        at(1_200).map(({ kind }) => kind),
+        seed,
+      ).not.toContain('clientsGone');
+    });
+    const laptop = watch(20, {
+      read: (at, member) => ({ ...lockout(at), connections: at < goneAt && member > 0 ? 1 : 0 }),
+    });
+    expect(laptop.ever).toEqual([]);
+  });
+});
+
+describe('a host at maxClientCnxns', () => {
+  const leak = (at: number) => ({ connections: at < minuteMs || at > 25 * minuteMs ? 1 : 61 });
+
+  test('shows as a step of the limit on every member, for as long as it stays', () => {
+    const { at, ever } = watch(27, { read: leak });
+    for (const seconds of [90, 1_500])
+      expect(at(seconds)).toMatchObject([{ kind: 'hostAtLimit', tone: 'warn', isCertain: false }]);
+    expect(sentenceOf(at(90)[0]!)).toMatch(/^One host seems to have 60 connections to zk0, zk1, zk2/);
+    expect(at(1_510)).toEqual([]);
+    expect(new Set(ever.map(({ kind }) => kind))).toEqual(new Set(['hostAtLimit']));
+  });
+
+  test('is not suspected if the clients spread unevenly', () => {
+    expect(
+      watch(5, { read: (at, member) => ({ connections: at < minuteMs ? 1 : 55 + 6 * member }) }).ever,
+    ).toEqual([]);
+  });
+
+  test('is named or refuted by a list of the connections', () => {
+    const listing = (count: number) => ({
+      busiestHosts: [{ member: 'zk1', host: '10.0.0.7', count, at: 110_000 }],
+    });
+    expect(sentenceOf(watch(2, { read: leak, facts: listing(60) }).at(120)[0]!)).toMatch(
+      /^10\.0\.0\.7 has 60 connections to zk1,/,
+    );
+    expect(watch(2, { read: leak, facts: listing(2) }).at(120)).toEqual([]);
+  });
+});
+
+describe('stalls', () => {
+  const stalls = [0, 1, 2, 3].map((turn) => [61_000 + turn * 40_000, 6_000] as const);
+  const everywhere = (member: string) => (member === 'zk0' ? [] : stalls);
+  const disk = (at: number, member: number) => ({
+    fsyncCount: 1 + at / 100,
+    fsyncSumMs: at / 100 + (member === 0 ? 0 : 6_000 * stalls.filter(([from, ms]) => from + ms <= at).length),
+  });
+
+  test('are one problem from the second on, name their disks, survive a restart, and end after three periods', () => {
+    const { at, ever, record } = watch(6, { read: disk, waits: everywhere, restartAt: 200_000 });
+    expect(at(100)).toEqual([]);
+    expect(sentenceOf(at(110)[0]!)).toBe(
+      'Writes stalled 2 times in 46 s, for up to 6 s, while zk1, zk2 waited for storage',
+    );
+    expect(at(110)[0]!.candidates![0]!.cause).toBe('slowStorage');
+    expect(at(300)).toMatchObject([{ kind: 'recurringStalls', tone: 'warn', since: 61_000, value: 4 }]);
+    expect(at(310)).toMatchObject([{ kind: 'recentOutage', tone: 'note', value: 24_000 }]);
+    expect(ever.filter(({ kind, tone }) => tone !== 'note' && kind !== 'recurringStalls')).toEqual([]);
+    expect(record.figure(0).downMs).toBe(24_000);
+  });
+
+  test('of one follower name it, and are no downtime', () => {
+    const { at, record } = watch(3, {
+      read: () => ({}),
+      waits: (member) => (member === 'zk2' ? stalls : []),
+    });
+    expect(sentenceOf(at(180)[0]!)).toMatch(/^Requests on zk2 stalled 3 times/);
+    expect(record.figure(0).downMs).toBe(0);
+  });
+
+  test('show in the highest latency if no probe meets them', () => {
+    const { at } = watch(2, {
+      read: (time) => ({ latencyMax: time < 40_000 ? 20 : time < 80_000 ? 5_900 : 6_100 }),
+    });
+    expect(at(80)).toMatchObject([{ kind: 'recurringStalls', words: { where: 'all', seconds: '6' } }]);
+  });
+
+  test('do not hide a member that has stopped', () => {
+    const stopped = { up: false, role: 'down', silence: 'refused', zxid: null } as const;
+    const { at } = watch(3, {
+      read: (time, member) => (member === 2 && time >= 150_000 ? stopped : {}),
+      waits: everywhere,
+    });
+    expect(
+      at(160)
+        .map(({ kind }) => kind)
+        .sort(),
+    ).toEqual(['memberDown', 'recurringStalls']);
+  });
+
+  test('keep the alerts of their effects open, but no others', () => {
+    const alert = (kind: string) =>
+      ({ cluster: 'main', kind, tone: 'warn', member: null, since: 0, text: '' }) as const;
+    const isHeld = ongoingOutage(
+      [{ name: 'zk0', presence: 'serving', contact: { kind: 'serves' } }],
+      [alert('recurringStalls')],
+    );
+    expect(['outOfReach', 'hangs', 'check'].map((kind) => isHeld(alert(kind)))).toEqual([true, true, false]);
+  });
+
+  test('make the console look closely, and a busy ensemble at rest does not', () => {
+    const { record } = watch(2, {
+      read: () => ({}),
+      waits: (member) => (member === 'zk1' ? [[50_000, 1_200]] : []),
+    });
+    expect([record.isSuspicious(120_000), record.isSuspicious(210_000), record.episodes]).toEqual([
+      true,
+      false,
+      [],
+    ]);
+    const busy = watch(5, {
+      read: (at) => ({
+        zxid: `0x1${(0x10000000 + at).toString(16)}`,
+        outstanding: at % 7,
+        packetsReceived: at,
+      }),
+    });
+    expect([
+      busy.record.isSuspicious(300_000),
+      busy.record.needsReadings(true),
+      busy.record.needsReadings(false),
+    ]).toEqual([false, false, false]);
+  });
+});
+
+describe('slowness', () => {
+  const slow = (at: number, ms: number) => ({
+    updateCount: at / 100,
+    updateSumMs: (at / 100) * ms,
+    readCount: at / 100,
+    readSumMs: (at / 100) * ms,
+  });
+
+  test('of one flooded member is one problem of that member', () => {
+    const trails = trailsAt(probeTimes(60_000), (at, member) => slow(at, member === 1 ? 900 : 2));
+    expect(problemsAt(trails, 60_000)).toMatchObject([{ kind: 'slowReads', member: 'zk1' }]);
+  });
+
+  test('of all members is one problem, and points to the CPU if four-letter words are slow too', () => {
+    const trails = trailsAt(probeTimes(60_000), (at, member) => ({
+      ...slow(at, 400),
+      probeMs: (at / 100 + member) % 3 === 0 ? 5 : 190,
+    }));
+    const problems = problemsAt(trails, 60_000);
+    expect(problems).toMatchObject([{ kind: 'slowWrites', member: null }]);
+    expect(nextStepOf(problems[0]!)).toMatch(/^Four-letter words are slow too, so check the members’ CPU/);
+  });
+});
