@@ -48,7 +48,9 @@ export function VerdictLine({ cluster, overview }: VerdictLineProps) {
   const evidence = overview.verdict?.evidence ?? [];
   // During an outage, the criteria that it hides are of no interest.
   const unchecked =
-    tone === 'danger' || title === 'reading' ? [] : criteriaIn('unchecked', overview.criteria);
+    tone === 'danger' || title === 'reading' || title === 'intermittent'
+      ? []
+      : criteriaIn('unchecked', overview.criteria);
   const [isOpen, setOpen] = useState(false);
   const observers = (overview.quorum.observers ?? 0) - observersUnlisted;
   const { icon: Icon, box, mark } = styles[tone];

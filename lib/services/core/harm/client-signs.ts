@@ -146,9 +146,11 @@ export class ClientSigns {
     if (open !== undefined || !isFull) return;
     const hasLeaked = ({ name }: JudgedMember) => {
       const counts = this.samples.flatMap((one) => one.byMember.get(name) ?? []);
-      const least = Math.min(...counts);
-      const added = counts.slice(-samplesMin).map((count) => count - least);
-      return added.every((count) => count >= limit - leakSlack && count <= limit);
+      const isLimitAbove = (earlier: number) => (count: number) =>
+        count - earlier >= limit - leakSlack && count - earlier <= limit;
+      return counts
+        .slice(0, -samplesMin)
+        .some((earlier) => counts.slice(-samplesMin).every(isLimitAbove(earlier)));
     };
     if (!serving.every(hasLeaked)) return;
     const from = this.samples.at(-samplesMin)!.from;

@@ -8,11 +8,11 @@ import { topLoadOf } from '../load/load';
 
 /** Names the client and the top-level znode with most of the requests, from the summaries of the load. */
 
-const standsOut = (one: LoadRate): boolean => one.share >= 0.6 && one.perSecond >= 20;
+const standsOut = (one: LoadRate): boolean => one.share >= 0.6 && one.perSecond >= 10;
 
 export async function loadOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
   const to = clock.now();
-  const { client, path } = await topLoadOf(cluster, { from: to - minuteMs, to });
+  const { client, path } = await topLoadOf(cluster, { from: to - minuteMs / 2, to });
   return {
     place: path && standsOut(path) ? { path: path.path, count: path.perSecond, watches: null } : null,
     client:

@@ -112,12 +112,17 @@ export const missingClients: ProblemDetector<Kind> = (facts) => [
 
 const refusals: readonly ProblemKind[] = ['clientsAhead', 'refusesClients', 'refusedLogins'];
 
-/** A refusal with a known reason stands for the clients that it keeps out, and gets their severity. */
+/** Sessions that are refused after they were opened look short-lived, or expire. */
+const effects: readonly ProblemKind[] = ['expiringSessions', 'passingSessions'];
+
+/** Leaves one problem for clients that are shut out. A refusal with a known reason is that one, and gets their severity. */
 export function withOneRefusal(problems: readonly Problem[]): readonly Problem[] {
   const gone = problems.find(({ kind }) => kind === 'clientsGone');
+  if (gone === undefined) return problems;
+  const causes = gone.tone === 'note' ? problems : problems.filter(({ kind }) => !effects.includes(kind));
   const isReason = ({ kind, tone }: Problem) => refusals.includes(kind) && tone !== 'note';
-  if (gone === undefined || !problems.some(isReason)) return problems;
-  return problems
+  if (!causes.some(isReason)) return causes;
+  return causes
     .filter((one) => one !== gone)
     .map((one) => (isReason(one) && gone.tone === 'danger' ? { ...one, tone: 'danger' } : one));
 }

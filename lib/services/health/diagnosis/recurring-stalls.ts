@@ -117,22 +117,22 @@ function effectsOf(all: readonly Span[], facts: Facts): Effect[] {
 function hypothesesOf(
   paused: readonly Effect[],
   disks: readonly Effect[],
-  isUnreached: boolean,
+  isCertain: boolean,
+  { rows }: Facts,
 ): Hypothesis[] {
   // A process that answers four-letter words is not paused, and one that is paused during an fsync counts that time.
+  const isPaused = paused.length > 0;
   const process: Hypothesis[] = [
     { cause: 'paused', supporting: paused },
     { cause: 'cpuStarved', supporting: paused.length > 1 ? paused : [] },
   ];
-  const storage: Hypothesis = {
-    cause: disks.length > 1 ? 'slowStorage' : 'diskHangs',
-    supporting: paused.length > 0 ? [] : disks,
-  };
+  const others: Hypothesis[] = [
+    { cause: disks.length > 1 ? 'slowStorage' : 'diskHangs', supporting: isPaused ? [] : disks },
+    ...(rows.some(({ lastRole }) => lastRole === 'standalone') ? [] : [{ cause: 'peerLink' } as const]),
+  ];
   return [
-    ...(isUnreached ? [{ cause: 'packetLoss' } as const] : []),
-    ...(paused.length > 0
-      ? [...process, storage, { cause: 'peerLink' } as const]
-      : [storage, { cause: 'peerLink' } as const, ...process]),
+    ...(isCertain ? [] : [{ cause: 'packetLoss' } as const]),
+    ...(isPaused ? [...process, ...others] : [...others, ...process]),
     { cause: 'outOfMemory', needsLog: true },
   ];
 }
@@ -173,7 +173,9 @@ export const recurringStalls: ProblemDetector<'recurringStalls'> = (facts) => {
       where: one.member === null ? 'all' : 'member',
     }),
   );
-  return [withReasoning(problem, [...seen, ...effects], hypothesesOf(paused, disks, !isCertain), facts.logs)];
+  return [
+    withReasoning(problem, [...seen, ...effects], hypothesesOf(paused, disks, isCertain, facts), facts.logs),
+  ];
 };
 
 /** Whether a problem only describes the stall that is under way. */

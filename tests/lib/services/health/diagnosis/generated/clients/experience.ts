@@ -130,7 +130,7 @@ async function judgeByClients(seed: number): Promise<string | null> {
       downSeconds.filter((second) => now - second < windowSeconds).length >= windowSeconds / 10;
     if (hasSuffered && said.tone === 'good' && isWhole && isVisible(world))
       return wrong('healthy although clients have suffered');
-    const isRaised = now >= beginsAt + raisedSeconds && now <= beginsAt + recursSeconds;
+    const isRaised = now >= Math.max(beginsAt, startsAt) + raisedSeconds && now <= beginsAt + recursSeconds;
     if (recurs && isWhole && isRaised && !said.text.startsWith('intermittent,recurringStalls'))
       return wrong('recurring stalls are not the first line');
     const isOutage = isFault && now - Math.max(world.wroteAt, startsAt) >= limitSeconds;

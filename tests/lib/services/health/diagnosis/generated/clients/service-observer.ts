@@ -77,7 +77,10 @@ export class ServiceObserver extends Observer {
 
   get needsCloserLook(): boolean {
     const { record, hasProbe } = this;
-    return record.needsReadings(hasProbe) || (!hasProbe && record.isSuspicious(timeOf(this.service)));
+    const elects = this.watched.some(({ row }) => row.reading?.role === 'looking');
+    return (
+      elects || record.needsReadings(hasProbe) || (!hasProbe && record.isSuspicious(timeOf(this.service)))
+    );
   }
 
   private readonly ports: RoundPorts = {
