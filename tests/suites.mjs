@@ -102,7 +102,7 @@ export const suites = {
     share: 2,
     needs: ['cCompiler', 'root'],
     files: {
-      e2e: 'incidents intended-loss outages',
+      e2e: 'availability incidents intended-loss outages',
       interop: 'incidents/* console-known-faults console-quiet console-quorum-lost member-logs',
     },
   },

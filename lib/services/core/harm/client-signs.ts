@@ -1,7 +1,7 @@
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
 import { servingRole } from '../probes/observations';
 import type { Availability, JudgedMember } from '../probes/quorum';
-import { isSwitchBetween, type ProbeReading } from '../probes/reading';
+import { isShared, isSwitchBetween, type ProbeReading } from '../probes/reading';
 import { type Episode, type EpisodeLog, openEpisode } from './episodes';
 import { isAbsent, listedMembers, listsAllMembers } from './service-state';
 
@@ -85,7 +85,7 @@ export class ClientSigns {
   }
 
   addReading(before: ProbeReading, after: ProbeReading): void {
-    if (isSwitchBetween(before, after) || after.sharedAt != null) return;
+    if (isSwitchBetween(before, after) || isShared(after)) return;
     const rise = (was: number | null, is: number | null) =>
       was === null || is === null ? 0 : Math.max(0, is - was);
     const { counts } = this;
@@ -107,7 +107,8 @@ export class ClientSigns {
     const from = (this.countedFrom ??= at - sampleMinMs);
     if (Math.abs(at - from) < sampleMinMs) return false;
     const serving = listedMembers(found).filter((one) => !isAbsent(one));
-    const isCounted = ({ row }: JudgedMember) => row.reading?.connections != null && row.sharedAt === null;
+    const isCounted = ({ row }: JudgedMember) =>
+      typeof row.reading?.connections === 'number' && row.sharedAt === null;
     if (!serving.every((one) => servingRole(one) !== null && isCounted(one))) return false;
     const byMember = new Map(serving.map(({ name, row }) => [name, row.reading!.connections!]));
     const clients = [...byMember.values()].reduce((sum, count) => sum + count, 0);

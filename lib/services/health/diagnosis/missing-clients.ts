@@ -83,7 +83,7 @@ function hostAtLimit({ harm, busiestHosts, availability }: Facts): ProblemOf<Kin
   return affected.slice(0, 1).map((one) => ({
     kind: 'hostAtLimit',
     // A member that counts rejections shows when the limit begins to hurt, as `refusesClients`.
-    tone: affected.every(({ row }) => row.reading?.rejectedConnections != null) ? 'note' : 'warn',
+    tone: affected.every(({ row }) => typeof row.reading?.rejectedConnections === 'number') ? 'note' : 'warn',
     member: null,
     since: leak?.from ?? first!.at,
     value: hostLimitOf(one),
