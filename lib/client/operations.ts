@@ -89,10 +89,24 @@ export class OperationsClient extends SessionClient {
     path: string,
     watch: Watching = false,
   ): Promise<Answered<{ children: string[]; stat: Stat }>> {
+    return this.listChildren(path, watch, true);
+  }
+
+  /** Sets a one-time watch, and returns the names. A refusal is not reported to `onRefused`, because no read has failed. */
+  async watchChildren(path: string, watch: Watching): Promise<string[]> {
+    return (await this.listChildren(path, watch, false)).value.children;
+  }
+
+  private listChildren(
+    path: string,
+    watch: Watching,
+    reportsRefusal: boolean,
+  ): Promise<Answered<{ children: string[]; stat: Stat }>> {
     const wire = this.toWire(path);
     return this.watching(wire, watch, {
       op: ops.getChildren2,
       path,
+      reportsRefusal,
       body: proto.getChildren2Request.encode({ path: wire, watch: watch !== false }),
       read: (body) => {
         const answer = proto.getChildren2Response.read(body);

@@ -18,6 +18,8 @@ export interface RequestShape<T> {
   readonly read: (body: JuteReader) => T;
   /** Returns a fallback, or null to send the request unchanged. May throw UNIMPLEMENTED. */
   readonly replace?: (knows: Knows) => Replacement<T> | null;
+  /** Whether `onRefused` learns of a NOAUTH. By default, it does for reads. */
+  readonly reportsRefusal?: boolean;
   /** Called synchronously when the reply arrives, before any later event of the connection. */
   readonly onAnswer?: (err: number) => void;
 }

@@ -17,7 +17,7 @@ import { frameBytesOf, ProtocolRequest, type RawReply } from './protocol-request
 import type { RequestShape } from './request-shape';
 import type { SessionStatus, WatchEvent, WatchNotification } from './session-status';
 import { Subscriptions, type Listener } from './subscriptions';
-import { watchByReading } from './watch-reads';
+import { watchByReading, type OneTimeKind } from './watch-reads';
 import { WatchRegistry, type WatchOwner } from './watch-registry';
 
 /**
@@ -216,6 +216,11 @@ export class SessionClient extends PackageClientClass {
     return this.watches.size;
   }
 
+  /** Whether the owner's one-time watch is set on the member, and has not fired. */
+  hasWatch(owner: WatchOwner, kind: OneTimeKind, path: string): boolean {
+    return this.unwatchedSince === null && this.watches.has(kind, this.toWire(path), owner);
+  }
+
   /** The local address of the connection. Members see the same address, unless NAT or a proxy changes it. */
   get localAddress(): string | null {
     const { socket } = this.connectionManager;
@@ -368,7 +373,8 @@ export class SessionClient extends PackageClientClass {
         if (error !== null) return reject(this.unanswered(request, shape, 'the connection ended', 'lost'));
         const { header, body, member } = response as RawReply;
         shape.onAnswer?.(header.err);
-        if (header.err === errorCodes.NOAUTH && !shape.op.write) this.onRefused(shape.path);
+        if (header.err === errorCodes.NOAUTH && (shape.reportsRefusal ?? !shape.op.write))
+          this.onRefused(shape.path);
         if (header.err !== 0) return reject(keeperError(header.err, shape.path));
         try {
           resolve(this.answered(shape.read(body), member, header.zxid));

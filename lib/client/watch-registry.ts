@@ -57,6 +57,10 @@ export class WatchRegistry {
     else if (owner !== everybody) this.paths[kind].set(path, new Set([everybody, owner]));
   }
 
+  has(kind: WatchKind, path: string, owner: WatchOwner): boolean {
+    return this.paths[kind].get(path)?.has(owner) === true;
+  }
+
   removeAll(path: string): void {
     for (const kind of Object.keys(this.paths) as WatchKind[]) this.paths[kind].delete(path);
   }

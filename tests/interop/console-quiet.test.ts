@@ -68,8 +68,8 @@ test.each(['apache', 'apache 3.4', 'zoodeck'] as const)(
     expect(hook.take().map((alert) => alert.kind)).toContain('stuckLock');
 
     const busy = await perSecond(310, () => client.setData('/app/state', Buffer.from('1'), -1));
-    // Without multiRead, each znode of an application or a check costs a request.
-    expect(busy).toBeLessThanOrEqual(kind === 'apache 3.4' ? 30 : 2.5);
+    // Without multiRead, this includes setting the watches, and reading the Stats in turn.
+    expect(busy).toBeLessThanOrEqual(kind === 'apache 3.4' ? 7 : 2.5);
     const { problems } = (await ask('GET', 'overview')).body as { problems: { kind: string }[] };
     expect(problems.map((problem) => problem.kind)).not.toContain('closedSubtree');
 

@@ -7,7 +7,7 @@ import type { WalkedZnode } from './walk';
 /**
  * Keeps the single znodes and lists that repeated work reads from the members. They are current while the tree has the
  * same version (tree-versions.ts). After a change, they are current again once the znode still has the same Stat. The
- * Stats of the znodes that the work used last time are compared in a few large requests.
+ * Stats of the znodes that the work used last time are compared in a few large requests, or known from watches.
  */
 
 const entriesMax = 100_000;
@@ -24,8 +24,11 @@ export interface VersionedTree {
   readonly version: number;
   /** Another session may have other permissions. */
   readonly session: string;
-  /** Returns the present Stats of those znodes that it can read together. It leaves out the others. */
-  readonly readTogether: (known: KnownStats) => Promise<KnownStats>;
+  /**
+   * Returns the present Stats of those znodes that it can get cheaply, and leaves out the others. The work waits for the
+   * `wanted` ones, and will probably use the rest.
+   */
+  readonly readTogether: (known: KnownStats, wanted: ReadonlySet<string>) => Promise<KnownStats>;
   /** Called when a kept refusal is used, because no member reports it again. */
   readonly onRefused: (path: string) => void;
 }
@@ -44,11 +47,14 @@ interface Entry {
 
 const changingFields = ['czxid', 'mzxid', 'pzxid', 'version', 'cversion', 'aversion'] as const;
 
+export const isSameStat = (one: Stat | null, other: Stat): boolean =>
+  changingFields.every((field) => one?.[field] === other[field]);
+
 /** Quota counters change without a new Stat, and a hidden Stat proves nothing. */
 function isSame(path: string, { stat: node }: Entry, now: Stat | null): boolean {
   if (isSystem(path)) return false;
   if (node === null || now === null) return node === now;
-  return changingFields.every((field) => node.stat?.[field] === now[field]);
+  return isSameStat(node.stat, now);
 }
 
 /** Returns null unless the options ask for single znodes as they are. */
@@ -227,10 +233,14 @@ export class KeptZnodes {
       add(path);
     }
     const known = new Map([...doubted].map(([path, { stat }]) => [path, stat?.stat ?? null]));
-    for (const [path, stat] of await at.readTogether(known)) {
+    for (const [path, stat] of await at.readTogether(known, waiting)) {
       const entry = doubted.get(path)!;
       if (isSame(path, entry, stat)) entry.version = at.version;
-      else if (this.entries.get(path) === entry) this.forget(path);
+      else if (this.entries.get(path) === entry) {
+        this.forget(path);
+        if (stat !== null && entry.stat !== null && !isSystem(path))
+          this.keep(at, path, { ...entry.stat, stat }, 'stat');
+      }
     }
   }
 }

@@ -198,8 +198,9 @@ export class MemberWatches {
     return idle;
   }
 
-  /** A cover also reports changes that have no subscriber. */
+  /** A cover also reports changes that have no subscriber. So do the one-time watches of `WatchedStats`. */
   isWanted(path: string): boolean {
+    if (!this.persistent) return this.upstreams.has(path);
     if (this.covers.size === 0) return true;
     if ((this.upstreams.get(path)?.wants.node ?? 0) > 0) return true;
     for (let at = path; ; at = parentPath(at)) {

@@ -169,7 +169,7 @@ test('a kept znode never hides a change from before the pass, and an unchanged t
 });
 
 test.each([
-  { hasMultiRead: true, requests: 1 + 2 + 1 },
+  { hasMultiRead: true, requests: 1 + 2 },
   { hasMultiRead: false, requests: paths.length + 2 },
 ])('after one change, a pass sends $requests requests (multiRead: $hasMultiRead)', async (row) => {
   const [member, kept] = [new ModelMember(new Random(1), row.hasMultiRead), new KeptZnodes()];
