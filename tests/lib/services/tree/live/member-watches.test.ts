@@ -16,7 +16,7 @@ let host: ServicesHost;
 beforeAll(async () => {
   dir = await tempDir('member-watches');
   server = await startInProcess(dir);
-  host = startServices(['c', 'old'].map((id) => cluster(id, [server.port])));
+  host = startServices(['c', 'old', 'shared'].map((id) => cluster(id, [server.port])));
 });
 afterAll(async () => {
   await host?.stop();
@@ -59,4 +59,20 @@ test('without persistent watches, a one-time watch is set again after each event
     await client.setData('/renewed', Buffer.from(String(count)), -1);
     await expect.poll(() => events).toBeGreaterThanOrEqual(count);
   }
+});
+
+test('without persistent watches, the watches of background work on the same session send no event', async () => {
+  const session = clusterSession(cluster('shared', [server.port]));
+  const client = session.use();
+  vi.spyOn(client, 'lacks').mockImplementation((op) => op === 'addWatch');
+  const reported: string[] = [];
+  const watches = new UpstreamWatches(session, {
+    onEvent: ({ path }) => reported.push(path),
+    onGap: () => undefined,
+    onStates: () => undefined,
+  });
+  await watches.subscribe({ path: '/shown', mode: 'node' }).state;
+  await client.exists('/background', true);
+  for (const path of ['/background', '/shown']) await client.create(path, null, openAcl, 'persistent');
+  expect(reported).toEqual(['/shown']);
 });
