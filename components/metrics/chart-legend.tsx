@@ -51,8 +51,8 @@ export function ChartLegend(props: ChartLegendProps) {
       className={cx(
         'grid px-1.5',
         isShort
-          ? 'grid-cols-[repeat(auto-fill,minmax(110px,1fr))]'
-          : 'grid-cols-[repeat(auto-fill,minmax(160px,1fr))]',
+          ? 'grid-cols-[repeat(auto-fill,minmax(120px,1fr))]'
+          : 'grid-cols-[repeat(auto-fill,minmax(180px,1fr))]',
       )}
     >
       {members.map(({ style, lines }) => {
@@ -71,7 +71,7 @@ export function ChartLegend(props: ChartLegendProps) {
             {style.name === leader && <LeaderMark />}
             {isShown && (
               <span className="font-semibold">
-                {lines.map(({ values, unit }) => formatValue(current(values), unit, 'bare')).join(' / ')}
+                {lines.map(({ values, unit }) => formatValue(current(values), unit)).join(' / ')}
               </span>
             )}
           </button>
