@@ -103,7 +103,7 @@ export const suites = {
     needs: ['cCompiler', 'root'],
     files: {
       e2e: 'incidents intended-loss outages',
-      interop: 'incidents/* console-known-faults console-quiet console-quorum-lost member-logs',
+      interop: 'incidents/* console-known-faults console-quiet* console-quorum-lost member-logs',
     },
   },
   alerts: {

@@ -20,7 +20,7 @@ const checkout = process.env.BENCH_CHECKOUT;
 /** For five minutes after the tree has grown, the console may search it for queues. */
 const settleMs = 310_000;
 const measuredMs = 120_000;
-const perSecondMax = 2;
+const perSecondMax: Readonly<Record<string, number>> = { reads: 2, writes: 10 };
 
 interface Scene {
   readonly ports: readonly number[];
@@ -41,8 +41,8 @@ async function standalone(stops: Stops, kind: ServerKind, isStock = false): Prom
   return { ports: [member.port], running: await startConsole({ checkout, connect: member.address }) };
 }
 
-async function monitored(stops: Stops): Promise<Scene> {
-  const [ensemble, hook] = await Promise.all([startApacheEnsemble(3), startWebhook()]);
+async function monitored(stops: Stops, release: Exclude<ServerKind, 'zoodeck'>): Promise<Scene> {
+  const [ensemble, hook] = await Promise.all([startApacheEnsemble(3, { release }), startWebhook()]);
   stops.push(ensemble.stop, hook.stop);
   const config = JSON.stringify({
     alerts: [{ type: 'webhook', url: hook.url }],
@@ -70,7 +70,8 @@ const scenes: Readonly<Record<string, (stops: Stops) => Promise<Scene>>> = {
   'one Apache server': (stops) => standalone(stops, 'apache'),
   'one that allows only srvr': (stops) => standalone(stops, 'apache', true),
   'one of ZooKeeper 3.4': (stops) => standalone(stops, 'apache 3.4'),
-  'three Apache members, alerts and a check': monitored,
+  'three Apache members, alerts and a check': (stops) => monitored(stops, 'apache'),
+  'three of ZooKeeper 3.4, alerts and a check': (stops) => monitored(stops, 'apache 3.4'),
   'the bundled ensemble, recorded': bundled,
 };
 
@@ -117,12 +118,11 @@ async function linesOf(name: string, scene: Scene, client: ZooKeeperClient): Pro
   const lines: Line[] = [];
   for (const [load, send] of Object.entries(loads)) {
     const { perSecond, shares } = await measure(scene, () => send(client));
-    const isLimited = load === 'reads';
     lines.push({
       what: `${name}, beside 5 ${load} a second: requests a second`,
       value: `${perSecond.toFixed(2)} (${shares.join(', ')})`,
-      limit: isLimited ? String(perSecondMax) : '',
-      good: !isLimited || perSecond <= perSecondMax,
+      limit: String(perSecondMax[load]),
+      good: perSecond <= perSecondMax[load]!,
     });
   }
   return lines;

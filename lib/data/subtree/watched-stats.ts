@@ -15,8 +15,8 @@ import type { Pacer } from './pace';
  * missing znode is known from its parent's list.
  */
 
-/** For the whole session. Each znode takes two. */
-const sessionWatchesMax = 20_000;
+/** For the whole session. Each znode takes two. It is less than the increase that raises `moreWatches`. */
+const sessionWatchesMax = 15_000;
 /** A watch of the children returns their names. */
 const childrenMax = 1_000;
 /** No watch reports a change of an ACL. So the Stats are also read in turn, with this much time for each. */
@@ -40,8 +40,8 @@ export class WatchedStats {
   constructor(
     private readonly client: ZooKeeperClient,
     private readonly pace: Pacer,
+    private readonly now: () => number,
     private readonly watchesMax: number = sessionWatchesMax,
-    private readonly now: () => number = () => performance.now(),
   ) {
     this.znodes = new LRUCache({ max: watchesMax });
     client.onWatch(({ path }) => this.znodes.delete(path));

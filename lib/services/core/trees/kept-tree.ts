@@ -1,5 +1,6 @@
 import 'server-only';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { KeptZnodes, type KnownStats } from '@/lib/data/subtree/kept-znodes';
@@ -27,7 +28,7 @@ function readWatched(
 ): Promise<KnownStats | null> {
   return reader.run(async (client) => {
     if (!client.lacks('addWatch')) return null;
-    const stats = watchedStats().get(client) ?? new WatchedStats(client, reader.reads);
+    const stats = watchedStats().get(client) ?? new WatchedStats(client, reader.reads, clock.now);
     watchedStats().set(client, stats);
     // Reading ahead saves no request here, and would watch znodes that are no longer used.
     return stats.read(new Map([...known].filter(([path]) => wanted.has(path))));

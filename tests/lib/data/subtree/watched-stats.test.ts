@@ -40,7 +40,7 @@ async function startRounds(paths: readonly string[], { watchesMax = 1_000, port 
     onRefused: (path) => state.refused.push(path),
   });
   onTestFinished(() => client.close());
-  const watched = new WatchedStats(client, new Pacer(Infinity), watchesMax, () => state.nowMs);
+  const watched = new WatchedStats(client, new Pacer(Infinity), () => state.nowMs, watchesMax);
   const round = async (): Promise<{ requests: number; leftOut: string[] }> => {
     await client.sync('/');
     state.requests = 0;
