@@ -143,6 +143,8 @@ const prometheus = z
     error: 'must have secretEnv, secretFile, or neither',
   });
 
+export const defaultMemberCriticalAfterSeconds = 300;
+
 export const clusterEntry = z.strictObject({
   id: clusterId,
   label: z.string().min(1).max(60).optional(),
@@ -171,6 +173,7 @@ export const clusterEntry = z.strictObject({
   metricsProvider: z.union([z.literal(false), memberUrl('http://{host}:7000/metrics')]).optional(),
   latencyProbe: z.boolean().default(true),
   writeProbe: z.boolean().default(false),
+  memberCriticalAfterSeconds: z.int().min(0).max(86_400).default(defaultMemberCriticalAfterSeconds),
   prometheus: prometheus.optional(),
   backups: backupEntries,
   protobuf: protobufEntry,

@@ -13,6 +13,7 @@ import {
   hostName,
   port,
   proxyAddress,
+  defaultMemberCriticalAfterSeconds,
 } from './file-schema';
 import { defaultHistorySettings } from './history-schema';
 import { type KerberosSettings, kerberosSettingsOf } from './kerberos-schema';
@@ -286,6 +287,7 @@ const clusterDefaults = {
   juteMaxBuffer: null,
   latencyProbe: true,
   writeProbe: false,
+  memberCriticalAfterSeconds: defaultMemberCriticalAfterSeconds,
   backups: [],
   history: defaultHistorySettings,
 } as const;
@@ -371,6 +373,7 @@ function clusterOf(
     prometheus: prometheusOf(entry, index, inputs, collect),
     latencyProbe: entry.latencyProbe,
     writeProbe: entry.writeProbe,
+    memberCriticalAfterSeconds: entry.memberCriticalAfterSeconds,
     backups: backupSettingsOf(entry.backups, (folder) => inputs.absolutePath(folder, 'file')),
     protobuf: protobufOf(entry.protobuf, inputs),
     history: historyOf(entry.history, `clusters[${index}].history`, inputs, collect),

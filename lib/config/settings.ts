@@ -101,6 +101,8 @@ export interface ClusterSettings {
   /** Read these two through `probeModeOf`. */
   readonly latencyProbe: boolean;
   readonly writeProbe: boolean;
+  /** While writes work, a missing member is a warning for this long. */
+  readonly memberCriticalAfterSeconds: number;
   /** The schedules from the configuration file, with absolute folders. */
   readonly backups: readonly BackupSettings[];
   /** Protobuf schemas, in addition to those added on the page. */

@@ -12,8 +12,8 @@ import { Life } from './life';
 
 /**
  * `npm run calm`: runs normal activity on three real members while a console monitors them. Prints each problem that
- * the console reports. Exits with code 1 if the console sent an alert, or reported anything other than the member
- * restarts.
+ * the console reports. Exits with code 1 if the console reported anything other than the member restarts, or sent an
+ * alert. Only the slow restart may send alerts, and only warnings about the missing members.
  */
 
 interface Options {
@@ -23,6 +23,7 @@ interface Options {
 
 /** Problems that are expected during a rolling restart. */
 const expected: ReadonlySet<string> = new Set(['memberDown', 'noLeader', 'notServing']);
+const missingKinds: ReadonlySet<string> = new Set(['memberDown', 'notJoined', 'notServing']);
 const lookEveryMs = 5_000;
 
 function positive(value: string): number {
@@ -38,25 +39,43 @@ function kind(value: string): MemberKind {
 
 const say = (line: string): void => console.log(`${new Date().toISOString().slice(11, 19)} ${line}`);
 
+interface Alert {
+  readonly status: string;
+  readonly tone: string;
+  readonly kind: string;
+  readonly text: string;
+}
+
 /** Receives the console's alerts. */
 class Alerts {
-  readonly fired: string[] = [];
+  readonly wrong: string[] = [];
+  private areMembersAway = false;
   private constructor(private readonly server: Server) {}
 
   static async listen(): Promise<Alerts> {
     const server = createServer((request, response) => {
       void text(request).then((body) => {
-        const { alerts } = JSON.parse(body) as { alerts: { status: string; kind: string; text: string }[] };
-        for (const { status, kind: what, text: line } of alerts) {
-          say(`alert ${status} ${what}: ${line}`);
-          if (status === 'firing') taken.fired.push(what);
-        }
+        const { alerts } = JSON.parse(body) as { alerts: Alert[] };
+        for (const alert of alerts) taken.receive(alert);
         response.end();
       });
     });
     const taken = new Alerts(server);
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     return taken;
+  }
+
+  private receive({ status, tone, kind: what, text: line }: Alert): void {
+    say(`alert ${status} ${tone} ${what}: ${line}`);
+    const isAllowed = this.areMembersAway && tone === 'warn' && missingKinds.has(what);
+    if (status === 'firing' && !isAllowed) this.wrong.push(`alert ${tone} ${what}`);
+  }
+
+  /** Allows warnings about missing members while `work` runs. */
+  async whileMembersAreAway(work: () => Promise<void>): Promise<void> {
+    this.areMembersAway = true;
+    await work();
+    this.areMembersAway = false;
   }
 
   get url(): string {
@@ -122,12 +141,13 @@ async function main(): Promise<void> {
   await life.begin();
   const parts: readonly (readonly [string, () => Promise<void>])[] = [
     ['an ordinary day', () => life.quiet(partMs * 2)],
-    ['the members are restarted in order', () => life.restartInOrder()],
+    ['the members are restarted in order', () => life.restartInOrder(3_000)],
     ['nothing happens', () => life.quiet(partMs)],
     ['a bulk import', () => life.importInBulk()],
     ['nothing happens', () => life.quiet(partMs)],
     ['a busy evening', () => life.busyEvening(partMs * 2)],
     ['the machine is busy with other work', () => life.busyMachine(partMs)],
+    ['each member is away for 50 s', () => alerts.whileMembersAreAway(() => life.restartInOrder(50_000))],
     ['a quiet night', () => life.quiet(partMs)],
   ];
   for (const [what, live] of parts) {
@@ -140,7 +160,7 @@ async function main(): Promise<void> {
   await ensemble.stop();
   alerts.close();
   await removeDir(backups);
-  const wrong = [...looker.wrong, ...alerts.fired.map((name) => `alert ${name}`)];
+  const wrong = [...looker.wrong, ...alerts.wrong];
   console.log(wrong.length === 0 ? 'no false alarm' : `false alarms: ${wrong.join(', ')}`);
   process.exit(wrong.length === 0 ? 0 : 1);
 }

@@ -60,12 +60,12 @@ export class Life {
   }
 
   /** Restarts the followers first and the leader last. Each member serves again before the next one stops. */
-  async restartInOrder(): Promise<void> {
+  async restartInOrder(awayMs: number): Promise<void> {
     const leader = await this.ensemble.leader();
     const others = this.ensemble.members.filter((member) => member !== leader);
     for (const member of [...others, leader]) {
       await member.halt();
-      await pause(3_000);
+      await pause(awayMs);
       await member.start();
       await member.serving();
       await pause(15_000);

@@ -56,6 +56,8 @@ const cluster: Descriptions = {
   latencyProbe: 'Times a read and a `sync` on each member for each sample, over one connection per member.',
   writeProbe:
     'Also times a transaction that changes no znode. A read-only cluster is never probed with writes.',
+  memberCriticalAfterSeconds:
+    'How long a missing member is a warning while writes work. `0` makes it critical at once.',
 
   tls: 'Connects over TLS; `true` uses the default certificate authorities and no client certificate.',
   ...below('tls', {

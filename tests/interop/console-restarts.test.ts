@@ -122,7 +122,7 @@ test('a webhook restarts each member once, even if one returns late with differe
   expect((await plan.ended()).why).toContain(`${observer.address} is not back after 3 s`);
   await expect.poll(() => refusal('person')).toContain(`${observer.address} has not returned`);
   expect((await plan.close()).status).toBe(409);
-  expect(problem('hook')).toMatchObject({ tone: 'danger', text: expect.stringContaining(observer.address) });
+  expect(problem('hook')).toMatchObject({ tone: 'warn', text: expect.stringContaining(observer.address) });
   observer.change({ maxClientCnxns: 500 });
   await observer.wipe();
   await observer.start();

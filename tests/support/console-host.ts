@@ -26,6 +26,7 @@ export interface HostOptions {
   readonly requireReason?: boolean;
   readonly latencyProbe?: boolean;
   readonly writeProbe?: boolean;
+  readonly memberCriticalAfterSeconds?: number;
   readonly chroot?: string;
   /** `user:password` */
   readonly digest?: string;
@@ -71,6 +72,7 @@ export function cluster(id: string, ports: readonly number[], options: HostOptio
     metricsProvider: null,
     latencyProbe: options.latencyProbe ?? false,
     writeProbe: options.writeProbe ?? false,
+    memberCriticalAfterSeconds: options.memberCriticalAfterSeconds ?? 300,
     prometheus: null,
     backups: [],
     protobuf: options.protobuf ?? { files: [], messages: [] },

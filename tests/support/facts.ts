@@ -30,6 +30,7 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
     openIdentity: null,
     agreement: { result: 'sameCounts', differences: [] },
     elections: [],
+    absences: { starts: {}, criticalAfterMs: 300_000 },
     starts: {},
     logs: [],
     baselines: [],

@@ -3,6 +3,8 @@ import type { AddressInfo } from 'node:net';
 
 export interface ReceivedAlert {
   readonly status: string;
+  readonly event: string;
+  readonly tone: string;
   readonly cluster: string;
   readonly kind: string;
   readonly label: string;

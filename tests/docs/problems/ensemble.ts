@@ -3,12 +3,14 @@ import { critical, warning, note, type ProblemDescription } from './description'
 /** Problems of the members and their clients. */
 
 const bySlowness = 'Warning, or critical from 1 second.';
+const byAbsence =
+  'Warning, or critical after [five minutes](../operate/alerts.md#severity), or if no member serves.';
 const recovery = 'See [Recovery](../operate/recovery.md#choose-your-case).';
 const quietCauses = ['hypotheses.ts', 'whyQuiet', 'directCauses', 'exitCauses'] as const;
 
 const idleMember = {
   subject: 'outages',
-  severity: critical,
+  severity: byAbsence,
   values: { start: 'compare' },
   causes: ['hypotheses.ts', 'whyNotServing'],
   more: recovery,
@@ -45,7 +47,7 @@ export const ensembleProblems = {
     subject: 'outages',
     meaning: 'The members that answer have no leader, so they accept no writes.',
     evidence: 'No member is known to serve, and at least one replies that it is not serving or is read-only.',
-    severity: critical,
+    severity: 'Critical, or a warning in the first 20 seconds if enough voters answer to elect a leader.',
     cases: {
       'Too few voters are up': { lost: 'yes' },
       'Enough voters are up': { writes: 'no' },
@@ -92,7 +94,7 @@ export const ensembleProblems = {
     meaning: 'A member keeps crashing or restarting.',
     evidence:
       'It started three times, with at most six minutes between starts. Rolling restarts do not count.',
-    severity: critical,
+    severity: byAbsence,
     values: { start: 'compare' },
     causes: ['hypotheses.ts', 'exitCauses'],
     more: recovery,
@@ -102,7 +104,7 @@ export const ensembleProblems = {
     meaning: 'A member does not answer, and nothing shows that it still works.',
     evidence:
       'The connection fails. The member is certainly down if the leader does not count it. If the console cannot verify that, the problem says so.',
-    severity: critical,
+    severity: byAbsence,
     values: { start: 'compare' },
     causes: quietCauses,
     more: recovery,
@@ -161,7 +163,7 @@ export const ensembleProblems = {
     meaning: 'Voters that the connection string omits are not in sync with the leader.',
     evidence:
       "The leader has not counted them for 20 seconds. This needs the leader's `mntr` or AdminServer.",
-    severity: warning,
+    severity: 'Warning, or critical after [five minutes](../operate/alerts.md#severity).',
   },
   twoQuorums: {
     subject: 'ensemble',
@@ -191,7 +193,7 @@ export const ensembleProblems = {
     subject: 'ensemble',
     meaning: 'A [rolling restart](../operate/restarts.md) stopped before its end.',
     evidence: 'Nobody has continued or ended it.',
-    severity: 'Critical if a member has not returned, a note if a user stopped it, and otherwise a warning.',
+    severity: 'Warning, or a note if a user stopped it and no member is missing.',
   },
   loginFailed: {
     subject: 'access',

@@ -39,7 +39,11 @@ test('reports a member that cannot join with its data, and clears after the data
   await follower.start();
   const line = await untilFirst('shop', 'notJoined');
   expect(line.english).toMatch(`${follower.address} restarted`);
-  expect(line.english).toContain('Its dataDir has data from another ensemble. Look for “accepted epoch”');
+  // It served a minute ago, so only its log could put this cause first.
+  expect(line.problem.candidates).toContainEqual(
+    expect.objectContaining({ cause: 'foreignData', status: 'possible' }),
+  );
+  expect(line.problem.tone).toBe('warn');
   expect(line.english).not.toContain('move its data away');
   expect(line.chinese).toContain('此后一直没有加入其他成员');
   expect((await linesOf('shop')).map(({ problem }) => problem.kind)).toEqual(['notJoined']);

@@ -1,10 +1,22 @@
-import { memberRole, type BlindSpot, type ClusterEvent, type MemberView } from '@/lib/api/overview';
+import {
+  memberRole,
+  type BlindSpot,
+  type ClusterEvent,
+  type MemberRole,
+  type MemberView,
+} from '@/lib/api/overview';
 import { isInFuture } from '@/lib/base/clock-history';
 import { epochOf } from '@/lib/protocol/zxid';
 import { closes, type ProbeReading, startOf, unread, uptimeSlackMs } from './reading';
 import type { TimeLag } from './zxid-clock';
 
 /** Tracks a member over time: its row in the overview, and the events between two readings. */
+
+interface Looked {
+  readonly at: number;
+  /** It had closed a connection between two such replies. */
+  readonly closedBefore: boolean;
+}
 
 export interface MemberRow {
   readonly name: string;
@@ -25,6 +37,8 @@ export interface MemberRow {
   readonly sharedAt: number | null;
   /** It closed the last two probes without an answer. A running member does so once when it loses its quorum. */
   readonly keepsClosing?: boolean;
+  /** Its last reply that it does not serve, while it has only closed connections since. See `isFlapping`. */
+  readonly looked?: Looked | null;
   /** While a jump host is failing: the last reading that reached the member. */
   readonly beforeHop?: ProbeReading | null;
 }
@@ -79,6 +93,26 @@ function timed(last: ProbeReading | null, reading: ProbeReading): ProbeReading |
   if (!reading.up) return null;
   return reading.uptimeMs === null ? last : reading;
 }
+
+/** A member that cannot join closes about every second probe, so a dozen samples in a row rarely all fail. */
+const flapGapMaxMs = 180_000;
+
+function lookedAfter({ looked = null, reading: before }: MemberRow, reading: ProbeReading): Looked | null {
+  const isRecent = looked !== null && Math.abs(reading.at - looked.at) <= flapGapMaxMs;
+  if (reading.role === 'looking')
+    return { at: reading.at, closedBefore: isRecent && (looked.closedBefore || closes(before!)) };
+  return isRecent && closes(reading) ? looked : null;
+}
+
+/**
+ * Whether it closed the last probe only because it failed to join once more. Such a member alternates between that and
+ * replying that it does not serve, and both mean the same.
+ */
+export const isFlapping = ({ looked, reading }: MemberRow): boolean =>
+  looked?.closedBefore === true && closes(reading!);
+
+export const roleOf = (row: MemberRow): MemberRole =>
+  isFlapping(row) ? 'looking' : (row.reading ?? unread).role;
 
 /** `zkData recover build` raises the epoch by 10,000. That looks like less after a stale source, or a second build. */
 const rebuiltStepMin = 1_000;
@@ -138,6 +172,7 @@ export function advanceMemberRow(
       starts: isRebuiltBetween(row.lastZxid, reading.zxid) ? starts.slice(-1) : starts,
       sharedAt,
       keepsClosing: before !== null && closes(before) && closes(reading),
+      looked: lookedAfter(row, reading),
       beforeHop: isHopDown ? known : null,
     },
     events,
@@ -165,8 +200,18 @@ export function memberView(row: MemberRow, now: number, { serverId, lag }: Membe
   const latencyMs = min === null || avg === null || max === null ? null : { min, avg, max };
   const blindSpots = [...(row.sharedAt === null ? [] : [sharedAddress(name)]), ...reading.blindSpots];
   const { at, ...read } = reading;
-  const role = memberRole.safeParse(row.lastRole).data ?? null;
-  const lastSeen = { role, zxid: row.lastZxid };
+  const role = roleOf(row);
+  const lastSeen = { role: memberRole.safeParse(row.lastRole).data ?? null, zxid: row.lastZxid };
   // Spreading an object of this size takes five times as long.
-  return Object.assign(read, { latencyMs, blindSpots, name, since, lastSeen, probedAt: at, serverId, lag });
+  return Object.assign(read, {
+    role,
+    latencyMs,
+    blindSpots,
+    name,
+    since,
+    lastSeen,
+    probedAt: at,
+    serverId,
+    lag,
+  });
 }

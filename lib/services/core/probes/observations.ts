@@ -1,7 +1,7 @@
 import type { EvidenceSource } from '@/lib/api/evidence';
 import type { Member } from '@/lib/base/connection-string';
 import { type EnsembleConfig, serverOfMember } from './ensemble-config';
-import type { MemberRow } from './member-row';
+import { isFlapping, type MemberRow } from './member-row';
 import type { OwnList } from './own-list';
 import { closes, type ProbeReading } from './reading';
 import type { Silence } from './silence';
@@ -107,7 +107,7 @@ export const observed = <Kind extends ObservationKind>(
 
 /** How the console's last attempt to read a member went. */
 export type Contact = Observation<
-  'serves' | 'readOnly' | 'notServing' | 'hidesRole' | 'closes' | 'silent' | 'unread'
+  'serves' | 'readOnly' | 'notServing' | 'flaps' | 'hidesRole' | 'closes' | 'silent' | 'unread'
 >;
 
 /** The part of a member's `conf` that conclusions need. */
@@ -196,7 +196,9 @@ export function observeMember(
   { session = null, staleBefore = -Infinity }: OtherSources,
 ): ObservedMember {
   const { name } = row;
-  const contact = contactOf(row, staleBefore);
+  const own = contactOf(row, staleBefore);
+  const flaps = own.kind === 'closes' && isFlapping(row) && session?.member !== name;
+  const contact = flaps ? observed('flaps', name, 'console', own.at, {}) : own;
   const quietSince =
     contact.kind === 'silent' || contact.kind === 'closes' ? quietSinceOf(row, readings) : null;
   // A session outlives a paused member until its timeout.
@@ -227,7 +229,7 @@ export const servingRole = ({ contact }: ObservedMember) =>
 
 /** Whether it replies that it is in no quorum. */
 export const hasNoLeader = ({ contact }: ObservedMember): boolean =>
-  contact.kind === 'notServing' || contact.kind === 'readOnly';
+  contact.kind === 'notServing' || contact.kind === 'readOnly' || contact.kind === 'flaps';
 
 /** A member that cannot join closes most connections, so an earlier reply that it does not serve remains valid. */
 const replyValidMs = 30_000;

@@ -9,6 +9,7 @@ import {
 import {
   areCoherent,
   distinctProcesses,
+  hasNoLeader,
   isKeeper,
   type MemberSources,
   type Observation,
@@ -97,14 +98,14 @@ export function directMembers(members: readonly ObservedMember[]): readonly Obse
 }
 
 function partOf(one: ObservedMember, config: EnsembleConfig | null): 'voter' | 'observer' | 'unknown' {
-  const { id, served, contact, row } = one;
+  const { id, served, row } = one;
   const role = served?.role ?? row.lastRole;
   const line = config?.servers.find((server) => server.id === id);
   if (role === 'observer' || line?.role === 'observer') return 'observer';
   // A follower that the configuration does not list has no vote.
   if (config !== null && id !== null) return line === undefined ? 'unknown' : 'voter';
   if (role === 'leader' || role === 'follower') return 'voter';
-  const isMember = one.session !== null || contact.kind === 'notServing' || contact.kind === 'readOnly';
+  const isMember = one.session !== null || hasNoLeader(one);
   return isMember && config?.servers.every((server) => server.role === 'participant') ? 'voter' : 'unknown';
 }
 

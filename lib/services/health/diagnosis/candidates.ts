@@ -36,6 +36,8 @@ export interface Hypothesis {
   readonly cause: Cause;
   readonly supporting?: Seen;
   readonly excluding?: Seen;
+  /** The console saw something that speaks against it, but does not rule it out. It comes last, unless a log points to it. */
+  readonly isUnlikely?: boolean;
   /** The supporting observations are direct evidence. */
   readonly isProven?: boolean;
   /** A more specific form of another hypothesis. It is listed only if a log points to it. */
@@ -101,8 +103,16 @@ export function withReasoning<Kind extends ProblemKind>(
   logs: readonly LogFinding[],
 ): ProblemOf<Kind> {
   const own = findingsFor(problem, logs);
+  const isUnlikely = ({ cause }: Candidate): boolean =>
+    hypotheses.some((one) => one.cause === cause && one.isUnlikely) &&
+    !own.some((one) => one.cause === cause);
   const candidates = (isOutageKind(problem.kind) ? withFatalCauses(hypotheses, own) : hypotheses)
     .flatMap((hypothesis) => candidateOf(hypothesis, own))
-    .sort((left, right) => order[left.status] - order[right.status] || weightOf(right) - weightOf(left));
+    .sort(
+      (left, right) =>
+        order[left.status] - order[right.status] ||
+        Number(isUnlikely(left)) - Number(isUnlikely(right)) ||
+        weightOf(right) - weightOf(left),
+    );
   return { ...problem, evidence: evidenceOf(evidence), candidates };
 }

@@ -25,6 +25,7 @@ import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { clusterChecks } from '../checks/rounds';
 import { seesCheck } from '../checks/sources';
 import { systemFindings } from '../lenses/problems';
+import { trackedAbsences } from '../periods/tracked-periods';
 import { recoveryWatch } from '../recovery/watch';
 import { ownSessionsOf } from './admission-facts';
 import { baselinesOf } from './baselines';
@@ -123,6 +124,14 @@ const sources = {
   /** The comparison of the members' data. `problemWithin` removes zxids from the evidence. */
   agreement: fact({ read: (cluster, now) => agreementWatch(cluster).look(now), within: everybody }),
   elections: fact({ read: (cluster, now) => electionWatch(cluster).recent(now), within: everybody }),
+  /** Since when members have been missing, and when that becomes critical. */
+  absences: fact({
+    read: ({ id, memberCriticalAfterSeconds }, now) => ({
+      starts: trackedAbsences(id, now),
+      criticalAfterMs: memberCriticalAfterSeconds * 1_000,
+    }),
+    within: everybody,
+  }),
   /** What must happen before each member that does not serve is started. */
   starts: fact({ read: (cluster, now) => recoveryWatch(cluster).startAdvice(now), within: everybody }),
   /** Recognised lines of the members' logs. They confirm or support the candidates of a problem. */

@@ -4,12 +4,14 @@ import {
   isTimeout,
   type Observation,
   observed,
+  servesInEnsemble,
   sourceOf,
 } from '@/lib/services/core/probes/observations';
 import type { Availability, JudgedMember } from '@/lib/services/core/probes/quorum';
 import { closes } from '@/lib/services/core/probes/reading';
 import type { Silence } from '@/lib/services/core/probes/silence';
 import type { Cause, Hypothesis } from './candidates';
+import { electionMs } from './missing-members';
 
 /** For each symptom, all causes that can produce it, with the observations for and against them. Pure. */
 
@@ -17,6 +19,8 @@ import type { Cause, Hypothesis } from './candidates';
 const filesShare = 0.85;
 /** How far back the readings of a member that does not serve are compared. */
 const recentMs = 60_000;
+/** A member that was away for longer has more likely been given other settings or data. */
+const unchangedMs = 300_000;
 
 /** These failures name their cause. */
 const directCauses: Readonly<Partial<Record<Silence, Cause>>> = {
@@ -28,7 +32,7 @@ const directCauses: Readonly<Partial<Record<Silence, Cause>>> = {
 };
 
 /** The reasons for which a process exits. Only its log can distinguish them. */
-export const exitCauses: readonly Cause[] = [
+const exitCauses: readonly Cause[] = [
   'outOfMemory',
   'diskFull',
   'damagedData',
@@ -36,6 +40,9 @@ export const exitCauses: readonly Cause[] = [
   'portInUse',
   'serverLines',
 ];
+
+/** These end a process before it serves. */
+const startFailures: readonly Cause[] = ['damagedData', 'portInUse', 'serverLines'];
 
 /** Returns the last count of its open files, if that was near the limit. */
 export function filesNearLimit({
@@ -85,7 +92,7 @@ export function whyQuiet(one: JudgedMember, { members }: Availability): Hypothes
     cause: 'openFiles',
     supporting: near === null ? [] : [near, contact, ...works],
   };
-  const address: Hypothesis = { cause: 'wrongAddress', supporting: [never] };
+  const address: Hypothesis = { cause: 'wrongAddress', supporting: [never], isUnlikely: !isNew };
   const port: Hypothesis = { cause: 'clientPort', needsLog: presence === 'down' };
   const exits = presence === 'serving' ? [] : exitCauses.map((cause) => ({ cause, needsLog: true }));
   switch (how) {
@@ -103,8 +110,8 @@ export function whyQuiet(one: JudgedMember, { members }: Availability): Hypothes
     case 'closes':
       return [
         { cause: 'connectionLimit', supporting: presence === 'down' ? [] : [connectionLimit(one), ...works] },
-        { cause: 'cannotJoin', supporting: left, excluding: works },
-        { cause: 'tlsPort', supporting: [never] },
+        { cause: 'cannotJoin', supporting: [flapping(one), ...left], excluding: works },
+        { cause: 'tlsPort', supporting: [never], isUnlikely: !isNew },
         { cause: 'totalLimit' },
         // A proxy accepts connections for a member that has stopped, and closes them.
         { ...blocked, supporting: [] },
@@ -117,6 +124,7 @@ export function whyQuiet(one: JudgedMember, { members }: Availability): Hypothes
 }
 
 function flapping({ name, readings, contact }: JudgedMember): Observation | null {
+  if (contact.kind === 'flaps') return contact;
   const recent = readings.filter(({ at }) => contact.at - at <= recentMs);
   const idle = recent.slice(recent.findIndex(({ role }) => role === 'looking'));
   const flaps = idle.some(({ role }) => role === 'looking') && idle.some(closes);
@@ -142,32 +150,54 @@ export function onsetOf({ name, since, after }: NonServingMember): Observation |
     : observed(after === 'start' ? 'started' : 'stoppedServing', name, 'console', since, {});
 }
 
+/**
+ * Whether it has served, and was not away for long before its last start. So its zoo.cfg and its data are probably
+ * right, although any restart may load others.
+ */
+function wasWorking({ served, row }: JudgedMember): boolean {
+  const startedAt = row.starts.at(-1);
+  // Only a serving member reports a zxid.
+  if (served === null) return row.lastZxid !== null && startedAt === undefined;
+  return (startedAt ?? 0) - served.at <= unchangedMs;
+}
+
 /** Why a running member does not join the others. A quick restart can pass unseen, so the onset excludes nothing. */
 export function whyNotServing(one: JudgedMember, idle: NonServingMember, all: Availability): Hypothesis[] {
   const onset = onsetOf(idle);
-  const [started, stopped] = idle.after === 'serving' ? [null, onset] : [onset, null];
-  // It reaches the leader and fails there, again and again.
+  const worked = wasWorking(one);
+  const started = worked ? null : onset;
+  // It reaches the leader and fails there, again and again. Otherwise it probably finds no leader.
   const flaps = flapping(one);
   const learner = syncing(all);
-  const link: Hypothesis = { cause: 'peerLink', supporting: flaps === null ? [stopped] : [] };
-  const disk: Hypothesis = { cause: 'diskFull', supporting: [stopped, flaps] };
-  const epoch: Hypothesis = { cause: 'foreignData', supporting: flaps === null ? [] : [started, flaps] };
-  const lines: Hypothesis = { cause: 'serverLines', supporting: flaps === null ? [started] : [] };
-  const sync: Hypothesis = { cause: 'slowSync', supporting: learner === null ? [] : [learner, onset] };
+  const findsLeader = flaps !== null;
   return [
-    ...(stopped === null ? [lines, epoch, link, disk, sync] : [link, disk, sync, lines, epoch]),
-    { cause: 'diskHangs' },
-    { cause: 'peerDns' },
+    { cause: 'serverLines', supporting: findsLeader ? [] : [started], isUnlikely: worked || findsLeader },
+    { cause: 'peerLink', supporting: findsLeader ? [] : [onset] },
+    { cause: 'electionPort', supporting: findsLeader ? [] : [onset], isUnlikely: findsLeader },
+    { cause: 'foreignData', supporting: findsLeader ? [started, flaps] : [], isUnlikely: worked },
+    { cause: 'diskFull', supporting: [worked ? onset : null, flaps] },
+    { cause: 'slowSync', supporting: learner === null ? [flaps] : [learner, onset] },
     { cause: 'peerAuth' },
-    { cause: 'sameId' },
-    { cause: 'largePacket' },
+    { cause: 'peerDns', isUnlikely: findsLeader },
+    { cause: 'diskHangs' },
+    { cause: 'largePacket', supporting: [flaps] },
+    { cause: 'sameId', isUnlikely: worked },
     { cause: 'damagedData', needsLog: true },
     { cause: 'outOfMemory', needsLog: true },
   ];
 }
 
-/** An election that takes longer than this has failed at least once. */
-const electionMs = 20_000;
+/** Why a member keeps exiting. `since` is the first of its starts. */
+export function whyExits(one: JudgedMember, since: number): Hypothesis[] {
+  const gotToServe = one.readings.some(
+    (reading) => reading.at >= since && (servesInEnsemble(reading) || reading.role === 'standalone'),
+  );
+  return exitCauses.map((cause) => ({
+    cause,
+    supporting: cause === 'diskFull' ? [flapping(one)] : [],
+    isUnlikely: (gotToServe && startFailures.includes(cause)) || (cause === 'serverLines' && wasWorking(one)),
+  }));
+}
 
 /** Why the members that answer have no leader. */
 export function whyNoLeader({ quorum, members, hasConfig }: Availability, forMs: number): Hypothesis[] {
@@ -175,6 +205,7 @@ export function whyNoLeader({ quorum, members, hasConfig }: Availability, forMs:
   if (quorum.holds === false) return [{ cause: 'tooFewVoters', supporting: missing, isProven: true }];
   const looking = members.filter(hasNoLeader).map(({ contact }) => contact);
   const flaps = members.map(flapping);
+  const wereWorking = members.filter(hasNoLeader).every(wasWorking);
   return [
     ...(forMs < electionMs ? [{ cause: 'election', supporting: [...looking, ...missing] } as const] : []),
     // Without the configuration, there may be more voters, or a missing one may have the deciding weight.
@@ -182,15 +213,16 @@ export function whyNoLeader({ quorum, members, hasConfig }: Availability, forMs:
       ? { cause: 'tooFewVoters', excluding: looking }
       : { cause: 'tooFewVoters', supporting: missing },
     { cause: 'peerLink' },
+    { cause: 'serverLines', isUnlikely: wereWorking },
     { cause: 'peerDns' },
     { cause: 'diskFull', supporting: flaps },
+    { cause: 'foreignData', supporting: flaps, isUnlikely: wereWorking },
     { cause: 'largePacket', supporting: flaps },
-    { cause: 'diskHangs' },
-    { cause: 'serverLines' },
-    { cause: 'slowSync' },
     { cause: 'peerAuth' },
-    { cause: 'sameId' },
-    { cause: 'foreignData' },
+    { cause: 'electionPort' },
+    { cause: 'diskHangs' },
+    { cause: 'slowSync' },
+    { cause: 'sameId', isUnlikely: wereWorking },
     { cause: 'damagedData', needsLog: true },
     { cause: 'outOfMemory', needsLog: true },
   ];

@@ -12,6 +12,7 @@ import type { JudgedMember } from '@/lib/services/core/probes/quorum';
 import { withReasoning } from './candidates';
 import type { Facts } from './facts';
 import { onsetOf, whyNoLeader, whyNotServing, whyQuiet } from './hypotheses';
+import { asAbsence, mayBeElecting } from './missing-members';
 
 /** Reports the conclusions about members and the quorum as problems, each with its evidence and candidates. Pure. */
 
@@ -62,16 +63,17 @@ function isQuiet(one: JudgedMember): boolean {
   return contact.at - quietSince >= closesForMs && (presence === 'serving' || !hasJustLooked(one));
 }
 
-function quietProblem(one: JudgedMember, { availability, now, logs }: Facts): ProblemOf<Kind> {
+function quietProblem(one: JudgedMember, facts: Facts): ProblemOf<Kind> {
+  const { availability, now, logs } = facts;
   const { name: member, presence, session, contact, because, isCounted = false } = one;
   const since = one.row.reading?.moved?.since ?? one.quietSince!;
   const isRunning = presence === 'unknown' && (contact.kind === 'closes' || (isCounted && !isRefused(one)));
   const kind = presence === 'serving' || isRunning ? 'outOfReach' : 'memberDown';
   const known =
     presence === 'unknown' ? 'no' : session !== null && because.length === 1 ? 'session' : 'members';
-  const tone = kind === 'outOfReach' ? 'warn' : 'danger';
   const words = { ...wordsOf(one), known };
-  const problem = outageProblem(now, { kind, tone, member, since, words });
+  const found = outageProblem(now, { kind, tone: 'warn', member, since, words });
+  const problem = kind === 'outOfReach' ? found : asAbsence(found, facts);
   return withReasoning(problem, [contact, ...because], whyQuiet(one, availability), logs);
 }
 
@@ -79,7 +81,7 @@ function idleProblem(one: JudgedMember, idle: NonServingMember, facts: Facts): P
   const { name: member, since, after } = idle;
   const words = { after, readOnly: one.contact.kind === 'readOnly' ? 'yes' : 'no' };
   const kind = after === 'serving' ? 'notServing' : 'notJoined';
-  const problem = outageProblem(facts.now, { kind, member, since, words });
+  const problem = asAbsence(outageProblem(facts.now, { kind, member, since, words }), facts);
   const hypotheses = whyNotServing(one, idle, facts.availability);
   return withReasoning(problem, [one.contact, onsetOf(idle), ...one.because], hypotheses, facts.logs);
 }
@@ -141,7 +143,8 @@ function noLeader(facts: Facts, missing: readonly ProblemOf<Kind>[]): ProblemOf<
     members: gone,
   };
   const figures = { value: (quorum.votersUp ?? 0) + unknown, against: quorum.voters ?? members.length };
-  const problem = outageProblem(now, { kind: 'noLeader', since, ...figures, words });
+  const tone = mayBeElecting(availability) ? 'warn' : 'danger';
+  const problem = outageProblem(now, { kind: 'noLeader', tone, since, ...figures, words });
   const seen = [...members.map(({ contact }) => contact), ...evidence];
   return withReasoning(problem, seen, whyNoLeader(availability, now - since), logs);
 }

@@ -3,7 +3,8 @@ import { observed } from '@/lib/services/core/probes/observations';
 import { restartLoop } from '@/lib/services/core/probes/restart-loop';
 import { withReasoning } from './candidates';
 import type { ProblemDetector } from './facts';
-import { exitCauses } from './hypotheses';
+import { whyExits } from './hypotheses';
+import { asAbsence } from './missing-members';
 import { withoutPlannedStarts } from './planned-restart';
 
 /** Finds members that keep restarting. Pure. */
@@ -12,7 +13,7 @@ const startsShown = 5;
 
 export const crashLoops: ProblemDetector<'crashLoop'> = (facts) =>
   withoutPlannedStarts(facts).flatMap((row, _, rows): ProblemOf<'crashLoop'>[] => {
-    const { now, logs } = facts;
+    const { now, logs, availability } = facts;
     const loop = restartLoop(row, rows, now);
     if (loop === null) return [];
     const { since, starts } = loop;
@@ -20,13 +21,10 @@ export const crashLoops: ProblemDetector<'crashLoop'> = (facts) =>
     const seen = row.starts
       .slice(-Math.min(starts, startsShown))
       .map((at) => observed('started', row.name, 'console', at, {}));
-    const hypotheses = exitCauses.map((cause) => ({ cause }));
-    return [
-      withReasoning(
-        { kind: 'crashLoop', tone: 'danger', ...figures, isCertain: true },
-        seen,
-        hypotheses,
-        logs,
-      ),
-    ];
+    const hypotheses = whyExits(
+      availability.members.find(({ name }) => name === row.name)!,
+      since,
+    );
+    const problem = asAbsence({ kind: 'crashLoop', tone: 'warn', ...figures, isCertain: true }, facts);
+    return [withReasoning(problem, seen, hypotheses, logs)];
   });

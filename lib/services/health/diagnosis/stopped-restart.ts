@@ -13,7 +13,8 @@ export const stoppedRestart: ProblemDetector<'restartStopped'> = ({ restart: pla
   return [
     {
       kind: 'restartStopped',
-      tone: missing !== null ? 'danger' : plan.reason?.cause === 'asked' ? 'note' : 'warn',
+      // A member that stays away becomes critical as a problem of its own.
+      tone: missing === null && plan.reason?.cause === 'asked' ? 'note' : 'warn',
       member: null,
       since: plan.endedAt ?? plan.startedAt,
       value: plan.steps.filter(({ doneAt }) => doneAt !== null).length,

@@ -6,6 +6,7 @@ import { reportsList } from '@/lib/services/core/probes/own-list';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
 import { evidenceOf } from './evidence';
 import type { Facts, ProblemDetector } from './facts';
+import { asAbsence } from './missing-members';
 import { outageProblem } from './outages';
 
 /** Reports what the members' own server lists mean for fault tolerance, and addresses that they no longer have. Pure. */
@@ -68,7 +69,8 @@ export const formerMembers: ProblemDetector<'notInEnsemble'> = ({ availability, 
 const missingForMs = 20_000;
 
 /** Only the leader's count shows that a voter is missing which the connection string omits. */
-export const unlistedVotersDown: ProblemDetector<'unlistedDown'> = ({ availability, now }) => {
+export const unlistedVotersDown: ProblemDetector<'unlistedDown'> = (facts) => {
+  const { availability, now } = facts;
   const { quorum, members, leaders, evidence } = availability;
   const leader = members.find((one) => servingRole(one) === 'leader' && one.row.sharedAt === null);
   if (leader === undefined || leaders.length > 1 || quorum.voters === null || quorum.writes !== 'yes')
@@ -86,7 +88,10 @@ export const unlistedVotersDown: ProblemDetector<'unlistedDown'> = ({ availabili
   if (leader.contact.at - since < missingForMs) return [];
   const figures = { since, value, against: quorum.voters };
   return [
-    outageProblem(now, { kind: 'unlistedDown', tone: 'warn', ...figures, evidence: evidenceOf(evidence) }),
+    asAbsence(
+      outageProblem(now, { kind: 'unlistedDown', ...figures, evidence: evidenceOf(evidence) }),
+      facts,
+    ),
   ];
 };
 

@@ -27,7 +27,7 @@ export type Onset = Pick<Problem, 'kind' | 'member' | 'check' | 'since' | 'origi
 const keyOf = (problem: Onset): string => JSON.stringify([problem.kind, subjectOf(problem)]);
 
 /** `startedAt` is the start of the console. */
-function mayContinue({ began, seen }: Period, now: number, startedAt: number): boolean {
+export function mayContinue({ began, seen }: Period, now: number, startedAt: number): boolean {
   if (isInFuture(began, now)) return false;
   const wasInterrupted = seen <= startedAt && startedAt - seen <= downtimeMaxMs;
   return now - seen <= periodGapMaxMs || (wasInterrupted && now - startedAt <= findAgainMs);

@@ -3,6 +3,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
+import { absenceStarts, type AbsenceStarts } from './absences';
 import { PeriodStore } from './period-store';
 import { sinceOf, type Onset, type Period } from './periods';
 
@@ -30,6 +31,11 @@ export const trackedPeriods = perCluster(
   (cluster: string): Tracked => ({ startedAt: clock.now(), periods: storedPeriods(cluster) }),
   'forget',
 );
+
+export function trackedAbsences(cluster: string, now: number): AbsenceStarts {
+  const tracked = trackedPeriods.made(cluster);
+  return tracked === undefined ? {} : absenceStarts(tracked.periods, now, tracked.startedAt);
+}
 
 export function trackedSince(cluster: string, problem: Onset): number {
   const tracked = trackedPeriods.made(cluster);

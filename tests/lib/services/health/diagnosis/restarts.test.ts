@@ -54,7 +54,7 @@ const crashes = (until: number) => (second: number) =>
 test('reports repeated restarts as one crash loop, whether or not the member is up now', () => {
   const running = told(140, crashes(Infinity));
   expect(running).toMatchObject([
-    { kind: 'crashLoop', member: 'zk1', since: 40_000, value: 4, against: 100_000, tone: 'danger' },
+    { kind: 'crashLoop', member: 'zk1', since: 40_000, value: 4, against: 100_000, tone: 'warn' },
   ]);
   expect(kinds(155, crashes(Infinity))).toEqual(['crashLoop']);
   // Two starts may have been planned.
