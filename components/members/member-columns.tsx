@@ -8,6 +8,7 @@ import { LatencyValue, unmeasuredReason } from '@/components/ui/latency-value';
 import { Link } from '@/components/ui/link';
 import type { Column } from '@/components/ui/table';
 import { Since, Unknown } from '@/components/ui/values';
+import { membersUpOf } from '@/lib/api/members-up';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
@@ -101,13 +102,13 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
 }
 
 /** Returns how many members are up, or undefined while that is unknown for some. */
-export function useUpCount(members: readonly MemberView[]): string | undefined {
+export function useUpCount(
+  overview: Pick<OverviewResponse, 'members' | 'quorum'> | undefined,
+): string | undefined {
   const t = useTranslations('overview.members');
+  if (overview === undefined) return undefined;
+  const { members, quorum } = overview;
   if (members.length < 2 || !members.every(({ up, role }) => up || role === 'down')) return undefined;
-  return t('count', {
-    up: String(
-      members.filter(({ up, presence }) => (up && presence !== 'down') || presence === 'serving').length,
-    ),
-    count: String(members.length),
-  });
+  const { up, count, isLowerBound } = membersUpOf(members, quorum);
+  return t(isLowerBound ? 'countAtLeast' : 'count', { up: String(up), count: String(count) });
 }

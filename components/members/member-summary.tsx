@@ -37,7 +37,7 @@ export function MemberSummary({ cluster, overview }: MemberSummaryProps) {
     <Panel
       flush
       title={t('title')}
-      note={useUpCount(overview.members)}
+      note={useUpCount(overview)}
       actions={
         <Link href={pagePaths.members(cluster)} className="link text-xs">
           {t('more')}

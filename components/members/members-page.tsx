@@ -64,7 +64,7 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
   const refreshOverview = useOverviewRefresh(cluster);
   const members = useMembersReading(cluster, mayManage);
   const restart = useRestart(cluster, mayManage);
-  const upCount = useUpCount(overview?.members ?? []);
+  const upCount = useUpCount(overview);
   const isEnsemble = (view?.members.length ?? 0) > 1;
   const refresh = (): void => {
     refreshOverview();
@@ -72,7 +72,7 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
   };
   return (
     <Page>
-      <PageHeader title={t('title')} note={overview && upCount}>
+      <PageHeader title={t('title')} note={upCount}>
         {mayManage && view !== undefined && (
           <>
             {(isEnsemble || restart.plan !== null) && (

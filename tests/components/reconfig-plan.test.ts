@@ -59,6 +59,9 @@ test('a plan reports the quorum before and after, and whether it would hold', ()
   expect(reconfigPlanOf(oneDown, reconfigRequestOf(oneDown, { ...noEdits, newcomer })!)).toMatchObject({
     ...{ down: ['1'], holds: null },
   });
+  const idle = { ...member(1), state: { member: 'zk1:2181', role: 'looking', up: true } } as const;
+  const oneIdle = config(idle, member(2), member(3));
+  expect(reconfigPlanOf(oneIdle, joins)).toMatchObject({ up: ['2', '3'], down: ['1'], holds: null });
   const leaves = reconfigRequestOf(oneDown, { ...noEdits, leaving: ['2', '3'] })!;
   expect(reconfigPlanOf(oneDown, leaves)).toMatchObject({ holds: false, leaderGoes: true, tooFew: true });
 });

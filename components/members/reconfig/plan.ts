@@ -129,8 +129,11 @@ export function reconfigPlanOf({ members }: ReconfigResponse, request: ReconfigR
   const after = votesOf([...roles.values()]);
   const stateOf = (id: string) => members.find((member) => member.id === id)?.state ?? null;
   const voters = [...roles].filter(([, role]) => role === 'participant').map(([id]) => id);
-  const up = voters.filter((id) => stateOf(id)?.up === true);
-  const down = voters.filter((id) => stateOf(id)?.up === false);
+  // The leader does not count a member that runs, but has not joined it.
+  const isUp = (id: string): boolean =>
+    stateOf(id)?.up === true && !['looking', 'readOnly'].includes(stateOf(id)!.role);
+  const up = voters.filter(isUp);
+  const down = voters.filter((id) => stateOf(id) !== null && !isUp(id));
   const unseen = voters.filter((id) => stateOf(id) === null);
   const leader = members.find(({ state }) => state?.role === 'leader')?.id;
   return {

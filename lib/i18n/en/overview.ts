@@ -196,6 +196,7 @@ export const overview = {
   members: {
     title: 'Members',
     count: '{up} of {count} up',
+    countAtLeast: 'At least {up} of {count} up',
     more: 'Show details',
     member: 'Member',
     role: 'Role',

@@ -191,6 +191,7 @@ export const overview: Translation<typeof source> = {
   members: {
     title: '成员',
     count: '{up} / {count} 在线',
+    countAtLeast: '至少 {up} / {count} 在线',
     more: '查看详情',
     member: '成员',
     role: '角色',

@@ -82,13 +82,11 @@ const countsSince = ({ readings }: ObservedMember, since: number): number[] =>
     .slice(readings.findLastIndex(({ role, at }) => role === 'looking' || at < since) + 1)
     .flatMap((reading) => votingFollowers(reading) ?? []);
 
-/** Returns the leader's lowest recent count. It omits those from before a follower was seen to join, which explains a rise. */
-function steadyCount(leader: ObservedMember, followers: readonly ObservedMember[]): number {
+/** Returns the leader's recent counts. It omits those from before a follower was seen to join, which explains a rise. */
+function recentCounts(leader: ObservedMember, followers: readonly ObservedMember[]): number[] {
   const { contact, readings } = leader;
   const before = readings.at(-2)?.at ?? contact.at;
-  return Math.min(
-    ...countsSince(leader, Math.min(before, Math.max(contact.at - steady.ms, lastChange(followers)))),
-  );
+  return countsSince(leader, Math.min(before, Math.max(contact.at - steady.ms, lastChange(followers))));
 }
 
 /** Returns the quiet voters for which the leader's count does not vouch yet. */
@@ -151,7 +149,13 @@ function tallyOf(voters: Voters): Tally {
   const joined = followers.filter(
     (one) => !counted.includes(one) && one.contact.at >= synced.at - sameRoundMs,
   );
-  const lowest = Math.min(synced.values.count, steadyCount(leaders[0]!, followers));
+  const counts = recentCounts(leaders[0]!, followers);
+  const lowest = Math.min(synced.values.count, ...counts);
+  // A count that rose and fell again is that of a member that keeps trying to join. It may rise again at any time.
+  const highest = Math.max(
+    synced.values.count,
+    ...counts.filter((one, index) => one > (counts[index - 1] ?? one)),
+  );
   // An unread member may be loading the data too.
   const unread = listed.filter(
     ({ contact }) => contact.kind === 'unread' && contact.values.why === 'overloaded',
@@ -162,7 +166,7 @@ function tallyOf(voters: Voters): Tally {
     seenVotes: Math.min(votesOf(seen), 1 + synced.values.count + joined.length),
     open,
     least: within(lowest - mayBeCounted.length - unread.length),
-    most: within(synced.values.count - distinctProcesses(counted).length),
+    most: within(highest - distinctProcesses(counted).length),
     isCoherent: leaders.length === 1,
   };
 }

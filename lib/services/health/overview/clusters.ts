@@ -21,6 +21,7 @@ import { currentViewer } from '@/lib/services/core/access/viewer';
 import { healthOf } from '../diagnosis/diagnosis';
 import { jobsUnderWay } from '@/lib/services/bulk/jobs/read-jobs';
 import { clusterLatencyOf } from '@/lib/services/core/probes/current-latency';
+import { roleOf } from '@/lib/services/core/probes/member-row';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';
@@ -73,17 +74,13 @@ function clusterHealth(
         ({ reading, sharedAt }) =>
           sharedAt === null && (reading?.role === 'leader' || reading?.role === 'standalone'),
       )?.name ?? null,
-    looking: readings.some(({ role }) => role === 'looking'),
+    looking: rows.some((row) => roleOf(row) === 'looking'),
     problem: problems[0] ?? null,
     problems: problems.slice(0, problemsMax),
     problemCount: problems.length,
     otherProblemCount: problems.filter((problem) => !affectsVerdict(problem)).length,
     verdict: verdictView({
-      members: rows.map(({ name }, index) => ({
-        name,
-        role: readings[index]!.role,
-        up: readings[index]!.up,
-      })),
+      members: rows.map((row, index) => ({ name: row.name, role: roleOf(row), up: readings[index]!.up })),
       notes: findings.filter(({ tone }) => tone === 'note'),
       quorum,
       criteria,

@@ -1,6 +1,7 @@
+import { verdictOf } from '@/lib/api/verdict';
 import { Random } from '../../../../../sim/random';
 import { type FaultName, faults, needsRestart, randomWorld } from './faults';
-import { type Explanation, explanations, falseStatements, omissions } from './judge';
+import { type Explanation, explanations, falseStatements, flips, omissions } from './judge';
 import { Observer } from './observer';
 import type { State, World } from './world';
 
@@ -15,8 +16,10 @@ export interface Outcome {
 }
 
 const probeEverySeconds = 5;
-const lastSecond = 130;
+const lastSecond = 200;
 const restartSeconds = 6;
+/** By then the members have noticed the last fault, and the console's time limits for it have passed. */
+const settledSecond = 130;
 
 type Script = { readonly at: number; readonly name: string; readonly run: () => void }[];
 
@@ -62,6 +65,7 @@ export async function runIncident(seed: number): Promise<Outcome> {
   const readsConfig = world.setup.product !== '3.4' && random.chance(0.85);
   const history: State[][] = [];
   const errors: string[] = [];
+  const titles: string[] = [];
   let observer: Observer | undefined;
   let [statements, unjudgedAt] = [0, -1];
   for (; world.now <= lastSecond; world.step()) {
@@ -75,18 +79,15 @@ export async function runIncident(seed: number): Promise<Outcome> {
     if (now % probeEverySeconds !== 0) continue;
     // Some probes are still under way. An overloaded console drops most.
     const share =
-      now === startsAt || now > lastSecond - 15 ? 1 : now > 10 && now < overloadedUntil ? 0.15 : 0.95;
+      now === startsAt || now > settledSecond - 15 ? 1 : now > 10 && now < overloadedUntil ? 0.15 : 0.95;
     await observer.probe(
       () => random.chance(share),
       () => random.chance(0.4),
     );
     if (unjudgedAt >= observer.informedSince) continue;
-    const found = falseStatements(
-      world,
-      history,
-      observer.informedSince,
-      observer.statements(overloadedUntil > 0 && now < overloadedUntil + 10),
-    );
+    const current = observer.statements(overloadedUntil > 0 && now < overloadedUntil + 10);
+    const found = falseStatements(world, history, observer.informedSince, current);
+    if (now >= settledSecond) titles.push(verdictOf(current).title);
     statements += 1;
     errors.push(...found.map((statement) => `false at ${now} s: ${statement}`));
   }
@@ -95,7 +96,7 @@ export async function runIncident(seed: number): Promise<Outcome> {
   errors.push(
     ...explained.filter(({ rank }) => rank < 0).map(({ problem }) => `not a candidate: ${problem}`),
   );
-  errors.push(...omissions(world, said));
+  errors.push(...omissions(world, said), ...flips(titles));
   if (script.length === 0) errors.push(...said.problems.map(({ kind }) => `false alarm: ${kind}`));
   const { product, whitelist, groups } = world.setup;
   const members = world.members.map(

@@ -1,6 +1,7 @@
 import { recoveryOf } from '@/components/overview/recovery';
 import { verdictOf } from '@/lib/api/verdict';
 import { remainingCauses } from '@/lib/api/causes';
+import { membersUpOf } from '@/lib/api/members-up';
 import type { Problem } from '@/lib/api/problems';
 import { failureOf, flaps, keepsLoading } from './answers';
 import { nameOf, type Statements } from './observer';
@@ -55,6 +56,9 @@ export function falseStatements(
   if (!isAlone && quorum.writes === 'yes' && assumptionsHold(world, said)) {
     check(`${quorum.canLose} may fail`, quorum.canLose !== null, ({ canLose }) => canLose === quorum.canLose);
     check('at least so many may fail', true, ({ canLose }) => canLose >= (quorum.canLoseAtLeast ?? 0));
+    const { up } = membersUpOf(said.members, quorum);
+    const listedIn = ({ members }: State): number => [...members].filter(({ isListed }) => isListed).length;
+    check(`${up} members are up`, true, (state) => listedIn(state) >= up);
     check('all voters are in sync', title === 'safe', ({ votes }) => votes === world.voterIds.length);
   }
   for (const view of said.members) {
@@ -150,4 +154,10 @@ export function omissions(world: World, said: Statements): string[] {
   const isFaulty = (one: Member) => failureOf(one) !== null || !world.joined.has(one);
   const unnamed = listed.length > 1 ? listed.filter((one) => isFaulty(one) && !isNamed(one)) : [];
   return unnamed.map((one) => `${nameOf(one)} is not named`);
+}
+
+/** Takes the verdict's titles in a world that has settled. One late conclusion is allowed, but no way back. */
+export function flips(titles: readonly string[]): string[] {
+  const changes = titles.filter((title, index) => title !== titles[index - 1]);
+  return changes.length > 2 ? [`the first line flips: ${changes.join(', ')}`] : [];
 }
