@@ -17,6 +17,7 @@ import {
   zxidAdvance,
 } from './observations';
 import type { Conclusion, Standing } from './quorum-conclusion';
+import { restartLoop } from './restart-loop';
 import {
   directMembers,
   formQuorum,
@@ -44,6 +45,15 @@ export const servesWrites = (one: ObservedMember): boolean =>
   one.session !== null || (servingRole(one) !== null && servingRole(one) !== 'standalone');
 
 const hasAnswered = (one: ObservedMember): boolean => one.contact.kind === 'serves' || hasNoLeader(one);
+
+/** Whether a member that keeps restarting is between two runs. Otherwise it would be unknown at each of its exits. */
+function isBetweenRuns(one: ObservedMember, { members, leaders }: Voters): boolean {
+  const { row, contact, served, session } = one;
+  const isStarting = contact.kind === 'closes' && (served?.at ?? 0) < (row.starts.at(-1) ?? 0);
+  if (leaders.length === 0 || session !== null || !(isRefused(one) || isStarting)) return false;
+  const rows = members.map((other) => other.row);
+  return restartLoop(row, rows, contact.at) !== null;
+}
 
 /** Returns when a voter went quiet or stopped serving. Null if it serves, or was never seen serving before it answered. */
 function leftAt(one: ObservedMember): number | null {
@@ -118,7 +128,9 @@ function tallyOf(voters: Voters): Tally {
   const seen = listed.filter(
     (one) => servesWrites(one) && (servingRole(one) !== 'leader' || one === leaders[0]),
   );
-  const answering = listed.filter((one) => hasAnswered(one) || one.session !== null);
+  const answering = listed.filter(
+    (one) => hasAnswered(one) || one.session !== null || isBetweenRuns(one, voters),
+  );
   const open = Math.max(0, count - votesOf(answering));
   if (synced === null) {
     const isCoherent = areCoherent(answering);
@@ -142,6 +154,7 @@ function tallyOf(voters: Voters): Tally {
     (one) =>
       followers.includes(one) ||
       hasNoLeader(one) ||
+      isBetweenRuns(one, voters) ||
       (one.quietSince !== null && hasJustLooked(one)) ||
       (servingRole(one) === 'follower' && !countsOnlyVoters),
   );
@@ -243,6 +256,11 @@ export function whileServing(voters: Voters): Conclusion {
     if (servesWrites(one)) return { presence: 'serving', because: one.session === null ? [] : [one.session] };
     if (hasAnswered(one)) return { presence: 'notServing', because: witnesses };
     if (observers.includes(one)) return observerStanding(one, voters);
+    if (isBetweenRuns(one, voters))
+      return {
+        presence: 'down',
+        because: [observed('started', one.name, 'console', one.row.starts.at(-1)!, {})],
+      };
     const isOwnVote =
       listed.includes(one) && votesOf(listed.filter((other) => other !== one)) < votesOf(listed);
     if (areAllIn && tally.open > 0 && isOwnVote) return { presence: 'serving', because: witnesses };

@@ -57,6 +57,7 @@ beforeEach(async () => {
       metricsProvider: null,
       latencyProbe: false,
       writeProbe: false,
+      memberCriticalAfterSeconds: 300,
       prometheus: null,
       backups: [],
       protobuf: { files: [], messages: [] },

@@ -206,6 +206,14 @@ test('a member that only closes connections for minutes is no longer known not t
   expect(pageAt(320, zk1, ...healthy)).toBe('partly, unknown, 2 voters, at least 2 of 3');
 });
 
+test('a member that keeps exiting before it joins does not change the first line or the counts', () => {
+  const zk1 = restarted(0, (second) => [refuses, refuses, closes, looks][(second / 5) % 4]!);
+  const pages = [120, 125, 130, 135, 140].map((second) => pageAt(second, zk1, ...healthy));
+  expect(pages).toEqual(
+    ['down', 'down', 'unknown', 'looking', 'down'].map((role) => `noSpare, ${role}, 2 voters, 2 of 3`),
+  );
+});
+
 test('without a leader, both counts are of the members that run', () => {
   const [stops, waits] = [restarted(Infinity, () => refuses), restarted(0, () => looks)];
   expect(pageAt(120, waits, stops, stops)).toBe('leaderless, looking, 1 voters, 1 of 3');
