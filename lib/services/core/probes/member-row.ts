@@ -14,8 +14,8 @@ import type { TimeLag } from './zxid-clock';
 
 interface Looked {
   readonly at: number;
-  /** It had closed a connection between two such replies. */
-  readonly closedBefore: boolean;
+  /** When it last closed a connection between two such replies. */
+  readonly closedAt: number | null;
 }
 
 export interface MemberRow {
@@ -99,9 +99,9 @@ const flapGapMaxMs = 180_000;
 
 function lookedAfter({ looked = null, reading: before }: MemberRow, reading: ProbeReading): Looked | null {
   const isRecent = looked !== null && Math.abs(reading.at - looked.at) <= flapGapMaxMs;
-  if (reading.role === 'looking')
-    return { at: reading.at, closedBefore: isRecent && (looked.closedBefore || closes(before!)) };
-  return isRecent && closes(reading) ? looked : null;
+  if (reading.role !== 'looking') return isRecent && closes(reading) ? looked : null;
+  if (!isRecent) return { at: reading.at, closedAt: null };
+  return { at: reading.at, closedAt: closes(before!) ? before!.at : looked.closedAt };
 }
 
 /**
@@ -109,7 +109,7 @@ function lookedAfter({ looked = null, reading: before }: MemberRow, reading: Pro
  * replying that it does not serve, and both mean the same.
  */
 export const isFlapping = ({ looked, reading }: MemberRow): boolean =>
-  looked?.closedBefore === true && closes(reading!);
+  (looked?.closedAt ?? null) !== null && closes(reading!);
 
 export const roleOf = (row: MemberRow): MemberRole =>
   isFlapping(row) ? 'looking' : (row.reading ?? unread).role;

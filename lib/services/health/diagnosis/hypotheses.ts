@@ -17,7 +17,7 @@ import { electionMs } from './missing-members';
 
 /** The share of its limit from which a member's open files count as nearly used up. */
 const filesShare = 0.85;
-/** How far back the readings of a member that does not serve are compared. */
+/** For how long a closed connection shows that a member reaches the leader. */
 const recentMs = 60_000;
 /** A member that was away for longer has more likely been given other settings or data. */
 const unchangedMs = 300_000;
@@ -123,11 +123,9 @@ export function whyQuiet(one: JudgedMember, { members }: Availability): Hypothes
   }
 }
 
-function flapping({ name, readings, contact }: JudgedMember): Observation | null {
-  if (contact.kind === 'flaps') return contact;
-  const recent = readings.filter(({ at }) => contact.at - at <= recentMs);
-  const idle = recent.slice(recent.findIndex(({ role }) => role === 'looking'));
-  const flaps = idle.some(({ role }) => role === 'looking') && idle.some(closes);
+function flapping({ name, row: { looked = null, reading }, contact }: JudgedMember): Observation | null {
+  const flaps =
+    looked !== null && (closes(reading!) || contact.at - (looked.closedAt ?? -Infinity) <= recentMs);
   return flaps ? observed('flaps', name, 'console', contact.at, {}) : null;
 }
 
