@@ -33,12 +33,12 @@ function replyOf(state: State, word: string): string {
   return `zk_version\t3.8.4\nzk_server_state\t${state}\nzk_quorum_size\t3\n${synced}`;
 }
 
-function startConsole(dataDir?: string): void {
+async function startConsole(dataDir?: string): Promise<void> {
   const ports = members.map(({ member }) => member.port);
   shop = cluster('shop', ports, { memberCriticalAfterSeconds: 240 });
   host = startServices([shop], dataDir);
   const target = alertTargetOf(alertEntry.parse({ type: 'webhook', url: hook.url }), () => hook.url)!;
-  setConfiguredSettings({ ...consoleHost().settings, alerts: [target] });
+  await setConfiguredSettings({ ...consoleHost().settings, alerts: [target] });
   startRecordingProblems();
 }
 
@@ -62,7 +62,7 @@ beforeEach(async () => {
   members = await Promise.all(
     [0, 1, 2].map((index) => startFakeMember((word) => replyOf(states[index]!, word))),
   );
-  startConsole();
+  await startConsole();
   await pass(30, 'leader', 'follower', 'follower');
 });
 afterEach(async () => {
@@ -89,7 +89,7 @@ test('the time continues when the problem changes its kind, and when the console
   expect(await pass(90, 'leader', 'follower', 'looking')).toEqual(['changed warn notServing']);
   const keptAs = `${host.dataDir}-next`;
   await host.stop({ keptAs });
-  startConsole(keptAs);
+  await startConsole(keptAs);
   expect(await pass(110, 'leader', 'follower', 'looking')).toEqual(['escalated danger notJoined']);
 });
 
