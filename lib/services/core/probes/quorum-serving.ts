@@ -17,6 +17,7 @@ import {
   zxidAdvance,
 } from './observations';
 import type { Conclusion, Standing } from './quorum-conclusion';
+import { restartLoop } from './restart-loop';
 import {
   directMembers,
   formQuorum,
@@ -44,6 +45,15 @@ export const servesWrites = (one: ObservedMember): boolean =>
   one.session !== null || (servingRole(one) !== null && servingRole(one) !== 'standalone');
 
 const hasAnswered = (one: ObservedMember): boolean => one.contact.kind === 'serves' || hasNoLeader(one);
+
+/** Whether a member that keeps restarting is between two runs. Otherwise it would be unknown at each of its exits. */
+function isBetweenRuns(one: ObservedMember, { members, leaders }: Voters): boolean {
+  const { row, contact, served, session } = one;
+  const isStarting = contact.kind === 'closes' && (served?.at ?? 0) < (row.starts.at(-1) ?? 0);
+  if (leaders.length === 0 || session !== null || !(isRefused(one) || isStarting)) return false;
+  const rows = members.map((other) => other.row);
+  return restartLoop(row, rows, contact.at) !== null;
+}
 
 /** Returns when a voter went quiet or stopped serving. Null if it serves, or was never seen serving before it answered. */
 function leftAt(one: ObservedMember): number | null {
@@ -82,13 +92,11 @@ const countsSince = ({ readings }: ObservedMember, since: number): number[] =>
     .slice(readings.findLastIndex(({ role, at }) => role === 'looking' || at < since) + 1)
     .flatMap((reading) => votingFollowers(reading) ?? []);
 
-/** Returns the leader's lowest recent count. It omits those from before a follower was seen to join, which explains a rise. */
-function steadyCount(leader: ObservedMember, followers: readonly ObservedMember[]): number {
+/** Returns the leader's recent counts. It omits those from before a follower was seen to join, which explains a rise. */
+function recentCounts(leader: ObservedMember, followers: readonly ObservedMember[]): number[] {
   const { contact, readings } = leader;
   const before = readings.at(-2)?.at ?? contact.at;
-  return Math.min(
-    ...countsSince(leader, Math.min(before, Math.max(contact.at - steady.ms, lastChange(followers)))),
-  );
+  return countsSince(leader, Math.min(before, Math.max(contact.at - steady.ms, lastChange(followers))));
 }
 
 /** Returns the quiet voters for which the leader's count does not vouch yet. */
@@ -120,7 +128,9 @@ function tallyOf(voters: Voters): Tally {
   const seen = listed.filter(
     (one) => servesWrites(one) && (servingRole(one) !== 'leader' || one === leaders[0]),
   );
-  const answering = listed.filter((one) => hasAnswered(one) || one.session !== null);
+  const answering = listed.filter(
+    (one) => hasAnswered(one) || one.session !== null || isBetweenRuns(one, voters),
+  );
   const open = Math.max(0, count - votesOf(answering));
   if (synced === null) {
     const isCoherent = areCoherent(answering);
@@ -144,6 +154,7 @@ function tallyOf(voters: Voters): Tally {
     (one) =>
       followers.includes(one) ||
       hasNoLeader(one) ||
+      isBetweenRuns(one, voters) ||
       (one.quietSince !== null && hasJustLooked(one)) ||
       (servingRole(one) === 'follower' && !countsOnlyVoters),
   );
@@ -151,7 +162,13 @@ function tallyOf(voters: Voters): Tally {
   const joined = followers.filter(
     (one) => !counted.includes(one) && one.contact.at >= synced.at - sameRoundMs,
   );
-  const lowest = Math.min(synced.values.count, steadyCount(leaders[0]!, followers));
+  const counts = recentCounts(leaders[0]!, followers);
+  const lowest = Math.min(synced.values.count, ...counts);
+  // A count that rose and fell again is that of a member that keeps trying to join. It may rise again at any time.
+  const highest = Math.max(
+    synced.values.count,
+    ...counts.filter((one, index) => one > (counts[index - 1] ?? one)),
+  );
   // An unread member may be loading the data too.
   const unread = listed.filter(
     ({ contact }) => contact.kind === 'unread' && contact.values.why === 'overloaded',
@@ -162,7 +179,7 @@ function tallyOf(voters: Voters): Tally {
     seenVotes: Math.min(votesOf(seen), 1 + synced.values.count + joined.length),
     open,
     least: within(lowest - mayBeCounted.length - unread.length),
-    most: within(synced.values.count - distinctProcesses(counted).length),
+    most: within(highest - distinctProcesses(counted).length),
     isCoherent: leaders.length === 1,
   };
 }
@@ -239,6 +256,11 @@ export function whileServing(voters: Voters): Conclusion {
     if (servesWrites(one)) return { presence: 'serving', because: one.session === null ? [] : [one.session] };
     if (hasAnswered(one)) return { presence: 'notServing', because: witnesses };
     if (observers.includes(one)) return observerStanding(one, voters);
+    if (isBetweenRuns(one, voters))
+      return {
+        presence: 'down',
+        because: [observed('started', one.name, 'console', one.row.starts.at(-1)!, {})],
+      };
     const isOwnVote =
       listed.includes(one) && votesOf(listed.filter((other) => other !== one)) < votesOf(listed);
     if (areAllIn && tally.open > 0 && isOwnVote) return { presence: 'serving', because: witnesses };
