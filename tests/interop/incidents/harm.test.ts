@@ -26,7 +26,7 @@ async function stage(kind: ServerKind) {
   const writer = await startWriter(ensemble);
   const ports = ensemble.members.map(({ port }) => port);
   const settings = cluster('shop', ports, { latencyProbe: true, sessionTimeoutMs: 30_000 });
-  const host = startServices([settings]);
+  const host = startServices([settings], undefined, undefined, 10_000);
   onTestFinished(() => host.stop());
   startSampler();
   const availability = () => availabilityViewOf(settings)!;
