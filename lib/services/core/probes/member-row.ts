@@ -37,7 +37,7 @@ export interface MemberRow {
   readonly sharedAt: number | null;
   /** It closed the last two probes without an answer. A running member does so once when it loses its quorum. */
   readonly keepsClosing?: boolean;
-  /** Its last reply that it does not serve, while it has only closed connections since. See `isFlapping`. */
+  /** Its last reply that it does not serve, if all probes since were closed or timed out. See `isFlapping`. */
   readonly looked?: Looked | null;
   /** While a jump host is failing: the last reading that reached the member. */
   readonly beforeHop?: ProbeReading | null;
@@ -99,7 +99,8 @@ const flapGapMaxMs = 180_000;
 
 function lookedAfter({ looked = null, reading: before }: MemberRow, reading: ProbeReading): Looked | null {
   const isRecent = looked !== null && Math.abs(reading.at - looked.at) <= flapGapMaxMs;
-  if (reading.role !== 'looking') return isRecent && closes(reading) ? looked : null;
+  const isUnanswered = closes(reading) || reading.silence === 'hangs' || reading.silence === 'unreachable';
+  if (reading.role !== 'looking') return isRecent && isUnanswered ? looked : null;
   if (!isRecent) return { at: reading.at, closedAt: null };
   return { at: reading.at, closedAt: closes(before!) ? before!.at : looked.closedAt };
 }

@@ -201,6 +201,11 @@ test('a member that alternates between closing connections and not serving does 
   expect(new Set(pages)).toEqual(new Set(['noSpare, looking, 2 voters, 2 of 3']));
 });
 
+test('one probe that times out does not start the alternation over', () => {
+  const zk1 = restarted(5, (second) => (second === 110 ? { ...refuses, silence: 'hangs' } : flaps(second)));
+  expect(pageAt(115, zk1, ...healthy)).toBe('noSpare, looking, 2 voters, 2 of 3');
+});
+
 test('a member that only closes connections for minutes is no longer known not to serve', () => {
   const zk1 = restarted(5, (second) => (second < 120 ? flaps(second) : closes));
   expect(pageAt(320, zk1, ...healthy)).toBe('partly, unknown, 2 voters, at least 2 of 3');
