@@ -17,8 +17,13 @@ import type { Line } from './console-line';
  */
 
 const checkout = process.env.BENCH_CHECKOUT;
-/** For five minutes after the tree has grown, the console may search it for queues. */
+/**
+ * For five minutes after the tree has grown, the console may search it for queues. The application writes meanwhile,
+ * because before 3.6 the first writes make the console set its watches.
+ */
 const settleMs = 310_000;
+/** The round that follows the last write must not count for the reads. */
+const pauseMs = 30_000;
 const measuredMs = 120_000;
 const perSecondMax: Readonly<Record<string, number>> = { reads: 2, writes: 10 };
 
@@ -76,8 +81,8 @@ const scenes: Readonly<Record<string, (stops: Stops) => Promise<Scene>>> = {
 };
 
 const loads: Readonly<Record<string, (client: ZooKeeperClient) => Promise<unknown>>> = {
-  reads: (client) => client.getData('/app/state'),
   writes: (client) => client.setData('/app/state', Buffer.from(String(Date.now())), -1),
+  reads: (client) => client.getData('/app/state'),
 };
 
 async function clusterOf({ url }: RunningConsole): Promise<ConsoleResponse['clusters'][number]> {
@@ -116,7 +121,10 @@ async function measure({ ports, running }: Scene, send: () => Promise<unknown>) 
 
 async function linesOf(name: string, scene: Scene, client: ZooKeeperClient): Promise<Line[]> {
   const lines: Line[] = [];
+  const settledAt = performance.now() + settleMs;
+  while (performance.now() < settledAt) await Promise.all([loads.writes!(client), sleep(200)]);
   for (const [load, send] of Object.entries(loads)) {
+    if (load === 'reads') await sleep(pauseMs);
     const { perSecond, shares } = await measure(scene, () => send(client));
     lines.push({
       what: `${name}, beside 5 ${load} a second: requests a second`,
@@ -139,7 +147,6 @@ export async function benchQuiet(): Promise<Line[]> {
       await visit(scene.running);
       ready.push(() => linesOf(name, scene, client));
     }
-    await sleep(settleMs);
     return (await Promise.all(ready.map((run) => run()))).flat();
   } finally {
     for (const stop of stops.toReversed()) await stop();
