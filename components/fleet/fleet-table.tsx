@@ -152,7 +152,10 @@ const figureColumns = (t: Texts): Column<FleetRow>[] => [
         <Unknown />
       ) : (
         <>
-          {t('up', { up: health.members - health.down.length, members: health.members })}
+          {t(health.isUpLowerBound ? 'upAtLeast' : 'up', {
+            up: health.up ?? health.serving,
+            members: health.members,
+          })}
           {health.unlistedVoters > 0 && (
             <span className="block text-xs text-warn-text">
               {t('unlisted', { count: health.unlistedVoters })}

@@ -43,6 +43,9 @@ export const clusterHealth = z.object({
   at: epochMs,
   members: z.int(),
   down: z.array(z.string()),
+  /** How many of `members` are up, as on the Overview. If `isUpLowerBound`, more may be. */
+  up: z.int().optional(),
+  isUpLowerBound: z.boolean().optional(),
   /** The leader or standalone server, or null if no probed member reports that role. */
   leader: z.string().nullable(),
   /** A running member is looking for a leader. */

@@ -154,7 +154,10 @@ export function verdictOf(health: Health & Pick<OverviewResponse, 'restart'>): V
   if (has('noneAnswers') || !members.some(({ up }) => up))
     return { title: members.length === 1 ? 'standaloneSilent' : 'silent', detail: 'silent', tone: 'danger' };
   if (has('writesStalled')) return { title: 'stalled', detail: 'stalled', tone: 'danger' };
-  const isExpected = isPlanned(health) && !own.some(({ tone }) => tone === 'danger');
+  // A missing member that the restart does not explain begins as a warning.
+  const isExpected =
+    isPlanned(health) &&
+    !own.some(({ tone, words }) => tone === 'danger' || words?.['absentSince'] !== undefined);
   const isLeaderless = kind === 'stopped' || kind === 'leaderless';
   if (
     (isLeaderless || kind === 'unknown') &&

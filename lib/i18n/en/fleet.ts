@@ -49,6 +49,7 @@ export const fleet = {
   downtime: 'Downtime: {down} in {observed} observed',
   latencyHint: 'The current latency of the slowest member',
   up: '{up, number} of {members, number} up',
+  upAtLeast: 'At least {up, number} of {members, number} up',
   unlisted: '{count, number} not listed',
   problems: '{count, plural, one {# problem} other {# problems}}',
   otherProblems: '{count, plural, one {# other problem} other {# other problems}}',

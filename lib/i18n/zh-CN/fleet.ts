@@ -47,6 +47,7 @@ export const fleet = {
   downtime: '已观测 {observed}，其中中断 {down}',
   latencyHint: '最慢成员的当前延迟',
   up: '{up, number}/{members, number} 在线',
+  upAtLeast: '至少 {up, number}/{members, number} 在线',
   unlisted: '{count, number} 个未列出',
   problems: '{count, number} 个问题',
   otherProblems: '另有 {count, number} 个其他问题',

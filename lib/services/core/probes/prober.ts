@@ -289,8 +289,9 @@ function makeProber(settings: ClusterSettings): Prober {
     meter().probe(settings.id, memberName(member), (performance.now() - startedAt) / 1000);
     await listWatch(settings).follow(member, reading, prober.list());
     const scannedBytes = loadWatchOf.made(settings.id)?.bytesFrom(memberName(member)) ?? 0;
+    const ownWatches = session.view().member === memberName(member) ? session.cost().watches : 0;
     // Assign in place, so that all readings keep the same V8 object shape.
-    return Object.assign(reading, { lateMs: stopwatch.lateMs, scannedBytes });
+    return Object.assign(reading, { lateMs: stopwatch.lateMs, scannedBytes, ownWatches });
   };
   const prober: Prober = new Prober({
     cluster: settings.id,

@@ -77,6 +77,8 @@ export interface ProbeReading extends Measured, EnsemblePart, ClientCounts, OwnP
   readonly lateMs?: number;
   /** The part of `answerBytes` that the console's own tree walks have read. Only its increase has a meaning. */
   readonly scannedBytes?: number;
+  /** The part of `watches` that the console's session has set. */
+  readonly ownWatches?: number;
   /** When several members were last shown to answer at this address. If set, any of them may have given this reading. */
   readonly sharedAt?: number | null;
   /** The last recent reading that may be another process's than the one before. Counters do not continue across it. */
@@ -149,6 +151,7 @@ export const unread: ProbeReading = {
   probeMs: 0,
   lateMs: 0,
   scannedBytes: 0,
+  ownWatches: 0,
   sharedAt: null,
   switchedAt: null,
   stalledSince: null,

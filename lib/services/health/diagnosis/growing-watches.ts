@@ -48,9 +48,15 @@ function growsThroughout(run: readonly Counted[], figure: 'watches' | 'connectio
   );
 }
 
+/** On old releases, the console sets thousands of watches over minutes. */
+const ofClients = (reading: ProbeReading): ProbeReading =>
+  reading.watches === null
+    ? reading
+    : { ...reading, watches: Math.max(0, reading.watches - (reading.ownWatches ?? 0)) };
+
 function growingAt({ name: member, readings }: MemberTrail): ProblemOf<'growingWatches'>[] {
   if ((readings.at(-1)?.watches ?? 0) < gainMin) return [];
-  const run = risingRun(readings);
+  const run = risingRun(readings.some(({ ownWatches }) => ownWatches) ? readings.map(ofClients) : readings);
   if (run.length <= parts) return [];
   const [first, last] = [run[0]!, run.at(-1)!];
   const newZnodes = growsThroughout(run, 'znodes') ? (last.znodes ?? 0) - (first.znodes ?? 0) : 0;

@@ -9,6 +9,7 @@ import type {
 } from '@/lib/api/clusters';
 import { withoutReasoning } from '@/lib/api/causes';
 import { criteriaIn } from '@/lib/api/health-criteria';
+import { membersUpOf } from '@/lib/api/members-up';
 import { redundancyOf } from '@/lib/api/redundancy';
 import { affectsVerdict, ensembleStatusOf, growthOf, verdictOf } from '@/lib/api/verdict';
 import { memberName } from '@/lib/base/connection-string';
@@ -61,10 +62,13 @@ function clusterHealth(
   const { findings, criteria } = healthOf(settings, viewer);
   const problems = findings.filter(({ tone }) => tone !== 'note').map(withoutReasoning);
   const { members, quorum } = availabilityNow(settings);
-  const listed = members.filter(({ isRemoved }) => !isRemoved).length;
+  const counted = members.map(({ name, presence }, index) => ({ name, presence, up: readings[index]!.up }));
+  const { up, count: listed, isLowerBound } = membersUpOf(counted, quorum);
   return {
     at,
     members: listed,
+    up,
+    isUpLowerBound: isLowerBound,
     // A proxy accepts connections and closes them when its member is gone.
     down: members
       .filter(({ row, contact }) => row.reading?.up === false || contact.kind === 'closes')

@@ -128,7 +128,7 @@ describe('watches', () => {
     });
   });
 
-  test('that fluctuate, or grow with a new client, more clients or more znodes, are not reported', () => {
+  test('that fluctuate, or grow with a new client, more clients, more znodes or the console’s own, are not reported', () => {
     forSeeds(80, (random, seed) => {
       const [usual, from, rampMs] = [random.int(0, 20_000), random.int(0, 60_000), random.int(1_000, 25_000)];
       const grow = random.pick([
@@ -136,6 +136,7 @@ describe('watches', () => {
         (at: number) => ({ watches: Math.min(1, Math.max(0, at - from) / rampMs) * 50_000 }),
         (at: number) => ({ watches: at / 10, connections: Math.round(at / 2_000) }),
         (at: number) => ({ watches: at / 20, znodes: at / 40 }),
+        (at: number) => ({ watches: at / 20, ownWatches: at / 20 }),
       ]);
       const trails = trailsAt(probeTimes(150_000), (at) => {
         const { watches, ...rest } = grow(at);
