@@ -102,7 +102,7 @@ export class ClientSigns {
     if (committed > 0n && committed < 1n << 31n) counts.transactions += Number(committed);
   }
 
-  /** Call this only while the cluster serves. Returns whether many clients have lost their connections. */
+  /** Call this only while the cluster serves. Returns whether a wave has begun. */
   add(at: number, found: Availability): boolean {
     const from = (this.countedFrom ??= at - sampleMinMs);
     if (Math.abs(at - from) < sampleMinMs) return false;
@@ -130,8 +130,8 @@ export class ClientSigns {
     if (count < Math.max(wave.least, clients * wave.share)) return false;
     const { to } = recent.at(-1)!;
     // The sample after an outage covers all of it.
-    this.log.add({ kind, member: null, from: Math.max(recent[0]!.from, to - 3 * sampleMinMs), to, count });
-    return true;
+    const from = Math.max(recent[0]!.from, to - 3 * sampleMinMs);
+    return this.log.add({ kind, member: null, from, to, count }).from === from;
   }
 
   /** A host that leaks connections gets the limit on each member, and then no more. */

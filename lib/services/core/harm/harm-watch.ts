@@ -1,5 +1,5 @@
 import 'server-only';
-import { type AvailabilityFigure, type AvailabilityView } from '@/lib/api/availability';
+import type { AvailabilityFigure, AvailabilityView } from '@/lib/api/availability';
 import { hourMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';

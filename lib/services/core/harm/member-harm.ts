@@ -102,7 +102,8 @@ export class MemberHarm {
     if (before.role !== after.role || isShared(after) || isSwitchBetween(before, after)) return;
     const highest = (after.latencyMax ?? 0) > (before.latencyMax ?? Infinity) ? after.latencyMax! : 0;
     const ms = Math.max(highest, meanBetween(before, after, 'update')?.ms ?? 0);
-    if (ms < verySlowMs) return;
+    // The readings show a longer stall themselves, unless the whole machine was asleep.
+    if (ms < verySlowMs || ms > abandonedMs) return;
     addOthers();
     const interval = { from: before.at, to: after.at };
     const seen = this.log.all.findLast((one) => one.kind === 'stall' && overlap(one, interval, sameStallMs));
@@ -137,7 +138,8 @@ export class MemberHarm {
 
   private addStall(span: Span, sign?: Episode['sign']): void {
     if (span.from < this.warmAt && lengthOf(span) < stallMs) return;
-    this.signAt = Math.max(this.signAt, span.to);
+    // A lasting stall needs no closer look.
+    if (lengthOf(span) <= abandonedMs) this.signAt = Math.max(this.signAt, span.to);
     // A probe gives up after two seconds, so the pause may be much longer.
     const isTimeout = sign === 'paused' && this.last?.silence === 'hangs';
     if (lengthOf(span) < stallMinMs && !isTimeout) return;

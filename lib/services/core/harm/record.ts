@@ -87,7 +87,7 @@ export class HarmRecord implements Harm {
   /** Concludes what the readings so far mean for the whole cluster. After more than `gapMaxMs`, the time between is unknown. */
   conclude(at: number, found: Availability, gapMaxMs: number): void {
     const { log, uptime } = this;
-    if (at < (uptime.observed.at(-1)?.to ?? at) - clockSlackMs) {
+    if (at < uptime.end - clockSlackMs) {
       uptime.sumUp(log.all, at, true);
       log.all = [];
       this.clients = new ClientSigns(log);

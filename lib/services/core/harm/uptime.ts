@@ -47,6 +47,11 @@ export class Uptime {
     this.summedTo = summedTo;
   }
 
+  /** The latest time that it has seen. */
+  get end(): number {
+    return Math.max(this.summedTo, this.observed.at(-1)?.to ?? 0);
+  }
+
   add(added: Span): void {
     this.observed = unionOf([...this.observed, added]).slice(-spansKept);
   }

@@ -72,3 +72,10 @@ test('a clock that jumps a year ahead and back loses no downtime, and adds none'
   watch(record, 'up', start + 12 * minuteMs, minuteMs);
   expect(record.figure(0)).toMatchObject({ downMs, observedMs: 160_000 });
 });
+
+test('time counts again after a clock that was ahead while no member answered', () => {
+  const record = new HarmRecord(noProbe);
+  watch(record, 'unreachable', start + dayMs, minuteMs);
+  watch(record, 'up', start, minuteMs);
+  expect(record.figure(0)).toEqual({ ratio: 1, observedMs: 50_000, downMs: 0 });
+});
