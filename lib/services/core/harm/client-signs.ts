@@ -1,9 +1,9 @@
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
-import { servingRole } from '../probes/observations';
 import type { Availability, JudgedMember } from '../probes/quorum';
 import { isShared, isSwitchBetween, type ProbeReading } from '../probes/reading';
 import { type Episode, type EpisodeLog, openEpisode } from './episodes';
 import { isAbsent, listedMembers, listsAllMembers } from './service-state';
+import { serves } from './stall-signs';
 
 /** Records waves of reconnects and expiries, and clients that vanish, from the counts of all members. Pure. */
 
@@ -103,14 +103,17 @@ export class ClientSigns {
   }
 
   /** Call this only while the cluster serves. Returns whether a wave has begun. */
-  add(at: number, found: Availability): boolean {
+  add(at: number, found: Availability, readings: ReadonlyMap<string, ProbeReading>): boolean {
     const from = (this.countedFrom ??= at - sampleMinMs);
     if (Math.abs(at - from) < sampleMinMs) return false;
     const serving = listedMembers(found).filter((one) => !isAbsent(one));
-    const isCounted = ({ row }: JudgedMember) =>
-      typeof row.reading?.connections === 'number' && row.sharedAt === null;
-    if (!serving.every((one) => servingRole(one) !== null && isCounted(one))) return false;
-    const byMember = new Map(serving.map(({ name, row }) => [name, row.reading!.connections!]));
+    const counts = serving.flatMap(({ name }) => {
+      const reading = readings.get(name);
+      const isCounted = reading !== undefined && serves(reading) && !isShared(reading);
+      return isCounted && reading.connections !== null ? [[name, reading.connections] as const] : [];
+    });
+    if (counts.length < serving.length) return false;
+    const byMember = new Map(counts);
     const clients = [...byMember.values()].reduce((sum, count) => sum + count, 0);
     const sample = { from: Math.min(from, at), to: at, clients, byMember, ...this.counts };
     this.samples = [...this.samples.slice(1 - samplesKept), sample];

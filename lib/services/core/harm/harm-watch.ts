@@ -1,6 +1,6 @@
 import 'server-only';
 import type { AvailabilityFigure, AvailabilityView } from '@/lib/api/availability';
-import { hourMs } from '@/lib/base/duration';
+import { hourMs, minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
@@ -12,10 +12,12 @@ import { overload } from '../meter/overload';
 import { every, type Loop } from '../periodic/every';
 import { openProbeSessions } from '../probes/current-latency';
 import { clusterProber } from '../probes/prober';
+import type { Availability } from '../probes/quorum';
 import { availabilityNow } from '../probes/quorum-now';
 import { readingListeners } from '../probes/reading-listeners';
 import { isOutage, isShownKind } from './episodes';
 import type { HarmRecord } from './record';
+import { serves } from './stall-signs';
 import { harmRecordOf, storedRecordOf } from './stored-record';
 
 /** Brings a cluster's record of harm up to date after each reading, and looks closely after a sign. At rest it sends nothing. */
@@ -28,6 +30,7 @@ class HarmWatch {
   private readonly record: HarmRecord;
   private loop: Loop | null = null;
   private isStopped = false;
+  private calm: { readonly at: number; readonly roles: string; readonly found: Availability } | null = null;
 
   constructor(private readonly cluster: ClusterSettings) {
     this.record = harmRecordOf(cluster);
@@ -38,10 +41,25 @@ class HarmWatch {
     const { cluster, record } = this;
     if (this.isStopped) return;
     const gapMaxMs = Math.max(gapMax.leastMs, gapMax.samples * consoleHost().settings.sampleEveryMs);
-    record.conclude(at, availabilityNow(cluster), gapMaxMs);
+    record.conclude(at, this.availabilityAt(at), gapMaxMs);
     storedRecordOf(cluster).storeIfDue(at);
     if (record.needsReadings(openProbeSessions(cluster) > 0)) clusterProber(cluster).probeEarly();
     if (record.isSuspicious(at)) this.lookClosely();
+  }
+
+  /** Judging the quorum costs as much as a probe, and gives the same result while all members serve in the same roles. */
+  private availabilityAt(at: number): Availability {
+    const { cluster, record, calm } = this;
+    const rows = clusterProber(cluster).list();
+    const isCalm =
+      rows.every(({ reading }) => reading !== null && serves(reading)) &&
+      record.stalls.size === 0 &&
+      !record.isSuspicious(at);
+    const roles = isCalm ? rows.map(({ reading }) => reading!.role).join() : null;
+    if (calm?.roles === roles && Math.abs(at - calm.at) < minuteMs) return calm.found;
+    const found = availabilityNow(cluster);
+    this.calm = roles === null || found.quorum.writes !== 'yes' ? null : { at, roles, found };
+    return found;
   }
 
   /** Call this when a request of the latency probe is overdue. */

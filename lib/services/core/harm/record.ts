@@ -108,7 +108,7 @@ export class HarmRecord implements Harm {
         if (shared !== null) log.add(shared);
       }
     if (state === 'stall') log.add({ kind: state, member: null, from: this.stalledSince(), to: at });
-    if (state === 'up' && this.clients.add(at, found)) this.waveAt = at;
+    if (state === 'up' && this.clients.add(at, found, this.readings)) this.waveAt = at;
     uptime.sumUp(log.all, at);
     log.prune(at);
   }
