@@ -15,8 +15,8 @@ import { type MinuteRun, minuteRuns, type MinuteState } from './availability-min
 
 /** The heights differ, so that colour is not needed to read them. */
 const minuteClass: Readonly<Record<MinuteState, string>> = {
-  good: 'h-3 bg-good/45',
-  warn: 'h-4.5 bg-warn',
+  good: 'h-2.5 bg-good/45',
+  warn: 'h-4 bg-warn',
   danger: 'h-6 bg-danger',
   unknown: 'h-1 bg-line-strong',
 };
@@ -77,7 +77,10 @@ function useEpisodeTexts(): (episodes: readonly EpisodeView[]) => string[] {
       const members = [...new Set(all.flatMap(({ member }) => member ?? []))];
       return t(`episodes.${all[0]!.kind}`, {
         count: all.length,
-        length: formatDuration(Math.max(...all.map(({ from, to }) => to - from)), locale),
+        length: formatDuration(
+          Math.round(Math.max(...all.map(({ from, to }) => to - from)) / 1_000) * 1_000,
+          locale,
+        ),
         where: members.length === 0 ? 'all' : 'members',
         members: formatList(members, locale),
       });

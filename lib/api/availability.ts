@@ -9,7 +9,7 @@ export const episodeKinds = [
   /** The console's probes got no answer. */
   'unanswered',
   'noLeader',
-  /** Every member refused connections or hung. */
+  /** No member served, and some refused connections. */
   'noAnswer',
   /** Nearly all clients were gone, and their attempts to connect failed. */
   'lockedOut',

@@ -58,6 +58,7 @@ export function problemFigures(problem: Problem, locale: string, as: 'page' | 'p
     why: 'other',
     start: 'start',
     intended: 'no',
+    stalls: 'no',
     ...words,
     finding: words?.[isChinese ? 'zh' : 'en'] ?? '',
     advice: step ?? words?.[isChinese ? 'nextZh' : 'nextEn'] ?? '',
@@ -80,6 +81,7 @@ export interface OriginSentence {
     | 'mayWrite'
     | 'owns'
     | 'reads'
+    | 'holds'
     | 'busiestClient'
     | 'session'
     | 'mayWatch';
@@ -114,7 +116,7 @@ export function originSentences({ kind, origin }: Problem, locale: string): Orig
     const { address: text, session, count: figure, isCertain } = client;
     const values = { count: count(figure ?? 0, locale), watches: '' };
     const key =
-      clientKey === 'reads' || clientKey === 'busiestClient' ? clientKey : isCertain ? 'owns' : 'mayWatch';
+      clientKey !== undefined && clientKey !== 'session' ? clientKey : isCertain ? 'owns' : 'mayWatch';
     if (session === null) sentences.push({ key, values, subject: { kind: 'host', text } });
     else
       sentences.push({

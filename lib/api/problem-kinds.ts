@@ -56,8 +56,8 @@ interface ProblemDescriptor {
   readonly fails?: CriterionName;
   /** The message that names the znode. Null if the problem's own message already names the znode and the host. */
   readonly place?: OriginMessageKey | null;
-  /** The message that names the client, if it does not write, own or watch: `reads` or `busiestClient` for a host, or `session`. */
-  readonly client?: 'reads' | 'busiestClient' | 'session';
+  /** The message that names the client, if it does not write, own or watch: `session`, or one for a host. */
+  readonly client?: 'reads' | 'holds' | 'busiestClient' | 'session';
   /** The field that distinguishes problems of this kind in silences, if it is not `member`. */
   readonly subject?: 'check' | 'target';
   /** The meaning of `since`, if it is not the start of the problem: the time of a baseline, or of the last reading. */
@@ -224,7 +224,7 @@ const kinds = {
   /** One change sends very many notifications, or many changes do. */
   watchStorm: { figure: 'count', page: 'watches', verdict: 'none', place: 'changes', causedBy: 'set' },
   /** The member rejected connections because of maxClientCnxns, maxCnxns or throttling. */
-  refusesClients: { figure: 'count', page: 'hosts', verdict: 'members', fails: 'admission' },
+  refusesClients: { figure: 'count', page: 'hosts', verdict: 'members', fails: 'admission', client: 'holds' },
   /** One host has as many connections as maxClientCnxns allows, which is the value. */
   hostAtLimit: { figure: 'count', page: 'hosts', verdict: 'members', fails: 'admission', place: null },
   /** The value is the downtime in the last five minutes. */

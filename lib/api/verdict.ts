@@ -143,7 +143,7 @@ export function verdictOf(health: Health & Pick<OverviewResponse, 'restart'>): V
   if (has('tunnel') || isTurnedAway) return { title: 'unreached', detail: 'unreached', tone: 'danger' };
   if (has('strangers')) return { title: 'strangers', detail: 'strangers', tone: 'danger' };
   if (kind === 'reading') return { title: kind, detail: kind, tone: 'neutral' };
-  const stalls = own.find((one) => one.kind === 'recurringStalls');
+  const stalls = own.find((one) => one.words?.['recurs'] === 'yes');
   // During each stall the members' readings contradict each other, so only a lasting failure replaces this line.
   if (stalls !== undefined && !own.some((one) => one !== stalls && one.tone === 'danger'))
     return {

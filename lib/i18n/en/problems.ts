@@ -66,14 +66,15 @@ export const problems = {
     dataDiffers:
       '{member} holds different data than the other members: {by, select, znodes {it has {value} znodes instead of {against}} ephemerals {it has {value} ephemeral znodes instead of {against}} dataBytes {it has {value} bytes instead of {against}} digest {its digest differs at the same zxid} other {each new transaction causes a digest mismatch}}',
     memberBehind: '{member} is at least {value} behind the other members',
-    repeatedElections: 'The ensemble elected a leader {value} times in {against}',
+    repeatedElections:
+      '{stalls, select, no {The ensemble elected a leader {value} times in {against}} other {Writes keep stalling until a new leader is elected ({stalls} stalls in {against}, up to {seconds} s each)}}',
     duplicateId: '{members} report the same id {own}, so they have only one vote',
     noneAnswers: `{how, select, closes {All members close the console’s connections} other {No member answers}}{how, select, refused {: their ports refuse connections} hangs {: they accept connections but do not respond} noAddress {: their host names do not resolve} noRoute {: there is no route to their addresses} moved {: their host names resolve to different addresses than before} certificate {: their TLS certificates are not trusted} ownCertificate {: they do not accept the console’s TLS certificate} foreign {: another program answers on their ports} other {}}`,
     noLeader:
       '{writes, select, no {Writes fail: {lost, select, yes {{bound, select, yes {at most} other {only}} {value} of {against} voters are up} other {the members have no leader}}} other {The members that answer have no leader}}{some, select, yes {. Missing: {members}} other {}}',
     writesStalled: 'Requests have been waiting on {members} for {value}, and no write has completed',
     recurringStalls:
-      '{where, select, all {Writes} other {Requests on {members}}} stalled {value} times in {against}, for up to {seconds} s{why, select, paused {, while {suspects} did not respond} disk {, while {suspects} waited for storage} other {}}{harm, select, expired {. Sessions expired} reconnects {. Clients lost their connections} other {}}',
+      '{where, select, all {Writes} other {Requests on {members}}} keep stalling{why, select, paused { while {self, select, yes {it} other {{suspects}}} does not respond} disk { on the storage of {suspects}} other {}}{harm, select, expired {, and sessions expire} reconnects {, and clients lose their connections} other {}} ({value} times in {against}, up to {seconds} s each)',
     recentOutage: 'Clients could not write for {value} of the last five minutes',
     clientsGone:
       '{why, select, refused {Clients are locked out: they keep trying to connect, and} retrying {Clients seem to be locked out:} expired {The sessions of nearly all clients expired:} other {Nearly all clients have gone:}} their number fell from {against} to {value}',
@@ -187,7 +188,8 @@ export const problems = {
     at: 'The znode is <subject></subject>.',
     has: '{count} of them are below <subject></subject>.',
     busiestPath: 'Most requests are for <subject></subject> and its descendants.',
-    busiestClient: 'Most requests come from <subject></subject>: {count} a second.',
+    busiestClient: 'Most requests come from <subject></subject>.',
+    holds: '<subject></subject> has {count} open connections there.',
     writes: '<subject></subject> writes there.',
     mayWrite:
       '<subject></subject> probably writes there. It sends {count} requests per second, more than any other client that writes.',
@@ -257,7 +259,7 @@ export const problems = {
     hangs:
       '{leads, select, yes {It is the leader, so every write waits for it. } other {}}Check its garbage collection, memory and CPU.',
     slowWrites:
-      '{why, select, cpu {Four-letter words are slow too, so check the members’ CPU and its limits first.} other {Check the disks of the transaction logs first, and then the network and the CPU of the members.}}',
+      '{why, select, cpu {Four-letter words are slow too, so check the members’ CPU and its limits first.} member {The other members are quick. Check this one’s CPU, and the clients that are connected to it.} other {Check the disks of the transaction logs first, and then the network and the CPU of the members.}}',
     slowReads: 'Check its CPU, and clients that read very large values or lists.',
     notJoined: `It has no vote until it joins. Its log usually names the cause.${beforeStart}`,
     notServing: `It has no vote until it joins again. Its log usually names the cause.${beforeStart}`,

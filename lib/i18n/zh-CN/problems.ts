@@ -62,14 +62,15 @@ export const problems: Translation<typeof source> = {
     dataDiffers:
       '{member} 的数据与其他成员不一致：{by, select, znodes {它有 {value} 个 znode，其他成员有 {against} 个} ephemerals {它有 {value} 个临时 znode，其他成员有 {against} 个} dataBytes {它有 {value} 字节，其他成员有 {against} 字节} digest {同一 zxid 的摘要不同} other {每个新事务都出现摘要不匹配}}',
     memberBehind: '{member} 落后其他成员至少 {value}',
-    repeatedElections: '集群在 {against}内选举了 {value} 次 Leader',
+    repeatedElections:
+      '{stalls, select, no {集群在 {against}内选举了 {value} 次 Leader} other {写入反复停滞，直到选出新的 Leader（{against}内 {stalls} 次，最长 {seconds} 秒）}}',
     duplicateId: '{members} 报告了相同的 ID {own}，因此只算一票',
     noneAnswers: `{how, select, closes {所有成员都关闭了控制台的连接} other {没有成员应答}}{how, select, refused {：它们的端口拒绝连接} hangs {：它们接受连接但不应答} noAddress {：它们的主机名无法解析} noRoute {：没有到它们地址的路由} moved {：它们的主机名解析到的地址已改变} certificate {：它们的 TLS 证书不受信任} ownCertificate {：它们不接受控制台的 TLS 证书} foreign {：在它们端口应答的是其他程序} other {}}`,
     noLeader:
       '{writes, select, no {无法写入：{lost, select, yes {{against} 个投票成员中{bound, select, yes {最多有} other {只有}} {value} 个正常} other {各成员没有 Leader}}} other {有应答的成员都没有 Leader}}{some, select, yes {。缺少：{members}} other {}}',
     writesStalled: '{members} 上的请求已等待 {value}，期间没有写入完成',
     recurringStalls:
-      '{where, select, all {写入} other {{members} 上的请求}}在 {against}内停滞了 {value} 次，最长 {seconds} 秒{why, select, paused {，期间 {suspects} 没有响应} disk {，期间 {suspects} 在等待存储} other {}}{harm, select, expired {。有会话过期} reconnects {。客户端连接中断} other {}}',
+      '{where, select, all {写入} other {{members} 上的请求}}反复停滞{why, select, paused {，期间{self, select, yes {该成员} other { {suspects} }}没有响应} disk {，期间 {suspects} 在等待存储} other {}}{harm, select, expired {，且有会话过期} reconnects {，且客户端连接中断} other {}}（{against}内 {value} 次，最长 {seconds} 秒）',
     recentOutage: '最近五分钟内，客户端有 {value}无法写入',
     clientsGone:
       '{why, select, refused {客户端被拒之门外：它们不断尝试连接，} retrying {客户端似乎被拒之门外：} expired {几乎所有客户端的会话都已过期：} other {几乎所有客户端都已断开：}}数量从 {against} 降至 {value}',
@@ -179,7 +180,8 @@ export const problems: Translation<typeof source> = {
     at: '位置：<subject></subject>。',
     has: '其中 {count} 个在 <subject></subject> 下。',
     busiestPath: '大部分请求针对 <subject></subject> 及其后代。',
-    busiestClient: '大部分请求来自 <subject></subject>：每秒 {count} 个。',
+    busiestClient: '大部分请求来自 <subject></subject>。',
+    holds: '<subject></subject> 在该成员上有 {count} 个连接。',
     writes: '<subject></subject> 在写入该处。',
     mayWrite: '<subject></subject> 很可能在写入该处。它每秒发送 {count} 个请求，多于其他任何写入的客户端。',
     session: '该会话属于 <subject></subject>。',
@@ -242,7 +244,7 @@ export const problems: Translation<typeof source> = {
       '该成员自身应答很快。请检查它与控制台之间的网络。如果其他成员使用同一网络，{leads, select, yes {每次写入都要等待这么长时间，因为它是 Leader} other {它的客户端每次写入都要等待这么长时间}}。',
     hangs: '{leads, select, yes {它是 Leader，每次写入都要等待它。} other {}}请检查其垃圾回收、内存和 CPU。',
     slowWrites:
-      '{why, select, cpu {四字命令同样缓慢，请先检查各成员的 CPU 及其限额。} other {请先检查事务日志所在的磁盘，再检查成员的网络和 CPU。}}',
+      '{why, select, cpu {四字命令同样缓慢，请先检查各成员的 CPU 及其限额。} member {其他成员都很快。请检查该成员的 CPU，以及连接到它的客户端。} other {请先检查事务日志所在的磁盘，再检查成员的网络和 CPU。}}',
     slowReads: '请检查其 CPU，以及读取超大值或超长列表的客户端。',
     notJoined: `加入之前它没有投票权。其日志通常会给出原因。${beforeStart}`,
     notServing: `重新加入之前它没有投票权。其日志通常会给出原因。${beforeStart}`,

@@ -244,7 +244,7 @@ export const ensembleProblems = {
     subject: 'ensemble',
     meaning: 'The ensemble keeps electing a leader.',
     evidence:
-      'The epoch shows three elections within 15 minutes that no restart or reconfig explains. If the console cannot see restarts, it needs more than two for each voter, and marks the problem as uncertain.',
+      'The epoch shows three elections within 15 minutes that no restart or reconfig explains. If the console cannot see restarts, it needs more than two for each voter, and marks the problem as uncertain. If the first election followed a stall, the next [stall](#recurringstalls) is enough.',
     severity: warning,
     causes: ['stability.ts', 'repeatedElections'],
     more: 'The problem ends 3 to 15 minutes after the last election.',
@@ -262,7 +262,7 @@ export const ensembleProblems = {
       'The cause is unknown': {},
     },
     causes: ['recurring-stalls.ts', 'hypothesesOf'],
-    more: 'It replaces the problems that each stall causes, and ends after three periods without one, but not within 90 seconds. Stalls that each cost a leader are `repeatedElections`.',
+    more: 'It replaces the problems that each stall causes, and ends after three periods without one, but not within 90 seconds. If the first stall cost a leader, the problem is `repeatedElections` instead.',
   },
   recentOutage: {
     subject: 'outages',

@@ -20,22 +20,23 @@ const wave = { least: 3, share: 1 / 3, samples: 2 };
 /** Fewer clients are people, who come and go. */
 const clientsMin = 5;
 const share = { gone: 0.2, back: 0.4 };
-/** Per second: new sessions beyond twice the earlier rate, and without that counter, both packets and transactions. */
+/** Per second: new sessions beyond twice the earlier rate, and without that counter, the packets of nobody who stays. */
 const attemptsMin = { counted: 0.1, guessed: 0.5 };
 /** Clients that stayed for this long, and then expire, are no batch job. */
 const residentMs = 10 * minuteMs;
 /** Without a sign of harm for this long, the lower number of clients is the new normal. */
-const acceptedMs = { quiet: 15 * minuteMs, expired: dayMs };
+const acceptedMs = { usual: minuteMs, quiet: 15 * minuteMs, expired: dayMs };
 /** The connections that a host may have had before it began to leak them. */
 const leakSlack = 3;
 
-const counters = ['connects', 'reconnects', 'expiredSessions', 'packets', 'transactions'] as const;
+const counters = ['connects', 'reconnects', 'expiredSessions', 'packets', 'replies', 'transactions'] as const;
 type Counts = Record<(typeof counters)[number], number>;
 const noCounts = (): Counts => ({
   connects: 0,
   reconnects: 0,
   expiredSessions: 0,
   packets: 0,
+  replies: 0,
   transactions: 0,
 });
 
@@ -67,7 +68,7 @@ export class ClientSigns {
   private countedFrom: number | null = null;
   private countsConnects = false;
   /** The fewest clients in each hour of the last day, without the time before they arrived or while they were harmed. */
-  private readonly lows = new Map<number, number>();
+  readonly lows: Map<number, number>;
   private residentSince: number | null = null;
   private fall: {
     episode: Episode;
@@ -77,7 +78,11 @@ export class ClientSigns {
     signAt: number;
   } | null;
 
-  constructor(private readonly log: EpisodeLog) {
+  constructor(
+    private readonly log: EpisodeLog,
+    lows: Iterable<readonly [hour: number, clients: number]> = [],
+  ) {
+    this.lows = new Map(lows);
     const episode = openEpisode(log.all, 'vanished', null);
     this.fall = episode
       ? { episode, connectsBefore: 0, expired: 0, isUsual: false, signAt: episode.to }
@@ -89,12 +94,14 @@ export class ClientSigns {
     const rise = (was: number | null, is: number | null) =>
       was === null || is === null ? 0 : Math.max(0, is - was);
     const { counts } = this;
-    for (const name of ['connects', 'reconnects', 'expiredSessions'] as const)
-      counts[name] += rise(before[name], after[name]);
-    counts.packets += Math.max(
-      0,
-      rise(before.packetsReceived, after.packetsReceived) - rise(before.ownRequests, after.ownRequests),
-    );
+    const reconnects = rise(before.reconnects, after.reconnects);
+    // A client that resumes its session has not been shut out.
+    counts.connects += Math.max(0, rise(before.connects, after.connects) - reconnects);
+    counts.reconnects += reconnects;
+    counts.expiredSessions += rise(before.expiredSessions, after.expiredSessions);
+    const own = rise(before.ownRequests, after.ownRequests);
+    counts.packets += Math.max(0, rise(before.packetsReceived, after.packetsReceived) - own);
+    counts.replies += Math.max(0, rise(before.packetsSent, after.packetsSent) - own);
     if (after.up && after.zxid !== null) this.countsConnects = after.connects !== null;
     const leads = before.role === after.role && (after.role === 'leader' || after.role === 'standalone');
     if (!leads || before.zxid === null || after.zxid === null || before.zxid === after.zxid) return;
@@ -164,13 +171,12 @@ export class ClientSigns {
   private addLow({ to, clients }: Sample): void {
     const hour = Math.floor(to / hourMs);
     this.lows.set(hour, Math.min(clients, this.lows.get(hour) ?? clients));
-    for (const known of this.lows.keys())
-      if (Math.abs(hour - known) > dayMs / hourMs) this.lows.delete(known);
   }
 
   private addFall(sample: Sample): void {
     const { from, to, clients } = sample;
     const level = levelOf(this.samples);
+    for (const hour of this.lows.keys()) if (Math.abs(to - hour * hourMs) > dayMs) this.lows.delete(hour);
     const low = Math.min(...this.lows.values());
     // The clients that were there before a batch job are still there.
     const isBack = low > 0 && clients >= low;
@@ -195,19 +201,24 @@ export class ClientSigns {
     fall.expired += sample.expiredSessions;
     const sign = this.signOfHarm();
     if (sign === 'refused' || sign === 'retrying') fall.signAt = to;
-    const isAccepted = to - fall.signAt > acceptedMs[(sign ?? earlier) === 'expired' ? 'expired' : 'quiet'];
+    const harm = sign ?? earlier;
+    const waitMs =
+      acceptedMs[harm === 'expired' ? harm : harm === undefined && fall.isUsual ? 'usual' : 'quiet'];
+    const isAccepted = to - fall.signAt > waitMs;
     if (clients > value! * share.back || isAccepted) {
       this.log.close('vanished', null);
-      if (earlier === undefined || isAccepted) this.addLow({ ...sample, clients: left });
+      // Clients are also away for a moment during an election.
+      const hasLasted = fall.episode.to - from > samplesMin * sampleMinMs;
+      if (isAccepted || (earlier === undefined && hasLasted)) this.addLow({ ...sample, clients: left });
       this.fall = this.residentSince = null;
       if (isAccepted) this.samples = [sample];
       return;
     }
-    const kept = earlier === 'refused' || sign === undefined ? earlier : sign;
+    const kept = earlier === 'refused' ? earlier : harm;
     fall.episode = { ...fall.episode, to, count: clients, sign: kept };
     if (kept !== undefined || (!fall.isUsual && from < sample.from)) this.log.add(fall.episode);
-    if (sign !== 'refused') return;
-    const since = earlier === 'refused' ? this.samples.at(-samplesMin)!.from : from;
+    if (sign !== 'refused' && sign !== 'retrying') return;
+    const since = earlier === sign ? this.samples.at(-samplesMin)!.from : from;
     this.log.add({ kind: 'lockedOut', member: null, from: Math.max(since, to - 2 * minuteMs), to });
   }
 
@@ -215,9 +226,7 @@ export class ClientSigns {
     const { episode, connectsBefore, expired, isUsual } = this.fall!;
     const last = this.samples.filter(({ from }) => from >= episode.from).slice(-samplesMin);
     const keepsRising = (name: keyof Counts, least: number) =>
-      last.length === samplesMin &&
-      last.filter((one) => one[name] > 0).length > 1 &&
-      perSecond(last, name) >= least;
+      last.length === samplesMin && last.every((one) => one[name] > 0) && perSecond(last, name) >= least;
     if (
       keepsRising('connects', 2 * connectsBefore + attemptsMin.counted) &&
       sumOf(last.slice(1), 'connects') >= clientsMin
@@ -225,12 +234,10 @@ export class ClientSigns {
       return 'refused';
     if (isUsual) return undefined;
     const isSilent = last.every(({ clients }) => clients === 0) && !this.countsConnects;
-    if (
-      isSilent &&
-      keepsRising('packets', attemptsMin.guessed) &&
-      keepsRising('transactions', attemptsMin.guessed)
-    )
-      return 'retrying';
+    // Refused clients get a session and lose it, or get no reply. Other monitors do neither.
+    const unanswered = perSecond(last, 'packets') - perSecond(last, 'replies');
+    const isRefused = keepsRising('transactions', attemptsMin.guessed) || unanswered >= attemptsMin.guessed;
+    if (isSilent && isRefused && keepsRising('packets', attemptsMin.guessed)) return 'retrying';
     const wereResident = episode.from - (this.residentSince ?? Infinity) >= residentMs;
     return wereResident && expired * 2 >= episode.value! ? 'expired' : undefined;
   }

@@ -73,6 +73,20 @@ export const openEpisode = (
 ): Episode | undefined =>
   all.findLast((one) => one.isOpen === true && one.kind === kind && one.member === member);
 
+/** An outage may pause for a moment when it changes its kind. */
+const sameOutageMs = 5_000;
+
+/** Returns the episodes of the outage that lasted at this time, oldest first. */
+export function outageAt(all: readonly Episode[], at: number): Episode[] {
+  const outages = all.filter(isOutage);
+  const span = unionOf(outages, sameOutageMs).findLast((one) =>
+    overlap(one, { from: at, to: at }, sameOutageMs),
+  );
+  return outages
+    .filter((one) => span !== undefined && overlap(one, span))
+    .sort((left, right) => left.from - right.from);
+}
+
 /** Returns when requests last waited or failed on any member. */
 export const lastStallAt = (all: readonly Episode[]): number =>
   all.reduce((at, { kind, to }) => (kind === 'stall' ? Math.max(at, to) : at), -Infinity);

@@ -16,7 +16,10 @@ import { storedUptime, Uptime } from './uptime';
  * problems of stalls, slowness and vanished clients, and the availability, all follow from it. Pure.
  */
 
-export const storedHarm = storedUptime.extend({ episodes: z.array(episode) });
+export const storedHarm = storedUptime.extend({
+  episodes: z.array(episode),
+  lows: z.array(z.tuple([z.number(), z.number()])),
+});
 export type StoredHarm = z.infer<typeof storedHarm>;
 
 /** What the diagnosis needs. */
@@ -51,7 +54,7 @@ export class HarmRecord implements Harm {
       stored?.episodes.map((one) => (resumes(one) ? one : { ...one, isOpen: false })),
     );
     this.uptime = new Uptime(stored);
-    this.clients = new ClientSigns(this.log);
+    this.clients = new ClientSigns(this.log, stored?.lows);
     this.waveAt = Math.max(...this.log.all.map(({ kind, to }) => (kind === 'stall' ? to : -Infinity)));
   }
 
@@ -148,6 +151,6 @@ export class HarmRecord implements Harm {
   }
 
   toJSON(): StoredHarm {
-    return { ...this.uptime.toJSON(), episodes: [...this.log.all] };
+    return { ...this.uptime.toJSON(), episodes: [...this.log.all], lows: [...this.clients.lows] };
   }
 }

@@ -55,7 +55,8 @@ export function serviceStateOf(found: Availability): ServiceState {
   if (out.length * 2 < voterCount(found)) return null;
   // Ports that refuse the console may be a firewall, as long as another member might serve.
   if (out.some(isLooking)) return 'noLeader';
-  return out.length === listedVoters(found).length ? 'noAnswer' : null;
+  if (out.length < listedVoters(found).length) return null;
+  return out.every(hangs) ? 'stall' : 'noAnswer';
 }
 
 /** Returns the part of a member's stall in which too few voters were left to commit a write. */

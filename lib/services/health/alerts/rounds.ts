@@ -99,6 +99,9 @@ const sentOf = ({ tone, cannotRun }: Condition, incident: string): Sent => ({
 const isUnsent = (due: Condition, sent: Sent | null): boolean =>
   sent === null || (isCritical(due) && !isCritical(sent)) || (sent.cannotRun === true && !due.cannotRun);
 
+/** These take turns in one outage, and the first needs some time to be confirmed. So the wait counts from its start. */
+const totalOutages: readonly string[] = ['writesStalled', 'noLeader', 'noneAnswers'];
+
 /** Returns the state after a round that reported the condition. */
 function observed(
   one: AlertState | undefined,
@@ -123,7 +126,10 @@ function observed(
     const isDue = now - failsSince! >= firesAfterMs || (isCritical(condition) && !isCritical(before));
     return { ...state, due: isDue && !isHeld ? condition : before };
   }
-  const mayFire = (before !== null || now - firstAt >= firesAfterMs) && !isHeld;
+  const isOngoing =
+    one !== undefined && now > firstAt && isCritical(condition) && totalOutages.includes(condition.kind);
+  const from = isOngoing ? Math.min(firstAt, condition.since) : firstAt;
+  const mayFire = (before !== null || now - from >= firesAfterMs) && !isHeld;
   return { ...state, due: dueOf(before, condition, mayFire) };
 }
 

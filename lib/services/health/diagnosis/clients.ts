@@ -192,6 +192,15 @@ export const clientProblems: ProblemDetector<Kind> = (facts) => {
   return found.flatMap((detect) => detect(facts, hints));
 };
 
+/** A slow member sends the alert and names the busiest client, so an expensive client there only adds details. */
+export function withOneLoadAlert(problems: readonly Problem[]): readonly Problem[] {
+  const isSlow = (name: string | null) =>
+    problems.some(({ kind, member }) => member === name && (kind === 'slowReads' || kind === 'slowWrites'));
+  return problems.map((one) =>
+    one.kind === 'heavyReads' && isSlow(one.member) ? { ...one, tone: 'note' } : one,
+  );
+}
+
 /** Adds the client that keeps reading a znode to the problem that reports its size. */
 export function withReaders(problems: readonly Problem[]): Problem[] {
   const readers = new Map(

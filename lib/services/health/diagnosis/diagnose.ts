@@ -1,6 +1,6 @@
 import { problemKindNames } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
-import { withReaders } from './clients';
+import { withOneLoadAlert, withReaders } from './clients';
 import type { Facts } from './facts';
 import { withOneRefusal } from './missing-clients';
 import { expectedByRestart } from './planned-restart';
@@ -44,6 +44,6 @@ export function diagnose(facts: Facts): Problem[] {
   const found = problemDetectors.flatMap((detect) => detect(facts));
   const isExpected = expectedByRestart(facts);
   const unexpected = found.filter((problem) => !isExpected(problem, problemRules[problem.kind].inRestart));
-  const distinct = withOneRefusal(withOneStallProblem(unexpected, facts));
+  const distinct = withOneLoadAlert(withOneRefusal(withOneStallProblem(unexpected, facts)));
   return ranked(distinct.map((problem) => withStartAdvice(problem, facts)));
 }

@@ -197,8 +197,12 @@ export function whyExits(one: JudgedMember, since: number): Hypothesis[] {
   }));
 }
 
-/** Why the members that answer have no leader. */
-export function whyNoLeader({ quorum, members, hasConfig }: Availability, forMs: number): Hypothesis[] {
+/** Why the members that answer have no leader. `stalled` is the stall with which the outage began. */
+export function whyNoLeader(
+  { quorum, members, hasConfig }: Availability,
+  forMs: number,
+  stalled: Observation | null,
+): Hypothesis[] {
   const missing = members.filter((one) => !hasNoLeader(one)).map(({ contact }) => contact);
   if (quorum.holds === false) return [{ cause: 'tooFewVoters', supporting: missing, isProven: true }];
   const looking = members.filter(hasNoLeader).map(({ contact }) => contact);
@@ -218,7 +222,7 @@ export function whyNoLeader({ quorum, members, hasConfig }: Availability, forMs:
     { cause: 'largePacket', supporting: flaps },
     { cause: 'peerAuth' },
     { cause: 'electionPort' },
-    { cause: 'diskHangs' },
+    { cause: 'diskHangs', supporting: [stalled] },
     { cause: 'slowSync' },
     { cause: 'sameId', isUnlikely: wereWorking },
     { cause: 'damagedData', needsLog: true },

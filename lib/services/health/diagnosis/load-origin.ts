@@ -8,7 +8,7 @@ import { topLoadOf } from '../load/load';
 
 /** Names the client and the top-level znode with most of the requests, from the summaries of the load. */
 
-const standsOut = (one: LoadRate): boolean => one.share >= 0.6 && one.perSecond >= 10;
+const standsOut = (one: LoadRate): boolean => one.share >= 0.6 && one.perSecond >= 25;
 
 export async function loadOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
   const to = clock.now();

@@ -25,10 +25,10 @@ function hypothesesOf({ sign, from, to }: Episode, { rows }: Facts): Hypothesis[
       .map((at) => observed('started', name, 'console', at, {})),
   );
   return [
+    { cause: 'clientsStopped', isUnlikely: sign !== undefined, excluding: sign === 'refused' ? tries : [] },
+    { cause: 'clientNetwork' },
     { cause: 'loginRequired', supporting: [...tries, ...starts] },
     { cause: 'wrongCredentials', supporting: tries },
-    { cause: 'clientsStopped', ...(sign === 'refused' && { excluding: tries }) },
-    { cause: 'clientNetwork' },
     { cause: 'clientPort', supporting: isTrying ? [] : starts },
     { cause: 'clientAhead', needsLog: true },
     { cause: 'throttled' },

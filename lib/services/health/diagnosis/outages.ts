@@ -1,18 +1,20 @@
 import { explainedWords } from '@/lib/api/problem-figures';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem, ProblemOf } from '@/lib/api/problems';
+import { lengthOf, outageAt } from '@/lib/services/core/harm/episodes';
 import { notServing, type MemberTrail, type NonServingMember } from '@/lib/services/core/probes/not-serving';
 import {
   hasJustLooked,
   hasNoLeader,
   isRefused,
+  observed,
   servesInEnsemble,
 } from '@/lib/services/core/probes/observations';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
 import { withReasoning } from './candidates';
 import type { Facts } from './facts';
 import { onsetOf, whyNoLeader, whyNotServing, whyQuiet } from './hypotheses';
-import { asAbsence, mayBeElecting } from './missing-members';
+import { asAbsence, electionMs, mayBeElecting } from './missing-members';
 
 /** Reports the conclusions about members and the quorum as problems, each with its evidence and candidates. Pure. */
 
@@ -132,7 +134,16 @@ function noneAnswers({ availability, now, logs }: Facts): ProblemOf<Kind> {
 function noLeader(facts: Facts, missing: readonly ProblemOf<Kind>[]): ProblemOf<Kind> {
   const { availability, trails, now, logs } = facts;
   const { quorum, members, evidence } = availability;
-  const since = servedUntil(trails);
+  // Members whose disks hang first stall, and then lose their leader.
+  const [onset] = outageAt(facts.harm.episodes, Math.max(...members.map(({ contact }) => contact.at)));
+  const stall = onset?.kind === 'stall' ? onset : null;
+  const since = Math.min(servedUntil(trails), stall?.from ?? Infinity);
+  const stalled =
+    stall &&
+    observed('stalled', null, 'console', stall.to, {
+      seconds: Math.round(lengthOf(stall) / 1_000),
+      where: 'all',
+    });
   const gone = [...new Set(missing.map(({ member }) => member))].join(', ');
   const unknown = quorum.votersUnknown ?? 0;
   const words = {
@@ -143,10 +154,10 @@ function noLeader(facts: Facts, missing: readonly ProblemOf<Kind>[]): ProblemOf<
     members: gone,
   };
   const figures = { value: (quorum.votersUp ?? 0) + unknown, against: quorum.voters ?? members.length };
-  const tone = mayBeElecting(availability) ? 'warn' : 'danger';
+  const tone = mayBeElecting(availability) && now - (stall?.from ?? now) < electionMs ? 'warn' : 'danger';
   const problem = outageProblem(now, { kind: 'noLeader', tone, since, ...figures, words });
   const seen = [...members.map(({ contact }) => contact), ...evidence];
-  return withReasoning(problem, seen, whyNoLeader(availability, now - since), logs);
+  return withReasoning(problem, seen, whyNoLeader(availability, now - since, stalled), logs);
 }
 
 /** Reports nothing until each member has been read once. */

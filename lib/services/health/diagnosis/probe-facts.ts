@@ -16,7 +16,6 @@ export function waitingProbes(cluster: ClusterSettings): ProbeSeries[] {
     member,
     kind,
     measurements: probe.measurements(kind),
-    reads: probe.measurements('read'),
   }));
   const hasWaited = ({ measurements }: ProbeSeries) =>
     measurements.slice(-recentCount).some(({ ms }) => ms >= waitedMs);

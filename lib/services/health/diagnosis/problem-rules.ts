@@ -132,7 +132,7 @@ const rules = {
   },
   outOfReach: { detect: outages, reveals: 'members', explains: ['hangs'], inRestart: 'absence' },
   clientsAhead: { detect: admissionProblems, reveals: 'members' },
-  clientsGone: { detect: missingClients, reveals: 'members', explainsAll: ['recentOutage'] },
+  clientsGone: { detect: missingClients, reveals: 'members' },
   noSessions: { detect: admissionProblems, reveals: 'members', inRestart: 'absence', isTimed: true },
   unlistedDown: { detect: unlistedVotersDown, reveals: 'members' },
   twoQuorums: { detect: unsafeLists, reveals: 'members', inRestart: 'newSettings' },

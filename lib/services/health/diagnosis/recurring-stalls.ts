@@ -51,6 +51,9 @@ const stallsOf = ({ harm }: Facts): Episode[] =>
     (one) => one.kind === 'stall' && (one.member === null || lengthOf(one) < abandonedMs * 0.75),
   );
 
+const electionsIn = (span: Span, { elections }: Facts): Facts['elections'] =>
+  elections.filter(({ from, at }) => overlap(span, { from, to: at }, effectMs));
+
 /** Returns the stalls of the current series, oldest first, or none. */
 function seriesOf(facts: Facts): Span[] {
   let series: Span[] = [];
@@ -60,10 +63,9 @@ function seriesOf(facts: Facts): Span[] {
     else series = [stall];
   }
   if (series.length < 2 || facts.now - series.at(-1)!.to > quietMsOf(series)) return [];
-  // Stalls that each cost a leader are `repeatedElections`, or the steps of a restart.
-  const elects = (stall: Span) =>
-    facts.elections.some(({ from, at }) => overlap(stall, { from, to: at }, effectMs));
-  return series.slice(0, -1).every(elects) ? [] : series;
+  // A leader whose host is turned off for a restart stalls the others too.
+  const isRestart = (stall: Span) => electionsIn(stall, facts).some(({ cause }) => cause === 'explained');
+  return series.slice(0, -1).every(isRestart) ? [] : series;
 }
 
 /** Whether the member spent a stall in an fsync. */
@@ -161,7 +163,9 @@ export const recurringStalls: ProblemDetector<'recurringStalls'> = (facts) => {
     words: {
       where: outages.length > 0 ? 'all' : 'members',
       members: namesOf(stalls),
-      seconds: String(Math.round(Math.max(...series.map(lengthOf)) / 1_000)),
+      seconds: String(Math.round(Math.max(...(outages.length > 0 ? outages : stalls).map(lengthOf)) / 1_000)),
+      recurs: 'yes',
+      self: outages.length === 0 && namesOf(paused) === namesOf(stalls) ? 'yes' : 'no',
       why: paused.length > 0 ? 'paused' : disks.length > 0 ? 'disk' : 'other',
       suspects: namesOf(paused.length > 0 ? paused : disks),
       harm: of('expired').length > 0 ? 'expired' : of('reconnects').length > 0 ? 'reconnects' : 'other',
@@ -188,9 +192,29 @@ function isOneStall({ kind, since, words = {} }: Problem, usualMs: number, now: 
   );
 }
 
+/** Stalls that cost a leader keep the name `repeatedElections` from their start, so that they send one alert. */
+function asElections(
+  stalls: Problem,
+  problems: readonly Problem[],
+  series: readonly Span[],
+  facts: Facts,
+): Problem {
+  const counted = problems.find(({ kind }) => kind === 'repeatedElections');
+  if (counted !== undefined) return { ...counted, words: { recurs: 'yes' } };
+  const elections = electionsIn({ from: series[0]!.from, to: series.at(-1)!.to }, facts);
+  const value = elections.reduce((sum, { count }) => sum + count, 0);
+  return {
+    ...stalls,
+    kind: 'repeatedElections',
+    value,
+    words: { ...stalls.words, stalls: String(series.length) },
+  };
+}
+
 /** Keeps either the series or the problems that describe the same trouble. */
 export function withOneStallProblem(problems: readonly Problem[], facts: Facts): readonly Problem[] {
-  if (!problems.some(({ kind }) => kind === 'recurringStalls')) return problems;
+  const stalls = problems.find(({ kind }) => kind === 'recurringStalls');
+  if (stalls === undefined) return problems;
   const series = seriesOf(facts);
   const gaps = series.slice(1).map(({ from }, index) => from - series[index]!.to);
   const neverRecovers = facts.harm.episodes.some(
@@ -201,5 +225,10 @@ export function withOneStallProblem(problems: readonly Problem[], facts: Facts):
   if (isSlow && (neverRecovers || median(gaps)! < continuousMs))
     return problems.filter(({ kind }) => kind !== 'recurringStalls');
   const usualMs = Math.min(abandonedMs, Math.max(...series.slice(0, -1).map(lengthOf)) + effectMs);
-  return problems.filter((one) => !stallEffects.includes(one.kind) && !isOneStall(one, usualMs, facts.now));
+  const kept = problems.filter(
+    (one) => !stallEffects.includes(one.kind) && !isOneStall(one, usualMs, facts.now),
+  );
+  if (electionsIn(series[0]!, facts).length === 0) return kept;
+  const others = kept.filter((one) => one !== stalls && one.kind !== 'repeatedElections');
+  return [asElections(stalls, problems, series, facts), ...others];
 }

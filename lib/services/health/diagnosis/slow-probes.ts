@@ -9,7 +9,6 @@ export interface ProbeSeries {
   readonly member: string;
   readonly kind: 'write' | 'sync';
   readonly measurements: readonly Measurement[];
-  readonly reads?: readonly Measurement[];
 }
 
 export interface SlowProbes {

@@ -10,6 +10,7 @@ import {
   verySlowMs,
   wordsMs,
 } from '@/lib/services/core/harm/slow-signs';
+import { waitedMs } from '@/lib/services/core/latency/measurements';
 import { averagesOf } from '@/lib/services/core/probes/intervals';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed, sourceOf, type Observation } from '@/lib/services/core/probes/observations';
@@ -29,6 +30,7 @@ const slowFactor = 3;
 const meanOverMs = 2 * minuteMs;
 /** The number of four-letter words whose times are compared. */
 const wordsCompared = 6;
+const syncs = { compared: 8, slowMin: 3 };
 /** The members may share the console's busy host, where the pings of idle sessions are slow as well. */
 const busyPerSecondMin = 0.5;
 
@@ -105,14 +107,19 @@ function countedWrites(facts: Facts): ProblemOf<Kind>[] {
     : slowestMember('slowWrites', 'update', facts).map((one) => ofEnsemble(one, count > 1));
 }
 
-/** A sync waits by chance, so one member's slow syncs are its own only if the others' writes are quick, or its reads slow. */
+/** A sync waits by chance, so one member's slow syncs are its own only if they are many, or other writes are known to be quick. */
 function onlySlowMember(judged: readonly ProbeSeries[], limitMs: number, { trails }: Facts): string | null {
-  const waiting = judged.filter(({ measurements }) =>
-    measurements.slice(-wordsCompared).some(({ ms }) => ms >= limitMs),
-  );
-  if (waiting.length !== 1) return null;
-  const { member, reads = [] } = waiting[0]!;
-  return trails.some(hasQuickWrites) || slowWriteProbes(reads, limitMs) !== null ? member : null;
+  const countFrom = (leastMs: number, { measurements }: ProbeSeries): number =>
+    measurements.slice(-syncs.compared).filter(({ ms }) => ms >= leastMs).length;
+  const [slow, ...more] = judged.filter((one) => countFrom(limitMs, one) > 0);
+  if (slow === undefined || more.length > 0) return null;
+  // The syncs of a leader may not wait at all.
+  const isQuickFollower = (one: ProbeSeries) =>
+    one.measurements.length >= syncs.compared &&
+    countFrom(waitedMs, one) === 0 &&
+    trails.some(({ name, readings }) => name === one.member && readings.at(-1)?.role === 'follower');
+  const standsOut = countFrom(limitMs, slow) >= syncs.slowMin && judged.some(isQuickFollower);
+  return standsOut || trails.some(hasQuickWrites) ? slow.member : null;
 }
 
 function probedWrites(facts: Facts): ProblemOf<Kind>[] {
@@ -142,7 +149,9 @@ function probedWrites(facts: Facts): ProblemOf<Kind>[] {
   const seen = observed('probeLatency', null, 'console', at, { what: kind, count, ms: Math.round(value) });
   const since = Math.min(...slow.map((one) => one.since));
   const problem = problemOf('slowWrites', { member, since, value, seen }, null);
-  return [ofEnsemble({ ...problem, words: { timed: kind } }, isShared)];
+  return [
+    ofEnsemble({ ...problem, words: { timed: kind, ...(alone !== null && { why: 'member' }) } }, isShared),
+  ];
 }
 
 /** If most disks are slow, none stands out, and yet every write waits for one of them. A lack of CPU also delays `srvr`. */

@@ -1,7 +1,7 @@
 import type { CriterionReason } from '@/lib/api/health-criteria';
 import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
-import { isOutage } from '@/lib/services/core/harm/episodes';
+import { isOutage, openEpisode } from '@/lib/services/core/harm/episodes';
 import { seesAllWrites, serviceStateOf } from '@/lib/services/core/harm/service-state';
 import type { Stall } from '@/lib/services/core/harm/stall-signs';
 import { downMsIn } from '@/lib/services/core/harm/uptime';
@@ -87,6 +87,7 @@ export const recentOutage: ProblemDetector<'recentOutage'> = ({ harm, now, avail
   const outages = harm.episodes.filter((one) => isOutage(one) && one.to > from);
   const value = Math.round(downMsIn(outages, harm.observed, { from, to: now }));
   if (value < recent.downMinMs || serviceStateOf(availability) !== 'up') return [];
+  if (openEpisode(harm.episodes, 'vanished', null) !== undefined) return [];
   const since = Math.min(...outages.map((one) => one.from));
   return [{ kind: 'recentOutage', tone: 'note', member: null, since, value, against: null, isCertain: true }];
 };

@@ -76,6 +76,49 @@ describe('clients that vanish', () => {
     expect(record.figure(0).downMs).toBeGreaterThan(4.5 * minuteMs);
   });
 
+  test.each([
+    ['get a session and lose it', 1, 2, 'clientsGone'],
+    ['get no reply', 0, 0, 'clientsAhead'],
+  ])(
+    'are downtime with only srvr if they %s, but another monitor is no such client',
+    (_, replies, transactions, kind) => {
+      const read = (replied: number, committed: number) => (at: number) => {
+        const attempts = Math.max(0, at - goneAt + 10_000) / 1_000;
+        const zxid = `0x${(0x1_0000_0000 + attempts * committed).toString(16)}`;
+        return {
+          connections: at < goneAt ? 12 : 0,
+          packetsReceived: attempts,
+          packetsSent: attempts * replied,
+          zxid,
+        };
+      };
+      const { at, record } = watch(20, { read: read(replies, transactions) });
+      expect(at(930)).toMatchObject([{ kind, tone: 'warn', isCertain: false }]);
+      expect(record.figure(0).downMs).toBeGreaterThan(4.5 * minuteMs);
+      expect(watch(20, { read: read(1, 0) }).record.figure(0).downMs).toBe(0);
+    },
+  );
+
+  test('are not locked out if a batch job has ended, and the others reconnect during a restart', () => {
+    const connections = (at: number) => (at === 60_000 ? 0 : at >= 120_000 && at < 300_000 ? 52 : 2);
+    const reconnects = (at: number) => Math.max(0, at - 320_000) / 2_000;
+    const read = (at: number) => ({
+      connections: connections(at),
+      connects: reconnects(at),
+      reconnects: reconnects(at),
+    });
+    expect(watch(10, { read }).record.episodes.filter(({ kind }) => kind !== 'reconnects')).toEqual([]);
+  });
+
+  test('are usual after an earlier batch job, also if the console has restarted since', () => {
+    const { at } = watch(12, {
+      read: (time) => ({ connections: time % 240_000 < 120_000 ? 9 : 0 }),
+      restartAt: 490_000,
+    });
+    expect(at(200)[0]!.candidates![0]!.cause).toBe('clientsStopped');
+    expect([at(440), at(680)]).toEqual([[], []]);
+  });
+
   test('are a warning if their sessions expire, and a note for 15 minutes if they have left', () => {
     const connections = (at: number) => (at < goneAt ? 12 : 0);
     const cutOff = watch(40, {
@@ -157,7 +200,7 @@ describe('stalls', () => {
     const { at, ever, record } = watch(6, { read: disk, waits: everywhere, restartAt: 200_000 });
     expect(at(100)).toEqual([]);
     expect(sentenceOf(at(110)[0]!)).toBe(
-      'Writes stalled 2 times in 46 s, for up to 6 s, while zk1, zk2 waited for storage',
+      'Writes keep stalling on the storage of zk1, zk2 (2 times in 46 s, up to 6 s each)',
     );
     expect(at(110)[0]!.candidates![0]!.cause).toBe('slowStorage');
     expect(at(300)).toMatchObject([{ kind: 'recurringStalls', tone: 'warn', since: 61_000, value: 4 }]);
@@ -171,7 +214,7 @@ describe('stalls', () => {
       read: () => ({}),
       waits: (member) => (member === 'zk2' ? stalls : []),
     });
-    expect(sentenceOf(at(180)[0]!)).toMatch(/^Requests on zk2 stalled 3 times/);
+    expect(sentenceOf(at(180)[0]!)).toMatch(/^Requests on zk2 keep stalling \(3 times/);
     expect(record.figure(0).downMs).toBe(0);
   });
 
@@ -180,6 +223,22 @@ describe('stalls', () => {
       read: (time) => ({ latencyMax: time < 40_000 ? 20 : time < 80_000 ? 5_900 : 6_100 }),
     });
     expect(at(80)).toMatchObject([{ kind: 'recurringStalls', words: { where: 'all', seconds: '6' } }]);
+  });
+
+  test('that cost a leader are repeated elections from the second on', () => {
+    const elections = [{ from: 60_000, at: 70_000, epoch: 2, count: 1, cause: 'unexplained' }] as const;
+    const { at, ever } = watch(3, { read: () => ({}), waits: everywhere, facts: { elections } });
+    expect(sentenceOf(at(110)[0]!)).toMatch(/^Writes keep stalling until a new leader is elected \(2 stalls/);
+    expect([...new Set(ever.map(({ kind }) => kind))]).toEqual(['repeatedElections']);
+  });
+
+  test('that end in a lost leader date that outage, and point to the disks', () => {
+    const read = (time: number) => (time >= 80_000 ? ({ role: 'looking', zxid: null } as const) : {});
+    const [problem] = watch(2, { read, waits: (member) => (member === 'zk0' ? [] : [[55_000, 19_000]]) }).at(
+      80,
+    );
+    expect(problem).toMatchObject({ kind: 'noLeader', tone: 'danger', since: 55_000 });
+    expect(problem!.candidates![0]!.cause).toBe('diskHangs');
   });
 
   test('do not hide a member that has stopped', () => {

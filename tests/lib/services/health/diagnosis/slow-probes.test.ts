@@ -52,6 +52,16 @@ test('one slow member is named', () => {
   expect(sentenceOf(found[2]!)).toBe('Writes are slow: they take 120 ms on zk2');
 });
 
+test('a follower whose syncs alone keep waiting is named, and its disk is not blamed', () => {
+  const found = slowWrites({
+    kind: 'sync',
+    msAt: (sample, member) => (isSlow(sample) && member === 2 ? 700 : 1),
+  });
+  expect(found.slice(6, 15).map((one) => [one?.member, one?.words?.['why']])).toEqual(
+    Array.from({ length: 9 }, () => ['zk2', 'member']),
+  );
+});
+
 // A write takes 310 ms, and the disk is busy with writes for this share of the time. The leader's sync never waits.
 test.each([
   { members: 3, busy: 1, share: 0.95 },
