@@ -232,7 +232,8 @@ export const ensembleProblems = {
     subject: 'clients',
     meaning: 'Clients keep reading large values or child lists.',
     evidence: 'In `mntr`, a member keeps sending at least 3 MB per second in large responses.',
-    severity: 'Note, or a warning if requests on that member take 100 ms.',
+    severity:
+      'Note. A warning if requests on that member take 100 ms, unless `slowReads` or `slowWrites` reports that.',
   },
   passingSessions: {
     subject: 'clients',

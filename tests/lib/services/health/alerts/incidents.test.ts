@@ -209,3 +209,14 @@ test('a filling disk is not resolved while it is full', () => {
     ['resolved consoleDiskFilling'],
   ]);
 });
+
+test('an outage that changes its kind fires 30 s after it began, and a shorter one does not', () => {
+  const kindsAfter = (seconds: number): string[] => {
+    const rounds = new AlertRounds([], 0);
+    rounds.update([problem('writesStalled', null)], 15_000, () => false);
+    for (let at = 22; at <= seconds; at += 5)
+      rounds.update([problem('noLeader', null)], at * 1_000, () => false);
+    return rounds.waiting().map(({ condition }) => condition.kind);
+  };
+  expect([kindsAfter(27), kindsAfter(32)]).toEqual([[], ['noLeader']]);
+});

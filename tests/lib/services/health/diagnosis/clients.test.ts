@@ -74,7 +74,10 @@ describe('heavy reads', () => {
       'note: /reports/all is 977 KiB, and 10.0.0.1 reads it 30 times a second (28.6 MiB/s)',
     ]);
     const slow = trail('zk1', { answerBytes: 150_000_000, readCount: 100, readSumMs: 40_000 });
-    expect(said([slow], known)[0]).toMatch(/^warn: \/reports\/all is/);
+    expect(said([slow], known)).toEqual([
+      'warn: Reads are slow: they take 400 ms on zk1',
+      expect.stringMatching(/^note: \/reports\/all is/),
+    ]);
   });
 
   test('do not include the console’s own scans', () => {
