@@ -1,11 +1,13 @@
 import { mkdtempSync, renameSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { installHost } from '@/lib/config/host';
+import { isDeepStrictEqual } from 'node:util';
+import { consoleHost, installHost } from '@/lib/config/host';
 import type { Log } from '@/lib/config/log';
 import type { AccessSettings } from '@/lib/config/access-settings';
 import { defaultAudit } from '@/lib/config/audit-schema';
 import { defaultHistorySettings } from '@/lib/config/history-schema';
+import { endCluster } from '@/lib/config/per-cluster';
 import { openAccess } from '@/lib/config/resolve-access';
 import { defaultRestartSettings } from '@/lib/config/restart-schema';
 import { Secret } from '@/lib/config/secret';
@@ -84,15 +86,21 @@ export function cluster(id: string, ports: readonly number[], options: HostOptio
   };
 }
 
-let hasStopped = false;
+/** The clusters of the console that has stopped, also as they were before a reload. */
+let stopped: readonly ClusterSettings[] | null = null;
 
 /**
  * Services register their stop hooks with the host that is installed when they are first used. One that outlived its
- * host would therefore never be stopped again.
+ * host would therefore never be stopped again. And work that outlives it must not create the objects of a new cluster
+ * with the same id from its old address.
  */
-function forgetStoppedServices(): void {
-  if (hasStopped) dropAllSingletons();
-  hasStopped = false;
+function forgetStoppedServices(clusters: readonly ClusterSettings[]): void {
+  if (stopped === null) return;
+  dropAllSingletons();
+  const hasMoved = ({ id, members }: ClusterSettings) =>
+    clusters.some((one) => one.id === id && !isDeepStrictEqual(one.members, members));
+  for (const old of stopped.filter(hasMoved)) void endCluster(old);
+  stopped = null;
 }
 
 /**
@@ -105,7 +113,7 @@ export function startServices(
   access: AccessSettings = openAccess,
   sampleEveryMs = 60_000,
 ): ServicesHost {
-  forgetStoppedServices();
+  forgetStoppedServices(clusters);
   const warnings: string[] = [];
   const note = (fields: object) => void warnings.push(String((fields as { event?: unknown }).event));
   const log: Log = { info: () => undefined, warn: note, error: note };
@@ -138,8 +146,9 @@ export function startServices(
     warnings,
     dataDir,
     async stop(options) {
+      const { clusters: last } = consoleHost().settings;
       const errors = await stopHooks.run();
-      hasStopped = true;
+      stopped = [...clusters, ...last];
       if (options !== undefined) renameSync(dataDir, options.keptAs);
       rmSync(dataDir, { recursive: true, force: true });
       if (errors.length > 0) throw new AggregateError(errors, 'A stop hook failed.');

@@ -1,6 +1,6 @@
 import type { Facts } from '@/lib/services/health/diagnosis/facts';
-import { withProgress } from '@/lib/services/core/harm/progress';
-import { HarmRecord } from '@/lib/services/core/harm/record';
+import { withProgress } from '@/lib/services/core/probes/harm/progress';
+import { HarmRecord } from '@/lib/services/core/probes/harm/record';
 import type { ProbeResults } from '@/lib/services/core/latency/measurements';
 import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/probes/member-row';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';

@@ -12,7 +12,7 @@ import { loadWatchOf } from '../clusters/load-watch';
 import { noteMemberVersion } from '../clusters/member-versions';
 import { ownTraffic } from '../clusters/own-traffic';
 import { clusterSession, type ClusterSession } from '../clusters/sessions';
-import { harmRecordOf } from '../harm/stored-record';
+import { harmRecordOf } from './harm/stored-record';
 import { memberProbes } from '../latency/own-probes';
 import { isLargeFleet } from '../meter/large-fleet';
 import { Stopwatch } from '../meter/lateness';

@@ -1,5 +1,5 @@
 import type { SrvrAnswer } from '../command-output/state';
-import { stallMs } from '../harm/stall-signs';
+import { stallMs } from './harm/stall-signs';
 
 /**
  * Finds a stall behind an address that leads to several members. Their queues cannot be compared, but they have one zxid.

@@ -6,7 +6,7 @@ import { perCluster } from '@/lib/config/per-cluster';
 import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
-import { harmWatch } from '@/lib/services/core/harm/harm-watch';
+import { harmWatch } from '@/lib/services/core/probes/harm/harm-watch';
 import { clusterProbe, type Turn } from '@/lib/services/core/latency/cluster-probe';
 import { memberProbes } from '@/lib/services/core/latency/own-probes';
 import { overload } from '@/lib/services/core/meter/overload';

@@ -1,7 +1,7 @@
 import type { CriterionReason } from '@/lib/api/health-criteria';
 import type { ProblemOf } from '@/lib/api/problems';
-import { hostLimitOf } from '@/lib/services/core/harm/client-signs';
-import { lastStallAt } from '@/lib/services/core/harm/episodes';
+import { hostLimitOf } from '@/lib/services/core/probes/harm/client-signs';
+import { lastStallAt } from '@/lib/services/core/probes/harm/episodes';
 import { growthOf, recurringCondition } from '@/lib/services/core/probes/intervals';
 import { observed } from '@/lib/services/core/probes/observations';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';

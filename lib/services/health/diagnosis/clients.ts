@@ -1,7 +1,7 @@
 import type { Problem, ProblemOf, ProblemOrigin } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import { lastStallAt } from '@/lib/services/core/harm/episodes';
+import { lastStallAt } from '@/lib/services/core/probes/harm/episodes';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { observed } from '@/lib/services/core/probes/observations';
 import { withReasoning } from './candidates';

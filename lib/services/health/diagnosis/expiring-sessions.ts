@@ -1,7 +1,7 @@
 import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { groupBy } from '@/lib/base/group-by';
-import { lastStallAt, type Episode } from '@/lib/services/core/harm/episodes';
+import { lastStallAt, type Episode } from '@/lib/services/core/probes/harm/episodes';
 import type { Interval } from '@/lib/services/core/probes/intervals';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed } from '@/lib/services/core/probes/observations';

@@ -3,11 +3,10 @@ import { minuteMs } from '@/lib/base/duration';
 import { groupBy } from '@/lib/base/group-by';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { hostOf } from '@/lib/services/core/command-output/connections';
-import { harmWatch } from '@/lib/services/core/harm/harm-watch';
-import type { Harm } from '@/lib/services/core/harm/record';
-import { harmRecordOf } from '@/lib/services/core/harm/stored-record';
+import { harmWatch } from '@/lib/services/core/probes/harm/harm-watch';
+import type { Harm } from '@/lib/services/core/probes/harm/record';
+import { harmRecordOf } from '@/lib/services/core/probes/harm/stored-record';
 import { clusterConnections } from '@/lib/services/ensemble/sessions/session-reading';
-import type { BusiestHost } from './missing-clients';
 
 /** Reads what clients have experienced. It queries no member. */
 
@@ -15,6 +14,14 @@ export function harmOf(cluster: ClusterSettings): Harm {
   harmWatch(cluster);
   const { episodes, observed } = harmRecordOf(cluster);
   return { episodes, observed };
+}
+
+/** The host with the most connections to a member, from a recent list of them. */
+export interface BusiestHost {
+  readonly member: string;
+  readonly host: string;
+  readonly count: number;
+  readonly at: number;
 }
 
 /** The summaries of the load renew the lists much sooner, unless the clients send nothing. */

@@ -1,13 +1,14 @@
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem, ProblemOf } from '@/lib/api/problems';
-import { hostLimitOf } from '@/lib/services/core/harm/client-signs';
-import { type Episode, openEpisode } from '@/lib/services/core/harm/episodes';
-import { serviceStateOf } from '@/lib/services/core/harm/service-state';
+import { hostLimitOf } from '@/lib/services/core/probes/harm/client-signs';
+import { type Episode, openEpisode } from '@/lib/services/core/probes/harm/episodes';
+import { serviceStateOf } from '@/lib/services/core/probes/harm/service-state';
 import { observed, sourceOf } from '@/lib/services/core/probes/observations';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
 import { withReasoning, type Hypothesis } from './candidates';
 import { evidenceOf } from './evidence';
 import type { Facts, ProblemDetector } from './facts';
+import type { BusiestHost } from './harm-facts';
 import { connectionLimit } from './hypotheses';
 
 /** Reports clients that may be shut out, although the console's own session works. Pure. */
@@ -53,14 +54,6 @@ function clientsGone(facts: Facts): ProblemOf<Kind>[] {
   const source = sourceOf(facts.rows.find(({ reading }) => reading?.up)!.reading!);
   const seen = observed('clientsFell', null, source, to, { from: before, to: left });
   return [withReasoning(problem, [seen], hypothesesOf(gone, facts), facts.logs)];
-}
-
-/** The host with the most connections to a member, from a recent list of them. */
-export interface BusiestHost {
-  readonly member: string;
-  readonly host: string;
-  readonly count: number;
-  readonly at: number;
 }
 
 /** Without `conf`, a host with more connections than the default shows that the limit is another one. */

@@ -1,7 +1,7 @@
 import { explainedWords } from '@/lib/api/problem-figures';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem, ProblemOf } from '@/lib/api/problems';
-import { lengthOf, outageAt } from '@/lib/services/core/harm/episodes';
+import { lengthOf, outageAt } from '@/lib/services/core/probes/harm/episodes';
 import { notServing, type MemberTrail, type NonServingMember } from '@/lib/services/core/probes/not-serving';
 import {
   hasJustLooked,

@@ -10,10 +10,10 @@ import {
   overlap,
   stallMinMs,
   unionOf,
-} from '@/lib/services/core/harm/episodes';
-import { abandonedMs } from '@/lib/services/core/harm/member-harm';
-import { recurrenceMaxMs } from '@/lib/services/core/harm/record';
-import { meanBetween } from '@/lib/services/core/harm/slow-signs';
+} from '@/lib/services/core/probes/harm/episodes';
+import { abandonedMs } from '@/lib/services/core/probes/harm/member-harm';
+import { recurrenceMaxMs } from '@/lib/services/core/probes/harm/record';
+import { meanBetween } from '@/lib/services/core/probes/harm/slow-signs';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed, type Observation } from '@/lib/services/core/probes/observations';
 import { withReasoning, type Hypothesis } from './candidates';

@@ -1,7 +1,7 @@
 import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { median } from '@/lib/base/median';
-import { lengthOf, openEpisode } from '@/lib/services/core/harm/episodes';
+import { lengthOf, openEpisode } from '@/lib/services/core/probes/harm/episodes';
 import {
   meanBetween,
   slowKinds,
@@ -9,7 +9,7 @@ import {
   type Timed,
   verySlowMs,
   wordsMs,
-} from '@/lib/services/core/harm/slow-signs';
+} from '@/lib/services/core/probes/harm/slow-signs';
 import { waitedMs } from '@/lib/services/core/latency/measurements';
 import { averagesOf } from '@/lib/services/core/probes/intervals';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';

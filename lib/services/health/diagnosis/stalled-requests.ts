@@ -1,10 +1,10 @@
 import type { CriterionReason } from '@/lib/api/health-criteria';
 import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
-import { isOutage, openEpisode } from '@/lib/services/core/harm/episodes';
-import { seesAllWrites, serviceStateOf } from '@/lib/services/core/harm/service-state';
-import type { Stall } from '@/lib/services/core/harm/stall-signs';
-import { downMsIn } from '@/lib/services/core/harm/uptime';
+import { isOutage, openEpisode } from '@/lib/services/core/probes/harm/episodes';
+import { seesAllWrites, serviceStateOf } from '@/lib/services/core/probes/harm/service-state';
+import type { Stall } from '@/lib/services/core/probes/harm/stall-signs';
+import { downMsIn } from '@/lib/services/core/probes/harm/uptime';
 import { observed, servingRole, sourceOf, type Observation } from '@/lib/services/core/probes/observations';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
 import { withReasoning, type Hypothesis } from './candidates';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Problem } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
-import { HarmRecord, storedHarm } from '@/lib/services/core/harm/record';
+import { HarmRecord, storedHarm } from '@/lib/services/core/probes/harm/record';
 import type { Measurement } from '@/lib/services/core/latency/measurements';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { ongoingOutage } from '@/lib/services/health/alerts/ongoing-outage';

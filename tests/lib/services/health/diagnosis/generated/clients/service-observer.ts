@@ -1,8 +1,8 @@
 import type { Criteria } from '@/lib/api/health-criteria';
 import type { Problem } from '@/lib/api/problems';
 import { parseSrvr } from '@/lib/services/core/command-output/state';
-import { withProgress } from '@/lib/services/core/harm/progress';
-import { HarmRecord } from '@/lib/services/core/harm/record';
+import { withProgress } from '@/lib/services/core/probes/harm/progress';
+import { HarmRecord } from '@/lib/services/core/probes/harm/record';
 import type { Measurement, ProbeResults } from '@/lib/services/core/latency/measurements';
 import { servesInEnsemble } from '@/lib/services/core/probes/observations';
 import { DataComparison } from '@/lib/services/ensemble/agreement/comparison';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
-import { HarmRecord, storedHarm } from '@/lib/services/core/harm/record';
+import { HarmRecord, storedHarm } from '@/lib/services/core/probes/harm/record';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
-import { factsWith } from '../../../../support/facts';
-import { forSeeds, trailsAt } from '../../health/diagnosis/readings-model';
+import { factsWith } from '../../../../../support/facts';
+import { forSeeds, trailsAt } from '../../../health/diagnosis/readings-model';
 
 const silent = { up: false, role: 'down', source: 'none' } as const;
 const states = {

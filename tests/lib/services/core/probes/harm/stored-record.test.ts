@@ -1,12 +1,12 @@
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { metricsDatabase, openDatabase } from '@/lib/services/core/databases/database';
-import { harmRecordOf } from '@/lib/services/core/harm/stored-record';
+import { harmRecordOf } from '@/lib/services/core/probes/harm/stored-record';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
-import { cluster, startServices } from '../../../../support/console-host';
-import { factsWith } from '../../../../support/facts';
-import { removeDir, tempDir } from '../../../../support/temp';
-import { trailsAt } from '../../health/diagnosis/readings-model';
+import { cluster, startServices } from '../../../../../support/console-host';
+import { factsWith } from '../../../../../support/facts';
+import { removeDir, tempDir } from '../../../../../support/temp';
+import { trailsAt } from '../../../health/diagnosis/readings-model';
 
 const leaderless = factsWith({
   now: 1,

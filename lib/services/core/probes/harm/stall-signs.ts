@@ -1,6 +1,6 @@
 import type { Span } from '@/lib/api/availability';
-import { type Measurement, probeKinds, type ProbeResults } from '../latency/measurements';
-import type { ProbeReading } from '../probes/reading';
+import { type Measurement, probeKinds, type ProbeResults } from '../../latency/measurements';
+import type { ProbeReading } from '../reading';
 
 /**
  * Recognises that a member reports a role, but completes no requests or no writes to its disk. Four-letter words bypass

@@ -1,5 +1,5 @@
-import { servingRole, zxidAdvance } from '../probes/observations';
-import type { Availability, JudgedMember, QuorumView } from '../probes/quorum';
+import { servingRole, zxidAdvance } from '../observations';
+import type { Availability, JudgedMember, QuorumView } from '../quorum';
 import type { HarmRecord } from './record';
 import type { Stall } from './stall-signs';
 

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { AvailabilityFigure, Span } from '@/lib/api/availability';
 import { minuteMs } from '@/lib/base/duration';
-import type { ProbeResults } from '../latency/measurements';
-import type { Availability } from '../probes/quorum';
-import type { ProbeReading } from '../probes/reading';
+import type { ProbeResults } from '../../latency/measurements';
+import type { Availability } from '../quorum';
+import type { ProbeReading } from '../reading';
 import { ClientSigns } from './client-signs';
 import { episode, type Episode, EpisodeLog } from './episodes';
 import { MemberHarm } from './member-harm';

@@ -1,5 +1,5 @@
-import { hasJustLooked, hasNoLeader, isRefused, servingRole } from '../probes/observations';
-import type { Availability, JudgedMember } from '../probes/quorum';
+import { hasJustLooked, hasNoLeader, isRefused, servingRole } from '../observations';
+import type { Availability, JudgedMember } from '../quorum';
 import { type Episode, lengthOf, overlap, stallMinMs } from './episodes';
 
 /** Concludes from the members whether the cluster as a whole serves its clients. Pure. */

@@ -4,9 +4,9 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { metricsDatabase } from '../databases/database';
-import { flushWrites, writeLater } from '../databases/write-batch';
-import { probeResultsOf } from '../latency/own-probes';
+import { metricsDatabase } from '../../databases/database';
+import { flushWrites, writeLater } from '../../databases/write-batch';
+import { probeResultsOf } from '../../latency/own-probes';
 import { HarmRecord, storedHarm, type StoredHarm } from './record';
 
 /** Keeps each cluster's record of harm across restarts of the console. After a crash, the lost time is unknown. */
