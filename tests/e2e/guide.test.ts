@@ -77,7 +77,8 @@ const ownPart: { readonly [Id in SceneId]?: (page: Page) => Promise<void> } = {
     await page.getByText('The znode changed while you were editing').waitFor();
     await page.locator('.cm-content').focus();
     await page.keyboard.press('Control+s');
-    await page.getByRole('button', { name: 'Overwrite theirs' }).press('Enter');
+    // It is disabled until the review has its advice, and a key press does not wait for that.
+    await page.getByRole('button', { name: 'Overwrite theirs', disabled: false }).press('Enter');
   },
 };
 
