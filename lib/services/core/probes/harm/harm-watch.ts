@@ -101,9 +101,9 @@ export const harmWatch = perCluster(
   (watch) => watch.stop(),
 );
 
-/** Returns the availability of the last seven days. A snapshot has none. */
+/** Returns the availability of the last seven days. A snapshot has none, and neither has a cluster before its first probe. */
 export const availabilityFigureOf = (cluster: ClusterSettings): AvailabilityFigure | undefined =>
-  isFrozen(cluster) ? undefined : harmRecordOf(cluster).figure(clock.now());
+  isFrozen(cluster) ? undefined : storedRecordOf.made(cluster.id)?.record.figure(clock.now());
 
 /** Adds the last hour to the figure. */
 export function availabilityViewOf(cluster: ClusterSettings): AvailabilityView | undefined {
