@@ -269,7 +269,7 @@ export const ensembleProblems = {
     subject: 'outages',
     meaning: 'The cluster works again after an outage.',
     evidence:
-      'Its [downtime](../operate/diagnosis.md#availability) in the last five minutes is at least 20 seconds.',
+      'Its [downtime](../operate/diagnosis.md#availability) in the last five minutes is at least 20 seconds, or has three stalls.',
     severity: note,
   },
   slowDisk: {

@@ -31,7 +31,7 @@ const probedRoles: ReadonlySet<MemberRole> = new Set([
 const stepWaitMs = 1_000;
 const syncGapMs = 300;
 /** The part of the interval over which the syncs between two samples are spread. */
-const between = { from: 0.3, length: 0.6 };
+const between = { from: 0.3, length: 0.5 };
 /** Lets the event loop's delay pass, which does not count as the member's time. */
 const overdueSlackMs = 100;
 
@@ -141,9 +141,12 @@ class ClusterProbe {
     const opening = new Map(closed.map((target) => [target, connect(target)]));
     if (opening.size > 0) await waitAtMost(stepMs, Promise.all(opening.values()));
     const gapMs = Math.min(syncGapMs, stepMs / 3);
-    const laterMs = (share: number) => (between.from + share * between.length) * turn.everyMs;
+    // The members take even shares of that part, and each gets another time in each sample.
+    const shift = Math.random();
+    const laterMs = (index: number) =>
+      (between.from + ((shift + index / targets.length) % 1) * between.length) * turn.everyMs;
     // Without writes, the members share one timer.
-    const middle = traffic === 'reads' && sleep(laterMs(Math.random() * 0.6), undefined, { ref: false });
+    const middle = traffic === 'reads' && sleep(laterMs(0), undefined, { ref: false });
     const timed = targets.map(async (target, index) => {
       if (opening.has(target)) await opening.get(target);
       // A request that follows a slow one arrives just after a write to disk, so each sync has a time of its own.
@@ -151,10 +154,7 @@ class ClusterProbe {
       // The third request may be another cluster's write probe.
       const hasWrite = Math.abs(turn.at - (target.holding.turns.write?.at ?? -Infinity)) < 2 * turn.everyMs;
       const isFirst = target.probe.measurements('sync').length === 0;
-      const later =
-        traffic === 'writes' && !hasWrite
-          ? slotOf(laterMs((index + Math.random()) / targets.length))
-          : !isFirst && middle;
+      const later = traffic === 'writes' && !hasWrite ? slotOf(laterMs(index)) : !isFirst && middle;
       if (later !== false)
         void later.then(() =>
           this.time('sync', { ...target, connection: target.holding.session.open }, turn),

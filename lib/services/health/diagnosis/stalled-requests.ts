@@ -78,15 +78,17 @@ export const stalledRequests: ProblemDetector<Kind> = (facts) => {
   return [ofCluster(stalls, facts), ...disks.map((stall) => ofMember(stall, facts))];
 };
 
-/** A tenth of five minutes, less the error of a sample. */
-const recent = { withinMs: 5 * minuteMs, downMinMs: 20_000 };
+/** A tenth of five minutes, less the error of a sample. Stalls are timed from the first probe that waits, and seem shorter. */
+const recent = { withinMs: 5 * minuteMs, downMinMs: 20_000, stallsMin: 3 };
 
 /** A cluster that has just failed its clients is not healthy, even if it works right now. */
 export const recentOutage: ProblemDetector<'recentOutage'> = ({ harm, now, availability }) => {
   const from = now - recent.withinMs;
   const outages = harm.episodes.filter((one) => isOutage(one) && one.to > from);
   const value = Math.round(downMsIn(outages, harm.observed, { from, to: now }));
-  if (value < recent.downMinMs || serviceStateOf(availability) !== 'up') return [];
+  const stalls = outages.filter(({ kind }) => kind === 'stall').length;
+  const hasSuffered = value >= recent.downMinMs || (value > 0 && stalls >= recent.stallsMin);
+  if (!hasSuffered || serviceStateOf(availability) !== 'up') return [];
   if (openEpisode(harm.episodes, 'vanished', null) !== undefined) return [];
   const since = Math.min(...outages.map((one) => one.from));
   return [{ kind: 'recentOutage', tone: 'note', member: null, since, value, against: null, isCertain: true }];

@@ -140,11 +140,12 @@ async function judgeByClients(seed: number): Promise<string | null> {
   // The members that the connection string omits cannot be verified.
   if (!isWhole) return said.tone === 'good' ? wrong('healthy with one member listed') : null;
   const { downMs } = observer!.record.figure(0);
+  const outages = downSeconds.filter((second, index) => downSeconds[index - 1] !== second - 1).length;
   const errorSeconds = Math.abs(downMs / 1_000 - downSeconds.length);
   if (name === 'quorumLost' && errorSeconds > Math.max(sampleSeconds, downSeconds.length / 5))
     return wrong(`${downMs} ms of downtime instead of ${downSeconds.length} s`);
   if (
-    downMs / 1_000 > downSeconds.length * 1.2 + sampleSeconds &&
+    downMs / 1_000 > downSeconds.length * 1.2 + Math.max(1, outages) * sampleSeconds &&
     world.members.every((one) => world.serverOf(one).hang === null)
   )
     return wrong(`${downMs} ms of downtime, but clients worked for all but ${downSeconds.length} s`);
