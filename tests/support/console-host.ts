@@ -86,8 +86,9 @@ export function cluster(id: string, ports: readonly number[], options: HostOptio
   };
 }
 
-/** The clusters of the console that has stopped, also as they were before a reload. */
-let stopped: readonly ClusterSettings[] | null = null;
+let hasStopped = false;
+/** The clusters of all consoles that have stopped, also as they were before a reload. A client may keep dialling. */
+const stopped = new Set<ClusterSettings>();
 
 /**
  * Services register their stop hooks with the host that is installed when they are first used. One that outlived its
@@ -95,12 +96,12 @@ let stopped: readonly ClusterSettings[] | null = null;
  * with the same id from its old address.
  */
 function forgetStoppedServices(clusters: readonly ClusterSettings[]): void {
-  if (stopped === null) return;
+  if (!hasStopped) return;
   dropAllSingletons();
   const hasMoved = ({ id, members }: ClusterSettings) =>
     clusters.some((one) => one.id === id && !isDeepStrictEqual(one.members, members));
-  for (const old of stopped.filter(hasMoved)) void endCluster(old);
-  stopped = null;
+  for (const old of [...stopped].filter(hasMoved)) void endCluster(old);
+  hasStopped = false;
 }
 
 /**
@@ -148,7 +149,8 @@ export function startServices(
     async stop(options) {
       const { clusters: last } = consoleHost().settings;
       const errors = await stopHooks.run();
-      stopped = [...clusters, ...last];
+      hasStopped = true;
+      for (const one of [...clusters, ...last]) stopped.add(one);
       if (options !== undefined) renameSync(dataDir, options.keptAs);
       rmSync(dataDir, { recursive: true, force: true });
       if (errors.length > 0) throw new AggregateError(errors, 'A stop hook failed.');
