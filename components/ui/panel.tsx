@@ -1,10 +1,13 @@
 import type { ReactNode } from 'react';
 import { cx } from './cx';
+import { Hint } from './hint';
 
 export interface PanelProps {
   readonly title?: ReactNode;
   /** A count or a short note next to the title. */
   readonly note?: ReactNode;
+  /** The source or method, shown on demand. It needs a title that is text. */
+  readonly hint?: string | undefined;
   readonly actions?: ReactNode;
   /** Removes the padding, for tables and lists. */
   readonly flush?: boolean;
@@ -12,12 +15,19 @@ export interface PanelProps {
   readonly children: ReactNode;
 }
 
-export function Panel({ title, note, actions, flush = false, className, children }: PanelProps) {
+function TitleHint({ title, hint }: Pick<PanelProps, 'title' | 'hint'>) {
+  return (
+    hint !== undefined && typeof title === 'string' && <Hint about={title} text={hint} className="-mx-1.5" />
+  );
+}
+
+export function Panel({ title, note, hint, actions, flush = false, className, children }: PanelProps) {
   return (
     <section className={cx('min-w-0 overflow-clip rounded-base border border-line bg-surface', className)}>
       {title !== undefined && (
         <header className="flex min-h-9.25 flex-wrap items-center gap-x-2 border-b border-line px-3 py-1">
           <h2 className="text-sm">{title}</h2>
+          <TitleHint title={title} hint={hint} />
           {note !== undefined && <span className="tnum text-xs text-ink-3">{note}</span>}
           {actions !== undefined && <div className="ml-auto flex items-center gap-1.5">{actions}</div>}
         </header>
@@ -30,11 +40,13 @@ export function Panel({ title, note, actions, flush = false, className, children
 export function PageHeader(props: {
   readonly title: ReactNode;
   readonly note?: ReactNode;
+  readonly hint?: string | undefined;
   readonly children?: ReactNode;
 }) {
   return (
     <header className="mb-3 flex flex-wrap items-center gap-x-3 gap-y-2">
       <h1 className="text-xl">{props.title}</h1>
+      <TitleHint title={props.title} hint={props.hint} />
       {props.note !== undefined && <span className="text-xs text-ink-3">{props.note}</span>}
       {props.children !== undefined && (
         <div className="ml-auto flex flex-wrap items-center gap-2">{props.children}</div>

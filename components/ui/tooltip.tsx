@@ -8,6 +8,7 @@ import {
   useRef,
   useSyncExternalStore,
   type FocusEvent,
+  type MouseEvent,
   type PointerEvent,
   type ReactElement,
   type ReactNode,
@@ -24,6 +25,7 @@ interface TriggerProps {
   readonly onPointerEnter?: (event: PointerEvent<HTMLElement>) => void;
   readonly onPointerLeave?: (event: PointerEvent<HTMLElement>) => void;
   readonly onPointerDown?: (event: PointerEvent<HTMLElement>) => void;
+  readonly onClick?: (event: MouseEvent<HTMLElement>) => void;
   readonly onFocus?: (event: FocusEvent<HTMLElement>) => void;
   readonly onBlur?: (event: FocusEvent<HTMLElement>) => void;
 }
@@ -31,11 +33,13 @@ interface TriggerProps {
 export interface TooltipProps {
   readonly content: ReactNode;
   readonly side?: TooltipSide;
+  /** For an element without an action of its own, so that touch screens show the tooltip too. */
+  readonly opensOnClick?: boolean;
   /** A single element with its own accessible name. The tooltip only adds to that. */
   readonly children: ReactElement;
 }
 
-export function Tooltip({ content, side = 'top', children }: TooltipProps) {
+export function Tooltip({ content, side = 'top', opensOnClick = false, children }: TooltipProps) {
   const owner = useId();
   const child = children as ReactElement<TriggerProps>;
   // The content may change while it is shown, for example to "Copied".
@@ -53,8 +57,11 @@ export function Tooltip({ content, side = 'top', children }: TooltipProps) {
     },
     onPointerDown: (event) => {
       child.props.onPointerDown?.(event);
-      store.hide(owner);
+      if (!opensOnClick) store.hide(owner);
     },
+    ...(opensOnClick && {
+      onClick: (event) => store.show({ owner, anchor: event.currentTarget, content, side }),
+    }),
     onFocus: (event) => {
       child.props.onFocus?.(event);
       if (event.currentTarget.matches(':focus-visible'))
@@ -100,7 +107,7 @@ export function TooltipLayer() {
       role="tooltip"
       onPointerEnter={() => store.show(shown)}
       onPointerLeave={() => store.hideSoon(shown.owner)}
-      className="fixed top-0 left-0 z-50 max-w-80 rounded-base bg-ink px-2 py-1 text-xs text-canvas shadow-lift"
+      className="fixed top-0 left-0 z-50 max-w-80 rounded-base bg-ink px-2 py-1 text-xs whitespace-pre-line text-canvas shadow-lift"
     >
       {shown.content}
     </div>

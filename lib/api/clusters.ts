@@ -138,6 +138,8 @@ export const clusterView = z.object({
   /** True for the server that `npm start` launched. */
   bundled: z.boolean(),
   members: z.array(z.string()),
+  /** The name that pages show for each of `members`, in the same order. */
+  shortNames: z.record(z.string(), z.string()).optional(),
   /** The members that are known to be ClickHouse Keeper. */
   keepers: z.array(z.string()),
   chroot: z.string(),

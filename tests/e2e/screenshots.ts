@@ -7,13 +7,14 @@ import { pagePaths } from '@/lib/queries/paths';
 import { launchBrowser, openPage } from '../support/browser';
 import { loadSample, pageNames, pageUrl } from './pages';
 import { passwordOf, startWithLogin } from './people';
+import { visibleWords } from './visible-words';
 
 /**
  * Takes screenshots of every page with the bundled ensemble and its sample clients: first healthy, then with a hung
  * member and a failing check. Files are named `PAGE-VARIANT.png` and `PAGE-VARIANT-trouble.png`; a second argument is a
- * regular expression that selects among these names.
+ * regular expression that selects among these names. It prints the visible words of each light picture.
  */
-const desktop = { width: 1440, height: 900 };
+const desktop = { width: 1280, height: 720 };
 const variants: Readonly<Record<string, BrowserContextOptions>> = {
   light: { colorScheme: 'light', viewport: desktop },
   dark: { colorScheme: 'dark', viewport: desktop },
@@ -65,6 +66,8 @@ const urls: Readonly<Record<string, string>> = {
   client: pagePaths.client(cluster, { address: '127.0.0.1' }),
   clusters: pagePaths.clusterSettings(),
   'add-cluster': pagePaths.addCluster(),
+  recovery: pagePaths.recovery(cluster),
+  storage: pagePaths.storage(),
   users: pagePaths.users(),
   roles: pagePaths.roles(),
   password: pagePaths.password(),
@@ -90,6 +93,10 @@ async function shootAll(suffix: string): Promise<void> {
         .waitForFunction(() => !document.querySelector('.skeleton'), null, { timeout: 10_000 })
         .catch(() => undefined);
       await page.screenshot({ path: path.join(folder, `${file}.png`) });
+      if (variant === 'light') {
+        const { inView, onPage } = await visibleWords(page);
+        console.log(`${file}: ${inView} words in view, ${onPage} on the page`);
+      }
       for (const fault of faults) console.error(`${file}: ${fault}`);
       await close();
     }

@@ -81,6 +81,7 @@ export const common = {
     backup: 'Read from the opened file',
   },
   sessionId: 'session id',
+  about: 'About “{subject}”',
   explain: 'Explain {word}',
   moreAbout: 'More',
   asText: 'Copy as text',

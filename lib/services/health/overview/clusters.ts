@@ -33,6 +33,7 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { applicationCount } from '../lenses/views';
 import { visibleConsoleProblems } from '../alerts/console-problems';
 import { runningRestart } from './running-restart';
+import { shortNamesOf } from './short-names';
 import { snapshotView } from './snapshot-view';
 import { isStaleReading } from './stale-reading';
 
@@ -140,6 +141,7 @@ export function clusterView(settings: ClusterSettings, viewer = currentViewer(se
     approvalPaths: currentApprovalPaths(settings.id),
     bundled: settings.bundled,
     members: settings.members.map(memberName),
+    shortNames: shortNamesOf(settings),
     keepers: settings.members.map(memberName).filter((member) => isKeeper(settings.id, member)),
     chroot: settings.chroot,
     tls: settings.tls !== null,
