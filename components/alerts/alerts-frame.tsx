@@ -29,7 +29,7 @@ export interface AlertsFrameProps {
   readonly cluster: string;
   readonly tab: Tab;
   /** The controls in the header. */
-  readonly actions: ReactNode;
+  readonly actions?: ReactNode;
   readonly children: ReactNode;
 }
 

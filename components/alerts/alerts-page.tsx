@@ -2,10 +2,9 @@
 
 import { parseAsStringLiteral, useQueryState } from 'nuqs';
 import { Skeleton } from '@/components/ui/panel';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote } from '@/components/ui/states';
-import { alertsPollMs, useAlerts } from '@/lib/queries/alerts';
-import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
+import { useAlerts } from '@/lib/queries/alerts';
+import { useRefreshChoice } from '@/lib/queries/refresh';
 import { AlertsFrame } from './alerts-frame';
 import { ProblemsTab } from './problems-tab';
 import { SilencesTab } from './silences-tab';
@@ -17,20 +16,10 @@ const tabParser = parseAsStringLiteral(['problems', 'silences', 'targets']).with
 export function AlertsPage({ cluster }: { readonly cluster: string }) {
   const [tab] = useQueryState('tab', tabParser);
   const choice = useRefreshChoice();
-  const { data, error, isFetching, refetch } = useAlerts(cluster, choice);
+  const { data, error, refetch } = useAlerts(cluster, choice);
   const Content = contents[tab];
-  const refresh = (
-    <RefreshControl
-      at={data?.refreshedAt}
-      busy={isFetching}
-      everyMs={alertsPollMs}
-      onRefresh={() => void refetch()}
-      choice={choice}
-      onChoice={setRefreshChoice}
-    />
-  );
   return (
-    <AlertsFrame cluster={cluster} tab={tab} actions={refresh}>
+    <AlertsFrame cluster={cluster} tab={tab}>
       {error !== null && <ErrorNote error={error} onRetry={() => void refetch()} />}
       {data === undefined && error === null && <Skeleton className="h-42" />}
       {data !== undefined && <Content cluster={cluster} alerts={data} />}

@@ -52,7 +52,7 @@ function HeartbeatState({ heartbeat }: { readonly heartbeat: HeartbeatView }) {
       )}
       {isPaused && <p className="text-ink-2">{t('paused')}</p>}
       {sentAt !== null && (
-        <p className="text-ink-2">{t.rich('sent', { time: () => <Time at={sentAt} /> })}</p>
+        <p className="text-ink-2">{t.rich('sent', { time: () => <Time at={sentAt} hasAge /> })}</p>
       )}
     </>
   );

@@ -75,7 +75,7 @@ function CurrentProblem({ cluster, alerts, problem }: TabProps & { readonly prob
           <Severity problem={problem} />
           {isConsoleKind(problem.kind) && <Badge>{t('console')}</Badge>}
           {silence !== undefined && <Badge icon={BellOff}>{t('silenced')}</Badge>}
-          <span>{t.rich('since', { time: () => <Time at={problem.since} /> })}</span>
+          <span>{t.rich('since', { time: () => <Time at={problem.since} hasAge /> })}</span>
         </p>
         <p className="max-w-[100ch] text-ink-2">{next(problem)}</p>
       </div>

@@ -45,7 +45,7 @@ export function SilencesTab({ cluster, alerts }: SilencesTabProps) {
       head: t('expires'),
       phone: 'labelled',
       className: 'w-px whitespace-nowrap',
-      cell: ({ until }) => <Time at={until} />,
+      cell: ({ until }) => <Time at={until} hasAge />,
     },
     {
       key: 'actions',

@@ -115,7 +115,7 @@ function useColumns(actions: FileActions): Column<BackupFileView>[] {
       className: 'whitespace-nowrap',
       cell: ({ at, complete, before, kept, missing, zxid, notUploaded }) => (
         <span className="flex items-center gap-x-1.5 gap-y-0.5 max-xl:flex-wrap">
-          <Time at={at} ageClassName="text-ink-3" />
+          <Time at={at} />
           {!complete && (
             <Badge tone="warn" title={t('incompleteHint')}>
               {t('incomplete')}

@@ -146,8 +146,8 @@ function SpanRow({
       <div className="min-w-0 grow basis-64">
         <p className="font-medium">
           {t.rich('range', {
-            from: () => <Time at={from.at} ageClassName="text-ink-2" />,
-            to: () => <Time at={to.at} ageClassName="text-ink-2" />,
+            from: () => <Time at={from.at} />,
+            to: () => <Time at={to.at} />,
           })}
         </p>
         <p className="tnum text-xs text-ink-2">

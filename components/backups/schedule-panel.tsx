@@ -127,7 +127,7 @@ function ScheduleFacts({ schedule }: { readonly schedule: BackupSchedule }) {
       </Fact>
       {nextAt !== null && running === null && !asked && (
         <Fact name={t('next')}>
-          <Time at={nextAt} />
+          <Time at={nextAt} hasAge />
         </Fact>
       )}
       <Fact name={t('keep')}>{t('keepCount', { count: keep })}</Fact>
@@ -160,7 +160,7 @@ function LastRun({ schedule }: { readonly schedule: BackupSchedule }) {
   if (last === null) return t('never');
   return (
     <>
-      <Time at={last.at} />
+      <Time at={last.at} hasAge />
       {last.fault === null && last.unread > 0 && (
         <span className="text-warn-text"> {t('unread', { count: last.unread })}</span>
       )}

@@ -7,14 +7,12 @@ import { useState, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { CertaintyNote } from '@/components/ui/certainty-note';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import type { RecorderView } from '@/lib/api/recorder';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { isRecorderActive, useRecorder } from '@/lib/queries/recorder';
-import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { ActiveFilters } from './active-filters';
 import { ChangeFilter } from './change-filter';
 import { ChangeGrid } from './change-grid';
@@ -79,7 +77,6 @@ export function ChangesPage({ cluster, tabs, valueChange }: ChangesPageProps) {
         ) : (
           isLoaded && <LiveBadge cluster={cluster} live={live} />
         )}
-        {logs === null && <HeaderControls list={list} />}
       </header>
       {tabs}
       <div className="flex min-h-0 grow flex-col overflow-hidden rounded-base border border-line bg-surface">
@@ -110,22 +107,6 @@ export function ChangesPage({ cluster, tabs, valueChange }: ChangesPageProps) {
           onHide={(path) => onParams({ ...hiding(params, path), change: null })}
         />
       )}
-    </div>
-  );
-}
-
-function HeaderControls({ list }: { readonly list: ChangeItems }) {
-  const { query, everyMs } = list;
-  return (
-    <div className="sm:ml-auto max-sm:w-full">
-      <RefreshControl
-        at={query.dataUpdatedAt}
-        busy={query.isFetching}
-        onRefresh={() => void query.refetch()}
-        everyMs={everyMs}
-        choice={useRefreshChoice()}
-        onChoice={setRefreshChoice}
-      />
     </div>
   );
 }

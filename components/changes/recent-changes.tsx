@@ -10,10 +10,9 @@ import { ChangeRows } from '@/components/ui/change-row';
 import { Skeleton } from '@/components/ui/panel';
 import { CompactEmptyState, ErrorNote } from '@/components/ui/states';
 import { changesPageMax } from '@/lib/api/limits';
-import { refreshEvery } from '@/lib/base/refresh';
 import { useNewestChanges } from '@/lib/queries/changes';
 import { pagePaths } from '@/lib/queries/paths';
-import { useRefreshChoice } from '@/lib/queries/refresh';
+import { useRefreshEvery } from '@/lib/queries/refresh';
 
 const pollMs = 10_000;
 
@@ -32,7 +31,7 @@ export interface RecentChangesProps {
 /** Lists the newest changes, for a panel of another page. Each row links to its details. */
 export function RecentChanges({ cluster, limit, session, address, from, to }: RecentChangesProps) {
   const t = useTranslations('changes');
-  const everyMs = refreshEvery(useRefreshChoice(), pollMs);
+  const everyMs = useRefreshEvery(pollMs);
   const filter = { by: 'all', session, client: address, from, to } as const;
   const query = useNewestChanges(cluster, filter, changesPageMax, { again: () => everyMs });
   const { data } = query;

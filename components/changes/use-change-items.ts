@@ -105,7 +105,6 @@ function filterOf(params: ChangesParams): ChangesFilter {
 export interface ChangeItems {
   readonly items: readonly ChangeItem[];
   readonly query: ReturnType<typeof useChanges>;
-  readonly everyMs: number;
 }
 
 export interface ChangeSource {
@@ -135,5 +134,5 @@ export function useChangeItems(cluster: string, params: ChangesParams, source: C
     const filter = { path, below, text: job === null ? q : '', by, kinds, hide, ephemerals };
     return mergeChanges({ changes, hasOlder: hasNextPage, feed: feed ?? [] }, filter);
   }, [pages, hasNextPage, feed, path, below, q, by, job, kinds, hide, ephemerals]);
-  return { items, query, everyMs };
+  return { items, query };
 }

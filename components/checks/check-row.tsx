@@ -44,7 +44,7 @@ export function CheckRow({ cluster, view, onEdit, onRemove }: CheckRowProps) {
         </h3>
         {since !== null && (
           <span className="text-xs text-ink-2">
-            {t('since')} <Time at={since} />
+            {t('since')} <Time at={since} hasAge />
           </span>
         )}
         <span className="ml-auto flex items-center gap-1 text-xs text-ink-3">

@@ -9,7 +9,6 @@ import { PartialNote } from '@/components/lenses/partial-note';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Panel, Skeleton } from '@/components/ui/panel';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import type { ChecksResponse, CheckView } from '@/lib/api/checks';
@@ -35,7 +34,7 @@ interface ChecksPageProps {
 
 export function ChecksPage({ cluster, frame: Frame }: ChecksPageProps) {
   const t = useTranslations('checks');
-  const { data, error, refetch, isFetching } = useChecks(cluster, useDisplay().locale);
+  const { data, error, refetch } = useChecks(cluster, useDisplay().locale);
   const change = useCheckChange(cluster);
   const toast = useToast();
   const permissions = usePermissions(cluster);
@@ -53,18 +52,10 @@ export function ChecksPage({ cluster, frame: Frame }: ChecksPageProps) {
     change.mutate({ id }, { onSuccess: () => toast({ title: t('removed', { name: check.name }), action }) });
     add.current?.focus();
   };
-  const ranAt = (data?.checks ?? []).flatMap(({ result }) => result?.at ?? []);
-  const actions = (
-    <>
-      {ranAt.length > 0 && (
-        <RefreshControl at={Math.min(...ranAt)} busy={isFetching} onRefresh={() => void refetch()} />
-      )}
-      {mayAdd && (
-        <Button ref={add} tone="primary" icon={Plus} onClick={() => setChosen('new')}>
-          {t('add')}
-        </Button>
-      )}
-    </>
+  const actions = mayAdd && (
+    <Button ref={add} tone="primary" icon={Plus} onClick={() => setChosen('new')}>
+      {t('add')}
+    </Button>
   );
   return (
     <Frame cluster={cluster} tab="checks" actions={actions}>

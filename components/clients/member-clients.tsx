@@ -6,7 +6,7 @@ import { Link } from '@/components/ui/link';
 import { OnRequest } from '@/components/ui/on-request';
 import { Panel } from '@/components/ui/panel';
 import { ReadingNotes } from '@/components/ui/reading-notes';
-import { RefreshControl } from '@/components/ui/refresh-control';
+import { ReadAt } from '@/components/ui/read-at';
 import { CompactEmptyState } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Num, Since, Unknown } from '@/components/ui/values';
@@ -42,7 +42,7 @@ function ClientsPanel({ cluster, member }: MemberClientsProps) {
       flush
       title={t('title')}
       note={rows.length > 0 && t('count', { count: rows.length })}
-      actions={<RefreshControl at={reading?.at} {...refresh} />}
+      actions={<ReadAt at={reading?.at} {...refresh} />}
     >
       <OnRequest
         query={query}

@@ -19,7 +19,7 @@ export function useFreshSessions(cluster: string, isReady: boolean) {
   return {
     read,
     needsConfirmation,
-    /** The props of a `RefreshControl`, except for the time. */
+    /** A `PageReading`, except for the time. */
     refresh: { busy: read.isPending, onRefresh: () => read.mutate(), cost },
     /** The prompt of `OnRequest`, except for the icon. */
     prompt: { title: t('notRead'), next: cost, action: t('load') },

@@ -5,8 +5,8 @@ import dynamic from 'next/dynamic';
 import { useCallback, useEffect, useRef, useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { usePageReading } from '@/components/ui/page-reading';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { isApiError } from '@/lib/api/errors';
@@ -92,17 +92,17 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
     compare({ left, right, ignore: ignore.join('\n'), substitute: substitute.join('\n'), all });
   const hasFile = [choice.left, choice.right].some(({ kind }) => kind === 'upload');
   const isStarting = view === undefined && isAsked && start.error === null && error === null;
+  const busy = start.isPending || view?.state === 'running';
+  usePageReading(
+    isAsked
+      ? { at: view?.startedAt, busy, cost: t('refreshCost'), onRefresh: () => !busy && compare(choice, true) }
+      : null,
+  );
   return (
     <Page>
       <PageHeader title={t('title')}>
         {isAsked && (
           <>
-            <RefreshControl
-              at={view?.startedAt}
-              busy={start.isPending || view?.state === 'running'}
-              cost={t('refreshCost')}
-              onRefresh={() => !start.isPending && view?.state !== 'running' && compare(choice, true)}
-            />
             <Button
               icon={Save}
               disabled={hasFile}

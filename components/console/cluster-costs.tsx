@@ -19,7 +19,7 @@ export interface ClusterCostsProps {
 /** Shows the load that the console puts on each cluster, next to its limits. */
 export function ClusterCosts({ report }: ClusterCostsProps) {
   const t = useTranslations('console');
-  const session = useTranslations('frame.session');
+  const session = useTranslations('frame.live.states');
   const { limits, clusters } = report;
   const columns = useMemo((): readonly Column<Cost>[] => {
     const count = (key: string, value: (cost: Cost) => number, max?: number): Column<Cost> => ({
@@ -62,7 +62,7 @@ export function ClusterCosts({ report }: ClusterCostsProps) {
         key: 'sampled',
         head: t('columns.sampled'),
         numeric: true,
-        cell: ({ sampledAt }) => (sampledAt === null ? <Unknown /> : <Time at={sampledAt} />),
+        cell: ({ sampledAt }) => (sampledAt === null ? <Unknown /> : <Time at={sampledAt} hasAge />),
       },
     ];
   }, [t, session, limits]);

@@ -3,11 +3,10 @@
 import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import type { ConsoleResponse } from '@/lib/api/console';
-import { consolePollMs, useConsoleReport } from '@/lib/queries/console';
-import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
+import { useConsoleReport } from '@/lib/queries/console';
+import { useRefreshChoice } from '@/lib/queries/refresh';
 import { ConsoleLimitsPanel } from './limits-panel';
 import { ClusterCosts } from './cluster-costs';
 import { ProcessPanel } from './process-panel';
@@ -21,19 +20,10 @@ const ConsoleProblems = dynamic(() => import('./console-problems').then((module)
 export function ConsolePage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('console');
   const choice = useRefreshChoice();
-  const { data, error, isFetching, dataUpdatedAt, refetch } = useConsoleReport(cluster, choice);
+  const { data, error, refetch } = useConsoleReport(cluster, choice);
   return (
     <Page>
-      <PageHeader title={t('title')} note={data && <Version report={data} />}>
-        <RefreshControl
-          at={dataUpdatedAt}
-          busy={isFetching}
-          everyMs={consolePollMs}
-          onRefresh={() => void refetch()}
-          choice={choice}
-          onChoice={setRefreshChoice}
-        />
-      </PageHeader>
+      <PageHeader title={t('title')} note={data && <Version report={data} />} />
       {data !== undefined ? (
         <div className="flex flex-col gap-3">
           {error !== null && <ErrorNote error={error} onRetry={() => void refetch()} />}

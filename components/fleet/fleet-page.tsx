@@ -13,7 +13,6 @@ import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { PageHeader, Skeleton } from '@/components/ui/panel';
 import { useProblemText } from '@/components/ui/problem-text';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { sortFromText, sortToText, type Sort } from '@/components/ui/sort';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import { Since } from '@/components/ui/values';
@@ -21,7 +20,7 @@ import type { Problem } from '@/lib/api/problems';
 import { refreshEvery } from '@/lib/base/refresh';
 import { clustersPollMs, clustersQuery } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
-import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
+import { useRefreshChoice } from '@/lib/queries/refresh';
 import { FleetFilters } from './fleet-filters';
 import { filtered, stateFilters, worstFirst, type FleetRow } from './fleet-rows';
 import { FleetTable } from './fleet-table';
@@ -31,7 +30,7 @@ export function FleetPage({ isHome = false }: { readonly isHome?: boolean }) {
   const t = useTranslations('fleet');
   const router = useRouter();
   const choice = useRefreshChoice();
-  const { data, error, isError, isFetching, dataUpdatedAt, refetch } = useQuery({
+  const { data, error, isError, isFetching, refetch } = useQuery({
     ...clustersQuery,
     refetchInterval: refreshEvery(choice, clustersPollMs),
     refetchOnWindowFocus: choice !== 'off',
@@ -57,14 +56,6 @@ export function FleetPage({ isHome = false }: { readonly isHome?: boolean }) {
       ) : (
         <>
           <PageHeader title={t('title')}>
-            <RefreshControl
-              at={data?.builtAt ?? dataUpdatedAt}
-              busy={isFetching}
-              everyMs={clustersPollMs}
-              onRefresh={() => void refetch()}
-              choice={choice}
-              onChoice={setRefreshChoice}
-            />
             <AddCluster tone="default" />
           </PageHeader>
           {isError && <ErrorNote error={error} onRetry={() => void refetch()} className="mb-3" />}

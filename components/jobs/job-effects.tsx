@@ -6,7 +6,7 @@ import { ClientName } from '@/components/clients/client-name';
 import { PathList } from '@/components/review/path-list';
 import { Button } from '@/components/ui/button';
 import { ReadingNotes } from '@/components/ui/reading-notes';
-import { RefreshControl } from '@/components/ui/refresh-control';
+import { ReadAt } from '@/components/ui/read-at';
 import { ErrorNote } from '@/components/ui/states';
 import type { JobEffects as Effects } from '@/lib/api/jobs';
 import { useJobEffects } from '@/lib/queries/jobs';
@@ -32,12 +32,7 @@ export function JobEffects({ cluster, id, known }: JobEffectsProps) {
           </Button>
         )}
         {effects && (
-          <RefreshControl
-            at={effects.at}
-            busy={read.isPending}
-            cost={t('cost')}
-            onRefresh={() => read.mutate()}
-          />
+          <ReadAt at={effects.at} busy={read.isPending} cost={t('cost')} onRefresh={() => read.mutate()} />
         )}
       </div>
       {read.error !== null && <ErrorNote error={read.error} />}

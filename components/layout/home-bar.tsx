@@ -1,6 +1,7 @@
 'use client';
 
 import { Settings } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { OpenNotice } from '@/components/account/open-notice';
 import { UserMenu } from '@/components/account/user-menu';
@@ -11,7 +12,13 @@ import { pagePaths } from '@/lib/queries/paths';
 import { DisplayMenu, LanguageSwitch } from './display-menu';
 
 /** The top bar of pages that do not belong to a cluster. */
-export function HomeBar({ hasSettings = false }: { readonly hasSettings?: boolean }) {
+export function HomeBar({
+  hasSettings = false,
+  children,
+}: {
+  readonly hasSettings?: boolean;
+  readonly children?: ReactNode;
+}) {
   const t = useTranslations('frame');
   return (
     <header className="border-b border-line bg-surface">
@@ -22,6 +29,7 @@ export function HomeBar({ hasSettings = false }: { readonly hasSettings?: boolea
           {t('product')}
         </Link>
         <span className="ml-auto flex items-center gap-0.5">
+          {children}
           {hasSettings && (
             <Link href={pagePaths.clusterSettings()} className={buttonClass('quiet')}>
               <Settings aria-hidden size={14} />

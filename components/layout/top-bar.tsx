@@ -12,12 +12,13 @@ import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { Skeleton } from '@/components/ui/panel';
 import { KeyHint } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
+import { useLiveState } from '@/lib/queries/live';
 import { pagePaths } from '@/lib/queries/paths';
 import { ClusterSwitcher, BadgeStrip } from './cluster-switcher';
 import { DisplayMenu, LanguageSwitch } from './display-menu';
 import { ActiveJobsLink } from './active-jobs-link';
+import { LiveIndicator } from './live/live-indicator';
 import { RailSheet } from './rail-sheet';
-import { SessionStatus } from './session-status';
 
 const notices = onDemand(() => import('./snapshot-notice'));
 
@@ -33,6 +34,7 @@ export interface TopBarProps {
 
 export function TopBar({ clusterId, cluster, isLoading, offline, activity, onPalette }: TopBarProps) {
   const t = useTranslations('frame');
+  const { connection } = useLiveState();
   const snapshot = cluster?.snapshot;
   const hasNotice = snapshot !== undefined && (snapshot.isDamaged || snapshot.failure !== null);
   const notice = useOnDemand(notices, hasNotice);
@@ -74,7 +76,7 @@ export function TopBar({ clusterId, cluster, isLoading, offline, activity, onPal
             <>
               {activity}
               <ActiveJobsLink cluster={cluster} />
-              <SessionStatus cluster={cluster} offline={offline} />
+              <LiveIndicator cluster={cluster} isOffline={offline} isStreamLost={connection === 'lost'} />
             </>
           )}
           <IconButton icon={Search} label={t('palette.title')} onClick={onPalette} className="md:hidden" />

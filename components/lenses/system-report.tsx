@@ -6,7 +6,7 @@ import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { Panel, Skeleton } from '@/components/ui/panel';
-import { RefreshControl } from '@/components/ui/refresh-control';
+import { ReadAt } from '@/components/ui/read-at';
 import { ErrorState } from '@/components/ui/states';
 import { Table } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
@@ -42,7 +42,7 @@ export function SystemReport({ cluster, system, root }: SystemReportProps) {
             {data.name} <VisibleText text={data.title} />
           </>
         }
-        note={<RefreshControl at={data.readAt} busy={scan.isPending} onRefresh={() => scan.mutate()} />}
+        note={<ReadAt at={data.readAt} busy={scan.isPending} onRefresh={() => scan.mutate()} />}
         actions={
           <>
             <Link href={pagePaths.tree(cluster, root)} className={buttonClass()}>

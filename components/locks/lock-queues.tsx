@@ -7,11 +7,11 @@ import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
+import { usePageReading } from '@/components/ui/page-reading';
 import { formatNumber } from '@/lib/base/format';
 import { SequenceLimitNote } from '@/components/ui/sequence-limit-note';
 import { Panel } from '@/components/ui/panel';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
@@ -50,6 +50,14 @@ export function LockQueues(props: LockQueuesProps) {
   const needsConfirmation = useReadOnOpen(watches, cluster, waits ? bytes : undefined);
   const { locale } = useDisplay();
   const entries = locks.queues.reduce((sum, queue) => sum + queue.entries.length, 0);
+  usePageReading({
+    at: locks.at,
+    busy,
+    onRefresh: () => {
+      onRefresh();
+      if (waits && !needsConfirmation) watches.mutate();
+    },
+  });
   return (
     <>
       <div className="flex flex-wrap items-center gap-2">
@@ -67,14 +75,6 @@ export function LockQueues(props: LockQueuesProps) {
               {t('readWatches')}
             </Button>
           )}
-          <RefreshControl
-            at={locks.at}
-            busy={busy}
-            onRefresh={() => {
-              onRefresh();
-              if (waits && !needsConfirmation) watches.mutate();
-            }}
-          />
         </span>
       </div>
       <SequenceLimitNote used={locks.numbersUsed} className="rounded-base" />

@@ -6,9 +6,9 @@ import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
 import { OnRequest } from '@/components/ui/on-request';
+import { usePageReading } from '@/components/ui/page-reading';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { ReadingNotes } from '@/components/ui/reading-notes';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { ClientsHead } from '@/lib/api/reading';
 import { useCluster } from '@/lib/queries/clusters';
@@ -48,11 +48,10 @@ export function LocksPage({ cluster, tabs }: { readonly cluster: string; readonl
   const onRelease = view?.refusesChanges === null ? setRelease : null;
   const reading = sessions.data?.reading ?? null;
   const isList = url.path === null;
+  usePageReading(isList ? { at: reading?.at, ...refresh } : null);
   return (
     <Page>
-      <PageHeader title={frame('pages.clients')}>
-        {isList && <RefreshControl at={reading?.at} {...refresh} />}
-      </PageHeader>
+      <PageHeader title={frame('pages.clients')}></PageHeader>
       {tabs}
       <div className="flex flex-col gap-3">
         {url.scan !== null && (

@@ -87,7 +87,7 @@ export function SessionEnd({ owner }: { readonly owner: LockOwner }) {
   const { locale } = useDisplay();
   const { client, expiresAt, timeoutMs, persists } = owner;
   if (persists) return <span className="text-ink-2">{t('never')}</span>;
-  if (client !== null && client !== 'live' && expiresAt !== null) return <Time at={expiresAt} />;
+  if (client !== null && client !== 'live' && expiresAt !== null) return <Time at={expiresAt} hasAge />;
   if (timeoutMs === null) return null;
   return <span className="text-ink-2">{t('endsAfter', { time: formatDuration(timeoutMs, locale) })}</span>;
 }

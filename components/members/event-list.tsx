@@ -86,7 +86,7 @@ function EventRow({ cluster, event }: { readonly cluster: string; readonly event
       >
         {t('inMetrics')}
       </Link>
-      <Time at={event.at} className="shrink-0 text-xs text-ink-3" ageClassName="max-sm:hidden" />
+      <Time at={event.at} className="shrink-0 text-xs text-ink-3" />
     </li>
   );
 }

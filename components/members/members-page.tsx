@@ -5,16 +5,16 @@ import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
+import { usePageReading } from '@/components/ui/page-reading';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { ReadingNotes } from '@/components/ui/reading-notes';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { blindGroups, ensembleBlindGroups } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { useCluster } from '@/lib/queries/clusters';
-import { overviewPollMs, useOverview, useOverviewRefresh } from '@/lib/queries/overview';
+import { useOverview } from '@/lib/queries/overview';
 import { pagePaths } from '@/lib/queries/paths';
-import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
+import { useRefreshChoice } from '@/lib/queries/refresh';
 import { BlindSpots } from './blind-spots';
 import { EventList } from './event-list';
 import { useUpCount } from './member-columns';
@@ -60,16 +60,20 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
   const view = useCluster(cluster);
   const mayManage = useMayManage(cluster);
   const choice = useRefreshChoice();
-  const { data: overview, error, isFetching } = useOverview(cluster, choice);
-  const refreshOverview = useOverviewRefresh(cluster);
+  const { data: overview, error, refetch } = useOverview(cluster, choice);
   const members = useMembersReading(cluster, mayManage);
   const restart = useRestart(cluster, mayManage);
   const upCount = useUpCount(overview);
   const isEnsemble = (view?.members.length ?? 0) > 1;
   const refresh = (): void => {
-    refreshOverview();
+    void refetch();
     members.refresh();
   };
+  usePageReading({
+    busy: members.isReading,
+    cost: mayManage ? t('cost') : undefined,
+    onRefresh: members.refresh,
+  });
   return (
     <Page>
       <PageHeader title={t('title')} note={upCount}>
@@ -86,15 +90,6 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
         <Link href={pagePaths.recovery(cluster)} className={buttonClass()}>
           {pages('recovery')}
         </Link>
-        <RefreshControl
-          at={overview?.refreshedAt}
-          busy={isFetching || members.isReading}
-          cost={mayManage ? t('cost') : undefined}
-          everyMs={overviewPollMs}
-          onRefresh={refresh}
-          choice={choice}
-          onChoice={setRefreshChoice}
-        />
       </PageHeader>
       {overview === undefined || view === undefined ? (
         error === null ? (

@@ -1,20 +1,18 @@
 'use client';
 
-import { useQueryClient } from '@tanstack/react-query';
 import { ChartLine, Database, ListFilter, Plus, TriangleAlert } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useState, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { usePageReading } from '@/components/ui/page-reading';
 import { Page, PageHeader } from '@/components/ui/panel';
 import { Segmented } from '@/components/ui/segmented';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import { invalidate } from '@/lib/queries/api';
-import { chartsPollMs, useMetrics } from '@/lib/queries/metrics';
-import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
+import { useMetrics } from '@/lib/queries/metrics';
+import { useRefreshChoice } from '@/lib/queries/refresh';
 import { useTimeline } from '@/lib/queries/timeline';
 import { ChartsSkeleton } from './charts-skeleton';
 import { LoadDock } from './load/load-dock';
@@ -54,6 +52,7 @@ export function MetricsPage({ cluster, whatChanged: WhatChanged }: MetricsPagePr
   // The events are above the charts, which would move down if they were drawn first.
   const { isPending, failureCount } = useTimeline(cluster, { ...state, refresh });
   const awaitsEvents = isPending && failureCount === 0;
+  usePageReading({ isPast: state.to !== null });
   return (
     <Page>
       <PageHeader title={t('title')}>
@@ -66,11 +65,7 @@ export function MetricsPage({ cluster, whatChanged: WhatChanged }: MetricsPagePr
             label: words(value === 'charts' ? 'charts' : 'title'),
           }))}
         />
-        {state.to === null ? (
-          <MetricsRefresh cluster={cluster} state={state} />
-        ) : (
-          <RangeEnd state={state} to={state.to} />
-        )}
+        {state.to !== null && <RangeEnd state={state} to={state.to} />}
       </PageHeader>
       <MetricsToolbar state={state} metrics={data} />
       {state.view === 'timeline' ? (
@@ -89,27 +84,6 @@ export function MetricsPage({ cluster, whatChanged: WhatChanged }: MetricsPagePr
         <ChartsSkeleton />
       )}
     </Page>
-  );
-}
-
-/** A separate component, so that the page does not redraw all charts whenever a request starts or ends. */
-function MetricsRefresh({ cluster, state }: { readonly cluster: string; readonly state: MetricsState }) {
-  const refresh = useRefreshChoice();
-  const client = useQueryClient();
-  const { data, isFetching, dataUpdatedAt } = useMetrics(cluster, { ...state, refresh });
-  const refetch = () =>
-    void invalidate(client, ['GET clusters/[cluster]/metrics', 'GET clusters/[cluster]/timeline'], {
-      cluster,
-    });
-  return (
-    <RefreshControl
-      at={dataUpdatedAt}
-      busy={isFetching}
-      everyMs={chartsPollMs(state.range, data)}
-      onRefresh={refetch}
-      choice={refresh}
-      onChoice={setRefreshChoice}
-    />
   );
 }
 

@@ -72,9 +72,9 @@ export function LastChange({ cluster, row, what }: LastChangeProps) {
     time: () => (
       <Link href={pagePaths.change(cluster, row.id)} className="link">
         {since === null ? (
-          <Time at={row.at} />
+          <Time at={row.at} hasAge />
         ) : (
-          t.rich('between', { from: () => <Time at={since} />, to: () => <Time at={row.at} /> })
+          t.rich('between', { from: () => <Time at={since} hasAge />, to: () => <Time at={row.at} /> })
         )}
       </Link>
     ),

@@ -6,6 +6,7 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useAclRefusal } from '@/components/editing/use-acl-refusal';
 import { IconButton } from '@/components/ui/button';
+import { usePageReading } from '@/components/ui/page-reading';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { SequenceLimitNote } from '@/components/ui/sequence-limit-note';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
@@ -18,7 +19,6 @@ import { isAncestorOnlyError } from '@/lib/queries/znodes';
 import { NodeActions } from './node-actions';
 import type { TabsState } from './node-tabs';
 import { PathBar } from './path-bar';
-import { ProvenanceLine } from './provenance-line';
 import { useBookmark, type BookmarkState } from './use-bookmark';
 import { usePaneActions } from './use-pane-actions';
 import { useRefusal } from './use-refusal';
@@ -39,6 +39,9 @@ const NodeSummary = dynamic(() => import('./node-status').then((module) => modul
   ssr: false,
 });
 const NodeNotices = dynamic(() => import('./node-status').then((module) => module.NodeNotices), {
+  ssr: false,
+});
+const ReadOptions = dynamic(() => import('./read-options').then((module) => module.ReadOptions), {
   ssr: false,
 });
 const PastNote = dynamic(() => import('./past-note').then((module) => module.PastNote), { ssr: false });
@@ -86,7 +89,10 @@ export function NodePane(props: NodePaneProps) {
       setEditingAt(path);
     },
   });
-  const hasStatus = usePointInTime() === null && (gone || node !== undefined);
+  const isPast = usePointInTime() !== null;
+  const details = <ReadOptions provenance={present?.provenance} sync={sync} onSync={setSync} />;
+  usePageReading(isPast ? null : { busy: query.isFetching, onRefresh: refresh, details });
+  const hasStatus = !isPast && (gone || node !== undefined);
   const summary = hasStatus && <NodeSummary cluster={cluster} path={path} node={present} />;
   const notices = <Notices {...props} shown={shown} bookmark={bookmark} hasStatus={hasStatus} />;
   return (
@@ -119,13 +125,6 @@ export function NodePane(props: NodePaneProps) {
       ) : (
         !gone && <ValueSkeleton />
       )}
-      <ProvenanceLine
-        node={present}
-        busy={query.isFetching}
-        onRefresh={refresh}
-        sync={sync}
-        onSync={setSync}
-      />
     </section>
   );
 }

@@ -54,7 +54,7 @@ function Changed({ cluster, node }: { readonly cluster: string; readonly node: N
   const { mzxid, mtime } = node.stat;
   const row = useLastChange(cluster, node.path, mzxid);
   if (row !== undefined && row !== null) return <LastChange cluster={cluster} row={row} what="changed" />;
-  return mtime > 0 && t.rich('changed', { time: () => <Time at={mtime} /> });
+  return mtime > 0 && t.rich('changed', { time: () => <Time at={mtime} hasAge /> });
 }
 
 const checkMarks = {

@@ -87,7 +87,7 @@ function FieldValue({ field, stat }: { readonly field: StatField; readonly stat:
       return stat[field] === 0 ? (
         <span className="text-ink-2">{t('never')}</span>
       ) : (
-        <Time at={stat[field]} precise />
+        <Time at={stat[field]} hasAge precise />
       );
     case 'ephemeralOwner':
       return <Owner owner={stat.ephemeralOwner} />;

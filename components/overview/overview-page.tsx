@@ -6,12 +6,11 @@ import { useTranslations } from 'use-intl';
 import { PartialNote } from '@/components/lenses/partial-note';
 import { Link } from '@/components/ui/link';
 import { Page, PageHeader, Panel } from '@/components/ui/panel';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import type { OverviewResponse } from '@/lib/api/overview';
-import { overviewPollMs, useOverview, useOverviewRefresh } from '@/lib/queries/overview';
+import { useOverview } from '@/lib/queries/overview';
 import { pagePaths } from '@/lib/queries/paths';
-import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
+import { useRefreshChoice } from '@/lib/queries/refresh';
 import { AvailabilityStrip } from './availability-strip';
 import { liveRowClass, OverviewSkeleton } from './overview-skeleton';
 import { ProblemList, type ProblemListProps } from './problem-list';
@@ -48,20 +47,11 @@ interface OverviewPageProps {
 export function OverviewPage({ cluster, parts }: OverviewPageProps) {
   const t = useTranslations('overview');
   const choice = useRefreshChoice();
-  const { data, error, isFetching, refetch } = useOverview(cluster, choice);
-  const refresh = useOverviewRefresh(cluster);
+  const { data, error, refetch } = useOverview(cluster, choice);
   return (
     <Page>
       <PageHeader title={t('title')}>
         <parts.Actions cluster={cluster} />
-        <RefreshControl
-          at={data?.refreshedAt}
-          busy={isFetching}
-          everyMs={overviewPollMs}
-          onRefresh={refresh}
-          choice={choice}
-          onChoice={setRefreshChoice}
-        />
       </PageHeader>
       {data === undefined ? (
         error === null ? (

@@ -52,7 +52,7 @@ export function VerdictBanner({
         <p className="max-w-[110ch] text-ink-2">{t(`verdicts.${verdict}.text`)}</p>
         {outage !== null && (
           <p className="text-xs text-ink-2">
-            {t.rich('outage.since', { time: () => <Time at={outage.since} /> })}{' '}
+            {t.rich('outage.since', { time: () => <Time at={outage.since} hasAge /> })}{' '}
             {end && t.rich('outage.end', { time: () => <Time at={end.at} />, epoch: String(end.epoch) })}{' '}
             {before !== null &&
               typeof end?.znodes === 'number' &&

@@ -7,7 +7,7 @@ import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { Button } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
-import { RefreshControl } from '@/components/ui/refresh-control';
+import { ReadAt } from '@/components/ui/read-at';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import { CopyId, Duration } from '@/components/ui/values';
@@ -61,12 +61,7 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
               {t('ask')}
             </Button>
           ) : (
-            <RefreshControl
-              at={head.at}
-              busy={read.isPending}
-              cost={words('cost')}
-              onRefresh={() => read.mutate()}
-            />
+            <ReadAt at={head.at} busy={read.isPending} cost={words('cost')} onRefresh={() => read.mutate()} />
           )}
         </span>
         {data !== undefined && <Holder cluster={cluster} details={data} />}

@@ -113,7 +113,7 @@ export function ConnectionFacts({ cluster, session, readAt }: ConnectionFactsPro
               {t('expiresIn', { time: formatDuration(session.expiresAt - readAt, locale) })}
             </span>
           ) : (
-            <Time at={session.expiresAt} />
+            <Time at={session.expiresAt} hasAge />
           )}
         </Fact>
       )}

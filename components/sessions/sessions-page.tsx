@@ -9,13 +9,13 @@ import { useNameSearch } from '@/components/clients/use-name-search';
 import { Button, buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { usePageReading } from '@/components/ui/page-reading';
 import { formatNumber } from '@/lib/base/format';
 import { Term } from '@/components/terms/term';
 import { SearchInput } from '@/components/ui/input';
 import { Link } from '@/components/ui/link';
 import { OnRequest } from '@/components/ui/on-request';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState } from '@/components/ui/states';
 import type { SessionsReading } from '@/lib/api/sessions';
 import { hasAnswer } from '@/lib/base/readings';
@@ -58,11 +58,10 @@ export function SessionsPage({ cluster, tabs }: { readonly cluster: string; read
     cluster,
     !query.isPending && url.view !== 'labels',
   );
+  usePageReading(isList ? { at: reading?.at, ...refresh } : null);
   return (
     <Page>
-      <PageHeader title={t('pages.clients')}>
-        {isList && <RefreshControl at={reading?.at} {...refresh} />}
-      </PageHeader>
+      <PageHeader title={t('pages.clients')}></PageHeader>
       {tabs}
       {url.view === 'watches' && <WatchesView cluster={cluster} address={url} />}
       {url.view === 'labels' && <LabelsView cluster={cluster} />}

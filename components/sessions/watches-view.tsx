@@ -8,11 +8,11 @@ import { Button, buttonClass, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
+import { usePageReading } from '@/components/ui/page-reading';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { SearchInput } from '@/components/ui/input';
 import { Skeleton } from '@/components/ui/panel';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { Segmented } from '@/components/ui/segmented';
 import { sortRows } from '@/components/ui/sort';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
@@ -38,6 +38,12 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
   const { data } = query;
   const bytes = data === undefined ? undefined : watchesBytes(data.counts);
   const needsConfirmation = useReadOnOpen(read, cluster, bytes);
+  usePageReading({
+    at: data?.reading?.at,
+    busy: read.isPending,
+    cost: t('cost'),
+    onRefresh: () => (needsConfirmation && !data?.reading ? void query.refetch() : read.mutate()),
+  });
   if (data === undefined) {
     return query.error === null ? (
       <Skeleton className="h-96" />
@@ -51,17 +57,10 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
       <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
         <Counts counts={counts} reading={reading} />
         <span className="ml-auto">
-          {needsConfirmation && reading === null ? (
+          {needsConfirmation && reading === null && (
             <Button tone="primary" busy={read.isPending} onClick={() => read.mutate()}>
               {t('read')}
             </Button>
-          ) : (
-            <RefreshControl
-              at={reading?.at}
-              busy={read.isPending}
-              cost={t('cost')}
-              onRefresh={() => read.mutate()}
-            />
           )}
         </span>
         {needsConfirmation && <CostNote counts={counts} />}

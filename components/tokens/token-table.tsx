@@ -67,7 +67,7 @@ function Expiry({ token: { ends } }: { readonly token: TokenView }) {
   const t = useTranslations('tokens');
   const now = useNow();
   if (ends === null) return t('noEnd');
-  return ends <= now ? <Badge tone="warn">{t('ended')}</Badge> : <Time at={ends} />;
+  return ends <= now ? <Badge tone="warn">{t('ended')}</Badge> : <Time at={ends} hasAge />;
 }
 
 function LastUse({ token: { used, usedFrom } }: { readonly token: TokenView }) {

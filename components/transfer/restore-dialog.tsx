@@ -64,7 +64,7 @@ export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogP
       open
       onOpenChange={(open) => !open && onClose()}
       title={t('title')}
-      description={<Time at={file.at} />}
+      description={<Time at={file.at} hasAge />}
       footer={
         <>
           <Button onClick={onClose}>{common('cancel')}</Button>

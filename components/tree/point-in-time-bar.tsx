@@ -3,6 +3,7 @@
 import { ArchiveRestore, FolderClock, History, X } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
+import { usePageReading } from '@/components/ui/page-reading';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { Time } from '@/components/ui/time';
 import { useRecorder } from '@/lib/queries/recorder';
@@ -25,6 +26,7 @@ export function PointInTimeBar({ cluster, at, path, onTime, refused, onRestore }
   const t = useTranslations('tree.moment');
   const readable = useReadablePath();
   const since = useRecorder(cluster).data?.kept?.since ?? null;
+  usePageReading({ isPast: true });
   return (
     <section
       aria-label={t('title')}
@@ -33,7 +35,7 @@ export function PointInTimeBar({ cluster, at, path, onTime, refused, onRestore }
       <FolderClock aria-hidden size={15} className="shrink-0 text-warn-text" />
       <p className="min-w-0">
         <span className="font-medium text-warn-text">{t('title')}</span>{' '}
-        <Time at={at} precise={at % 1_000 !== 0} className="font-medium" />{' '}
+        <Time at={at} hasAge precise={at % 1_000 !== 0} className="font-medium" />{' '}
         <span className="text-ink-2">· {t('readOnly')}</span>
       </p>
       <span className="ml-auto flex flex-wrap gap-2">

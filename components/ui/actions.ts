@@ -1,7 +1,7 @@
 'use client';
 
-import { useEffect, useRef, useSyncExternalStore } from 'react';
 import type { LucideIcon } from 'lucide-react';
+import { createRegistry } from './registry';
 
 /** An action that a page currently offers. Its menus and the command palette use the same list, so they always agree. */
 export interface Action {
@@ -29,39 +29,6 @@ export interface ActionGroup {
   readonly actions: readonly Action[];
 }
 
-const groups = new Map<object, ActionGroup>();
-const listeners = new Set<() => void>();
-let all: readonly ActionGroup[] = [];
-
-function put(key: object, group: ActionGroup | null): void {
-  if (group === null) groups.delete(key);
-  else groups.set(key, group);
-  all = [...groups.values()];
-  for (const listener of listeners) listener();
-}
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
-}
-
-/** Adds the actions to the command palette while the component is mounted. */
-export function useRegisterActions(group: ActionGroup): void {
-  const key = useRef({});
-  useEffect(() => put(key.current, group));
-  useEffect(() => {
-    const mine = key.current;
-    return () => put(mine, null);
-  }, []);
-}
-
-const none: readonly ActionGroup[] = [];
-
-/** Returns all registered actions, in the order of their components. */
-export function useRegisteredActions(): readonly ActionGroup[] {
-  return useSyncExternalStore(
-    subscribe,
-    () => all,
-    () => none,
-  );
-}
+/** Adds actions to the command palette while a component is mounted. */
+export const { useRegister: useRegisterActions, useAll: useRegisteredActions } =
+  createRegistry<ActionGroup>();

@@ -80,7 +80,6 @@ export function ChangeRow(props: ChangeRowProps) {
       <Time
         at={at}
         className="col-1 row-[1/3] mr-3 w-min text-xs text-ink-2 *:first:whitespace-normal @min-[520px]:min-w-18"
-        ageClassName="hidden"
       />
       {hasSubject && <Subject {...props} />}
       <div

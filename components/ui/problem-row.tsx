@@ -68,7 +68,7 @@ export function ProblemRow({
           </span>{' '}
           {since !== undefined && (
             <span className="shrink-0 text-xs text-ink-3">
-              {t.rich('since', { time: () => <Time at={since} /> })}
+              {t.rich('since', { time: () => <Time at={since} hasAge /> })}
             </span>
           )}
         </span>

@@ -10,27 +10,31 @@ export interface TimeProps {
   /** Adds the milliseconds. */
   readonly precise?: boolean;
   readonly className?: string;
-  /** A narrow column can hide the age with it. */
-  readonly ageClassName?: string;
+  /** Adds the age, where that is the point. */
+  readonly hasAge?: boolean;
 }
 
-/** The one format of a point in time: the clock time, for comparison with logs, and the age. */
-export function Time({ at, precise = false, className, ageClassName }: TimeProps) {
+/** The one format of a point in time: the clock time, for comparison with logs. Hovering shows the date and the age. */
+export function Time({ at, precise = false, className, hasAge = false }: TimeProps) {
   const { locale, zone } = useDisplay();
   const now = useNow();
+  const age = formatAge(at, now, locale);
   return (
     <time
       dateTime={new Date(at).toISOString()}
-      title={formatAbsolute(at, locale, zone)}
+      title={`${formatAbsolute(at, locale, zone)} (${age})`}
       className={cx('tnum', className)}
       suppressHydrationWarning
     >
       <span className="whitespace-nowrap" suppressHydrationWarning>
         {formatTime(at, now, zone, precise)}
-      </span>{' '}
-      <span className={cx('font-normal whitespace-nowrap', ageClassName)} suppressHydrationWarning>
-        ({formatAge(at, now, locale)})
       </span>
+      {hasAge && ' '}
+      {hasAge && (
+        <span className="font-normal whitespace-nowrap" suppressHydrationWarning>
+          ({age})
+        </span>
+      )}
     </time>
   );
 }

@@ -31,11 +31,11 @@ export function WriteTime({ at, snapshotAt }: { readonly at: number; readonly sn
   const t = useTranslations('usage');
   const { locale } = useDisplay();
   if (at === 0) return <Unknown />;
-  if (snapshotAt === null) return <Time at={at} />;
+  if (snapshotAt === null) return <Time at={at} hasAge />;
   const ms = Math.max(0, snapshotAt - at);
   return (
     <>
-      <Time at={at} ageClassName="hidden" />
+      <Time at={at} />
       {t('beforeSnapshot', { age: formatDuration(ms < dayMs ? ms : ms - (ms % dayMs), locale) })}
     </>
   );

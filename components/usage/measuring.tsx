@@ -53,7 +53,7 @@ export function Offer({ cluster, view: { result, cost }, isStarting, onStart }: 
       <div className="min-w-0 grow basis-96">
         <h2 className="text-sm">
           {result?.isComplete === true
-            ? t.rich(result.isStored ? 'stored' : 'sparse', { time: () => <Time at={result.at} /> })
+            ? t.rich(result.isStored ? 'stored' : 'sparse', { time: () => <Time at={result.at} hasAge /> })
             : t('title')}
         </h2>
         <p className="text-ink-2">

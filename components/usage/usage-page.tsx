@@ -3,8 +3,8 @@
 import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
 import { NoAccess } from '@/components/editing/no-access';
+import { usePageReading } from '@/components/ui/page-reading';
 import { Page, Skeleton } from '@/components/ui/panel';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { SpeedNote } from '@/components/ui/speed-note';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { isApiError } from '@/lib/api/errors';
@@ -39,22 +39,19 @@ export function UsagePage({ cluster }: { readonly cluster: string }) {
   const reachedLimit = started?.isSuccess === true && run === null;
   const isOffered =
     view !== undefined && (isLarge || reachedLimit) && !isRunning && result?.isDetailed !== true;
+  usePageReading({
+    at: result?.at,
+    busy: start.isPending || isRunning,
+    cost: isLarge ? t('offer.cost') : undefined,
+    onRefresh: () => !isRunning && measure(),
+  });
   return (
     <Page>
       <header className="mb-3 flex flex-wrap items-center gap-x-3 gap-y-1">
         <h1 className="text-xl">{t('title')}</h1>
         <Breadcrumbs url={url} />
         <div className="ml-auto flex items-center gap-2">
-          {isRunning ? (
-            <Progress run={run} isStopping={stop.isPending} onStop={() => stop.mutate(run.id)} />
-          ) : (
-            <RefreshControl
-              at={result?.at}
-              busy={start.isPending}
-              cost={isLarge ? t('offer.cost') : undefined}
-              onRefresh={measure}
-            />
-          )}
+          {isRunning && <Progress run={run} isStopping={stop.isPending} onStop={() => stop.mutate(run.id)} />}
         </div>
         <SpeedNote speed={run?.speed} className="w-full text-right" />
       </header>

@@ -2,7 +2,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
 import { api, apiQuery, invalidate } from './api';
 
-export const alertsPollMs = 5_000;
+const alertsPollMs = 5_000;
 
 export function useAlerts(cluster: string, refresh: RefreshChoice) {
   return useQuery({

@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { BackupPart, BackupSettings, BackupsResponse } from '@/lib/api/backups';
 import { api, apiQuery, apiUrl, invalidate } from './api';
+import { useRefreshEvery } from './refresh';
 import { dropUpload } from './uploads';
 
 /** Queries and mutations for a cluster's scheduled backups. Each mutation returns the whole list. */
@@ -22,13 +23,14 @@ export interface RestoredFile {
 const backupsQuery = (cluster: string) => apiQuery('GET clusters/[cluster]/backups', { cluster });
 
 export function useBackups(cluster: string) {
+  const idleMs = useRefreshEvery(idlePollMs);
   return useQuery({
     ...backupsQuery(cluster),
     refetchInterval: ({ state }) =>
       state.data?.schedules.some(({ running, asked, loading }) => running !== null || asked || loading) ||
       state.data?.buckets.some(({ loading }) => loading)
         ? runningPollMs
-        : idlePollMs,
+        : idleMs,
   });
 }
 

@@ -1,6 +1,7 @@
 import { skipToken, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { Check } from '@/lib/api/checks';
 import { api, apiKey, apiQuery, invalidate } from './api';
+import { useRefreshEvery } from './refresh';
 
 /** Queries for a cluster's checks. The server localizes their findings, so the locale is part of each key. */
 
@@ -13,7 +14,7 @@ export const checksQuery = (cluster: string, locale: string) =>
 export function useChecks(cluster: string, locale: string) {
   return useQuery({
     ...checksQuery(cluster, locale),
-    refetchInterval: 3_000,
+    refetchInterval: useRefreshEvery(3_000),
   });
 }
 

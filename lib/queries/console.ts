@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
 import { apiQuery } from './api';
 
-export const consolePollMs = 5_000;
+const consolePollMs = 5_000;
 
 export function useConsoleReport(cluster: string, refresh: RefreshChoice) {
   return useQuery({

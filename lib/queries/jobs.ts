@@ -9,6 +9,7 @@ import {
 import type { ItemOp, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
 import { api, apiQuery, apiUrl, invalidate } from './api';
 import { pollBackoffMs } from './poll-backoff';
+import { useRefreshEvery } from './refresh';
 import { jobCountKey, listsKey, nodesKey } from './tree-keys';
 import type { WithReason } from './znodes';
 
@@ -38,13 +39,12 @@ export async function followJob(first: JobView): Promise<JobView> {
 
 /** The jobs of a cluster, newest first. */
 export function useJobs(cluster: string) {
+  const idleMs = useRefreshEvery(idleListPollMs);
   return useQuery({
     ...apiQuery('GET clusters/[cluster]/jobs', { cluster }),
     staleTime: 0,
     refetchInterval: ({ state }) =>
-      state.data?.jobs.some((view) => isInProgress(view) || view.state === 'waiting')
-        ? listPollMs
-        : idleListPollMs,
+      state.data?.jobs.some((view) => isInProgress(view) || view.state === 'waiting') ? listPollMs : idleMs,
   });
 }
 

@@ -1,6 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { LensNames } from '@/lib/api/lenses';
 import { api, apiQuery, invalidate } from './api';
+import { useRefreshEvery } from './refresh';
 
 const pollMs = 10_000;
 /** While a scan or a verdict is pending. */
@@ -9,12 +10,13 @@ const waitingMs = 2_000;
 const namesMs = 60_000;
 
 export function useLenses(cluster: string) {
+  const everyMs = useRefreshEvery(pollMs);
   return useQuery({
     ...apiQuery('GET clusters/[cluster]/lenses', { cluster }),
     refetchInterval: ({ state: { data } }) =>
       data?.isScanning === true || data?.lenses.some(({ isPending }) => isPending) === true
         ? waitingMs
-        : pollMs,
+        : everyMs,
   });
 }
 
@@ -31,9 +33,10 @@ export function useLensScan(cluster: string) {
 }
 
 export function useLensReport(cluster: string, system: string, path: string) {
+  const everyMs = useRefreshEvery(pollMs);
   return useQuery({
     ...apiQuery('GET clusters/[cluster]/lenses/report', { cluster, query: { system, path } }),
-    refetchInterval: ({ state }) => (state.data?.isPending === true ? waitingMs : pollMs),
+    refetchInterval: ({ state }) => (state.data?.isPending === true ? waitingMs : everyMs),
   });
 }
 

@@ -13,7 +13,6 @@ import {
   type ReactNode,
 } from 'react';
 import type { WatchTarget } from '@/lib/api/live';
-import { refreshEvery } from '@/lib/base/refresh';
 import { api, apiUrl } from './api';
 import { ensureBrowserId } from './browser-name';
 import { writeSession } from './clusters';
@@ -23,7 +22,7 @@ import { LiveUpdates } from './live-updates';
 import { loginGate } from './login-gate';
 import { usePointInTime } from './point-in-time';
 import { ReconnectRefetcher } from './reconnect-refetcher';
-import { useRefreshChoice } from './refresh';
+import { useRefreshEvery } from './refresh';
 import { RowStats } from './row-stats';
 
 interface Live {
@@ -132,7 +131,7 @@ export function useLiveNode(path: string): void {
   useWatches(useMemo((): readonly WatchTarget[] => [{ path, mode: 'node' }], [path]));
   const { revalidate: recheck } = useLive();
   const { connection, watches } = useLiveState();
-  const everyMs = refreshEvery(useRefreshChoice(), fallbackPollMs);
+  const everyMs = useRefreshEvery(fallbackPollMs);
   const isPast = usePointInTime() !== null;
   const isWatched =
     isPast || connection === 'connecting' || watches.get(watchKey({ path, mode: 'node' }))?.active;

@@ -26,7 +26,7 @@ export const metricsPollMs: Readonly<Record<MetricRange, number>> = {
 };
 
 /** A young cluster has finer points than its range suggests, and is polled as often as it gets one. */
-export function chartsPollMs(range: MetricRange, metrics: MetricsResponse | undefined): number {
+function chartsPollMs(range: MetricRange, metrics: MetricsResponse | undefined): number {
   return Math.min(metricsPollMs[range], Math.max(metricsPollMs['5m'], metrics?.stepMs ?? Infinity));
 }
 

@@ -3,7 +3,7 @@ import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
 import type { Silence } from '@/lib/api/problems';
 import { api, apiQuery, invalidate } from './api';
 
-export const overviewPollMs = 5_000;
+const overviewPollMs = 5_000;
 
 export function overviewQuery(cluster: string, refresh: RefreshChoice) {
   return queryOptions({
@@ -15,20 +15,6 @@ export function overviewQuery(cluster: string, refresh: RefreshChoice) {
 
 export function useOverview(cluster: string, refresh: RefreshChoice) {
   return useQuery(overviewQuery(cluster, refresh));
-}
-
-const shownWithOverview = [
-  'GET clusters/[cluster]/overview',
-  'GET clusters/[cluster]/metrics',
-  'GET clusters/[cluster]/timeline',
-  'GET clusters/[cluster]/changes',
-  'GET clusters/[cluster]/lenses',
-] as const;
-
-/** Returns a function that reads the overview again, with the charts and lists that are on screen beside it. */
-export function useOverviewRefresh(cluster: string): () => void {
-  const client = useQueryClient();
-  return () => void invalidate(client, shownWithOverview, { cluster });
 }
 
 /** Removes the sample tree, and on the bundled ensemble also its clients. Then refetches all queries. */

@@ -1,20 +1,20 @@
 import { useSyncExternalStore } from 'react';
-import { refreshChoices, type RefreshChoice } from '@/lib/base/refresh';
+import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
 import { basePath } from './paths';
 
 /**
- * The user's refresh interval for all pages, stored in a cookie. With any interval, hidden tabs do not poll, and no
+ * Whether the user has paused all pages, stored in a cookie until the browser closes. Hidden tabs do not poll, and no
  * request is repeated while its response is pending (`client.ts`).
  */
 
 const cookie = 'zoodeck_refresh';
-const yearSeconds = 365 * 24 * 3600;
 const listeners = new Set<() => void>();
 let choice: RefreshChoice | null = null;
 
 function readCookie(): RefreshChoice {
   const text = new RegExp(`(?:^|; )${cookie}=([^;]*)`).exec(document.cookie)?.[1];
-  return refreshChoices.find((known) => known === text) ?? 'auto';
+  // Earlier releases also stored intervals.
+  return text === 'off' ? 'off' : 'auto';
 }
 
 function subscribe(listener: () => void): () => void {
@@ -24,7 +24,7 @@ function subscribe(listener: () => void): () => void {
 
 export function setRefreshChoice(next: RefreshChoice): void {
   choice = next;
-  document.cookie = `${cookie}=${next}; path=${basePath || '/'}; max-age=${yearSeconds}; samesite=lax`;
+  document.cookie = `${cookie}=${next}; path=${basePath || '/'}; samesite=lax`;
   for (const notify of listeners) notify();
 }
 
@@ -36,3 +36,6 @@ export function refreshChoice(): RefreshChoice {
 export function useRefreshChoice(): RefreshChoice {
   return useSyncExternalStore(subscribe, refreshChoice, () => 'auto');
 }
+
+/** Returns the interval, or false while the pages are paused. */
+export const useRefreshEvery = (ownMs: number): number | false => refreshEvery(useRefreshChoice(), ownMs);

@@ -1,12 +1,17 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { api, apiKey, apiQuery } from './api';
+import { useRefreshEvery } from './refresh';
 
 const pollMs = 30_000;
 /** These requests read every stored row, in steps. */
 const timeoutMs = 15 * 60_000;
 
 export const useStorage = () =>
-  useQuery({ refetchOnMount: 'always', refetchInterval: pollMs, ...apiQuery('GET settings/storage', {}) });
+  useQuery({
+    refetchOnMount: 'always',
+    refetchInterval: useRefreshEvery(pollMs),
+    ...apiQuery('GET settings/storage', {}),
+  });
 
 const clustersKey = apiQuery('GET settings/storage/clusters', {}).queryKey;
 

@@ -76,3 +76,16 @@ export const screens = [
 /** The pixels by which the page is wider than its window. */
 export const overflowOf = (page: Page): Promise<number> =>
   page.evaluate(() => Math.max(0, document.documentElement.scrollWidth - window.innerWidth));
+
+/** The live indicator in the top bar, optionally only in this state. */
+export const liveIndicator = (page: Page, state?: string): Locator =>
+  page.locator(state === undefined ? '[data-live]' : `[data-live="${state}"]`);
+
+/** Presses a button in the live indicator's panel, and closes that again. */
+export async function chooseLive(page: Page, name: 'Pause' | 'Resume' | 'Refresh'): Promise<void> {
+  const panel = page.getByRole('dialog', { name: 'Page updates' });
+  await liveIndicator(page).click();
+  await panel.getByRole('button', { name }).click();
+  await page.keyboard.press('Escape');
+  await panel.waitFor({ state: 'hidden' });
+}

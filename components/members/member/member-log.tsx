@@ -8,7 +8,7 @@ import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Textarea } from '@/components/ui/input';
 import { Panel } from '@/components/ui/panel';
-import { RefreshControl } from '@/components/ui/refresh-control';
+import { ReadAt } from '@/components/ui/read-at';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { LogMessage, LogReport } from '@/lib/api/member-logs';
@@ -56,9 +56,7 @@ export function MemberLog({ cluster, member }: { readonly cluster: string; reado
         flush
         title={t('title')}
         actions={
-          data?.read && (
-            <RefreshControl at={data.read.at} busy={isFetching} onRefresh={() => void refetch()} />
-          )
+          data?.read && <ReadAt at={data.read.at} busy={isFetching} onRefresh={() => void refetch()} />
         }
       >
         {(error ?? paste.error) !== null && <ErrorNote error={error ?? paste.error} />}

@@ -8,18 +8,18 @@ import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { ReasoningView } from '@/components/ui/evidence';
 import { Link } from '@/components/ui/link';
+import { usePageReading } from '@/components/ui/page-reading';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { useProblemText } from '@/components/ui/problem-text';
 import { RecoveryLink } from '@/components/ui/recovery-link';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import { blindGroups } from '@/lib/api/blind-spots';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
-import { overviewPollMs, useOverview, useOverviewRefresh } from '@/lib/queries/overview';
+import { useOverview } from '@/lib/queries/overview';
 import { pagePaths } from '@/lib/queries/paths';
-import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
+import { useRefreshChoice } from '@/lib/queries/refresh';
 import { BlindSpots } from '../blind-spots';
 import { EventList } from '../event-list';
 import { referenceZxid } from '../lag';
@@ -57,14 +57,14 @@ export function MemberPage({ cluster, member: name, ...parts }: MemberPageProps)
   const t = useTranslations('members.page');
   const table = useTranslations('overview.members');
   const choice = useRefreshChoice();
-  const { data: overview, error, isFetching } = useOverview(cluster, choice);
-  const refreshOverview = useOverviewRefresh(cluster);
+  const { data: overview, error, refetch } = useOverview(cluster, choice);
   const members = useMembersReading(cluster, useMayManage(cluster));
   const member = overview?.members.find((one) => one.name === name);
   const refresh = (): void => {
-    refreshOverview();
+    void refetch();
     members.refresh();
   };
+  usePageReading({ busy: members.isReading, onRefresh: members.refresh });
   return (
     <Page>
       <Link href={pagePaths.members(cluster)} className="link mb-1 flex w-fit items-center text-xs">
@@ -83,14 +83,6 @@ export function MemberPage({ cluster, member: name, ...parts }: MemberPageProps)
           <SquareTerminal aria-hidden size={14} />
           {table('toCommands')}
         </Link>
-        <RefreshControl
-          at={member?.probedAt}
-          busy={isFetching || members.isReading}
-          everyMs={overviewPollMs}
-          onRefresh={refresh}
-          choice={choice}
-          onChoice={setRefreshChoice}
-        />
       </PageHeader>
       {overview === undefined ? (
         error === null ? (
@@ -189,7 +181,7 @@ function MemberProblem({ cluster, problem }: { readonly cluster: string; readonl
       <p className="flex flex-wrap items-baseline justify-between gap-x-4">
         <span className="font-medium">{is(problem)}</span>
         <span className="text-xs text-ink-2">
-          {t.rich('since', { time: () => <Time at={problem.since} /> })}
+          {t.rich('since', { time: () => <Time at={problem.since} hasAge /> })}
         </span>
       </p>
       <p className="text-ink-2">{next(problem)}</p>

@@ -2,12 +2,11 @@
 
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import type { WatchTarget } from '@/lib/api/live';
-import { refreshEvery } from '@/lib/base/refresh';
 import { api } from '@/lib/queries/api';
 import { fallbackPollMs, useLiveState, useRowStats, useWatches } from '@/lib/queries/live';
 import { watchKey } from '@/lib/queries/live-client';
 import { usePointInTime } from '@/lib/queries/point-in-time';
-import { useRefreshChoice } from '@/lib/queries/refresh';
+import { useRefreshEvery } from '@/lib/queries/refresh';
 import type { RowStats } from '@/lib/queries/row-stats';
 import { RowValues } from '@/lib/queries/row-values';
 
@@ -42,7 +41,7 @@ function useLiveRows(paths: readonly string[], rows: RowStats): void {
   const targets = useMemo(() => paths.map((path): WatchTarget => ({ path, mode: 'node' })), [paths]);
   useWatches(useMemo(() => targets.slice(0, watchedRowsMax), [targets]));
   const { watches } = useLiveState();
-  const everyMs = refreshEvery(useRefreshChoice(), fallbackPollMs);
+  const everyMs = useRefreshEvery(fallbackPollMs);
   const isPast = usePointInTime() !== null;
   useEffect(() => {
     const unwatched = targets.filter((target) => watches.get(watchKey(target))?.active !== true);

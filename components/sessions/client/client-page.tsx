@@ -9,8 +9,8 @@ import { useNameText } from '@/components/clients/name-sources';
 import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
 import { Button } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
+import { usePageReading } from '@/components/ui/page-reading';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
-import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import { ApiError } from '@/lib/api/errors';
 import { visibleName } from '@/lib/base/visible-name';
@@ -68,6 +68,7 @@ function OneClient({ cluster, client, changes }: ClientPageProps & { readonly cl
   const isAnswered = read.isSuccess || read.isError || needsConfirmation;
   if (!isSettled && (isAnswered || (known?.current ?? 0) > 0)) setSettled(true);
   const data = isSettled ? known : undefined;
+  usePageReading({ at: data?.head?.at, ...refresh });
   const { open, dialog } = useLabelDialog(cluster);
   const [name] = known?.names ?? [];
   const title =
@@ -93,7 +94,6 @@ function OneClient({ cluster, client, changes }: ClientPageProps & { readonly cl
             {t(label === null ? 'labels.add' : 'labels.edit')}
           </Button>
         )}
-        <RefreshControl at={data?.head?.at} {...refresh} />
       </PageHeader>
       {read.error !== null && <ErrorNote error={read.error} className="mb-3" />}
       {data !== undefined ? (

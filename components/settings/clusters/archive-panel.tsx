@@ -74,11 +74,12 @@ function LastArchive({ last, nextAt, isSaving, isSaved }: ArchiveStatus & { read
     <>
       {last === null
         ? t('none')
-        : t.rich('last', { time: () => <Time at={last.at} />, size: formatBytes(last.bytes, locale) })}{' '}
+        : t.rich('last', {
+            time: () => <Time at={last.at} hasAge />,
+            size: formatBytes(last.bytes, locale),
+          })}{' '}
       <span role="status">{isSaving ? t('saving') : isSaved && t('saved')}</span>{' '}
-      {!isSaving &&
-        nextAt !== null &&
-        t.rich('next', { time: () => <Time at={nextAt} ageClassName="hidden" /> })}
+      {!isSaving && nextAt !== null && t.rich('next', { time: () => <Time at={nextAt} /> })}
     </>
   );
 }

@@ -20,16 +20,8 @@ export const common = {
   retry: 'Try again',
   planForApproval: 'Request approval',
   refresh: 'Refresh',
-  refreshing: {
-    title: 'Refresh automatically',
-    label: 'Refreshing: {choice}',
-    auto: 'Auto',
-    interval: ' ({seconds} s)',
-    autoEvery: 'Auto (every {seconds} s)',
-    every: 'Every {seconds} s',
-    off: 'Off',
-    at: 'Refreshed {ago}',
-  },
+  asOf: 'As of <time></time>',
+  readAgain: 'Read again',
   readingNotes: {
     failed: '{count, plural, one {One member} other {# members}} did not report everything',
     partial: 'Clients of other members may be missing',

@@ -64,11 +64,10 @@ export const node = {
     unreadable: 'No permission to read this value',
     failed: 'The value could not be copied',
   },
-  from: '<words>Read from</words> {member}',
-  asOf: 'As of',
+  from: 'This znode was read from {member}.',
   syncFirst: 'Sync first',
   syncHint: 'The member catches up with the leader before it answers. This is slower, but never out of date.',
-  provenance: 'Read at zxid {zxid}',
+  provenance: 'This znode was read from {member}, at zxid {zxid}.',
   last: {
     changed: 'Changed <time></time>',
     changedBy: 'Changed by <who></who> · <time></time>',

@@ -23,16 +23,8 @@ export const common: Translation<typeof source> = {
   retry: '重试',
   planForApproval: '申请审批',
   refresh: '刷新',
-  refreshing: {
-    title: '自动刷新',
-    label: '刷新：{choice}',
-    auto: '自动',
-    interval: '（{seconds} 秒）',
-    autoEvery: '自动（每 {seconds} 秒）',
-    every: '每 {seconds} 秒',
-    off: '关闭',
-    at: '{ago}刷新',
-  },
+  asOf: '截至 <time></time>',
+  readAgain: '重新读取',
   readingNotes: {
     failed: '{count, plural, other {# 个成员未返回完整数据}}',
     partial: '可能缺少其他成员的客户端',

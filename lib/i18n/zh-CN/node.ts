@@ -67,11 +67,10 @@ export const node: Translation<typeof source> = {
     unreadable: '无权读取此值',
     failed: '无法复制该值',
   },
-  from: '<words>读取自</words> {member}',
-  asOf: '截至',
+  from: '此 znode 读取自 {member}。',
   syncFirst: '先同步',
   syncHint: '让成员先追上 Leader 再应答。较慢，但不会读到旧数据。',
-  provenance: '读取时的 zxid：{zxid}',
+  provenance: '此 znode 读取自 {member}，当时的 zxid 为 {zxid}。',
   last: {
     changed: '修改于 <time></time>',
     changedBy: '由 <who></who> 修改 · <time></time>',

@@ -2,34 +2,29 @@
 
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Time } from '@/components/ui/time';
 import { CopyId, Duration } from '@/components/ui/values';
-import type { ClusterView, SessionView } from '@/lib/api/clusters';
+import type { ClusterView } from '@/lib/api/clusters';
 
-export function SessionFacts({
-  cluster,
-  session,
-}: {
-  readonly cluster: ClusterView;
-  readonly session: SessionView;
-}) {
+export function SessionFacts({ cluster }: { readonly cluster: ClusterView }) {
   const t = useTranslations('frame.session');
   const common = useTranslations('common');
-  const note =
-    session.state === 'readOnly'
-      ? t('readOnlyNote')
-      : session.state === 'authFailed'
-        ? t('authFailedNote')
-        : session.state === 'idle'
-          ? t('idleNote')
-          : null;
+  const { nameOf } = useMemberNames(cluster.id);
+  const { session } = cluster;
   return (
-    <>
-      {note !== null && <p className="mb-2 text-sm text-ink-2">{note}</p>}
+    <section className="border-t border-line pt-2">
+      <h3 className="mb-1 text-sm">{t('label')}</h3>
+      {session.state === 'idle' && <p className="mb-2 text-ink-2">{t('idleNote')}</p>}
       <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-1 text-sm">
         {session.fault !== null && <Fact name={t('fault')}>{session.fault}</Fact>}
+        {session.nextAttemptAt !== null && (
+          <Fact name={t('nextAttempt')}>
+            <Time at={session.nextAttemptAt} />
+          </Fact>
+        )}
         <Fact name={t('member')}>
-          {session.member === null ? '–' : <span className="font-mono text-xs">{session.member}</span>}
+          {session.member === null ? '–' : <span title={session.member}>{nameOf(session.member)}</span>}
         </Fact>
         {session.sessionId !== null && (
           <Fact name={t('sessionId')}>
@@ -53,7 +48,7 @@ export function SessionFacts({
           </Fact>
         )}
       </dl>
-    </>
+    </section>
   );
 }
 

@@ -1,0 +1,95 @@
+'use client';
+
+import { useQueryClient } from '@tanstack/react-query';
+import { Clock, Pause, RotateCw, TriangleAlert } from 'lucide-react';
+import dynamic from 'next/dynamic';
+import { useTranslations } from 'use-intl';
+import { Button, IconButton } from '@/components/ui/button';
+import { cx } from '@/components/ui/cx';
+import { useDisplay } from '@/components/ui/display';
+import { useNow } from '@/components/ui/now';
+import { usePageReadings } from '@/components/ui/page-reading';
+import { Popover } from '@/components/ui/popover';
+import type { ClusterView } from '@/lib/api/clusters';
+import { consoleTime } from '@/lib/base/console-clock';
+import { formatTime } from '@/lib/base/format';
+import { refetchPolled, staleSince } from '@/lib/queries/polled';
+import { useRefreshChoice } from '@/lib/queries/refresh';
+import { liveStatusOf, type LiveStatus } from './live-state';
+
+const LivePanel = dynamic(() => import('./live-panel').then((module) => module.LivePanel), { ssr: false });
+
+const tones: Record<LiveStatus['tone'], string> = {
+  good: '',
+  quiet: '',
+  warn: '!bg-warn-soft !text-warn-text',
+  danger: '!bg-danger-soft !text-danger-text',
+};
+
+export interface LiveIndicatorProps {
+  readonly cluster?: ClusterView;
+  readonly isOffline?: boolean;
+  readonly isStreamLost?: boolean;
+}
+
+/** Says whether the page shows the present. A click opens Pause, Refresh and the console's session. */
+export function LiveIndicator({ cluster, isOffline = false, isStreamLost = false }: LiveIndicatorProps) {
+  const t = useTranslations('frame.live');
+  const client = useQueryClient();
+  const readings = usePageReadings();
+  const now = useNow();
+  const { zone } = useDisplay();
+  const arrivedAt = staleSince(client, now);
+  const probedAt = cluster?.health?.isStale === true ? cluster.health.at : null;
+  const status = liveStatusOf(
+    {
+      ...{ isOffline, isStreamLost, readings },
+      session: cluster?.session.state,
+      staleAt: probedAt ?? (arrivedAt === null ? null : consoleTime(arrivedAt)),
+      isPaused: useRefreshChoice() === 'off',
+      isSnapshot: cluster?.snapshot?.mode === 'readOnly',
+    },
+    now,
+  );
+  const { kind, tone, at } = status;
+  const refresh = (): void => {
+    void refetchPolled(client);
+    for (const { onRefresh } of readings) onRefresh?.();
+  };
+  const Icon = kind === 'paused' ? Pause : tone === 'quiet' || kind === 'asOf' ? Clock : TriangleAlert;
+  return (
+    <>
+      <Popover
+        align="end"
+        title={t('title')}
+        trigger={
+          <Button tone="quiet" data-live={kind} className={cx('min-w-7 !px-2', tones[tone])}>
+            {kind === 'live' ? (
+              <span aria-hidden className="size-2 rounded-full bg-good" />
+            ) : (
+              <Icon aria-hidden size={14} />
+            )}
+            <span
+              role="status"
+              className={cx('tnum', tones[tone] === '' ? 'max-sm:sr-only' : 'truncate max-sm:max-w-24')}
+            >
+              {t(`states.${kind}`, { time: at === null ? '' : formatTime(at, now, zone) })}
+            </span>
+          </Button>
+        }
+      >
+        <LivePanel {...{ cluster, status, readings }} onRefresh={refresh} />
+      </Popover>
+      {kind === 'asOf' && (
+        <IconButton
+          icon={RotateCw}
+          label={t('refresh')}
+          hint={readings.find(({ cost }) => cost)?.cost}
+          aria-busy={readings.some(({ busy }) => busy) || undefined}
+          className="aria-busy:*:animate-spin"
+          onClick={refresh}
+        />
+      )}
+    </>
+  );
+}
