@@ -9,7 +9,6 @@ import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { useProblemText } from '@/components/ui/problem-text';
 import { RecoveryLink } from '@/components/ui/recovery-link';
-import { CompactEmptyState } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { Duration } from '@/components/ui/values';
@@ -32,9 +31,12 @@ export function ProblemsTab({ cluster, alerts }: TabProps) {
   const { problems } = alerts;
   return (
     <>
-      <Panel flush title={t('title')} note={problems.length > 0 ? problems.length : undefined}>
+      <Panel flush>
         {problems.length === 0 ? (
-          <CompactEmptyState icon={CircleCheck} title={t(seesAll ? 'none' : 'noneVisible')} />
+          <h2 className="flex items-center gap-2 px-3 py-3 text-md">
+            <CircleCheck aria-hidden size={18} className="shrink-0 text-good-text" />
+            {t(seesAll ? 'none' : 'noneVisible')}
+          </h2>
         ) : (
           <ul aria-label={t('title')} className="divide-y divide-line">
             {problems.map((problem) => (
@@ -70,7 +72,7 @@ function CurrentProblem({ cluster, alerts, problem }: TabProps & { readonly prob
       className="flex gap-x-4 gap-y-2 px-3 py-2.5 max-md:flex-col md:items-start"
     >
       <div className="flex min-w-0 grow flex-col gap-1 wrap-anywhere">
-        <h3 className="text-sm font-medium">{is(problem)}</h3>
+        <h2 className="text-md">{is(problem)}</h2>
         <p className="flex flex-wrap items-center gap-x-2 gap-y-1 text-xs text-ink-2">
           <Severity problem={problem} />
           {isConsoleKind(problem.kind) && <Badge>{t('console')}</Badge>}
@@ -136,18 +138,21 @@ function PastProblems({ cluster, alerts: { past, pastDays, isPastCut } }: TabPro
     },
   ];
   const note = t('note', { count: String(past.length), days, cut: isPastCut ? 'yes' : 'no' });
+  if (past.length === 0)
+    return (
+      <p className="flex items-center gap-2 text-ink-2">
+        <History aria-hidden size={14} className="shrink-0 text-ink-3" />
+        {t('none', { days })}
+      </p>
+    );
   return (
-    <Panel flush title={t('title')} note={past.length > 0 ? note : undefined}>
-      {past.length === 0 ? (
-        <CompactEmptyState icon={History} title={t('none', { days })} />
-      ) : (
-        <Table
-          label={t('title')}
-          columns={columns}
-          rows={past}
-          rowKey={({ problem, began }) => `${began} ${problem.kind} ${subjectOf(problem)}`}
-        />
-      )}
+    <Panel flush title={t('title')} note={note}>
+      <Table
+        label={t('title')}
+        columns={columns}
+        rows={past}
+        rowKey={({ problem, began }) => `${began} ${problem.kind} ${subjectOf(problem)}`}
+      />
     </Panel>
   );
 }

@@ -8,6 +8,7 @@ import { useTranslations } from 'use-intl';
 import { PartialNote } from '@/components/lenses/partial-note';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { Hint } from '@/components/ui/hint';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
@@ -73,7 +74,12 @@ export function ChecksPage({ cluster, frame: Frame }: ChecksPageProps) {
         <Panel
           flush
           title={<Verdict {...data} />}
-          note={t('every', { seconds: String(Math.round(data.everyMs / 1000)) })}
+          note={
+            <Hint
+              about={t('title')}
+              text={t('every', { seconds: String(Math.round(data.everyMs / 1000)) })}
+            />
+          }
         >
           <ul aria-label={t('title')} className="divide-y divide-line">
             {data.checks.map((view) => (

@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { AlertDialog } from '@/components/ui/dialog';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { Term } from '@/components/terms/term';
@@ -26,6 +27,7 @@ export interface CommandRunnerProps {
 
 /** Runs a four-letter word. Cheap ones run when selected, expensive ones on a click, mutating ones after confirmation. */
 export function CommandRunner({ cluster, member, word }: CommandRunnerProps) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('commands');
   const cost = costOf(word);
   const note = isKeeperWord(word) ? 'keeperNote' : 'mutatingNote';
@@ -77,14 +79,14 @@ export function CommandRunner({ cluster, member, word }: CommandRunnerProps) {
       ) : error !== null ? (
         <ErrorState error={error} subject={`${word} → ${member}`} />
       ) : (
-        <EmptyState icon={SquareTerminal} title={t('notRun', { word, member })}>
+        <EmptyState icon={SquareTerminal} title={t('notRun', { word, member: nameOf(member) })}>
           {forbidden ? t('readOnlyNote') : cost === 'mutating' ? t(note) : t('expensiveNote')}
         </EmptyState>
       )}
       <AlertDialog
         open={isConfirming}
         onOpenChange={setConfirming}
-        title={t('confirmTitle', { word, member })}
+        title={t('confirmTitle', { word, member: nameOf(member) })}
         cluster={cluster}
         confirm={t('run')}
         danger

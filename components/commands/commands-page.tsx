@@ -2,8 +2,9 @@
 
 import { useQuery } from '@tanstack/react-query';
 import { parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { Select } from '@/components/ui/select';
 import { EmptyState, ErrorState } from '@/components/ui/states';
@@ -40,12 +41,15 @@ export function CommandsPage({ cluster, terminal }: CommandsPageProps) {
 }
 
 function FourLetterWords({ cluster }: { readonly cluster: ClusterView }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('commands');
   const [query, setQuery] = useQueryStates({
     member: parseAsString,
     word: parseAsStringLiteral(offeredWords).withDefault('srvr'),
   });
-  const member = query.member ?? cluster.members[0];
+  // Chosen once, so that the answer on screen stays that of one member.
+  const [firstUp] = useState(() => cluster.members.find((name) => !cluster.health?.down.includes(name)));
+  const member = query.member ?? firstUp ?? cluster.members[0];
   if (member === undefined) return <EmptyState title={t('noMembers')} />;
   return (
     <>
@@ -53,10 +57,13 @@ function FourLetterWords({ cluster }: { readonly cluster: ClusterView }) {
         <h2 className="text-sm">{t('words')}</h2>
         <Select
           label={t('member')}
-          mono
           value={member}
           onChange={(next) => void setQuery({ member: next }, { history: 'push' })}
-          options={cluster.members.map((name) => ({ value: name, label: name }))}
+          options={cluster.members.map((name) => ({
+            value: name,
+            label: nameOf(name),
+            detail: nameOf(name) === name ? null : name,
+          }))}
           className="w-60"
         />
       </div>

@@ -4,6 +4,7 @@ import { useTranslations } from 'use-intl';
 import { hasOwnProblem, stateTextClass } from '@/components/ui/cluster-state';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
+import { memberNamesOf } from '@/components/ui/member-names';
 import { useProblemText } from '@/components/ui/problem-text';
 import { RecoveryLink } from '@/components/ui/recovery-link';
 import { UncheckedCriteria } from '@/components/ui/unchecked-criteria';
@@ -39,7 +40,7 @@ export function FleetStatus({ row }: { readonly row: FleetRow }) {
     <ul className="flex flex-col gap-1 py-0.5 wrap-anywhere max-sm:mb-0.5 max-sm:w-screen max-sm:max-w-full max-sm:text-sm">
       <Verdict row={row} health={health} />
       {shown.map((problem, index) => (
-        <ProblemLine key={index} cluster={row.id} problem={problem} />
+        <ProblemLine key={index} row={row} problem={problem} />
       ))}
       {more > 0 && (
         <li>
@@ -60,13 +61,13 @@ export function FleetStatus({ row }: { readonly row: FleetRow }) {
   );
 }
 
-function ProblemLine({ cluster, problem }: { readonly cluster: string; readonly problem: Problem }) {
+function ProblemLine({ row, problem }: { readonly row: FleetRow; readonly problem: Problem }) {
   const t = useTranslations('fleet');
-  const { is } = useProblemText();
+  const { is } = useProblemText(memberNamesOf(row.shortNames));
   return (
     <li>
       <Link
-        href={problemPage(cluster, problem)}
+        href={problemPage(row.id, problem)}
         className={cx('link mr-1', stateTextClass[problem.tone === 'danger' ? 'danger' : 'warn'])}
       >
         {is(problem)}
@@ -105,7 +106,9 @@ function Notes({ row, health }: { readonly row: FleetRow; readonly health: Clust
     <>
       {row.restart !== null && <li className={stateTextClass.restarting}>{t('restarting')}</li>}
       {down.length > 0 && !problems.some(({ kind }) => problemKinds[kind].namesAbsent) && (
-        <li className={stateTextClass.warn}>{t('down', { members: down.join(', ') })}</li>
+        <li className={stateTextClass.warn}>
+          {t('down', { members: down.map(memberNamesOf(row.shortNames).nameOf).join(', ') })}
+        </li>
       )}
       {looking && problems.length === 0 && <li className={stateTextClass.warn}>{t('looking')}</li>}
       {isOld && <li className="text-ink-2">{t.rich('stale', { age: () => <Since at={health.at} /> })}</li>}

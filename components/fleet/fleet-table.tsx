@@ -12,6 +12,7 @@ import { latencySlots, shownLatency } from '@/components/ui/current-latency';
 import { useDisplay } from '@/components/ui/display';
 import { LatencyValue, type UnmeasuredReason } from '@/components/ui/latency-value';
 import { Link } from '@/components/ui/link';
+import { memberNamesOf } from '@/components/ui/member-names';
 import { sortRows, type Sort } from '@/components/ui/sort';
 import { Table, type Column } from '@/components/ui/table';
 import { Bytes, Num, Unknown } from '@/components/ui/values';
@@ -96,7 +97,7 @@ const nameColumns = (t: Texts): Column<FleetRow>[] => [
   {
     key: 'name',
     head: t('columns.cluster'),
-    className: 'sm:w-[26%] sm:max-w-96 sm:min-w-48',
+    className: 'sm:w-[20%] sm:max-w-96 sm:min-w-48',
     sortKey: ({ label }) => label,
     cell: (row) => (
       <Name
@@ -111,7 +112,7 @@ const nameColumns = (t: Texts): Column<FleetRow>[] => [
   {
     key: 'status',
     head: t('columns.status'),
-    className: 'sm:w-[28%] sm:min-w-56',
+    className: 'sm:w-[34%] sm:min-w-56',
     cell: (row) => <FleetStatus row={row} />,
   },
 ];
@@ -125,18 +126,21 @@ const latencyColumns = (t: Texts, latencyText: ReturnType<typeof useTranslations
   latencySlots.map((slot): Column<FleetRow> => ({
     // Existing links sort by `latency`.
     key: slot === 'write' ? 'latency' : slot,
-    head: <span title={t('latencyHint')}>{latencyText(`columns.${slot}`)}</span>,
+    head: latencyText(`columns.${slot}`),
+    hint: t('latencyHint'),
+    phoneHead: latencyText(`kinds.${slot}`),
     numeric: true,
     sortKey: ({ health }) => shownLatency(health?.latency, slot).figure?.ms ?? null,
     cell: (row) => (
-      <LatencyValue {...shownLatency(row.health?.latency, slot)} reason={unmeasuredReasonOf(row)} />
+      <LatencyValue isPlain {...shownLatency(row.health?.latency, slot)} reason={unmeasuredReasonOf(row)} />
     ),
   }));
 
 const figureColumns = (t: Texts): Column<FleetRow>[] => [
   {
     key: 'availability',
-    head: <span title={t('availabilityHint')}>{t('columns.availability')}</span>,
+    head: t('columns.availability'),
+    hint: t('availabilityHint'),
     numeric: true,
     sortKey: ({ health }) => health?.availability?.ratio ?? null,
     cell: ({ health }) => <AvailabilityValue figure={health?.availability} />,
@@ -171,13 +175,28 @@ const figureColumns = (t: Texts): Column<FleetRow>[] => [
     className: 'tnum',
     sortKey: ({ health }) => health?.versions[0] ?? null,
     cell: ({ health }) =>
-      health?.versions.length ? <Short text={health.versions.join(', ')} /> : <Unknown />,
+      health?.versions.length ? (
+        health.versions.map((version) => (
+          <span key={version} className="block whitespace-nowrap">
+            {version}{' '}
+          </span>
+        ))
+      ) : (
+        <Unknown />
+      ),
   },
   {
     key: 'leader',
     head: t('columns.leader'),
     phone: 'labelled',
-    cell: ({ health }) => (health?.leader ? <Short mono text={health.leader} /> : <Unknown />),
+    cell: ({ health, shortNames }) =>
+      health?.leader ? (
+        <span title={health.leader} className="whitespace-nowrap">
+          {memberNamesOf(shortNames).nameOf(health.leader)}
+        </span>
+      ) : (
+        <Unknown />
+      ),
   },
   {
     key: 'znodes',
@@ -195,14 +214,6 @@ const figureColumns = (t: Texts): Column<FleetRow>[] => [
       health === null || health.dataBytes === null ? <Unknown /> : <Bytes value={health.dataBytes} />,
   },
 ];
-
-function Short({ text, mono = false }: { readonly text: string; readonly mono?: boolean }) {
-  return (
-    <span title={text} className={`block max-w-52 truncate ${mono ? 'font-mono text-xs' : ''}`}>
-      {text}
-    </span>
-  );
-}
 
 const labelColumn = (t: Texts): Column<FleetRow> => ({
   key: 'labels',

@@ -3,6 +3,7 @@
 import { CircleCheck, CircleDashed, LoaderCircle } from 'lucide-react';
 import { useLocale } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { useMemberNames } from '@/components/ui/member-names';
 import type { SceneRun } from '@/lib/api/guide';
 import { sceneOf } from '@/lib/base/scenes';
 import { fill, sceneTexts, type GuideTexts } from './texts';
@@ -17,6 +18,7 @@ const styles = {
 
 /** Lists the steps that the console has observed, and those that it is still waiting for. */
 export function SceneStory({ run, texts }: { readonly run: SceneRun; readonly texts: GuideTexts }) {
+  const { inText } = useMemberNames();
   const locale = useLocale();
   const words = sceneTexts(texts, run.scene).moments;
   return (
@@ -27,7 +29,7 @@ export function SceneStory({ run, texts }: { readonly run: SceneRun; readonly te
           if (moment !== undefined)
             return (
               <SceneStep key={id} state="done">
-                {fill(words[id]!.done, moment.facts, locale)}
+                {inText(fill(words[id]!.done, moment.facts, locale))}
               </SceneStep>
             );
           if (run.state !== 'running') return null;

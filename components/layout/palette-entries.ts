@@ -13,7 +13,11 @@ export type PaletteEntry =
   | { readonly kind: 'action'; readonly action: Action; readonly subject: string }
   | { readonly kind: 'session'; readonly id: string }
   | { readonly kind: 'client'; readonly id: string; readonly title: string }
-  | { readonly kind: 'member' | 'memberCommands' | 'memberMetrics'; readonly member: string }
+  | {
+      readonly kind: 'member' | 'memberCommands' | 'memberMetrics';
+      readonly member: string;
+      readonly title: string;
+    }
   | { readonly kind: 'cluster'; readonly id: string; readonly title: string };
 
 export interface PalettePage {
@@ -33,6 +37,7 @@ export interface PaletteSources {
   readonly everywhere: ActionGroup;
   /** Names of the cluster's members, `host:port`. */
   readonly members: readonly string[];
+  readonly shortNames?: Readonly<Record<string, string>> | undefined;
   /** Sessions that have a name. */
   readonly clients?: readonly { readonly id: string; readonly title: string }[];
   readonly clusters: readonly { readonly id: string; readonly title: string }[];
@@ -75,7 +80,9 @@ export function paletteEntries(
     ...(typed === '' ? firstOfEach(saved) : saved),
     ...sources.pages.map((page) => ({ kind: 'page' as const, ...page })),
     ...actionsOf(sources.everywhere),
-    ...(typed === '' ? [] : sources.members.flatMap(pagesOfMember)),
+    ...(typed === ''
+      ? []
+      : sources.members.flatMap((member) => pagesOfMember(member, sources.shortNames?.[member]))),
     ...sources.clusters.map((cluster) => ({ kind: 'cluster' as const, ...cluster })),
     ...(typed === '' ? [] : (sources.clients ?? [])).map((client) => ({
       kind: 'client' as const,
@@ -115,11 +122,11 @@ function actionsOf({ subject, actions }: ActionGroup): PaletteEntry[] {
   return actions.map((action) => ({ kind: 'action', action, subject }));
 }
 
-function pagesOfMember(member: string): PaletteEntry[] {
+function pagesOfMember(member: string, title = member): PaletteEntry[] {
   return [
-    { kind: 'member', member },
-    { kind: 'memberCommands', member },
-    { kind: 'memberMetrics', member },
+    { kind: 'member', member, title },
+    { kind: 'memberCommands', member, title },
+    { kind: 'memberMetrics', member, title },
   ];
 }
 
@@ -141,8 +148,8 @@ function namesOf(entry: PaletteEntry): string[] {
       : entry.kind === 'bookmark'
         ? [entry.name, entry.path]
         : [paletteLabelOf(entry)];
-  // The user may type what the row shows instead of the stored path.
-  const shown = 'path' in entry ? [shortPath(entry.path)] : [];
+  // The user may type what the row shows instead of the stored path, or a member's address.
+  const shown = 'path' in entry ? [shortPath(entry.path)] : 'member' in entry ? [entry.member] : [];
   return [...names, ...shown].map((name) => name.toLowerCase());
 }
 
@@ -163,7 +170,6 @@ export function paletteLabelOf(entry: PaletteEntry): string {
     case 'member':
     case 'memberCommands':
     case 'memberMetrics':
-      return entry.member;
     case 'page':
     case 'client':
     case 'cluster':

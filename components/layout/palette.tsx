@@ -194,6 +194,7 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
     kept: useSavedPaths(cluster).places,
     everywhere: useGlobalActions(onSheet),
     members: needsLiveCluster('members', view) ? [] : (view?.members ?? []),
+    shortNames: view?.shortNames,
     clusters: clusters
       .filter(({ id: other }) => other !== cluster)
       .map(({ id: other, label }) => ({ id: other, title: label })),

@@ -202,7 +202,8 @@ function useLockColumns(
       },
       {
         key: 'since',
-        head: <span title={t('sinceHint')}>{t('columns.held')}</span>,
+        head: t('columns.held'),
+        hint: t('sinceHint'),
         numeric: true,
         cell: ({ holder }) => (holder.createdAt === null ? <Unknown /> : <LockAge at={holder.createdAt} />),
       },

@@ -235,7 +235,8 @@ function useColumns({ cluster, path, queue, onRelease }: QueueProps): readonly C
       },
       {
         key: 'since',
-        head: <span title={t('sinceHint')}>{t('columns.since')}</span>,
+        head: t('columns.since'),
+        hint: t('sinceHint'),
         numeric: true,
         cell: ({ createdAt, hidden }) => (hidden ? <Unknown /> : <LockAge at={createdAt} />),
       },

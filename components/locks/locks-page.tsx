@@ -51,7 +51,7 @@ export function LocksPage({ cluster, tabs }: { readonly cluster: string; readonl
   usePageReading(isList ? { at: reading?.at, ...refresh } : null);
   return (
     <Page>
-      <PageHeader title={frame('pages.clients')}></PageHeader>
+      <PageHeader title={frame('pages.clients')} />
       {tabs}
       <div className="flex flex-col gap-3">
         {url.scan !== null && (

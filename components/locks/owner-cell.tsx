@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { Badge } from '@/components/ui/badge';
 import { useDisplay } from '@/components/ui/display';
+import { useMemberNames } from '@/components/ui/member-names';
 import { formatDuration } from '@/lib/base/format';
 import { Time } from '@/components/ui/time';
 import { Duration } from '@/components/ui/values';
@@ -24,6 +25,7 @@ interface OwnerCellProps {
 
 /** Shows a znode's owner: its client, the name that it stored, and whether the client may be dead. */
 export function OwnerCell({ cluster, owner, value, hidden = false, detailed = false }: OwnerCellProps) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('locks');
   const { address, member, session, persists } = owner;
   const [name] = useClientNames(cluster, value === null || persists || hidden ? null : { session });
@@ -50,7 +52,9 @@ export function OwnerCell({ cluster, owner, value, hidden = false, detailed = fa
           </span>
         )}
         {detailed && address !== null && <span className="tnum font-mono">{session}</span>}
-        {detailed && member !== null && <span className="wrap-anywhere">{t('onMember', { member })}</span>}
+        {detailed && member !== null && (
+          <span className="wrap-anywhere">{t('onMember', { member: nameOf(member) })}</span>
+        )}
       </span>
       <ClientState owner={owner} />
     </span>

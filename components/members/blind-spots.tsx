@@ -1,6 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { MemberName } from '@/components/ui/member-name';
 import { CopyLine } from '@/components/ui/values';
 import type { BlindGroup } from '@/lib/api/blind-spots';
 
@@ -12,8 +13,12 @@ export function BlindSpots({ groups }: { readonly groups: readonly BlindGroup[] 
     <ul className="flex min-w-0 flex-col gap-3 wrap-anywhere">
       {groups.map(({ what, enableWith, members, details }) => (
         <li key={`${what} ${enableWith}`} className="flex flex-col gap-1">
-          <p>{t(what)}</p>
-          <p className="font-mono text-xs text-ink-3">{members.join(' ')}</p>
+          <p>
+            {members.map((member) => (
+              <MemberName key={member} address={member} className="mr-2 font-medium" />
+            ))}{' '}
+            <span>{t(what)}</span>
+          </p>
           {details.map((detail) => (
             <p key={detail} className="text-xs text-ink-2">
               {detail}

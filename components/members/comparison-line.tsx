@@ -1,6 +1,7 @@
 import { CircleCheck, CircleQuestionMark, OctagonAlert, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { cx } from '@/components/ui/cx';
+import { Hint } from '@/components/ui/hint';
 
 const styles = {
   good: { icon: CircleCheck, color: 'text-good-text' },
@@ -12,12 +13,15 @@ const styles = {
 interface LineProps {
   readonly tone: keyof typeof styles;
   readonly title: string;
-  readonly note?: string;
+  /** A caveat or the next step, which stays visible. */
+  readonly note?: string | undefined;
+  /** The evidence, on demand. */
+  readonly hint?: string;
   readonly children?: ReactNode;
 }
 
 /** One result of the comparison of the members. */
-export function Line({ tone, title, note, children }: LineProps) {
+export function Line({ tone, title, note, hint, children }: LineProps) {
   const { icon: Icon, color } = styles[tone];
   return (
     <li className={cx('flex gap-2.5 px-3 py-1 wrap-anywhere', tone === 'danger' && 'bg-danger-soft')}>
@@ -26,6 +30,7 @@ export function Line({ tone, title, note, children }: LineProps) {
         <p role={tone === 'danger' ? 'alert' : undefined} className="flex flex-wrap items-baseline gap-x-2.5">
           <span className={cx((tone === 'warn' || tone === 'danger') && 'font-medium')}>{title}</span>{' '}
           {note !== undefined && <span className="text-xs text-ink-2">{note}</span>}
+          {hint !== undefined && <Hint about={title} text={hint} className="-ml-2 self-center" />}
         </p>
         {children}
       </div>

@@ -2,6 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Panel } from '@/components/ui/panel';
 import { Switch } from '@/components/ui/switch';
 import { Time } from '@/components/ui/time';
@@ -14,12 +15,16 @@ import type { MembersUrlState } from './use-members-url-state';
 
 export interface ComparisonPanelProps {
   readonly reading: MembersView;
+  /** The members that do not answer now. */
+  readonly down: readonly string[];
   readonly url: MembersUrlState;
 }
 
 /** Says in one line each whether the members agree on data, ids, speed and settings, with evidence where they do not. */
-export function ComparisonPanel({ reading, url }: ComparisonPanelProps) {
+export function ComparisonPanel({ reading, down, url }: ComparisonPanelProps) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('members.drift');
+  const common = useTranslations('common');
   const { members, drift } = reading;
   const differing = drift.filter(({ differs }) => differs);
   const shown = url.all ? drift : differing;
@@ -28,12 +33,13 @@ export function ComparisonPanel({ reading, url }: ComparisonPanelProps) {
   );
   const missing = members
     .filter((_, index) => drift.every(({ group, values }) => group === 'version' || values[index] === null))
-    .map(({ name }) => name);
+    .map(({ name }) => name)
+    .filter((name) => !down.includes(name));
   return (
     <Panel
       flush
       title={t('panel')}
-      note={<Time at={reading.at} />}
+      note={common.rich('asOf', { time: () => <Time at={reading.at} /> })}
       actions={
         <Switch checked={url.all} onChange={url.setAll}>
           {t('all')}
@@ -41,18 +47,21 @@ export function ComparisonPanel({ reading, url }: ComparisonPanelProps) {
       }
     >
       <ul className="py-1">
+        {down.length > 0 && (
+          <Line tone="unknown" title={t('down', { members: down.map(nameOf).join(', ') })} />
+        )}
         <DataAgreement reading={reading} />
         <Findings reading={reading} />
         <Pace pace={reading.pace} />
         {differing.length > 0 ? (
           <Line tone="warn" title={t('differing', { count: differing.length })} />
         ) : isCompared ? (
-          <Line tone="good" title={t('none')} note={t('noneNext')} />
+          <Line tone="good" title={t('none')} hint={t('noneNext')} />
         ) : (
           <Line tone="unknown" title={t('unknown')} />
         )}
         {isCompared && missing.length > 0 && (
-          <Line tone="unknown" title={t('missing', { members: missing.join(', ') })} />
+          <Line tone="unknown" title={t('missing', { members: missing.map(nameOf).join(', ') })} />
         )}
       </ul>
       {shown.length > 0 && <DriftTable members={members} rows={shown} />}
@@ -61,6 +70,7 @@ export function ComparisonPanel({ reading, url }: ComparisonPanelProps) {
 }
 
 function Findings({ reading: { findings, unjudged, members } }: { readonly reading: MembersView }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('members.findings');
   if (findings.length > 0)
     return findings.map(({ kind, member, is, expected }) => (
@@ -70,24 +80,30 @@ function Findings({ reading: { findings, unjudged, members } }: { readonly readi
         title={t(kind, { member, is: is ?? '', expected: expected ?? '' })}
       />
     ));
-  const note = unjudged.length === 0 ? t('noneNext') : t('unjudged', { members: unjudged.join(', ') });
+  if (unjudged.length === 0) return <Line tone="good" title={t('none')} hint={t('noneNext')} />;
+  const note = t('unjudged', { members: unjudged.map(nameOf).join(', ') });
   const isChecked = unjudged.length < members.length;
   return <Line tone={isChecked ? 'good' : 'unknown'} title={t(isChecked ? 'none' : 'unknown')} note={note} />;
 }
 
 function Pace({ pace: { blamed, judged, windowMs } }: { readonly pace: PaceView }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('members.pace');
   const { locale } = useDisplay();
   const note = windowMs === null ? t('sinceStart') : t('window', { time: formatDuration(windowMs, locale) });
   if (blamed.length === 0)
     return judged ? (
-      <Line tone="good" title={t('nobody')} note={note} />
+      <Line tone="good" title={t('nobody')} hint={note} />
     ) : (
       <Line tone="unknown" title={t('notJudged')} />
     );
   return blamed.map(({ member, what, value, others }) => {
     const format = (figure: number) => (what === 'behind' ? formatDuration : formatMeasure)(figure, locale);
-    const values = { member, value: format(value), others: others === null ? '' : format(others) };
-    return <Line key={`${member} ${what}`} tone="warn" title={t(`blame.${what}`, values)} note={note} />;
+    const values = {
+      member: nameOf(member),
+      value: format(value),
+      others: others === null ? '' : format(others),
+    };
+    return <Line key={`${member} ${what}`} tone="warn" title={t(`blame.${what}`, values)} hint={note} />;
   });
 }

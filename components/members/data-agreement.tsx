@@ -1,6 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { useMemberNames } from '@/components/ui/member-names';
 import { useProblemText } from '@/components/ui/problem-text';
 import { CopyId, CopyLine } from '@/components/ui/values';
 import type { DigestView, MembersView } from '@/lib/api/members';
@@ -9,6 +10,7 @@ import { Line } from './comparison-line';
 
 /** Says whether the members hold the same data, in the words of the Overview's problem. */
 export function DataAgreement({ reading: { agreement, digests } }: { readonly reading: MembersView }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('members.digests');
   const { is } = useProblemText();
   const { result, differences, withoutDigest } = agreement;
@@ -23,7 +25,9 @@ export function DataAgreement({ reading: { agreement, digests } }: { readonly re
       </Line>
     );
   const pending =
-    withoutDigest === undefined ? t('pending') : t('withoutDigest', { members: withoutDigest.join(', ') });
+    withoutDigest === undefined
+      ? t('pending')
+      : t('withoutDigest', { members: withoutDigest.map(nameOf).join(', ') });
   const { tone, title, note } = (
     {
       sameDigests: {
@@ -37,13 +41,14 @@ export function DataAgreement({ reading: { agreement, digests } }: { readonly re
     } as const
   )[result];
   return (
-    <Line tone={tone} title={t(title)} note={note}>
+    <Line tone={tone} title={t(title)} {...(tone === 'good' ? { hint: note } : { note })}>
       <Refusals digests={digests} />
     </Line>
   );
 }
 
 function OldestDivergence({ digests: { verdict, zxid, digests } }: { readonly digests: DigestView }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('members.digests');
   const common = useTranslations('common');
   if (verdict !== 'diverged' || zxid === null) return null;
@@ -54,7 +59,7 @@ function OldestDivergence({ digests: { verdict, zxid, digests } }: { readonly di
       </p>
       {digests.map(({ member, digest }) => (
         <p key={member} className="font-mono">
-          {member}: {digest}
+          {nameOf(member)}: {digest}
         </p>
       ))}
     </div>
@@ -62,12 +67,13 @@ function OldestDivergence({ digests: { verdict, zxid, digests } }: { readonly di
 }
 
 function Refusals({ digests: { refusing, enableWith } }: { readonly digests: DigestView }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('members.digests');
   const common = useTranslations('common');
   if (enableWith === null) return null;
   return (
     <>
-      <p className="text-xs text-ink-2">{t('refusing', { members: refusing.join(', ') })}</p>
+      <p className="text-xs text-ink-2">{t('refusing', { members: refusing.map(nameOf).join(', ') })}</p>
       <CopyLine line={enableWith} what={common('configLine')} />
       <CopyLine line="digest.enabled=true" what={common('configLine')} />
     </>

@@ -3,6 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Term } from '@/components/terms/term';
+import { MemberName } from '@/components/ui/member-name';
 import { Table, type Column } from '@/components/ui/table';
 import { Unknown } from '@/components/ui/values';
 import type { DriftRow, MembersView } from '@/lib/api/members';
@@ -35,9 +36,9 @@ export function DriftTable(props: {
         </>
       ),
     },
-    ...members.map(({ name, serverId }, index): Column<DriftRow> => ({
+    ...members.map(({ name }, index): Column<DriftRow> => ({
       key: name,
-      head: <span className="font-mono">{serverId === null ? name : `${name} (${serverId})`}</span>,
+      head: <MemberName address={name} />,
       phone: 'labelled',
       className: 'max-w-80 font-mono text-xs break-all',
       cell: (row) => <Value row={row} index={index} />,

@@ -14,6 +14,7 @@ import {
 } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Time } from '@/components/ui/time';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
@@ -47,7 +48,6 @@ export function EventList({ cluster, events }: EventListProps) {
     <Panel
       flush
       title={t('title')}
-      note={events.length}
       actions={
         <Link href={pagePaths.metrics(cluster, { view: 'timeline', range: '24h' })} className="link text-xs">
           {t('timeline')}
@@ -77,9 +77,7 @@ function EventRow({ cluster, event }: { readonly cluster: string; readonly event
   return (
     <li className="group flex min-h-7 items-center gap-2.5 px-3 hover:bg-hover">
       <Icon aria-hidden size={14} className={cx('shrink-0', color)} />
-      <span className="min-w-0 grow truncate max-sm:whitespace-normal" title={eventText}>
-        {eventText}
-      </span>
+      <span className="min-w-0 grow wrap-anywhere">{eventText}</span>
       <Link
         href={pagePaths.metrics(cluster, { range: '15m', at: Math.round(event.at) + afterMs })}
         className="link text-xs whitespace-nowrap opacity-0 max-sm:hidden group-hover:opacity-100 focus-visible:opacity-100"
@@ -92,9 +90,10 @@ function EventRow({ cluster, event }: { readonly cluster: string; readonly event
 }
 
 function useEventText({ kind, member, from, to }: ClusterEvent): string {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('overview.events');
   const roles = useTranslations('roles');
   const role = (name: string | null) =>
     name === null ? roles('unknown') : roles.has(name as MemberRole) ? roles(name as MemberRole) : name;
-  return t(kind, { member: member ?? '', from: role(from), to: role(to) });
+  return t(kind, { member: nameOf(member ?? ''), from: role(from), to: role(to) });
 }

@@ -4,6 +4,7 @@ import { CircleCheck, KeyRound, TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { MemberName } from '@/components/ui/member-name';
 import { Panel } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
@@ -60,7 +61,7 @@ function Step({ step }: { readonly step: KerberosStep }) {
       <div className="min-w-0">
         <p className="font-medium">
           {t(`kinds.${step.kind}`)}
-          {step.member !== null && <span className="ml-2 font-mono text-xs font-normal">{step.member}</span>}
+          {step.member !== null && <MemberName address={step.member} className="ml-2 text-xs font-normal" />}
         </p>
         <p className="text-xs break-words text-ink-2">{step.text}</p>
       </div>

@@ -2,6 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { latencyPoints, latencySeries, type LatencyKind } from '@/components/ui/current-latency';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Sparkline } from '@/components/ui/sparkline';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { useMetrics } from '@/lib/queries/metrics';
@@ -31,6 +32,7 @@ interface LatencyTrendProps {
 
 /** A sparkline of the last 15 minutes. */
 export function LatencyTrend({ history, member, kind }: LatencyTrendProps) {
+  const { styleOf } = useMemberNames();
   const t = useTranslations('currentLatency');
   const series = history?.members.find(({ name }) => name === member)?.series ?? {};
   const values = latencyPoints(series, kind).map((point) => point?.ms ?? null);
@@ -39,6 +41,7 @@ export function LatencyTrend({ history, member, kind }: LatencyTrendProps) {
     <Sparkline
       values={downsample(values, trendPointsMax)}
       width={36}
+      color={styleOf(member).color}
       label={t('trend', { kind: t(`kinds.${kind}`) })}
     />
   );

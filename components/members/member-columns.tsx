@@ -3,9 +3,10 @@
 import { useTranslations } from 'use-intl';
 import { TermIcon } from '@/components/terms/term';
 import { shownLatency, type LatencySlot } from '@/components/ui/current-latency';
-import { cx } from '@/components/ui/cx';
 import { LatencyValue, unmeasuredReason } from '@/components/ui/latency-value';
 import { Link } from '@/components/ui/link';
+import { MemberAddress, MemberName } from '@/components/ui/member-name';
+import { useMemberNames } from '@/components/ui/member-names';
 import type { Column } from '@/components/ui/table';
 import { Since, Unknown } from '@/components/ui/values';
 import { membersUpOf } from '@/lib/api/members-up';
@@ -23,6 +24,7 @@ export type MemberColumn = Column<MemberView>;
 
 /** Returns the columns that the Overview and the Members page share. */
 export function useMemberColumns(cluster: string, overview: OverviewResponse) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('overview.members');
   const newest = referenceZxid(overview);
   const latencyText = useTranslations('currentLatency');
@@ -31,6 +33,8 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
     // Existing links sort by `latency`.
     key: slot === 'write' ? 'latency' : slot,
     head: latencyText(`columns.${slot}`),
+    phoneHead: latencyText(`kinds.${slot}`),
+    className: 'sm:!py-0',
     numeric: true,
     sortKey: (member) => shownLatency(member.latency, slot).figure?.ms ?? null,
     cell: (member) => (
@@ -41,11 +45,19 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
     member: {
       key: 'member',
       head: t('member'),
-      sortKey: ({ name }) => name,
+      className: 'sm:min-w-44 sm:!py-0',
+      sortKey: ({ name }) => nameOf(name),
       cell: ({ name }) => (
-        <Link href={pagePaths.member(cluster, name)} className="link font-mono text-xs wrap-anywhere">
-          {name}
-        </Link>
+        <span className="grid grid-cols-[auto_minmax(0,max-content)] justify-start items-center gap-x-2">
+          <Link
+            href={pagePaths.member(cluster, name)}
+            className="flex min-h-6 items-center font-medium text-accent-text hover:underline max-sm:min-w-0"
+          >
+            <MemberName address={name} />
+          </Link>{' '}
+          {/* A long address takes the room that the figures leave. */}
+          <MemberAddress address={name} />
+        </span>
       ),
     },
     role: {
@@ -59,6 +71,7 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
     lag: {
       key: 'zxid',
       head: t('lag'),
+      className: 'sm:min-w-16',
       sortKey: ({ zxid }) => (zxid === null ? null : BigInt(zxid)),
       cell: (member) =>
         member.role === 'down' ? (
@@ -74,6 +87,7 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
     connections: {
       key: 'connections',
       head: t('connections'),
+      hint: t('connectionsColumnHint'),
       numeric: true,
       phone: 'hidden',
       sortKey: ({ connections }) => connections,
@@ -81,7 +95,8 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
     },
     uptime: {
       key: 'uptime',
-      head: <span title={t('uptimeHint')}>{t('uptime')}</span>,
+      head: t('uptime'),
+      hint: t('uptimeHint'),
       numeric: true,
       phone: 'hidden',
       sortKey: ({ uptimeMs }) => uptimeMs,
@@ -89,10 +104,11 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
     },
     version: {
       key: 'version',
-      head: <span className="sm:pl-4">{t('version')}</span>,
+      head: <span className="pl-4">{t('version')}</span>,
+      phone: 'hidden',
       sortKey: ({ version }) => version,
       cell: ({ version, product, productName }) => (
-        <span className={cx('block text-xs text-ink-2 sm:pl-4', version === null && 'max-sm:hidden')}>
+        <span className="block pl-4 text-xs whitespace-nowrap text-ink-2">
           {product === null && productName !== null && `${productName} `}
           {version ?? <Unknown />}
         </span>

@@ -2,13 +2,11 @@
 
 import { parseAsString, useQueryState } from 'nuqs';
 import { useTranslations } from 'use-intl';
-import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { sortFromText, sortToText } from '@/components/ui/sort';
 import { Table } from '@/components/ui/table';
 import type { OverviewResponse } from '@/lib/api/overview';
-import { pagePaths } from '@/lib/queries/paths';
-import { useMemberColumns, useUpCount, type MemberColumn } from './member-columns';
+import { useMemberColumns, type MemberColumn } from './member-columns';
 
 export interface MemberSummaryProps {
   readonly cluster: string;
@@ -18,10 +16,7 @@ export interface MemberSummaryProps {
 /** The Overview's slim table of the members. The sort order is stored in the URL. */
 export function MemberSummary({ cluster, overview }: MemberSummaryProps) {
   const t = useTranslations('overview.members');
-  const { member, role, lag, read, write, connections, uptime, version } = useMemberColumns(
-    cluster,
-    overview,
-  );
+  const { member, role, lag, read, write, uptime, version } = useMemberColumns(cluster, overview);
   const [sort, setSort] = useQueryState('sort', parseAsString);
   const columns: MemberColumn[] = [
     member,
@@ -29,21 +24,11 @@ export function MemberSummary({ cluster, overview }: MemberSummaryProps) {
     ...(overview.members.length > 1 ? [lag] : []),
     read,
     write,
-    connections,
     uptime,
-    { ...version, phone: 'hidden' },
+    version,
   ];
   return (
-    <Panel
-      flush
-      title={t('title')}
-      note={useUpCount(overview)}
-      actions={
-        <Link href={pagePaths.members(cluster)} className="link text-xs">
-          {t('more')}
-        </Link>
-      }
-    >
+    <Panel flush>
       <Table
         label={t('title')}
         columns={columns}

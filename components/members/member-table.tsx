@@ -3,12 +3,15 @@
 import { parseAsString, useQueryState } from 'nuqs';
 import { useTranslations } from 'use-intl';
 import { latencySlots, shownLatency } from '@/components/ui/current-latency';
+import { useDisplay } from '@/components/ui/display';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Panel } from '@/components/ui/panel';
 import { sortFromText, sortToText } from '@/components/ui/sort';
 import { Table } from '@/components/ui/table';
-import { Num, Unknown } from '@/components/ui/values';
+import { Unknown } from '@/components/ui/values';
 import type { PaceView } from '@/lib/api/members';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
+import { formatMeasure } from '@/lib/base/format';
 import { LatencyTrend, useLatencyHistory } from './latency';
 import { MemberActions } from './member-actions';
 import { useMemberColumns, type MemberColumn } from './member-columns';
@@ -22,8 +25,11 @@ export interface MemberTableProps {
 
 /** One row per member. The sort order is stored in the URL. */
 export function MemberTable({ cluster, overview, pace }: MemberTableProps) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('overview.members');
   const paceText = useTranslations('members.pace');
+  const latencyText = useTranslations('currentLatency');
+  const { locale } = useDisplay();
   const shared = useMemberColumns(cluster, overview);
   const history = useLatencyHistory(cluster);
   const [sort, setSort] = useQueryState('sort', parseAsString);
@@ -32,19 +38,23 @@ export function MemberTable({ cluster, overview, pace }: MemberTableProps) {
     (up ? pace?.rows.find(({ member }) => member === name)?.fsyncAvg : null) ?? null;
   const id: MemberColumn = {
     key: 'id',
-    head: <span title={t('idHint')}>{t('id')}</span>,
+    head: t('id'),
+    hint: t('idHint'),
     phone: 'hidden',
     className: 'tnum text-ink-2',
     sortKey: ({ serverId }) => (serverId === null ? null : Number(serverId)),
     cell: ({ serverId }) => serverId ?? <Unknown />,
   };
+  const areIdsNamed = members.every(({ name, serverId }) => nameOf(name) === `zk${serverId}`);
   const columns: MemberColumn[] = [
     shared.member,
-    ...(members.length > 1 ? [id, shared.role, shared.lag] : [shared.role]),
+    ...(members.length > 1 && !areIdsNamed ? [id] : []),
+    shared.role,
+    ...(members.length > 1 ? [shared.lag] : []),
     ...latencySlots.map((slot): MemberColumn => ({
       ...shared[slot],
       cell: (member) => (
-        <span className="inline-flex items-center gap-1 align-middle">
+        <span className="inline-flex items-center gap-1.5 align-middle">
           {shared[slot].cell(member)}
           <span className="flex w-9 max-xl:hidden">
             <LatencyTrend
@@ -58,11 +68,17 @@ export function MemberTable({ cluster, overview, pace }: MemberTableProps) {
     })),
     {
       key: 'fsync',
-      head: <span title={paceText('fsyncHint')}>{paceText('fsyncColumn')}</span>,
+      head: paceText('fsyncColumn'),
+      hint: paceText('fsyncHint'),
       numeric: true,
       phone: 'hidden',
       sortKey: fsyncOf,
-      cell: (member) => <Num value={fsyncOf(member)} measure />,
+      cell: (member) =>
+        fsyncOf(member) === null ? (
+          <Unknown />
+        ) : (
+          latencyText('millis', { value: formatMeasure(fsyncOf(member)!, locale) })
+        ),
     },
     shared.connections,
     shared.uptime,

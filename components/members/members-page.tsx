@@ -1,25 +1,23 @@
 'use client';
 
-import { Users } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
-import { Button, buttonClass } from '@/components/ui/button';
-import { Link } from '@/components/ui/link';
 import { usePageReading } from '@/components/ui/page-reading';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { ReadingNotes } from '@/components/ui/reading-notes';
+import { RecoveryLink } from '@/components/ui/recovery-link';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { blindGroups, ensembleBlindGroups } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { useCluster } from '@/lib/queries/clusters';
 import { useOverview } from '@/lib/queries/overview';
-import { pagePaths } from '@/lib/queries/paths';
 import { useRefreshChoice } from '@/lib/queries/refresh';
 import { BlindSpots } from './blind-spots';
 import { EventList } from './event-list';
 import { useUpCount } from './member-columns';
 import { memberStateOf } from './member-state';
 import { MemberTable } from './member-table';
+import { MembersMenu } from './members-menu';
 import { RestartButton } from './restart/restart-button';
 import { RestartPanel } from './restart/restart-panel';
 import { RestartRow } from './restart/restart-row';
@@ -54,8 +52,6 @@ const MembersDialog = dynamic(
 /** One table of the members, then whether they agree with each other, and what has happened to them. */
 export function MembersPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('members');
-  const reconfig = useTranslations('reconfig');
-  const pages = useTranslations('frame.pages');
   const url = useMembersUrlState();
   const view = useCluster(cluster);
   const mayManage = useMayManage(cluster);
@@ -77,19 +73,11 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
   return (
     <Page>
       <PageHeader title={t('title')} note={upCount}>
-        {mayManage && view !== undefined && (
-          <>
-            {(isEnsemble || restart.plan !== null) && (
-              <RestartButton cluster={view} restart={restart} url={url} />
-            )}
-            <Button icon={Users} onClick={() => url.setMembers(true)}>
-              {reconfig('open')}…
-            </Button>
-          </>
+        <RecoveryLink cluster={cluster} problems={overview?.problems ?? []} />
+        {mayManage && view !== undefined && (isEnsemble || restart.plan !== null) && (
+          <RestartButton cluster={view} restart={restart} url={url} />
         )}
-        <Link href={pagePaths.recovery(cluster)} className={buttonClass()}>
-          {pages('recovery')}
-        </Link>
+        <MembersMenu cluster={cluster} onChange={mayManage ? () => url.setMembers(true) : null} />
       </PageHeader>
       {overview === undefined || view === undefined ? (
         error === null ? (
@@ -159,7 +147,11 @@ function Comparison({ overview, members: { reading, error, refresh }, url }: Com
         error === null && comparisonSkeleton
       ) : (
         <>
-          <ComparisonPanel reading={reading} url={url} />
+          <ComparisonPanel
+            reading={reading}
+            down={overview.members.filter(({ role }) => role === 'down').map(({ name }) => name)}
+            url={url}
+          />
           <ReadingNotes sources={reading.sources.filter(({ member }) => isUp(member))} />
         </>
       )}

@@ -4,6 +4,8 @@ import { Crown, Hourglass } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { MemberName } from '@/components/ui/member-name';
+import { useMemberNames } from '@/components/ui/member-names';
 import { leaderChangeValues } from '@/lib/api/departure-figures';
 import { formatSpan } from '@/lib/base/format';
 import { Panel } from '@/components/ui/panel';
@@ -25,7 +27,7 @@ export function TermList({ terms, members }: TermListProps) {
   // The newest term is current only if it is still open and its member still reports the leader role.
   const leads = newest.to === null && members.some(isLeader(newest));
   return (
-    <Panel flush title={<Term id="election">{t('title')}</Term>} note={terms.length}>
+    <Panel flush title={<Term id="election">{t('title')}</Term>}>
       <ol tabIndex={0} aria-label={t('title')} className="max-h-80 overflow-y-auto py-1">
         {!leads && <Leaderless since={newest.to} />}
         {terms.map((term, index) => (
@@ -74,7 +76,7 @@ function TermRow({ term, before, current }: TermRowProps) {
           size={14}
           className={cx('shrink-0', current ? 'text-role-leader' : 'text-ink-3')}
         />
-        <span className="font-mono text-xs break-all">{leader}</span>
+        <MemberName address={leader} className="font-medium" />
         {epoch !== null && (
           <span className="tnum text-xs text-ink-2">{t('epoch', { epoch: String(epoch) })}</span>
         )}
@@ -105,9 +107,10 @@ function Departure({
   readonly departure: NonNullable<LeaderTerm['departure']>;
   readonly before: string;
 }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('overview.terms');
   const { locale } = useDisplay();
-  const { cause, writes } = leaderChangeValues(departure, before, locale);
+  const { cause, writes } = leaderChangeValues(departure, nameOf(before), locale);
   return (
     <>
       <span className="text-ink-2">{t(`cause.${departure.cause}`, cause)}</span>

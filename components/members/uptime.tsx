@@ -1,7 +1,9 @@
+'use client';
+
 import { Since, Unknown } from '@/components/ui/values';
 import type { MemberView } from '@/lib/api/overview';
 
 /** Shows the uptime that the member itself reports. The console's own `since` restarts with the console. */
 export function Uptime({ member: { probedAt, uptimeMs } }: { readonly member: MemberView }) {
-  return uptimeMs === null ? <Unknown /> : <Since at={probedAt - uptimeMs} />;
+  return uptimeMs === null ? <Unknown /> : <Since at={probedAt - uptimeMs} units={1} />;
 }

@@ -5,6 +5,7 @@ import { useAvailabilityValues } from '@/components/ui/availability';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Tooltip } from '@/components/ui/tooltip';
 import type { AvailabilityView, EpisodeView, Span } from '@/lib/api/availability';
 import { minuteMs } from '@/lib/base/duration';
@@ -62,6 +63,7 @@ export function AvailabilityStrip({ cluster, availability }: StripProps) {
 }
 
 function useEpisodeTexts(): (episodes: readonly EpisodeView[]) => string[] {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('overview.availability');
   const { locale } = useDisplay();
   return (episodes) => {
@@ -82,7 +84,7 @@ function useEpisodeTexts(): (episodes: readonly EpisodeView[]) => string[] {
           locale,
         ),
         where: members.length === 0 ? 'all' : 'members',
-        members: formatList(members, locale),
+        members: formatList(members.map(nameOf), locale),
       });
     });
   };

@@ -1,6 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { useMemberNames } from '@/components/ui/member-names';
 import { ProblemRow, type Disclosure } from '@/components/ui/problem-row';
 import { buttonClass } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
@@ -32,13 +33,14 @@ export function ElectionRow({
   before,
   ...disclosure
 }: Election & Disclosure & { readonly cluster: string }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('overview');
-  const { cause, writes } = leaderChangeValues(departure, before, useDisplay().locale);
+  const { cause, writes } = leaderChangeValues(departure, nameOf(before), useDisplay().locale);
   return (
     <ProblemRow
       {...disclosure}
       tone="note"
-      title={t('problems.elected', { leader: term.leader })}
+      title={t('problems.elected', { leader: nameOf(term.leader) })}
       since={term.from}
     >
       <p className="text-ink-2">

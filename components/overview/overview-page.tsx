@@ -5,7 +5,7 @@ import type { ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { PartialNote } from '@/components/lenses/partial-note';
 import { Link } from '@/components/ui/link';
-import { Page, PageHeader, Panel } from '@/components/ui/panel';
+import { Page, Panel } from '@/components/ui/panel';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { useOverview } from '@/lib/queries/overview';
@@ -23,7 +23,7 @@ const SystemsCard = dynamic(
   { ssr: false },
 );
 
-const changesShown = 6;
+const changesShown = 4;
 
 type EnsemblePart = ComponentType<{ readonly cluster: string; readonly overview: OverviewResponse }>;
 
@@ -50,9 +50,7 @@ export function OverviewPage({ cluster, parts }: OverviewPageProps) {
   const { data, error, refetch } = useOverview(cluster, choice);
   return (
     <Page>
-      <PageHeader title={t('title')}>
-        <parts.Actions cluster={cluster} />
-      </PageHeader>
+      <h1 className="sr-only">{t('title')}</h1>
       {data === undefined ? (
         error === null ? (
           <OverviewSkeleton />
@@ -79,7 +77,9 @@ function OverviewBody({
   return (
     <>
       <div className="overflow-clip rounded-base border border-line bg-surface">
-        <VerdictLine cluster={cluster} overview={overview} />
+        <VerdictLine cluster={cluster} overview={overview}>
+          <parts.Actions cluster={cluster} />
+        </VerdictLine>
         {overview.availability && (
           <AvailabilityStrip cluster={cluster} availability={overview.availability} />
         )}

@@ -7,7 +7,7 @@ export const liveRowClass = 'grid gap-3 lg:grid-cols-[minmax(0,5fr)_minmax(0,6fr
 export function OverviewSkeleton() {
   return (
     <div role="status" aria-busy className="flex flex-col gap-3">
-      <Skeleton className="h-27.5" />
+      <Skeleton className="h-32.5" />
       <Skeleton className="h-97" />
       <Skeleton className="h-41" />
     </div>
@@ -16,5 +16,5 @@ export function OverviewSkeleton() {
 
 /** Reserves the height of the loaded sample's card, so that the members below it do not move. */
 export function SampleSkeleton({ hasClients }: { readonly hasClients: boolean }) {
-  return <Skeleton className={hasClients ? 'h-66.75' : 'h-16.5'} />;
+  return <Skeleton className={hasClients ? 'h-59.75' : 'h-16.5'} />;
 }

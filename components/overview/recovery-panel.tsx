@@ -1,6 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { MemberAddress, MemberName } from '@/components/ui/member-name';
 import { Panel } from '@/components/ui/panel';
 import { CopyId } from '@/components/ui/values';
 import type { OverviewResponse } from '@/lib/api/overview';
@@ -21,7 +22,7 @@ export function RecoveryPanel({ overview }: { readonly overview: OverviewRespons
       <ul>
         {start.map(({ member, zxid }) => (
           <li key={member} className="py-0.5">
-            <span className="font-mono text-xs break-all">{member}</span>{' '}
+            <MemberName address={member} className="font-medium" /> <MemberAddress address={member} />{' '}
             {zxid !== null && (
               <span className="text-xs text-ink-2">
                 {t('last')} <CopyId id={zxid} what={common('zxid')} />

@@ -28,10 +28,12 @@ const styles = {
 export interface VerdictLineProps {
   readonly cluster: string;
   readonly overview: OverviewResponse;
+  /** An action that gives way to any trouble. */
+  readonly children?: ReactNode;
 }
 
 /** ZooKeeper's own verdict: whether it works, and how many voters may fail. */
-export function VerdictLine({ cluster, overview }: VerdictLineProps) {
+export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
   const t = useTranslations('overview.verdict');
   const { locale } = useDisplay();
   const facts = useTranslations('overview.facts');
@@ -68,58 +70,52 @@ export function VerdictLine({ cluster, overview }: VerdictLineProps) {
     <section
       aria-label={t('label')}
       data-verdict={title}
-      className={cx('flex min-h-13 flex-wrap items-center gap-x-6 gap-y-1.5 px-3 py-2.5', box)}
+      className={cx('flex flex-wrap items-center gap-x-4 gap-y-1.5 px-3 py-2.5', box)}
     >
-      <div role="status" className="flex min-w-0 grow basis-80 items-center gap-3">
+      <div className="flex min-w-0 grow basis-80 items-start gap-3">
         <span className={cx('flex size-8 shrink-0 items-center justify-center rounded-full', mark)}>
           <Icon aria-hidden size={18} />
         </span>
-        <p className="flex min-w-0 flex-wrap items-baseline gap-x-3">
-          <span className="text-md font-semibold">{t(title, counts)}</span>{' '}
-          <span className="text-ink-2">{t(`detail.${detail}`, counts)}</span>{' '}
-          {unchecked.length > 0 && (
-            <span className="text-ink-2">
-              <UncheckedCriteria names={unchecked} />
-            </span>
+        <div className="min-w-0 text-ink-2">
+          <p role="status" className="inline">
+            <span className="block text-xl font-semibold text-ink">{t(title, counts)}</span>{' '}
+            <span>{t(`detail.${detail}`, counts)}</span>{' '}
+            {unchecked.length > 0 && (
+              <span>
+                <UncheckedCriteria names={unchecked} />
+              </span>
+            )}
+          </p>{' '}
+          {evidence.length > 0 && (
+            <button
+              type="button"
+              aria-expanded={isOpen}
+              onClick={() => setOpen(!isOpen)}
+              className="link min-h-6"
+            >
+              {t(isOpen ? 'hideEvidence' : 'showEvidence')}
+            </button>
           )}
-        </p>
+        </div>
       </div>
       {hasCounts && (
-        <dl className="flex flex-wrap gap-x-5 text-xs max-sm:pl-11">
-          <Fact name={<Term id="quorum">{facts('votersUp')}</Term>}>
-            {facts(overview.quorum.voters === null ? 'noTotal' : votersUnknown > 0 ? 'atLeast' : 'of', {
-              up: String(votersUp),
-              all: String(voters),
+        <p className="tnum flex flex-wrap gap-x-4 text-ink-2 max-sm:grow max-sm:pl-11">
+          <Term id="quorum" className="min-h-6">
+            {facts(overview.quorum.voters === null ? 'noTotal' : votersUnknown > 0 ? 'atLeast' : 'voters', {
+              up: votersUp,
+              all: voters,
             })}
-          </Fact>
-          {observers > 0 && (
-            <Fact name={<Term id="observer">{facts('observersUp')}</Term>}>
-              {facts('of', { up: String(observersUp ?? 0), all: String(observers) })}
-            </Fact>
+          </Term>{' '}
+          {(observersUp ?? 0) < observers && (
+            <Term id="observer" className="min-h-6">
+              {facts('observers', { up: observersUp ?? 0, all: observers })}
+            </Term>
           )}
-        </dl>
-      )}
-      {evidence.length > 0 && (
-        <button
-          type="button"
-          aria-expanded={isOpen}
-          onClick={() => setOpen(!isOpen)}
-          className={cx('link min-h-6 text-xs', !hasCounts && 'max-sm:ml-11')}
-        >
-          {t(isOpen ? 'hideEvidence' : 'showEvidence')}
-        </button>
+        </p>
       )}
       <RecoveryLink cluster={cluster} problems={overview.problems} />
+      {box === '' && children}
       {isOpen && <VerdictEvidence overview={overview} />}
     </section>
-  );
-}
-
-function Fact({ name, children }: { readonly name: ReactNode; readonly children: ReactNode }) {
-  return (
-    <div className="flex items-baseline gap-1.5">
-      <dt className="text-ink-2">{name}</dt>
-      <dd className="tnum text-sm font-medium">{children}</dd>
-    </div>
   );
 }

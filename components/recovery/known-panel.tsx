@@ -3,6 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
+import { MemberAddress, MemberName } from '@/components/ui/member-name';
 import { Panel } from '@/components/ui/panel';
 import { Table, type Column } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
@@ -74,7 +75,17 @@ function useColumns(view: RecoveryResponse): Column<RecoveryMember>[] {
     );
   };
   return [
-    { key: 'name', head: t('member'), phone: 'title', className: 'wrap-anywhere', cell: ({ name }) => name },
+    {
+      key: 'name',
+      head: t('member'),
+      phone: 'title',
+      cell: ({ name, address }) => (
+        <span className="flex flex-wrap items-center gap-x-2">
+          <MemberName address={name} className="font-medium" />{' '}
+          {name === address && <MemberAddress address={name} />}
+        </span>
+      ),
+    },
     {
       key: 'id',
       head: t('id'),

@@ -2,8 +2,10 @@
 
 import { TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
+import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Field, Input } from '@/components/ui/input';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Panel } from '@/components/ui/panel';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
@@ -19,17 +21,34 @@ export interface PlanPanelProps {
   readonly choice: Choice;
   readonly query: Query;
   readonly onQuery: (change: Partial<Query>) => void;
+  /** Only offers the plans. */
+  readonly isFolded: boolean;
 }
 
 /** The chosen plan, with its settings and its steps. */
 export function PlanPanel(props: PlanPanelProps) {
+  const { nameOf } = useMemberNames();
   const { view, choice, onQuery } = props;
   const t = useTranslations('recovery');
   const { plan, member } = choice;
   const isStandalone = view.kind === 'standalone';
   const offered = plans.filter((one) => !isStandalone || one !== 'member');
-  const nameOf = (one: Choice['plan']) => (isStandalone && one === 'quorum' ? 'standalone' : one);
-  const title = t(`plans.${nameOf(plan)}.title`);
+  const keyOf = (one: Choice['plan']) => (isStandalone && one === 'quorum' ? 'standalone' : one);
+  const title = t(`plans.${keyOf(plan)}.title`);
+  if (props.isFolded)
+    return (
+      <div role="group" aria-label={t('plan')} className="flex flex-wrap gap-2">
+        {offered.map((one) => (
+          <Button
+            key={one}
+            className="!h-auto min-h-7 max-w-full !whitespace-normal"
+            onClick={() => onQuery({ plan: one })}
+          >
+            {t(`plans.${keyOf(one)}.title`)}
+          </Button>
+        ))}
+      </div>
+    );
   const fields = <BuildFields {...props} />;
   return (
     <Panel
@@ -40,12 +59,12 @@ export function PlanPanel(props: PlanPanelProps) {
           label={t('plan')}
           value={plan}
           onChange={(next) => onQuery({ plan: next })}
-          options={offered.map((value) => ({ value, label: t(`plans.${nameOf(value)}.name`) }))}
+          options={offered.map((value) => ({ value, label: t(`plans.${keyOf(value)}.name`) }))}
         />
       }
     >
       <div className="flex flex-col gap-2 border-b border-line p-3">
-        <p className="max-w-[110ch]">{t(`plans.${nameOf(plan)}.text`)}</p>
+        <p className="max-w-[110ch]">{t(`plans.${keyOf(plan)}.text`)}</p>
         <p className="max-w-[110ch] text-ink-2">{t('howToRun')}</p>
         {view.chroot !== '' && <Warning text={t('chroot', { chroot: view.chroot })} />}
         {view.isBundled && <Warning text={t('bundled')} />}
@@ -54,7 +73,11 @@ export function PlanPanel(props: PlanPanelProps) {
             <Select
               value={member.name}
               onChange={(name) => onQuery({ plan, member: name })}
-              options={view.members.map(({ name }) => ({ value: name, label: name }))}
+              options={view.members.map(({ name }) => ({
+                value: name,
+                label: nameOf(name),
+                detail: nameOf(name) === name ? null : name,
+              }))}
             />
           </Field>
         )}
@@ -86,11 +109,12 @@ export function Warning({ title, text }: { readonly title?: string; readonly tex
 }
 
 function BuildFields({ view, choice, query, onQuery }: PlanPanelProps) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('recovery.fields');
   const { locale, zone } = useDisplay();
   const { plan, source, sources, at } = choice;
   const labelOf = ({ key, member, span }: Source) =>
-    member?.name ??
+    (member && nameOf(member.name)) ??
     (span
       ? t('recorder', { time: formatAbsolute(span.to.at, locale, zone) })
       : t(key === downloadKey || key === undecidedKey ? key : 'file'));

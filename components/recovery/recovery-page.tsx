@@ -83,18 +83,22 @@ function Guide({ cluster, view }: { readonly cluster: string; readonly view: Rec
   const may = usePermissions(cluster);
   const spans = useRecoverySpan(cluster, useCluster(cluster) !== undefined && may.hasAll('read')).data?.spans;
   const choice = choiceOf(view, spans ?? [], query);
+  const verdict = verdictOf(view, choice);
+  // No outage, stopped member or link has chosen a plan.
+  const isFolded =
+    verdict === 'healthy' && choice.plan === 'time' && Object.values(query).every((value) => value === null);
   const first = firstSteps(view);
   return (
     <>
-      <VerdictBanner view={view} verdict={verdictOf(view, choice)} />
-      {view.kind === 'ensemble' && <Warning title={t('empty.title')} text={t('empty.text')} />}
+      <VerdictBanner view={view} verdict={verdict} />
+      {view.kind === 'ensemble' && !isFolded && <Warning title={t('empty.title')} text={t('empty.text')} />}
       <KnownPanel cluster={cluster} view={view} spans={spans} />
       {first.length > 0 && choice.plan !== 'time' && (
         <Panel flush title={t('first')}>
           <StepList label={t('first')} steps={first} />
         </Panel>
       )}
-      <PlanPanel view={view} choice={choice} query={query} onQuery={(change) => void setQuery(change)} />
+      <PlanPanel {...{ view, choice, query, isFolded }} onQuery={(change) => void setQuery(change)} />
     </>
   );
 }

@@ -4,6 +4,7 @@ import { CircleCheck, Info, OctagonAlert, TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Time } from '@/components/ui/time';
 import type { RecoveryResponse } from '@/lib/api/recovery';
 import { formatList } from '@/lib/base/format';
@@ -32,10 +33,11 @@ export function VerdictBanner({
   readonly view: RecoveryResponse;
   readonly verdict: Verdict;
 }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('recovery');
   const { icon: Icon, box, color } = styles[toneOf(verdict)];
   const { locale } = useDisplay();
-  const names = membersToCompare(view).map(({ name }) => name);
+  const names = membersToCompare(view).map(({ name }) => nameOf(name));
   const { outage } = view;
   const { end = null, znodes: before = null } = outage ?? {};
   return (

@@ -7,6 +7,7 @@ import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { Button } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
+import { useMemberNames } from '@/components/ui/member-names';
 import { ReadAt } from '@/components/ui/read-at';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
@@ -94,6 +95,7 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
 }
 
 function Holder({ cluster, details }: { readonly cluster: string; readonly details: SessionResponse }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('sessions.owner');
   const { session, head, ephemerals } = details;
   const isSnapshot = usePageSnapshot() !== null;
@@ -108,7 +110,7 @@ function Holder({ cluster, details }: { readonly cluster: string; readonly detai
         <span className="text-ink-2">{t('connectionUnknown')}</span>
       )}
       {session.member !== null && (
-        <span className="text-ink-2 wrap-anywhere">{t('at', { member: session.member })}</span>
+        <span className="text-ink-2 wrap-anywhere">{t('at', { member: nameOf(session.member) })}</span>
       )}
       {session.silent && session.idleMs !== null && (
         <span className="text-warn-text" title={t('silentHint')}>

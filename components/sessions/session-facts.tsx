@@ -6,6 +6,7 @@ import { Term } from '@/components/terms/term';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
+import { MemberName } from '@/components/ui/member-name';
 import { formatAbsolute, formatDuration, formatNumber } from '@/lib/base/format';
 import { Time } from '@/components/ui/time';
 import { CopyButton, Duration, Num, Unknown } from '@/components/ui/values';
@@ -89,11 +90,8 @@ export function ConnectionFacts({ cluster, session, readAt }: ConnectionFactsPro
       )}
       {session.member !== null && (
         <Fact name={t('member')}>
-          <Link
-            href={pagePaths.member(cluster, session.member)}
-            className="link font-mono text-xs wrap-anywhere"
-          >
-            {session.member}
+          <Link href={pagePaths.member(cluster, session.member)} className="link">
+            <MemberName address={session.member} />
           </Link>
         </Fact>
       )}

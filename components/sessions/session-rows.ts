@@ -9,6 +9,7 @@ export function matchingSessions(
   rows: readonly SessionRow[],
   text: string,
   namesOf: (session: string) => string = () => '',
+  memberNameOf: (address: string) => string = () => '',
 ): readonly SessionRow[] {
   const wanted = text.trim().toLowerCase();
   if (wanted === '') return rows;
@@ -20,7 +21,7 @@ export function matchingSessions(
     ({ id, address, member }) =>
       id.includes(wanted) ||
       address?.toLowerCase().includes(wanted) ||
-      member?.toLowerCase().includes(wanted) ||
+      (member !== null && `${member} ${memberNameOf(member)}`.toLowerCase().includes(wanted)) ||
       namesOf(id).toLowerCase().includes(wanted),
   );
 }

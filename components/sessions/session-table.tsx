@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { Badge } from '@/components/ui/badge';
 import { useDisplay } from '@/components/ui/display';
+import { MemberName } from '@/components/ui/member-name';
 import { sortRows, type Sort } from '@/components/ui/sort';
 import { Duration, Num, Unknown } from '@/components/ui/values';
 import { VirtualTable, type WideColumn } from '@/components/ui/virtual-table';
@@ -56,7 +57,8 @@ function useColumns(cluster: string): readonly SessionColumn[] {
   return useMemo(() => {
     const count = (key: CountKey, head: string, width: string, hint?: string): SessionColumn => ({
       key,
-      head: <span title={hint}>{head}</span>,
+      head,
+      hint,
       width,
       numeric: true,
       phone: key === 'ephemerals' ? 'labelled' : 'hidden',
@@ -72,7 +74,8 @@ function useColumns(cluster: string): readonly SessionColumn[] {
       count('ephemerals', t('columns.ephemerals'), '80px'),
       {
         key: 'idle',
-        head: <span title={t('columns.idleHint')}>{t('columns.idle')}</span>,
+        head: t('columns.idle'),
+        hint: t('columns.idleHint'),
         width: '56px',
         phone: 'hidden',
         numeric: true,
@@ -144,8 +147,7 @@ function identityColumns(
       width: 'minmax(116px, 0.8fr)',
       phone: 'hidden',
       sortKey: ({ member }) => member,
-      className: 'font-mono text-xs',
-      cell: ({ member }) => member ?? <Unknown />,
+      cell: ({ member }) => (member === null ? <Unknown /> : <MemberName address={member} />),
     },
   ];
 }

@@ -9,6 +9,7 @@ import { useNameSearch } from '@/components/clients/use-name-search';
 import { Button, buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { useMemberNames } from '@/components/ui/member-names';
 import { usePageReading } from '@/components/ui/page-reading';
 import { formatNumber } from '@/lib/base/format';
 import { Term } from '@/components/terms/term';
@@ -61,7 +62,7 @@ export function SessionsPage({ cluster, tabs }: { readonly cluster: string; read
   usePageReading(isList ? { at: reading?.at, ...refresh } : null);
   return (
     <Page>
-      <PageHeader title={t('pages.clients')}></PageHeader>
+      <PageHeader title={t('pages.clients')} />
       {tabs}
       {url.view === 'watches' && <WatchesView cluster={cluster} address={url} />}
       {url.view === 'labels' && <LabelsView cluster={cluster} />}
@@ -81,13 +82,17 @@ function SessionsBody(props: {
   readonly reading: SessionsReading;
   readonly url: SessionsUrlState;
 }) {
+  const { nameOf } = useMemberNames();
   const { cluster, reading, url } = props;
   const t = useTranslations('sessions');
   const { locale } = useDisplay();
   const isPartial = !usePermissions(cluster).hasAll('clients');
   const filter = useDeferredValue(url.q);
   const { namesOf, isPending } = useNameSearch(cluster, filter);
-  const rows = useMemo(() => matchingSessions(reading.sessions, filter, namesOf), [reading, filter, namesOf]);
+  const rows = useMemo(
+    () => matchingSessions(reading.sessions, filter, namesOf, nameOf),
+    [reading, filter, namesOf, nameOf],
+  );
   const number = (value: number) => formatNumber(value, locale);
   const counts = { shown: rows.length, total: reading.total };
   const all = reading.coverage === 'complete' ? 'countAll' : 'countAtLeast';

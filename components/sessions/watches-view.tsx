@@ -8,6 +8,7 @@ import { Button, buttonClass, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
+import { MemberName } from '@/components/ui/member-name';
 import { usePageReading } from '@/components/ui/page-reading';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { SearchInput } from '@/components/ui/input';
@@ -214,7 +215,8 @@ function PathTable({ reading, address }: TableProps) {
       },
       {
         key: 'watchers',
-        head: <span title={t('watchersHint')}>{t('watchers')}</span>,
+        head: t('watchers'),
+        hint: t('watchersHint'),
         width: '90px',
         numeric: true,
         sortKey: ({ watchers }) => watchers,
@@ -267,8 +269,7 @@ function WatcherTable({ cluster, reading, address }: TableProps & { readonly clu
         width: 'minmax(128px, 1fr)',
         phone: 'hidden',
         sortKey: ({ member }) => member,
-        className: 'font-mono text-xs',
-        cell: ({ member }) => member ?? <Unknown />,
+        cell: ({ member }) => (member === null ? <Unknown /> : <MemberName address={member} />),
       },
       {
         key: 'watches',

@@ -6,6 +6,7 @@ import type { Candidate, Evidence, Reasoning } from '@/lib/api/evidence';
 import { inLanguage } from '@/lib/base/localized-text';
 import { cx } from './cx';
 import { useDisplay } from './display';
+import { useMemberNames } from './member-names';
 import { Time } from './time';
 
 const headingClass = 'text-xs font-medium text-ink-2';
@@ -19,12 +20,13 @@ function Source({ source }: Pick<Evidence, 'source'>) {
 }
 
 function Observation({ evidence }: { readonly evidence: Evidence }) {
+  const { inText } = useMemberNames();
   const { locale } = useDisplay();
   const { text, source, at, values } = evidence;
   return (
     <li>
       <p className="flex flex-wrap items-baseline gap-x-2">
-        <span className="min-w-0">{inLanguage(text, locale)}</span>{' '}
+        <span className="min-w-0">{inText(inLanguage(text, locale))}</span>{' '}
         <span className="text-ink-2">
           <Source source={source} /> · <Time at={at} />
         </span>
@@ -51,12 +53,13 @@ export function EvidenceList({ evidence }: { readonly evidence: readonly Evidenc
 }
 
 function Causes({ causes }: { readonly causes: readonly Candidate[] }) {
+  const { inText } = useMemberNames();
   const { locale } = useDisplay();
   return (
     <ol className={cx('flex flex-col gap-1.5', causes.length > 1 && 'list-decimal pl-5 marker:text-ink-2')}>
       {causes.map(({ cause, status, text, next, supporting, excluding }) => (
         <li key={cause} data-cause={cause} className="space-y-0.5">
-          <p className="font-medium">{inLanguage(text, locale)}</p>
+          <p className="font-medium">{inText(inLanguage(text, locale))}</p>
           {status !== 'excluded' && <p className="text-ink-2">{inLanguage(next, locale)}</p>}
           <EvidenceList evidence={status === 'excluded' ? excluding : supporting} />
         </li>
@@ -88,6 +91,8 @@ export function ReasoningView({ reasoning, className }: ReasoningViewProps) {
   const { evidence = [], candidates = [] } = reasoning;
   if (evidence.length === 0 && candidates.length === 0) return null;
   const remaining = remainingCauses(reasoning);
+  const isNew = ({ text, values }: Evidence) =>
+    !evidence.some((shown) => shown.text.en === text.en && shown.values['line'] === values['line']);
   const others = candidates.filter((one) => one.status === 'possible' && !remaining.includes(one));
   return (
     <div
@@ -102,7 +107,7 @@ export function ReasoningView({ reasoning, className }: ReasoningViewProps) {
                 : t('possible', { count: remaining.length })}
             </p>
           )}
-          <Causes causes={remaining} />
+          <Causes causes={remaining.map((one) => ({ ...one, supporting: one.supporting.filter(isNew) }))} />
           <FoldedCauses label={t('others')} causes={others} />
           <FoldedCauses
             label={t('excluded')}

@@ -6,6 +6,7 @@ import type { MemberView } from '@/lib/api/overview';
 import { clockOf, formatDuration, formatMeasure } from '@/lib/base/format';
 import type { LatencyKind, LatencyPoint, ShownLatency } from './current-latency';
 import { useDisplay } from './display';
+import { Hint } from './hint';
 import { Unknown } from './values';
 
 export type UnmeasuredReason = 'notServing' | 'probeOff' | 'probeFails' | 'notRecently';
@@ -20,7 +21,7 @@ export function unmeasuredReason(
   return serving.some(({ latency }) => latency?.probeFault) ? 'probeFails' : 'notRecently';
 }
 
-/** Words a figure: its number, its source and period in brief, and both in full. */
+/** Words a figure: its number, and its source and period. */
 export function useLatencyTexts() {
   const t = useTranslations('currentLatency');
   const { locale, zone } = useDisplay();
@@ -34,8 +35,6 @@ export function useLatencyTexts() {
       return ms < 0.1 ? `< ${formatMeasure(0.1, locale)}` : formatMeasure(ms, locale);
     },
     period: periodOf,
-    brief: (figure: LatencyFigure): string =>
-      figure.source === 'probe' ? t('brief.probe') : t('brief.member', { period: periodOf(figure) }),
     full: (kind: LatencyKind, figure: LatencyFigure): string => {
       const time = clockOf(zone)(figure.to).slice(-'00:00:00'.length);
       if (figure.source === 'member')
@@ -47,15 +46,32 @@ export function useLatencyTexts() {
   };
 }
 
-/** A figure in a table. Its source comes first, so that the numbers of a column stay aligned. */
-export function LatencyValue({ kind, figure, reason }: ShownLatency & { readonly reason: UnmeasuredReason }) {
+interface LatencyValueProps extends ShownLatency {
+  readonly reason: UnmeasuredReason;
+  /** Leaves out the tab stop, for a long table whose header names the source. */
+  readonly isPlain?: boolean;
+}
+
+/** A figure in a table, with its source on demand. A sync is always named, because it is not a write. */
+export function LatencyValue({ kind, figure, reason, isPlain = false }: LatencyValueProps) {
   const t = useTranslations('currentLatency');
   const texts = useLatencyTexts();
-  if (figure === null) return <Unknown reason={t(`unmeasured.${reason}`)} />;
-  return (
-    <span title={texts.full(kind, figure) + texts.syncNote(kind)} className="tnum whitespace-nowrap">
-      <span className="text-xs text-ink-3">{kind === 'sync' ? t('brief.sync') : texts.brief(figure)}</span>{' '}
-      <span className="inline-block sm:min-w-12">{t('millis', { value: texts.number(figure) })}</span>
-    </span>
+  const source =
+    figure === null ? t(`unmeasured.${reason}`) : texts.full(kind, figure) + texts.syncNote(kind);
+  const value =
+    figure === null ? (
+      <Unknown reason={source} />
+    ) : (
+      <>
+        {kind === 'sync' && <span className="text-xs text-ink-3">{t('kinds.sync')} </span>}
+        {t('millis', { value: texts.number(figure) })}
+      </>
+    );
+  return isPlain ? (
+    <span title={source}>{value}</span>
+  ) : (
+    <Hint text={source} className="min-h-6 min-w-6">
+      {value}
+    </Hint>
   );
 }

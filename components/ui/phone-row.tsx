@@ -2,6 +2,10 @@ import type { ReactNode } from 'react';
 
 export interface PhoneColumn {
   readonly head: ReactNode;
+  /** The figures' source or period, in the header's tooltip. */
+  readonly hint?: string | undefined;
+  /** Replaces a long header on a phone. */
+  readonly phoneHead?: string;
   /** Aligns the column to the right and uses tabular digits. */
   readonly numeric?: boolean;
   /**
@@ -42,7 +46,7 @@ export function PhoneLabel({ column, children }: PhoneLabelProps) {
     <>
       {isLabelled && (
         <span aria-hidden inert className="shrink-0 text-ink-3 sm:hidden">
-          {column.head}
+          {column.phoneHead ?? column.head}
         </span>
       )}
       {children}

@@ -54,12 +54,7 @@ export function ProblemRow({
         <Icon role="img" aria-label={t(`tones.${tone}`)} size={16} className={cx('mt-0.5 shrink-0', color)} />
         <span className="flex min-w-0 grow gap-x-4 max-sm:flex-col sm:items-baseline">
           <span className="flex min-w-0 grow flex-col wrap-anywhere">
-            <span
-              className={cx(
-                tone === 'note' ? 'text-ink-2' : 'font-medium',
-                !isOpen && 'line-clamp-2 sm:line-clamp-1',
-              )}
-            >
+            <span className={cx(tone === 'note' ? 'text-ink-2' : 'font-medium', !isOpen && 'line-clamp-2')}>
               {title}
             </span>{' '}
             {summary !== undefined && !isOpen && (

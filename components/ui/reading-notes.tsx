@@ -4,6 +4,7 @@ import { TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { CopyLine } from '@/components/ui/values';
 import type { Coverage, ReadingSource } from '@/lib/api/reading';
+import { useMemberNames } from './member-names';
 
 interface ReadingNotesProps {
   readonly sources: readonly ReadingSource[];
@@ -13,6 +14,7 @@ interface ReadingNotesProps {
 
 /** Explains which data is missing and why, with the configuration line that enables it. */
 export function ReadingNotes({ sources, coverage }: ReadingNotesProps) {
+  const { inText } = useMemberNames();
   const t = useTranslations('common.readingNotes');
   const common = useTranslations('common');
   const failed = sources.filter(({ fault }) => fault !== null);
@@ -38,7 +40,7 @@ export function ReadingNotes({ sources, coverage }: ReadingNotesProps) {
         )}
         <ul className="text-xs text-ink-2">
           {notes.map((note) => (
-            <li key={note}>{note}</li>
+            <li key={note}>{inText(note ?? '')}</li>
           ))}
         </ul>
         {lines.map((line) => (

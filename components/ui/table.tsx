@@ -2,6 +2,7 @@
 
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useMemo, type ReactNode } from 'react';
+import { ColumnHead } from './column-head';
 import { cx } from './cx';
 import { useDisplay } from './display';
 import { phoneCellClass, PhoneLabel, phoneRowClass, type PhoneColumn } from './phone-row';
@@ -107,26 +108,22 @@ function HeadCell<Row>(props: {
         column.numeric === true && 'text-right',
       )}
     >
-      {sortable ? (
-        <button
-          type="button"
-          onClick={() => onSort(nextSort(sort, column.key))}
-          className={cx('group/head relative align-middle font-medium hover:text-ink')}
-        >
-          {column.head}
-          <Arrow
-            aria-hidden
-            size={12}
-            className={cx(
-              'absolute top-0.5',
-              column.numeric === true ? '-left-3.5' : '-right-3.5',
-              active === null ? 'opacity-0 group-hover/head:opacity-60' : 'text-accent-text',
-            )}
-          />
-        </button>
-      ) : (
-        column.head
-      )}
+      <ColumnHead
+        column={column}
+        onSort={sortable ? () => onSort(nextSort(sort, column.key)) : null}
+        className="group/head relative align-middle font-medium hover:text-ink"
+      >
+        {column.head}
+        <Arrow
+          aria-hidden
+          size={12}
+          className={cx(
+            'absolute top-0.5',
+            column.numeric === true ? '-left-3.5' : '-right-3.5',
+            active === null ? 'opacity-0 group-hover/head:opacity-60' : 'text-accent-text',
+          )}
+        />
+      </ColumnHead>
       {column.aside !== undefined && <span className="ml-1">{column.aside}</span>}
     </th>
   );

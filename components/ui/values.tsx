@@ -18,12 +18,20 @@ import { useNow } from './now';
 import { Tooltip } from './tooltip';
 
 /** Shows the time elapsed since `at`, and keeps updating. */
-export function Since({ at, className }: { readonly at: number; readonly className?: string }) {
+export function Since({
+  at,
+  units,
+  className,
+}: {
+  readonly at: number;
+  readonly units?: 1 | 2;
+  readonly className?: string;
+}) {
   const { locale, zone } = useDisplay();
   const now = useNow();
   return (
     <span className={cx('tnum whitespace-nowrap', className)} title={formatAbsolute(at, locale, zone)}>
-      {isAhead(at, now) ? formatRelative(at, now, locale) : formatDuration(now - at, locale)}
+      {isAhead(at, now) ? formatRelative(at, now, locale) : formatDuration(now - at, locale, units)}
     </span>
   );
 }

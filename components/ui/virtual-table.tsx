@@ -3,6 +3,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { ColumnHead } from './column-head';
 import { cx } from './cx';
 import { phoneCellClass, PhoneLabel, phoneRowClass } from './phone-row';
 import { nextSort, type Sort } from './sort';
@@ -186,21 +187,17 @@ function Head<Row>(
               aria-sort={active === null ? undefined : active.descending ? 'descending' : 'ascending'}
               className={cx('min-w-0 whitespace-nowrap', column.numeric === true && 'text-right')}
             >
-              {column.sortKey === undefined ? (
-                column.head
-              ) : (
-                <button
-                  type="button"
-                  onClick={() => onSort(nextSort(sort, column.key))}
-                  className={cx(
-                    'inline-flex max-w-full items-center gap-0.5 font-medium hover:text-ink',
-                    column.numeric === true && 'flex-row-reverse',
-                  )}
-                >
-                  <span className="truncate">{column.head}</span>
-                  {active !== null && <Arrow aria-hidden size={12} className="shrink-0 text-accent-text" />}
-                </button>
-              )}
+              <ColumnHead
+                column={column}
+                onSort={column.sortKey === undefined ? null : () => onSort(nextSort(sort, column.key))}
+                className={cx(
+                  'inline-flex max-w-full items-center gap-0.5 font-medium hover:text-ink',
+                  column.numeric === true && 'flex-row-reverse',
+                )}
+              >
+                <span className="truncate">{column.head}</span>
+                {active !== null && <Arrow aria-hidden size={12} className="shrink-0 text-accent-text" />}
+              </ColumnHead>
             </span>
           );
         })}

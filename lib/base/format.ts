@@ -79,8 +79,9 @@ function inUnit(value: number, unit: DurationPart['unit'], locale: string): stri
 }
 
 /** `1 d 2 h`, `3 min 20 s`. */
-export function formatDuration(ms: number, locale: string): string {
+export function formatDuration(ms: number, locale: string, units: 1 | 2 = 2): string {
   return durationParts(ms)
+    .slice(0, units)
     .map(({ unit, value }) => inUnit(value, unit, locale))
     .join(' ');
 }

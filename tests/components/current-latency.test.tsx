@@ -13,28 +13,28 @@ const probe = (ms: number, more: Partial<LatencyFigure> = {}): LatencyFigure => 
   ...more,
 });
 
-function rendered(content: ReactNode): [text: string, title: string | undefined] {
+function rendered(content: ReactNode): [text: string, hint: string | null] {
   const { container } = renderComponent(content);
-  return [container.textContent, container.querySelector<HTMLElement>('[title]')?.title];
+  return [container.textContent, container.querySelector('button')!.getAttribute('aria-description')];
 }
 
 const writeCell = (latency: Partial<CurrentLatency>) =>
   rendered(<LatencyValue {...shownLatency({ ...none, ...latency }, 'write')} reason="probeOff" />);
 
-test('a figure names its source and period, and a lower bound is marked', () => {
+test('a figure has its source and period in a hint, and a lower bound is marked', () => {
   expect(writeCell({ write: probe(0, { source: 'member', count: 1_200 }), sync: probe(5) })).toEqual([
-    '10 s avg < 1 ms',
+    '< 1 ms',
     'The average of 1,200 writes that the member counted in the 10 s until 00:00:29.',
   ]);
   expect(writeCell({ write: probe(9_800, { atLeast: true }) })).toEqual([
-    'probe ≥ 9,800 ms',
+    '≥ 9,800 ms',
     'A lower bound: the console’s write probe had no reply yet at 00:00:29.',
   ]);
 });
 
 test('a sync in the place of a write is called a sync, and an unmeasured figure is a dash with the reason', () => {
   expect(writeCell({ sync: probe(211) })).toEqual([
-    'sync probe 211 ms',
+    'Sync 211 ms',
     expect.stringContaining('No write was measured'),
   ]);
   expect(writeCell({ read: probe(1) })[0]).toMatch(/^–Not measured: the latency probe is off/);

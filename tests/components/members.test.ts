@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { epochIn, epochOf, lagOf, lagOfMember, newestZxid, referenceZxid } from '@/components/members/lag';
 import { downsample } from '@/components/members/latency';
 import { memberStateOf } from '@/components/members/member-state';
-import { layoutOf, picturedMax, shortNames } from '@/components/members/picture/layout';
+import { layoutOf, picturedMax } from '@/components/members/picture/layout';
 import { blindGroups, ensembleBlindGroups, lastingBlindGroups } from '@/lib/api/blind-spots';
 import type { Presence, MemberRole } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
@@ -114,39 +114,6 @@ describe('the ensemble diagram', () => {
     );
     expect(Math.min(...gaps)).toBeGreaterThan(64);
     expect(around.filter(({ x, y }) => y > hub.y && Math.abs(x - hub.x) < 10)).toEqual([]);
-  });
-
-  test.each([
-    [
-      ['zk1:2181', 'zk2:2181'],
-      ['zk1:2181', 'zk2:2181'],
-    ],
-    [
-      ['zk-0.zk.prod.svc:2181', 'zk-1.zk.prod.svc:2181'],
-      ['zk-0', 'zk-1'],
-    ],
-    [
-      ['10.200.30.41:2181', '10.200.30.42:2181'],
-      ['10.200.30.41', '10.200.30.42'],
-    ],
-    [
-      ['[2001:db8::1]:2181', '[2001:db8::2]:2181'],
-      ['[2001:db8::1]', '[2001:db8::2]'],
-    ],
-    [
-      ['zk.example.org:2181', 'zk.example.org:2182'],
-      [':2181', ':2182'],
-    ],
-    [
-      ['zk.east.example:2181', 'zk.west.example:2181'],
-      ['zk.east.example:2181', 'zk.west.example:2181'],
-    ],
-  ])('shortens %j to %j', (names, short) => {
-    expect(shortNames(names, 15)).toEqual(short);
-  });
-
-  test('keeps the end of an address when space is tight', () => {
-    expect(shortNames(['10.200.30.41:2181', '10.200.30.42:2181'], 9)).toEqual(['…30.41', '…30.42']);
   });
 });
 

@@ -27,23 +27,22 @@ afterAll(async () => {
 const overviewUrl = () => pageUrl(console.url, cluster, 'overview');
 const rows = (page: Page, role: string) => page.getByRole('row').filter({ hasText: role });
 
-/** Returns the `host:port` of the member shown as leader. */
+/** Returns the name of the member shown as leader. */
 async function leaderShown(page: Page): Promise<string> {
   const row = await rows(page, 'Leader').first().innerText();
-  return /127\.0\.0\.1:\d+/.exec(row)![0];
+  return /zk\d/.exec(row)![0];
 }
 
 test('the overview shows one leader, two followers, an observer and the failure tolerance', async () => {
   const { page, faults, close } = await openPage(browser, { reducedMotion: 'no-preference' });
   await page.goto(overviewUrl());
   await page.getByText('Writes continue if any one voter fails.').waitFor();
-  await page.getByText('4 of 4 up').waitFor();
+  await rows(page, 'Observer').waitFor();
   expect(await rows(page, 'Leader').count()).toBe(1);
   expect(await rows(page, 'Follower').count()).toBe(2);
   expect(await rows(page, 'Observer').count()).toBe(1);
   const health = page.getByRole('region', { name: 'Health' });
   await health.getByText('3 of 3').waitFor();
-  await health.getByText('1 of 1').waitFor();
   const picture = page.getByRole('region', { name: 'Ensemble' });
   expect(await picture.getByRole('link').count()).toBe(4);
   // The whole table fits in 1280 pixels, including the last column.
@@ -73,10 +72,10 @@ test('the Members page compares the members, and restarts the observer first in 
   await page.getByText('The connection string matches the ensemble').waitFor();
   for (const [index, id] of ['1', '2', '3', '4'].entries()) {
     const row = page.getByRole('row').filter({ hasText: `127.0.0.1:${console.serverPort + index}` });
-    expect(await row.getByRole('cell', { name: id, exact: true }).count()).toBeGreaterThan(0);
+    expect(await row.getByRole('link').textContent()).toBe(`zk${id}`);
   }
   await page.getByRole('list', { name: 'Leaders' }).getByText('epoch 1').waitFor();
-  expect(await page.getByRole('columnheader', { name: 'fsync, ms' }).count()).toBe(1);
+  expect(await page.getByRole('columnheader', { name: 'fsync' }).count()).toBe(1);
   expect(await axeFaults(page)).toEqual([]);
   await page.getByRole('button', { name: 'Restart members…' }).click();
   const steps = page.getByRole('dialog').getByRole('listitem');
@@ -91,15 +90,14 @@ test('killing the leader shows the election live, and the member rejoins', async
   const { page, faults, close } = await openPage(browser);
   await page.goto(pageUrl(console.url, cluster, 'members'));
   await page.getByText('4 of 4 up').waitFor();
-  const before = await leaderShown(page);
-  const name = `zk${Number(before.split(':')[1]) - console.serverPort + 1}`;
+  const name = await leaderShown(page);
   const pid = await readFile(path.join(console.dataDir, name, 'zookeeper_server.pid'), 'utf8');
   process.kill(Number(pid), 'SIGKILL');
   const leaders = page.getByRole('list', { name: 'Leaders' });
   await leaders.getByText('epoch 2').waitFor();
   // The member is restarted at once. Whether the console sees it down in between, or only restarted, depends on the
   // timing of the next probe.
-  const away = page.getByText(new RegExp(`^${before} (is back|restarted)$`));
+  const away = page.getByText(new RegExp(`^${name} (is back|restarted)$`));
   await away.waitFor();
   await page.getByText('4 of 4 up').waitFor();
   // The list and the table name the same leader, which can be the killed member if it came back in time.
@@ -117,7 +115,7 @@ describe('each page works with the bundled ensemble, and is accessible in light 
 
   test.each(pageNames)('%s', (name) =>
     visit(pageUrl(console.url, cluster, name), async (page) => {
-      if (name === 'overview') await page.getByText('4 of 4 up').waitFor();
+      if (name === 'overview') await page.getByText('3 of 3 voters up').waitFor();
       if (name === 'tree')
         await page
           .getByRole('treeitem')

@@ -65,7 +65,7 @@ test('a stock member shows its sync until the write probe is switched on, and th
   const sync = tile.getByRole('link', { name: /\d m?s Sync$/ });
   expect(await sync.getAttribute('title')).toMatch(/sync probe .* No write was measured/);
   await tile.getByRole('link', { name: /\d m?s Read$/ }).waitFor();
-  await page.getByRole('cell', { name: /^sync probe/ }).waitFor();
+  await page.getByRole('cell', { name: /^Sync / }).waitFor();
   await tile.getByRole('button', { name: 'Measure writes' }).click();
   const settings = page.getByRole('link', { name: 'the cluster’s settings' });
   await settings.waitFor();
@@ -91,14 +91,22 @@ test('a stock member shows its sync until the write probe is switched on, and th
   await page
     .getByRole('row')
     .nth(1)
-    .filter({ hasText: new RegExp(`^stock.*probe (≥ )?${slow}`) })
+    .filter({ hasText: new RegExp(`^stock.*Write(≥ )?${slow}`) })
     .waitFor();
   await page.getByRole('link', { name: 'stock' }).click();
   // The list has such a cell too, and a problem's link that names the member.
   await tile.waitFor();
-  await page.getByRole('cell', { name: new RegExp(`^probe (≥ )?${slow}`) }).waitFor();
+  await page
+    .getByRole('cell', { name: new RegExp(`^(≥ )?${slow}`) })
+    .last()
+    .waitFor();
   await page.getByRole('link', { name: stock.address, exact: true }).click();
-  await page.getByText(/^The console’s write probe at/).waitFor();
+  await page.getByRole('button', { name: 'About “Write”' }).click();
+  await page
+    .getByRole('tooltip')
+    .getByText(/^The console’s write probe at/)
+    .waitFor();
+  await page.keyboard.press('Escape');
   await page.getByText('Since start, avg / max').waitFor();
   expect(await axeFaults(page)).toEqual([]);
   await tile.getByRole('link', { name: new RegExp(`${slow} Write$`) }).click();
@@ -114,6 +122,7 @@ test('the Overview and Members count the clients, and show the console’s conne
   await tileOf(page, 'Connections')
     .filter({ hasText: /^Connections1\s*Clients · console: [\d.]+ more/ })
     .waitFor();
+  await page.getByRole('link', { name: 'Members', exact: true }).click();
   await page.getByTitle(/^1 from clients, and \d more from the console$/).waitFor();
   expect((await post('clusters/full/sessions', {})).status).toBe(200);
   const { reading } = (await (await post('clusters/full/ensemble', {})).json()) as { reading: MembersView };

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { pageUrl } from './pages';
+import { chooseLive, liveIndicator, pageUrl } from './pages';
 import { sharedScene, type Scene } from './scene';
 
 // Tests display settings: the time zone of shown times, and automatic refresh.
@@ -83,7 +83,7 @@ async function passMinute(page: Page): Promise<void> {
 }
 
 test.each(['overview', 'metrics', 'console'] as const)(
-  'on %s, a hidden tab polls only health, Off stops polling, and Refresh reloads at once',
+  'on %s, a hidden tab polls only health, Pause stops polling, and Refresh reloads at once',
   async (name) => {
     const { page, faults, close } = await scene.open();
     await page.clock.install();
@@ -116,18 +116,36 @@ test.each(['overview', 'metrics', 'console'] as const)(
     expect(new Set(await fetched(page))).toEqual(new Set(['/api/clusters?id=zoodeck']));
     await setHidden(page, false);
     await expect.poll(ownAsked).toBeGreaterThan(0);
-    await page.getByRole('button', { name: /^Refreshing: Auto/ }).click();
-    await page.getByRole('menuitemradio', { name: 'Off', exact: true }).click();
-    await page.keyboard.press('Escape');
+    await chooseLive(page, 'Pause');
+    await liveIndicator(page, 'paused').waitFor();
     await fetched(page);
     await page.clock.runFor(120_000);
     expect(await ownAsked()).toBe(0);
-    await page.getByRole('button', { name: 'Refresh', exact: true }).click();
+    await chooseLive(page, 'Refresh');
     await expect.poll(ownAsked).toBe(1);
     expect(faults).toEqual([]);
     await close();
   },
 );
+
+test('the live indicator reports a refresh that fails, and then its recovery', async () => {
+  const { page, faults, close } = await scene.open({}, [/ERR_FAILED/]);
+  // An interval that an earlier release stored does not pause the page.
+  await page.context().addCookies([{ name: 'zoodeck_refresh', value: '60', url: scene.console.url }]);
+  await page.goto(pageUrl(scene.console.url, 'zoodeck', 'overview'));
+  await landmark(page, 'overview').waitFor();
+  await liveIndicator(page, 'live').waitFor();
+  await page.route('**/api/clusters/zoodeck/overview', (route) => route.abort());
+  await liveIndicator(page, 'stale')
+    .getByText(/^Stale since \d/)
+    .waitFor();
+  await page.unrouteAll();
+  await liveIndicator(page, 'live').waitFor();
+  await page.getByRole('link', { name: 'Clients', exact: true }).click();
+  await liveIndicator(page, 'asOf').waitFor();
+  expect(faults).toEqual([]);
+  await close();
+});
 
 /** Returns an element that appears only after the page has its data. */
 function landmark(page: Page, name: 'overview' | 'metrics' | 'console') {

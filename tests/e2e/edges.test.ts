@@ -16,7 +16,7 @@ import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
 import { removeDir, tempDir } from '../support/temp';
 import * as certificates from '../support/tls-certificates';
 import { navigate } from './navigation';
-import { fleetRow, problemsOn } from './pages';
+import { fleetRow, problemsOn, liveIndicator } from './pages';
 
 // Tests how the pages report misbehaving members and unusual trees: which member is affected, and what to do.
 const aheadMs = 2 * 3_600_000;
@@ -317,10 +317,10 @@ describe('clock skew', () => {
     const script = `const now = Date.now; Date.now = () => now() - ${aheadMs};`;
     await inPage(
       async (page) => {
-        await go(page, pagePaths.overview('zoodeck'));
-        await page.getByText('The server is up').waitFor();
+        await go(page, pagePaths.sessions('zoodeck'));
+        await liveIndicator(page, 'asOf').click();
         await page
-          .getByText(/\d s ago|^now$/)
+          .getByText(/\d s ago|\(now\)/)
           .first()
           .waitFor();
         expect(await page.getByText(/\d h ago|in \d+ h/).count()).toBe(0);

@@ -64,13 +64,14 @@ test('the Members page compares the members, lists CVEs and shows the restart or
 
 test('a member in the diagram links to its page, with its charts, clients and settings', async () => {
   const { page, faults, close } = await openPage(browser);
-  const { address } = ensemble.members[1]!;
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'overview'));
   await page
     .getByRole('region', { name: 'Ensemble', exact: true })
-    .getByRole('link', { name: address })
+    .getByRole('link', { name: 'zk2' })
     .click();
-  await page.getByRole('heading', { level: 1, name: address }).waitFor();
+  await page.getByRole('heading', { level: 1, name: 'zk2' }).waitFor();
+  await page.getByText(ensemble.members[1]!.address, { exact: true }).first().waitFor();
+  await page.getByRole('button', { name: 'Copy address of zk2' }).waitFor();
   await page.getByText('server.2', { exact: true }).first().waitFor();
   for (const name of ['Requests/s', 'Clients', 'Settings'])
     await page.getByRole('main').getByRole('heading', { name, exact: true }).waitFor();
@@ -121,11 +122,11 @@ test('the overview shows the roles, a member that hangs, and the quorum after a 
   await expect.poll(() => criteria.filter({ hasText: /^\w+ met / }).count(), patiently).toBe(5);
   expect(await axeFaults(page)).toEqual([]);
   const lost = ensemble.members[0]!;
-  const problem = problemsOn(page).filter({ hasText: `${lost.address} is down` });
+  const problem = problemsOn(page).filter({ hasText: 'zk1 is down' });
   process.kill(lost.child.pid, 'SIGSTOP');
   await problem.getByRole('button', { name: 'is down: it accepts connections' }).click();
   await problem.getByText('did not answer within 2000 ms: it hangs').waitFor();
-  await picture.getByRole('link', { name: `${lost.address}, Down` }).waitFor();
+  await picture.getByRole('link', { name: 'zk1, Down' }).waitFor();
   // The tree is still available through the other members.
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'tree', '/digests'));
   await page.getByRole('treeitem', { selected: true }).waitFor();
@@ -135,14 +136,15 @@ test('the overview shows the roles, a member that hangs, and the quorum after a 
   await health.getByText('Writes stop if one more voter fails.').waitFor();
   await health.getByText('2 of 3').waitFor();
   await problem.getByRole('link', { name: 'Open member' }).click();
-  await page.getByRole('heading', { level: 1, name: lost.address }).waitFor();
+  await page.getByRole('heading', { level: 1, name: 'zk1' }).waitFor();
   await page
-    .getByText(new RegExp(`^${lost.address} stopped answering`))
+    .getByText(/^zk1 stopped answering/)
     .first()
     .waitFor();
   // A member that is down gets no advice on its settings.
   await page.getByRole('link', { name: 'All members' }).click();
-  await page.getByText(`The comparison leaves out ${lost.address}`).waitFor();
+  await page.getByText('These results say nothing about the present state of zk1').waitFor();
+  await page.getByRole('link', { name: 'Guided recovery' }).waitFor();
   expect(await page.getByText('digest.enabled=true').count()).toBe(0);
   expect(faults).toEqual([]);
   await close();
@@ -163,11 +165,11 @@ test('lists an election with its cause and write downtime, and reports a lost qu
   const leader = ensemble.members[leading.indexOf(true)]!;
   await leader.kill();
   const newest = page.getByRole('list', { name: 'Leaders' }).getByRole('listitem').first();
-  const ended = newest.filter({ hasText: `The process of ${leader.address} ended.` });
+  const ended = newest.filter({ hasText: `The process of zk${leading.indexOf(true) + 1} ended.` });
   await ended.getByText('No writes for').waitFor({ timeout: 60_000 });
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'overview'));
   await page.getByRole('button', { name: 'An election made' }).click();
-  await page.getByText(`The process of ${leader.address} ended.`).waitFor();
+  await page.getByText(`The process of zk${leading.indexOf(true) + 1} ended.`).waitFor();
   const other = ensemble.members.find((member) => member !== leader)!;
   await other.kill();
   await page.getByText('Writes fail: only 1 of 3 voters are up').waitFor({ timeout: 60_000 });

@@ -215,7 +215,8 @@ test('the quota form is accessible and fits a phone', async () => {
 
 async function openMembers(page: Page, cluster: string): Promise<void> {
   await page.goto(pageUrl(console.url, cluster, 'members'));
-  await page.getByRole('button', { name: /^(Change members|更改成员)…$/ }).click();
+  await page.getByRole('button', { name: /^(More actions|更多操作)$/ }).click();
+  await page.getByRole('menuitem', { name: /^(Change members|更改成员)…$/ }).click();
   await page.getByRole('dialog').waitFor();
 }
 

@@ -63,7 +63,7 @@ test('the overview names a slow disk and a hanging member, with advice', async (
   const [slow, , third] = ensemble.members;
   await page.goto(pageUrl(console.url, cluster, 'overview'));
   const problems = problemsOn(page);
-  const disk = problems.filter({ hasText: `Writes are slow: ${slow!.address} takes` });
+  const disk = problems.filter({ hasText: `Writes are slow: zk${slow!.id} takes` });
   await expand(disk);
   await disk.getByText('Check this disk').waitFor({ timeout: 60_000 });
   expect(await disk.getByRole('link', { name: 'Open metrics' }).getAttribute('href')).toContain('/metrics?');
@@ -74,7 +74,7 @@ test('the overview names a slow disk and a hanging member, with advice', async (
     isHeld = !isHeld;
   }, 900);
   try {
-    const hang = problems.filter({ hasText: `Requests may be delayed: ${third!.address} takes` });
+    const hang = problems.filter({ hasText: `Requests may be delayed: zk${third!.id} takes` });
     await expand(hang);
     await hang.getByText('Check its garbage collection, memory and CPU.').waitFor({ timeout: 90_000 });
   } finally {

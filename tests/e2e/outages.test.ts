@@ -98,15 +98,15 @@ test('shows each election’s cause: the leader hung, exited, restarted, was cut
   const { page, end } = await open('members');
   const hung = await ensemble.leader();
   hung.suspend();
-  await cause(page, `${hung.address} hung`).waitFor();
+  await cause(page, `zk${hung.id} hung`).waitFor();
   hung.resume();
   await ensemble.allServing();
 
   const ended = await ensemble.leader();
   await ended.kill();
-  await cause(page, `The process of ${ended.address} ended.`).waitFor();
+  await cause(page, `The process of zk${ended.id} ended.`).waitFor();
   await ended.start();
-  await cause(page, `${ended.address} restarted.`).waitFor();
+  await cause(page, `zk${ended.id} restarted.`).waitFor();
   await ensemble.allServing();
 
   const far = await ensemble.leader();
@@ -114,7 +114,7 @@ test('shows each election’s cause: the leader hung, exited, restarted, was cut
     network.lose(node, far.id);
     network.lose(far.id, node);
   }
-  await cause(page, `${far.address} could not be reached`).waitFor();
+  await cause(page, `zk${far.id} could not be reached`).waitFor();
   network.heal();
   await ensemble.allServing();
 
@@ -122,7 +122,7 @@ test('shows each election’s cause: the leader hung, exited, restarted, was cut
   for (const member of others(alone)) member.suspend();
   await page.getByRole('list', { name: 'Leaders' }).getByText('No leader found').waitFor();
   for (const member of others(alone)) member.resume();
-  await cause(page, `${alone.address} lost contact with the majority.`).waitFor();
+  await cause(page, `zk${alone.id} lost contact with the majority.`).waitFor();
   await end();
 });
 
@@ -145,7 +145,7 @@ test('names a member with a full disk, and lists the missing voter after quorum 
   // The space that the member preallocated for its log is still free.
   while ((await small.role()) !== null) await client.setData('/filler', Buffer.alloc(100_000), -1);
   const problems = problemsOn(page);
-  const full = problems.filter({ hasText: `${small.address} is running but has stopped serving clients` });
+  const full = problems.filter({ hasText: `zk${small.id} is running but has stopped serving clients` });
   await full.getByRole('button', { expanded: false }).click();
   await full.getByText('Run df on dataDir and dataLogDir.').waitFor();
 

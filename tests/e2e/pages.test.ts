@@ -34,7 +34,7 @@ const landmarks = {
   audit: (page: Page) => page.getByRole('list', { name: 'Audit log' }).getByText('/zoodeck-sample').first(),
   console: (page: Page) => page.getByRole('region', { name: 'Requests to members, by purpose' }),
   compare: (page: Page) => page.getByRole('group', { name: 'Left side' }),
-  alerts: (page: Page) => page.getByRole('heading', { name: 'Past problems' }),
+  alerts: (page: Page) => page.getByText(/in the last 30 days$/),
   checks: (page: Page) => page.getByText('No checks yet'),
   backups: (page: Page) => page.getByText('No backups yet'),
   // While the first command is running, a different, disabled button is shown.

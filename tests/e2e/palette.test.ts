@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { until } from '../support/wait';
 import { axeFaultsLightAndDark } from './axe';
-import { pageUrl } from './pages';
+import { pageUrl, liveIndicator } from './pages';
 import { inTree as workInTree, readOnlyCluster, setScene, type Scene } from './scene';
 
 // Tests the command palette by keyboard only: the current page's actions, and the global ones.
@@ -146,7 +146,9 @@ test('toggles sync, the dark theme, refreshing and Chinese, and opens the shortc
   await scene.writers.zoodeck.create('/palette-everywhere', 'x');
   await inPage('zoodeck', '/palette-everywhere', async (page) => {
     await command(page, 'Sync first');
+    await liveIndicator(page).click();
     expect(await page.getByRole('switch', { name: 'Sync first' }).getAttribute('aria-checked')).toBe('true');
+    await page.keyboard.press('Escape');
     await command(page, 'Theme: Dark');
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
     await command(page, 'Pause refreshing');

@@ -88,6 +88,15 @@ test('the guided recovery repairs a member, notices an empty ensemble, and rebui
   const { page, faults } = await openPage(await sharedBrowser(), {}, [/ERR_|Failed to load resource/]);
   await seenZxid();
 
+  await page.goto(`${running.url}/c/main/members`);
+  await page.getByText('3 of 3 up').waitFor();
+  expect(await page.getByText('Guided recovery').count()).toBe(0);
+  await page.getByRole('button', { name: 'More actions' }).click();
+  await page.getByRole('menuitem', { name: 'Guided recovery' }).click();
+  await says(page, 'healthy');
+  expect(await page.locator('[data-step]').count()).toBe(0);
+  await page.getByRole('button', { name: 'Rebuild the ensemble' }).click();
+  await reaches(page, 'stopAll', 'waiting');
   await first.kill();
   await page.goto(`${running.url}/c/main/overview`);
   await page.locator('[data-verdict]').getByRole('link', { name: 'Guided recovery' }).click();
@@ -125,6 +134,8 @@ test('the guided recovery repairs a member, notices an empty ensemble, and rebui
   await page.goto(address);
   await says(page, 'afterLoss');
   await page.getByRole('row').filter({ hasText: first.address }).getByText(zxid, { exact: true }).waitFor();
+  // No member has answered since the console started, and they keep their names.
+  await page.getByRole('row').filter({ hasText: first.address }).getByText('zk1', { exact: true }).waitFor();
   const out = path.join(home, 'out');
   await page.getByLabel('Output folder').fill(out);
   await page

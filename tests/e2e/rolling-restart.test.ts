@@ -155,7 +155,7 @@ test('a restart shows its progress on other pages, and a member within its time 
   const { page, faults, close } = await open();
   held = { order: await begin(page), first, second };
   const turn = page.getByRole('status').filter({ hasText: /Step 2 of 3: restarting|Stopped at/ });
-  expect(await turn.textContent(long)).toContain(`restarting ${second.address}`);
+  expect(await turn.textContent(long)).toContain(`restarting zk${second.id}`);
   await expect.poll(() => second.running, long).toBe(false);
 
   const progress = 'Rolling restart by sam, step 2 of 3';
@@ -164,7 +164,7 @@ test('a restart shows its progress on other pages, and a member within its time 
   await health.getByText('Working, with one member restarting').waitFor(long);
   await health.getByText('Writes stop if one more voter fails.').waitFor();
   await page.getByRole('main').getByText(progress).waitFor();
-  await page.getByRole('link', { name: `${second.address}, Restarting` }).waitFor();
+  await page.getByRole('link', { name: `zk${second.id}, Restarting` }).waitFor();
   expect(await page.locator('[data-problem=memberDown]').count()).toBe(0);
   await page.locator('.skeleton').first().waitFor({ state: 'detached' });
   expect(await axeFaults(page)).toEqual([]);
@@ -178,7 +178,7 @@ test('a restart shows its progress on other pages, and a member within its time 
   expect(added.ok()).toBe(true);
   await visit(page, 'metrics');
   await page.getByRole('link', { name: progress }).click();
-  await page.getByText(`Step 2 of 3: restarting ${second.address}`).waitFor();
+  await page.getByText(`Step 2 of 3: restarting zk${second.id}`).waitFor();
   await expect.poll(() => alerts.map(({ kind }) => kind), long).toContain('check');
   const outages = ['memberDown', 'outOfReach', 'notJoined', 'notServing', 'crashLoop', 'noLeader'];
   expect(alerts.filter(({ kind }) => outages.includes(kind))).toEqual([]);
@@ -192,16 +192,16 @@ test('the plan stops if a second member is killed, and a restarted console does 
   await visit(page, 'members');
   staysDown.add(first);
   await first.kill();
-  await page.getByText(`${first.address} went down, and it was not its turn`).waitFor(long);
+  await page.getByText(`zk${first.id} went down, and it was not its turn`).waitFor(long);
   expect(await axeFaults(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Continue restart…' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Continue restart' }).click();
-  await page.getByText(`Step 2 of 3: restarting ${second.address}`).waitFor();
+  await page.getByText(`Step 2 of 3: restarting zk${second.id}`).waitFor();
   await running.killAndRestart();
   await visit(page, 'overview');
   await problemsOn(page)
-    .getByText(`stopped after 1 of 3 members, and ${second.address} has not returned`)
+    .getByText(`stopped after 1 of 3 members, and zk${second.id} has not returned`)
     .waitFor(long);
   await visit(page, 'members');
   await page.getByText('The console stopped while the plan ran').waitFor();

@@ -60,7 +60,7 @@ test('the console reads over TLS as the SASL user, and the page shows that ident
     .getByRole('treeitem')
     .filter({ hasText: /^zookeeper/ })
     .waitFor();
-  await page.getByRole('status').getByText('Connected', { exact: true }).click();
+  await page.getByRole('status').getByText('Live', { exact: true }).click();
   await page.getByText('Authenticated by').waitFor();
   await page.getByText('sasl (console)').waitFor();
   expect(await page.content()).not.toContain(password);

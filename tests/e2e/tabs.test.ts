@@ -71,7 +71,7 @@ test('eight tabs all load, and each shows live changes', async () => {
   await writer.set('/tabs', 'after');
   for (const page of pages) {
     await valueText(page, '/tabs').getByText('after').waitFor();
-    expect(await page.getByText('Reconnecting').count()).toBe(0);
+    expect(await page.getByText(/Reconnecting|Updates delayed/).count()).toBe(0);
   }
   await context.close();
 });

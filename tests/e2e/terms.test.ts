@@ -3,10 +3,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { termSummaryOf } from '@/lib/i18n/terms/sentence';
 import { texts as en } from '@/lib/i18n/terms/en';
 import { texts as zhCN } from '@/lib/i18n/terms/zh-CN';
+import { pagePaths } from '@/lib/queries/paths';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { axeFaults } from './axe';
-import { pageUrl } from './pages';
 
 /** Tests the inline explanations of ZooKeeper terms, by keyboard only. */
 
@@ -25,14 +25,14 @@ async function tabTo(page: Page, control: Locator): Promise<void> {
 }
 
 test.each([
-  { locale: 'en-GB', texts: en, mark: 'Newest zxid' },
-  { locale: 'zh-CN', texts: zhCN, mark: '最新 zxid' },
+  { locale: 'en-GB', texts: en },
+  { locale: 'zh-CN', texts: zhCN },
 ])('in $locale, a term shows its tooltip, its explanation and a link to all terms', async (language) => {
-  const { locale, texts, mark } = language;
+  const { locale, texts } = language;
   const { labels, words } = texts;
   const { page, faults, close } = await openPage(browser, { locale });
-  await page.goto(pageUrl(running.url, 'local', 'overview'));
-  const word = page.getByRole('button', { name: mark, exact: true });
+  await page.goto(running.url + pagePaths.member('local', `127.0.0.1:${running.serverPort}`));
+  const word = page.getByRole('button', { name: /zxid$/ }).and(page.locator('[aria-haspopup]'));
   await word.waitFor();
   await tabTo(page, word);
   await page.getByRole('tooltip').getByText(termSummaryOf(texts, 'zxid')).waitFor();

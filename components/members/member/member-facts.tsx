@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Term } from '@/components/terms/term';
 import { useDisplay } from '@/components/ui/display';
+import { Hint } from '@/components/ui/hint';
 import { Panel } from '@/components/ui/panel';
 import { Bytes, CopyId, Num, Unknown } from '@/components/ui/values';
 import type { MembersView } from '@/lib/api/members';
@@ -179,8 +180,14 @@ function Row({
 }) {
   return (
     <div className="flex min-h-7 items-center justify-between gap-3">
-      <dt title={hint} className="shrink-0 text-xs text-ink-2">
-        {name}
+      <dt className="shrink-0 text-xs text-ink-2">
+        {hint === undefined ? (
+          name
+        ) : (
+          <Hint text={hint} className="explained">
+            {name}
+          </Hint>
+        )}
       </dt>
       <dd className="tnum flex min-w-0 items-center justify-end gap-1 text-right wrap-anywhere">
         {children}

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { lacksWriteProbe, WriteProbeAdvice } from '@/components/account/write-probe-advice';
 import { useDisplay } from '@/components/ui/display';
+import { Hint } from '@/components/ui/hint';
 import { unmeasuredReason, useLatencyTexts } from '@/components/ui/latency-value';
 import { Panel } from '@/components/ui/panel';
 import type { MemberView } from '@/lib/api/overview';
@@ -12,7 +13,7 @@ import { useCluster } from '@/lib/queries/clusters';
 
 const kinds = ['read', 'write', 'sync'] as const;
 
-/** Each latency figure of one member, with its source and period in full. */
+/** Each latency figure of one member, with its source and period on demand. */
 export function MemberLatency({
   cluster,
   member,
@@ -37,53 +38,64 @@ export function MemberLatency({
   const networkMs = latency?.networkMs ?? null;
   return (
     <Panel title={t('member.title')}>
-      <dl className="divide-y divide-line">
+      <dl className="grid grid-cols-2 gap-x-8 gap-y-3 lg:grid-cols-5">
         {kinds.map((kind) => {
           const figure = latency?.[kind] ?? null;
           return (
-            <Row key={kind} name={t(`kinds.${kind}`)} value={figure && texts.number(figure)}>
-              {figure !== null ? (
-                texts.full(kind, figure)
-              ) : kind === 'write' && lacksWriteProbe(view) ? (
+            <Figure
+              key={kind}
+              name={t(`kinds.${kind}`)}
+              value={figure && texts.number(figure)}
+              hint={figure && texts.full(kind, figure)}
+            >
+              {kind === 'write' && lacksWriteProbe(view) ? (
                 <>
                   {t('member.noWrite')} <WriteProbeAdvice cluster={view} />
                 </>
               ) : (
                 unmeasured
               )}
-            </Row>
+            </Figure>
           );
         })}
-        <Row name={t('member.network')} value={networkMs === null ? null : formatMeasure(networkMs, locale)}>
-          {t('member.networkHint')}
-        </Row>
-        <Row
+        <Figure
+          name={t('member.network')}
+          value={networkMs === null ? null : formatMeasure(networkMs, locale)}
+          hint={t('member.networkHint')}
+        />
+        <Figure
           name={t('member.sinceStart')}
           value={
             sinceStart && [sinceStart.avg, sinceStart.max].map((ms) => formatMeasure(ms, locale)).join(' / ')
           }
-        >
-          {t('member.sinceStartHint')}
-        </Row>
+          hint={t('member.sinceStartHint')}
+        />
       </dl>
     </Panel>
   );
 }
 
-interface RowProps {
+interface FigureProps {
   readonly name: string;
   /** In milliseconds. */
   readonly value: string | null;
-  readonly children: ReactNode;
+  readonly hint: string | null;
+  /** Why there is no value. */
+  readonly children?: ReactNode;
 }
 
-function Row({ name, value, children }: RowProps) {
+function Figure({ name, value, hint, children }: FigureProps) {
   const t = useTranslations('currentLatency');
   return (
-    <div className="grid grid-cols-[1fr_auto] items-baseline gap-x-6 py-1 sm:grid-cols-[11rem_9rem_1fr]">
-      <dt className="text-xs text-ink-2">{name}</dt>
-      <dd className="tnum text-right whitespace-nowrap">{value === null ? '–' : t('millis', { value })}</dd>
-      <dd className="text-xs wrap-anywhere text-ink-3 max-sm:col-span-2">{children}</dd>
+    <div>
+      <dt className="text-xs text-ink-2">
+        {name}
+        {hint !== null && <Hint about={name} text={hint} />}
+      </dt>
+      <dd className="tnum text-md font-medium">{value === null ? '–' : t('millis', { value })}</dd>
+      {value === null && children !== undefined && (
+        <dd className="text-xs wrap-anywhere text-ink-3">{children}</dd>
+      )}
     </div>
   );
 }

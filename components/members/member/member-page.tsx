@@ -8,6 +8,7 @@ import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { ReasoningView } from '@/components/ui/evidence';
 import { Link } from '@/components/ui/link';
+import { MemberAddress, MemberName } from '@/components/ui/member-name';
 import { usePageReading } from '@/components/ui/page-reading';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { useProblemText } from '@/components/ui/problem-text';
@@ -72,7 +73,7 @@ export function MemberPage({ cluster, member: name, ...parts }: MemberPageProps)
         {t('back')}
       </Link>
       <PageHeader
-        title={<span className="wrap-anywhere">{name}</span>}
+        title={<MemberName address={name} />}
         note={overview && member && <Identity member={member} overview={overview} />}
       >
         <Link href={pagePaths.metrics(cluster, { member: name })} className={buttonClass('quiet')}>
@@ -113,9 +114,10 @@ interface MemberProps {
 
 function Identity({ member, overview }: MemberProps) {
   return (
-    <span className="flex items-center gap-3 text-sm">
+    <span className="flex flex-wrap items-center gap-x-3 text-sm">
       <MemberStateBadge state={memberStateOf(member, overview)} />
       {member.serverId !== null && <span className="font-mono text-xs">server.{member.serverId}</span>}
+      <MemberAddress address={member.name} className="max-w-[80vw]" />
     </span>
   );
 }
@@ -151,9 +153,9 @@ function MemberBody({
       <div>
         <Charts cluster={cluster} member={name} states={overview.members} />
       </div>
+      {up && <MemberFacts member={member} newest={referenceZxid(overview)} reading={reading} />}
       {up && <MemberLatency cluster={cluster} member={member} />}
       <Lifetime cluster={cluster} member={name} />
-      {up && <MemberFacts member={member} newest={referenceZxid(overview)} reading={reading} />}
       {blind.length > 0 && !isRestarting && (
         <Panel title={t('title')}>
           <BlindSpots groups={blind} />
@@ -179,7 +181,7 @@ function MemberProblem({ cluster, problem }: { readonly cluster: string; readonl
       )}
     >
       <p className="flex flex-wrap items-baseline justify-between gap-x-4">
-        <span className="font-medium">{is(problem)}</span>
+        <span className="text-md font-semibold">{is(problem)}</span>
         <span className="text-xs text-ink-2">
           {t.rich('since', { time: () => <Time at={problem.since} hasAge /> })}
         </span>

@@ -1,4 +1,4 @@
-/** Where the picture draws the members, and how it names them. Pure. */
+/** Where the picture draws the members. Pure. */
 
 /** Percentages of the picture's width and height. */
 export interface Point {
@@ -45,21 +45,4 @@ export function layoutOf(count: number): Layout {
     y: Math.round(50 - ry * Math.cos(start + index * step)),
   }));
   return smallLayouts[count] ?? { hub: { x: 50, y: 50 }, around };
-}
-
-const hostOf = (name: string): string => name.replace(/:\d+$/, '');
-const isAddress = (host: string): boolean => /^[\d.]+$|:/.test(host);
-
-/** Shortens `host:port` to fit in `lengthMax`, as long as the names stay distinct. */
-export function shortNames(names: readonly string[], lengthMax: number): readonly string[] {
-  const firstLabel = (name: string) => (isAddress(hostOf(name)) ? hostOf(name) : hostOf(name).split('.')[0]!);
-  const ending = (name: string) =>
-    `…${firstLabel(name)
-      .slice(3 - lengthMax)
-      .replace(/^\d*\./, '')}`;
-  const port = (name: string) => name.slice(hostOf(name).length);
-  const forms = [names, ...[firstLabel, ending, port].map((shorten) => names.map(shorten))];
-  const fits = (form: readonly string[]) =>
-    new Set(form).size === names.length && form.every(({ length }) => length <= lengthMax);
-  return forms.find(fits) ?? names;
 }

@@ -1,12 +1,12 @@
 'use client';
 
-import { Check, Users } from 'lucide-react';
+import { Check } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
-import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
+import { MemberName } from '@/components/ui/member-name';
+import { useMemberNames } from '@/components/ui/member-names';
 import type { MemberView } from '@/lib/api/overview';
-import { formatCompact } from '@/lib/base/format';
 import { pagePaths } from '@/lib/queries/paths';
 import { isServing, type MemberState } from '../member-state';
 import { stateStyles } from '../member-state-badge';
@@ -16,7 +16,6 @@ export interface MemberNodeProps {
   readonly cluster: string;
   readonly member: MemberView;
   readonly state: MemberState;
-  readonly label: string;
   readonly at: Point;
   readonly isHub: boolean;
   readonly isCrowded: boolean;
@@ -30,21 +29,21 @@ export const placedAt = ({ x, y }: Point) => ({
 });
 
 /** One member of the picture, which links to its page. It glides to the middle when it becomes the leader. */
-export function MemberNode({ cluster, member, state, label, at, isHub, isCrowded, step }: MemberNodeProps) {
+export function MemberNode({ cluster, member, state, at, isHub, isCrowded, step }: MemberNodeProps) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('overview.picture');
   const roles = useTranslations('roles');
-  const { locale } = useDisplay();
   const { icon: Icon, color } = stateStyles[state];
   const { name, connections } = member;
   const count = isServing(state) ? connections : null;
-  const description = [name, roles(state), count !== null && t('connections', { count })]
+  const description = [nameOf(name), roles(state), count !== null && t('connections', { count })]
     .filter(Boolean)
     .join(', ');
   return (
     <Link
       href={pagePaths.member(cluster, name)}
       aria-label={description}
-      title={description}
+      title={`${description}\n${name}`}
       data-state={state}
       style={placedAt(at)}
       className={cx(
@@ -65,19 +64,6 @@ export function MemberNode({ cluster, member, state, label, at, isHub, isCrowded
         <span className="absolute -inset-1.5 animate-spin rounded-full border-2 border-accent-text/20 border-t-accent-text" />
       )}
       <Icon aria-hidden size={isHub ? 26 : isCrowded ? 16 : 20} strokeWidth={1.75} className="relative" />
-      {count !== null && (
-        <span
-          className={cx(
-            'tnum absolute flex h-4.5 items-center gap-1 rounded-full bg-surface px-1.5 text-xs font-medium text-ink-2 ring-1 ring-line-strong',
-            isCrowded && !isHub
-              ? cx('left-1/2 -translate-x-1/2', at.y < 50 ? '-top-2' : '-bottom-2')
-              : cx('-top-1', at.x < 50 ? 'right-[70%]' : 'left-[70%]'),
-          )}
-        >
-          <Users aria-hidden size={10} className={cx(isCrowded && '@max-[420px]:hidden')} />
-          {formatCompact(count, locale)}
-        </span>
-      )}
       {step === 'done' && (
         <span className="absolute -right-0.5 -bottom-0.5 flex size-4 items-center justify-center rounded-full bg-good text-surface">
           <Check aria-hidden size={11} strokeWidth={3} />
@@ -90,8 +76,16 @@ export function MemberNode({ cluster, member, state, label, at, isHub, isCrowded
           isCrowded ? 'max-w-[22cqw]' : 'max-w-[30cqw]',
         )}
       >
-        <span className="tnum max-w-full truncate font-medium text-ink group-hover:underline">{label}</span>
-        <span>{roles(state)}</span>
+        <MemberName
+          address={name}
+          className={cx('font-semibold text-ink group-hover:underline', !isCrowded && 'text-sm')}
+        />
+        <span>
+          {roles(state)}
+          {count !== null && !isCrowded && (
+            <span className="tnum text-ink-2 @max-[420px]:hidden"> · {t('connections', { count })}</span>
+          )}
+        </span>
       </span>
     </Link>
   );

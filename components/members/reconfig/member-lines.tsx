@@ -4,6 +4,7 @@ import { Undo2, UserMinus } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { MemberName } from '@/components/ui/member-name';
 import { RoleBadge } from '@/components/ui/role-badge';
 import { Select } from '@/components/ui/select';
 import { Unknown } from '@/components/ui/values';
@@ -44,7 +45,10 @@ function MemberLine({ member, edits, locked, onChange }: MemberLineProps) {
     });
   return (
     <li className={cx('flex flex-wrap items-center gap-x-3 gap-y-1 px-3 py-2', leaves && 'bg-danger-soft')}>
-      <span className="tnum w-20 shrink-0 font-mono text-xs">server.{id}</span>
+      <span className="flex w-28 shrink-0 flex-col">
+        {state !== null && <MemberName address={state.member} className="font-medium" />}{' '}
+        <span className="tnum font-mono text-xs">server.{id}</span>
+      </span>
       <Select<ConfigRole>
         label={t('roleOf', { id })}
         value={edits.roles[id] ?? member.role}

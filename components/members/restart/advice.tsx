@@ -3,6 +3,7 @@
 import { Hourglass, ShieldAlert, ShieldCheck } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { useMemberNames } from '@/components/ui/member-names';
 import type { RestartRefusal, RestartResponse } from '@/lib/api/members';
 import { StepRow } from './step-row';
 
@@ -15,6 +16,7 @@ const styles = {
 
 /** Shows the order in which to restart the members, and whether the next one can restart now. */
 export function RestartAdvice({ advice }: { readonly advice: RestartResponse }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('members.restart');
   const { icon: Icon, color } = styles[advice.state];
   const next = advice.steps.find(({ state }) => state === 'next' || state === 'restarting');
@@ -23,7 +25,7 @@ export function RestartAdvice({ advice }: { readonly advice: RestartResponse }) 
       <div role="status" className="flex items-start gap-2.5 px-3 py-2">
         <Icon aria-hidden size={18} className={cx('mt-px shrink-0', color)} />
         <div>
-          <p className="font-medium">{t(advice.state, { member: next?.member ?? '' })}</p>
+          <p className="font-medium">{t(advice.state, { member: nameOf(next?.member ?? '') })}</p>
           <ul className="text-xs text-ink-2">
             {advice.refusals.map((refusal) => (
               <li key={refusal.why}>
@@ -50,7 +52,8 @@ export function RestartAdvice({ advice }: { readonly advice: RestartResponse }) 
 }
 
 function Refusal({ refusal }: { readonly refusal: RestartRefusal }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('members.restart.why');
   const seconds = Math.ceil((refusal.waitMs ?? 0) / 1000);
-  return t(refusal.why, { members: refusal.members.join(', '), seconds: String(seconds) });
+  return t(refusal.why, { members: refusal.members.map(nameOf).join(', '), seconds: String(seconds) });
 }

@@ -3,12 +3,14 @@
 import { Hourglass, ShieldAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { useMemberNames } from '@/components/ui/member-names';
 import type { RestartView } from '@/lib/api/restarts';
 import { StepBar } from './step-bar';
 import { StepRow } from './step-row';
 
 /** Shows a running or stopped rolling restart: what it is waiting for or why it stopped, then its steps. */
 export function RestartProgress({ plan }: { readonly plan: RestartView }) {
+  const { nameOf, inText } = useMemberNames();
   const t = useTranslations('members.restart');
   const isStopped = plan.state === 'stopped';
   const Icon = isStopped ? ShieldAlert : Hourglass;
@@ -16,7 +18,7 @@ export function RestartProgress({ plan }: { readonly plan: RestartView }) {
   const position = {
     number: String(number),
     all: String(plan.steps.length),
-    member: plan.step?.member ?? '',
+    member: nameOf(plan.step?.member ?? ''),
   };
   const title = isStopped ? 'stopped' : plan.steps[number - 1]?.state === 'waiting' ? 'waits' : 'runs';
   return (
@@ -29,7 +31,7 @@ export function RestartProgress({ plan }: { readonly plan: RestartView }) {
         />
         <div className="min-w-0 grow wrap-anywhere">
           <p className="font-medium">{t(title, position)}</p>
-          <p className="text-ink-2">{plan.why ?? plan.waitsFor}</p>
+          <p className="text-ink-2">{inText(plan.why ?? plan.waitsFor ?? '')}</p>
         </div>
         {!isStopped && (
           <span className="mt-2 max-sm:hidden">

@@ -7,6 +7,7 @@ import { ConfirmButton } from '@/components/ui/confirm-button';
 import { Dialog } from '@/components/ui/dialog';
 import { useDisplay } from '@/components/ui/display';
 import { Field, Input } from '@/components/ui/input';
+import { MemberAddress, MemberName } from '@/components/ui/member-name';
 import { Skeleton } from '@/components/ui/panel';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { RoleBadge } from '@/components/ui/role-badge';
@@ -130,7 +131,7 @@ function Steps({
           .map(({ member, role, command }, index) => (
             <li key={member} className="flex flex-wrap items-center gap-x-2.5 px-3 py-1.5">
               <span className="tnum w-3 text-ink-3">{done.length + index + 1}</span>
-              <span className="font-mono break-all">{member}</span>
+              <MemberName address={member} className="font-medium" /> <MemberAddress address={member} />
               <RoleBadge role={role} className="text-xs" />
               {role === 'leader' && <span className="ml-auto text-ink-2">{t('election')}</span>}
               {command !== null && (

@@ -3,6 +3,7 @@
 import { ChevronRight, LoaderCircle } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Link } from '@/components/ui/link';
+import { useMemberNames } from '@/components/ui/member-names';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { pagePaths } from '@/lib/queries/paths';
 import { StepBar } from './step-bar';
@@ -15,6 +16,7 @@ export interface RestartRowProps {
 
 /** The progress of a running restart in one line, which links to its steps. Hidden if there is none. */
 export function RestartRow({ cluster, overview: { restart } }: RestartRowProps) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('members.restart');
   const titleOf = useRestartTitle();
   if (restart === null) return null;
@@ -27,7 +29,7 @@ export function RestartRow({ cluster, overview: { restart } }: RestartRowProps) 
       <span className="flex min-w-0 grow flex-wrap items-center gap-x-3 gap-y-1 wrap-anywhere">
         <span className="font-medium">{titleOf(restart)}</span>
         <span className="grow text-ink-2">
-          {t(restart.isStepOpen ? 'current' : 'upcoming', { member: restart.member })}
+          {t(restart.isStepOpen ? 'current' : 'upcoming', { member: nameOf(restart.member) })}
         </span>
         <StepBar done={restart.done.length} steps={restart.steps} />
       </span>

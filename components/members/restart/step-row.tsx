@@ -4,6 +4,7 @@ import { Check, Circle, CircleAlert, CircleArrowRight, LoaderCircle } from 'luci
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { MemberAddress, MemberName } from '@/components/ui/member-name';
 import { RoleBadge } from '@/components/ui/role-badge';
 import { Time } from '@/components/ui/time';
 import type { RestartStep } from '@/lib/api/members';
@@ -30,7 +31,7 @@ export function StepRow({ step, state, children }: StepRowProps) {
     <li className="px-3">
       <div className="flex min-h-7 flex-wrap items-center gap-x-2.5">
         <Icon aria-hidden size={14} className={cx('shrink-0', color)} />
-        <span className="font-mono text-xs break-all">{step.member}</span>
+        <MemberName address={step.member} className="font-medium" /> <MemberAddress address={step.member} />
         <RoleBadge role={step.role} className="text-xs" />
         <span className="ml-auto text-xs text-ink-2">
           {t(state)} {step.doneAt !== null && <Time at={step.doneAt} />}

@@ -2,6 +2,7 @@
 
 import { Badge } from '@/components/ui/badge';
 import { useDisplay } from '@/components/ui/display';
+import { useMemberNames } from '@/components/ui/member-names';
 import { advisories as en } from '@/lib/i18n/en/advisories';
 import { advisories as zhCN } from '@/lib/i18n/zh-CN/advisories';
 import type { Assessment, CveStatus } from './assess';
@@ -51,6 +52,7 @@ export function AdvisoryList(props: { readonly assessment: Assessment; readonly 
 }
 
 function Cve({ status, memberCount }: { readonly status: CveStatus; readonly memberCount: number }) {
+  const { nameOf } = useMemberNames();
   const texts = useTexts();
   const { id, verdict, findings } = status;
   return (
@@ -75,7 +77,7 @@ function Cve({ status, memberCount }: { readonly status: CveStatus; readonly mem
         </p>
         {findings.map(({ verdict: own, reason, settings, members }) => (
           <p key={members.join()} className="text-xs text-ink-2">
-            {members.length < memberCount && `${members.join(', ')} · `}
+            {members.length < memberCount && `${members.map(nameOf).join(', ')} · `}
             {findings.length > 1 && `${texts.verdicts[own]} · `}
             {texts.reasons[reason]} {settings && <code className="font-mono">{settings.join(', ')}</code>}
           </p>

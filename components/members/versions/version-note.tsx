@@ -5,6 +5,7 @@ import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Skeleton } from '@/components/ui/panel';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { MembersView } from '@/lib/api/members';
@@ -29,6 +30,7 @@ export interface VersionNoteProps {
 
 /** Support and CVEs of the members' versions. It is a note: no problem, alert or status depends on it. */
 export function VersionNote({ cluster, overview, reading, isLoading }: VersionNoteProps) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('members.versions');
   const [isOpen, setOpen] = useState(false);
   const mayReadRoot = usePermissions(cluster.id).at('read', '/') && ['', '/'].includes(cluster.chroot);
@@ -75,7 +77,9 @@ export function VersionNote({ cluster, overview, reading, isLoading }: VersionNo
             <span>{t('noCve')} </span>
           )}
           {recommended !== null && <span>{t('upgrade', { release: recommended })} </span>}
-          {unchecked.length > 0 && <span>{t('unchecked', { members: unchecked.join(', ') })} </span>}
+          {unchecked.length > 0 && (
+            <span>{t('unchecked', { members: unchecked.map(nameOf).join(', ') })} </span>
+          )}
           {usesTable && (
             <span className="text-xs text-ink-2">{t(isOld ? 'old' : 'dated', { date: tableDate })}</span>
           )}
@@ -103,10 +107,11 @@ function Status({
   readonly status: VersionStatus;
   readonly showsMembers: boolean;
 }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('members.versions');
   const { kind, endedOn, productName, members } = status;
   const name = kind === 'other' ? (productName ?? '') : `ZooKeeper ${status.version}`;
-  const subject = showsMembers ? `${name} (${members.join(', ')})` : name;
+  const subject = showsMembers ? `${name} (${members.map(nameOf).join(', ')})` : name;
   return (
     <span className={cx(kind === 'ended' && 'font-medium')}>
       {endedOn === null ? t(kind, { subject }) : t('endedOn', { subject, date: endedOn })}{' '}

@@ -2,7 +2,7 @@
 
 import { Code } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
-import { Button } from '@/components/ui/button';
+import { IconButton } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import type { SampleActor, SampleRole } from '@/lib/api/sample';
@@ -44,6 +44,7 @@ export function ClientList({ cluster, texts, actors, children }: ClientListProps
     <Panel
       flush
       title={texts.title}
+      hint={fill(texts.intro, { count: String(actors.length), path: sampleTreePath })}
       actions={
         <>
           <Link href={pagePaths.sessions(cluster)} className="link mr-1.5 text-xs">
@@ -53,9 +54,6 @@ export function ClientList({ cluster, texts, actors, children }: ClientListProps
         </>
       }
     >
-      <p className="px-3 pt-2 text-ink-2">
-        {fill(texts.intro, { count: String(actors.length), path: sampleTreePath })}
-      </p>
       <ul className="py-1">
         {roles.map((role) => (
           <li
@@ -74,14 +72,11 @@ export function ClientList({ cluster, texts, actors, children }: ClientListProps
               >
                 {texts[destinations[role]]}
               </Link>
-              <Button
-                tone="quiet"
+              <IconButton
                 icon={Code}
-                aria-label={fill(texts.programOf, { subject: texts.subjects[role] })}
+                label={fill(texts.programOf, { subject: texts.subjects[role] })}
                 onClick={() => setProgram(role)}
-              >
-                {texts.program}
-              </Button>
+              />
             </span>
           </li>
         ))}

@@ -4,6 +4,7 @@ import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
+import { MemberName } from '@/components/ui/member-name';
 import { Panel } from '@/components/ui/panel';
 import { ReadablePath } from '@/components/ui/readable-path';
 import { Table, type Column } from '@/components/ui/table';
@@ -36,11 +37,9 @@ export function ClientSessions({ cluster, client }: ClientTableProps) {
       head: t('memberOrSeen'),
       className: 'text-xs whitespace-nowrap',
       cell: ({ row, seenAt }) =>
-        row !== null ? (
-          <span className="font-mono">{row.member}</span>
-        ) : (
-          seenAt !== null && <Time at={seenAt} />
-        ),
+        row !== null
+          ? row.member !== null && <MemberName address={row.member} />
+          : seenAt !== null && <Time at={seenAt} />,
     },
   ];
   const hasWhere = client.sessions.some(({ row, seenAt }) => (row === null ? seenAt : row.member) !== null);

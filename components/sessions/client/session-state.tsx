@@ -2,6 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Time } from '@/components/ui/time';
 import type { ClientSession } from '@/lib/api/clients';
 import { usePageSnapshot } from '@/components/ui/use-page-snapshot';
@@ -30,12 +31,13 @@ export function SessionState({ session }: { readonly session: ClientSession }) {
 
 /** Explains a session's state in a sentence. */
 export function SessionSummary({ session }: { readonly session: ClientSession }) {
+  const { nameOf } = useMemberNames();
   const t = useTranslations('clients.summary');
   const { row, seenAt } = session;
   const state = useShownState(session);
   return (
     <>
-      {t(state, { member: row?.member ?? '' })}{' '}
+      {t(state, { member: nameOf(row?.member ?? '') })}{' '}
       {row === null && seenAt !== null && t.rich('lastSeen', { time: () => <Time at={seenAt} /> })}
     </>
   );

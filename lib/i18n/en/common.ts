@@ -73,6 +73,7 @@ export const common = {
     backup: 'Read from the opened file',
   },
   sessionId: 'session id',
+  addressOf: 'address of {member}',
   about: 'About “{subject}”',
   explain: 'Explain {word}',
   moreAbout: 'More',

@@ -2,11 +2,6 @@ export const currentLatency = {
   columns: { read: 'Read latency', write: 'Write latency' },
   kinds: { read: 'Read', write: 'Write', sync: 'Sync' },
   millis: '{value} ms',
-  brief: {
-    member: '{period} avg',
-    probe: 'probe',
-    sync: 'sync probe',
-  },
   tile: {
     member: '{period} average',
     probe: 'Probe',

@@ -47,7 +47,7 @@ export const fleet = {
   availabilityHint: 'The availability in the observed time of the last 7 days',
   percent: '{percent}%',
   downtime: 'Downtime: {down} in {observed} observed',
-  latencyHint: 'The current latency of the slowest member',
+  latencyHint: 'The slowest member’s average since its last sample, or else the console’s probe',
   up: '{up, number} of {members, number} up',
   upAtLeast: 'At least {up, number} of {members, number} up',
   unlisted: '{count, number} not listed',

@@ -1,5 +1,6 @@
 export const members = {
   title: 'Members',
+  more: 'More actions',
   cost: 'Runs conf, envi, hash and mntr on every member, at most once every 10 s for all users together.',
   restart: {
     title: 'Rolling restart',
@@ -213,10 +214,11 @@ export const members = {
       behind: '{member} is {value} behind the newest member.',
       outstanding: '{member} has {value} requests outstanding.',
     },
-    fsyncColumn: 'fsync, ms',
+    fsyncColumn: 'fsync',
     fsyncHint: 'Average time to sync a log write to disk',
   },
   drift: {
+    down: 'These results say nothing about the present state of {members}',
     panel: 'Consistency',
     title: 'Settings',
     differing: '{count, plural, one {One setting differs} other {# settings differ}} between the members',

@@ -13,7 +13,7 @@ export const recovery = {
     reading: { title: 'Reading the members', text: 'The state of the cluster appears in a few seconds.' },
     healthy: {
       title: 'All members serve, and nothing needs recovery',
-      text: 'To undo changes of some znodes, use the Changes page. The steps below are for a damaged member, or for the whole ensemble.',
+      text: 'To undo changes of some znodes, use the Changes page. For a damaged member or the whole ensemble, choose a plan below.',
     },
     memberFailing: {
       title: 'The ensemble serves, but not all members are working',

@@ -17,7 +17,6 @@ export const sample = {
   start: 'Start clients',
   treeTitle: 'The sample tree is loaded',
   treeText: 'Everything under {path} is sample data.',
-  program: 'Program',
   programOf: 'Program: {subject}',
   programNote:
     'Run by {names}. Its client and recipes are in the package zoodeck, which your programs can use too.',

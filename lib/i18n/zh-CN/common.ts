@@ -75,6 +75,7 @@ export const common: Translation<typeof source> = {
     backup: '读取自打开的文件',
   },
   sessionId: '会话 ID',
+  addressOf: '{member} 的地址',
   about: '关于“{subject}”',
   explain: '解释“{word}”',
   moreAbout: '更多',

@@ -5,11 +5,6 @@ export const currentLatency: Translation<typeof source> = {
   columns: { read: '读延迟', write: '写延迟' },
   kinds: { read: '读', write: '写', sync: 'sync' },
   millis: '{value} 毫秒',
-  brief: {
-    member: '{period}平均',
-    probe: '探测',
-    sync: 'sync 探测',
-  },
   tile: {
     member: '{period}平均',
     probe: '探测',

@@ -45,7 +45,7 @@ export const fleet = {
   availabilityHint: '最近 7 天内已观测时间的可用率',
   percent: '{percent}%',
   downtime: '已观测 {observed}，其中中断 {down}',
-  latencyHint: '最慢成员的当前延迟',
+  latencyHint: '最慢成员自上次采样以来的平均值；没有该值时为控制台的探测值',
   up: '{up, number}/{members, number} 在线',
   upAtLeast: '至少 {up, number}/{members, number} 在线',
   unlisted: '{count, number} 个未列出',

@@ -3,6 +3,7 @@ import type { Translation } from '../shape';
 
 export const members: Translation<typeof source> = {
   title: '成员',
+  more: '更多操作',
   cost: '将在每个成员上执行 conf、envi、hash 和 mntr，所有用户合计每 10 秒最多一次。',
   restart: {
     title: '滚动重启',
@@ -211,10 +212,11 @@ export const members: Translation<typeof source> = {
       behind: '{member} 比最新的成员落后 {value}。',
       outstanding: '{member} 有 {value} 个待处理请求。',
     },
-    fsyncColumn: 'fsync（毫秒）',
+    fsyncColumn: 'fsync',
     fsyncHint: '日志写入落盘的平均耗时',
   },
   drift: {
+    down: '以下结果不反映 {members} 的当前状态',
     panel: '一致性',
     title: '配置',
     differing: '各成员有 {count, plural, other {#}} 项配置不同',

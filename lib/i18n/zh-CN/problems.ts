@@ -230,7 +230,7 @@ export const problems: Translation<typeof source> = {
     memberStalled:
       '{of, select, disk {该成员不再确认写入，写入只能依靠其他投票成员。请检查其磁盘。} other {其客户端在切换到其他成员之前无法工作。重启之前，请先获取线程转储。}}',
     crashLoop: `请查看每次退出前的日志。${beforeStart}`,
-    memberDown: `{known, select, no {控制台无法判断它是否仍在参与集群。} other {它没有在该地址为客户端提供服务。}}${beforeStart}`,
+    memberDown: `{known, select, no {控制台无法判断它是否仍在参与集群。} other {它没有在配置的地址上为客户端提供服务。}}${beforeStart}`,
     outOfReach:
       '{known, select, session {控制台在该成员上的会话仍然有效，但无法新建连接。} no {它可能仍在参与集群。} other {其他成员报告它已同步。客户端可能同样无法连接它。}}请检查该成员的地址，以及从控制台到其客户端端口的网络。',
     heavyReads:

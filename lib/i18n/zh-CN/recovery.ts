@@ -15,7 +15,7 @@ export const recovery: Translation<typeof source> = {
     reading: { title: '正在读取成员', text: '集群状态将在几秒后显示。' },
     healthy: {
       title: '所有成员都在提供服务，无需恢复',
-      text: '如需撤销部分 znode 的变更，请使用“变更”页面。以下步骤适用于损坏的成员或整个集群。',
+      text: '如需撤销部分 znode 的变更，请使用“变更”页面。如需恢复损坏的成员或整个集群，请在下方选择方案。',
     },
     memberFailing: {
       title: '集群仍在提供服务，但部分成员不正常',

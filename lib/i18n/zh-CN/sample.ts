@@ -17,7 +17,6 @@ export const sample: Translation<typeof source> = {
   start: '启动客户端',
   treeTitle: '已载入示例树',
   treeText: '{path} 之下全部是示例数据。',
-  program: '程序',
   programOf: '程序：{subject}',
   programNote: '由 {names} 运行。其中的客户端和 recipe 来自 zoodeck 包，您的程序也可以使用。',
   copyProgram: '复制程序',

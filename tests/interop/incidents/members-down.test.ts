@@ -35,7 +35,7 @@ test('reports each member that is killed, and then the lost quorum', async () =>
     return line.problem.words?.['known'] === 'no' ? undefined : line;
   });
   expect(down.english).toContain(
-    `${one!.address} is down: its port refuses connections. It serves no clients at this address. Possible causes: (1) The process has stopped.`,
+    `${one!.address} is down: its port refuses connections. It serves no clients at its listed address. Possible causes: (1) The process has stopped.`,
   );
   expect(down.chinese).toContain(`${one!.address} 不可用：其端口拒绝连接`);
   await other!.kill();
