@@ -14,15 +14,14 @@ export interface TimeProps {
   readonly hasAge?: boolean;
 }
 
-/** The one format of a point in time: the clock time, for comparison with logs. Hovering shows the date and the age. */
+/** The one format of a point in time: the clock time, for comparison with logs. Hovering shows the date and the zone. */
 export function Time({ at, precise = false, className, hasAge = false }: TimeProps) {
   const { locale, zone } = useDisplay();
   const now = useNow();
-  const age = formatAge(at, now, locale);
   return (
     <time
       dateTime={new Date(at).toISOString()}
-      title={`${formatAbsolute(at, locale, zone)} (${age})`}
+      title={formatAbsolute(at, locale, zone)}
       className={cx('tnum', className)}
       suppressHydrationWarning
     >
@@ -32,7 +31,7 @@ export function Time({ at, precise = false, className, hasAge = false }: TimePro
       {hasAge && ' '}
       {hasAge && (
         <span className="font-normal whitespace-nowrap" suppressHydrationWarning>
-          ({age})
+          ({formatAge(at, now, locale)})
         </span>
       )}
     </time>

@@ -85,7 +85,7 @@ const ownPart: { readonly [Id in SceneId]?: (page: Page) => Promise<void> } = {
 test('every scene is played by keyboard, shows its facts and leaves everything as it was', async () => {
   const { page, faults, close } = await openPage(browser, {}, [/status of 4\d\d/]);
   await page.goto(pageUrl(console.url, cluster, 'overview'));
-  await page.getByText('4 of 4 up').waitFor();
+  await page.getByRole('link', { name: 'zk4, Observer' }).waitFor();
   await page.keyboard.press('Control+k');
   await page.keyboard.type('ZooKeeper at work');
   await page.getByRole('option', { name: 'See ZooKeeper at work' }).waitFor();

@@ -78,7 +78,7 @@ test('Chromium opens every page of the installed console', async () => {
       await page.getByRole('heading', { level: 1 }).first().waitFor();
     }
     await page.goto(pageUrl(consoleUrl, 'local', 'overview'));
-    await page.getByText('4 of 4 up').waitFor();
+    await page.getByRole('link', { name: 'zk4, Observer' }).waitFor();
     await navigate(page, pageUrl(consoleUrl, 'local', 'console'));
     await page
       .getByText(packedCommit ? `(commit ${packedCommit.id.slice(0, 12)}` : '(unknown commit)')
