@@ -47,6 +47,12 @@ export const suites = {
       interop: 'living',
     },
   },
+  firefox: {
+    about: 'The tutorial in Firefox',
+    share: 6,
+    needs: ['firefox'],
+    files: { e2e: 'tutorial-firefox' },
+  },
   jobs: {
     about: 'Bulk changes, exports, backups and restores',
     share: 6,

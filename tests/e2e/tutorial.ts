@@ -6,7 +6,10 @@ import { runToEnd, type ChildOptions } from '../support/child';
 import { root } from '../support/member';
 import { TutorialText, type TutorialLanguage } from './tutorial-text';
 
-/** Follows docs/tutorial.md in a browser, with the labels and the command that it reads from that page. */
+/**
+ * Follows docs/tutorial.md in a browser, with the labels and the command that it reads from that page.
+ * It types key by key: in Firefox, Playwright’s `fill` assigns the value from a script, which React does not treat as input.
+ */
 
 export interface TutorialSetup {
   /** A console that has just started with the bundled ensemble. */
@@ -39,8 +42,8 @@ const znode = '/zoodeck-sample/config/features.json';
 
 async function connect({ page, setup, label, control, picture }: Reader): Promise<void> {
   await control('link', 'Add cluster', page.getByRole('main')).click();
-  await control('textbox', 'Connection string').fill(setup.ownEnsemble);
-  await control('textbox', 'Name').fill('Orders');
+  await control('textbox', 'Connection string').pressSequentially(setup.ownEnsemble);
+  await control('textbox', 'Name').pressSequentially('Orders');
   await control('button', 'Test connection').click();
   await page
     .getByText(/^(Connected to (all|the)|已连接全部)/)
@@ -64,7 +67,7 @@ async function save({ page, control }: Reader): Promise<void> {
 async function edit(reader: Reader): Promise<void> {
   const { page, control, open, picture } = reader;
   await open('Tree');
-  await control('searchbox', 'Find a name or /path').fill(znode);
+  await control('searchbox', 'Find a name or /path').pressSequentially(znode);
   await page.keyboard.press('Enter');
   await control('button', 'Edit', page.getByRole('region', { name: znode, exact: true })).click();
   const editor = page.locator('.cm-content:focus');

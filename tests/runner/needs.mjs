@@ -54,6 +54,7 @@ export const needs = {
     },
     conda: { traefik: '/opt/traefik/bin/traefik' },
   },
+  firefox: { debian: { 'firefox-esr': '/usr/bin/firefox-esr' } },
   mail: { debian: { 'exim4-daemon-light': '/usr/sbin/exim4' } },
   ldap: { debian: { slapd: '/usr/sbin/slapd' } },
   ssh: {
