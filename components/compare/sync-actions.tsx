@@ -62,7 +62,7 @@ export function SyncActions({ view, target, hasMissing, marked, onSync, onSwap }
   const sync = (change: Partial<JobRequest & { kind: 'bringOver' }>): void =>
     onSync(cluster, { kind: 'bringOver', path, comparison: view.id, lists: [], paths: [], ...change });
   return (
-    <div className={`sticky bottom-0 ${barClass}`}>
+    <div data-sticky-buttons className={`sticky bottom-0 ${barClass}`}>
       {marked.size > 0 ? (
         <Button tone="primary" disabled={isOff} onClick={() => sync({ paths: [...marked] })}>
           {t('selected', { count: marked.size })}

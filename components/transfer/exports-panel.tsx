@@ -2,14 +2,15 @@
 
 import { CircleAlert, CircleCheck, LoaderCircle, X } from 'lucide-react';
 import { useEffect, type ReactNode } from 'react';
+import { createPortal } from 'react-dom';
 import { useTranslations } from 'use-intl';
-import { avoidControls } from '@/components/ui/avoid-controls';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { SpeedNote } from '@/components/ui/speed-note';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { MissingParts } from '@/components/ui/missing-parts';
 import { ReadablePath } from '@/components/ui/readable-path';
+import { toastArea } from '@/components/ui/toast-area';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
 import type { ExportView } from '@/lib/api/transfer';
 import { forgetExport, useExport, useStartExport, type FollowedExport } from '@/lib/queries/exports';
@@ -17,22 +18,21 @@ import { forgetExport, useExport, useStartExport, type FollowedExport } from '@/
 /** A complete export is dismissed after this time. */
 const doneShownMs = 8_000;
 
-/** Shows this tab's exports in the same corner as the toasts, which avoid the panel. */
+/** Shows this tab's exports below the toasts. */
 export function ExportsPanel({ exports }: { readonly exports: readonly FollowedExport[] }) {
   const t = useTranslations('transfer.exports');
-  return (
+  return createPortal(
     <section
-      ref={avoidControls}
-      data-floating
       aria-label={t('label')}
-      className="pop fixed right-3 bottom-3 z-40 max-h-[50dvh] w-[calc(100vw-24px)] max-w-96 overflow-auto rounded-base bg-surface shadow-lift"
+      className="pop pointer-events-auto order-last mb-2 max-h-[30dvh] overflow-auto rounded-base bg-surface shadow-lift"
     >
       <ul className="divide-y divide-line">
         {exports.map((item) => (
           <ExportRow key={item.id} item={item} />
         ))}
       </ul>
-    </section>
+    </section>,
+    toastArea(),
   );
 }
 

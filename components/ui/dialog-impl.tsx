@@ -59,7 +59,9 @@ export interface AlertDialogProps {
 
 const backdrop =
   'fixed inset-0 z-40 bg-scrim transition-opacity duration-150 data-ending-style:opacity-0 data-starting-style:opacity-0';
-const position = 'fixed top-[8vh] left-1/2 z-40 -translate-x-1/2 max-h-[84vh]';
+/** A tall dialog always leaves room for one toast, so that its buttons do not move when that comes or goes. */
+const position =
+  'fixed top-[8vh] left-1/2 z-40 -translate-x-1/2 max-h-[calc(92dvh-max(64px,var(--toast-area,0px))-8px)]';
 const sheet = 'flex w-[calc(100vw-24px)] flex-col rounded-base bg-surface shadow-lift';
 const widths = {
   small: 'max-w-[440px]',

@@ -4,10 +4,10 @@ import { Toast as Base } from '@base-ui/react/toast';
 import { CircleAlert, CircleCheck, Info, X } from 'lucide-react';
 import { useEffect, useRef, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { avoidControls } from './avoid-controls';
 import { buttonClass } from './button';
 import { cx } from './cx';
 import { shortcutOf } from './shortcuts';
+import { toastArea } from './toast-area';
 import { usePhone } from './use-phone';
 
 export type ToastTone = 'info' | 'good' | 'danger';
@@ -69,13 +69,12 @@ export function Toaster({ queued }: { readonly queued: readonly ToastOptions[] }
   }, [queued]);
   return (
     <Base.Provider toastManager={manager} limit={isPhone ? toastsOnPhoneMax : toastsMax}>
-      <Base.Portal>
+      <Base.Portal container={toastArea()}>
         <Base.Viewport
-          ref={avoidControls}
           data-toasts
           aria-label={t('notifications')}
           aria-keyshortcuts="F6"
-          className="fixed right-3 bottom-3 z-50 flex w-[calc(100vw-24px)] max-w-96 flex-col gap-2"
+          className="flex flex-col"
         >
           <ToastList />
         </Base.Viewport>
@@ -111,12 +110,12 @@ function ToastList() {
       <Base.Root
         key={toast.id}
         toast={toast}
-        className="pop rounded-base bg-surface p-3 shadow-lift data-limited:hidden"
+        className="pop pointer-events-auto mb-2 max-h-[25dvh] overflow-y-auto rounded-base bg-surface px-3 py-2 shadow-lift data-limited:hidden"
       >
         <Base.Content className="flex items-start gap-2.5">
           <Icon aria-hidden size={16} className={`mt-0.5 shrink-0 ${colors[tone]}`} />
           <div className="min-w-0 grow">
-            <Base.Title className="text-sm font-medium break-words" />
+            <Base.Title className="text-sm font-medium text-wrap break-words" />
             <Base.Description
               className={cx('text-xs break-words text-ink-2', tone !== 'danger' && 'line-clamp-3')}
             />

@@ -232,18 +232,25 @@ const coveredButtons = () =>
     }),
   );
 
-test.each([1280, 390])('a toast covers no button at %i px', async (width) => {
-  await page.setViewportSize({ width, height: 720 });
-  await openCreate('/jail');
-  await field('Name').fill(`toast${width}`);
-  await page.keyboard.press('Enter');
-  await page.getByRole('region', { name: `/jail/toast${width}` }).waitFor();
-  await page.getByRole('tab', { name: 'ACL' }).click();
-  await page.getByRole('checkbox', { name: 'Write' }).click();
-  await button('Review and save').waitFor();
-  await expect.poll(coveredButtons).toEqual([]);
-  await button('Create child').first().click();
-  await form().waitFor();
-  await expect.poll(coveredButtons).toEqual([]);
-  expect(await page.locator('[data-toasts]').innerText()).toContain('Undo');
-});
+test.each([1280, 390])(
+  'toasts stay at the bottom edge, and cover no button or dialog at %i px',
+  async (width) => {
+    await page.setViewportSize({ width, height: 720 });
+    await openCreate('/jail');
+    await field('Name').fill(`toast${width}`);
+    await page.keyboard.press('Enter');
+    await page.getByRole('region', { name: `/jail/toast${width}` }).waitFor();
+    await page.getByRole('tab', { name: 'ACL' }).click();
+    await page.getByRole('checkbox', { name: 'Write' }).click();
+    await button('Review and save').waitFor();
+    await expect.poll(coveredButtons).toEqual([]);
+    await button('Create child').first().click();
+    await form().waitFor();
+    await expect.poll(coveredButtons).toEqual([]);
+    const toasts = page.locator('[data-toasts]');
+    const [dialog, area] = [(await form().boundingBox())!, (await toasts.boundingBox())!];
+    expect(area.y + area.height).toBe(720);
+    expect(dialog.y + dialog.height).toBeLessThanOrEqual(area.y);
+    expect(await toasts.innerText()).toContain('Undo');
+  },
+);

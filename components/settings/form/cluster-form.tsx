@@ -80,7 +80,10 @@ export function ClusterForm({ cluster, hosts, unlock }: ClusterFormProps) {
           <AddressFields form={fields} hosts={hosts} />
           <SecurityFields form={fields} />
           <DetailFields form={fields} />
-          <div className="sticky bottom-0 flex flex-wrap justify-end gap-2 border-t border-line bg-surface px-3 py-2.5">
+          <div
+            data-sticky-buttons
+            className="sticky bottom-0 flex flex-wrap justify-end gap-2 border-t border-line bg-surface px-3 py-2.5"
+          >
             {form.error !== null && <ErrorNote error={form.error} className="w-full" />}
             <Link href={back} onNavigate={form.input.forget} className={buttonClass('quiet')}>
               {common('cancel')}
