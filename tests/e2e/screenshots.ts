@@ -22,6 +22,7 @@ const variants: Readonly<Record<string, BrowserContextOptions>> = {
   chinese: { colorScheme: 'light', viewport: desktop, locale: 'zh-CN' },
 };
 const cluster = 'local';
+const watchedZnode = '/zoodeck-sample';
 const shownZnode = '/zoodeck-sample/config/features.json';
 /** Long enough for the charts to have a few samples, and for the console to notice trouble. */
 const warmUpMs = 40_000;
@@ -49,7 +50,7 @@ const loginCookie = {
   url: running.url,
 };
 
-async function send(method: string, route: string, body: object): Promise<void> {
+async function send(method: string, route: string, body?: object): Promise<void> {
   const response = await fetch(`${running.url}/api/clusters/${cluster}/${route}`, {
     method,
     headers: { cookie, origin: running.url, 'content-type': 'application/json' },
@@ -60,7 +61,7 @@ async function send(method: string, route: string, body: object): Promise<void> 
 
 const urls: Readonly<Record<string, string>> = {
   ...Object.fromEntries(pageNames.map((name) => [name, pageUrl('', cluster, name, shownZnode)])),
-  watches: `${pagePaths.watches(cluster)}?watch=/zoodeck-sample`,
+  watches: `${pagePaths.watches(cluster)}?watch=${watchedZnode}`,
   timeline: pagePaths.metrics(cluster, { view: 'timeline' }),
   member: pagePaths.member(cluster, `127.0.0.1:${running.serverPort}`),
   client: pagePaths.client(cluster, { address: '127.0.0.1' }),
@@ -99,6 +100,8 @@ async function shootAll(suffix: string): Promise<void> {
       }
       for (const fault of faults) console.error(`${file}: ${fault}`);
       await close();
+      // The page has saved its watch, which would put a toast on all later pictures.
+      if (name === 'watches') await send('DELETE', `saved-watches?path=${watchedZnode}`);
     }
   }
 }
