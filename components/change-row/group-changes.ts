@@ -1,5 +1,5 @@
 import { patternOf, pauseMaxMs, repeatsMin } from '@/lib/api/change-groups';
-import { secondMs } from '@/lib/base/duration';
+import { minuteMs, secondMs } from '@/lib/base/duration';
 import { parentPath } from '@/lib/protocol/path';
 import { kindOfEvent, type ChangeItem } from './change-item';
 
@@ -13,6 +13,8 @@ export interface ChangeGroup {
   readonly items: readonly [ChangeItem, ...ChangeItem[]];
   /** The path, or a pattern such as `/queue/item-*` for sequential znodes. */
   readonly subject: string;
+  /** It runs at the same time as its neighbours, and is sorted among them only to the minute. */
+  readonly isConcurrent?: boolean;
 }
 
 interface Facts {
@@ -107,18 +109,43 @@ function seriesOf(runs: readonly Run[]): Map<ChangeItem, Series> {
   return found;
 }
 
-/** Series that are all still running would overtake each other with every refresh, so they get a fixed order. */
-function withSteadyTop(groups: ChangeGroup[]): ChangeGroup[] {
-  let count = 0;
-  let startedAt = -Infinity;
-  for (const { kind, items } of groups) {
-    if (kind !== 'repeats' || items[0].at < startedAt) break;
-    startedAt = Math.max(startedAt, items.at(-1)!.at);
-    count += 1;
-  }
-  const top = groups.slice(0, count).sort((one, other) => (one.key < other.key ? -1 : 1));
-  return [...top, ...groups.slice(count)];
+const minuteOf = ({ items }: ChangeGroup): number => Math.floor(items[0].at / minuteMs);
+
+/** The series of one znode stay newest first, because their order says which value it has now. */
+function inSteadyOrder(block: ChangeGroup[]): ChangeGroup[] {
+  const nameOf = ({ subject, key }: ChangeGroup): string =>
+    subject.endsWith('*') ? `${subject}\0${key}` : subject;
+  if (new Set(block.map(nameOf)).size < 2) return block;
+  const byName = (one: string, other: string): number => Number(one > other) - Number(one < other);
+  return block
+    .sort((one, other) => minuteOf(other) - minuteOf(one) || byName(nameOf(one), nameOf(other)))
+    .map((group) => ({ ...group, isConcurrent: true }));
 }
+
+/** Series that are all still running would overtake each other with every refresh, so their order within a minute is fixed. */
+function withSteadyTop(groups: ChangeGroup[]): ChangeGroup[] {
+  const blocks: ChangeGroup[][] = [];
+  // The latest start of a series in the last block. A series that ended before it cannot join.
+  let startedAt = Infinity;
+  for (const group of groups) {
+    const { kind, items } = group;
+    const isRunning = kind === 'repeats' && groups[0]!.items[0].at - items[0].at <= minuteMs;
+    if (!isRunning || items[0].at < startedAt) {
+      blocks.push([]);
+      startedAt = isRunning ? -Infinity : Infinity;
+    }
+    blocks.at(-1)!.push(group);
+    startedAt = Math.max(startedAt, items.at(-1)!.at);
+  }
+  return blocks.flatMap(inSteadyOrder);
+}
+
+/** Whether two rows would show the same time and path. */
+export const shareHeading = (one: ChangeGroup, other: ChangeGroup): boolean =>
+  one.isConcurrent === true &&
+  other.isConcurrent === true &&
+  one.subject === other.subject &&
+  minuteOf(one) === minuteOf(other);
 
 /** Takes items newest first. Each is in exactly one group, which is at the position of its newest item. */
 export function groupChanges(items: readonly ChangeItem[]): ChangeGroup[] {

@@ -9,7 +9,16 @@ import { UndoneLink } from './change-status';
 import { countOf, mergedOf, type ChangeGroup, type LoadedChanges } from './group-changes';
 import { GapRow, RecordedChangeRow, WithActions, type RecordedChangeRowProps } from './recorded-change-row';
 
-type Passed = 'expanded' | 'onToggle' | 'isNested' | 'onOpen' | 'href' | 'status' | 'without' | 'actions';
+type Passed =
+  | 'expanded'
+  | 'onToggle'
+  | 'isNested'
+  | 'isContinued'
+  | 'onOpen'
+  | 'href'
+  | 'status'
+  | 'without'
+  | 'actions';
 
 export interface GroupRowProps extends Pick<RecordedChangeRowProps, 'cluster' | Passed> {
   readonly group: ChangeGroup;
@@ -46,6 +55,7 @@ export function GroupRow({ cluster, group, loaded, without, actions, ...row }: G
       <RecordedChangeRow
         {...{ ...row, cluster, without, actions }}
         {...(!subtree && count)}
+        hidesSeconds={group.isConcurrent}
         change={item.change}
         merged={mergedOf(group)}
         ofGroup={subtree || (group.subject === item.change.path ? undefined : { subject })}
@@ -55,6 +65,7 @@ export function GroupRow({ cluster, group, loaded, without, actions, ...row }: G
     <ChangeRow
       {...row}
       at={item.at}
+      hidesSeconds={group.isConcurrent}
       action={actionOf(item.row.event.kind)}
       subject={subject}
       detail={<EventDetail row={item.row} />}

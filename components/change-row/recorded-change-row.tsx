@@ -11,7 +11,17 @@ import type { ListedChange } from './change-item';
 import { OutcomeBadge, UndoneLink } from './change-status';
 import { needsPreview, useChangeWords, useGapText } from './use-change-words';
 
-type Passed = 'repeats' | 'hasMore' | 'expanded' | 'onToggle' | 'isNested' | 'onOpen' | 'href' | 'status';
+type Passed =
+  | 'repeats'
+  | 'hasMore'
+  | 'expanded'
+  | 'onToggle'
+  | 'isNested'
+  | 'isContinued'
+  | 'hidesSeconds'
+  | 'onOpen'
+  | 'href'
+  | 'status';
 
 export interface RecordedChangeRowProps extends Pick<ChangeRowProps, Passed> {
   readonly cluster: string;

@@ -7,6 +7,7 @@ import {
   groupChanges,
   groupOfOne,
   isGap,
+  shareHeading,
   type ChangeGroup,
   type LoadedChanges,
 } from '@/components/change-row/group-changes';
@@ -45,6 +46,14 @@ function linesOf(groups: readonly ChangeGroup[], expanded: ReadonlySet<string>):
     ];
   });
 }
+
+/** A long block repeats its time and path, so that a scrolled list still shows them. */
+const headingEvery = 8;
+
+const isContinued = (lines: readonly Line[], index: number): boolean =>
+  index % headingEvery > 0 &&
+  index < lines.length &&
+  shareHeading(lines[index - 1]!.group, lines[index]!.group);
 
 const steps: Readonly<Record<string, number>> = {
   ArrowDown: 1,
@@ -119,6 +128,8 @@ export function ChangeGrid(props: ChangeGridProps) {
             index={index}
             heightPx={rows.heightPx}
             isActive={index === active}
+            isContinued={isContinued(lines, index)}
+            hasBorder={!isContinued(lines, index + 1)}
             isNew={index === 0 && lines[0]!.group.items[0].at > openedWith}
             isExpanded={expanded.has(keys[index]!)}
             onExpand={expand}
@@ -138,6 +149,8 @@ interface GridRowProps {
   readonly heightPx: number;
   readonly isActive: boolean;
   readonly isNew: boolean;
+  readonly isContinued: boolean;
+  readonly hasBorder: boolean;
   readonly isExpanded: boolean;
   readonly onExpand: (key: string, isOpen: boolean) => void;
   readonly onOpen: (group: ChangeGroup) => void;
@@ -162,7 +175,8 @@ function GridRow({ grid, id, line, index, heightPx, isExpanded, onExpand, onOpen
       onClick={onClick}
       style={{ height: heightPx, transform: `translateY(${index * heightPx}px)` }}
       className={cx(
-        'group/row absolute top-0 left-0 w-full overflow-hidden border-b border-line',
+        'group/row absolute top-0 left-0 w-full overflow-hidden',
+        state.hasBorder && 'border-b border-line',
         !isGap(item) && 'cursor-pointer hover:bg-hover',
         isOpen ? '!bg-selected' : parent !== null && 'bg-sunken',
         state.isActive &&
@@ -175,6 +189,7 @@ function GridRow({ grid, id, line, index, heightPx, isExpanded, onExpand, onOpen
           group={group}
           without={isOnePath ? 'subject' : undefined}
           isNested={parent !== null}
+          isContinued={state.isContinued}
           loaded={grid}
           expanded={isExpanded}
           onToggle={() => onExpand(group.key, !isExpanded)}

@@ -5,7 +5,7 @@ import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
 import { useState, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
+import { Button, IconButton } from '@/components/ui/button';
 import { CertaintyNote } from '@/components/ui/certainty-note';
 import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -178,14 +178,12 @@ function List({ cluster, params, onParams, recorder, live, list, listKey, isHeld
         )}
       </div>
       <ListFooter items={items} query={query} since={since} isHeld={isHeld} evicted={live?.feed.evicted}>
-        <Button
+        <IconButton
           icon={Download}
-          tone="quiet"
+          label={t('csv')}
           disabled={items.length === 0}
           onClick={() => saveChanges(cluster, items)}
-        >
-          {t('csv')}
-        </Button>
+        />
       </ListFooter>
     </>
   );

@@ -4,8 +4,9 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { ChangeItem } from '@/components/change-row/change-item';
 import { isGap } from '@/components/change-row/group-changes';
+import { useClock } from '@/components/change-row/use-clock';
 import { Button } from '@/components/ui/button';
-import { Time } from '@/components/ui/time';
+import { Hint } from '@/components/ui/hint';
 import type { ChangesResponse } from '@/lib/api/changes';
 import type { useChanges } from '@/lib/queries/changes';
 import { BudgetNote } from '@/components/ui/budget-note';
@@ -30,19 +31,17 @@ export const isPartlyWatched = (page: ChangesResponse | undefined): boolean =>
 export function ListFooter({ items, query, since, isHeld, evicted = 0, children }: ListFooterProps) {
   const t = useTranslations('changes.footer');
   const { hasNextPage, isFetchingNextPage } = query;
+  const clock = useClock();
   const page = query.data?.pages[0];
   const count = items.filter((item) => !isGap(item)).length;
   return (
     <footer className="flex min-h-10 flex-wrap items-center gap-x-3 gap-y-1 border-t border-line px-3 py-1.5 text-xs text-ink-3">
       <span className="tnum text-ink-2">{page && t(hasNextPage ? 'newest' : 'count', { count })}</span>
-      <span className="min-w-0 flex-1 basis-24 truncate">
-        {isHeld
-          ? t('held')
-          : isPartlyWatched(page)
-            ? t('onlyWatched')
-            : since !== null && (
-                <span className="max-sm:hidden">{t.rich('since', { time: () => <Time at={since} /> })}</span>
-              )}
+      {since !== null && !isPartlyWatched(page) && (
+        <Hint about={t('period')} text={t('since', { time: clock(since) })} className="-ml-2.5" />
+      )}
+      <span className="min-w-0 flex-1 basis-24 truncate empty:hidden">
+        {isHeld ? t('held') : isPartlyWatched(page) && t('onlyWatched')}
       </span>
       {evicted > 0 && <span>{t('evicted', { count: evicted })}</span>}
       {!hasNextPage && (page?.kept?.dropped ?? 0) > 0 && <span>{t('dropped')}</span>}

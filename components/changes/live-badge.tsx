@@ -4,6 +4,7 @@ import { Eye, Radio } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
+import { Hint } from '@/components/ui/hint';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { useCluster } from '@/lib/queries/clusters';
 import { useLiveState } from '@/lib/queries/live';
@@ -39,12 +40,10 @@ export function LiveBadge({ cluster, live }: { readonly cluster: string; readonl
   const status = watches.get(watchKey(target));
   const watch = status === undefined ? 'connecting' : status.active ? 'open' : 'inactive';
   const shown = connection !== 'open' ? connection : watch;
+  const hint = t('hint', { path: readable(target.path) });
+  if (shown === 'open') return <Hint about={t('source')} text={hint} className="-mx-1.5" />;
   return (
-    <Badge
-      tone={shown === 'open' ? 'good' : 'warn'}
-      icon={Radio}
-      title={t('hint', { path: readable(target.path) })}
-    >
+    <Badge tone="warn" icon={Radio} title={hint}>
       {t(`states.${shown}`)}
     </Badge>
   );

@@ -2,7 +2,7 @@
 
 import { CircleStop, Radio } from 'lucide-react';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
+import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { Popover } from '@/components/ui/popover';
@@ -21,7 +21,7 @@ export interface RecorderStateProps {
   readonly view: RecorderView;
 }
 
-/** Shows the recorder's state. The popover has details and the stop button. */
+/** Names the recorder's state if that needs attention. The popover has details and the stop button. */
 export function RecorderState({ cluster, view }: RecorderStateProps) {
   const t = useTranslations('recorder');
   const { state } = view;
@@ -29,13 +29,13 @@ export function RecorderState({ cluster, view }: RecorderStateProps) {
     <Popover
       title={t(`states.${state}`)}
       trigger={
-        <Button
-          icon={Radio}
-          tone="quiet"
-          className={state === 'level' ? '!text-good-text' : '!text-warn-text'}
-        >
-          {t(`badge.${state}`)}
-        </Button>
+        state === 'level' ? (
+          <IconButton icon={Radio} label={t('badge.level')} className="-ml-1.5" />
+        ) : (
+          <Button icon={Radio} tone="quiet" className="!text-warn-text">
+            {t(`badge.${state}`)}
+          </Button>
+        )
       }
     >
       <RecorderFacts cluster={cluster} view={view} />

@@ -3,19 +3,24 @@
 import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { formatNumber } from '@/lib/base/format';
+import { formatAbsolute, formatNumber, formatTime } from '@/lib/base/format';
 import type { Tone } from './badge';
 import type { ChangeAction } from './change-kinds';
 import { ChangePath } from './change-path';
 import { cx } from './cx';
 import { useDisplay } from './display';
 import { Link } from './link';
+import { useNow } from './now';
 import { ReadablePath, useReadablePath } from './readable-path';
 import { Time } from './time';
 import { VisibleText } from './visible-text';
 
 export interface ChangeRowProps {
   readonly at: number;
+  /** The row is sorted only to the minute, so its seconds would look unsorted. */
+  readonly hidesSeconds?: boolean;
+  /** The row above has the same time and subject, so only screen readers get them again. */
+  readonly isContinued?: boolean;
   readonly action: ChangeAction;
   /** The detail says what happened, so the action is only an icon. */
   readonly isActionImplied?: boolean;
@@ -67,7 +72,8 @@ const isAbsent = (node: ReactNode): boolean => node === undefined || node === nu
 export function ChangeRow(props: ChangeRowProps) {
   const { at, subject, detail, who, status, repeats = 1, hasMore, isActionImplied = false } = props;
   const { locale } = useDisplay();
-  const hasSubject = !isAbsent(subject);
+  const isContinued = props.isContinued === true;
+  const hasSubject = !isAbsent(subject) && !isContinued;
   return (
     <div
       data-change
@@ -77,11 +83,20 @@ export function ChangeRow(props: ChangeRowProps) {
       )}
     >
       {/* A date wraps above its time. */}
-      <Time
-        at={at}
-        className="col-1 row-[1/3] mr-3 w-min text-xs text-ink-2 *:first:whitespace-normal @min-[520px]:min-w-18"
-      />
+      <span
+        className={cx(
+          'col-1 row-[1/3] mr-3 w-min min-w-12 text-xs text-ink-2 @min-[520px]:min-w-18',
+          isContinued && 'opacity-0',
+        )}
+      >
+        {props.hidesSeconds === true ? (
+          <Minute at={at} />
+        ) : (
+          <Time at={at} className="*:first:whitespace-normal" />
+        )}
+      </span>
       {hasSubject && <Subject {...props} />}
+      {isContinued && <span className="sr-only">{subject}</span>}
       <div
         className={cx(
           'col-2 flex min-h-5 min-w-0 items-center gap-1.5 text-xs',
@@ -111,7 +126,7 @@ export function ChangeRow(props: ChangeRowProps) {
       </div>
       <span
         className={cx(
-          'col-3 row-[1/3] ml-3 max-w-[32cqw] truncate text-xs text-ink-2 empty:hidden @max-[520px]:max-w-[21cqw]',
+          'col-3 row-[1/3] ml-3 max-w-[32cqw] truncate text-xs text-ink-2 empty:hidden @max-[520px]:max-w-[24cqw]',
           hasSubject && '@max-[720px]:row-2',
           controls,
         )}
@@ -122,6 +137,16 @@ export function ChangeRow(props: ChangeRowProps) {
         {status}
       </span>
     </div>
+  );
+}
+
+function Minute({ at }: { readonly at: number }) {
+  const { locale, zone } = useDisplay();
+  const now = useNow();
+  return (
+    <time dateTime={new Date(at).toISOString()} title={formatAbsolute(at, locale, zone)} className="tnum">
+      {formatTime(at, now, zone).replace(/:\d\d$/, '')}
+    </time>
   );
 }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { madeItem, type ChangeItem } from '@/components/change-row/change-item';
-import { countOf, groupChanges } from '@/components/change-row/group-changes';
+import { countOf, groupChanges, shareHeading } from '@/components/change-row/group-changes';
 import { pauseMaxMs, repeatsMin } from '@/lib/api/change-groups';
 import type { ChangeRow } from '@/lib/api/changes';
 
@@ -59,6 +59,29 @@ test('a group keeps its key while it grows, and running counters keep their orde
   const both = [set('/a'), set('/b'), set('/a'), set('/b'), set('/a'), set('/b')];
   const keys = (drafts: readonly Draft[]) => groupChanges(itemsOf(drafts)).map(({ key }) => key);
   expect(keys([...both, set('/a')])).toEqual(keys(both));
+});
+
+test('concurrent series are sorted by the minute that they show, and those of one path are neighbours', () => {
+  const round = [set('/a'), set('/b'), set('/c'), set('/b', { session: '0x2' })];
+  const groups = groupChanges(itemsOf([...round, ...round, ...round, set('/c', { afterMs: 59_990 })]));
+  expect(groups.map(({ subject }) => subject)).toEqual(['/c', '/a', '/b', '/b']);
+  expect(groups.slice(1).map((group, index) => shareHeading(groups[index]!, group))).toEqual([
+    false,
+    false,
+    true,
+  ]);
+  expect(groupChanges(itemsOf(times(3, set('/a'))))[0]!.isConcurrent).toBeUndefined();
+});
+
+test('the last writer of a znode is listed first, also below a single change', () => {
+  const round = [set('/a'), set('/a', { session: '0x2' }), set('/b')];
+  const groups = groupChanges(itemsOf([...round, ...round, ...round, set('/c')]));
+  expect(groups.map(({ subject, items }) => `${subject} ${rowOf(items[0]).session}`)).toEqual([
+    '/c 0x1',
+    '/a 0x2',
+    '/a 0x1',
+    '/b 0x1',
+  ]);
 });
 
 test('counts writes that the history dropped only if no other session could have made them', () => {

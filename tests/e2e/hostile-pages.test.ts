@@ -100,7 +100,7 @@ describe.each(memberKinds)('against %s', (kind) => {
       [
         pagePaths.changes(kind, '/names'),
         async (page) => {
-          await page.getByText('Live', { exact: true }).first().waitFor();
+          await page.getByRole('button', { name: 'other clients’ changes' }).waitFor();
           // Write the expected name last, because only the newest rows are visible.
           for (const name of [...hostileNames, hostileImage])
             await hostile.client(kind).setData(`/names/${name}`, Buffer.from(`value of ${name}`), -1);

@@ -103,7 +103,8 @@ export const changes = {
   footer: {
     count: '{count, plural, one {# change} other {# changes}}',
     newest: '{count, plural, one {# change} other {# changes}} loaded',
-    since: 'History since <time></time>',
+    period: 'the period',
+    since: 'The history begins at {time}.',
     onlyWatched: 'Other clients’ changes are listed only where and while a watch covers them',
     held: 'Scroll to the top for new changes',
     evicted: '{count, plural, one {# older live change} other {# older live changes}} dropped',
@@ -123,12 +124,13 @@ export const changes = {
   live: {
     states: {
       connecting: 'Connecting',
-      open: 'Live',
+
       inactive: 'Not watching',
       lost: 'Reconnecting',
       asleep: 'Paused while the tab was hidden',
       noSession: 'Disconnected from the cluster',
     },
+    source: 'other clients’ changes',
     hint: 'While this page is open, it watches {path} for changes by other clients.',
     tooMany: 'This cluster has about {rate, number} changes per second.',
     watchAll: 'Watch the whole tree',

@@ -97,7 +97,8 @@ export const changes: Translation<typeof source> = {
   footer: {
     count: '共 {count, plural, other {#}} 项变更',
     newest: '已加载 {count, plural, other {#}} 项变更',
-    since: '历史始于 <time></time>',
+    period: '时间范围',
+    since: '历史始于 {time}。',
     onlyWatched: '其他客户端的变更仅在有监听覆盖时列出',
     held: '滚动到顶部以查看新变更',
     evicted: '已丢弃 {count, plural, other {#}} 项较早的实时变更',
@@ -115,12 +116,13 @@ export const changes: Translation<typeof source> = {
   live: {
     states: {
       connecting: '连接中',
-      open: '实时',
+
       inactive: '未在监听',
       lost: '重连中',
       asleep: '标签页隐藏期间已暂停',
       noSession: '已与集群断开',
     },
+    source: '其他客户端的变更',
     hint: '本页打开期间，会监听其他客户端对 {path} 的变更。',
     tooMany: '该集群每秒约有 {rate, number} 次变更。',
     watchAll: '监听整棵树',
