@@ -67,9 +67,9 @@ export function ClusterCosts({ report }: ClusterCostsProps) {
     ];
   }, [t, session, limits]);
   return (
-    <Panel flush title={t('clusters')} note={t('clustersNote')}>
+    <Panel flush title={t('clusters')} hint={t('sessionsNote')}>
       <Table label={t('clusters')} columns={columns} rows={clusters} rowKey={({ id }) => id} />
-      <p className="border-t border-line px-3 py-2 text-xs text-ink-2">{t('sessionsNote')}</p>
+
       {clusters.map(
         ({ id, label, tunnel }) =>
           tunnel !== null && (

@@ -2,6 +2,7 @@
 
 import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
+import { cx } from '@/components/ui/cx';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import type { ConsoleResponse } from '@/lib/api/console';
@@ -11,7 +12,7 @@ import { ConsoleLimitsPanel } from './limits-panel';
 import { ClusterCosts } from './cluster-costs';
 import { ProcessPanel } from './process-panel';
 import { PurposeTable } from './purpose-table';
-import { TasksPanel } from './tasks-panel';
+import { FailingTasks, TasksPanel } from './tasks-panel';
 
 const ConsoleProblems = dynamic(() => import('./console-problems').then((module) => module.ConsoleProblems), {
   ssr: false,
@@ -54,12 +55,15 @@ function Report({ report }: { readonly report: ConsoleResponse }) {
   return (
     <>
       {problems.length > 0 && <ConsoleProblems problems={problems} />}
+      <FailingTasks tasks={report.tasks} />
       <ClusterCosts report={report} />
-      <TasksPanel tasks={report.tasks} />
-      <PurposeTable report={report} />
-      <div className="grid items-start gap-3 lg:grid-cols-2">
-        <ProcessPanel report={report} />
-        <ConsoleLimitsPanel report={report} />
+      <div className={cx('grid items-start gap-3', report.clusters.length <= 2 && 'lg:grid-cols-2')}>
+        <PurposeTable report={report} />
+        <div className="flex min-w-0 flex-col gap-3">
+          <ProcessPanel report={report} />
+          <TasksPanel tasks={report.tasks} />
+          <ConsoleLimitsPanel report={report} />
+        </div>
       </div>
     </>
   );

@@ -3,10 +3,10 @@
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
-import { Panel } from '@/components/ui/panel';
 import { Bytes, Duration, Num } from '@/components/ui/values';
 import type { ConsoleResponse } from '@/lib/api/console';
 import { Facts } from './facts';
+import { FoldedPanel } from './folded-panel';
 
 export function ConsoleLimitsPanel({ report }: { readonly report: ConsoleResponse }) {
   const t = useTranslations('console');
@@ -14,7 +14,7 @@ export function ConsoleLimitsPanel({ report }: { readonly report: ConsoleRespons
   const { limits, retention } = report;
   const perSecond = (count: number) => t('perSecond', { count: formatNumber(count, locale) });
   return (
-    <Panel title={t('bounds')} note={t('boundsNote')}>
+    <FoldedPanel title={t('bounds')} note={t('boundsNote')}>
       <Facts
         facts={[
           [t('limits.watches'), <Num key="watches" value={limits.watches} />],
@@ -39,6 +39,6 @@ export function ConsoleLimitsPanel({ report }: { readonly report: ConsoleRespons
           [t('retention.journal'), <Bytes key="journal" value={retention.journalBytes} />],
         ]}
       />
-    </Panel>
+    </FoldedPanel>
   );
 }

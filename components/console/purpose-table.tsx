@@ -2,6 +2,7 @@
 
 import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
+import { Hint } from '@/components/ui/hint';
 import { Panel } from '@/components/ui/panel';
 import { Table, type Column } from '@/components/ui/table';
 import { Num } from '@/components/ui/values';
@@ -32,10 +33,9 @@ export function PurposeTable({ report }: { readonly report: ConsoleResponse }) {
         key: 'purpose',
         head: t('columns.purpose'),
         cell: ({ purpose }) => (
-          <span className="flex min-w-36 flex-wrap items-baseline gap-x-2 sm:min-w-48">
-            <span className="font-medium">{t(`purposes.${purpose}`)}</span>
-            <span className="text-xs text-ink-3">{t(`purposeHints.${purpose}`)}</span>
-          </span>
+          <Hint text={t(`purposeHints.${purpose}`)} className="explained font-medium whitespace-nowrap">
+            {t(`purposes.${purpose}`)}
+          </Hint>
         ),
       },
       ...(isOne ? singleClusterColumns(t) : clusters.map(clusterColumn)),
@@ -43,7 +43,11 @@ export function PurposeTable({ report }: { readonly report: ConsoleResponse }) {
     [t, clusters, isOne],
   );
   return (
-    <Panel flush title={t('requests')} note={t(isOne ? 'requestsNote' : 'requestsNoteMany')}>
+    <Panel
+      flush
+      title={t('requests')}
+      {...(isOne ? { hint: t('requestsNote') } : { note: t('requestsNoteMany') })}
+    >
       <Table label={t('requests')} columns={columns} rows={rows} rowKey={({ purpose }) => purpose} />
     </Panel>
   );

@@ -9,9 +9,8 @@ export const console = {
     'The console reaches {cluster} through {hops}.{channels, select, 0 {} other { Open SSH channels: {channels}.}}',
   tunnelFails: 'The console cannot reach {cluster} through {hops}. The Overview shows why.',
   someClusters: 'Only {count, number} clusters are shown. Switch to another cluster to see its load.',
-  clustersNote: 'Does not depend on the number of open browsers',
   sessionsNote:
-    'All users share one session. The latency probe keeps one more session and connection on each member, unless it is turned off for the cluster.',
+    'All users share one session, so the load does not depend on the number of open browsers. The latency probe keeps one more session and connection on each member, unless it is turned off for the cluster.',
   requests: 'Requests to members, by purpose',
   requestsNote: 'Per second, over the last minute',
   requestsNoteMany: 'Per second over the last minute / total since the console started',
@@ -25,6 +24,7 @@ export const console = {
   millis: '{value} ms',
   tasks: {
     title: 'Background tasks',
+    failingTitle: 'Failing background tasks',
     note: 'Time since the last success',
     failing: 'Failing',
     hanging: 'Stuck',

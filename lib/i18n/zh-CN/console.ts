@@ -9,8 +9,8 @@ export const console = {
     '控制台通过 {hops} 连接 {cluster}。{channels, select, 0 {} other {已打开的 SSH 通道：{channels}。}}',
   tunnelFails: '控制台无法通过 {hops} 连接 {cluster}。原因见概览页。',
   someClusters: '仅显示 {count, number} 个集群。切换到其他集群即可查看其负载。',
-  clustersNote: '与打开的浏览器数量无关',
-  sessionsNote: '所有用户共用一个会话。延迟探测在每个成员上另外保持一个会话和连接，除非该集群已将其关闭。',
+  sessionsNote:
+    '负载与打开的浏览器数量无关。所有用户共用一个会话。延迟探测在每个成员上另外保持一个会话和连接，除非该集群已将其关闭。',
   requests: '按用途统计的成员请求',
   requestsNote: '最近一分钟内的每秒请求数',
   requestsNoteMany: '最近一分钟内的每秒请求数 / 控制台启动以来的总数',
@@ -24,6 +24,7 @@ export const console = {
   millis: '{value} 毫秒',
   tasks: {
     title: '后台任务',
+    failingTitle: '失败的后台任务',
     note: '距上次成功的时间',
     failing: '持续失败',
     hanging: '已卡住',
