@@ -30,21 +30,13 @@ export function PermissionsPage() {
       </Page>
     );
   const { person } = data;
+  const implyingRead = [...permissionsImplyingRead].map((right) => t(`names.${right}`)).join(' · ');
   return (
     <Page>
       <PageHeader title={isOther ? t('of', { name: person.name }) : t('title')} />
-      <div className="grid items-start gap-3 lg:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
+      <div className="grid items-start gap-3 lg:grid-cols-2">
         <div className="flex min-w-0 flex-col gap-3">
-          <Panel title={isOther ? t('questionOf', { name: person.name }) : t('question')}>
-            <AccessForm
-              key={url.key}
-              question={url.question}
-              mayAskOthers={data.mayAskOthers}
-              onAsk={url.ask}
-            />
-            {error !== null ? <ErrorState error={error} /> : <AccessAnswer answer={data} />}
-          </Panel>
-          <Panel title={t('roles')} flush>
+          <Panel title={t('roles')} hint={t('includeRead', { permissions: implyingRead })} flush>
             {data.roles.length === 0 ? (
               <CompactEmptyState title={t('noRoles', { name: person.name })}>
                 {t('noRolesNext')}
@@ -52,16 +44,20 @@ export function PermissionsPage() {
             ) : (
               <RoleList roles={data.roles} />
             )}
-            <p className="border-t border-line px-3 py-2 text-xs text-ink-3">
-              {t('includeRead', {
-                permissions: [...permissionsImplyingRead].map((right) => t(`names.${right}`)).join(' · '),
-              })}
-            </p>
+          </Panel>
+          <Panel title={t('arrived')}>
+            <LoginDetails person={person} />
+            <GroupsNote facts={person.facts} />
           </Panel>
         </div>
-        <Panel title={t('arrived')}>
-          <LoginDetails person={person} />
-          <GroupsNote facts={person.facts} />
+        <Panel title={isOther ? t('questionOf', { name: person.name }) : t('question')}>
+          <AccessForm
+            key={url.key}
+            question={url.question}
+            mayAskOthers={data.mayAskOthers}
+            onAsk={url.ask}
+          />
+          {error !== null ? <ErrorState error={error} /> : <AccessAnswer answer={data} />}
         </Panel>
       </div>
     </Page>

@@ -39,7 +39,7 @@ function RoleRow({ role }: { readonly role: AccessRole }) {
           <Badge tone={verdict === 'grants' ? 'good' : 'neutral'}>{t(`verdict.${verdict}`)}</Badge>
         )}
       </p>
-      <p className="mt-0.5 text-xs text-ink-2">{can.map((right) => t(`names.${right}`)).join(' · ')}</p>
+      <p className="mt-0.5 text-ink-2">{can.map((right) => t(`names.${right}`)).join(' · ')}</p>
       <p className="mt-0.5 text-xs break-words text-ink-3">
         {clusters === null ? t('everywhere') : clusters.join(', ')}
         {paths !== null && <span className="font-mono"> {paths.join(' ')}</span>}

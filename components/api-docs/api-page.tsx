@@ -39,7 +39,7 @@ export function ApiPage() {
   const calls = useMemo(() => (data === undefined ? [] : callsOf(data)), [data]);
   return (
     <Page>
-      <PageHeader title={t('title')} note={t('about')}>
+      <PageHeader title={t('title')} hint={t('about')}>
         <a href={apiUrl('GET openapi.json')} className={buttonClass()}>
           <FileJson aria-hidden size={14} />
           {t('file')}

@@ -13,10 +13,9 @@ export interface RouteDetailsProps {
 
 /** One route: a single line that expands to show examples. */
 export function RouteDetails({ call, place }: RouteDetailsProps) {
-  const t = useTranslations('apiDocs');
   const [isOpen, setOpen] = useState(false);
   const { method, path, operation } = call;
-  const right = operation['x-right'];
+
   return (
     <details onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary className="flex min-h-8 cursor-pointer flex-wrap items-center gap-x-2 px-3 py-1 hover:bg-hover">
@@ -30,11 +29,6 @@ export function RouteDetails({ call, place }: RouteDetailsProps) {
         </span>
         <span className="font-mono text-xs break-all">{path}</span>
         <span className="text-xs text-ink-2">{operation.summary}</span>
-        {right !== undefined && (
-          <span className="ml-auto text-xs text-ink-3">
-            {t.rich('right', { right, code: (name) => <code>{name}</code> })}
-          </span>
-        )}
       </summary>
       {isOpen && <Examples call={call} place={place} />}
     </details>
@@ -44,11 +38,17 @@ export function RouteDetails({ call, place }: RouteDetailsProps) {
 function Examples({ call, place }: RouteDetailsProps) {
   const t = useTranslations('apiDocs');
   const { operation } = call;
+  const right = operation['x-right'];
   const query = operation.parameters.filter((parameter) => parameter.in === 'query');
   const body = operation.requestBody?.content['application/json']?.schema;
   const response = operation.responses[200].content['application/json']?.schema;
   return (
     <div className="flex flex-col gap-3 px-3 pt-1 pb-3">
+      {right !== undefined && (
+        <p className="text-xs text-ink-2">
+          {t.rich('right', { right, code: (name) => <code>{name}</code> })}
+        </p>
+      )}
       <Code title={t('curl')} text={curlOf(call, place)} />
       <Code title={t('typescript')} text={typescriptOf(call, place)} />
       {query.length > 0 && (

@@ -42,7 +42,7 @@ export function AuditPage({ valueChange }: Pick<LineDialogProps, 'valueChange'>)
   const [opened, setOpened] = useState<AuditLineView | null>(null);
   return (
     <Page>
-      <PageHeader title={t('title')} note={t('about')}>
+      <PageHeader title={t('title')} hint={t('about')}>
         <DownloadMenu filters={filters} />
       </PageHeader>
       <AuditFilter {...url} />

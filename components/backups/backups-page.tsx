@@ -81,7 +81,7 @@ export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
   return (
     <Page>
       <PageHeader title={t('title')}>{data !== undefined && hasBackups(data) && add}</PageHeader>
-      {mayBackUpAll && <RecoveryPanel cluster={cluster} />}
+
       {data === undefined ? (
         error === null ? (
           <Skeleton className="h-48" />
@@ -110,6 +110,7 @@ export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
           <BucketPanels cluster={cluster} backups={data} onRestore={onRestore} />
         </div>
       )}
+      {mayBackUpAll && (data !== undefined || error !== null) && <RecoveryPanel cluster={cluster} />}
       {open !== null && data !== undefined && (
         <ScheduleDialog
           cluster={cluster}

@@ -6,12 +6,13 @@ import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass, IconButton } from '@/components/ui/button';
 import { AlertDialog } from '@/components/ui/dialog';
+import { Hint } from '@/components/ui/hint';
 import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Tooltip } from '@/components/ui/tooltip';
 import { Time } from '@/components/ui/time';
-import { Bytes, Num } from '@/components/ui/values';
+import { Bytes, CopyButton, Num } from '@/components/ui/values';
 import type { BackupFileView } from '@/lib/api/backups';
 import { backupFileUrl, useBackupStep, type RestoredFile } from '@/lib/queries/backups';
 import { useDownloads, type Downloads } from '@/lib/queries/download';
@@ -112,7 +113,7 @@ function useColumns(actions: FileActions): Column<BackupFileView>[] {
     {
       key: 'at',
       head: t('at'),
-      className: 'whitespace-nowrap',
+      className: 'w-full whitespace-nowrap',
       cell: ({ at, complete, before, kept, missing, zxid, notUploaded }) => (
         <span className="flex items-center gap-x-1.5 gap-y-0.5 max-xl:flex-wrap">
           <Time at={at} />
@@ -126,7 +127,11 @@ function useColumns(actions: FileActions): Column<BackupFileView>[] {
               {t('notUploaded')}
             </Badge>
           )}
-          {zxid !== null && <Badge title={t('consistentHint', { zxid })}>{t('consistent', { zxid })}</Badge>}
+          {zxid !== null && (
+            <Hint text={t('consistentHint', { zxid })}>
+              <Badge>{t('consistent')}</Badge>
+            </Hint>
+          )}
           {before && <Badge title={t('beforeHint')}>{t('before')}</Badge>}
           {kept !== null && <Badge tone="warn">{t('kept')}</Badge>}
           {missing?.includes('ttls') && <Badge title={parts('kindsHint')}>{parts('kinds')}</Badge>}
@@ -136,13 +141,7 @@ function useColumns(actions: FileActions): Column<BackupFileView>[] {
     },
     { key: 'size', head: t('size'), numeric: true, cell: ({ bytes }) => <Bytes value={bytes} /> },
     { key: 'nodes', head: t('nodes'), numeric: true, cell: ({ nodes }) => <Num value={nodes} /> },
-    {
-      key: 'name',
-      head: t('name'),
-      phone: 'hidden',
-      className: 'w-full',
-      cell: ({ name }) => <span className="font-mono text-xs wrap-anywhere text-ink-2">{name}</span>,
-    },
+
     {
       key: 'actions',
       head: <span className="sr-only">{t('actions')}</span>,
@@ -180,6 +179,7 @@ function FileButtons({
           <span className="max-sm:hidden">{t('compareShort')}</span>
         </Link>
       )}
+      <CopyButton text={name} what={t('name')} className="!size-7 max-sm:hidden" />
       <Tooltip content={t('download', { name })}>
         <a
           {...linkOf(name)}

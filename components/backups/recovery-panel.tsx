@@ -6,7 +6,7 @@ import { parseAsInteger, parseAsString, useQueryStates } from 'nuqs';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
-import { Button } from '@/components/ui/button';
+import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { Panel, Skeleton } from '@/components/ui/panel';
@@ -35,22 +35,32 @@ export function RecoveryPanel({ cluster }: { readonly cluster: string }) {
   const mayDownload = data?.refusal === null && data.spans.length > 0;
   const hasLimits =
     data !== undefined && (data.spans.length > 0 || (data.source === 'leader' && data.recorder !== 'off'));
+  const { locale } = useDisplay();
+  const hint =
+    data === undefined || data.spans.length === 0
+      ? undefined
+      : [
+          t('about', { count: data.spans.length }),
+          t('cost', {
+            bytes: formatBytes(data.disk.bytes, locale),
+            hours: data.retention.hours,
+            max: formatBytes(data.retention.bytes, locale),
+          }),
+        ].join('\n');
   const actions = (
     <>
-      {hasLimits && (
-        <Button icon={Settings2} onClick={() => setEditing(true)}>
-          {t('retention.open')}
-        </Button>
-      )}
       {mayDownload && (
         <Button icon={Download} onClick={() => void setPoint({ restore: 'latest' })}>
           {t('open')}
         </Button>
       )}
+      {hasLimits && (
+        <IconButton icon={Settings2} label={t('retention.open')} onClick={() => setEditing(true)} />
+      )}
     </>
   );
   return (
-    <Panel flush title={t('title')} actions={actions} className="mb-3">
+    <Panel flush title={t('title')} hint={hint} actions={actions} className="mt-3">
       {error !== null && <ErrorNote error={error} onRetry={() => void refetch()} className="m-3" />}
       {data === undefined ? (
         error === null && <Skeleton className="m-3 h-16" />
@@ -99,16 +109,11 @@ function Spans({
   readonly onChoose: (span: RestorableSpan) => void;
 }) {
   const t = useTranslations('restore');
-  const { locale } = useDisplay();
-  const { spans, retention, disk, refusal, recorder, source } = view;
+  const { spans, retention, refusal, recorder, source } = view;
   const isFollowing = source === 'leader' && (recorder === 'level' || recorder === 'lagging');
   return (
     <div className="flex flex-col gap-2 px-3 py-2.5">
-      <p>{t('about', { count: spans.length })}</p>
-      <ul
-        aria-label={t('spans')}
-        className="flex flex-col divide-y divide-line rounded-base border border-line"
-      >
+      <ul aria-label={t('spans')} className="flex flex-col divide-y divide-line">
         {[...spans].reverse().map((span) => (
           <SpanRow
             key={`${span.from.at} ${span.from.zxid}`}
@@ -119,13 +124,7 @@ function Spans({
       </ul>
       {!isFollowing && <p className="text-warn-text">{t(recorder === 'off' ? 'stopped' : 'notFollowing')}</p>}
       {refusal !== null && <p className="text-ink-2">{t(`refusals.${refusal}`)}</p>}
-      <p className="tnum text-xs text-ink-2">
-        {t('cost', {
-          bytes: formatBytes(disk.bytes, locale),
-          hours: retention.hours,
-          max: formatBytes(retention.bytes, locale),
-        })}
-      </p>
+
       <BudgetNote isLimited={retention.isLimitedByBudget} />
     </div>
   );
@@ -142,9 +141,9 @@ function SpanRow({
   const { locale } = useDisplay();
   const { from, to, znodes, ending } = span;
   return (
-    <li className="flex flex-wrap items-center gap-x-3 gap-y-1 px-3 py-2">
+    <li className="flex flex-wrap items-center gap-x-3 gap-y-1 py-2 first:pt-0 last:pb-0">
       <div className="min-w-0 grow basis-64">
-        <p className="font-medium">
+        <p className="text-md font-medium">
           {t.rich('range', {
             from: () => <Time at={from.at} />,
             to: () => <Time at={to.at} />,

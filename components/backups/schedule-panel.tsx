@@ -1,11 +1,12 @@
 'use client';
 
-import { CircleAlert, Pencil, Play, Trash2 } from 'lucide-react';
+import { CircleAlert, Ellipsis, Pencil, Play, Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { Menu, MenuItem } from '@/components/ui/menu';
 import { SpeedNote } from '@/components/ui/speed-note';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { Panel } from '@/components/ui/panel';
@@ -104,10 +105,14 @@ function ScheduleActions({ cluster, schedule, onEdit }: Omit<SchedulePanelProps,
       },
     );
   return (
-    <>
-      <IconButton icon={Pencil} label={t('edit')} onClick={onEdit} />
-      <IconButton icon={Trash2} label={t('remove')} onClick={remove} disabled={step.isPending} />
-    </>
+    <Menu align="end" trigger={<IconButton icon={Ellipsis} label={t('actions', { name })} />}>
+      <MenuItem icon={Pencil} onSelect={onEdit}>
+        {t('edit')}
+      </MenuItem>
+      <MenuItem danger icon={Trash2} onSelect={remove} disabled={step.isPending}>
+        {t('remove')}
+      </MenuItem>
+    </Menu>
   );
 }
 
@@ -118,18 +123,21 @@ function ScheduleFacts({ schedule }: { readonly schedule: BackupSchedule }) {
   const { paths, when, timeZone, folder, destination, keep, nextAt, running, asked } = schedule;
   return (
     <dl className="flex flex-wrap gap-x-8 gap-y-2 px-3 py-2.5">
+      <div className="basis-full">
+        <dt className="text-xs text-ink-2">{t('last')}</dt>
+        <dd className="tnum">
+          <LastRun schedule={schedule} />
+        </dd>
+      </div>
+      <Fact name={t('times')}>{describeSchedule(when, timeZone)}</Fact>
+      {nextAt !== null && running === null && !asked && (
+        <Fact name={t('next')}>
+          <Time at={nextAt} />
+        </Fact>
+      )}
       <Fact name={t('paths')}>
         <span className="font-mono text-xs break-all">{paths.map(readable).join(', ')}</span>
       </Fact>
-      <Fact name={t('times')}>{describeSchedule(when, timeZone)}</Fact>
-      <Fact name={t('last')}>
-        <LastRun schedule={schedule} />
-      </Fact>
-      {nextAt !== null && running === null && !asked && (
-        <Fact name={t('next')}>
-          <Time at={nextAt} hasAge />
-        </Fact>
-      )}
       <Fact name={t('keep')}>{t('keepCount', { count: keep })}</Fact>
       <Fact name={destination === undefined ? t('folder') : t('destination', { name: destination })}>
         <span className="font-mono text-xs break-all">{folder}</span>
@@ -160,9 +168,9 @@ function LastRun({ schedule }: { readonly schedule: BackupSchedule }) {
   if (last === null) return t('never');
   return (
     <>
-      <Time at={last.at} hasAge />
+      <Time at={last.at} hasAge className="mr-2 text-md font-medium" />
       {last.fault === null && last.unread > 0 && (
-        <span className="text-warn-text"> {t('unread', { count: last.unread })}</span>
+        <span className="inline-block text-warn-text"> {t('unread', { count: last.unread })}</span>
       )}
     </>
   );

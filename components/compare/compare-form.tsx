@@ -87,7 +87,6 @@ export function CompareForm(props: CompareFormProps) {
         <Button icon={ListFilter} aria-expanded={showsRules} onClick={() => props.onShowsRules(!showsRules)}>
           {t('rules.title', { count: ruleCountOf(form) })}
         </Button>
-        <span className="text-xs text-ink-3 md:ml-auto">{t('readOnly')}</span>
       </div>
     </form>
   );

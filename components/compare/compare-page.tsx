@@ -100,7 +100,7 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
   );
   return (
     <Page>
-      <PageHeader title={t('title')}>
+      <PageHeader title={t('title')} hint={t('readOnly')}>
         {isAsked && (
           <>
             <Button

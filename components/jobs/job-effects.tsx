@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { PathList } from '@/components/review/path-list';
 import { Button } from '@/components/ui/button';
+import { useMemberNames } from '@/components/ui/member-names';
 import { ReadingNotes } from '@/components/ui/reading-notes';
 import { ReadAt } from '@/components/ui/read-at';
 import { ErrorNote } from '@/components/ui/states';
@@ -43,6 +44,7 @@ export function JobEffects({ cluster, id, known }: JobEffectsProps) {
 
 function EffectsReport({ cluster, effects }: { readonly cluster: string; readonly effects: Effects }) {
   const t = useTranslations('jobs.effects');
+  const { nameOf } = useMemberNames(cluster);
   const { watches, watchedPaths, sessions, paths, owners } = effects;
   return (
     <div className="flex flex-col gap-2">
@@ -66,7 +68,11 @@ function EffectsReport({ cluster, effects }: { readonly cluster: string; readonl
             {owners.map(({ id, ephemerals, address, member }) => (
               <li key={id} className="flex flex-wrap gap-x-3">
                 <ClientName cluster={cluster} session={id} address={address} />
-                {member !== null && <span className="text-ink-3">{member}</span>}
+                {member !== null && (
+                  <span className="text-ink-3" title={member}>
+                    {nameOf(member)}
+                  </span>
+                )}
                 <span className="text-ink-2">{t('ephemerals', { count: ephemerals })}</span>
               </li>
             ))}

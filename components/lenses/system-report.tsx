@@ -4,15 +4,18 @@ import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { useDisplay } from '@/components/ui/display';
+import { Hint } from '@/components/ui/hint';
 import { Link } from '@/components/ui/link';
 import { Panel, Skeleton } from '@/components/ui/panel';
-import { ReadAt } from '@/components/ui/read-at';
 import { ErrorState } from '@/components/ui/states';
 import { Table } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
+import { Num } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { LensCell, LensReport } from '@/lib/api/lenses';
-import { useLensReport, useLensScan } from '@/lib/queries/lenses';
+import { formatAbsolute } from '@/lib/base/format';
+import { useLensReport } from '@/lib/queries/lenses';
 import { pagePaths } from '@/lib/queries/paths';
 import { FindingList, SinceTime, ToneIcon } from './finding-list';
 import { systemStateOf } from './system-names';
@@ -26,7 +29,7 @@ export interface SystemReportProps {
 export function SystemReport({ cluster, system, root }: SystemReportProps) {
   const t = useTranslations('lenses');
   const { data, error, refetch } = useLensReport(cluster, system, root);
-  const scan = useLensScan(cluster);
+  const { locale, zone } = useDisplay();
   if (data === undefined)
     return error === null ? (
       <Skeleton className="h-40" />
@@ -42,7 +45,13 @@ export function SystemReport({ cluster, system, root }: SystemReportProps) {
             {data.name} <VisibleText text={data.title} />
           </>
         }
-        note={<ReadAt at={data.readAt} busy={scan.isPending} onRefresh={() => scan.mutate()} />}
+        note={
+          <Hint
+            about={data.name}
+            text={t('readAt', { time: formatAbsolute(data.readAt, locale, zone) })}
+            className="-mx-1.5"
+          />
+        }
         actions={
           <>
             <Link href={pagePaths.tree(cluster, root)} className={buttonClass()}>
@@ -111,7 +120,11 @@ function ReportTable({ cluster, table }: ReportTableProps) {
   const t = useTranslations('lenses');
   const { label, columns, rows, total } = table;
   return (
-    <Panel title={label} note={t('shown', { shown: rows.length, total })} flush>
+    <Panel
+      title={label}
+      note={rows.length < total ? t('shown', { shown: rows.length, total }) : <Num value={total} />}
+      flush
+    >
       <Table
         label={label}
         columns={columns.map((head, index) => ({

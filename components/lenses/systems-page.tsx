@@ -4,9 +4,10 @@ import { parseAsString, useQueryStates } from 'nuqs';
 import { useTranslations } from 'use-intl';
 import { Boxes, ScanSearch } from 'lucide-react';
 import { Button } from '@/components/ui/button';
+import { useDisplay } from '@/components/ui/display';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
-import { Time } from '@/components/ui/time';
+import { formatAbsolute } from '@/lib/base/format';
 import { useLenses, useLensScan } from '@/lib/queries/lenses';
 import { usePermissions } from '@/lib/queries/permissions';
 import { FindingList } from './finding-list';
@@ -30,18 +31,21 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
   const { state, counts } = summaryOf(sorted);
   const scan = useLensScan(cluster);
   const readsAll = usePermissions(cluster).hasAll('read');
+  const { locale, zone } = useDisplay();
   const scannedAt = data?.scannedAt ?? null;
   const selected = sorted.find((lens) => lens.system === system && lens.root === root) ?? sorted[0];
   return (
     <Page>
-      <PageHeader title={t('title')} note={sorted.length > 0 && t(`summary.${state}`, counts)}>
-        <span className="min-w-56 text-right text-xs text-ink-3">
-          {scannedAt !== null && (
-            <>
-              {t('scanned')} <Time at={scannedAt} />
-            </>
-          )}
-        </span>
+      <PageHeader
+        title={t('title')}
+        note={sorted.length > 0 && t(`summary.${state}`, counts)}
+        hint={[
+          scannedAt !== null && t('scanned', { time: formatAbsolute(scannedAt, locale, zone) }),
+          t('method'),
+        ]
+          .filter(Boolean)
+          .join('\n')}
+      >
         <Button
           icon={ScanSearch}
           busy={scan.isPending || data?.isScanning === true}

@@ -3,9 +3,9 @@
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
+import { Hint } from '@/components/ui/hint';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import { CompactEmptyState } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import type { RoleView, RuleScopeView } from '@/lib/api/roles';
 import { pagePaths } from '@/lib/queries/paths';
@@ -28,10 +28,8 @@ export function RolesPage() {
           <Panel flush>
             <RoleTable roles={roles} />
           </Panel>
-          <div className="grid items-start gap-3 lg:grid-cols-2">
-            <Rules kind="masked" rules={masked} />
-            <Rules kind="approval" rules={approval} />
-          </div>
+          <Rules kind="masked" rules={masked} />
+          <Rules kind="approval" rules={approval} />
         </>
       )}
     </SettingsPage>
@@ -97,13 +95,16 @@ function Rules({
 }) {
   const t = useTranslations(`settings.roles.${kind}`);
   const columns = useScopeColumns();
+  if (rules.length === 0)
+    return (
+      <p className="px-3 text-ink-2">
+        {t('none')}
+        <Hint about={t('title')} text={`${t('about')}\n${t('noneNext')}`} />
+      </p>
+    );
   return (
-    <Panel flush title={t('title')} note={t('about')}>
-      {rules.length === 0 ? (
-        <CompactEmptyState title={t('none')}>{t('noneNext')}</CompactEmptyState>
-      ) : (
-        <Table label={t('title')} columns={columns} rows={rules} rowKey={(_, index) => String(index)} />
-      )}
+    <Panel flush title={t('title')} hint={t('about')}>
+      <Table label={t('title')} columns={columns} rows={rules} rowKey={(_, index) => String(index)} />
     </Panel>
   );
 }

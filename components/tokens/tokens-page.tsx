@@ -20,7 +20,7 @@ export function TokensPage() {
   const [created, setCreated] = useState<NewTokenResponse | null>(null);
   return (
     <Page>
-      <PageHeader title={t('title')} note={t('about')}>
+      <PageHeader title={t('title')} hint={t('about')}>
         {data?.block === null && (
           <Button tone="primary" icon={Plus} onClick={() => setCreating(true)}>
             {t('create')}

@@ -24,6 +24,7 @@ export interface RankingProps {
   readonly cluster: string;
   readonly url: UsageUrlState;
   readonly title: string;
+  readonly hint?: string;
   readonly color: string;
   readonly rows: readonly RankedRow[];
   readonly actions?: ReactNode;
@@ -42,7 +43,7 @@ export function Ranking({ cluster, url, title, color, rows, actions, empty, ...n
     notes.footnote ?? (rows.length > 0 && (isOpen || rows.length <= firstRows) && notes.omitted);
   const most = Math.max(1, ...rows.map(({ weight }) => weight));
   return (
-    <Panel flush title={title} actions={actions}>
+    <Panel flush title={title} hint={notes.hint} actions={actions}>
       {rows.length === 0 ? (
         <div className="px-3 py-2.5 text-ink-2">{empty}</div>
       ) : (

@@ -4,12 +4,13 @@ import { TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { Badge } from '@/components/ui/badge';
+import { useDisplay } from '@/components/ui/display';
 import { Segmented } from '@/components/ui/segmented';
 import { ErrorNote } from '@/components/ui/states';
-import { Time } from '@/components/ui/time';
 import { Bytes, Num } from '@/components/ui/values';
 import type { UsageResult, UsageView } from '@/lib/api/usage';
 import { dayMs } from '@/lib/base/duration';
+import { formatAbsolute } from '@/lib/base/format';
 import { useMostWritten } from '@/lib/queries/usage';
 import { WriteTime } from './cells';
 import { Ranking } from './ranking';
@@ -136,13 +137,14 @@ function IdleSubtrees({ cluster, url, view, result }: RankingsProps) {
       color={seriesColor(2)}
       actions={choice}
       empty={t('empty', { days: url.idle })}
-      footnote={t('caveat')}
+      footnote={rows.length > 0 && t('caveat')}
     />
   );
 }
 
 function MostWritten({ cluster, url, view, result }: RankingsProps) {
   const t = useTranslations('usage.lists.writes');
+  const { locale, zone } = useDisplay();
   const { data, error, refetch } = useMostWritten(cluster, { path: view.path, range: url.range }, result.at);
   if (error !== null) return <ErrorNote error={error} onRetry={() => void refetch()} />;
   if (data === undefined || data.from === null) return null;
@@ -180,7 +182,8 @@ function MostWritten({ cluster, url, view, result }: RankingsProps) {
       color={seriesColor(1)}
       actions={choice}
       empty={t('empty')}
-      footnote={t.rich(data.isIncomplete ? 'sinceWithGaps' : 'since', { time: () => <Time at={from} /> })}
+      hint={t('since', { time: formatAbsolute(from, locale, zone) })}
+      footnote={data.isIncomplete && t('gaps')}
     />
   );
 }

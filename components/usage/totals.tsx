@@ -2,8 +2,8 @@
 
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { Hint } from '@/components/ui/hint';
 import { ReadablePath } from '@/components/ui/readable-path';
-import { TreeOriginNote } from '@/components/ui/tree-origin';
 import type { UsageMeasure, UsageResult } from '@/lib/api/usage';
 import { DrillLink } from './path-links';
 import { mainSubtree, type UsageNode } from './usage-tree';
@@ -21,17 +21,16 @@ export interface TotalsProps {
 export function Totals({ url, root, result, isSnapshot }: TotalsProps) {
   const t = useTranslations('usage');
   return (
-    <section className="grid rounded-base border border-line bg-surface lg:grid-cols-2">
+    <section className="grid rounded-base border border-line bg-surface lg:grid-cols-[3fr_2fr]">
       <div className="flex min-w-0 flex-col justify-center gap-1 border-line px-4 py-3 max-lg:border-b">
         <p className="text-md leading-6 wrap-anywhere">
           <Answer url={url} root={root} result={result} />
+          {!isSnapshot && <Source result={result} />}
         </p>
         {!result.isComplete && <p className="text-xs font-medium text-warn-text">{t('partial')}</p>}
         {result.total.unreadable > 0 && (
           <p className="text-xs text-warn-text">{t('unreadable', { count: result.total.unreadable })}</p>
         )}
-        {!isSnapshot && result.isComplete && <GrowthNote since={result.growthSince} />}
-        {!isSnapshot && <TreeOriginNote origin={result} />}
       </div>
       <dl className="grid grid-cols-3">
         {measures.map((by) => (
@@ -71,12 +70,17 @@ function Answer({ url, root, result }: Omit<TotalsProps, 'isSnapshot'>) {
   );
 }
 
-function GrowthNote({ since: { day, week } }: { readonly since: UsageResult['growthSince'] }) {
-  const t = useTranslations('usage.growth');
-  if (day !== null && week !== null) return null;
-  return (
-    <p className="text-xs text-ink-3">{t(day !== null ? 'noWeek' : week !== null ? 'noDay' : 'none')}</p>
-  );
+/** Says where the figures were read, and why a growth is missing. */
+function Source({ result: { source, zxid, isComplete, growthSince } }: Pick<TotalsProps, 'result'>) {
+  const t = useTranslations('usage');
+  const origin = useTranslations('common.treeOrigin');
+  const { day, week } = growthSince;
+  const lines = [
+    source === 'members' ? origin('members') : zxid === null ? origin('copy') : origin('recorder', { zxid }),
+  ];
+  if (isComplete && (day === null || week === null))
+    lines.push(t(`growth.${day !== null ? 'noWeek' : week !== null ? 'noDay' : 'none'}`));
+  return <Hint about={t('title')} text={lines.join('\n')} />;
 }
 
 function Total({ by, result }: { readonly by: UsageMeasure; readonly result: UsageResult }) {

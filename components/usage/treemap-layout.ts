@@ -107,7 +107,9 @@ export function tilesOf(
     };
     // A subtree that fills the map would give it a single colour.
     const fillsMap = color === null && node[by] > 0.85 * total && node.children <= 24;
-    return { ...tile, tiles: tilesOf(node, by, inner, fillsMap ? null : own, depth + 1) };
+    const tiles = tilesOf(node, by, inner, fillsMap ? null : own, depth + 1);
+    // Equal tiles of one znode each would only repeat their parent's count.
+    return by !== 'bytes' && tiles.every(({ value }) => value === 1) ? tile : { ...tile, tiles };
   });
 }
 

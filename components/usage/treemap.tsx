@@ -202,6 +202,8 @@ const TileView = memo(function TileView({ tile, id, isActive = false, depth, ...
 });
 
 const characterPx = 7.3;
+const linePx = 18;
+const nameLinesMax = 3;
 
 interface LabelProps {
   readonly tile: Tile;
@@ -217,8 +219,11 @@ function TileLabel({ tile: { node, tiles, width, height }, name, figure, isTop }
   if (room < 4 || height < tileHeadPx) return null;
   const isStacked = tiles.length === 0 && height >= 44;
   const hasFigure = figure.length + (isStacked ? 0 : name.length + 1) <= room;
-  const tail = Math.ceil(room / 2);
-  const isCut = node !== null && name.length > room;
+  const isLarge = isStacked && room >= 20 && height >= 96;
+  const freeLines = isStacked ? Math.floor((height - (isLarge ? 60 : 26)) / linePx) : 1;
+  const nameRoom = room * Math.min(freeLines, nameLinesMax);
+  const tail = Math.ceil(nameRoom / 2);
+  const isCut = node !== null && name.length > nameRoom;
   return (
     <span
       className={cx(
@@ -226,20 +231,17 @@ function TileLabel({ tile: { node, tiles, width, height }, name, figure, isTop }
         isStacked ? 'flex-col' : 'gap-2',
       )}
     >
-      <span className={cx('truncate', node !== null && 'font-mono', isTop && 'font-semibold')}>
-        {isCut ? `${name.slice(0, room - tail - 1)}…${name.slice(-tail)}` : name}
+      <span
+        className={cx(
+          node !== null && freeLines > 1 ? 'break-all whitespace-normal' : 'truncate',
+          node !== null && 'font-mono',
+          isTop && 'font-semibold',
+        )}
+      >
+        {isCut ? `${name.slice(0, nameRoom - tail - 1)}…${name.slice(-tail)}` : name}
       </span>
-      {hasFigure && (
-        <span className={cx('tnum', isStacked && room >= 20 && height >= 96 && 'text-xl font-semibold')}>
-          {figure}
-        </span>
-      )}
-      {isStacked &&
-        room >= 20 &&
-        height >= 96 &&
-        node !== null &&
-        node.children > 0 &&
-        t('children', { count: node.children })}
+      {hasFigure && <span className={cx('tnum', isLarge && 'text-xl font-semibold')}>{figure}</span>}
+      {isLarge && node !== null && node.children > 0 && t('children', { count: node.children })}
     </span>
   );
 }

@@ -1,6 +1,21 @@
 import { expect, test } from 'vitest';
-import { neighbour, squarify } from '@/components/usage/treemap-layout';
+import { neighbour, squarify, tilesOf } from '@/components/usage/treemap-layout';
+import type { UsageNode } from '@/components/usage/usage-tree';
 import { Random } from '../sim/random';
+
+test('a parent of single znodes is one tile, unless their sizes are shown', () => {
+  const node = (path: string, known: UsageNode[] = []): UsageNode => {
+    const znodes = known.reduce((sum, child) => sum + child.znodes, 1);
+    return { path, name: path, known, children: known.length, znodes, bytes: 10 * znodes, ephemerals: 0 };
+  };
+  const root = node('/', [node('/a', [node('/a/x'), node('/a/y')])]);
+  const inner = (by: 'znodes' | 'bytes') =>
+    tilesOf(root, by, { x: 0, y: 0, width: 800, height: 400 })[0]!.tiles.flatMap(
+      (tile) => tile.node?.path ?? [],
+    );
+  expect(inner('znodes')).toEqual([]);
+  expect(inner('bytes')).toEqual(['/a/x', '/a/y']);
+});
 
 test.each([1, 2, 3, 4, 5])(
   'tiles fill the map in proportion, and arrow keys reach each one (seed %i)',

@@ -55,13 +55,13 @@ test('shows a configured schedule, and creates, runs, edits and removes one from
   await dialog.getByRole('button', { name: 'Add schedule' }).click();
   const made = page.getByRole('region', { name: 'Files of every hour' });
   await made
-    .getByText(/_prod_app_/)
+    .getByRole('link', { name: /^Download .*_prod_app_/ })
     .first()
     .waitFor();
   await page.getByText('Every 6 hours (', { exact: false }).waitFor();
 
   const configured = page.getByRole('region', { name: 'Files of nightly' });
-  await configured.getByText(/_prod_app_/).waitFor();
+  await configured.getByRole('link', { name: /^Download .*_prod_app_/ }).waitFor();
   await page.getByText('From zoodeck.yaml').waitFor();
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
 
@@ -74,18 +74,20 @@ test('shows a configured schedule, and creates, runs, edits and removes one from
   ]);
   expect(download.suggestedFilename()).toMatch(/^\d{4}-\d\d-\d\dT\d{6}Z_prod_app_[0-9a-f]{8}\.jsonl\.gz$/);
 
-  await page.getByRole('button', { name: 'Edit schedule' }).click();
+  await page.getByRole('button', { name: /^Actions for/ }).click();
+  await page.getByRole('menuitem', { name: 'Edit schedule' }).click();
   await dialog.getByLabel('Files to keep').fill('0');
   await dialog.getByText('Enter a number from 1 to 1000.').waitFor();
   await dialog.getByLabel('Files to keep').fill('3');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await page.getByText('Latest 3 files').waitFor();
 
-  await page.getByRole('button', { name: 'Remove schedule' }).click();
+  await page.getByRole('button', { name: /^Actions for/ }).click();
+  await page.getByRole('menuitem', { name: 'Remove schedule' }).click();
   await made.waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Undo' }).click();
   await made
-    .getByText(/_prod_app_/)
+    .getByRole('link', { name: /^Download .*_prod_app_/ })
     .first()
     .waitFor();
   expect(faults).toEqual([]);
@@ -97,7 +99,7 @@ test('a backup is restored from its row through a plan', async () => {
   const { page, faults, close } = await stage.open();
   await page.goto(pageUrl(stage.console.url, 'prod', 'backups'));
   const files = page.getByRole('region', { name: 'Files of nightly' });
-  await files.getByText(/_prod_app_/).waitFor();
+  await files.getByRole('link', { name: /^Download .*_prod_app_/ }).waitFor();
   await writer.set('/app/settings', 'timeout=broken');
   await files
     .getByRole('link', { name: /^Compare/ })
@@ -176,7 +178,7 @@ test('one click creates a first backup, and a new schedule uses the viewer’s t
   await page.getByRole('button', { name: 'Back up now' }).click();
   await page
     .getByRole('region', { name: 'Files of Whole tree' })
-    .getByText(/_fresh_all_/)
+    .getByRole('link', { name: /^Download .*_fresh_all_/ })
     .first()
     .waitFor();
   await page.getByText('Manual', { exact: true }).waitFor();

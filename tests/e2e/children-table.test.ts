@@ -4,6 +4,7 @@ import { openAcl, permissions } from '@/lib/protocol/data';
 import { axeFaultsLightAndDark } from './axe';
 import { settingsOf, springConfig } from './everyday-data';
 import { everydayStage, phone } from './everyday-stage';
+import { chooseLive } from './pages';
 
 const { stage, create, exists, valueOf, open } = everydayStage();
 
@@ -62,7 +63,7 @@ test('Refresh reads the table again while the page gets no events', async () => 
   const read = page.waitForRequest(
     (request) => request.url().endsWith('/values') && request.postData()!.includes(level),
   );
-  await page.getByRole('button', { name: 'Refresh', exact: true }).click();
+  await chooseLive(page, 'Refresh');
   await read;
   await shows(page, port, '9090');
 });

@@ -105,7 +105,7 @@ test('the tree shows a broker’s address, and warns about the effect of deletin
 
 test('a scan finds an application that was just installed', () =>
   inPage(pagePaths.systems('main'), async (page) => {
-    await page.getByText('Last scan').waitFor();
+    await page.locator('[aria-description^="The last scan was at"]').waitFor();
     await plant(client, below('/second', kafkaOf([1], [])));
     await page.getByRole('button', { name: 'Scan now' }).click();
     await page.getByRole('main').getByRole('list', { name: 'Applications' }).getByText('/second').waitFor();

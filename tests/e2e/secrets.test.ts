@@ -109,7 +109,7 @@ test('D6: no password of the console or of a member reaches a browser, a file or
       search(`${kind} ${name} as drawn`, await page.content());
     }
     await page.goto(`${pageUrl(console.url, kind, 'members')}?all=true`);
-    await page.getByRole('button', { name: 'Refresh' }).first().waitFor();
+    await page.getByRole('main').locator('a[href*="/members/"]').first().waitFor();
     search(`${kind} ensemble as read`, await page.content());
     await askEverything(kind, address);
   }

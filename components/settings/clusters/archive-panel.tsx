@@ -22,9 +22,10 @@ export function ArchivePanel() {
     return error === null ? null : <ErrorNote error={error} onRetry={() => void refetch()} />;
   const { location, isSaving, failure, sharedSince, pinned, restored } = data;
   if (location === null && restored === null) return null;
+  const hasProblem = failure !== null || sharedSince !== null || pinned.length > 0;
   const isBusy = isSaving || save.isPending;
   return (
-    <Panel flush>
+    <Panel flush className={cx(hasProblem && 'order-first')}>
       <div className="flex items-center gap-2.5 px-3 py-2">
         <Archive aria-hidden size={16} className="shrink-0 text-ink-3" />
         <div className="min-w-0 grow">

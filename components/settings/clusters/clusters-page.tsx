@@ -37,11 +37,12 @@ export function ClustersPage() {
       {(data) => (
         <>
           <IdentityQuestions {...data} />
+          <ClusterList {...data} />
+          {/* A panel with a problem moves above the list, which can be long. */}
           <ConfigurationPanel />
           <ArchivePanel />
-          <SnapshotPanel {...data} />
-          <ClusterList {...data} />
           <StoragePanel />
+          <SnapshotPanel {...data} />
         </>
       )}
     </SettingsPage>

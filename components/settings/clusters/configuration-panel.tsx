@@ -3,6 +3,7 @@
 import { CircleAlert, FileCog, RotateCw, TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { cx } from '@/components/ui/cx';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
@@ -32,7 +33,7 @@ export function ConfigurationPanel() {
         : { tone: 'info', title: t('invalid') },
     );
   return (
-    <Panel flush>
+    <Panel flush className={cx((invalid !== null || needsRestart.length > 0) && 'order-first')}>
       <div className="flex items-center gap-2.5 px-3 py-2">
         <FileCog aria-hidden size={16} className="shrink-0 text-ink-3" />
         <div className="min-w-0 grow">

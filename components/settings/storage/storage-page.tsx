@@ -3,6 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { useDisplay } from '@/components/ui/display';
+import { Hint } from '@/components/ui/hint';
 import { Panel } from '@/components/ui/panel';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { Table, type Column } from '@/components/ui/table';
@@ -34,26 +35,22 @@ export function StoragePage() {
 function Budget({ budget: { bytes, usedBytes, isConfigured }, kinds }: StorageResponse) {
   const t = useTranslations('settings.storage');
   const { locale } = useDisplay();
-  const setting = () => <code className="text-xs">diskBudgetMegabytes</code>;
+  const note = t('budgetNote', { source: bytes === null ? 'none' : isConfigured ? 'file' : 'volume' });
+  const isLimited = kinds.some(({ isLimitedByBudget }) => isLimitedByBudget);
+  const needsNote = bytes === null || isLimited;
   return (
     <div className="flex flex-col gap-1.5 border-y border-line px-3 py-2">
       {bytes !== null && (
         <>
           <p className="tnum">
             {t('budget', { used: formatBytes(usedBytes, locale), budget: formatBytes(bytes, locale) })}
+            {!needsNote && <Hint about={t('budgetLabel')} text={note} />}
           </p>
           <ProgressBar label={t('budgetLabel')} value={usedBytes} max={bytes} />
         </>
       )}
-      {kinds.some(({ isLimitedByBudget }) => isLimitedByBudget) && (
-        <p className="text-warn-text">{t('limitedNote')}</p>
-      )}
-      <p className="text-xs text-ink-3">
-        {t.rich('budgetNote', {
-          source: bytes === null ? 'none' : isConfigured ? 'file' : 'volume',
-          setting,
-        })}
-      </p>
+      {isLimited && <p className="text-warn-text">{t('limitedNote')}</p>}
+      {needsNote && <p className="text-xs text-ink-3">{note}</p>}
     </div>
   );
 }
@@ -91,7 +88,7 @@ function Kinds({ kinds }: StorageResponse) {
     <Table
       label={t('byKind')}
       columns={columns}
-      rows={kinds.filter(({ bytes }) => bytes > 0)}
+      rows={kinds.filter(({ bytes }) => bytes > 0).sort((one, other) => other.bytes - one.bytes)}
       rowKey={({ kind }) => kind}
     />
   );

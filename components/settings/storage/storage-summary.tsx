@@ -55,7 +55,7 @@ export function StoragePanel() {
       <ErrorNote error={error} onRetry={() => void refetch()} />
     );
   return (
-    <Panel flush>
+    <Panel flush className={cx(data.state !== 'ok' && 'order-first')}>
       <StorageSummary storage={data}>
         <Link href={pagePaths.storage()} className={buttonClass()}>
           {t('open')}

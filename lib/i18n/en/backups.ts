@@ -10,6 +10,7 @@ export const backups = {
   originHint: 'Edit it in the configuration file, in the backups section of this cluster.',
   now: 'Back up now',
   stop: 'Stop backup',
+  actions: 'Actions for {name}',
   edit: 'Edit schedule',
   remove: 'Remove schedule',
   removed: 'Removed schedule “{name}”',
@@ -49,14 +50,14 @@ export const backups = {
   files: {
     label: 'Files of {name}',
     at: 'Created',
-    name: 'File',
+    name: 'file name',
     actions: 'Actions',
     size: 'Size',
     nodes: 'Znodes',
     incomplete: 'Incomplete',
     incompleteHint:
       'Some znodes, or digests in their ACLs, could not be read with the console’s credentials.',
-    consistent: 'Consistent at {zxid}',
+    consistent: 'Consistent',
     consistentHint:
       'Read from the recorder’s copy. All znodes are as they were after the transaction {zxid}.',
     before: 'Earlier cluster',

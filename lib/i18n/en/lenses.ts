@@ -3,7 +3,8 @@ export const lenses = {
   title: 'Applications',
   filter: 'Filter by name or path',
   scan: 'Scan now',
-  scanned: 'Last scan',
+  scanned: 'The last scan was at {time}.',
+  readAt: 'Its znodes were read at {time}.',
   znode: 'Show znode',
   summary: {
     wrong:
@@ -16,8 +17,8 @@ export const lenses = {
   others: '{count, plural, one {# more application} other {# more applications}}',
   none: 'No applications found',
   noneVisible: 'No applications are visible to you',
-  known:
-    'The console recognises these applications by their znodes: {names}. It scans the tree regularly, but not below znodes with more than 1,000 children.',
+  known: 'The console recognises these applications by their znodes: {names}.',
+  method: 'The console scans the tree regularly, but not below znodes with more than 1,000 children.',
   reading: 'Scanning the tree for applications. This can take up to 30 seconds.',
   healthy: 'No problems found.',
   pending: 'Checking whether a possible problem persists…',

@@ -112,8 +112,8 @@ export const usage = {
       children: 'Children: {creates, number} created, {deletes, number} deleted',
       others: 'and others',
       empty: 'No writes were recorded in this subtree.',
-      since: 'Counted since <time></time>.',
-      sinceWithGaps: 'Counted since <time></time>. The recorder may have missed some writes.',
+      since: 'Counted since {time}.',
+      gaps: 'The recorder may have missed some writes.',
     },
   },
 } as const;

@@ -112,8 +112,8 @@ export const usage: Translation<typeof source> = {
       children: '子 znode：创建 {creates, number} 个，删除 {deletes, number} 个',
       others: '等',
       empty: '此子树中没有记录到写入。',
-      since: '自 <time></time> 起统计。',
-      sinceWithGaps: '自 <time></time> 起统计。记录器可能漏掉了部分写入。',
+      since: '自 {time} 起统计。',
+      gaps: '记录器可能漏掉了部分写入。',
     },
   },
 };
