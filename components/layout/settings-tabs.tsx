@@ -36,7 +36,7 @@ function Tabs({ cluster, tabs }: { readonly cluster: string; readonly tabs: read
   return (
     <nav
       aria-label={t('settings')}
-      className="flex gap-1 overflow-x-auto border-b border-line bg-surface px-1 sm:px-3"
+      className="flex flex-wrap gap-x-1 border-b border-line bg-surface px-1 sm:px-3"
     >
       {shown.map((page) => (
         <Link
