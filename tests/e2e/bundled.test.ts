@@ -104,6 +104,9 @@ test('killing the leader shows the election live, and the member rejoins', async
   const after = await leaders.getByRole('listitem').first().innerText();
   expect(after).toContain(await leaderShown(page));
   expect(console.child.output()).toContain(`Member ${name} stopped (signal SIGKILL)`);
+  // The stored record of the election belongs to this cluster.
+  const stored = await page.request.get(`${console.url}/api/settings/storage/clusters`);
+  expect(await stored.json()).toMatchObject({ clusters: [{ key: cluster }] });
   // The ensemble accepts writes again after the election.
   await new Writer(console.serverPort).create('/after-election', 'x');
   expect(faults).toEqual([]);

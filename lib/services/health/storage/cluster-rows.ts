@@ -23,8 +23,10 @@ export interface RowRange {
 }
 
 const bySource = '(SELECT cluster FROM sources WHERE id = source)';
-/** Tables that refer to their cluster through another one. */
+/** Tables that refer to their cluster through another one, or by a part of their key. */
 const indirectOwners: Readonly<Record<string, string>> = {
+  // The key is the id, a space and the members.
+  electionRecords: `substr(cluster, 1, instr(cluster || ' ', ' ') - 1)`,
   samples: bySource,
   minutes: bySource,
   keyPoints: '(SELECT cluster FROM chartedKeys WHERE id = chart)',
