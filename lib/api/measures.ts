@@ -202,6 +202,8 @@ export const findings = {
   networkMs: { unit: 'ms', merge: 'average', place: 42 },
   /** The console's connections, which `connections` leaves out. */
   ownConnections: { unit: 'count', merge: 'average', place: 43 },
+  /** How long the member had been stalled, at least. Absent without a stall. */
+  stallMs: { unit: 'ms', merge: 'most', place: 46 },
 } as const satisfies Record<string, Pick<Gauge, 'unit' | 'merge' | 'place'>>;
 export type FindingName = keyof typeof findings;
 export const findingNames = Object.keys(findings) as FindingName[];
@@ -228,6 +230,7 @@ export const seriesNames: readonly SeriesName[] = [
   'syncProbeMs',
   'writeProbeMs',
   'networkMs',
+  'stallMs',
   'ownConnections',
   ...spanNames.flatMap((name) => [`${name}Mean`, `${name}Median`, `${name}Worst`] as const),
   ...gaugeNames,

@@ -7,6 +7,7 @@ import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { harmWatch } from '@/lib/services/core/probes/harm/harm-watch';
+import { harmRecordOf } from '@/lib/services/core/probes/harm/stored-record';
 import { clusterProbe, type Turn } from '@/lib/services/core/latency/cluster-probe';
 import { memberProbes } from '@/lib/services/core/latency/own-probes';
 import { overload } from '@/lib/services/core/meter/overload';
@@ -18,6 +19,7 @@ import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { TermStore } from '@/lib/services/core/databases/terms';
 import { flushWrites } from '@/lib/services/core/databases/write-batch';
+import { memberName } from '@/lib/base/connection-string';
 import { minuteMs } from '@/lib/base/duration';
 import { retentionEnd, retentionNow } from '@/lib/config/retention-clock';
 import { FolderStore } from '../folders/folder-store';
@@ -26,6 +28,7 @@ import { KeyStore } from './key-store';
 import { keepKeys } from './keys';
 import { ProbeCursor, type ProbeFindings } from './probe-findings';
 import { SampleStore } from './sample-store';
+import { StallCursor } from './stall-cursor';
 import { writeInSteps } from '@/lib/services/core/databases/steps';
 
 /** Samples every cluster at regular intervals, whether or not a page is open. */
@@ -40,6 +43,8 @@ export interface Sampled {
     readings: ReadonlyMap<string, ProbeReading>,
     turn: Turn,
   ) => Promise<ReadonlyMap<string, ProbeFindings>>;
+  /** Returns the length of a stall that the member had since its last sample. */
+  readonly stallOf?: (member: string, reading: ProbeReading) => number | undefined;
   readonly onRound?: (at: number, readings: ReadonlyMap<string, ProbeReading>) => void;
 }
 
@@ -127,7 +132,7 @@ export class Sampler {
 
   /** `sampledTo` has the time of the reading in each member's last sample. */
   private async sample(cluster: Sampled, entry: Entry, sampledTo: Map<string, number>): Promise<void> {
-    const { id, prober, trailOf, timeRequests, onRound } = cluster;
+    const { id, prober, trailOf, timeRequests, stallOf, onRound } = cluster;
     const at = entry.due;
     const readings = await prober.refresh(this.everyMs / 2);
     if (this.entries.get(id) !== entry) return;
@@ -137,6 +142,8 @@ export class Sampler {
       if (reading.inconclusive !== undefined) return [];
       const sample = sampleOf(reading, trailOf(member), sampledTo.get(member) ?? 0, timed?.get(member));
       sampledTo.set(member, reading.at);
+      const stallMs = stallOf?.(member, reading);
+      if (stallMs !== undefined) return [{ at, member, sample: { ...sample, stallMs } }];
       return sample === null ? [] : [{ at, member, sample }];
     });
     this.samples.addLater(id, rows);
@@ -171,6 +178,12 @@ const cursors = perCluster('probeCursors', (cluster: ClusterSettings) =>
   [...memberProbes(cluster)].map(([member, probe]) => [member, new ProbeCursor(probe)] as const),
 );
 
+const stallCursors = perCluster(
+  'stallCursors',
+  ({ members }: ClusterSettings) =>
+    new Map(members.map(memberName).map((name) => [name, new StallCursor(name, clock.now())])),
+);
+
 const sampled = (cluster: ClusterSettings): Sampled => ({
   id: cluster.id,
   // The prober reads stored rows, so it is created only when those of a reused id have been moved.
@@ -189,6 +202,8 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
       probed.map(([member, cursor]) => [member, cursor.next(turn.at - 2 * turn.everyMs, mode === 'writes')]),
     );
   },
+  stallOf: (member, reading) =>
+    stallCursors(cluster).get(member)?.next(harmRecordOf(cluster).episodes, reading),
   onRound(at, readings) {
     rounds(cluster).at = clock.now();
     keepKeys(cluster, at, readings);

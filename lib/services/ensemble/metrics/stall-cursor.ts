@@ -1,0 +1,28 @@
+import { lengthOf, type Episode } from '@/lib/services/core/probes/harm/episodes';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
+
+/**
+ * Copies one member's stalls from the record of harm, which keeps an hour, into its samples. No other series shows every
+ * stall: a mean counts only completed requests, and a leader answers a sync while its disk hangs.
+ */
+export class StallCursor {
+  /** Stalls that ended by `takenTo` are in earlier samples. */
+  constructor(
+    private readonly member: string,
+    private takenTo: number,
+  ) {}
+
+  /** Returns the length so far of the longest stall that is new or has grown since the last call. */
+  next(episodes: readonly Episode[], reading: Pick<ProbeReading, 'silence' | 'probeMs'>): number | undefined {
+    const stalls = episodes.filter(
+      ({ kind, member, sign }) =>
+        kind === 'stall' && sign !== 'unreached' && (member ?? this.member) === this.member,
+    );
+    const lengths = stalls.filter(({ to }) => to > this.takenTo).map(lengthOf);
+    // It follows the record, which starts again when the clock is set back.
+    this.takenTo = Math.max(0, ...stalls.map(({ to }) => to));
+    // The record stops following a paused member once its clients have moved to others.
+    if (reading.silence === 'hangs') lengths.push(Math.round(reading.probeMs));
+    return lengths.length === 0 ? undefined : Math.max(...lengths);
+  }
+}
