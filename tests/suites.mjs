@@ -83,7 +83,7 @@ export const suites = {
     needs: ['cCompiler', 'prometheus'],
     files: {
       e2e: 'current-latency load metrics-latency prometheus',
-      interop: 'charts grafana-dashboard latency-probe load metrics',
+      interop: 'chart-stalls charts grafana-dashboard latency-probe load metrics',
     },
   },
   members: {

@@ -29,7 +29,7 @@ const keptParams: Partial<Record<PageName, readonly string[]>> = {
   jobs: [],
   usage: ['path', 'by', 'sort', 'idle', 'range'],
   compare: ['left', 'right', 'ignore', 'all'],
-  metrics: ['view', 'kinds', 'range', 'zoom', 'members'],
+  metrics: ['view', 'kinds', 'range', 'latency', 'members'],
   alerts: ['tab'],
   checks: [],
   systems: ['system', 'root'],

@@ -8,38 +8,8 @@ import { formatClock, type Zone } from '@/lib/base/format';
 export type Unit = 'ms' | 'perSecond' | 'count' | 'bytes' | 'number';
 export type Values = readonly (number | null)[];
 
-export interface MemberLineStyle {
-  readonly name: string;
-  /** The name without the parts that all members share. */
-  readonly label: string;
-  /** A CSS colour. A member has the same colour on every chart, regardless of the filter. */
-  readonly color: string;
-  /** An SVG dash pattern, which distinguishes members once the colours repeat. */
-  readonly dash: string | undefined;
-}
-
-/** Violet and teal are left out, because they mean leader and observer on all pages. */
-const memberColors = ['series-1', 'series-2', 'series-5', 'series-6', 'ink-2'];
-const dashes = [undefined, '6 3', '3 3'];
-
-/** Drops a port and a domain that all members share: `zk1.example.com:2181` becomes `zk1`. */
-function shortNames(names: readonly string[]): readonly string[] {
-  const without = (all: readonly string[], ending: RegExp) => {
-    const endings = new Set(all.map((name) => ending.exec(name)?.[0]));
-    return all.length > 1 && endings.size === 1 ? all.map((name) => name.replace(ending, '')) : all;
-  };
-  return without(without(names, /:\d+$/), /\.[\w.-]*[a-z]$/i);
-}
-
-export function memberLineStyles(names: readonly string[]): MemberLineStyle[] {
-  const labels = shortNames(names);
-  return names.map((name, index) => ({
-    name,
-    label: labels[index]!,
-    color: `var(--${memberColors[index % memberColors.length]})`,
-    dash: dashes[Math.floor(index / memberColors.length) % dashes.length],
-  }));
-}
+export const hasValue = (values: Values | undefined): boolean =>
+  values?.some((value) => value !== null) ?? false;
 
 /** Returns the member that led at a time, or null if none did or it is unknown. */
 export function leaderAt({ leaders = [] }: Pick<MetricsResponse, 'leaders'>, at: number): string | null {
@@ -47,20 +17,13 @@ export function leaderAt({ leaders = [] }: Pick<MetricsResponse, 'leaders'>, at:
 }
 
 export interface PlotLine {
+  readonly label: string;
   readonly color: string;
   readonly dash?: string | undefined;
-  /** A line whose unit differs from the first line's has its axis on the right. */
-  readonly unit: Unit;
   readonly values: Values;
   readonly band?: readonly [low: Values, high: Values] | undefined;
   /** Shades the area below the line. */
   readonly isFilled?: boolean;
-}
-
-/** One member's part of a chart. The first line is the main one. */
-export interface MemberLines {
-  readonly style: MemberLineStyle;
-  readonly lines: readonly PlotLine[];
 }
 
 /** A chart point: the time `t`, each line's value as `l<index>`, and its band as a pair in `b<index>`. */
@@ -73,7 +36,10 @@ export function bandKey(line: number): string {
   return `b${line}`;
 }
 
-export function chartRows(times: readonly number[], lines: readonly PlotLine[]): ChartRow[] {
+export function chartRows(
+  times: readonly number[],
+  lines: readonly Pick<PlotLine, 'values' | 'band'>[],
+): ChartRow[] {
   return times.map((t, at) => {
     const row: Record<string, number | null | [number, number]> = { t };
     lines.forEach(({ values, band }, index) => {
@@ -118,13 +84,30 @@ export function latestValue(values: readonly (number | null)[] | undefined): num
   return values?.slice(-latestPointsMax).findLast((value) => value !== null) ?? null;
 }
 
-/** Returns the value of the point nearest to a time, or null in a gap and well outside the points. */
+/** Returns the value of the point nearest to a time, or the latest for null. A gap, or a time well outside the points, has none. */
 export function valueAt(
   times: readonly number[],
-  values: readonly (number | null)[] | undefined,
-  at: number,
+  values: Values | undefined,
+  at: number | null,
 ): number | null {
-  return values?.[pointIndex(times, at) ?? -1] ?? null;
+  return at === null ? latestValue(values) : (values?.[pointIndex(times, at) ?? -1] ?? null);
+}
+
+/** Returns the sum or the highest of the values, or null if there are none. */
+export function totalOf(known: readonly number[], isSummed: boolean): number | null {
+  if (known.length === 0) return null;
+  return isSummed ? known.reduce((sum, value) => sum + value, 0) : Math.max(...known);
+}
+
+/** Returns one figure for several lines, and the number of lines that have a value. */
+export function figureOf(
+  times: readonly number[],
+  lines: readonly Pick<PlotLine, 'values'>[],
+  at: number | null,
+  isSummed = false,
+): { value: number | null; reporting: number } {
+  const known = lines.flatMap(({ values }) => valueAt(times, values, at) ?? []);
+  return { value: totalOf(known, isSummed), reporting: known.length };
 }
 
 /** Like `nearestIndex`, but the first and last point reach only one step beyond their time. */

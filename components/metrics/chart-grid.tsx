@@ -1,97 +1,118 @@
 'use client';
 
-import { useState, type ReactNode } from 'react';
+import { Fragment, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { useDisplay } from '@/components/ui/display';
-import { formatList } from '@/lib/base/format';
+import { cx } from '@/components/ui/cx';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import { leaderAt, markTimes } from './chart-data';
-import { chartGroups, hasData, sinceResetSpecs, type ChartSpec } from './chart-specs';
+import { useRefreshChoice } from '@/lib/queries/refresh';
+import { useTimeline } from '@/lib/queries/timeline';
+import { drawnRange } from './chart-data';
+import { chartGroups, hasData, latencySpecs, sinceResetSpecs, type ChartSpec } from './chart-specs';
 import type { ChartView } from './chart-view';
 import { chartColumns } from './charts-skeleton';
 import { CursorStore } from './cursor';
-import { FolderNotes } from './folder-notes';
+import { Fold } from './fold';
 import { KeyChart } from './key-chart';
+import { LatencyTabs } from './latency-tabs';
+import { CausesPanel } from './load/causes-panel';
+import { MissingCharts } from './missing-charts';
 import { SpecChart } from './spec-chart';
-import { EventStrip } from './timeline/event-strip';
+import { stallBands } from './stalls';
+import { isMarked } from './summary-data';
 import { ValueTable } from './value-table';
-import { WriteNote } from './write-note';
 
-export interface ChartGridProps extends Pick<ChartView, 'cluster' | 'state' | 'range' | 'styles' | 'shown'> {
+interface ChartGridProps extends Pick<ChartView, 'cluster' | 'state' | 'shown'> {
   readonly metrics: MetricsResponse;
+  readonly onWhatChanged: () => void;
 }
 
-/** Charts with a shared time axis, and their values as a table. Charts without data are listed by name. */
-export function ChartGrid({ metrics, ...props }: ChartGridProps) {
+/** Charts with a shared time axis, the causes of a selection, and all values as a table. */
+export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridProps) {
   const t = useTranslations('metrics');
-  const { locale } = useDisplay();
   const [cursor] = useState(() => new CursorStore());
-  const { cluster, state, range, shown } = props;
-  const held = state.at !== null && state.at >= metrics.from && state.at <= range.to ? state.at : null;
+  const { cluster, state, shown } = props;
+  const { data: timeline } = useTimeline(cluster, { ...state, refresh: useRefreshChoice() });
+  const members = all.members.filter(({ name }) => shown.includes(name));
+  const metrics = { ...all, members };
+  const range = drawnRange(all);
   const view: ChartView = {
     ...props,
     cursor,
-    held,
-    marks: markTimes(metrics.marks, range.from, range.to),
-    leaderAt: (at) => leaderAt(metrics, at ?? metrics.to),
+    range,
+    held: state.at !== null && state.at >= metrics.from && state.at <= range.to ? state.at : null,
+    events:
+      timeline?.entries.filter((entry) => ['problem', 'note'].includes(entry.kind) || isMarked(entry)) ?? [],
+    stalls: stallBands(metrics),
   };
-  const members = metrics.members.filter(({ name }) => shown.includes(name));
+  const offered = latencySpecs(members, state.chart);
+  const main =
+    offered.find(({ id }) => id === state.chart) ??
+    offered.find(({ id }) => id === state.latency) ??
+    offered[0]!;
   // An enlarged chart stays open when a zoom leaves it without values.
-  const drawn = (specs: readonly ChartSpec[]) =>
-    specs.filter((spec) => spec.id === state.chart || hasData(members, spec));
-  const charts = (specs: readonly ChartSpec[]) =>
-    drawn(specs).map((spec) => <SpecChart key={spec.id} spec={spec} metrics={metrics} view={view} />);
-  const [latency, ...groups] = chartGroups(members);
-  const missing = [latency, ...groups]
-    .flatMap(({ specs }) => specs)
-    .filter((spec) => !hasData(members, spec));
-  const missingNames = missing.map(({ id }) => t(`charts.${id}`));
+  const isDrawn = (spec: ChartSpec) =>
+    spec.id !== main.id && (spec.id === state.chart || hasData(members, spec));
+  const groups = chartGroups.map(({ id, specs }) => ({ id, specs: specs.filter(isDrawn) }));
+  const origin = groups.flatMap(({ specs }) => specs).find(({ id }) => id === state.origin) ?? main;
+  const originId = state.keys.find(({ name }) => name === state.origin)?.name ?? origin.id;
+  // The causes follow the chart of the selection, for the keyboard and on narrow screens.
+  const causesAfter = (id: string) =>
+    state.hasCauses &&
+    id === originId && (
+      <CausesPanel spec={origin} metrics={metrics} view={view} onWhatChanged={onWhatChanged} />
+    );
+  const chartOf = (spec: ChartSpec) => (
+    <Fragment key={spec.id}>
+      <SpecChart spec={spec} metrics={metrics} view={view} />
+      {causesAfter(spec.id)}
+    </Fragment>
+  );
+  const latency = { spec: main, metrics, view };
   return (
-    <>
-      <EventStrip cluster={cluster} state={state} cursor={cursor} range={range} />
-      <Group title={t('groups.latency')} note={<WriteNote members={members} view={view} />}>
-        {charts(latency.specs)}
+    <div
+      className={cx(
+        'relative flex flex-col gap-3 **:scroll-mt-28',
+        state.hasCauses && '@3xl:min-h-[80dvh] @3xl:pr-75',
+      )}
+    >
+      <Group title={t('groups.latency')} isTitleHidden>
+        <SpecChart {...latency} tabs={<LatencyTabs {...latency} />} />
+        {causesAfter(main.id)}
       </Group>
-      <Group title={t('keys.title')}>
+      <Group title={t('keys.title')} isTitleHidden>
         {state.keys.map((key) => (
-          <KeyChart key={key.name} view={view} charted={key} />
+          <Fragment key={key.name}>
+            <KeyChart view={view} charted={key} />
+            {causesAfter(key.name)}
+          </Fragment>
         ))}
       </Group>
       {groups.map(({ id, specs }) => (
-        <Group key={id} title={t(`groups.${id}`)}>
-          {charts(specs)}
+        <Group key={id} title={t(`groups.${id}`)} isTitleHidden={id === 'load'}>
+          {specs.map(chartOf)}
         </Group>
       ))}
-      <FolderNotes folders={metrics.folders} shown={shown} />
-      {missing.length > 0 && (
-        <p className="text-xs text-ink-3">
-          {t('missing', { charts: formatList(missingNames, locale) })}{' '}
-          {missing.some(({ band, probe }) => band !== undefined && probe === undefined) && t('missingNext')}
-        </p>
-      )}
+      <MissingCharts metrics={metrics} />
       {/* These charts are on the member's page, but older addresses can still enlarge one. */}
-      <Group title={t('sinceReset.title')}>
-        {charts(sinceResetSpecs.filter(({ id }) => id === state.chart))}
-      </Group>
-      <ValueTable metrics={{ ...metrics, members }} view={view} />
-    </>
+      {sinceResetSpecs.filter(({ id }) => id === state.chart).map(chartOf)}
+      <Fold title={t('table.all')}>
+        <ValueTable metrics={metrics} view={view} />
+      </Fold>
+    </div>
   );
 }
 
 interface GroupProps {
   readonly title: string;
-  readonly note?: ReactNode;
+  readonly isTitleHidden: boolean;
   readonly children: readonly ReactNode[];
 }
 
-function Group({ title, note, children }: GroupProps) {
-  if (children.length === 0 && note === undefined) return null;
+function Group({ title, isTitleHidden, children }: GroupProps) {
+  if (children.length === 0) return null;
   return (
     <div>
-      <div className="mb-1.5 flex flex-wrap items-baseline gap-x-3">
-        <h2 className="text-sm text-ink-2">{title}</h2>
-        {note}
-      </div>
+      <h2 className={isTitleHidden ? 'sr-only' : 'mb-1.5 text-sm text-ink-2'}>{title}</h2>
       <div className={chartColumns}>{children}</div>
     </div>
   );

@@ -1,6 +1,7 @@
 'use client';
 
 import { useChartWidth, usePlotArea } from 'recharts';
+import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { zoneOffsetMs } from '@/lib/base/format';
 import { useCursor, type CursorStore } from './cursor';
@@ -13,8 +14,8 @@ import {
   type ChartRow,
   type PlotLine,
   type TimeRange,
-  type Unit,
 } from './chart-data';
+import type { StallBand } from './stalls';
 import { axisLabel, type ValueAxis } from './value-axis';
 
 /**
@@ -26,22 +27,25 @@ export interface Drawing {
   readonly range: TimeRange;
   readonly rows: readonly ChartRow[];
   readonly lines: readonly PlotLine[];
-  /** One per unit: the first on the left, a second on the right. */
-  readonly axes: readonly ValueAxis[];
+  readonly axis: ValueAxis;
+  readonly stalls: readonly StallBand[];
 }
 
 /** The room for one label of the time axis, and half the width of the longest. */
-const tickWidthPx = 64;
+const tickWidthPx = 88;
 const halfLabelPx = 24;
 
 /** Returns null until the chart has a size. */
-function useScales({ range, axes }: Drawing) {
+function useScales({ range, axis: { ticks } }: Drawing) {
   const area = usePlotArea();
   if (area === undefined) return null;
   const xOf = (at: number) => area.x + ((at - range.from) / (range.to - range.from)) * area.width;
-  const yOf = (value: number, unit: Unit) => {
-    const { ticks } = axes.find((axis) => axis.unit === unit)!;
-    return area.y + area.height * (1 - (value - ticks[0]!) / (ticks.at(-1)! - ticks[0]!));
+  const yOf = (value: number) =>
+    area.y + area.height * (1 - (value - ticks[0]!) / (ticks.at(-1)! - ticks[0]!));
+  // A short span stays visible in a long range.
+  const boxOf = ({ from, to }: TimeRange) => {
+    const [x, end] = [xOf(Math.max(from, range.from)), xOf(Math.min(to, range.to))];
+    return { x, y: area.y, width: end < x ? 0 : Math.max(3, end - x), height: area.height };
   };
   const timeLine = (at: number | null, stroke: string, dash?: string) =>
     at !== null &&
@@ -56,44 +60,61 @@ function useScales({ range, axes }: Drawing) {
         strokeDasharray={dash}
       />
     );
-  return { area, xOf, yOf, timeLine };
+  return { area, xOf, yOf, boxOf, timeLine };
 }
 
-/** Drawn behind the lines: the axes, the grid, the marks and the pinned time. */
-export function ChartBackdrop(
-  props: Drawing & { readonly marks: readonly number[]; readonly held: number | null },
-) {
-  const { range, axes, lines, marks, held } = props;
+interface BackdropProps extends Drawing {
+  readonly marks: readonly number[];
+  readonly held: number | null;
+  readonly selected: TimeRange | null;
+  readonly isLarge: boolean;
+}
+
+/** Drawn behind the lines: the axes, the grid, the stalls, the marks and the selection. */
+export function ChartBackdrop(props: BackdropProps) {
+  const { range, axis, stalls, marks, held, selected, isLarge } = props;
+  const t = useTranslations('metrics.stall');
   const { locale, zone } = useDisplay();
   const scales = useScales(props);
   const width = useChartWidth() ?? 0;
   if (scales === null) return null;
-  const { area, xOf, yOf, timeLine } = scales;
+  const { area, xOf, yOf, boxOf, timeLine } = scales;
   const [left, right] = [area.x, area.x + area.width];
-  const ticksMax = Math.max(2, area.width / tickWidthPx);
+  const ticksMax = Math.max(3, area.width / tickWidthPx);
   const ticks = timeTicks(range.from, range.to, ticksMax, zoneOffsetMs(range.to, zone));
   return (
     <g aria-hidden className="tnum" fontSize={11} fill="var(--ink-3)">
-      {axes.map((axis, side) =>
-        axis.ticks.map((value) => {
-          const y = yOf(value, axis.unit);
-          const stroke = value === 0 ? 'var(--line-strong)' : 'var(--line)';
-          return (
-            <g key={`${side} ${value}`}>
-              {side === 0 && (
-                <line x1={left} x2={right} y1={y} y2={y} stroke={stroke} shapeRendering="crispEdges" />
-              )}
-              <text
-                x={side === 0 ? left - 6 : right + 6}
-                y={y + 4}
-                textAnchor={side === 0 ? 'end' : 'start'}
-                fill={side === 0 ? undefined : lines.find(({ unit }) => unit === axis.unit)?.color}
-              >
-                {axisLabel(value, axis, locale)}
-              </text>
-            </g>
-          );
-        }),
+      {axis.ticks.map((value) => {
+        const y = yOf(value);
+        const stroke = value === 0 ? 'var(--line-strong)' : 'var(--line)';
+        return (
+          <g key={value}>
+            <line x1={left} x2={right} y1={y} y2={y} stroke={stroke} shapeRendering="crispEdges" />
+            <text x={left - 6} y={y + 4} textAnchor="end">
+              {axisLabel(value, axis, locale)}
+            </text>
+          </g>
+        );
+      })}
+      {stalls.map(boxOf).map((box, index, all) => (
+        <g key={index} fill="var(--danger-text)">
+          <rect {...box} fillOpacity={0.1} />
+          <rect {...box} height={2} />
+          {isLarge && box.x - (all[index - 1]?.x ?? -Infinity) > 2 * halfLabelPx && (
+            <text x={Math.min(box.x + 4, right - halfLabelPx)} y={box.y + 15}>
+              {t('label')}
+            </text>
+          )}
+        </g>
+      ))}
+      {selected && (
+        <rect
+          {...boxOf(selected)}
+          fill="var(--accent-text)"
+          fillOpacity={0.12}
+          stroke="var(--accent-text)"
+          strokeOpacity={0.5}
+        />
       )}
       {ticks
         .filter((at) => xOf(at) + halfLabelPx <= width)
@@ -103,14 +124,14 @@ export function ChartBackdrop(
           </text>
         ))}
       {marks.map((at) => (
-        <g key={at}>{timeLine(at, 'var(--warn)', '3 3')}</g>
+        <g key={at}>{timeLine(at, 'var(--control)', '3 3')}</g>
       ))}
       {timeLine(held, 'var(--accent-text)')}
     </g>
   );
 }
 
-/** Draws the crosshair, which all charts share, and the points nearest to it. The legend has their values. */
+/** Draws the crosshair, which all charts share, and the points nearest to it. */
 export function ChartCursor(props: Drawing & { readonly cursor: CursorStore }) {
   const { cursor, rows, lines } = props;
   const at = useCursor(cursor);
@@ -121,10 +142,10 @@ export function ChartCursor(props: Drawing & { readonly cursor: CursorStore }) {
   return (
     <g>
       {scales.timeLine(at, 'var(--ink-3)')}
-      {lines.map(({ color, unit }, index) => {
+      {lines.map(({ color }, index) => {
         const value = row?.[lineKey(index)];
         if (row === undefined || typeof value !== 'number') return null;
-        return <circle key={index} cx={scales.xOf(row.t)} cy={scales.yOf(value, unit)} r={3} fill={color} />;
+        return <circle key={index} cx={scales.xOf(row.t)} cy={scales.yOf(value)} r={3} fill={color} />;
       })}
     </g>
   );
@@ -136,15 +157,9 @@ export function LonePoints(props: Drawing) {
   if (scales === null) return null;
   return (
     <g>
-      {props.lines.flatMap(({ color, unit }, index) =>
+      {props.lines.flatMap(({ color }, index) =>
         lonePoints(props.rows, lineKey(index)).map(({ t, value }) => (
-          <circle
-            key={`${index} ${t}`}
-            cx={scales.xOf(t)}
-            cy={scales.yOf(value, unit)}
-            r={1.75}
-            fill={color}
-          />
+          <circle key={`${index} ${t}`} cx={scales.xOf(t)} cy={scales.yOf(value)} r={1.75} fill={color} />
         )),
       )}
     </g>

@@ -4,23 +4,33 @@ import { Maximize2 } from 'lucide-react';
 import { useRef, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
+import { cx } from '@/components/ui/cx';
 import { Dialog } from '@/components/ui/dialog';
+import { useDisplay } from '@/components/ui/display';
+import { Hint } from '@/components/ui/hint';
 import { VisibleText } from '@/components/ui/visible-text';
-import { ChartLegend, LegendTable, type ChartLegendProps } from './chart-legend';
+import { figureOf, type PlotLine, type Unit } from './chart-data';
 import type { ChartView } from './chart-view';
-import { useCursor } from './cursor';
-import { CursorTime } from './cursor-time';
+import { mainHeight } from './charts-skeleton';
 import { Plot } from './plot';
+import { StatisticsTable } from './statistics-table';
+import { axisOf, valueText } from './value-axis';
 import { ZoomControls } from './zoom-controls';
 
-export interface ChartPanelProps extends ChartLegendProps {
+export interface ChartPanelProps {
   /** Identifies the enlarged chart in the address. */
   readonly id: string;
   readonly title: string;
-  /** How to read the chart. */
-  readonly note: string;
-  /** Where the values come from, and the period of a point. */
-  readonly source: string;
+  /** How to read the chart, where its values come from, and the period of a point. */
+  readonly notes: readonly (string | false)[];
+  readonly view: ChartView;
+  readonly times: readonly number[];
+  readonly lines: readonly PlotLine[];
+  readonly unit: Unit;
+  /** The figure in the heading is the sum of the lines, and not the highest. */
+  readonly isSummed?: boolean;
+  /** Makes this the wide chart, with these controls in place of its figure. */
+  readonly tabs?: ReactNode;
   readonly actions?: ReactNode;
   /** A row between the title and the chart. */
   readonly controls?: ReactNode;
@@ -28,79 +38,103 @@ export interface ChartPanelProps extends ChartLegendProps {
   readonly empty?: ReactNode;
 }
 
-/** One chart with its name, its legend and its source. It can be enlarged. */
+/** One chart with its name and its figure. It can be enlarged. */
 export function ChartPanel(props: ChartPanelProps) {
-  const { id, title, note, source, actions, controls, view } = props;
+  const { id, title, view, times, lines, unit, isSummed = false, tabs, actions, controls } = props;
   const t = useTranslations('metrics');
+  const { locale } = useDisplay();
   const { state } = view;
   const large = useRef<HTMLDivElement>(null);
+  const isMain = tabs !== undefined;
+  const notes = props.notes.filter(Boolean);
+  const axis = axisOf(lines, unit);
+  const { value, reporting } = figureOf(times, lines, view.held, isSummed);
   return (
-    <section className="flex min-w-0 flex-col rounded-base border border-line bg-surface">
-      <header className="flex items-start pt-1 pr-1 pl-3">
-        <div className="min-w-0 grow pt-1">
-          <h3 className="truncate text-sm" title={title}>
-            <VisibleText text={title} />
-          </h3>
-          <p className="flex h-4 justify-between gap-2 text-xs text-ink-3">
-            <span className="truncate" title={note}>
-              {note}
-            </span>
-            <ValuesTime view={view} />
-          </p>
+    <section
+      className={cx(
+        'flex min-w-0 flex-col rounded-base border border-line bg-surface',
+        isMain ? mainHeight : 'min-h-48',
+      )}
+    >
+      <header className={cx('flex items-start pr-1 pl-3', isMain ? 'pt-2' : 'pt-1')}>
+        <div className="flex min-h-7 min-w-0 grow flex-wrap items-center gap-x-2">
+          <div className="flex items-center">
+            <h3 className="text-sm wrap-anywhere">
+              <VisibleText text={isMain ? t('groups.latency') : title} />
+            </h3>
+            <Hint about={title} text={[...notes, t(isSummed ? 'figure.sum' : 'figure.most')].join('\n')} />
+          </div>
+          {tabs ?? (
+            <p className="tnum ml-auto whitespace-nowrap">
+              {isSummed && reporting > 0 && reporting < lines.length && (
+                <span className="mr-2 text-xs text-warn-text">
+                  {t('summary.partial', { reporting, count: lines.length })}
+                </span>
+              )}
+              {valueText(value, axis, locale)}
+            </p>
+          )}
         </div>
-        <IconButton icon={Maximize2} label={t('enlarge')} onClick={() => state.enlarge(id)} />
+        <IconButton
+          icon={Maximize2}
+          label={t('enlarge')}
+          className="*:size-3"
+          onClick={() => state.enlarge(id)}
+        />
         {actions}
       </header>
-      {controls !== undefined && <div className="px-3 pt-1.5">{controls}</div>}
-      <div className="relative mt-1 h-36">
+      <div className="px-3">{controls}</div>
+      <div className="relative min-h-28 grow">
         <PanelPlot {...props} />
       </div>
-      <ChartLegend {...props} />
-      <p className="mt-auto px-3 pb-1.5 text-xs wrap-anywhere text-ink-3">{source}</p>
       <Dialog
         size="wide"
         open={state.chart === id}
         onOpenChange={() => state.enlarge(null)}
         title={<VisibleText text={title} />}
-        description={`${note} · ${source}`}
+        description={notes.join(' · ')}
         initialFocus={large}
       >
         <div className="flex flex-wrap items-center gap-2">
           {controls}
-          <span className="ml-auto flex items-center justify-end gap-2 max-sm:w-full">
-            <ValuesTime view={view} />
-            <ZoomControls state={state} range={view.range} />
-          </span>
+          <ZoomControls state={state} range={view.range} />
         </div>
         <div ref={large} tabIndex={-1} className="relative my-2 h-[42vh] min-h-44 outline-none">
-          <PanelPlot {...props} isLarge />
+          <PanelPlot {...props} isEnlarged />
         </div>
-        <LegendTable {...props} />
+        <StatisticsTable lines={lines} axis={axis} />
       </Dialog>
     </section>
   );
 }
 
-function PanelPlot({ title, view, times, members, empty, isLarge }: ChartPanelProps & { isLarge?: boolean }) {
+function PanelPlot({
+  id,
+  view,
+  empty,
+  tabs,
+  isEnlarged = false,
+  ...chart
+}: ChartPanelProps & { isEnlarged?: boolean }) {
+  const { state, range, events } = view;
   if (empty !== undefined)
-    return <div className="flex h-full items-center justify-center px-4 text-center text-ink-2">{empty}</div>;
+    return (
+      <div className="absolute inset-0 flex items-center justify-center px-4 text-center text-ink-2">
+        {empty}
+      </div>
+    );
+  const isLarge = isEnlarged || tabs !== undefined;
   return (
     <Plot
-      title={title}
-      range={view.range}
-      times={times}
-      lines={members.flatMap(({ style, lines }) => (view.shown.includes(style.name) ? lines : []))}
-      marks={view.marks}
-      held={view.held}
+      {...chart}
+      {...view}
       isLarge={isLarge}
-      cursor={view.cursor}
-      onPin={view.state.setAt}
-      onZoom={view.state.zoomBetween}
+      marks={events}
+      events={isLarge ? events : undefined}
+      selected={state.selected}
+      onPin={(at) => state.setAt(at, id)}
+      // A dialog covers the causes of a selection.
+      onSelect={isEnlarged ? state.zoomBetween : (one, other) => state.select(one, other, range.to, id)}
     />
   );
-}
-
-function ValuesTime({ view }: { readonly view: ChartView }) {
-  const at = useCursor(view.cursor) ?? view.held;
-  return at !== null && <CursorTime at={at} />;
 }

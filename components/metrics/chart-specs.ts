@@ -2,7 +2,8 @@ import { latencyPoints, type LatencySlot } from '@/components/ui/current-latency
 import { findings, folderSeries, gauges, type SeriesName, type SpanName } from '@/lib/api/measures';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import type { metrics as texts } from '@/lib/i18n/en/metrics';
-import type { MemberLineStyle, PlotLine, Unit, Values } from './chart-data';
+import { hasValue, type PlotLine, type Unit, type Values } from './chart-data';
+import { withStalls, type StallShape } from './stalls';
 
 /** Defines the charts, their order, and where their values come from. */
 
@@ -20,12 +21,16 @@ export interface ChartSpec {
   readonly probe?: { readonly kind: LatencySlot; readonly series: SeriesName; readonly note: Note };
   /** The console's share, which the main series leaves out at the points where it is known. */
   readonly own?: SeriesName;
-  /** The note below the title. */
+  /** Names the second line. */
+  readonly second?: 'least' | 'words';
+  readonly inStall?: StallShape;
+  /** The members' values add up. */
+  readonly isSummed?: boolean;
   readonly note: Note;
   readonly source: Source;
 }
 
-const span = (id: ChartSpec['id'], name: SpanName): ChartSpec => ({
+const span = <Id extends ChartSpec['id']>(id: Id, name: SpanName): ChartSpec & { id: Id } => ({
   id,
   unit: 'ms',
   lines: [`${name}Mean`],
@@ -34,19 +39,30 @@ const span = (id: ChartSpec['id'], name: SpanName): ChartSpec => ({
   source: 'counters',
 });
 
-const writes: ChartSpec = {
+type LatencySpec = ChartSpec & { readonly id: keyof typeof texts.tabs };
+
+const writes: LatencySpec = {
   ...span('updates', 'update'),
+  inStall: 'peak',
   probe: { kind: 'write', series: 'writeProbeMs', note: 'writeProbe' },
 };
-const reads: ChartSpec = {
+const reads: LatencySpec = {
   ...span('reads', 'read'),
   probe: { kind: 'read', series: 'readProbeMs', note: 'readProbe' },
 };
-const syncs: ChartSpec = { id: 'syncs', unit: 'ms', lines: ['syncProbeMs'], note: 'syncs', source: 'probe' };
-const network: ChartSpec = {
+const syncs: LatencySpec = {
+  id: 'syncs',
+  unit: 'ms',
+  lines: ['syncProbeMs'],
+  inStall: 'peak',
+  note: 'syncs',
+  source: 'probe',
+};
+const network: LatencySpec = {
   id: 'probes',
   unit: 'ms',
   lines: ['networkMs', 'probeMs'],
+  second: 'words',
   note: 'probes',
   source: 'console',
 };
@@ -58,6 +74,7 @@ const loadSpecs: readonly ChartSpec[] = [
     unit: 'perSecond',
     lines: ['receivedPerSecond'],
     own: 'ownPerSecond',
+    isSummed: true,
     note: 'received',
     source: 'counters',
   },
@@ -66,12 +83,27 @@ const loadSpecs: readonly ChartSpec[] = [
     unit: 'count',
     lines: ['connections'],
     own: 'ownConnections',
+    isSummed: true,
     note: 'connections',
     source: 'mean',
   },
-  { id: 'outstanding', unit: 'count', lines: ['outstanding'], note: 'outstanding', source: 'most' },
-  { id: 'sent', unit: 'perSecond', lines: ['sentPerSecond'], note: 'sent', source: 'counters' },
-  { id: 'watches', unit: 'count', lines: ['watches'], note: 'watches', source: 'mean' },
+  {
+    id: 'outstanding',
+    unit: 'count',
+    lines: ['outstanding'],
+    isSummed: true,
+    note: 'outstanding',
+    source: 'most',
+  },
+  {
+    id: 'sent',
+    unit: 'perSecond',
+    lines: ['sentPerSecond'],
+    isSummed: true,
+    note: 'sent',
+    source: 'counters',
+  },
+  { id: 'watches', unit: 'count', lines: ['watches'], isSummed: true, note: 'watches', source: 'mean' },
   { id: 'files', unit: 'count', lines: ['openFiles'], note: 'files', source: 'mean' },
 ];
 
@@ -94,17 +126,23 @@ interface ChartGroup {
   readonly specs: readonly ChartSpec[];
 }
 
-/** Without a write figure, a sync is the best sign of slow writes, and the first row has room for the network. */
-export function chartGroups(members: Members): [latency: ChartGroup, ...others: ChartGroup[]] {
-  const hasWrites = hasData(members, writes);
-  return [
-    { id: 'latency', specs: hasWrites ? [writes, reads, syncs] : [syncs, reads, network, writes] },
-    { id: 'load', specs: loadSpecs },
-    { id: 'details', specs: hasWrites ? [...stages, network] : stages },
-    { id: 'data', specs: dataSpecs },
-    { id: 'disk', specs: diskSpecs },
-  ];
+/**
+ * Returns the choices of the latency chart that have values or are `enlarged`, the best first. Without a write figure,
+ * a sync is the best sign of slow writes. Without any timed request, only the replies to four-letter words are left.
+ */
+export function latencySpecs(members: Members, enlarged: string | null = null): LatencySpec[] {
+  const all = hasData(members, writes) ? [writes, reads, syncs] : [syncs, reads, writes];
+  const offered = all.filter((spec) => spec.id === enlarged || hasData(members, spec));
+  return offered.length > 0 ? offered : [{ ...network, lines: ['probeMs'], note: 'words', inStall: 'gap' }];
 }
+
+/** The charts below the latency chart. */
+export const chartGroups: readonly ChartGroup[] = [
+  { id: 'load', specs: loadSpecs },
+  { id: 'details', specs: [...stages, network] },
+  { id: 'data', specs: dataSpecs },
+  { id: 'disk', specs: diskSpecs },
+];
 
 const lifetime = { unit: 'ms', source: 'lifetime' } as const;
 
@@ -120,7 +158,13 @@ export const sinceResetSpecs: readonly ChartSpec[] = [
   { ...lifetime, id: 'readsAll', lines: ['readP95'], band: ['readP50', 'readP99'], note: 'percentiles' },
   { ...lifetime, id: 'fsyncAll', lines: ['fsyncAvg'], note: 'fsyncAll' },
   { ...lifetime, id: 'latencyAll', lines: ['latencyAvg'], note: 'latencyAll' },
-  { ...lifetime, id: 'latencyRange', lines: ['latencyMax', 'latencyMin'], note: 'latencyRange' },
+  {
+    ...lifetime,
+    id: 'latencyRange',
+    lines: ['latencyMax', 'latencyMin'],
+    second: 'least',
+    note: 'latencyRange',
+  },
 ];
 
 export function seriesIn({ lines, band, probe, own }: ChartSpec): SeriesName[] {
@@ -134,22 +178,25 @@ export function unitOf(series: SeriesName): Unit {
   return gaugeUnits[series]?.unit ?? (series.endsWith('PerSecond') ? 'perSecond' : 'ms');
 }
 
-export function linesOf(
-  { series }: Members[number],
-  { color, dash }: Pick<MemberLineStyle, 'color' | 'dash'>,
-  { lines, unit, band, probe }: ChartSpec,
-): PlotLine[] {
+/** Returns the values of a member's first line. */
+export function mainValues({ series }: Members[number], { lines, probe, inStall }: ChartSpec): Values {
   const probed = probe && latencyPoints(series, probe.kind).map((point) => point?.ms ?? null);
-  return lines.map((name, order) => ({
-    color,
-    dash: order > 0 ? '1 3' : dash,
-    unit,
-    values: probed ?? series[name] ?? [],
-    band: order > 0 ? undefined : band && [series[band[0]] ?? [], series[band[1]] ?? []],
-  }));
+  const values = probed ?? series[lines[0]!] ?? [];
+  return inStall === undefined ? values : withStalls(values, series.stallMs, inStall);
 }
 
-const hasValue = (values: Values | undefined): boolean => values?.some((value) => value !== null) ?? false;
+export function linesOf(
+  member: Members[number],
+  { color, dash }: Pick<PlotLine, 'color' | 'dash'>,
+  spec: ChartSpec,
+): Omit<PlotLine, 'label'>[] {
+  const { lines, band } = spec;
+  const of = (name: SeriesName) => member.series[name] ?? [];
+  return [
+    { color, dash, values: mainValues(member, spec), band: band && [of(band[0]), of(band[1])] },
+    ...lines.slice(1).map((name) => ({ color, dash: '1 3', values: of(name) })),
+  ];
+}
 
 /** Whether any of these members has a value for the chart anywhere in the range. */
 export function hasData(members: Members, { lines, probe }: ChartSpec): boolean {

@@ -1,5 +1,7 @@
-import type { MemberLineStyle, TimeRange } from './chart-data';
+import type { TimelineEntry } from '@/lib/api/timeline';
+import type { TimeRange } from './chart-data';
 import type { CursorStore } from './cursor';
+import type { StallBand } from './stalls';
 import type { MetricsState } from './use-metrics-state';
 
 /** What all charts of the Metrics page share. */
@@ -8,12 +10,9 @@ export interface ChartView {
   readonly state: MetricsState;
   readonly cursor: CursorStore;
   readonly range: TimeRange;
-  readonly marks: readonly number[];
+  readonly events: readonly TimelineEntry[];
+  readonly stalls: readonly StallBand[];
   /** The pinned time, if it is within the range. */
   readonly held: number | null;
-  /** Returns the leader at a time, or for null at the end of the range. */
-  readonly leaderAt: (at: number | null) => string | null;
-  /** All members, including hidden ones. */
-  readonly styles: readonly MemberLineStyle[];
   readonly shown: readonly string[];
 }

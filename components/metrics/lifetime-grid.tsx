@@ -1,8 +1,9 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { useDisplay } from '@/components/ui/display';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Skeleton } from '@/components/ui/panel';
 import { Segmented } from '@/components/ui/segmented';
 import { ErrorNote } from '@/components/ui/states';
@@ -10,18 +11,15 @@ import type { MetricRange, MetricsResponse } from '@/lib/api/metrics';
 import { useMetrics } from '@/lib/queries/metrics';
 import { pagePaths } from '@/lib/queries/paths';
 import { useRefreshChoice } from '@/lib/queries/refresh';
-import { drawnRange, latestValue, markTimes, valueAt, type Values } from './chart-data';
+import { drawnRange, latestValue } from './chart-data';
 import { hasData, linesOf, seriesIn, sinceResetSpecs, type ChartSpec } from './chart-specs';
 import { chartColumns } from './charts-skeleton';
-import { CursorStore, useCursor } from './cursor';
-import { CursorTime } from './cursor-time';
-import { Plot } from './plot';
-import { useMetricFormatter } from './use-metric-formatter';
-import { zoomBetween, zoomText } from './zoom';
+import { CursorStore } from './cursor';
+import { Tile } from './tile';
+import { valueText } from './value-axis';
 
 const ranges = ['1h', '24h', '7d'] as const;
 const lifetimeSeries = sinceResetSpecs.flatMap(seriesIn);
-const look = { color: 'var(--series-1)', dash: undefined };
 
 export function LifetimeGrid({ cluster, member }: { readonly cluster: string; readonly member: string }) {
   const t = useTranslations('metrics');
@@ -37,15 +35,13 @@ export function LifetimeGrid({ cluster, member }: { readonly cluster: string; re
   const href = pagePaths.metrics(cluster, { member, range });
   return (
     <div className="flex flex-col gap-2">
-      <div className="flex flex-wrap items-center justify-between gap-2 pl-2">
-        <p className="text-xs text-ink-2">{t('sinceReset.note')}</p>
-        <Segmented<MetricRange>
-          label={t('range')}
-          value={range}
-          onChange={setRange}
-          options={ranges.map((value) => ({ value, label: t(`ranges.${value}`) }))}
-        />
-      </div>
+      <Segmented<MetricRange>
+        label={t('range')}
+        value={range}
+        onChange={setRange}
+        options={ranges.map((value) => ({ value, label: t(`ranges.${value}`) }))}
+        className="self-start"
+      />
       {error !== null && <ErrorNote error={error} onRetry={() => void refetch()} />}
       {data === undefined ? (
         error === null && <Skeleton className="h-48" />
@@ -77,54 +73,28 @@ interface ChartProps {
   readonly href: string;
 }
 
-function LifetimeChart(props: ChartProps) {
-  const { spec, metrics, cursor, href } = props;
+function LifetimeChart({ spec, metrics, ...props }: ChartProps) {
   const t = useTranslations('metrics');
-  const router = useRouter();
-  const title = t(`charts.${spec.id}`);
-  const range = drawnRange(metrics);
+  const { locale } = useDisplay();
+  const { nameOf, styleOf } = useMemberNames();
+  const member = metrics.members[0]!;
+  const lines = linesOf(member, styleOf(member.name), spec).map((line, order) => ({
+    ...line,
+    label:
+      spec.second === undefined ? nameOf(member.name) : t(`legend.${order === 0 ? 'most' : spec.second}`),
+  }));
   return (
-    <section className="min-w-0 rounded-base border border-line bg-surface">
-      <header className="px-3 pt-2">
-        <h3 className="truncate text-sm">{title}</h3>
-        <p className="truncate text-xs text-ink-3">{t(`notes.${spec.note}`)}</p>
-        <Figures {...props} />
-      </header>
-      <div className="relative h-36">
-        <Plot
-          title={title}
-          range={range}
-          times={metrics.times}
-          lines={linesOf(metrics.members[0]!, look, spec)}
-          marks={markTimes(metrics.marks, range.from, range.to)}
-          held={null}
-          cursor={cursor}
-          onPin={(at) => router.push(`${href}&at=${Math.round(at)}`)}
-          onZoom={(one, other) => router.push(`${href}&zoom=${zoomText(zoomBetween(one, other, range.to))}`)}
-        />
-      </div>
-    </section>
-  );
-}
-
-/** The values under the crosshair, or else the latest. */
-function Figures({ spec: { lines, band }, metrics: { times, members }, cursor }: ChartProps) {
-  const t = useTranslations('metrics.legend');
-  const formatValue = useMetricFormatter();
-  const at = useCursor(cursor);
-  const current = (values: Values | undefined) =>
-    at === null ? latestValue(values) : valueAt(times, values, at);
-  const names = band === undefined ? lines : [band[0], ...lines, band[1]];
-  return (
-    <p className="tnum flex h-6 items-center gap-2.5 text-xs whitespace-nowrap">
-      {names.map((name, index) => (
-        <span key={name}>
-          {band !== undefined && <span className="text-ink-2">p{name.slice(-2)} </span>}
-          {lines.length > 1 && <span className="text-ink-2">{t(index === 0 ? 'most' : 'least')} </span>}
-          <span className="font-semibold">{formatValue(current(members[0]!.series[name]), 'ms')}</span>
-        </span>
-      ))}
-      <span className="ml-auto truncate">{at !== null && <CursorTime at={at} />}</span>
-    </p>
+    <Tile
+      {...props}
+      heading="h3"
+      title={t(`charts.${spec.id}`)}
+      figure={valueText(latestValue(lines[0]!.values), spec, locale)}
+      notes={[t(`notes.${spec.note}`), t('sinceReset.note')]}
+      range={drawnRange(metrics)}
+      times={metrics.times}
+      lines={lines}
+      unit={spec.unit}
+      marks={metrics.marks}
+    />
   );
 }

@@ -1,75 +1,127 @@
 'use client';
 
-import { CalendarClock, ChevronsRight } from 'lucide-react';
-import { useState } from 'react';
+import { ChevronDown, Ellipsis, GitCompareArrows, Plus, Undo2, Users, ZoomIn, ZoomOut } from 'lucide-react';
+import dynamic from 'next/dynamic';
+import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
-import { useDisplay } from '@/components/ui/display';
-import { formatDuration } from '@/lib/base/format';
+import { Menu, MenuItem, MenuSeparator } from '@/components/ui/menu';
+import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { Segmented } from '@/components/ui/segmented';
-import { Time } from '@/components/ui/time';
-import type { MetricRange, MetricsResponse } from '@/lib/api/metrics';
-import { RangeFields } from './range-fields';
-import { lengthOf, ranges, type MetricsState } from './use-metrics-state';
+import type { MetricsResponse } from '@/lib/api/metrics';
+import { drawnRange } from './chart-data';
+import { usePeriodText } from './load/use-period-text';
+import { MemberLegend } from './member-legend';
+import { shownRange, views, type MetricsState } from './use-metrics-state';
 
-export interface MetricsToolbarProps {
+const KeyPicker = dynamic(() => import('./key-picker').then((module) => module.KeyPicker), { ssr: false });
+const rangePicker = onDemand(() => import('./range-picker'));
+
+interface ToolbarProps {
+  readonly cluster: string;
   readonly state: MetricsState;
   readonly metrics: MetricsResponse | undefined;
+  readonly onWhatChanged: () => void;
 }
 
-/** Chooses the range, and stays in view while the page scrolls. A phone shows the fields only on request. */
-export function MetricsToolbar({ state, metrics }: MetricsToolbarProps) {
+/** The page's one row of controls. It stays in view while the page scrolls, unless the window is low. */
+export function MetricsToolbar(props: ToolbarProps) {
+  const { state, metrics } = props;
   const t = useTranslations('metrics');
-  const [showsFields, setShowsFields] = useState(false);
-  const to = state.to ?? metrics?.to;
+  const words = useTranslations('timeline');
+  const hasCharts = state.view === 'charts';
   return (
-    <div className="sticky top-0 z-20 -mx-3 -mt-2 mb-1 flex flex-wrap items-center gap-x-3 gap-y-2 bg-canvas px-3 py-2 max-sm:gap-x-1 sm:-mx-5 sm:px-5">
-      <Segmented<MetricRange | 'zoomed'>
-        label={t('range')}
-        value={state.from === null ? state.range : 'zoomed'}
-        onChange={(range) => range !== 'zoomed' && state.setRange(range)}
-        options={ranges
-          .filter((range) => range !== '30d' || metrics?.longHistory === true || state.range === range)
-          .map((range) => ({ value: range, label: t(`ranges.${range}`) }))}
+    <header className="top-0 z-20 -mx-1 -mt-2 mb-1 flex flex-wrap items-start gap-x-3 gap-y-1 bg-canvas px-1 py-2 [@media(height>=30rem)]:sticky">
+      <h1 className="text-xl">{t('title')}</h1>
+      <Segmented
+        label={words('view')}
+        value={state.view}
+        onChange={state.setView}
+        options={views.map((value) => ({ value, label: words(value === 'charts' ? 'charts' : 'title') }))}
       />
-      <IconButton
-        icon={CalendarClock}
-        label={t('fields.label')}
-        aria-expanded={showsFields}
-        onClick={() => setShowsFields(!showsFields)}
-        className="sm:hidden"
-      />
-      <RangeFields
-        range={to === undefined ? null : { from: state.from ?? to - lengthOf(state.range), to }}
-        choice={`${state.range} ${state.from} ${state.to}`}
-        onApply={state.setZoom}
-        className={showsFields ? undefined : 'max-sm:hidden'}
-      />
-      {state.to !== null && (
-        <Button icon={ChevronsRight} onClick={state.follow}>
-          {t('follow')}
-        </Button>
-      )}
-    </div>
+      {hasCharts && metrics !== undefined && <MemberLegend metrics={metrics} state={state} />}
+      <div className="flex max-w-full flex-wrap gap-1.5 sm:ml-auto">
+        <RangeControls {...props} />
+        {hasCharts && <ChartActions {...props} />}
+      </div>
+    </header>
   );
 }
 
-/** Takes the place of the refresh control while the range has a fixed end. */
-export function RangeEnd({
-  state: { range, from },
-  to,
-}: {
-  readonly state: MetricsState;
-  readonly to: number;
-}) {
+function RangeControls({ state, metrics }: ToolbarProps) {
   const t = useTranslations('metrics');
-  const { locale } = useDisplay();
+  const periodText = usePeriodText();
+  const [isWanted, setWanted] = useState(false);
+  const picker = useOnDemand(rangePicker, isWanted);
+  const button = useRef<HTMLButtonElement>(null);
+  const trigger = (
+    <Button
+      ref={button}
+      aria-haspopup="dialog"
+      className="tnum"
+      onPointerEnter={rangePicker.request}
+      onClick={() => setWanted(true)}
+    >
+      <span className="sr-only">{t('range')} </span>
+      {/* Only the browser knows its time zone, and it has loaded the metrics. */}
+      {state.to === null
+        ? t('last', { span: t(`ranges.${state.range}`) })
+        : metrics
+          ? periodText(shownRange(state))
+          : '…'}
+      <ChevronDown aria-hidden size={14} />
+    </Button>
+  );
+  const follow = () => {
+    button.current?.focus();
+    state.setRange(state.range);
+  };
   return (
-    <span className="text-xs text-ink-2">
-      {t.rich('until', {
-        span: from === null ? t(`ranges.${range}`) : formatDuration(to - from, locale),
-        time: () => <Time at={to} />,
-      })}
-    </span>
+    <>
+      {state.to !== null && <Button onClick={follow}>{t('follow')}</Button>}
+      {isWanted && picker !== null ? (
+        <picker.RangePicker trigger={trigger} state={state} hasLongHistory={metrics?.longHistory === true} />
+      ) : (
+        trigger
+      )}
+    </>
+  );
+}
+
+function ChartActions({ cluster, state, metrics, onWhatChanged }: ToolbarProps) {
+  const t = useTranslations('metrics');
+  const load = useTranslations('load');
+  // Null until the first use, when the picker's code loads.
+  const [isAdding, setAdding] = useState<boolean | null>(null);
+  const zoomBy = (factor: number) => state.zoomBy(factor, metrics ? drawnRange(metrics) : shownRange(state));
+  return (
+    <>
+      <Button icon={Plus} onClick={() => setAdding(true)}>
+        <span className="@max-5xl:sr-only">{t('keys.add')}</span>
+      </Button>
+      {isAdding !== null && (
+        <KeyPicker cluster={cluster} state={state} open={isAdding} onClose={() => setAdding(false)} />
+      )}
+      <Menu align="end" trigger={<IconButton tone="default" icon={Ellipsis} label={t('more')} />}>
+        <MenuItem icon={Users} onSelect={state.showCauses}>
+          {load('title')}
+        </MenuItem>
+        <MenuItem icon={GitCompareArrows} onSelect={onWhatChanged}>
+          {t('changed.title')}
+        </MenuItem>
+        <MenuSeparator />
+        <MenuItem icon={ZoomIn} onSelect={() => zoomBy(0.5)}>
+          {t('zoom.in')}
+        </MenuItem>
+        <MenuItem icon={ZoomOut} onSelect={() => zoomBy(2)}>
+          {t('zoom.out')}
+        </MenuItem>
+        {state.from !== null && (
+          <MenuItem icon={Undo2} onSelect={state.resetZoom}>
+            {t('zoom.reset')}
+          </MenuItem>
+        )}
+      </Menu>
+    </>
   );
 }

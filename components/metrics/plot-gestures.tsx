@@ -8,13 +8,15 @@ export interface PlotActions {
   readonly cursor: CursorStore;
   readonly onPin: (at: number) => void;
   /** Receives the two ends of a selection, in any order. */
-  readonly onZoom: (one: number, other: number) => void;
+  readonly onSelect: (one: number, other: number) => void;
 }
 
 interface PlotGesturesProps extends PlotActions {
   readonly range: TimeRange;
   readonly times: readonly number[];
   readonly margin: PlotMargin;
+  /** Shown while this chart moves the cursor. */
+  readonly tooltip: ReactNode;
   readonly children: ReactNode;
 }
 
@@ -35,7 +37,17 @@ const keySteps: Partial<Record<string, number>> = {
 };
 
 /** Moves the cursor, pins a time and selects a range, by pointer or keyboard. None of these redraws the chart. */
-export function PlotGestures({ range, times, margin, cursor, onPin, onZoom, children }: PlotGesturesProps) {
+export function PlotGestures({
+  range,
+  times,
+  margin,
+  cursor,
+  onPin,
+  onSelect,
+  tooltip,
+  children,
+}: PlotGesturesProps) {
+  const [isActive, setActive] = useState(false);
   const [dragged, setDragged] = useState<Selection | null>(null);
   const [keyed, setKeyed] = useState<Selection | null>(null);
   const spanMs = range.to - range.from;
@@ -44,10 +56,14 @@ export function PlotGestures({ range, times, margin, cursor, onPin, onZoom, chil
     const x = clientX - currentTarget.getBoundingClientRect().left - margin.left;
     return range.from + Math.min(Math.max(x / widthOf(currentTarget), 0), 1) * spanMs;
   };
+  const point = (at: number | null) => {
+    setActive(at !== null);
+    cursor.set(at);
+  };
   const clear = () => {
     setDragged(null);
     setKeyed(null);
-    cursor.set(null);
+    point(null);
   };
   const press = (event: PointerEvent) => {
     if (event.button !== 0) return;
@@ -56,7 +72,7 @@ export function PlotGestures({ range, times, margin, cursor, onPin, onZoom, chil
     setDragged({ start: timeOf(event), end: timeOf(event) });
   };
   const move = (event: PointerEvent) => {
-    cursor.set(timeOf(event));
+    point(timeOf(event));
     if (dragged !== null) setDragged({ ...dragged, end: timeOf(event) });
   };
   const release = (event: PointerEvent) => {
@@ -64,8 +80,11 @@ export function PlotGestures({ range, times, margin, cursor, onPin, onZoom, chil
     const end = timeOf(event);
     clear();
     const distancePx = (Math.abs(end - dragged.start) / spanMs) * widthOf(event.currentTarget);
-    if (distancePx >= dragMinPx) onZoom(dragged.start, end);
-    else onPin(end);
+    if (distancePx >= dragMinPx) onSelect(dragged.start, end);
+    else {
+      onPin(end);
+      point(end);
+    }
   };
   const onKey = (event: KeyboardEvent) => {
     const index = nearestIndex(times, cursor.get() ?? range.to);
@@ -74,12 +93,12 @@ export function PlotGestures({ range, times, margin, cursor, onPin, onZoom, chil
     if (step !== undefined) {
       const end = times[Math.min(Math.max(index + step, 0), times.length - 1)]!;
       setKeyed(event.shiftKey ? { start: keyed?.start ?? times[index]!, end } : null);
-      cursor.set(end);
+      point(end);
     } else if (event.key === 'Enter') {
       if (keyed === null || keyed.start === keyed.end) onPin(times[index]!);
-      else onZoom(keyed.start, keyed.end);
+      else onSelect(keyed.start, keyed.end);
       clear();
-    } else if (event.key === 'Escape' && (keyed ?? dragged) !== null) clear();
+    } else if (event.key === 'Escape' && (isActive || dragged !== null)) clear();
     else return;
     event.preventDefault();
     event.stopPropagation();
@@ -91,12 +110,18 @@ export function PlotGestures({ range, times, margin, cursor, onPin, onZoom, chil
       onPointerMove={move}
       onPointerUp={release}
       onPointerCancel={clear}
-      onPointerLeave={() => cursor.set(null)}
+      // A finger cannot hover, so its tooltip stays until the chart loses the focus.
+      onPointerLeave={({ pointerType }) => pointerType !== 'touch' && point(null)}
       onKeyDown={onKey}
       onBlur={() => dragged === null && clear()}
     >
       {children}
       <SelectionBox selection={dragged ?? keyed} range={range} margin={margin} />
+      {isActive && dragged === null && (
+        <div className="pointer-events-none absolute" style={margin}>
+          {tooltip}
+        </div>
+      )}
     </div>
   );
 }

@@ -2,54 +2,69 @@
 
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
+import { useMemberNames } from '@/components/ui/member-names';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { formatDuration, formatList, formatTime } from '@/lib/base/format';
-import { ChartPanel } from './chart-panel';
+import { valueAt } from './chart-data';
+import { ChartPanel, type ChartPanelProps } from './chart-panel';
 import { hasData, linesOf, ownShareOf, sourceOf, type ChartSpec } from './chart-specs';
-import type { ChartView } from './chart-view';
+import { valueText } from './value-axis';
 
-interface SpecChartProps {
+export interface SpecChartProps extends Pick<ChartPanelProps, 'view' | 'tabs'> {
   readonly spec: ChartSpec;
+  /** Contains only the shown members. */
   readonly metrics: MetricsResponse;
-  readonly view: ChartView;
 }
 
 const inPrometheus: readonly ChartSpec['source'][] = ['counters', 'both', 'mean', 'most', 'lifetime'];
 
 /** One of the standard charts, with the source and the period of its values. */
-export function SpecChart({ spec, metrics, view }: SpecChartProps) {
+export function SpecChart({ spec, metrics, view, tabs }: SpecChartProps) {
   const t = useTranslations('metrics');
   const { locale, zone } = useDisplay();
-  const shown = metrics.members.filter(({ name }) => view.shown.includes(name));
-  const { source, probed } = sourceOf(shown, spec);
-  const own = spec.own && ownShareOf(shown, spec.lines[0]!, spec.own);
-  const includedUntil = own && metrics.times[own.lastIncluded];
-  const note =
-    includedUntil === undefined
-      ? t(`notes.${source === 'probe' ? (spec.probe?.note ?? spec.note) : spec.note}`)
-      : t('withConsole', { time: formatTime(includedUntil, metrics.to, zone) });
-  const labels = view.styles.filter(({ name }) => probed.includes(name)).map(({ label }) => label);
+  const { nameOf, styleOf } = useMemberNames();
+  const { members, times } = metrics;
+  const { source, probed } = sourceOf(members, spec);
+  const own = spec.own && ownShareOf(members, spec.lines[0]!, spec.own);
+  const ownValue = valueAt(times, own?.values, view.held);
+  const includedUntil = own && times[own.lastIncluded];
   const sourceText = t(`sources.${source}`, {
     step: formatDuration(metrics.stepMs, locale),
-    scope: probed.length < shown.length ? 'some' : 'all',
-    members: formatList(labels, locale),
+    scope: probed.length < members.length ? 'some' : 'all',
+    members: formatList(probed.map(nameOf), locale),
   });
   const isScraped = metrics.source === 'prometheus' && inPrometheus.includes(source);
-  const members = metrics.members.map((member, index) => {
-    const style = view.styles[index]!;
-    return { style, lines: linesOf(member, style, spec) };
-  });
+  const hasStalls = view.stalls.length > 0;
+  const lines = members.flatMap((member) =>
+    linesOf(member, styleOf(member.name), spec).map((line, order) => ({
+      ...line,
+      label: nameOf(member.name) + (order > 0 && spec.second ? ` · ${t(`legend.${spec.second}`)}` : ''),
+    })),
+  );
   return (
     <ChartPanel
       id={spec.id}
       title={t(`charts.${spec.id}`)}
-      note={note}
-      source={isScraped ? t('viaPrometheus', { source: sourceText }) : sourceText}
+      notes={[
+        t(`notes.${source === 'probe' ? (spec.probe?.note ?? spec.note) : spec.note}`),
+        isScraped ? t('viaPrometheus', { source: sourceText }) : sourceText,
+        ownValue !== null && t('own', { value: valueText(ownValue, spec, locale) }),
+        hasStalls && spec.inStall === 'peak' && t('stall.note'),
+      ]}
       view={view}
-      times={metrics.times}
-      members={members}
-      own={own?.values}
-      empty={hasData(metrics.members, spec) ? undefined : t('keys.noValues')}
+      times={times}
+      lines={lines}
+      unit={spec.unit}
+      isSummed={spec.isSummed}
+      tabs={tabs}
+      controls={
+        includedUntil !== undefined && (
+          <p className="text-xs text-ink-3">
+            {t('withConsole', { time: formatTime(includedUntil, metrics.to, zone) })}
+          </p>
+        )
+      }
+      empty={hasData(members, spec) || hasStalls ? undefined : t('keys.noValues')}
     />
   );
 }

@@ -19,6 +19,8 @@ const grid = onDemand(() => import('./summary-grid'));
 
 const series: readonly SeriesName[] = [
   ...latencySeries,
+  'stallMs',
+  'probeMs',
   'receivedPerSecond',
   'ownPerSecond',
   'connections',

@@ -8,6 +8,7 @@ import {
   parseAsStringLiteral,
   useQueryStates,
 } from 'nuqs';
+import { useState } from 'react';
 import type { MetricRange } from '@/lib/api/metrics';
 import { consoleTime } from '@/lib/base/console-clock';
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
@@ -21,6 +22,11 @@ export const ranges = ['5m', '15m', '1h', '6h', '24h', '7d', '30d'] as const sat
 
 export function lengthOf(range: MetricRange): number {
   return Number.parseInt(range, 10) * (range.endsWith('m') ? minuteMs : range.endsWith('h') ? hourMs : dayMs);
+}
+
+export function shownRange({ range, from, to }: Pick<MetricsState, 'range' | 'from' | 'to'>): TimeRange {
+  const end = Math.round(to ?? consoleTime(Date.now()));
+  return { from: from ?? end - lengthOf(range), to: end };
 }
 
 export const views = ['charts', 'timeline'] as const;
@@ -37,22 +43,37 @@ export interface MetricsState {
   readonly to: number | null;
   /** The members to show, or null for all. */
   readonly members: string[] | null;
-  /** The time pinned in the table of values, or null for the latest values. */
+  /** The pinned time, or null for the latest values. */
   readonly at: number | null;
+  readonly selected: TimeRange | null;
+  /** The id of the chart in which the user last selected or pinned. */
+  readonly origin: string | null;
+  /** Whether the causes of the selection, or else of the whole range, are shown. */
+  readonly hasCauses: boolean;
+  /** The id of the latency chart's tab, or null for the first. */
+  readonly latency: string | null;
   readonly keys: readonly ChartedKey[];
   /** The id of the enlarged chart. */
   readonly chart: string | null;
   readonly zoomBetween: (one: number, other: number) => void;
+  /** Zooms around the pinned time if there is one, and otherwise around the middle. */
+  readonly zoomBy: (factor: number, drawn: TimeRange) => void;
+  /** Stops a live range at `end` until the causes are closed, so that the selection does not move away. */
+  readonly select: (one: number, other: number, end: number, origin: string) => void;
+  readonly zoomToSelection: () => void;
+  readonly showCauses: () => void;
+  readonly closeCauses: () => void;
+  readonly setLatency: (id: string) => void;
   /** Shows exactly this range. */
   readonly setZoom: (zoom: TimeRange) => void;
   /** Returns to the range before the first zoom. */
   readonly resetZoom: () => void;
   readonly setKeys: (keys: readonly ChartedKey[]) => void;
   readonly enlarge: (chart: string | null) => void;
+  /** Shows this range up to the current time. */
   readonly setRange: (range: MetricRange) => void;
-  readonly follow: () => void;
   readonly setMembers: (members: string[] | null) => void;
-  readonly setAt: (at: number | null) => void;
+  readonly setAt: (at: number, origin?: string) => void;
   readonly setView: (view: MetricsView) => void;
   readonly setKinds: (kinds: string[] | null) => void;
   /** Switches to the charts and pins a time. */
@@ -77,24 +98,58 @@ export function useMetricsState(cluster: string): MetricsState {
     at: parseAsInteger,
     zoom: parseAsZoom,
     chart: parseAsString,
+    selected: parseAsZoom,
+    latency: parseAsString,
   });
+  const [origin, setOrigin] = useState<string | null>(null);
+  // A link to an exact range points at an incident.
+  const [wantsCauses, setWantsCauses] = useState(zoom !== null);
+  const [stoppedAt, setStoppedAt] = useState<number | null>(null);
+  const unselected = { selected: null, to: query.to === stoppedAt ? null : query.to };
+  const between = (one: number, other: number) => zoomBetween(one, other, consoleTime(Date.now()));
+  const setZoom = (next: TimeRange | null) => void setQuery({ ...unselected, zoom: next }, push);
   return {
     ...query,
     from: zoom?.from ?? null,
     to: zoom?.to ?? query.to,
     keys,
-    zoomBetween: (one, other) =>
-      void setQuery({ zoom: zoomBetween(one, other, consoleTime(Date.now())) }, push),
-    setZoom: (next) => void setQuery({ zoom: next }, push),
-    resetZoom: () => void setQuery({ zoom: null }, push),
+    origin,
+    hasCauses: wantsCauses || query.selected !== null || query.at !== null,
+    zoomBetween: (one, other) => setZoom(between(one, other)),
+    zoomBy(factor, { from, to }) {
+      const centre = query.at !== null && query.at >= from && query.at <= to ? query.at : (from + to) / 2;
+      const halfMs = ((to - from) * factor) / 2;
+      setZoom(between(centre - halfMs, centre + halfMs));
+    },
+    select(one, other, end, chart) {
+      const to = query.to ?? (zoom === null ? Math.round(end) : null);
+      if (query.to === null) setStoppedAt(to);
+      setOrigin(chart);
+      void setQuery({ selected: zoomBetween(one, other, end), at: null, to }, push);
+    },
+    zoomToSelection() {
+      setWantsCauses(true);
+      setZoom(query.selected);
+    },
+    showCauses: () => setWantsCauses(true),
+    closeCauses() {
+      setWantsCauses(false);
+      setOrigin(null);
+      void setQuery({ ...unselected, at: null });
+    },
+    setLatency: (latency) => void setQuery({ latency }),
+    setZoom,
+    resetZoom: () => setZoom(null),
     setKeys,
     enlarge: (chart) => void setQuery({ chart }, chart === null ? {} : push),
-    setRange: (range) => void setQuery({ range, zoom: null }, push),
-    follow: () => void setQuery({ to: null, at: null, zoom: null }, push),
+    setRange: (range) => void setQuery({ range, zoom: null, to: null, at: null, selected: null }, push),
     setMembers: (members) => void setQuery({ members }),
-    setAt: (at) => void setQuery({ at: at === null ? null : Math.round(at) }),
+    setAt(at, chart) {
+      setOrigin(chart ?? null);
+      void setQuery({ at: Math.round(at), selected: null });
+    },
     setView: (view) => void setQuery({ view }, push),
     setKinds: (kinds) => void setQuery({ kinds }),
-    showCharts: (at) => void setQuery({ view: 'charts', at: Math.round(at) }, push),
+    showCharts: (at) => void setQuery({ view: 'charts', at: Math.round(at), selected: null }, push),
   };
 }

@@ -1,5 +1,5 @@
-import { formatBytes, formatCompact, formatNumber } from '@/lib/base/format';
-import type { Unit } from './chart-data';
+import { formatBytes, formatCompact, formatMeasure, formatNumber } from '@/lib/base/format';
+import type { PlotLine, Unit } from './chart-data';
 
 /** An axis that includes zero, with ticks at 1, 2 or 5 times a power of ten. Bytes count in one binary unit. */
 export interface ValueAxis {
@@ -29,23 +29,39 @@ export function valueAxis(values: readonly number[], unit: Unit, intervalsMax: n
   }
 }
 
-/** Returns an axis whose ticks are on the grid lines of `first`. */
-export function secondAxis(values: readonly number[], unit: Unit, first: ValueAxis): ValueAxis {
-  const axis = valueAxis(values, unit, Math.max(2, first.ticks.length - 1));
-  const [low = 0, next = 1] = axis.ticks;
-  const length = Math.max(axis.ticks.length, first.ticks.length);
-  return { ...axis, ticks: Array.from({ length }, (_, index) => low + index * (next - low)) };
+export function axisOf(lines: readonly PlotLine[], unit: Unit, intervalsMax = 2): ValueAxis {
+  const all = lines.flatMap(({ values, band }) => [values, ...(band ?? [])].flat());
+  return valueAxis(
+    all.filter((value) => value !== null),
+    unit,
+    intervalsMax,
+  );
 }
 
-/** Every label but zero has its unit. An axis that reaches a second counts in seconds. */
-export function axisLabel(value: number, { unit, scale, ticks }: ValueAxis, locale: string): string {
-  if (value === 0) return '0';
+/** Times are always in milliseconds, as on the other pages. */
+const suffixes: Partial<Record<Unit, string>> = { ms: ' ms', perSecond: '/s' };
+
+/** Formats a value in the unit of its axis, and a gap as a dash. Without a `scale`, bytes choose their own unit. */
+export function valueText(
+  value: number | null,
+  { unit, scale }: { readonly unit: Unit; readonly scale?: number },
+  locale: string,
+): string {
+  if (value === null) return '–';
   if (unit === 'bytes')
-    return `${formatNumber(value / scale, locale, 2)} ${formatBytes(scale, locale).split(' ')[1]}`;
-  if (unit === 'ms')
-    return ticks.at(-1)! < 1_000
-      ? `${formatNumber(value, locale, 6)} ms`
-      : `${formatNumber(value / 1_000, locale, 3)} s`;
-  const number = Math.abs(value) < 1_000 ? formatNumber(value, locale, 6) : formatCompact(value, locale);
-  return unit === 'perSecond' ? `${number}/s` : number;
+    return scale === undefined
+      ? formatBytes(value, locale)
+      : `${formatNumber(value / scale, locale, value < scale ? 3 : 1)} ${formatBytes(scale, locale).split(' ')[1]}`;
+  // Members count whole milliseconds, and no request takes no time.
+  if (unit === 'ms' && value < 0.005) return '< 1 ms';
+  return formatMeasure(value, locale) + (suffixes[unit] ?? '');
+}
+
+/** Every label but zero has its unit. */
+export function axisLabel(value: number, axis: ValueAxis, locale: string): string {
+  const { unit } = axis;
+  if (value === 0) return '0';
+  if (unit === 'bytes') return valueText(value, axis, locale);
+  const isCompact = unit !== 'ms' && Math.abs(value) >= 1_000;
+  return (isCompact ? formatCompact(value, locale) : formatNumber(value, locale, 6)) + (suffixes[unit] ?? '');
 }

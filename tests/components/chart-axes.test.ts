@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   drawnRange,
-  memberLineStyles,
+  figureOf,
   tickLabel,
   timeTicks,
   toggledMembers,
@@ -10,8 +10,8 @@ import {
   type Unit,
 } from '@/components/metrics/chart-data';
 import { matchingKeys, parseChartedKeys } from '@/components/metrics/charted-keys';
-import { markGroups, reportingMembers, summaryCharts } from '@/components/metrics/summary-data';
-import { axisLabel, secondAxis, valueAxis } from '@/components/metrics/value-axis';
+import { combined, markGroups, reportingMembers, slowestWrites } from '@/components/metrics/summary-data';
+import { axisLabel, valueAxis, valueText } from '@/components/metrics/value-axis';
 import { parseZoom, zoomBetween, zoomText } from '@/components/metrics/zoom';
 import { windowOf, type MetricsResponse } from '@/lib/api/metrics';
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
@@ -27,7 +27,7 @@ describe('the value axis', () => {
   test('labels are round numbers with their unit, and integers for counts', () => {
     expect(labels(27, 'ms')).toEqual(['0', '10 ms', '20 ms', '30 ms']);
     expect(labels(0.27, 'ms')).toEqual(['0', '0.1 ms', '0.2 ms', '0.3 ms']);
-    expect(labels(1_400, 'ms')).toEqual(['0', '0.5 s', '1 s', '1.5 s']);
+    expect(labels(1_400, 'ms')).toEqual(['0', '500 ms', '1,000 ms', '1,500 ms']);
     expect(labels(1_400, 'perSecond')).toEqual(['0', '500/s', '1K/s', '1.5K/s']);
     expect(labels(1, 'count')).toEqual(['0', '1']);
     expect(labels(0, 'count')).toEqual(['0', '1']);
@@ -36,9 +36,19 @@ describe('the value axis', () => {
     expect(labels(50_000, 'bytes')).toEqual(['0', '20 KiB', '40 KiB', '60 KiB']);
   });
 
-  test('a second axis has its ticks on the same grid lines', () => {
-    const axis = secondAxis([2_500], 'bytes', valueAxis([40], 'count', 4));
-    expect(axis.ticks).toEqual([0, 1_024, 2_048, 3_072, 4_096]);
+  test('every value has the unit of its axis', () => {
+    const unitIn = (text: string) => /(ms|\/s|\w*B)$/.exec(text)![0];
+    const units = fc.constantFrom<Unit>('ms', 'perSecond', 'bytes');
+    fc.assert(
+      fc.property(fc.array(fc.nat()), units, fc.constantFrom('en', 'zh-CN'), (values, unit, locale) => {
+        const axis = valueAxis(values, unit, 4);
+        const texts = [
+          ...axis.ticks.slice(1).map((tick) => axisLabel(tick, axis, locale)),
+          ...values.map((value) => valueText(value, axis, locale)),
+        ];
+        expect(new Set(texts.map(unitIn)).size).toBe(1);
+      }),
+    );
   });
 
   test('covers zero and every value with a few round steps', () => {
@@ -112,28 +122,6 @@ test('key search accepts words in any order, and lists the exact match first', (
 });
 
 describe('legends', () => {
-  test.each([
-    [
-      ['zk1.example.com:2181', 'zk2.example.com:2181'],
-      ['zk1', 'zk2'],
-    ],
-    [
-      ['zk.a.com:2181', 'zk.b.com:2181'],
-      ['zk.a.com', 'zk.b.com'],
-    ],
-    [
-      ['10.0.0.1:2181', '11.0.0.1:2181'],
-      ['10.0.0.1', '11.0.0.1'],
-    ],
-    [
-      ['zk.a.com:2181', 'zk.a.com:2182'],
-      ['zk.a.com:2181', 'zk.a.com:2182'],
-    ],
-    [['zk1:2181'], ['zk1:2181']],
-  ])('%j get the labels %j', (names, labels) => {
-    expect(memberLineStyles(names).map(({ label }) => label)).toEqual(labels);
-  });
-
   test('hiding the last member shows all', () => {
     const all = [{ name: 'a' }, { name: 'b' }];
     expect(toggledMembers(all, ['a', 'b'], 'a')).toEqual(['b']);
@@ -143,37 +131,24 @@ describe('legends', () => {
 });
 
 describe('summary charts', () => {
-  const chartsOf = (...all: MetricsResponse['members'][number]['series'][]) =>
-    summaryCharts(all.map((series, index) => ({ name: `zk${index}`, series })));
-
-  test('connections add up, znodes do not, and a gap stays a gap', () => {
-    const [, , connections, znodes] = chartsOf(
-      { connections: [1, 2, null], znodes: [7, 8, null] },
-      { connections: [4, null, null], znodes: [7, 9, null] },
-    );
-    expect(connections!.lines.map(({ values }) => values)).toEqual([[5, 2, null]]);
-    expect(znodes!.lines.map(({ values }) => values)).toEqual([[7, 9, null]]);
+  test('members add up or give their highest value, and a gap stays a gap', () => {
+    const all = [
+      [1, 2, null],
+      [4, null, null],
+    ];
+    expect(combined(all, true)).toEqual([5, 2, null]);
+    expect(combined(all, false)).toEqual([4, 2, null]);
+    const lines = all.map((values) => ({ values }));
+    expect(figureOf([10, 20, 30], lines, 20, true)).toEqual({ value: 2, reporting: 1 });
+    expect(figureOf([10, 20, 30], lines, 30, true)).toEqual({ value: null, reporting: 0 });
   });
 
   test('the latency chart has the slowest member, a sync only in place of a write, and no lifetime figure', () => {
-    const valuesOf = (...all: Parameters<typeof chartsOf>) =>
-      chartsOf(...all)[0]!.lines.map(({ values }) => values);
-    expect(
-      valuesOf(
-        {
-          readMean: [0, null, null],
-          readProbeMs: [9, 2, null],
-          updateMean: [5, null, null],
-          syncProbeMs: [1, 1, 1],
-        },
-        { readProbeMs: [null, 3, null], writeProbeMs: [4, 310, null], syncProbeMs: [1, 250, 2] },
-      ),
-    ).toEqual([
-      [0, 3, null],
-      [5, 310, null],
-      [null, null, 2],
-    ]);
-    expect(valuesOf({ latencyAvg: [1], latencyMax: [9], updateP50: [3], updateP99: [9] })).toEqual([]);
+    const members = [
+      { name: 'a', series: { updateMean: [5, null, null], syncProbeMs: [1, 1, 1], latencyMax: [9, 9, 9] } },
+      { name: 'b', series: { writeProbeMs: [4, 310, null], syncProbeMs: [1, 250, 2] } },
+    ];
+    expect(slowestWrites(members)).toEqual({ writes: [5, 310, null], syncs: [null, null, 2] });
   });
 
   test('marks that would overlap share a link', () => {

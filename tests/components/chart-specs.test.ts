@@ -1,12 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import {
-  chartGroups,
-  hasData,
-  linesOf,
-  missingWrites,
-  ownShareOf,
-  sourceOf,
-} from '@/components/metrics/chart-specs';
+import { latencySpecs, linesOf, missingWrites, ownShareOf, sourceOf } from '@/components/metrics/chart-specs';
+import { findingIn } from '@/components/metrics/load/finding';
 import { typedRange } from '@/components/metrics/zoom';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { dayMs } from '@/lib/base/duration';
@@ -21,7 +15,7 @@ const counting = member('counting', { ...probes, updateMean: [10, 310], writePro
 const idle = member('idle', { ...probes, updateMean: [null, null] });
 const onlySrvr = member('srvr', probes);
 const probed = member('probed', { ...probes, writeProbeMs: [11, 320] });
-const writes = chartGroups([counting])[0].specs[0]!;
+const writes = latencySpecs([counting])[0]!;
 
 describe('latency', () => {
   test('a point has the member’s own mean, and otherwise the probe', () => {
@@ -39,10 +33,10 @@ describe('latency', () => {
   });
 
   test('writes come first, and without a write figure the sync does', () => {
-    const firstRow = (members: Member[]) =>
-      chartGroups(members)[0].specs.flatMap((spec) => (hasData(members, spec) ? [spec.id] : []));
-    expect(firstRow([probed, onlySrvr])).toEqual(['updates', 'reads', 'syncs']);
-    expect(firstRow([idle, onlySrvr])).toEqual(['syncs', 'reads', 'probes']);
+    const tabsOf = (members: Member[]) => latencySpecs(members).map(({ id }) => id);
+    expect(tabsOf([probed, onlySrvr])).toEqual(['updates', 'reads', 'syncs']);
+    expect(tabsOf([idle, onlySrvr])).toEqual(['syncs', 'reads']);
+    expect(tabsOf([member('unprobed', {})])).toEqual(['probes']);
   });
 
   test('a missing write figure is explained, unless the member is down or only idle beside others', () => {
@@ -60,6 +54,20 @@ test('the console’s share is summed, and points without it are known to includ
   const share = (some: Member[]) => ownShareOf(some, 'connections', 'ownConnections');
   expect(share(members)).toEqual({ values: [null, 1, 3, 1], lastIncluded: 1 });
   expect(share([member('c', { connections: [1], ownConnections: [0] })]).lastIncluded).toBe(-1);
+});
+
+test('a selection names its stalls, or else its peak, which is compared only with enough other points', () => {
+  const times = [0, 10, 20, 30, 40, 50, 60];
+  const calm = member('calm', { updateMean: [9, 9, 9, 9, 9, 12, null] });
+  const slow = member('slow', { updateMean: [5, 4, 5, 6, 5, 200, null] });
+  const paused = member('paused', { stallMs: [null, 4_000] });
+  const find = (from: number, to: number) =>
+    findingIn({ times, stepMs: 10, members: [calm, slow, paused] }, writes, { from, to });
+  expect(find(48, 52)).toEqual({ kind: 'peak', member: 'slow', value: 200, factor: 40 });
+  expect(find(20, 60)).toMatchObject({ value: 200, factor: null });
+  expect(find(30, 30)).toMatchObject({ member: 'calm', factor: null });
+  expect(find(0, 60)).toEqual({ kind: 'stall', members: ['paused'], ms: 4_000 });
+  expect(find(60, 60)).toBeNull();
 });
 
 const now = 100 * dayMs;

@@ -9,7 +9,6 @@ import {
   lineKey,
   lonePoints,
   markTimes,
-  memberLineStyles,
   nearestIndex,
   shownMembers,
   timeTicks,
@@ -18,11 +17,13 @@ import {
 import {
   chartGroups,
   hasData,
+  latencySpecs,
   linesOf,
   seriesIn,
   sinceResetSpecs,
   type ChartSpec,
 } from '@/components/metrics/chart-specs';
+import { memberNamesOf } from '@/components/ui/member-names';
 import { sparkSegments } from '@/components/ui/spark';
 import { lengthOf, ranges } from '@/components/metrics/use-metrics-state';
 import { metricRanges, type MetricsResponse } from '@/lib/api/metrics';
@@ -32,16 +33,16 @@ const reads = sinceResetSpecs.find(({ id }) => id === 'readsAll')!;
 const latency = sinceResetSpecs.find(({ id }) => id === 'latencyAll')!;
 
 function rowsOf(times: number[], members: MetricsResponse['members'], spec: ChartSpec) {
-  const styles = memberLineStyles(members.map(({ name }) => name));
   return chartRows(
     times,
-    members.flatMap((member, index) => linesOf(member, styles[index]!, spec)),
+    members.flatMap((member) => linesOf(member, { color: '' }, spec)),
   );
 }
 
 test('every series of the contract is drawn on some chart and has a unit', () => {
-  const drawn = [...chartGroups([]).flatMap(({ specs }) => specs), ...sinceResetSpecs].flatMap(seriesIn);
-  expect(new Set(drawn)).toEqual(new Set(seriesNames));
+  const tabs = latencySpecs([{ name: 'a', series: { updateMean: [1], readMean: [1], syncProbeMs: [1] } }]);
+  const drawn = [...tabs, ...chartGroups.flatMap(({ specs }) => specs), ...sinceResetSpecs].flatMap(seriesIn);
+  expect(new Set([...drawn, 'stallMs'])).toEqual(new Set(seriesNames));
 });
 
 test('the offered ranges match the contract', () => {
@@ -125,12 +126,13 @@ describe('the time axis', () => {
 });
 
 describe('members', () => {
+  const addresses = [...'abcdefg'];
+  const looks = addresses.map(memberNamesOf(Object.fromEntries(addresses.map((one) => [one, one]))).styleOf);
   test('seven members get seven distinct line styles', () => {
-    const looks = memberLineStyles(['a', 'b', 'c', 'd', 'e', 'f', 'g']);
     expect(new Set(looks.map(({ color, dash }) => `${color} ${dash}`)).size).toBe(7);
   });
   test('no member has the violet of leaders or the teal of observers', () => {
-    const colors = memberLineStyles([...'abcdefg']).map(({ color }) => color);
+    const colors = looks.map(({ color }) => color);
     expect(colors.filter((color) => /series-[34]/.test(color))).toEqual([]);
   });
   test('the leader is the one of that time, and nobody during an election', () => {

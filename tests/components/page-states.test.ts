@@ -13,7 +13,7 @@ import { ancestorPaths } from '@/lib/protocol/path';
 
 test.each([
   ['tree', 'path=%2Fa&at=5&tab=acl&open=%2Fb', 'path=%2Fa&tab=acl&open=%2Fb'],
-  ['metrics', 'range=1h&to=5&at=4&zoom=1-2&chart=latency', 'range=1h&zoom=1-2'],
+  ['metrics', 'range=1h&to=5&at=4&zoom=1-2&selected=1-2&chart=latency', 'range=1h'],
   ['changes', 'q=db&from=5&change=7&job=j', 'q=db&from=5'],
   ['changes', 'q=db&from=5&to=6', 'q=db'],
   ['jobs', 'opened=j&cleanup=%2Fa', ''],

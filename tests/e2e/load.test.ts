@@ -49,9 +49,9 @@ afterAll(async () => {
 });
 
 const open = async (name: string, options = {}) => openPageAs(await sharedBrowser(), running, name, options);
-const dockOf = (page: Page) => page.getByRole('region', { name: 'Who causes the load?' });
+const causesOf = (page: Page) => page.getByRole('region', { name: 'Who causes the load?' });
 const firstOf = (page: Page, list: string) =>
-  dockOf(page).getByRole('group', { name: list }).getByRole('rowheader').first().getByRole('link').first();
+  causesOf(page).getByRole('group', { name: list }).getByRole('listitem').first().getByRole('link').first();
 
 async function expectInView(page: Page): Promise<void> {
   await expect.poll(() => firstOf(page, 'Top clients').textContent(), patient).toBe('127.0.0.61');
@@ -73,8 +73,9 @@ test('a drag on the Overview opens the busiest client and path, and each links t
   await expectInView(page);
   expect(await firstOf(page, 'Top paths').textContent()).toContain('/payroll');
   expect(await firstOf(page, 'Top paths').getAttribute('href')).toBe(pagePaths.tree('main', '/payroll'));
-  const text = await dockOf(page).textContent();
-  expect(text).toContain(`${members[1]!.address} did not allow cons`);
+  await causesOf(page).getByText('zk2 did not allow cons').waitFor();
+  await causesOf(page).getByRole('button', { name: 'Show more' }).click();
+  const text = await causesOf(page).textContent();
   expect(text).toContain('4lw.commands.whitelist=');
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   await firstOf(page, 'Top clients').click();
@@ -89,13 +90,11 @@ test('a key and a tap pin a time in a chart far down the page, and the lists are
     hasTouch: true,
   });
   await page.goto(`${running.url}${pagePaths.metrics('main')}`);
-  const toggle = dockOf(page).getByRole('button', { name: 'Who causes the load?' });
-  await dockOf(page).getByText('Drag across a spike').waitFor();
   const chart = page.getByRole('application', { name: /Connections/ });
   await chart.focus();
   for (const key of ['End', 'ArrowLeft', 'ArrowLeft', 'Enter']) await page.keyboard.press(key);
   await expectInView(page);
-  await toggle.tap();
+  await page.getByRole('button', { name: 'Close causes' }).tap();
   await firstOf(page, 'Top clients').waitFor({ state: 'detached' });
   await chart.tap();
   await expectInView(page);
@@ -103,12 +102,14 @@ test('a key and a tap pin a time in a chart far down the page, and the lists are
   await close();
 });
 
-test('a user who may read one subtree opens the bar, and sees only that', async () => {
+test('a user who may read one subtree opens the causes from the menu, and sees only that', async () => {
   const { page, faults, close } = await open('ann');
   await page.goto(`${running.url}${pagePaths.metrics('main')}`);
-  await dockOf(page).getByRole('button', { name: 'Who causes the load?' }).click();
+  await page.getByRole('application').first().waitFor();
+  await page.getByRole('button', { name: 'More actions' }).click();
+  await page.getByRole('menuitem', { name: 'Who causes the load?' }).click();
   expect(await firstOf(page, 'Top paths').textContent()).toContain('/orders');
-  const text = await dockOf(page).textContent();
+  const text = await causesOf(page).textContent();
   expect(text).toContain('You need the "clients" permission');
   expect(text).not.toMatch(/payroll|127\.0\.0\.6/);
   expect(faults).toEqual([]);

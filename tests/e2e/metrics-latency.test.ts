@@ -1,4 +1,4 @@
-import type { BrowserContextOptions, Page } from 'playwright-core';
+import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { pagePaths } from '@/lib/queries/paths';
@@ -54,47 +54,100 @@ async function open(address: string, options: BrowserContextOptions = {}) {
 
 const panelOf = (page: Page, name: string) =>
   page.locator('section').filter({ has: page.getByRole('heading', { level: 3, name, exact: true }) });
-const firstRow = async (page: Page) =>
-  (await page.getByRole('heading', { level: 3 }).allInnerTexts()).slice(0, 3);
+const hintOf = (panel: Locator) =>
+  panel.getByRole('button', { name: /^About/ }).getAttribute('aria-description');
+const tabsOf = (page: Page) => page.getByRole('group', { name: 'Latency' }).getByRole('button');
+const tabNames = async (page: Page) => (await tabsOf(page).allInnerTexts()).map((text) => text.split(' ')[0]);
 const zoomOf = (page: Page) => new URL(page.url()).searchParams.get('zoom');
 
 test('a member that allows only srvr has its sync first, and the page says how to measure writes', async () => {
   const { page, faults, close } = await open(pagePaths.metrics('stock'));
+  await page.getByRole('button', { name: 'Writes not measured' }).click();
   await page.getByText(/These members do not report write latency\. .*writeProbe/).waitFor();
-  expect(await firstRow(page)).toEqual(['Sync latency', 'Read latency', 'Round trip from the console']);
-  await panelOf(page, 'Read latency')
-    .getByText(/^Console’s probe · slowest per 2/)
-    .waitFor();
-  await panelOf(page, 'Requests')
-    .getByText(/^Console: /)
-    .waitFor();
+  await page.keyboard.press('Escape');
+  expect(await tabNames(page)).toEqual(['Sync', 'Read']);
+  await tabsOf(page).last().click();
+  await expect
+    .poll(() => hintOf(panelOf(page, 'Latency')))
+    .toMatch(/exists .*\nConsole’s probe · slowest per 2/);
+  await expect.poll(() => hintOf(panelOf(page, 'Requests'))).toContain('from the console');
   expect(faults).toEqual([]);
   await close();
 });
 
-test('a mixed cluster has write latency of both sources above the fold, with units', async () => {
+test('a mixed cluster has write latency of both sources, and the keyboard reads each member’s value', async () => {
   const { page, faults, close } = await open(pagePaths.metrics('mixed'));
-  const panel = panelOf(page, 'Write latency');
-  await panel.getByText(/^Members’ counters .* the console’s slowest probe$/).waitFor();
+  const panel = panelOf(page, 'Latency');
+  await expect.poll(() => hintOf(panel), patient).toMatch(/Members’ counters .* the console’s slowest probe/);
   await expect.poll(() => panel.locator('path.recharts-line-curve').count(), patient).toBe(2);
-  expect(await firstRow(page)).toEqual(['Write latency', 'Read latency', 'Sync latency']);
-  const { y, height } = (await panel.boundingBox())!;
-  expect(y + height).toBeLessThan(720);
-  await panel
-    .locator('svg text')
-    .filter({ hasText: /\d m?s$/ })
-    .first()
-    .waitFor();
+  expect(await tabNames(page)).toEqual(['Write', 'Read', 'Sync']);
+  await panel.getByRole('application').press('ArrowLeft');
+  expect(await panel.getByRole('status').locator('p:has(svg)').count()).toBe(2);
   expect(await page.getByText('since reset').count()).toBe(0);
   expect(faults).toEqual([]);
   await close();
 });
 
-test('a typed range is in the chosen time zone, is checked, stays in view and is kept', async () => {
+/** The area between the grid lines, without the labels of the axes. */
+const plotOf = (page: Page, name: string) =>
+  panelOf(page, name)
+    .locator('svg.recharts-surface')
+    .evaluate((svg) => {
+      const lines = [...svg.querySelectorAll('line[shape-rendering]')].map((line) =>
+        line.getBoundingClientRect(),
+      );
+      const [{ left, right, width, bottom }, { top }] = [lines[0]!, lines.at(-1)!];
+      return { left, right, width, top, bottom, height: bottom - top };
+    });
+
+test('the latency plot is large and high on the page, and a selection opens beside it, or below it on a phone', async () => {
+  const { page, faults, close } = await open(pagePaths.metrics('mixed'));
+  const causes = page.getByRole('region', { name: 'Who causes the load?' });
+  const expectLayout = async () => {
+    await panelOf(page, 'Outstanding requests')
+      .locator('path.recharts-curve')
+      .first()
+      .waitFor({ state: 'attached' });
+    const plot = await plotOf(page, 'Latency');
+    expect(plot.top).toBeLessThanOrEqual(200);
+    expect(plot.width).toBeGreaterThanOrEqual(640);
+    expect(plot.height).toBeGreaterThanOrEqual(260);
+    expect((await plotOf(page, 'Outstanding requests')).bottom).toBeLessThan(720);
+    return plot;
+  };
+  const { left, top } = await expectLayout();
+  await page.mouse.move(left + 300, top + 100);
+  await page.mouse.down();
+  await page.mouse.move(left + 600, top + 100);
+  await page.mouse.up();
+  await causes.getByText(/^Write latency on .* reached .* ms/).waitFor();
+  const { x } = (await causes.boundingBox())!;
+  await expect.poll(async () => (await plotOf(page, 'Latency')).right).toBeLessThan(x);
+  expect((await expectLayout()).top).toBe(top);
+  await page.waitForURL(/[?&]to=/);
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect
+    .poll(async () => (await causes.boundingBox())!.y - (await plotOf(page, 'Latency')).bottom)
+    .toBeGreaterThan(0);
+  await causes.getByRole('button', { name: 'Close causes' }).click();
+  await page.waitForURL(/metrics$/);
+  // 200 % zoom.
+  await page.setViewportSize({ width: 640, height: 360 });
+  await expect.poll(async () => (await plotOf(page, 'Latency')).bottom).toBeLessThan(360);
+  expect((await plotOf(page, 'Latency')).height).toBeGreaterThan(100);
+  expect(faults).toEqual([]);
+  await close();
+});
+
+test('a typed range is in the chosen time zone and is checked, and the menu returns to the present', async () => {
   const { page, faults, close } = await open(pagePaths.metrics('mixed'), { timezoneId: 'Asia/Kolkata' });
+  await page.getByRole('button', { name: 'All values' }).click();
   await page.getByRole('region', { name: 'Values' }).scrollIntoViewIfNeeded();
+  const picker = page.getByRole('button', { name: /^Range/ });
+  expect((await picker.boundingBox())!.y).toBeGreaterThan(0);
+  await picker.click();
   const [from, to] = [page.getByLabel('From', { exact: true }), page.getByLabel('To', { exact: true })];
-  expect((await from.boundingBox())!.y).toBeGreaterThan(0);
   await from.fill('2026-01-02T10:30');
   await to.fill('2026-01-02T09:00');
   await to.press('Enter');
@@ -104,26 +157,19 @@ test('a typed range is in the chosen time zone, is checked, stays in view and is
   await to.press('Enter');
   const zoom = `${Date.UTC(2026, 0, 2, 5)}-${Date.UTC(2026, 0, 2, 6, 0, 15)}`;
   await expect.poll(() => zoomOf(page), patient).toBe(zoom);
-  await from.fill('2025-05-05T05:05');
-  await from.press('Escape');
-  expect(await from.inputValue()).toMatch(/^2026-01-02T10:30/);
-
-  const entry = (one: Page, name: string) =>
-    one.getByRole('navigation').getByRole('link', { name, exact: true });
-  await entry(page, 'Members').click();
-  await page.waitForURL(/members/);
-  const tab = await page.context().newPage();
-  await tab.goto(page.url());
-  for (const one of [tab, page]) {
-    await entry(one, 'Metrics').and(one.locator('[href*=zoom]')).click();
-    await expect.poll(() => zoomOf(one), patient).toBe(zoom);
+  const link = page.url();
+  for (const name of ['Members', 'Metrics']) {
+    await page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
+    await page.waitForURL(new RegExp(`/${name}$`, 'i'));
   }
+
   await page.setViewportSize({ width: 390, height: 720 });
-  await page.reload();
-  await page.getByRole('button', { name: 'Absolute range' }).click();
+  await page.goto(link);
+  await picker.getByText('11:30:15').click();
   expect(await to.inputValue()).toBe('2026-01-02T11:30:15');
   const { x, width } = (await to.boundingBox())!;
   expect(x + width).toBeLessThanOrEqual(390);
+  await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Back to now' }).click();
   await expect.poll(() => zoomOf(page), patient).toBeNull();
   expect(faults).toEqual([]);

@@ -38,6 +38,8 @@ const open = async (name: string) => openPageAs(await sharedBrowser(), running, 
 const panelOf = (page: Page, name: string) =>
   page.locator('section').filter({ has: page.getByRole('heading', { level: 3, name, exact: true }) });
 const linesOf = (panel: Locator) => panel.locator('path.recharts-line-curve');
+const hintOf = (panel: Locator) =>
+  panel.getByRole('button', { name: /^About/ }).getAttribute('aria-description');
 const parameter = (page: Page, name: string) => new URL(page.url()).searchParams.get(name);
 
 async function ask(page: Page, query: string): Promise<MetricsResponse> {
@@ -59,7 +61,7 @@ test('a legend hides a member, and a chart is zoomed by dragging and by keyboard
   const panel = panelOf(page, 'Connections');
   const chart = panel.getByRole('application');
   await expect.poll(() => linesOf(panel).count(), patient).toBe(2);
-  await panel.getByRole('button', { name: members[0]!.address }).click();
+  await page.getByRole('group', { name: 'Members' }).getByTitle(members[0]!.address).click();
   await expect.poll(() => linesOf(panel).count(), patient).toBe(1);
   await expect.poll(() => parameter(page, 'members'), patient).toBe(members[1]!.address);
 
@@ -69,14 +71,13 @@ test('a legend hides a member, and a chart is zoomed by dragging and by keyboard
   await page.mouse.down();
   await page.mouse.move(x + width * 0.9, y + height / 2);
   await page.mouse.up();
+  await page.getByRole('button', { name: 'Zoom in' }).click();
   await expect.poll(() => parameter(page, 'zoom'), patient).toMatch(/^\d+-\d+$/);
   // The chart began at the first sample, not a day ago.
   const { oldest } = await ask(page, 'series=');
   expect(Number(parameter(page, 'zoom')!.split('-')[0])).toBeGreaterThan(oldest! - 60_000);
-  const reset = page.getByRole('button', { name: 'Reset zoom' });
-  await reset.waitFor();
   await page.goBack();
-  await reset.waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: 'Zoom in' }).waitFor();
   expect(parameter(page, 'zoom')).toBeNull();
 
   await page.reload();
@@ -104,20 +105,20 @@ test('any mntr key is charted, a counter as a rate or as its value, and survives
   await dialog.getByRole('searchbox').press('Enter');
   await dialog.waitFor({ state: 'detached' });
   const panel = panelOf(page, namedKey);
-  await panel.getByText('Counter · increase per second').waitFor();
+  await expect.poll(() => hintOf(panel), patient).toContain('Counter · increase per second');
   await panel.getByRole('button', { name: 'Value', exact: true }).click();
   await expect.poll(() => parameter(page, 'keys'), patient).toBe(`value:${namedKey}`);
   await page.reload();
-  await panel.getByText('Counter · total since start or reset').waitFor();
+  await expect.poll(() => hintOf(panel), patient).toContain('Counter · total since start or reset');
   // The write counts the bytes of its path and its value.
-  await panel.getByRole('button', { name: members[0]!.address }).getByText('16', { exact: true }).waitFor();
+  await panel.locator('header').getByText('16', { exact: true }).waitFor();
   const since = async () => (await ask(page, `series=&key=${namedKey}`)).key!.since;
   const first = await since();
   await page.goto('about:blank');
   await running.killAndRestart();
   expect(await since()).toBe(first);
   await page.goto(`${running.url}${pagePaths.metrics('main')}`);
-  await panel.getByText('stored each minute for 7 days').waitFor();
+  await expect.poll(() => hintOf(panel), patient).toContain('stored each minute for 7 days');
   await panel.getByRole('button', { name: 'Remove chart' }).click();
   await expect.poll(() => parameter(page, 'keys'), patient).toBeNull();
   expect(faults).toEqual([]);

@@ -67,15 +67,16 @@ test('Metrics keeps an added chart and its range', async () => {
   await page.getByRole('dialog').getByRole('searchbox').fill('zk_global_sessions');
   await page.getByRole('dialog').getByRole('checkbox').first().click();
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: '1 h', exact: true }).click();
+  await page.getByRole('button', { name: 'Range Last 15 min' }).click();
+  await page.getByRole('button', { name: 'Last 1 h' }).click();
   await page.waitForURL(/range=1h/);
   await choose(page, 'Members');
   await choose(page, 'Metrics');
   await chart(page).waitFor();
-  await page.getByRole('button', { name: '1 h', exact: true, pressed: true }).waitFor();
+  await page.getByRole('button', { name: 'Range Last 1 h' }).waitFor();
   // The current entry returns to the first range, and the chart stays.
   await choose(page, 'Metrics');
-  await page.getByRole('button', { name: '15 min', pressed: true }).waitFor();
+  await page.getByRole('button', { name: 'Range Last 15 min' }).waitFor();
   await chart(page).waitFor();
   // A link shows its own charts, and does not replace the user's.
   const other = await page.context().newPage();

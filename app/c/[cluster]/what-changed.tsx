@@ -4,10 +4,10 @@ import { GitCompareArrows } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import type { WhatChangedProps } from '@/components/metrics/what-changed/period';
+import type { WhatChangedDialogProps, WhatChangedProps } from '@/components/metrics/what-changed/period';
 import { Button } from '@/components/ui/button';
 
-const WhatChangedDialog = dynamic(
+const Dialog = dynamic(
   () => import('@/components/metrics/what-changed/dialog').then((module) => module.WhatChangedDialog),
   { ssr: false },
 );
@@ -15,6 +15,10 @@ const RecentChanges = dynamic(
   () => import('@/components/changes/recent-changes').then((module) => module.RecentChanges),
   { ssr: false },
 );
+
+export function WhatChangedDialog(props: WhatChangedDialogProps) {
+  return <Dialog {...props} Changes={RecentChanges} />;
+}
 
 export function WhatChanged(props: WhatChangedProps) {
   const t = useTranslations('metrics.changed');
@@ -25,9 +29,7 @@ export function WhatChanged(props: WhatChangedProps) {
       <Button icon={GitCompareArrows} onClick={() => setOpen(true)}>
         {t('title')}
       </Button>
-      {isOpen !== null && (
-        <WhatChangedDialog {...props} open={isOpen} onOpenChange={setOpen} Changes={RecentChanges} />
-      )}
+      {isOpen !== null && <WhatChangedDialog {...props} open={isOpen} onOpenChange={setOpen} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
 'use client';
 
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { useDisplay } from '@/components/ui/display';
@@ -20,6 +20,7 @@ import type { LoadSelection } from './selection';
 interface ListProps {
   readonly cluster: string;
   readonly reply: LoadResponse;
+  readonly isDetailed: boolean;
 }
 
 export function LoadLists({
@@ -31,12 +32,12 @@ export function LoadLists({
 }) {
   const t = useTranslations('load');
   const { data, error, refetch } = useLoad(cluster, { ...selection, refresh: useRefreshChoice() });
-  const failure = error !== null && (
-    <ErrorNote error={error} onRetry={() => void refetch()} className="m-3" />
-  );
-  if (data === undefined) return failure || <Skeleton className="m-3 h-40" />;
-  const props = { cluster, reply: data };
+  const [isDetailed, setDetailed] = useState(false);
+  const failure = error !== null && <ErrorNote error={error} onRetry={() => void refetch()} />;
+  if (data === undefined) return failure || <Skeleton className="h-40" />;
+  const props = { cluster, isDetailed, reply: data };
   const isRecorded = data.writes.period !== null;
+  const prefersWrites = isRecorded && data.paths.period === null;
   const link = (text: ReactNode) => (
     <Link href={pagePaths.changes(cluster)} className="link">
       {text}
@@ -45,23 +46,26 @@ export function LoadLists({
   const notes = [
     data.isPending && selection.to !== null && t('pending'),
     data.clients === null && t('clients.forbidden'),
-    !isRecorded && t.rich('writes.unknown', { link }),
+    isDetailed && !isRecorded && t.rich('writes.unknown', { link }),
   ].filter(Boolean);
   return (
     <>
       {failure}
-      <div className="flex divide-line max-lg:flex-col max-lg:divide-y lg:divide-x">
-        {data.clients !== null && <Clients {...props} clients={data.clients} />}
-        <Paths {...props} />
-        {isRecorded && <Writes {...props} />}
-      </div>
-      {notes.length > 0 && (
-        <div className="flex flex-wrap gap-x-3 border-t border-line px-3 py-1.5 text-xs text-ink-3">
-          {notes.map((note, index) => (
-            <p key={index}>{note}</p>
-          ))}
-        </div>
-      )}
+      {data.clients !== null && <Clients {...props} clients={data.clients} />}
+      {(isDetailed || !prefersWrites) && <Paths {...props} />}
+      {isRecorded && (isDetailed || prefersWrites) && <Writes {...props} />}
+      {notes.map((note, index) => (
+        <p key={index} className="text-xs text-ink-3">
+          {note}
+        </p>
+      ))}
+      <button
+        type="button"
+        className="link -my-1 min-h-6 self-start text-xs"
+        onClick={() => setDetailed(!isDetailed)}
+      >
+        {t(isDetailed ? 'showLess' : 'showMore')}
+      </button>
     </>
   );
 }
@@ -86,21 +90,21 @@ const noticeablePerSecond = 5;
 const clientGaps = ['refused', 'keeperRefused', 'truncated', 'tooMany'] as const;
 const pathGaps = ['refused', 'release', 'keeper', 'truncated', 'reset', 'chroot', 'shared'] as const;
 
-function Clients({ cluster, reply, clients }: ListProps & { readonly clients: ClientLoad }) {
+function Clients({ cluster, isDetailed, reply, clients }: ListProps & { readonly clients: ClientLoad }) {
   const t = useTranslations('load');
   const { locale } = useDisplay();
   const { period, top, others, unattributed, consolePerSecond, isFiltered, gaps } = clients;
   const rows = top.map(({ address, session, perSecond, share }) => ({
     key: address,
-    name: <ClientName cluster={cluster} address={address} withAddress />,
+    name: <ClientName cluster={cluster} address={address} withAddress={isDetailed} />,
     detail: (
       <>
-        <ClientName cluster={cluster} session={session.id} />
+        {t('clients.session')} <ClientName cluster={cluster} session={session.id} />
         {session.perSecond < perSecond &&
           ` ${t('clients.atLeast', { rate: formatMeasure(session.perSecond, locale) })}`}
       </>
     ),
-    rates: [perSecond],
+    perSecond,
     share,
   }));
   const own = t('clients.console', { rate: formatMeasure(consolePerSecond, locale) });
@@ -113,11 +117,10 @@ function Clients({ cluster, reply, clients }: ListProps & { readonly clients: Cl
     unattributed.perSecond >= noticeablePerSecond;
   return (
     <LoadList
-      isWide
       title={t('clients.title')}
+      isDetailed={isDetailed}
       selected={reply}
       period={period}
-      heads={[t('clients.client'), t('clients.rate')]}
       rows={rows}
       rest={[
         [t('others'), others],
@@ -129,6 +132,7 @@ function Clients({ cluster, reply, clients }: ListProps & { readonly clients: Cl
       {isFiltered && <Warning>{t('clients.filtered')}</Warning>}
       {isMostlyUnknown && <Warning>{t('clients.mostlyUnknown')}</Warning>}
       <Gaps
+        isDetailed={isDetailed}
         gaps={gaps}
         textOf={(reason, members) =>
           t(`clients.gaps.${isOneOf(clientGaps, reason) ? reason : 'other'}`, { members })
@@ -146,28 +150,35 @@ function PathLink({ cluster, path }: { readonly cluster: string; readonly path: 
   );
 }
 
-function Paths({ cluster, reply }: ListProps) {
+function Paths({ cluster, isDetailed, reply }: ListProps) {
   const t = useTranslations('load');
+  const { locale } = useDisplay();
   const { period, top, others, isFiltered, gaps } = reply.paths;
-  const rows = top.map(({ path, readsPerSecond, writesPerSecond, share }) => ({
+  const rows = top.map(({ path, readsPerSecond, writesPerSecond, perSecond, share }) => ({
     key: path,
     name: <PathLink cluster={cluster} path={path} />,
-    rates: [readsPerSecond, writesPerSecond],
+    detail: t('paths.rates', {
+      reads: formatMeasure(readsPerSecond, locale),
+      writes: formatMeasure(writesPerSecond, locale),
+    }),
+    perSecond,
     share,
   }));
   const none = t(isFiltered ? 'paths.noneVisible' : 'paths.none');
   return (
     <LoadList
       title={t('paths.title')}
+      isDetailed={isDetailed}
       selected={reply}
       period={period}
-      heads={[t('paths.path'), t('paths.reads'), t('paths.writes')]}
       rows={rows}
       rest={[[t('others'), others]]}
       empty={period === null ? <Unknown reply={reply} gaps={gaps} /> : none}
-      source={[t('paths.source'), isFiltered ? t('paths.filtered') : ''].join(' ')}
+      source={t('paths.source')}
     >
+      {isFiltered && <Warning>{t('paths.filtered')}</Warning>}
       <Gaps
+        isDetailed={isDetailed}
         gaps={gaps}
         textOf={(reason, members) =>
           t(`paths.gaps.${isOneOf(pathGaps, reason) ? reason : 'other'}`, { members })
@@ -177,22 +188,22 @@ function Paths({ cluster, reply }: ListProps) {
   );
 }
 
-function Writes({ cluster, reply }: ListProps) {
+function Writes({ cluster, isDetailed, reply }: ListProps) {
   const t = useTranslations('load');
   const { period, top, others, isPartial } = reply.writes;
   const rows = top.map(({ path, isChildren, perSecond, share }) => ({
     key: `${isChildren} ${path}`,
     name: <PathLink cluster={cluster} path={path} />,
     detail: isChildren ? t('writes.children') : undefined,
-    rates: [perSecond],
+    perSecond,
     share,
   }));
   return (
     <LoadList
       title={t('writes.title')}
+      isDetailed={isDetailed}
       selected={reply}
       period={period}
-      heads={[t('writes.path'), t('paths.writes')]}
       rows={rows}
       rest={[[t('others'), others]]}
       empty={t('writes.none')}

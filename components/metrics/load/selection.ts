@@ -3,18 +3,20 @@ import { nearestIndex } from '../chart-data';
 import type { MetricsState } from '../use-metrics-state';
 
 export interface LoadSelection extends Pick<MetricsState, 'range' | 'from' | 'to'> {
-  readonly kind: 'range' | 'zoom' | 'pin';
+  readonly kind: 'range' | 'span' | 'pin';
+  /** The time of the pinned point. */
+  readonly point?: number;
 }
 
-/** A pinned time in the range is more specific than a zoom. */
+/** Returns the selected span, or else the pinned point, or else the whole range. */
 export function selectionOf(
-  { range, from, to, at }: Pick<MetricsState, 'range' | 'from' | 'to' | 'at'>,
+  { range, from, to, at, selected }: Pick<MetricsState, 'range' | 'from' | 'to' | 'at' | 'selected'>,
   metrics: Pick<MetricsResponse, 'from' | 'to' | 'times' | 'stepMs' | 'sampleEveryMs'>,
 ): LoadSelection {
   const { times, stepMs, sampleEveryMs } = metrics;
-  if (at === null || at < metrics.from || at > metrics.to + stepMs)
-    return { kind: from === null ? 'range' : 'zoom', range, from, to };
+  if (selected !== null) return { kind: 'span', range, ...selected };
+  if (at === null || at < metrics.from || at > metrics.to + stepMs) return { kind: 'range', range, from, to };
   // A point merges the samples of one step, and the first of them covers the interval before it.
   const point = times[nearestIndex(times, at) ?? -1] ?? at;
-  return { kind: 'pin', range, from: point - sampleEveryMs, to: point + stepMs };
+  return { kind: 'pin', point, range, from: point - sampleEveryMs, to: point + stepMs };
 }

@@ -10,5 +10,6 @@ export function usePeriodText(): (period: TimeRange) => string {
   const t = useTranslations('load');
   const { zone } = useDisplay();
   const now = useNow();
-  return ({ from, to }) => t('period', { from: formatTime(from, now, zone), to: formatTime(to, now, zone) });
+  // The end has a date only if it is on another day than the start.
+  return ({ from, to }) => t('period', { from: formatTime(from, now, zone), to: formatTime(to, from, zone) });
 }

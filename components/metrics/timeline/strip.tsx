@@ -1,11 +1,11 @@
 'use client';
 
+import { Toggle } from '@base-ui/react/toggle';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
-import type { TimelineEntry, TimelineResponse } from '@/lib/api/timeline';
+import type { TimelineEntry, TimelineKind, TimelineResponse } from '@/lib/api/timeline';
 import { zoneOffsetMs } from '@/lib/base/format';
-import { useCursor, type CursorStore } from '../cursor';
 import { tickLabel, timeTicks } from '../chart-data';
 import { timelineKindStyles, kindOrder } from './kinds';
 import { spanOf } from './lanes';
@@ -13,49 +13,52 @@ import { useTimelineEntryText } from './use-entry-text';
 
 export interface StripProps {
   readonly timeline: Pick<TimelineResponse, 'from' | 'to' | 'entries'>;
-  readonly cursor: CursorStore;
+  /** Null means all kinds. */
+  readonly shown: readonly string[] | null;
+  readonly onFilter: (kinds: string[] | null) => void;
   readonly held: number | null;
   readonly onChoose: (entry: TimelineEntry) => void;
 }
 
 const ticksMax = 8;
 
-/**
- * Shows the entries on a time axis, one lane per kind, and shares the charts' cursor. It is for pointer users only: the
- * list has the same information as text.
- */
-export function Strip({ timeline, cursor, held, onChoose }: StripProps) {
+/** One lane per kind, whose name filters the list. The bars are for the pointer only, because the list has them as text. */
+export function Strip({ timeline, shown, held, onFilter, onChoose }: StripProps) {
   const t = useTranslations('timeline');
   const { locale, zone } = useDisplay();
   const { from, to, entries } = timeline;
   const kinds = kindOrder.filter((kind) => entries.some((entry) => entry.kind === kind));
   const leftOf = (at: number) => `${((at - from) / (to - from)) * 100}%`;
   const ticks = timeTicks(from, to, ticksMax, zoneOffsetMs(to, zone));
+  const ofKind = (kind: TimelineKind) => entries.filter((entry) => entry.kind === kind);
+  const isShown = (kind: TimelineKind) => shown === null || shown.includes(kind);
+  const toggle = (kind: TimelineKind) => {
+    const next = kindOrder.filter((other) => isShown(other) !== (other === kind));
+    onFilter(next.length === kindOrder.length ? null : next);
+  };
   if (kinds.length === 0) return null;
   return (
-    <div aria-hidden className="flex rounded-base border border-line bg-surface px-3 py-2 text-xs">
-      <div className="w-24 shrink-0 max-sm:w-16">
-        {kinds.map((kind) => (
-          <p key={kind} className="h-5 truncate leading-5 text-ink-2">
-            {t(`kinds.${kind}`)}
-          </p>
-        ))}
+    <div className="flex gap-3 rounded-base border border-line bg-surface py-2 pr-5 pl-1.5 text-xs">
+      <div role="group" aria-label={t('filter')} className="flex shrink-0 flex-col">
+        {kinds.map((kind) => {
+          const { icon: Icon, text } = timelineKindStyles[kind];
+          return (
+            <Toggle
+              key={kind}
+              pressed={isShown(kind)}
+              onPressedChange={() => toggle(kind)}
+              className="flex h-6 items-center gap-1.5 rounded-base px-1.5 not-data-pressed:text-ink-3 not-data-pressed:line-through hover:bg-hover"
+            >
+              <Icon aria-hidden size={13} className={text} />
+              {t(`kinds.${kind}`)}
+              <span className="tnum ml-auto text-ink-3">{ofKind(kind).length}</span>
+            </Toggle>
+          );
+        })}
       </div>
-      <div
-        className="relative min-w-0 grow"
-        onMouseMove={({ currentTarget, clientX }) => {
-          const { left, width } = currentTarget.getBoundingClientRect();
-          cursor.set(from + ((clientX - left) / width) * (to - from));
-        }}
-        onMouseLeave={() => cursor.set(null)}
-      >
+      <div aria-hidden className="relative min-w-0 grow">
         {kinds.map((kind) => (
-          <Lane
-            key={kind}
-            entries={entries.filter((entry) => entry.kind === kind)}
-            range={timeline}
-            onChoose={onChoose}
-          />
+          <Lane key={kind} entries={isShown(kind) ? ofKind(kind) : []} range={timeline} onChoose={onChoose} />
         ))}
         <div className="tnum relative h-4 text-ink-3">
           {ticks.map((at, index) => (
@@ -71,7 +74,6 @@ export function Strip({ timeline, cursor, held, onChoose }: StripProps) {
         {held !== null && held >= from && held <= to && (
           <span className="absolute inset-y-0 w-px bg-accent-text" style={{ left: leftOf(held) }} />
         )}
-        <Cursor cursor={cursor} from={from} to={to} />
       </div>
     </div>
   );
@@ -86,7 +88,7 @@ interface LaneProps {
 function Lane({ entries, range, onChoose }: LaneProps) {
   const describeEntry = useTimelineEntryText();
   return (
-    <div className="relative h-5 border-b border-line">
+    <div className="relative h-6 border-b border-line">
       {entries.map((entry, index) => {
         const { left, width } = spanOf(entry, range.from, range.to);
         return (
@@ -95,7 +97,7 @@ function Lane({ entries, range, onChoose }: LaneProps) {
             title={describeEntry(entry).what}
             onClick={() => onChoose(entry)}
             className={cx(
-              'absolute top-1 h-3 min-w-1 cursor-pointer rounded-[2px] hover:brightness-90',
+              'absolute top-1.5 h-3 min-w-1 cursor-pointer rounded-[2px] hover:brightness-90',
               timelineKindStyles[entry.kind].fill,
             )}
             style={{ left: `${left}%`, width: `${width}%` }}
@@ -103,24 +105,5 @@ function Lane({ entries, range, onChoose }: LaneProps) {
         );
       })}
     </div>
-  );
-}
-
-function Cursor({
-  cursor,
-  from,
-  to,
-}: {
-  readonly cursor: CursorStore;
-  readonly from: number;
-  readonly to: number;
-}) {
-  const at = useCursor(cursor);
-  if (at === null || at < from || at > to) return null;
-  return (
-    <span
-      className="pointer-events-none absolute inset-y-0 w-px bg-ink-3"
-      style={{ left: `${((at - from) / (to - from)) * 100}%` }}
-    />
   );
 }

@@ -5,7 +5,7 @@ import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
-import { Panel } from '@/components/ui/panel';
+import { Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import type { Note, TimelineEntry } from '@/lib/api/timeline';
@@ -13,11 +13,8 @@ import { consoleTime } from '@/lib/base/console-clock';
 import { formatList } from '@/lib/base/format';
 import { useRefreshChoice } from '@/lib/queries/refresh';
 import { useNoteChange, useTimeline, type Timeline } from '@/lib/queries/timeline';
-import { ChartsSkeleton } from '../charts-skeleton';
-import { CursorStore } from '../cursor';
 import type { MetricsState } from '../use-metrics-state';
 import { EntryRows } from './entry-row';
-import { KindFilter } from './kind-filter';
 import { kindOrder } from './kinds';
 import { NoteDialog } from './note-dialog';
 import { Strip } from './strip';
@@ -32,7 +29,7 @@ export function TimelineView({ cluster, state }: TimelineViewProps) {
   const { data, error, refetch } = useTimeline(cluster, { ...state, refresh: useRefreshChoice() });
   if (data === undefined) {
     if (error !== null) return <ErrorState error={error} onRetry={() => void refetch()} />;
-    return <ChartsSkeleton />;
+    return <Skeleton className="h-64" />;
   }
   return (
     <div className="flex flex-col gap-3">
@@ -49,11 +46,11 @@ interface BodyProps extends TimelineViewProps {
 function Body({ cluster, state, timeline }: BodyProps) {
   const t = useTranslations('timeline');
   const { locale } = useDisplay();
-  const [cursor] = useState(() => new CursorStore());
   const [edited, setEdited] = useState<Note | { readonly at: number } | null>(null);
   const remove = useRemoveNote(cluster);
   const list = useRef<HTMLDivElement>(null);
   const shown = timeline.entries.filter(({ kind }) => state.kinds === null || state.kinds.includes(kind));
+  const isFiltered = shown.length < timeline.entries.length;
   const copy = useCopyTimeline(cluster, { ...timeline, entries: shown });
   const cut = kindOrder.filter((kind) => timeline.cut.includes(kind));
   const choose = ({ at }: TimelineEntry): void => {
@@ -63,25 +60,39 @@ function Body({ cluster, state, timeline }: BodyProps) {
   const addNote = () => setEdited({ at: state.at ?? state.to ?? consoleTime(Date.now()) });
   return (
     <>
-      <KindFilter entries={timeline.entries} shown={state.kinds} onChange={state.setKinds} />
-      <Strip timeline={{ ...timeline, entries: shown }} cursor={cursor} held={state.at} onChoose={choose} />
+      <Strip
+        timeline={timeline}
+        shown={state.kinds}
+        held={state.at}
+        onFilter={state.setKinds}
+        onChoose={choose}
+      />
       <Panel
         flush
-        title={t('title')}
-        note={t('count', { shown: String(shown.length), count: String(timeline.entries.length) })}
+        title={t(isFiltered ? 'countShown' : 'count', {
+          shown: shown.length,
+          count: timeline.entries.length,
+        })}
         actions={
           <>
+            {isFiltered && (
+              <Button tone="quiet" onClick={() => state.setKinds(null)}>
+                {t('showAll')}
+              </Button>
+            )}
             <Button icon={MessageSquarePlus} onClick={addNote}>
               {t('note.add')}
             </Button>
             <Button icon={Copy} disabled={shown.length === 0} onClick={copy}>
-              {t('markdown')}
+              <span className="max-sm:sr-only">{t('markdown')}</span>
             </Button>
           </>
         }
       >
         {shown.length === 0 ? (
-          <Empty isFiltered={timeline.entries.length > 0} onShowAll={() => state.setKinds(null)} />
+          <EmptyState icon={isFiltered ? ListFilter : History} title={t(isFiltered ? 'emptyKinds' : 'empty')}>
+            {!isFiltered && t('emptyNext')}
+          </EmptyState>
         ) : (
           <div ref={list}>
             <EntryRows
@@ -109,23 +120,6 @@ function Body({ cluster, state, timeline }: BodyProps) {
       </Panel>
       {edited !== null && <NoteDialog cluster={cluster} note={edited} onClose={() => setEdited(null)} />}
     </>
-  );
-}
-
-function Empty({ isFiltered, onShowAll }: { readonly isFiltered: boolean; readonly onShowAll: () => void }) {
-  const t = useTranslations('timeline');
-  if (!isFiltered)
-    return (
-      <EmptyState icon={History} title={t('empty')}>
-        {t('emptyNext')}
-      </EmptyState>
-    );
-  return (
-    <EmptyState
-      icon={ListFilter}
-      title={t('emptyKinds')}
-      actions={<Button onClick={onShowAll}>{t('showAll')}</Button>}
-    />
   );
 }
 

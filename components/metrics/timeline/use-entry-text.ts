@@ -3,6 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { actionKindOf, routeOf, useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
 import { useDisplay } from '@/components/ui/display';
+import { useMemberNames } from '@/components/ui/member-names';
 import { useProblemText } from '@/components/ui/problem-text';
 import { itemUnitOf } from '@/lib/api/job-kinds';
 import { leaderChangeValues } from '@/lib/api/departure-figures';
@@ -36,6 +37,7 @@ export function useTimelineEntryText(): (entry: TimelineEntry) => TimelineEntryT
 
 function useEntryParts(): (entry: TimelineEntry) => Parts {
   const t = useTranslations('timeline');
+  const { nameOf } = useMemberNames();
   const { is } = useProblemText();
   const author = useTranslations('changes.author');
   const changeAction = useChangeAction();
@@ -52,11 +54,11 @@ function useEntryParts(): (entry: TimelineEntry) => Parts {
     switch (entry.kind) {
       case 'leader': {
         const { term, before } = entry;
-        const elected = sentence(t('is.elected', { leader: term.leader }));
+        const elected = sentence(t('is.elected', { leader: nameOf(term.leader) }));
         return {
           action: action(t('labels.election'), 'neutral'),
           ...elected,
-          detail: departureText(term, before),
+          detail: departureText(term, before && nameOf(before)),
         };
       }
       case 'member':
@@ -128,6 +130,7 @@ const memberTones = {
 
 function useMemberParts(): (entry: MemberEntry) => Parts {
   const t = useTranslations('timeline');
+  const { nameOf } = useMemberNames();
   const roles = useTranslations('roles');
   return ({ what, member, role }) => {
     const action = {
@@ -138,7 +141,11 @@ function useMemberParts(): (entry: MemberEntry) => Parts {
     if (what === 'setBack' || what === 'lossAcknowledged' || what === 'lossReopened')
       return { action, subject: t(`is.${what}`) };
     const named = role !== null && roles.has(role as MemberRole) ? roles(role as MemberRole) : (role ?? '');
-    return { action, subject: member ?? '', detail: what === 'role' ? t('is.role', { role: named }) : null };
+    return {
+      action,
+      subject: nameOf(member ?? ''),
+      detail: what === 'role' ? t('is.role', { role: named }) : null,
+    };
   };
 }
 

@@ -2,10 +2,11 @@
 
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Time } from '@/components/ui/time';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { MetricChange } from '@/lib/api/metric-changes';
-import { formatBytes, formatMeasure } from '@/lib/base/format';
+import { formatBytes, formatList, formatMeasure } from '@/lib/base/format';
 import { inLanguage } from '@/lib/base/localized-text';
 
 const size = { width: 120, height: 28, inset: 2 };
@@ -41,6 +42,7 @@ function Sparkline({
 function MetricRow({ change, splitAt }: { readonly change: MetricChange; readonly splitAt: number }) {
   const t = useTranslations('metrics.changed');
   const { locale } = useDisplay();
+  const { nameOf } = useMemberNames();
   const { key, name, unit, members, before, after, at, points } = change;
   const format = (value: number) =>
     t('value', {
@@ -53,8 +55,11 @@ function MetricRow({ change, splitAt }: { readonly change: MetricChange; readonl
         <p title={key} className={name === null ? 'font-mono text-xs leading-5' : 'font-medium'}>
           <VisibleText text={name === null ? key : inLanguage(name, locale)} />
         </p>
-        <p title={members.join(', ')} className="text-xs text-ink-2">
-          {t.rich('where', { member: members[0]!, more: members.length - 1, time: () => <Time at={at} /> })}
+        <p className="text-xs text-ink-2">
+          {t.rich('where', {
+            members: formatList(members.map(nameOf), locale),
+            time: () => <Time at={at} />,
+          })}
         </p>
       </div>
       <p className="tnum shrink-0">

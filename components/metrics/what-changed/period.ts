@@ -10,6 +10,11 @@ export interface WhatChangedProps {
   readonly subject: Problem | Period;
 }
 
+export interface WhatChangedDialogProps extends WhatChangedProps {
+  readonly open: boolean;
+  readonly onOpenChange: (open: boolean) => void;
+}
+
 /** The console notices a problem only after it began. */
 const leadMs = 10_000;
 /** The cause of a long problem shows at its start. */

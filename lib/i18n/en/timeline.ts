@@ -16,7 +16,8 @@ export const timeline = {
   },
   filter: 'Event types',
   showAll: 'Show all',
-  count: '{shown} of {count}',
+  count: '{count, plural, =0 {Events} one {# event} other {# events}}',
+  countShown: '{shown, number} of {count, plural, one {# event} other {# events}}',
   empty: 'Nothing happened in this range',
   emptyNext:
     'Elections, outages, restarts, problems, changes made in this console, large deletions, failed backups and notes appear here.',

@@ -1,0 +1,72 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { lacksWriteProbe, WriteProbeAdvice } from '@/components/account/write-probe-advice';
+import { useDisplay } from '@/components/ui/display';
+import { useMemberNames } from '@/components/ui/member-names';
+import { Popover } from '@/components/ui/popover';
+import { Segmented } from '@/components/ui/segmented';
+import { formatList } from '@/lib/base/format';
+import { useCluster } from '@/lib/queries/clusters';
+import { figureOf } from './chart-data';
+import { latencySpecs, mainValues, missingWrites } from './chart-specs';
+import type { SpecChartProps } from './spec-chart';
+import { valueText } from './value-axis';
+
+/** Chooses what the latency chart shows. Each choice has the slowest member's figure. */
+export function LatencyTabs(props: SpecChartProps) {
+  const {
+    spec,
+    metrics: { members, times },
+    view,
+  } = props;
+  const t = useTranslations('metrics');
+  const { locale } = useDisplay();
+  const options = latencySpecs(members, view.state.chart).map((one) => {
+    const lines = members.map((member) => ({ values: mainValues(member, one) }));
+    const { value } = figureOf(times, lines, view.held);
+    return { value: one.id, label: `${t(`tabs.${one.id}`)} ${valueText(value, one, locale)}` };
+  });
+  return (
+    <>
+      <Segmented<string>
+        label={t('groups.latency')}
+        value={spec.id}
+        onChange={view.state.setLatency}
+        options={options}
+        className="tnum whitespace-nowrap"
+      />
+      <WriteNote {...props} />
+      {!view.state.hasCauses && (
+        <p className="ml-auto pr-1 text-xs text-ink-3 @max-4xl:hidden">{t('dragHint')}</p>
+      )}
+    </>
+  );
+}
+
+/** Says that members have no write latency, and on request why, and how to get it. */
+function WriteNote({ metrics: { members }, view }: SpecChartProps) {
+  const t = useTranslations('metrics.noWrites');
+  const { locale } = useDisplay();
+  const { nameOf } = useMemberNames();
+  const cluster = useCluster(view.cluster);
+  const missing = missingWrites(members);
+  if (missing === null) return null;
+  const isSome = missing.reason === 'notReported' && missing.names.length < members.length;
+  const title = t(isSome ? 'titleSome' : 'title', { members: formatList(missing.names.map(nameOf), locale) });
+  return (
+    <Popover
+      title={title}
+      trigger={
+        <button type="button" className="link min-h-6 text-left text-xs">
+          {title}
+        </button>
+      }
+    >
+      <p>
+        {t(missing.reason)} {lacksWriteProbe(cluster) && <WriteProbeAdvice cluster={cluster} />}
+        {cluster?.probes === 'writes' && t('noResult')}
+      </p>
+    </Popover>
+  );
+}

@@ -1,0 +1,60 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { useDisplay } from '@/components/ui/display';
+import { Swatch } from '@/components/ui/member-name';
+import { useMemberNames } from '@/components/ui/member-names';
+import { useNow } from '@/components/ui/now';
+import { formatList, formatTime } from '@/lib/base/format';
+import { bandKey, lineKey, pointIndex } from './chart-data';
+import type { Drawing } from './chart-overlay';
+import { useCursor, type CursorStore } from './cursor';
+import { valueText } from './value-axis';
+
+/** The values under the crosshair, in the unit of the axis. It is on the side that has more room. */
+export function PlotTooltip({
+  range,
+  rows,
+  lines,
+  axis,
+  stalls,
+  cursor,
+}: Drawing & { readonly cursor: CursorStore }) {
+  const t = useTranslations('metrics.stall');
+  const { locale, zone } = useDisplay();
+  const { nameOf } = useMemberNames();
+  const now = useNow();
+  const at = useCursor(cursor);
+  const times = rows.map((row) => row.t);
+  const row = at === null ? undefined : rows[pointIndex(times, at) ?? -1];
+  if (at === null || row === undefined) return null;
+  const share = (at - range.from) / (range.to - range.from);
+  const stall = stalls.find(({ from, to }) => at >= from && at <= to);
+  const text = (value: unknown) => valueText(typeof value === 'number' ? value : null, axis, locale);
+  return (
+    <div
+      role="status"
+      className="tnum absolute top-0 z-10 mx-2.5 w-max max-w-64 rounded-base bg-surface px-2 py-1.5 text-xs shadow-lift"
+      style={share < 0.4 ? { left: `${share * 100}%` } : { right: `${(1 - share) * 100}%` }}
+    >
+      <p className="text-ink-2">{formatTime(row.t, now, zone)}</p>
+      {lines.map((line, index) => {
+        const band = row[bandKey(index)];
+        const edges = Array.isArray(band) ? band.map(text) : [];
+        return (
+          <p key={index} className="flex gap-1.5 pt-0.5">
+            <Swatch {...line} />
+            <span className="grow pr-2">{line.label}</span>{' '}
+            {edges[0] !== edges[1] && <span className="text-ink-3">{edges.join(' – ')} </span>}
+            <span className="font-semibold">{text(row[lineKey(index)])}</span>
+          </p>
+        );
+      })}
+      {stall && (
+        <p className="pt-0.5 text-danger-text">
+          {t('of', { members: formatList(stall.members.map(nameOf), locale) })}
+        </p>
+      )}
+    </div>
+  );
+}
