@@ -22,6 +22,8 @@ export interface PlotLine {
   readonly dash?: string | undefined;
   readonly values: Values;
   readonly band?: readonly [low: Values, high: Values] | undefined;
+  /** A member's second line, which the chart's figure leaves out. */
+  readonly isSecond?: boolean;
   /** Shades the area below the line. */
   readonly isFilled?: boolean;
 }

@@ -32,7 +32,7 @@ export interface Drawing {
 }
 
 /** The room for one label of the time axis, and half the width of the longest. */
-const tickWidthPx = 88;
+const tickWidthPx = { small: 60, large: 88 };
 const halfLabelPx = 24;
 
 /** Returns null until the chart has a size. */
@@ -80,7 +80,7 @@ export function ChartBackdrop(props: BackdropProps) {
   if (scales === null) return null;
   const { area, xOf, yOf, boxOf, timeLine } = scales;
   const [left, right] = [area.x, area.x + area.width];
-  const ticksMax = Math.max(3, area.width / tickWidthPx);
+  const ticksMax = Math.max(2, area.width / tickWidthPx[isLarge ? 'large' : 'small']);
   const ticks = timeTicks(range.from, range.to, ticksMax, zoneOffsetMs(range.to, zone));
   return (
     <g aria-hidden className="tnum" fontSize={11} fill="var(--ink-3)">

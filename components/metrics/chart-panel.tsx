@@ -48,7 +48,8 @@ export function ChartPanel(props: ChartPanelProps) {
   const isMain = tabs !== undefined;
   const notes = props.notes.filter(Boolean);
   const axis = axisOf(lines, unit);
-  const { value, reporting } = figureOf(times, lines, view.held, isSummed);
+  const counted = lines.filter(({ isSecond }) => isSecond !== true);
+  const { value, reporting } = figureOf(times, counted, view.held, isSummed);
   return (
     <section
       className={cx(

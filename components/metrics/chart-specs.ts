@@ -194,7 +194,7 @@ export function linesOf(
   const of = (name: SeriesName) => member.series[name] ?? [];
   return [
     { color, dash, values: mainValues(member, spec), band: band && [of(band[0]), of(band[1])] },
-    ...lines.slice(1).map((name) => ({ color, dash: '1 3', values: of(name) })),
+    ...lines.slice(1).map((name) => ({ color, dash: '1 3', isSecond: true, values: of(name) })),
   ];
 }
 

@@ -23,7 +23,7 @@ interface EventMarksProps {
 }
 
 /** The part of the narrowest chart that a mark takes. */
-const markShare = { small: 1 / 6, large: 1 / 16, labelled: 1 / 7 };
+const markShare = { small: 1 / 5, large: 1 / 16, labelled: 1 / 7 };
 const listedMax = 5;
 
 /** An icon above each group of marks. It names the events, and selects their time. */
@@ -34,6 +34,11 @@ export function EventMarks({ events, range, margin, isLarge, onPin }: EventMarks
   const { nameOf } = useMemberNames();
   const isWide = !usePhone() && isLarge;
   const shareOf = (at: number) => (at - range.from) / (range.to - range.from);
+  const labelOf = (entry: TimelineEntry) => {
+    if (entry.kind === 'leader') return t('elected', { member: nameOf(entry.term.leader) });
+    const { action, subject } = describe(entry);
+    return entry.kind === 'member' && entry.what === 'away' ? t('down', { member: subject }) : action.label;
+  };
   const groups = markGroups(events, range, isWide ? markShare.large : markShare.small);
   return (
     <div className="absolute" style={{ top: margin.top - 22, left: margin.left, right: margin.right }}>
@@ -41,10 +46,7 @@ export function EventMarks({ events, range, margin, isLarge, onPin }: EventMarks
         const { at } = group[0]!;
         const main = group.find(({ kind }) => kind === 'leader') ?? group[0]!;
         const { icon: Icon, text } = timelineKindStyles[main.kind];
-        const label =
-          main.kind === 'leader'
-            ? t('elected', { member: nameOf(main.term.leader) })
-            : describe(main).action.label;
+        const label = labelOf(main);
         const room = shareOf(groups[order + 1]?.[0]?.at ?? range.to) - shareOf(at);
         const list = (
           <>

@@ -32,29 +32,32 @@ export function PlotTooltip({
   const stall = stalls.find(({ from, to }) => at >= from && at <= to);
   const text = (value: unknown) => valueText(typeof value === 'number' ? value : null, axis, locale);
   return (
-    <div
-      role="status"
-      className="tnum absolute top-0 z-10 mx-2.5 w-max max-w-64 rounded-base bg-surface px-2 py-1.5 text-xs shadow-lift"
-      style={share < 0.4 ? { left: `${share * 100}%` } : { right: `${(1 - share) * 100}%` }}
-    >
-      <p className="text-ink-2">{formatTime(row.t, now, zone)}</p>
-      {lines.map((line, index) => {
-        const band = row[bandKey(index)];
-        const edges = Array.isArray(band) ? band.map(text) : [];
-        return (
-          <p key={index} className="flex gap-1.5 pt-0.5">
-            <Swatch {...line} />
-            <span className="grow pr-2">{line.label}</span>{' '}
-            {edges[0] !== edges[1] && <span className="text-ink-3">{edges.join(' – ')} </span>}
-            <span className="font-semibold">{text(row[lineKey(index)])}</span>
+    <div className={share < 0.5 ? 'flex' : 'flex flex-row-reverse'}>
+      {/* It shrinks, so that the tooltip stays inside a narrow chart. */}
+      <div style={{ width: `calc(${Math.min(share, 1 - share) * 100}% + 10px)` }} />
+      <div
+        role="status"
+        className="tnum z-10 max-w-64 shrink-0 rounded-base bg-surface px-2 py-1.5 text-xs shadow-lift"
+      >
+        <p className="text-ink-2">{formatTime(row.t, now, zone)}</p>
+        {lines.map((line, index) => {
+          const band = row[bandKey(index)];
+          const edges = Array.isArray(band) ? band.map(text) : [];
+          return (
+            <p key={index} className="flex gap-1.5 pt-0.5">
+              <Swatch {...line} />
+              <span className="grow pr-2">{line.label}</span>{' '}
+              {edges[0] !== edges[1] && <span className="text-ink-3">{edges.join(' – ')} </span>}
+              <span className="font-semibold">{text(row[lineKey(index)])}</span>
+            </p>
+          );
+        })}
+        {stall && (
+          <p className="pt-0.5 text-danger-text">
+            {t('of', { members: formatList(stall.members.map(nameOf), locale) })}
           </p>
-        );
-      })}
-      {stall && (
-        <p className="pt-0.5 text-danger-text">
-          {t('of', { members: formatList(stall.members.map(nameOf), locale) })}
-        </p>
-      )}
+        )}
+      </div>
     </div>
   );
 }

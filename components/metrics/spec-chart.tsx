@@ -36,9 +36,9 @@ export function SpecChart({ spec, metrics, view, tabs }: SpecChartProps) {
   const isScraped = metrics.source === 'prometheus' && inPrometheus.includes(source);
   const hasStalls = view.stalls.length > 0;
   const lines = members.flatMap((member) =>
-    linesOf(member, styleOf(member.name), spec).map((line, order) => ({
+    linesOf(member, styleOf(member.name), spec).map((line) => ({
       ...line,
-      label: nameOf(member.name) + (order > 0 && spec.second ? ` · ${t(`legend.${spec.second}`)}` : ''),
+      label: nameOf(member.name) + (line.isSecond && spec.second ? ` · ${t(`legend.${spec.second}`)}` : ''),
     })),
   );
   return (

@@ -142,7 +142,10 @@ export function useMetricsState(cluster: string): MetricsState {
     resetZoom: () => setZoom(null),
     setKeys,
     enlarge: (chart) => void setQuery({ chart }, chart === null ? {} : push),
-    setRange: (range) => void setQuery({ range, zoom: null, to: null, at: null, selected: null }, push),
+    setRange(range) {
+      if (zoom !== null) setWantsCauses(false);
+      void setQuery({ range, zoom: null, to: null, at: null, selected: null }, push);
+    },
     setMembers: (members) => void setQuery({ members }),
     setAt(at, chart) {
       setOrigin(chart ?? null);

@@ -73,7 +73,7 @@ test('a drag on the Overview opens the busiest client and path, and each links t
   await expectInView(page);
   expect(await firstOf(page, 'Top paths').textContent()).toContain('/payroll');
   expect(await firstOf(page, 'Top paths').getAttribute('href')).toBe(pagePaths.tree('main', '/payroll'));
-  await causesOf(page).getByText('zk2 did not allow cons').waitFor();
+  await causesOf(page).getByText(`${members[1]!.address} did not allow cons`).waitFor();
   await causesOf(page).getByRole('button', { name: 'Show more' }).click();
   const text = await causesOf(page).textContent();
   expect(text).toContain('4lw.commands.whitelist=');

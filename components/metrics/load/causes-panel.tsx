@@ -49,7 +49,7 @@ export function CausesPanel({
     <div ref={panel} className="inset-y-0 right-0 col-span-full min-w-0 @3xl:absolute @3xl:w-72">
       <section
         aria-label={t('title')}
-        className="top-11 flex flex-col gap-3 rounded-base border border-line bg-surface p-3 pt-2 @3xl:sticky @3xl:max-h-[calc(100dvh-7.5rem)] @3xl:overflow-y-auto"
+        className="top-11 flex flex-col gap-3 rounded-base border border-line bg-surface p-3 pt-2 @3xl:sticky @3xl:z-20 @3xl:max-h-[calc(100dvh-7.5rem)] @3xl:overflow-y-auto"
       >
         <header ref={heading} className="scroll-mt-0! scroll-mb-[25dvh]">
           <div className="-mr-2 flex items-center justify-between">

@@ -95,7 +95,7 @@ function Coverage({ period, selected }: { readonly period: LoadSpan; readonly se
     from > selected.from + missingMs || to < selected.to - missingMs || knownMs < to - from - slackMs;
   if (!isPartial && from >= selected.from - missingMs && to <= selected.to + missingMs) return null;
   return (
-    <span className="ml-auto text-warn-text">
+    <span className={isPartial ? 'ml-auto text-warn-text' : 'ml-auto text-ink-3'}>
       {t(isPartial ? 'partly' : 'wider', { span: formatDuration(knownMs, locale) })}
     </span>
   );

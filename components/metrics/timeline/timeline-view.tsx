@@ -1,9 +1,9 @@
 'use client';
 
-import { Copy, History, ListFilter, MessageSquarePlus } from 'lucide-react';
+import { Copy, History, ListFilter, MessageSquarePlus, PinOff } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
+import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
@@ -80,6 +80,7 @@ function Body({ cluster, state, timeline }: BodyProps) {
                 {t('showAll')}
               </Button>
             )}
+            {state.at !== null && <IconButton icon={PinOff} label={t('unpin')} onClick={state.closeCauses} />}
             <Button icon={MessageSquarePlus} onClick={addNote}>
               {t('note.add')}
             </Button>

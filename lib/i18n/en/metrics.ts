@@ -52,7 +52,7 @@ export const metrics = {
   stall: {
     label: 'Stall',
     of: 'Stall on {members}',
-    note: 'In a stall, a point shows how long the stall had lasted',
+    note: 'In a stall, a point shows a lower bound of its length',
   },
   finding: {
     stall: '<b>{members}</b> stalled. The longest wait was at least <b>{span}</b>.',
@@ -60,6 +60,7 @@ export const metrics = {
     spike: '{chart} on <b>{member}</b> reached <b>{value}</b>, {factor} times the usual value.',
   },
   marks: {
+    down: '{member} down',
     elected: '{member} elected',
     events: '{event}{more, plural, =0 {} one {, and # more event} other {, and # more events}}',
     more: 'and {count, number} more',
@@ -89,7 +90,7 @@ export const metrics = {
     quorum: 'Quorum ack',
     commits: 'Commit propagation',
     syncs: 'Sync latency',
-    probes: 'Round trip from the console',
+    probes: 'Round trip',
     received: 'Requests',
     sent: 'Packets out',
     outstanding: 'Outstanding requests',
@@ -112,7 +113,7 @@ export const metrics = {
     writeProbe: 'A transaction that changes no znode',
     readProbe: 'One exists request per sample',
     syncs: 'Waits for earlier writes, but writes nothing',
-    probes: 'Network · dotted: reply to mntr or srvr',
+    probes: 'Network between the console and the member · dotted: reply to mntr or srvr',
     words: 'Reply to mntr or srvr, which do not wait for other requests',
     percentiles: 'Band: p50 to p99',
     latencyRange: 'The minimum is dotted',

@@ -29,6 +29,7 @@ export const timeline = {
   lasted: 'Duration',
   what: 'Event',
   who: 'Who',
+  unpin: 'Unpin time',
   inCharts: 'Show in charts',
   markdown: 'Copy as Markdown',
   copied: 'Timeline copied',

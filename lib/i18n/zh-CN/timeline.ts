@@ -30,6 +30,7 @@ export const timeline: Translation<typeof source> = {
   lasted: '持续时间',
   what: '事件',
   who: '操作者',
+  unpin: '取消固定时间点',
   inCharts: '在图表中查看',
   markdown: '复制为 Markdown',
   copied: '已复制时间线',
