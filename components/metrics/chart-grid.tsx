@@ -67,6 +67,12 @@ export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridPr
       {causesAfter(spec.id)}
     </Fragment>
   );
+  const added = state.keys.map((key) => (
+    <Fragment key={`key ${key.name}`}>
+      <KeyChart view={view} charted={key} />
+      {causesAfter(key.name)}
+    </Fragment>
+  ));
   const latency = { spec: main, metrics, view };
   return (
     <div
@@ -79,17 +85,9 @@ export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridPr
         <SpecChart {...latency} tabs={<LatencyTabs {...latency} />} />
         {causesAfter(main.id)}
       </Group>
-      <Group title={t('keys.title')} isTitleHidden>
-        {state.keys.map((key) => (
-          <Fragment key={key.name}>
-            <KeyChart view={view} charted={key} />
-            {causesAfter(key.name)}
-          </Fragment>
-        ))}
-      </Group>
       {groups.map(({ id, specs }) => (
         <Group key={id} title={t(`groups.${id}`)} isTitleHidden={id === 'load'}>
-          {specs.map(chartOf)}
+          {[...(id === 'load' ? added : []), ...specs.map(chartOf)]}
         </Group>
       ))}
       <MissingCharts metrics={metrics} />

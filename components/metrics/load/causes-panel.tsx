@@ -75,7 +75,7 @@ export function CausesPanel({
   );
 }
 
-const b = (text: ReactNode) => <b className="font-semibold">{text}</b>;
+const b = (text: ReactNode) => <b className="inline-block font-semibold">{text}</b>;
 
 function Finding({ spec, metrics, period }: SpecChartProps & { readonly period: TimeRange }) {
   const t = useTranslations('metrics');

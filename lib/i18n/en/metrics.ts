@@ -167,7 +167,6 @@ export const metrics = {
   missingNext:
     'The details of latency need ZooKeeper 3.6 or newer, mntr, and at least one request of that kind.',
   keys: {
-    title: 'Your charts',
     add: 'Add chart',
     remove: 'Remove chart',
     search: 'Search mntr keys',

@@ -162,7 +162,6 @@ export const metrics: Translation<typeof source> = {
   missing: '所选成员在此时间段内未上报：{charts}。',
   missingNext: '延迟明细需要 ZooKeeper 3.6 及以上版本、允许 mntr，并且至少处理过一次此类请求。',
   keys: {
-    title: '自选图表',
     add: '添加图表',
     remove: '移除图表',
     search: '搜索 mntr 指标',
