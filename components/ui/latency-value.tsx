@@ -34,7 +34,6 @@ export function useLatencyTexts() {
       if (ms === 0 && source === 'member') return '< 1';
       return ms < 0.1 ? `< ${formatMeasure(0.1, locale)}` : formatMeasure(ms, locale);
     },
-    period: periodOf,
     full: (kind: LatencyKind, figure: LatencyFigure): string => {
       const time = clockOf(zone)(figure.to).slice(-'00:00:00'.length);
       if (figure.source === 'member')

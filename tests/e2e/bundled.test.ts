@@ -52,15 +52,13 @@ test('the overview shows one leader, two followers, an observer and the failure 
   await close();
 });
 
-test('the legends of Metrics mark the leader', async () => {
+test('the legend of Metrics marks the leader', async () => {
   const { page, faults, close } = await openPage(browser);
   await page.goto(overviewUrl());
   const leader = await leaderShown(page);
   await page.goto(pageUrl(console.url, cluster, 'metrics'));
-  const marked = page.locator('section button').filter({ has: page.getByRole('img', { name: 'Leader' }) });
-  await marked.first().waitFor();
-  const names = await marked.evaluateAll((buttons) => buttons.map((button) => button.getAttribute('title')));
-  expect(new Set(names)).toEqual(new Set([leader]));
+  const marked = page.getByRole('group', { name: 'Members' }).getByRole('button', { name: 'leader' });
+  expect(await marked.textContent()).toContain(`${leader} leader`);
   expect(faults).toEqual([]);
   await close();
 });

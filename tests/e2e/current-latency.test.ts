@@ -52,6 +52,9 @@ const post = (route: string, body: object) =>
 const tileOf = (page: Page, name: string): Locator =>
   page.locator('section', { has: page.getByRole('link', { name, exact: true }) });
 
+const hintOf = (tile: Locator) =>
+  tile.getByRole('button', { name: /^About/ }).getAttribute('aria-description');
+
 /** At least 270 ms. */
 const slow = String.raw`((2[7-9]\d|[3-9]\d\d|\d+,\d{3}) ms|\d s)`;
 
@@ -61,12 +64,12 @@ test('a stock member shows its sync until the write probe is switched on, and th
   await disk.setDelay(diskDelayMs);
   const { page, faults, close } = await openPage(browser);
   await page.goto(console.url + pagePaths.overview('stock'));
-  const tile = tileOf(page, 'Latency');
-  const sync = tile.getByRole('link', { name: /\d m?s Sync$/ });
-  expect(await sync.getAttribute('title')).toMatch(/sync probe .* No write was measured/);
-  await tile.getByRole('link', { name: /\d m?s Read$/ }).waitFor();
+  const sync = tileOf(page, 'Sync latency');
+  await expect
+    .poll(() => hintOf(sync))
+    .toMatch(/sync probe .* No write was measured[^]*Read latency: .*\d ms/);
   await page.getByRole('cell', { name: /^Sync / }).waitFor();
-  await tile.getByRole('button', { name: 'Measure writes' }).click();
+  await sync.getByRole('button', { name: 'Measure writes' }).click();
   const settings = page.getByRole('link', { name: 'the cluster’s settings' });
   await settings.waitFor();
   expect(await axeFaults(page)).toEqual([]);
@@ -95,6 +98,7 @@ test('a stock member shows its sync until the write probe is switched on, and th
     .waitFor();
   await page.getByRole('link', { name: 'stock' }).click();
   // The list has such a cell too, and a problem's link that names the member.
+  const tile = tileOf(page, 'Write latency');
   await tile.waitFor();
   await page
     .getByRole('cell', { name: new RegExp(`^(≥ )?${slow}`) })
@@ -109,8 +113,12 @@ test('a stock member shows its sync until the write probe is switched on, and th
   await page.keyboard.press('Escape');
   await page.getByText('Since start, avg / max').waitFor();
   expect(await axeFaults(page)).toEqual([]);
-  await tile.getByRole('link', { name: new RegExp(`${slow} Write$`) }).click();
-  await page.getByRole('heading', { name: 'Write latency' }).first().waitFor();
+  await tile
+    .locator('p')
+    .getByText(new RegExp(`${slow}$`))
+    .waitFor();
+  await tile.getByRole('link', { name: 'Write latency' }).click();
+  await page.getByRole('heading', { name: 'Latency', exact: true }).first().waitFor();
   expect(new URL(page.url()).pathname).toBe('/c/stock/metrics');
   expect(faults).toEqual([]);
   await close();
@@ -119,9 +127,9 @@ test('a stock member shows its sync until the write probe is switched on, and th
 test('the Overview and Members count the clients, and show the console’s connections separately', async () => {
   const { page, faults, close } = await openPage(browser);
   await page.goto(console.url + pagePaths.overview('full'));
-  await tileOf(page, 'Connections')
-    .filter({ hasText: /^Connections1\s*Clients · console: [\d.]+ more/ })
-    .waitFor();
+  const tile = tileOf(page, 'Connections');
+  await tile.locator('p').getByText('1', { exact: true }).waitFor();
+  await expect.poll(() => hintOf(tile)).toMatch(/Not included: [\d.]+ from the console/);
   await page.getByRole('link', { name: 'Members', exact: true }).click();
   await page.getByTitle(/^1 from clients, and \d more from the console$/).waitFor();
   expect((await post('clusters/full/sessions', {})).status).toBe(200);

@@ -73,7 +73,7 @@ test('a member in the diagram links to its page, with its charts, clients and se
   await page.getByText(ensemble.members[1]!.address, { exact: true }).first().waitFor();
   await page.getByRole('button', { name: 'Copy address of zk2' }).waitFor();
   await page.getByText('server.2', { exact: true }).first().waitFor();
-  for (const name of ['Requests/s', 'Clients', 'Settings'])
+  for (const name of ['Requests', 'Clients', 'Settings'])
     await page.getByRole('main').getByRole('heading', { name, exact: true }).waitFor();
   await page.getByRole('button', { name: 'tickTime', exact: true }).waitFor();
   await page.locator('.skeleton').first().waitFor({ state: 'detached' });

@@ -101,8 +101,7 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('against %s', (kind) => {
     visit(pageUrl(scene.console.url, kind, 'metrics'), async (page) => {
       const lines = page.locator('svg.recharts-surface path.recharts-curve');
       await lines.first().waitFor({ state: 'attached' });
-      const range = page.getByRole('group', { name: 'Range' });
-      expect(await range.locator('[tabindex="0"]').allInnerTexts()).toEqual(['15 min']);
+      await page.getByRole('button', { name: 'Range Last 15 min' }).waitFor();
       const before = await lines.first().getAttribute('d');
       await expect.poll(() => lines.first().getAttribute('d')).not.toBe(before);
     }));

@@ -19,7 +19,6 @@ export const common = {
   to: 'to',
   retry: 'Try again',
   planForApproval: 'Request approval',
-  refresh: 'Refresh',
   asOf: 'As of <time></time>',
   readAgain: 'Read again',
   readingNotes: {

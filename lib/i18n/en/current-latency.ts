@@ -2,13 +2,6 @@ export const currentLatency = {
   columns: { read: 'Read latency', write: 'Write latency' },
   kinds: { read: 'Read', write: 'Write', sync: 'Sync' },
   millis: '{value} ms',
-  tile: {
-    member: '{period} average',
-    probe: 'Probe',
-    memberPoint: 'Average',
-    probePoint: 'Slowest probe',
-    none: 'Not measured',
-  },
   full: {
     member:
       'The average of {kind, select, read {{count, plural, one {# read} other {# reads}}} other {{count, plural, one {# write} other {# writes}}}} that the member counted in the {period} until {time}.',

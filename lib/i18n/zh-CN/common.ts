@@ -22,7 +22,6 @@ export const common: Translation<typeof source> = {
   to: '至',
   retry: '重试',
   planForApproval: '申请审批',
-  refresh: '刷新',
   asOf: '截至 <time></time>',
   readAgain: '重新读取',
   readingNotes: {

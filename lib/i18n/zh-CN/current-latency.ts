@@ -5,13 +5,6 @@ export const currentLatency: Translation<typeof source> = {
   columns: { read: '读延迟', write: '写延迟' },
   kinds: { read: '读', write: '写', sync: 'sync' },
   millis: '{value} 毫秒',
-  tile: {
-    member: '{period}平均',
-    probe: '探测',
-    memberPoint: '平均值',
-    probePoint: '最慢的一次探测',
-    none: '未测量',
-  },
   full: {
     member:
       '截至 {time} 的 {period}内，该成员统计的 {count, number} 次{kind, select, read {读} other {写}}请求的平均值。',
