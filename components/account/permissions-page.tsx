@@ -2,6 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
+import { useReadOnce } from '@/components/ui/page-reading';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { ErrorState, CompactEmptyState } from '@/components/ui/states';
 import { permissionsImplyingRead } from '@/lib/access/permissions';
@@ -16,7 +17,7 @@ import { useAccessUrlState } from './use-access-url-state';
 export function PermissionsPage() {
   const t = useTranslations('account.rights');
   const url = useAccessUrlState();
-  const { data, error, refetch } = useAccess(url.question);
+  const { data, error, refetch } = useReadOnce(useAccess(url.question));
   const isOther = url.question.user !== undefined;
   if (data === undefined)
     return (

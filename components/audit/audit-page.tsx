@@ -6,6 +6,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Menu, MenuItem } from '@/components/ui/menu';
 import { useNow } from '@/components/ui/now';
+import { useReadOnce } from '@/components/ui/page-reading';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { AuditLineView } from '@/lib/api/audit';
@@ -37,7 +38,7 @@ export function AuditPage({ valueChange }: Pick<LineDialogProps, 'valueChange'>)
   const t = useTranslations('audit');
   const url = useAuditUrlState();
   const filters = filtersOf(url, useNow());
-  const audit = useAudit(filters);
+  const audit = useReadOnce(useAudit(filters));
   const lines = useMemo(() => withoutFinishedStarts(audit.data?.pages.flat() ?? []), [audit.data]);
   const [opened, setOpened] = useState<AuditLineView | null>(null);
   return (

@@ -1,11 +1,12 @@
 'use client';
 
 import { CircleStop, Radio, X } from 'lucide-react';
-import { useState, useSyncExternalStore, type ReactNode } from 'react';
+import { useState, useSyncExternalStore } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { Hint } from '@/components/ui/hint';
 import { Field, Input } from '@/components/ui/input';
 import { ErrorNote } from '@/components/ui/states';
 import type { RecorderView } from '@/lib/api/recorder';
@@ -128,27 +129,18 @@ function Costs({ view }: Pick<RecorderOfferProps, 'view'>) {
   const t = useTranslations('recorder.costs');
   const { locale } = useDisplay();
   const { cost, addresses, source } = view;
-  const lines: ReactNode[] =
+  const load =
     source === 'watch'
-      ? [t('watch')]
-      : [
-          cost.znodes === null || cost.bytes === null
-            ? t('tree')
-            : t('treeOf', {
-                znodes: formatNumber(cost.znodes, locale),
-                bytes: formatBytes(cost.bytes, locale),
-              }),
-          addresses.length === 0
-            ? t('address')
-            : t('addresses', { addresses: formatList(addresses, locale) }),
-        ];
+      ? t('watch')
+      : cost.znodes === null || cost.bytes === null
+        ? t('tree')
+        : t('treeOf', { znodes: formatNumber(cost.znodes, locale), bytes: formatBytes(cost.bytes, locale) });
+  const reach =
+    addresses.length === 0 ? t('address') : t('addresses', { addresses: formatList(addresses, locale) });
   return (
-    <ul className="mt-1 list-disc pl-5 text-ink-2">
-      {[...lines, t('sees')].map((line, index) => (
-        <li key={index} className="wrap-anywhere">
-          {line}
-        </li>
-      ))}
-    </ul>
+    <p className="mt-0.5 text-xs text-ink-2">
+      {load} {t('sees')}
+      {source !== 'watch' && <Hint about={t('network')} text={reach} />}
+    </p>
   );
 }

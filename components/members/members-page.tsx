@@ -57,7 +57,7 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
   const mayManage = useMayManage(cluster);
   const choice = useRefreshChoice();
   const { data: overview, error, refetch } = useOverview(cluster, choice);
-  const members = useMembersReading(cluster, mayManage);
+  const members = useMembersReading(cluster, mayManage, overview);
   const restart = useRestart(cluster, mayManage);
   const upCount = useUpCount(overview);
   const isEnsemble = (view?.members.length ?? 0) > 1;

@@ -16,6 +16,7 @@ import { KeyChart } from './key-chart';
 import { LatencyTabs } from './latency-tabs';
 import { CausesPanel } from './load/causes-panel';
 import { MissingCharts } from './missing-charts';
+import { withOutages } from './outages';
 import { SpecChart } from './spec-chart';
 import { stallBands } from './stalls';
 import { isMarked } from './summary-data';
@@ -42,7 +43,7 @@ export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridPr
     held: state.at !== null && state.at >= metrics.from && state.at <= range.to ? state.at : null,
     events:
       timeline?.entries.filter((entry) => ['problem', 'note'].includes(entry.kind) || isMarked(entry)) ?? [],
-    stalls: stallBands(metrics),
+    stalls: withOutages(stallBands(metrics), timeline?.entries ?? [], range),
   };
   const offered = latencySpecs(members, state.chart);
   const main =

@@ -80,7 +80,8 @@ export function ChartBackdrop(props: BackdropProps) {
   if (scales === null) return null;
   const { area, xOf, yOf, boxOf, timeLine } = scales;
   const [left, right] = [area.x, area.x + area.width];
-  const ticksMax = Math.max(2, area.width / tickWidthPx[isLarge ? 'large' : 'small']);
+  const labelPx = (index: number) => (stalls[index]!.outage === undefined ? 32 : 64);
+  const ticksMax = Math.max(isLarge ? 4 : 2, area.width / tickWidthPx[isLarge ? 'large' : 'small']);
   const ticks = timeTicks(range.from, range.to, ticksMax, zoneOffsetMs(range.to, zone));
   return (
     <g aria-hidden className="tnum" fontSize={11} fill="var(--ink-3)">
@@ -100,9 +101,9 @@ export function ChartBackdrop(props: BackdropProps) {
         <g key={index} fill="var(--danger-text)">
           <rect {...box} fillOpacity={0.1} />
           <rect {...box} height={2} />
-          {isLarge && box.x - (all[index - 1]?.x ?? -Infinity) > 2 * halfLabelPx && (
-            <text x={Math.min(box.x + 4, right - halfLabelPx)} y={box.y + 15}>
-              {t('label')}
+          {isLarge && (all[index + 1]?.x ?? Infinity) - box.x > labelPx(index) && (
+            <text x={Math.min(box.x + 4, right - labelPx(index))} y={box.y + 15}>
+              {t(stalls[index]!.outage ?? 'label')}
             </text>
           )}
         </g>

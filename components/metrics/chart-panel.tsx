@@ -68,7 +68,7 @@ export function ChartPanel(props: ChartPanelProps) {
           {tabs ?? (
             <p className="tnum ml-auto whitespace-nowrap">
               {isSummed && reporting > 0 && reporting < lines.length && (
-                <span className="mr-2 text-xs text-warn-text">
+                <span className="mr-2 border-r border-line-strong pr-2 text-xs text-warn-text">
                   {t('summary.partial', { reporting, count: lines.length })}
                 </span>
               )}

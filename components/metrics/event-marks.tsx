@@ -26,6 +26,9 @@ interface EventMarksProps {
 const markShare = { small: 1 / 5, large: 1 / 16, labelled: 1 / 7 };
 const listedMax = 5;
 
+const rankOf = (entry: TimelineEntry): number =>
+  entry.kind === 'leader' ? 0 : entry.kind === 'member' && entry.what === 'away' ? 1 : 2;
+
 /** An icon above each group of marks. It names the events, and selects their time. */
 export function EventMarks({ events, range, margin, isLarge, onPin }: EventMarksProps) {
   const t = useTranslations('metrics.marks');
@@ -39,22 +42,25 @@ export function EventMarks({ events, range, margin, isLarge, onPin }: EventMarks
     const { action, subject } = describe(entry);
     return entry.kind === 'member' && entry.what === 'away' ? t('down', { member: subject }) : action.label;
   };
-  const groups = markGroups(events, range, isWide ? markShare.large : markShare.small);
+  const groups = markGroups(events, range, isWide ? markShare.large : markShare.small, rankOf);
   return (
     <div className="absolute" style={{ top: margin.top - 22, left: margin.left, right: margin.right }}>
       {groups.map((group, order) => {
-        const { at } = group[0]!;
-        const main = group.find(({ kind }) => kind === 'leader') ?? group[0]!;
+        const main = group[0]!;
+        const { at } = main;
         const { icon: Icon, text } = timelineKindStyles[main.kind];
         const label = labelOf(main);
         const room = shareOf(groups[order + 1]?.[0]?.at ?? range.to) - shareOf(at);
         const list = (
           <>
-            {group.slice(0, listedMax).map((entry, index) => (
-              <p key={index} className="wrap-anywhere">
-                <Time at={entry.at} /> <VisibleText text={readableText(describe(entry).what)} />
-              </p>
-            ))}
+            {group
+              .slice(0, listedMax)
+              .sort((left, right) => left.at - right.at)
+              .map((entry, index) => (
+                <p key={index} className="wrap-anywhere">
+                  <Time at={entry.at} /> <VisibleText text={readableText(describe(entry).what)} />
+                </p>
+              ))}
             {group.length > listedMax && <p>{t('more', { count: group.length - listedMax })}</p>}
           </>
         );
@@ -67,7 +73,7 @@ export function EventMarks({ events, range, margin, isLarge, onPin }: EventMarks
               onClick={() => onPin(main.at)}
               className={cx(
                 'absolute -ml-3 flex h-6 min-w-6 items-center gap-1 rounded-base px-1.5 text-xs hover:bg-hover',
-                text,
+                main.kind === 'member' && main.what === 'back' ? 'text-good-text' : text,
               )}
               style={{ left: `${shareOf(at) * 100}%`, maxWidth: `${room * 100}%` }}
             >

@@ -8,7 +8,7 @@ import type { MetricsResponse } from '@/lib/api/metrics';
 import { leaderAt, shownMembers, toggledMembers, valueAt } from './chart-data';
 import type { MetricsState } from './use-metrics-state';
 
-/** The legend of all charts. It shows and hides members, and names the leader of the selected time. */
+/** The legend of all charts. It shows and hides members, and names the leader at the time of their figures. */
 export function MemberLegend({
   metrics,
   state,
@@ -22,7 +22,7 @@ export function MemberLegend({
     members.map(({ name }) => name),
     state.members,
   );
-  const leader = leaderAt(metrics, state.at ?? state.selected?.from ?? metrics.to);
+  const leader = leaderAt(metrics, state.at ?? metrics.to);
   return (
     <div
       role="group"

@@ -40,7 +40,7 @@ export function MetricsPage({ cluster, whatChanged: WhatChanged }: MetricsPagePr
   const { data, error, refetch } = useMetrics(cluster, { ...state, refresh: useRefreshChoice() });
   // Null until the first use, when the dialog's code loads.
   const [isComparing, setComparing] = useState<boolean | null>(null);
-  usePageReading({ isPast: state.to !== null });
+  usePageReading({ isPast: state.to !== null || (state.at !== null && state.view === 'charts') });
   const shared = { cluster, state, onWhatChanged: () => setComparing(true) };
   return (
     <Page>

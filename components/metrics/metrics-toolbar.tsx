@@ -78,7 +78,7 @@ function RangeControls({ state, metrics }: ToolbarProps) {
   };
   return (
     <>
-      {state.to !== null && <Button onClick={follow}>{t('follow')}</Button>}
+      {(state.to ?? state.at) !== null && <Button onClick={follow}>{t('follow')}</Button>}
       {isWanted && picker !== null ? (
         <picker.RangePicker trigger={trigger} state={state} hasLongHistory={metrics?.longHistory === true} />
       ) : (

@@ -42,19 +42,21 @@ export function PlotTooltip({
         <p className="text-ink-2">{formatTime(row.t, now, zone)}</p>
         {lines.map((line, index) => {
           const band = row[bandKey(index)];
-          const edges = Array.isArray(band) ? band.map(text) : [];
+          const edges = Array.isArray(band) && stall === undefined ? band.map(text) : [];
           return (
-            <p key={index} className="flex gap-1.5 pt-0.5">
+            <p key={index} className="flex gap-1.5 pt-0.5 whitespace-nowrap">
               <Swatch {...line} />
-              <span className="grow pr-2">{line.label}</span>{' '}
-              {edges[0] !== edges[1] && <span className="text-ink-3">{edges.join(' – ')} </span>}
+              <span className="grow truncate pr-2">{line.label}</span>{' '}
+              {edges[0] !== edges[1] && (
+                <span className="text-ink-3 max-sm:hidden">{edges.join(' – ')} </span>
+              )}
               <span className="font-semibold">{text(row[lineKey(index)])}</span>
             </p>
           );
         })}
         {stall && (
           <p className="pt-0.5 text-danger-text">
-            {t('of', { members: formatList(stall.members.map(nameOf), locale) })}
+            {t(stall.outage ?? 'of', { members: formatList(stall.members.map(nameOf), locale) })}
           </p>
         )}
       </div>

@@ -5,6 +5,8 @@ import type { TimeRange, Values } from './chart-data';
 
 export interface StallBand extends TimeRange {
   readonly members: readonly string[];
+  /** Set if the whole ensemble did not serve. */
+  readonly outage?: 'noLeader' | 'noneAnswers';
 }
 
 /** Returns the times in which any of the members stalled, in order. They are accurate to about one point. */

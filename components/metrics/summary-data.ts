@@ -24,11 +24,14 @@ export function slowestWrites(members: Members): { writes: Values; syncs: Values
       members.map(({ series }) => of(series)),
       false,
     );
-  const stalls = highest(({ stallMs = [] }) => stallMs);
-  const slowest = (kind: LatencyKind) => {
-    const values = highest((series) => latencyPoints(series, kind).map((point) => point?.ms ?? null));
-    return withStalls(values, stalls, 'peak');
-  };
+  const slowest = (kind: LatencyKind) =>
+    highest((series) =>
+      withStalls(
+        latencyPoints(series, kind).map((point) => point?.ms ?? null),
+        series.stallMs,
+        'peak',
+      ),
+    );
   const writes = slowest('write');
   return {
     writes,
@@ -56,17 +59,22 @@ export function isMarked(entry: TimelineEntry, member?: string): boolean {
   return entry.what !== 'role' && (member === undefined || (entry.member ?? member) === member);
 }
 
-/** Groups the entries in the range, oldest first, so that the groups begin at least `gap` of the range apart. */
+/**
+ * Groups the entries in the range, oldest group first. Each begins with its entry of the lowest rank, and those are at
+ * least `gap` of the range apart.
+ */
 export function markGroups<Entry extends { readonly at: number }>(
   entries: readonly Entry[],
   { from, to }: TimeRange,
   gap: number,
+  rankOf: (entry: Entry) => number = () => 0,
 ): Entry[][] {
   const groups: Entry[][] = [];
-  for (const entry of entries.filter(({ at }) => at >= from && at <= to).sort((a, b) => a.at - b.at)) {
-    const last = groups.at(-1);
-    if (last !== undefined && entry.at - last[0]!.at < gap * (to - from)) last.push(entry);
-    else groups.push([entry]);
+  const inRange = entries.filter(({ at }) => at >= from && at <= to);
+  for (const entry of inRange.sort((a, b) => rankOf(a) - rankOf(b) || a.at - b.at)) {
+    const near = groups.find(([first]) => Math.abs(entry.at - first!.at) < gap * (to - from));
+    if (near === undefined) groups.push([entry]);
+    else near.push(entry);
   }
-  return groups;
+  return groups.sort(([a], [b]) => a!.at - b!.at);
 }

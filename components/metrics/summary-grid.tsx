@@ -17,6 +17,7 @@ import { useRefreshChoice } from '@/lib/queries/refresh';
 import { useTimeline } from '@/lib/queries/timeline';
 import { drawnRange, figureOf, hasValue } from './chart-data';
 import { CursorStore } from './cursor';
+import { withOutages } from './outages';
 import { stallBands } from './stalls';
 import { combined, isMarked, reportingMembers, slowestWrites, type MemberState } from './summary-data';
 import { Tile, type TileProps } from './tile';
@@ -62,7 +63,11 @@ export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }
     marks: events,
     // Only the first tile names the events. The others keep the same room above their charts.
     events: [],
-    stalls: stallBands({ ...metrics, members }),
+    stalls: withOutages(
+      stallBands({ ...metrics, members }),
+      timeline.data?.entries ?? [],
+      drawnRange(metrics),
+    ),
     empty: t(isYoung ? 'waiting' : 'noValues'),
   };
   return (

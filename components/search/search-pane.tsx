@@ -11,6 +11,7 @@ import {
 } from 'react';
 import { useTranslations } from 'use-intl';
 import { showFoundText } from '@/components/ui/found-text';
+import { usePageReading } from '@/components/ui/page-reading';
 import { PlanContext } from '@/components/ui/plan-offer';
 import { takeBufferedKeys } from '@/components/ui/key-buffer';
 import { EmptyState } from '@/components/ui/states';
@@ -41,6 +42,7 @@ export function SearchPane({ cluster, selected, onSelect }: SearchPaneProps) {
   const request = requestOf(choice);
   const search = useLiveSearch(cluster.id, request, choice.run);
   const { view } = search;
+  usePageReading({ at: view?.startedAt, busy: search.isRunning, onRefresh: search.refresh });
   useAddress(view?.id ?? null, field);
   useRefreshAfterJobs(cluster.id, search);
   const [chosen, onChoose] = useChosen(selected, (path, isInValue) => {
@@ -56,7 +58,7 @@ export function SearchPane({ cluster, selected, onSelect }: SearchPaneProps) {
   };
   const isEmpty = view?.state === 'done' && !view.limited && view.results.length === 0;
   return (
-    <div className="flex h-full min-h-0 flex-col bg-surface">
+    <div data-wide-pane className="flex h-full min-h-0 flex-col bg-surface">
       <SearchForm
         choice={choice}
         field={field}

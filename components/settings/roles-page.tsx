@@ -5,6 +5,7 @@ import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
 import { Hint } from '@/components/ui/hint';
 import { Link } from '@/components/ui/link';
+import { useReadOnce } from '@/components/ui/page-reading';
 import { Panel } from '@/components/ui/panel';
 import { Table, type Column } from '@/components/ui/table';
 import type { RoleView, RuleScopeView } from '@/lib/api/roles';
@@ -15,7 +16,7 @@ import { SettingsPage } from './settings-page';
 /** Shows the roles, masks and approval rules of the configuration file. */
 export function RolesPage() {
   const t = useTranslations('settings.roles');
-  const query = useRoles();
+  const query = useReadOnce(useRoles());
   const check = (
     <Link href={pagePaths.rights()} className={buttonClass()}>
       {t('check')}

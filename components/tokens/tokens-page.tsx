@@ -4,6 +4,7 @@ import { KeyRound, Plus } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { useReadOnce } from '@/components/ui/page-reading';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorState } from '@/components/ui/states';
 import type { NewTokenResponse, TokensResponse } from '@/lib/api/tokens';
@@ -15,7 +16,7 @@ import { TokenTable } from './token-table';
 /** Lists the user's tokens. A user with all permissions sees everyone's. */
 export function TokensPage() {
   const t = useTranslations('tokens');
-  const { data, error, refetch } = useTokens();
+  const { data, error, refetch } = useReadOnce(useTokens());
   const [isCreating, setCreating] = useState(false);
   const [created, setCreated] = useState<NewTokenResponse | null>(null);
   return (

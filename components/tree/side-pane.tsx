@@ -63,6 +63,8 @@ export function SidePane({ className, children }: SidePaneProps) {
       style={{ '--side': width } as CSSProperties}
       className={cx(
         'relative min-h-0 w-full shrink-0 border-r border-line md:block md:w-(--side)',
+        // Search results have whole paths and lines.
+        share === null && 'xl:has-data-wide-pane:w-1/2',
         className,
       )}
     >

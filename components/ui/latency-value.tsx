@@ -62,7 +62,7 @@ export function LatencyValue({ kind, figure, reason, isPlain = false }: LatencyV
       <Unknown reason={source} />
     ) : (
       <>
-        {kind === 'sync' && <span className="text-xs text-ink-3">{t('kinds.sync')} </span>}
+        {kind === 'sync' && <span className="text-xs text-ink-3">{t('syncMark')} </span>}
         {t('millis', { value: texts.number(figure) })}
       </>
     );

@@ -1,6 +1,7 @@
 'use client';
 
 import type { ReactNode } from 'react';
+import { consoleTime } from '@/lib/base/console-clock';
 import { createRegistry } from './registry';
 
 /** Data of a page that is not polled. The live indicator finds polled queries by itself. */
@@ -18,3 +19,20 @@ export interface PageReading {
 }
 
 export const { useRegister: usePageReading, useAll: usePageReadings } = createRegistry<PageReading>();
+
+interface ReadOnce {
+  readonly dataUpdatedAt: number;
+  readonly isFetching: boolean;
+  readonly refetch: () => unknown;
+}
+
+/** Reports a page's query that is not polled, and returns it. */
+export function useReadOnce<Query extends ReadOnce>(query: Query): Query {
+  const { dataUpdatedAt, isFetching, refetch } = query;
+  usePageReading({
+    at: dataUpdatedAt > 0 ? consoleTime(dataUpdatedAt) : undefined,
+    busy: isFetching,
+    onRefresh: () => void refetch(),
+  });
+  return query;
+}

@@ -107,7 +107,7 @@ export function TooltipLayer() {
       role="tooltip"
       onPointerEnter={() => store.show(shown)}
       onPointerLeave={() => store.hideSoon(shown.owner)}
-      className="fixed top-0 left-0 z-50 max-w-80 rounded-base bg-ink px-2 py-1 text-xs whitespace-pre-line text-canvas shadow-lift"
+      className="fixed top-0 left-0 z-50 max-w-80 rounded-base bg-ink px-2 py-1 text-xs wrap-break-word whitespace-pre-line text-canvas shadow-lift"
     >
       {shown.content}
     </div>

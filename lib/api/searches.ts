@@ -73,6 +73,7 @@ export const searchView = z.object({
   id: z.string(),
   path: z.string(),
   state: z.enum(['running', 'done', 'stopped', 'failed']),
+  startedAt: epochMs.optional(),
   /** `unreadable` counts the znodes whose value or children the console may not read. */
   read: z.int(),
   unreadable: z.int(),

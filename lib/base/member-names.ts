@@ -22,7 +22,7 @@ function withoutSharedStart(names: readonly string[]): readonly string[] {
   return withoutSharedStart(names.map((name) => name.slice(word.length)));
 }
 
-/** Keeps as few labels as tell the hosts apart: `zk1` of `zk1.example.com`, and `zk.east` of `zk.east.example.com`. */
+/** Keeps the fewest labels that distinguish the hosts: `zk1` of `zk1.example.com`, and `zk.east` of `zk.east.example.com`. */
 function shortHosts(hosts: readonly string[], labels = 1): readonly string[] {
   const names = hosts.map((host) => host.split('.', labels).join('.'));
   return areDistinct(names) ? withoutSharedStart(names) : shortHosts(hosts, labels + 1);

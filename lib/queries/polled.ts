@@ -13,6 +13,24 @@ const polled = {
 
 export const refetchPolled = (client: QueryClient): Promise<void> => client.refetchQueries(polled);
 
+/** Returns when the oldest polled data on screen arrived, or null if there is none. */
+function oldestPolled(client: QueryClient, counts: (query: Query) => boolean): number | null {
+  const times = client
+    .getQueryCache()
+    .findAll(polled)
+    .filter((query) => query.state.data !== undefined && counts(query))
+    .map(({ state }) => state.dataUpdatedAt);
+  return times.length === 0 ? null : Math.min(...times);
+}
+
+/** The same for data that is not polled at present. */
+export const pausedSince = (client: QueryClient): number | null =>
+  oldestPolled(client, (query) =>
+    query.observers.every(
+      ({ options: { refetchInterval: every } }) => !(typeof every === 'function' ? every(query) : every),
+    ),
+  );
+
 const firstSeen = new WeakMap<object, number>();
 
 function isOverdue({ state, promise }: Query, now: number): boolean {
@@ -21,17 +39,6 @@ function isOverdue({ state, promise }: Query, now: number): boolean {
   return now - firstSeen.get(promise)! > overdueMs;
 }
 
-/**
- * Returns when the oldest data on screen arrived whose refresh has failed or is overdue, or null if there is none.
- * Call it every second.
- */
-export function staleSince(client: QueryClient, now: number): number | null {
-  const times = client
-    .getQueryCache()
-    .findAll(polled)
-    .filter(
-      (query) => query.state.data !== undefined && (query.state.status === 'error' || isOverdue(query, now)),
-    )
-    .map(({ state }) => state.dataUpdatedAt);
-  return times.length === 0 ? null : Math.min(...times);
-}
+/** The same for data whose refresh has failed or is overdue. Call it every second. */
+export const staleSince = (client: QueryClient, now: number): number | null =>
+  oldestPolled(client, (query) => query.state.status === 'error' || isOverdue(query, now));

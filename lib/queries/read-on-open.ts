@@ -14,19 +14,20 @@ interface Read {
 }
 
 /**
- * Queries the members when a page opens, if that is cheap. The console returns its last result if that is only seconds
+ * Queries the members when a page opens or its `subject` changes, if that is cheap.
+ * The console returns its last result if that is only seconds
  * old. The hook then queries once more as soon as allowed, so that the page includes everything up to its opening.
  * `bytes` is the estimated size of the members' output: undefined while loading, null if unknown. Returns whether the
  * user has to confirm the query first.
  */
-export function useReadOnOpen(read: Read, cluster: string, bytes: number | null | undefined): boolean {
+export function useReadOnOpen(read: Read, subject: string, bytes: number | null | undefined): boolean {
   const opened = useRef<string | null>(null);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   const { mutate } = read;
   const isSmall = typeof bytes === 'number' && bytes <= ownReadBytesMax;
   useEffect(() => {
-    if (!isSmall || opened.current === cluster) return;
-    opened.current = cluster;
+    if (!isSmall || opened.current === subject) return;
+    opened.current = subject;
     const openedAt = consoleTime(Date.now());
     mutate(undefined, {
       onSuccess({ reading }) {
@@ -34,8 +35,8 @@ export function useReadOnOpen(read: Read, cluster: string, bytes: number | null 
         if (age > 0) timer.current = setTimeout(() => mutate(), Math.max(0, readingEveryMs - age) + marginMs);
       },
     });
-  }, [isSmall, cluster, mutate]);
-  useEffect(() => () => clearTimeout(timer.current), [cluster]);
+  }, [isSmall, subject, mutate]);
+  useEffect(() => () => clearTimeout(timer.current), [subject]);
   return bytes !== undefined && !isSmall;
 }
 

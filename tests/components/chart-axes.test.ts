@@ -159,6 +159,12 @@ describe('summary charts', () => {
     );
     expect(groups.map((group) => group.map(({ at }) => at))).toEqual([[10, 19], [20], [55]]);
   });
+
+  test('the most important event of a group keeps its own time', () => {
+    const events = [10, 19, 20, 55].map((at) => ({ at }));
+    const groups = markGroups(events, { from: 0, to: 100 }, 0.1, ({ at }) => (at === 19 ? 0 : 1));
+    expect(groups.map((group) => group.map(({ at }) => at))).toEqual([[19, 10, 20], [55]]);
+  });
 });
 
 test('the current values exclude members that are down, paused or without a leader', () => {

@@ -34,7 +34,7 @@ test('a figure has its source and period in a hint, and a lower bound is marked'
 
 test('a sync in the place of a write is called a sync, and an unmeasured figure is a dash with the reason', () => {
   expect(writeCell({ sync: probe(211) })).toEqual([
-    'Sync 211 ms',
+    '(sync) 211 ms',
     expect.stringContaining('No write was measured'),
   ]);
   expect(writeCell({ read: probe(1) })[0]).toMatch(/^–Not measured: the latency probe is off/);

@@ -68,7 +68,7 @@ test('a stock member shows its sync until the write probe is switched on, and th
   await expect
     .poll(() => hintOf(sync))
     .toMatch(/sync probe .* No write was measured[^]*Read latency: .*\d ms/);
-  await page.getByRole('cell', { name: /^Sync / }).waitFor();
+  await page.getByRole('cell', { name: /^\(sync\) / }).waitFor();
   await sync.getByRole('button', { name: 'Measure writes' }).click();
   const settings = page.getByRole('link', { name: 'the cluster’s settings' });
   await settings.waitFor();

@@ -7,7 +7,7 @@ import { startApacheEnsemble, type Ensemble } from '../support/ensemble';
 import { fourLetter } from '../support/four-letter';
 import { Writer } from '../support/writer';
 import { axeFaults } from './axe';
-import { bundledCluster, pageUrl, problemsOn } from './pages';
+import { bundledCluster, liveIndicator, pageUrl, problemsOn } from './pages';
 
 // Three Apache servers and `--connect`: the setup that most operators have.
 let ensemble: Ensemble;
@@ -26,6 +26,7 @@ afterAll(async () => {
 
 /** The start time of the restart in the first test, as a URL query. */
 let since = '';
+let killed: Ensemble['members'] = [];
 const patiently = { timeout: 60_000 };
 
 test('the Members page compares the members, lists CVEs and shows the restart order', async () => {
@@ -172,11 +173,35 @@ test('lists an election with its cause and write downtime, and reports a lost qu
   await page.getByText(`The process of zk${leading.indexOf(true) + 1} ended.`).waitFor();
   const other = ensemble.members.find((member) => member !== leader)!;
   await other.kill();
+  killed = [leader, other];
   await page.getByText('Writes fail: only 1 of 3 voters are up').waitFor({ timeout: 60_000 });
   await page.getByRole('region', { name: 'Health' }).getByText('Not accepting writes').waitFor();
   await page.getByRole('region', { name: 'Ensemble', exact: true }).getByText('Electing a leader').waitFor();
   await page.locator('.skeleton').first().waitFor({ state: 'detached' });
   expect(await axeFaults(page)).toEqual([]);
+  expect(faults).toEqual([]);
+  await close();
+});
+
+test('Metrics marks the lost quorum, and Members drops its warnings when the members are back', async () => {
+  const { page, faults, close } = await openPage(browser);
+  await page.goto(`${pageUrl(console.url, await bundledCluster(console.url), 'metrics')}?at=${Date.now()}`);
+  await page.locator('svg.recharts-surface').getByText('No leader').last().waitFor();
+  await page
+    .getByRole('region', { name: 'Who causes the load?' })
+    .getByText(/^Writes fail/)
+    .waitFor();
+  await page.getByRole('link', { name: 'Members', exact: true }).click();
+  const warning = page.getByText('did not report everything');
+  await warning.waitFor();
+  await Promise.all(killed.map((member) => member.restart()));
+  await page.getByText('3 of 3 up').waitFor();
+  await warning.waitFor({ state: 'detached' });
+  // The figures of a pinned time are not live, although the charts move on.
+  await page.goBack();
+  await liveIndicator(page, 'past').waitFor();
+  await page.getByRole('button', { name: 'Back to now' }).click();
+  await liveIndicator(page, 'live').waitFor();
   expect(faults).toEqual([]);
   await close();
 });

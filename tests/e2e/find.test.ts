@@ -131,6 +131,17 @@ test('an old address searches with patterns, never in masked values, and a slow 
   expect([(await download).suggestedFilename(), page.url()]).toEqual(['zoodeck-search.csv', run]);
 });
 
+test('results are dated, and Refresh searches again', async () => {
+  await create({ '/dated/needle-1': '' });
+  const page = await open();
+  await page.goto(`${stage.running.url}${pagePaths.search('dev', '/dated', 'needle')}`);
+  await status(page, /^1 found/);
+  await page.getByRole('button', { name: /^As of \d/ }).waitFor();
+  await create({ '/dated/needle-2': '' });
+  await button(page, 'Refresh').click();
+  await status(page, /^2 found/);
+});
+
 test('a large tree is searched only on request', async () => {
   await create({ '/staging/queue': '' }, stage.other);
   const add = (index: number) =>

@@ -13,7 +13,7 @@ import { Popover } from '@/components/ui/popover';
 import type { ClusterView } from '@/lib/api/clusters';
 import { consoleTime } from '@/lib/base/console-clock';
 import { formatTime } from '@/lib/base/format';
-import { refetchPolled, staleSince } from '@/lib/queries/polled';
+import { pausedSince, refetchPolled, staleSince } from '@/lib/queries/polled';
 import { useRefreshChoice } from '@/lib/queries/refresh';
 import { liveStatusOf, type LiveStatus } from './live-state';
 
@@ -43,7 +43,9 @@ export function LiveIndicator({ cluster, isOffline = false, isStreamLost = false
   const probedAt = cluster?.health?.isStale === true ? cluster.health.at : null;
   const status = liveStatusOf(
     {
-      ...{ isOffline, isStreamLost, readings },
+      isOffline,
+      isStreamLost,
+      readings,
       session: cluster?.session.state,
       staleAt: probedAt ?? (arrivedAt === null ? null : consoleTime(arrivedAt)),
       isPaused: useRefreshChoice() === 'off',
@@ -51,7 +53,9 @@ export function LiveIndicator({ cluster, isOffline = false, isStreamLost = false
     },
     now,
   );
-  const { kind, tone, at } = status;
+  const { kind, tone } = status;
+  const pausedAt = kind === 'paused' ? pausedSince(client) : null;
+  const at = pausedAt === null ? status.at : consoleTime(pausedAt);
   const refresh = (): void => {
     void refetchPolled(client);
     for (const { onRefresh } of readings) onRefresh?.();
@@ -71,14 +75,19 @@ export function LiveIndicator({ cluster, isOffline = false, isStreamLost = false
             )}
             <span
               role="status"
-              className={cx('tnum', tones[tone] === '' ? 'max-sm:sr-only' : 'truncate max-sm:max-w-24')}
+              className={cx(
+                'tnum',
+                tones[tone] === ''
+                  ? 'max-sm:sr-only'
+                  : 'max-sm:max-w-20 max-sm:text-left max-sm:text-xs max-sm:leading-3 max-sm:whitespace-normal',
+              )}
             >
               {t(`states.${kind}`, { time: at === null ? '' : formatTime(at, now, zone) })}
             </span>
           </Button>
         }
       >
-        <LivePanel {...{ cluster, status, readings }} onRefresh={refresh} />
+        <LivePanel {...{ cluster, readings }} status={{ ...status, at }} onRefresh={refresh} />
       </Popover>
       {kind === 'asOf' && (
         <IconButton

@@ -59,7 +59,7 @@ export function MemberPage({ cluster, member: name, ...parts }: MemberPageProps)
   const table = useTranslations('overview.members');
   const choice = useRefreshChoice();
   const { data: overview, error, refetch } = useOverview(cluster, choice);
-  const members = useMembersReading(cluster, useMayManage(cluster));
+  const members = useMembersReading(cluster, useMayManage(cluster), overview);
   const member = overview?.members.find((one) => one.name === name);
   const refresh = (): void => {
     void refetch();

@@ -10,7 +10,9 @@ import { useMemberNames } from '@/components/ui/member-names';
 import { Skeleton } from '@/components/ui/panel';
 import { formatDuration, formatList, formatMeasure } from '@/lib/base/format';
 import type { TimeRange } from '../chart-data';
+import { incidentsIn } from '../outages';
 import type { SpecChartProps } from '../spec-chart';
+import { useTimelineEntryText } from '../timeline/use-entry-text';
 import { valueText } from '../value-axis';
 import { findingIn } from './finding';
 import { selectionOf } from './selection';
@@ -77,7 +79,25 @@ export function CausesPanel({
 
 const b = (text: ReactNode) => <b className="inline-block font-semibold">{text}</b>;
 
-function Finding({ spec, metrics, period }: SpecChartProps & { readonly period: TimeRange }) {
+type FindingProps = SpecChartProps & { readonly period: TimeRange };
+
+/** Names an outage or an election in the period first, because no client in the lists below explains those. */
+function Finding(props: FindingProps) {
+  const describe = useTimelineEntryText();
+  const incidents = incidentsIn(props.view.events, props.period).map(describe);
+  return (
+    <>
+      {incidents.map(({ what, detail }) => (
+        <span key={what} className="mb-1 block">
+          <b className="block font-semibold">{what}</b> {detail}{' '}
+        </span>
+      ))}
+      <ChartFinding {...props} />
+    </>
+  );
+}
+
+function ChartFinding({ spec, metrics, period }: FindingProps) {
   const t = useTranslations('metrics');
   const { locale } = useDisplay();
   const { nameOf } = useMemberNames();

@@ -96,7 +96,9 @@ function Coverage({ period, selected }: { readonly period: LoadSpan; readonly se
   if (!isPartial && from >= selected.from - missingMs && to <= selected.to + missingMs) return null;
   return (
     <span className={isPartial ? 'ml-auto text-warn-text' : 'ml-auto text-ink-3'}>
-      {t(isPartial ? 'partly' : 'wider', { span: formatDuration(knownMs, locale) })}
+      {t(!isPartial ? 'wider' : knownMs < selected.to - selected.from ? 'partly' : 'gaps', {
+        span: formatDuration(knownMs, locale),
+      })}
     </span>
   );
 }

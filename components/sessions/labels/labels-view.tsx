@@ -4,6 +4,7 @@ import { Pencil, Plus, Tag } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
+import { useReadOnce } from '@/components/ui/page-reading';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorState } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
@@ -16,7 +17,7 @@ import { useLabelDialog } from './use-label-dialog';
 
 export function LabelsView({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('clients.labels');
-  const { data, error, refetch } = useClientLabels(cluster);
+  const { data, error, refetch } = useReadOnce(useClientLabels(cluster));
   const { open, dialog } = useLabelDialog(cluster);
   if (data === undefined)
     return error === null ? (

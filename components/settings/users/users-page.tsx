@@ -8,6 +8,7 @@ import { Badge } from '@/components/ui/badge';
 import { Button, IconButton } from '@/components/ui/button';
 import { SearchInput } from '@/components/ui/input';
 import { Link } from '@/components/ui/link';
+import { useReadOnce } from '@/components/ui/page-reading';
 import { Panel } from '@/components/ui/panel';
 import { EmptyState } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
@@ -28,7 +29,7 @@ interface UserAction {
 
 export function UsersPage() {
   const t = useTranslations('settings.users');
-  const query = useUsers();
+  const query = useReadOnce(useUsers());
   const [action, setAction] = useState<UserAction | { readonly kind: 'add' } | null>(null);
   const close = () => setAction(null);
   const add = (

@@ -2,6 +2,7 @@ export const currentLatency = {
   columns: { read: 'Read latency', write: 'Write latency' },
   kinds: { read: 'Read', write: 'Write', sync: 'Sync' },
   millis: '{value} ms',
+  syncMark: '(sync)',
   full: {
     member:
       'The average of {kind, select, read {{count, plural, one {# read} other {# reads}}} other {{count, plural, one {# write} other {# writes}}}} that the member counted in the {period} until {time}.',

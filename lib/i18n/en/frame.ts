@@ -120,7 +120,7 @@ export const frame = {
       live: 'Live',
       connected: 'Connected',
       idle: 'Idle',
-      paused: 'Paused',
+      paused: 'Paused {time}',
       asOf: 'As of {time}',
       past: 'Not live',
       stale: 'Stale since {time}',
@@ -134,7 +134,7 @@ export const frame = {
     notes: {
       live: 'This page updates by itself.',
       paused: 'Charts and lists are paused. The tree, watches and running jobs still update.',
-      asOf: 'This page is read on request, to limit the load on the members.',
+      asOf: 'This page is read on request.',
       past: 'This page shows the past.',
       stale: 'The last refresh failed or is overdue. The console keeps trying.',
       streamLost: 'The event stream is interrupted, so changes appear late. The browser is reconnecting.',

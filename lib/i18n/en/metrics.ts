@@ -50,6 +50,8 @@ export const metrics = {
   figure: { sum: 'The figure is the sum of the members', most: 'The figure is the highest of any member' },
   own: 'Not included: {value} from the console',
   stall: {
+    noLeader: 'No leader',
+    noneAnswers: 'No answer',
     label: 'Stall',
     of: 'Stall on {members}',
     note: 'In a stall, a point shows a lower bound of its length',

@@ -104,6 +104,7 @@ export const recorder = {
     reopen: 'Set up recording',
   },
   costs: {
+    network: 'Network access',
     tree: 'The leader sends its whole tree once, and then every change.',
     treeOf: 'The leader sends its whole tree once ({znodes} znodes, {bytes}), and then every change.',
     address: 'The console must reach the port at which the leader accepts followers (2888 by default).',

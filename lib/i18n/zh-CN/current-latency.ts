@@ -4,7 +4,8 @@ import type { Translation } from '../shape';
 export const currentLatency: Translation<typeof source> = {
   columns: { read: '读延迟', write: '写延迟' },
   kinds: { read: '读', write: '写', sync: 'sync' },
-  millis: '{value} 毫秒',
+  millis: '{value} ms',
+  syncMark: '(sync)',
   full: {
     member:
       '截至 {time} 的 {period}内，该成员统计的 {count, number} 次{kind, select, read {读} other {写}}请求的平均值。',

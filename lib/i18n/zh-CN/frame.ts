@@ -128,7 +128,7 @@ export const frame: Translation<typeof source> = {
       live: '实时',
       connected: '已连接',
       idle: '空闲',
-      paused: '已暂停',
+      paused: '已暂停 {time}',
       asOf: '截至 {time}',
       past: '非实时',
       stale: '{time} 后未更新',
@@ -142,7 +142,7 @@ export const frame: Translation<typeof source> = {
     notes: {
       live: '此页面会自动更新。',
       paused: '图表和列表已暂停。节点树、监听和运行中的任务仍会更新。',
-      asOf: '为减轻成员的负载，此页面仅按需读取。',
+      asOf: '此页面仅按需读取。',
       past: '此页面显示的是历史数据。',
       stale: '上次刷新失败或超时，控制台会继续重试。',
       streamLost: '事件流已中断，变更会延迟显示。浏览器正在重新连接。',

@@ -169,7 +169,7 @@ export const members: Translation<typeof source> = {
     watches: '客户端监听数',
     size: '数据量',
     ofMax: '{value} / {max}',
-    milliseconds: '{value} 毫秒',
+    milliseconds: '{value} ms',
   },
   digests: {
     equal: '各成员的数据一致',

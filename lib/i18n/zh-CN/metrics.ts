@@ -50,7 +50,13 @@ export const metrics: Translation<typeof source> = {
   dragHint: '拖选峰值可查看原因',
   figure: { sum: '数值为各成员之和', most: '数值为各成员中的最大值' },
   own: '不含来自控制台的 {value}',
-  stall: { label: '停滞', of: '{members} 发生停滞', note: '停滞期间，数据点表示停滞时长的下限' },
+  stall: {
+    noLeader: '无 Leader',
+    noneAnswers: '无应答',
+    label: '停滞',
+    of: '{members} 发生停滞',
+    note: '停滞期间，数据点表示停滞时长的下限',
+  },
   finding: {
     stall: '<b>{members}</b> 发生停滞，最长等待至少 <b>{span}</b>。',
     peak: '<b>{member}</b> 的{chart}达到 <b>{value}</b>。',

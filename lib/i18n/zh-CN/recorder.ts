@@ -96,6 +96,7 @@ export const recorder: Translation<typeof source> = {
     reopen: '设置记录',
   },
   costs: {
+    network: '网络访问',
     tree: 'Leader 会发送一次整棵树，之后发送每次变更。',
     treeOf: 'Leader 会发送一次整棵树（{znodes} 个 znode，{bytes}），之后发送每次变更。',
     address: '控制台必须能连接 Leader 接受 Follower 的端口（默认 2888）。',

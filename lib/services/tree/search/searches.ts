@@ -67,6 +67,7 @@ class Search extends Run {
       id,
       path,
       state,
+      startedAt: this.startedAt,
       read,
       unreadable,
       masked,
