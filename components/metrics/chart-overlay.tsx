@@ -101,7 +101,7 @@ export function ChartBackdrop(props: BackdropProps) {
         <g key={index} fill="var(--danger-text)">
           <rect {...box} fillOpacity={0.1} />
           <rect {...box} height={2} />
-          {isLarge && (all[index + 1]?.x ?? Infinity) - box.x > labelPx(index) && (
+          {isLarge && box.width > 0 && (all[index + 1]?.x ?? Infinity) - box.x > labelPx(index) && (
             <text x={Math.min(box.x + 4, right - labelPx(index))} y={box.y + 15}>
               {t(stalls[index]!.outage ?? 'label')}
             </text>

@@ -63,11 +63,7 @@ export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }
     marks: events,
     // Only the first tile names the events. The others keep the same room above their charts.
     events: [],
-    stalls: withOutages(
-      stallBands({ ...metrics, members }),
-      timeline.data?.entries ?? [],
-      drawnRange(metrics),
-    ),
+    stalls: withOutages(stallBands({ ...metrics, members }), timeline.data?.entries ?? [], metrics),
     empty: t(isYoung ? 'waiting' : 'noValues'),
   };
   return (

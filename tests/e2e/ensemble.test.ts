@@ -185,12 +185,12 @@ test('lists an election with its cause and write downtime, and reports a lost qu
 
 test('Metrics marks the lost quorum, and Members drops its warnings when the members are back', async () => {
   const { page, faults, close } = await openPage(browser);
-  await page.goto(`${pageUrl(console.url, await bundledCluster(console.url), 'metrics')}?at=${Date.now()}`);
+  const url = pageUrl(console.url, await bundledCluster(console.url), 'metrics');
+  await page.goto(url);
+  await page.getByRole('group', { name: 'Members' }).getByText('no data').nth(2).waitFor();
+  await page.goto(`${url}?at=${Date.now()}`);
   await page.locator('svg.recharts-surface').getByText('No leader').last().waitFor();
-  await page
-    .getByRole('region', { name: 'Who causes the load?' })
-    .getByText(/^Writes fail/)
-    .waitFor();
+  await page.getByRole('region', { name: 'Who causes the load?' }).getByText('had no leader').waitFor();
   await page.getByRole('link', { name: 'Members', exact: true }).click();
   const warning = page.getByText('did not report everything');
   await warning.waitFor();

@@ -63,32 +63,33 @@ export function LiveIndicator({ cluster, isOffline = false, isStreamLost = false
   const Icon = kind === 'paused' ? Pause : tone === 'quiet' || kind === 'asOf' ? Clock : TriangleAlert;
   return (
     <>
-      <Popover
-        align="end"
-        title={t('title')}
-        trigger={
-          <Button tone="quiet" data-live={kind} className={cx('min-w-7 !px-2', tones[tone])}>
-            {kind === 'live' ? (
-              <span aria-hidden className="size-2 rounded-full bg-good" />
-            ) : (
-              <Icon aria-hidden size={14} />
-            )}
-            <span
-              role="status"
-              className={cx(
-                'tnum',
-                tones[tone] === ''
-                  ? 'max-sm:sr-only'
-                  : 'max-sm:max-w-20 max-sm:text-left max-sm:text-xs max-sm:leading-3 max-sm:whitespace-normal',
+      <span role="status" className="flex">
+        <Popover
+          align="end"
+          title={t('title')}
+          trigger={
+            <Button tone="quiet" data-live={kind} className={cx('min-w-7 !px-2', tones[tone])}>
+              {kind === 'live' ? (
+                <span aria-hidden className="size-2 rounded-full bg-good" />
+              ) : (
+                <Icon aria-hidden size={14} />
               )}
-            >
-              {t(`states.${kind}`, { time: at === null ? '' : formatTime(at, now, zone) })}
-            </span>
-          </Button>
-        }
-      >
-        <LivePanel {...{ cluster, readings }} status={{ ...status, at }} onRefresh={refresh} />
-      </Popover>
+              <span
+                className={cx(
+                  'tnum',
+                  tones[tone] === ''
+                    ? 'max-sm:sr-only'
+                    : 'max-sm:max-w-20 max-sm:text-left max-sm:text-xs max-sm:leading-3 max-sm:whitespace-normal',
+                )}
+              >
+                {t(`states.${kind}`, { time: at === null ? '' : formatTime(at, now, zone) })}
+              </span>
+            </Button>
+          }
+        >
+          <LivePanel {...{ cluster, readings }} status={{ ...status, at }} onRefresh={refresh} />
+        </Popover>
+      </span>
       {kind === 'asOf' && (
         <IconButton
           icon={RotateCw}

@@ -10,7 +10,6 @@ import { useMemberNames } from '@/components/ui/member-names';
 import { Skeleton } from '@/components/ui/panel';
 import { formatDuration, formatList, formatMeasure } from '@/lib/base/format';
 import type { TimeRange } from '../chart-data';
-import { incidentsIn } from '../outages';
 import type { SpecChartProps } from '../spec-chart';
 import { useTimelineEntryText } from '../timeline/use-entry-text';
 import { valueText } from '../value-axis';
@@ -84,14 +83,21 @@ type FindingProps = SpecChartProps & { readonly period: TimeRange };
 /** Names an outage or an election in the period first, because no client in the lists below explains those. */
 function Finding(props: FindingProps) {
   const describe = useTimelineEntryText();
-  const incidents = incidentsIn(props.view.events, props.period).map(describe);
+  const t = useTranslations('metrics.finding');
+  const {
+    view,
+    period: { from, to },
+  } = props;
+  const outage = view.stalls.find((band) => band.outage && band.from <= to && band.to >= from)?.outage;
+  const election = view.events.find(({ kind, at }) => kind === 'leader' && at >= from && at <= to);
   return (
     <>
-      {incidents.map(({ what, detail }) => (
-        <span key={what} className="mb-1 block">
-          <b className="block font-semibold">{what}</b> {detail}{' '}
+      {outage !== undefined && <b className="mb-1 block font-semibold">{t(outage)} </b>}
+      {election !== undefined && (
+        <span className="mb-1 block">
+          <b className="block font-semibold">{describe(election).what}</b> {describe(election).detail}{' '}
         </span>
-      ))}
+      )}
       <ChartFinding {...props} />
     </>
   );

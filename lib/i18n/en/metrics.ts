@@ -57,6 +57,8 @@ export const metrics = {
     note: 'In a stall, a point shows a lower bound of its length',
   },
   finding: {
+    noLeader: 'The members that answered had no leader.',
+    noneAnswers: 'No member answered the console.',
     stall: '<b>{members}</b> stalled. The longest wait was at least <b>{span}</b>.',
     peak: '{chart} on <b>{member}</b> reached <b>{value}</b>.',
     spike: '{chart} on <b>{member}</b> reached <b>{value}</b>, {factor} times the usual value.',

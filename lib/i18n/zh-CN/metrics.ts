@@ -58,6 +58,8 @@ export const metrics: Translation<typeof source> = {
     note: '停滞期间，数据点表示停滞时长的下限',
   },
   finding: {
+    noLeader: '有应答的成员当时没有 Leader。',
+    noneAnswers: '当时没有成员应答控制台。',
     stall: '<b>{members}</b> 发生停滞，最长等待至少 <b>{span}</b>。',
     peak: '<b>{member}</b> 的{chart}达到 <b>{value}</b>。',
     spike: '<b>{member}</b> 的{chart}达到 <b>{value}</b>，是平时的 {factor} 倍。',
