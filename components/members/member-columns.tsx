@@ -51,7 +51,7 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
         <span className="grid grid-cols-[auto_minmax(0,max-content)] justify-start items-center gap-x-2">
           <Link
             href={pagePaths.member(cluster, name)}
-            className="flex min-h-6 items-center font-medium text-accent-text hover:underline max-sm:min-w-0"
+            className="link flex min-h-6 items-center font-medium max-sm:min-w-0"
           >
             <MemberName address={name} />
           </Link>{' '}

@@ -3,14 +3,13 @@
 import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { formatAbsolute, formatNumber, formatTime } from '@/lib/base/format';
+import { formatNumber } from '@/lib/base/format';
 import type { Tone } from './badge';
 import type { ChangeAction } from './change-kinds';
 import { ChangePath } from './change-path';
 import { cx } from './cx';
 import { useDisplay } from './display';
 import { Link } from './link';
-import { useNow } from './now';
 import { ReadablePath, useReadablePath } from './readable-path';
 import { Time } from './time';
 import { VisibleText } from './visible-text';
@@ -89,11 +88,7 @@ export function ChangeRow(props: ChangeRowProps) {
           isContinued && 'opacity-0',
         )}
       >
-        {props.hidesSeconds === true ? (
-          <Minute at={at} />
-        ) : (
-          <Time at={at} className="*:first:whitespace-normal" />
-        )}
+        <Time at={at} hidesSeconds={props.hidesSeconds} className="*:first:whitespace-normal" />
       </span>
       {hasSubject && <Subject {...props} />}
       {isContinued && <span className="sr-only">{subject}</span>}
@@ -137,16 +132,6 @@ export function ChangeRow(props: ChangeRowProps) {
         {status}
       </span>
     </div>
-  );
-}
-
-function Minute({ at }: { readonly at: number }) {
-  const { locale, zone } = useDisplay();
-  const now = useNow();
-  return (
-    <time dateTime={new Date(at).toISOString()} title={formatAbsolute(at, locale, zone)} className="tnum">
-      {formatTime(at, now, zone).replace(/:\d\d$/, '')}
-    </time>
   );
 }
 

@@ -9,13 +9,14 @@ export interface TimeProps {
   readonly at: number;
   /** Adds the milliseconds. */
   readonly precise?: boolean;
+  readonly hidesSeconds?: boolean | undefined;
   readonly className?: string;
   /** Adds the age, where that is the point. */
   readonly hasAge?: boolean;
 }
 
 /** The one format of a point in time: the clock time, for comparison with logs. Hovering shows the date and the zone. */
-export function Time({ at, precise = false, className, hasAge = false }: TimeProps) {
+export function Time({ at, precise = false, hidesSeconds = false, className, hasAge = false }: TimeProps) {
   const { locale, zone } = useDisplay();
   const now = useNow();
   return (
@@ -26,7 +27,7 @@ export function Time({ at, precise = false, className, hasAge = false }: TimePro
       suppressHydrationWarning
     >
       <span className="whitespace-nowrap" suppressHydrationWarning>
-        {formatTime(at, now, zone, precise)}
+        {hidesSeconds ? formatTime(at, now, zone).replace(/:\d\d$/, '') : formatTime(at, now, zone, precise)}
       </span>
       {hasAge && ' '}
       {hasAge && (

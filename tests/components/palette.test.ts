@@ -136,10 +136,10 @@ describe('the palette', () => {
     ]);
   });
   test('a member has entries for its commands and metrics, and a cluster is found by id or label', () => {
-    expect(paletteEntries('ZK2', places, [])).toEqual([
-      { kind: 'member', member: 'zk2:2181' },
-      { kind: 'memberCommands', member: 'zk2:2181' },
-      { kind: 'memberMetrics', member: 'zk2:2181' },
+    expect(paletteEntries('ZK2', { ...places, shortNames: { 'zk2:2181': 'zk2' } }, [])).toEqual([
+      { kind: 'member', member: 'zk2:2181', title: 'zk2' },
+      { kind: 'memberCommands', member: 'zk2:2181', title: 'zk2' },
+      { kind: 'memberMetrics', member: 'zk2:2181', title: 'zk2' },
       { kind: 'find', text: 'ZK2' },
       { kind: 'search', text: 'ZK2' },
     ]);

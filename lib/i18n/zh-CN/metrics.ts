@@ -61,8 +61,8 @@ export const metrics: Translation<typeof source> = {
     noLeader: '有应答的成员当时没有 Leader。',
     noneAnswers: '当时没有成员应答控制台。',
     stall: '<b>{members}</b> 发生停滞，最长等待至少 <b>{span}</b>。',
-    peak: '<b>{member}</b> 的{chart}达到 <b>{value}</b>。',
-    spike: '<b>{member}</b> 的{chart}达到 <b>{value}</b>，是平时的 {factor} 倍。',
+    peak: '<b>{member}</b> 的“{chart}”达到 <b>{value}</b>。',
+    spike: '<b>{member}</b> 的“{chart}”达到 <b>{value}</b>，是平时的 {factor} 倍。',
   },
   marks: {
     down: '{member} 不可用',
