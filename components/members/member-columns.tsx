@@ -47,18 +47,7 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
       head: t('member'),
       className: 'sm:min-w-44 sm:!py-0',
       sortKey: ({ name }) => nameOf(name),
-      cell: ({ name }) => (
-        <span className="grid grid-cols-[auto_minmax(0,max-content)] justify-start items-center gap-x-2">
-          <Link
-            href={pagePaths.member(cluster, name)}
-            className="link flex min-h-6 items-center font-medium max-sm:min-w-0"
-          >
-            <MemberName address={name} />
-          </Link>{' '}
-          {/* A long address takes the room that the figures leave. */}
-          <MemberAddress address={name} />
-        </span>
-      ),
+      cell: ({ name }) => <NameCell cluster={cluster} name={name} />,
     },
     role: {
       key: 'role',
@@ -115,6 +104,21 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
       ),
     },
   } satisfies Record<string, MemberColumn>;
+}
+
+function NameCell({ cluster, name }: { readonly cluster: string; readonly name: string }) {
+  return (
+    <span className="grid grid-cols-[auto_minmax(0,max-content)] justify-start items-center gap-x-2">
+      <Link
+        href={pagePaths.member(cluster, name)}
+        className="link flex min-h-6 items-center font-medium max-sm:min-w-0"
+      >
+        <MemberName address={name} />
+      </Link>{' '}
+      {/* A long address takes the room that the figures leave. */}
+      <MemberAddress address={name} />
+    </span>
+  );
 }
 
 /** Returns how many members are up, or undefined while that is unknown for some. */
