@@ -20,11 +20,15 @@ test('110 more seeds of the client and the recipes pass', async () => {
   expect(code).toBe(0);
 });
 
-test('following the advice in every order loses no write in 245 more accidents', async () => {
-  const { code, output } = await simulateAdvice(['--seeds', '6..250']);
-  expect(output).toContain('245 seeds, 0 failed');
-  expect(code).toBe(0);
-});
+// One accident takes seconds, so all of them together would reach the limit for a test that hangs.
+test.each([6, 55, 104, 153, 202])(
+  'following the advice in every order loses no write in 49 accidents from seed %i',
+  async (first) => {
+    const { code, output } = await simulateAdvice(['--seeds', `${first}..${first + 48}`]);
+    expect(output).toContain('49 seeds, 0 failed');
+    expect(code).toBe(0);
+  },
+);
 
 test('in 1,000 more incidents, the verdict matches what the clients experience', async () => {
   expect(await failuresOf(21, 1_000)).toEqual([]);

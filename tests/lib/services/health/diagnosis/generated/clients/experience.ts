@@ -66,6 +66,21 @@ function alerting(firstSeen: Map<string, number>, problems: readonly Problem[], 
   return keys.filter((key) => now - firstSeen.get(key)! >= limitSeconds);
 }
 
+/**
+ * A follower's pause that falls between two probes leaves no sign (a limit in docs/operate/diagnosis.md). Call the result every
+ * second. It returns when the last such pause ended, counting only those before the first that a probe met.
+ */
+function missedPauses(world: ServiceWorld): (isProbed: boolean) => number {
+  let [wasPaused, isMet, endedAt] = [false, false, 0];
+  return (isProbed) => {
+    const isPaused = world.members.some((one) => one !== world.leader && one.process === 'paused');
+    isMet ||= isPaused && isProbed;
+    if (wasPaused && !isPaused && !isMet) endedAt = world.now;
+    wasPaused = isPaused;
+    return endedAt;
+  };
+}
+
 /** Returns the first thing that the console got wrong, with the story, or null. */
 async function judgeByClients(seed: number): Promise<string | null> {
   const { random, name, world, steps } = stage(seed);
@@ -98,6 +113,7 @@ async function judgeByClients(seed: number): Promise<string | null> {
   const wrong = (what: string) => `${what} at ${world.now} s: ${said.text} ${story}`;
   const [downSeconds, alerted] = [[] as number[], new Set<string>()];
   let syncSecond = 5;
+  const missedUntil = missedPauses(world);
   for (; world.now <= lastSeconds[recurs ? 'recurring' : 'lasting']; world.step()) {
     for (const [second, run] of steps) if (beginsAt + second === world.now) run();
     if (world.now === beginsAt) world.wroteAt = world.now += pauseSeconds;
@@ -124,13 +140,15 @@ async function judgeByClients(seed: number): Promise<string | null> {
       if (problems.some(({ kind }) => blamesClients.has(kind))) return wrong('a client is blamed');
     }
     if (isSample) syncSecond = random.int(3, 8);
-    observer.timeSyncs(isSample || now % sampleSeconds === syncSecond);
+    const isProbed = isSample || now % sampleSeconds === syncSecond;
+    observer.timeSyncs(isProbed);
     if (!world.servesClients) downSeconds.push(now);
     const hasSuffered =
       downSeconds.filter((second) => now - second < windowSeconds).length >= windowSeconds / 10;
     if (hasSuffered && said.tone === 'good' && isWhole && isVisible(world))
       return wrong('healthy although clients have suffered');
-    const isRaised = now >= Math.max(beginsAt, startsAt) + raisedSeconds && now <= beginsAt + recursSeconds;
+    const visibleAt = Math.max(beginsAt, startsAt, missedUntil(isProbed));
+    const isRaised = now >= visibleAt + raisedSeconds && now <= beginsAt + recursSeconds;
     if (recurs && isWhole && isRaised && !said.text.startsWith('intermittent,recurringStalls'))
       return wrong('recurring stalls are not the first line');
     const isOutage = isFault && now - Math.max(world.wroteAt, startsAt) >= limitSeconds;
