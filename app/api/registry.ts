@@ -19,6 +19,7 @@ declare module '@/lib/queries/routes' {
     'clusters/[cluster]/backups': typeof import('./clusters/[cluster]/backups/route');
     'clusters/[cluster]/backups/[id]': typeof import('./clusters/[cluster]/backups/[id]/route');
     'clusters/[cluster]/backups/[id]/files/[name]': typeof import('./clusters/[cluster]/backups/[id]/files/[name]/route');
+    'clusters/[cluster]/backups/[id]/retention': typeof import('./clusters/[cluster]/backups/[id]/retention/route');
     'clusters/[cluster]/backups/[id]/run': typeof import('./clusters/[cluster]/backups/[id]/run/route');
     'clusters/[cluster]/changes': typeof import('./clusters/[cluster]/changes/route');
     'clusters/[cluster]/changes/[id]': typeof import('./clusters/[cluster]/changes/[id]/route');
@@ -131,6 +132,7 @@ declare module '@/lib/queries/routes' {
     metrics: typeof import('./metrics/route');
     'openapi.json': typeof import('./openapi.json/route');
     'settings/archive': typeof import('./settings/archive/route');
+    'settings/archive/takeover': typeof import('./settings/archive/takeover/route');
     'settings/clusters': typeof import('./settings/clusters/route');
     'settings/clusters/[id]': typeof import('./settings/clusters/[id]/route');
     'settings/clusters/[id]/identity': typeof import('./settings/clusters/[id]/identity/route');

@@ -17,6 +17,7 @@ import { Time } from '@/components/ui/time';
 import type { BackupSchedule } from '@/lib/api/backups';
 import { useBackupStep } from '@/lib/queries/backups';
 import { FileTable, type FileTableProps } from './file-table';
+import { HeldFiles } from './held-files';
 import { ListingNote } from './listing-note';
 import { useScheduleText } from './use-schedule-text';
 
@@ -62,6 +63,7 @@ export function SchedulePanel({ cluster, schedule, onEdit, onRestore }: Schedule
       {step.error !== null && <ErrorNote error={step.error} className="m-3" />}
       <ScheduleFacts schedule={schedule} />
       <ListingNote fault={problem === null ? folderFault : null} loading={loading} />
+      <HeldFiles cluster={cluster} schedule={schedule} />
       <FileTable cluster={cluster} owner={schedule} onRestore={onRestore} />
     </Panel>
   );

@@ -21,6 +21,7 @@ import { LiveIndicator } from './live/live-indicator';
 import { RailSheet } from './rail-sheet';
 
 const notices = onDemand(() => import('./snapshot-notice'));
+const standbyNotices = onDemand(() => import('./standby-notice'));
 
 export interface TopBarProps {
   readonly clusterId: string;
@@ -38,6 +39,7 @@ export function TopBar({ clusterId, cluster, isLoading, offline, activity, onPal
   const snapshot = cluster?.snapshot;
   const hasNotice = snapshot !== undefined && (snapshot.isDamaged || snapshot.failure !== null);
   const notice = useOnDemand(notices, hasNotice);
+  const standby = useOnDemand(standbyNotices, cluster?.standby !== undefined);
   return (
     <header
       data-cluster-color={cluster?.color ?? 'grey'}
@@ -88,6 +90,7 @@ export function TopBar({ clusterId, cluster, isLoading, offline, activity, onPal
         </span>
       </div>
       {hasNotice && notice !== null && <notice.SnapshotNotice id={clusterId} snapshot={snapshot} />}
+      {cluster?.standby && standby && <standby.StandbyNotice cluster={clusterId} standby={cluster.standby} />}
     </header>
   );
 }

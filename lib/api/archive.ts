@@ -14,6 +14,44 @@ export const restoredArchive = z.object({
 });
 export type RestoredArchive = z.infer<typeof restoredArchive>;
 
+/** The console that has replaced this one. */
+export const successor = z.object({
+  /** When this console noticed it. */
+  since: epochMs,
+  /** Null if it saved a newer archive without a takeover, as a copy of this console's disk does. */
+  generation: z.int().nullable(),
+  /** Its name and the time of its takeover, if they are known. */
+  console: z.string().nullable(),
+  at: epochMs.nullable(),
+});
+export type Successor = z.infer<typeof successor>;
+
+/** Why the whole console is read-only. `console` names its successor, if that is known. */
+export const standby = z.object({ cause: z.enum(['replaced', 'rehearsal']), console: z.string().nullable() });
+export type Standby = z.infer<typeof standby>;
+
+const archiveShortage = z.object({
+  since: epochMs,
+  step: z.enum(['save', 'restore']),
+  /** Includes a margin. */
+  neededBytes: z.number(),
+  /** The free space for `save`, and the volume's size for `restore`. */
+  availableBytes: z.number(),
+});
+export type ArchiveShortage = z.infer<typeof archiveShortage>;
+
+const keyUse = z.object({
+  /** The fourth part of an archive's name. */
+  id: z.string(),
+  /** Its place among the keys that the console has loaded, from 1. Null if the console lacks it. */
+  position: z.int().nullable(),
+  /** How many stored archives need it. */
+  archives: z.int(),
+});
+export type KeyUse = z.infer<typeof keyUse>;
+
+const failure = z.object({ since: epochMs, message: z.string() });
+
 /** The console's archives of its own data. */
 export const archiveStatus = z.object({
   /** Null if `archive` is not configured. */
@@ -23,10 +61,20 @@ export const archiveStatus = z.object({
   nextAt: epochMs.nullable(),
   isSaving: z.boolean(),
   /** Why the last attempt failed. */
-  failure: z.object({ since: epochMs, message: z.string() }).nullable(),
-  /** Since when another console writes to the same location. */
+  failure: failure.nullable(),
+  /** Why the console cannot verify that it is the current one. It deletes no backup meanwhile. */
+  checkFailure: failure.nullable(),
+  /** Set while the volume is too small, or nearly so, to save or to restore an archive. */
+  shortage: archiveShortage.nullable(),
+  /** Null until the location has been read. */
+  keys: z.array(keyUse).nullable(),
+  /** 0 for the first console. Each takeover raises it. */
+  generation: z.int(),
+  replacedBy: successor.nullable(),
+  isRehearsal: z.boolean(),
+  /** Since when another console writes to the same location without a takeover. */
   sharedSince: epochMs.nullable(),
-  /** Archives from before a loss of data, which retention keeps. */
+  /** Archives with data that this console lacks, which retention keeps. */
   pinned: z.array(z.string()),
   /** The last restore of the data folder. */
   restored: restoredArchive.nullable(),

@@ -123,7 +123,9 @@ export const backupSchedule = backupSettings.extend({
   problem: backupProblem.nullable(),
   /** Newest first. */
   files: z.array(backupFile),
-  /** Why the folder could not be read, or old backups in a bucket could not be deleted. */
+  /** How many of the files another console wrote before a takeover. Retention ignores them until somebody confirms it. Absent during a backup. */
+  heldFiles: z.int().optional(),
+  /** Why the folder could not be read, or old backups could not be deleted. */
   folderFault: z.string().nullable(),
   /** The bucket has not responded yet, so `files` lacks its backups. */
   loading: z.boolean(),

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { standby } from './archive';
 import { availabilityFigure } from './availability';
 import { rolePermissions } from '@/lib/access/permissions';
 import { epochMs, hexId } from './common';
@@ -129,6 +130,8 @@ export const clusterView = z.object({
   readOnly: z.boolean(),
   /** Null if changes are allowed. */
   refusesChanges: changeRefusal.nullable(),
+  /** Set while the whole console is read-only. */
+  standby: standby.optional(),
   /** The caller's permissions. Null if the console has no login, so that everything is allowed. */
   grants: z.array(grant).nullable(),
   requireReason: z.boolean(),

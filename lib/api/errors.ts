@@ -31,6 +31,7 @@ export const errorStatus = {
   /** details.fields lists the secrets that must be entered, as in `storedSecrets`. */
   SECRET_REQUIRED: 400,
   READ_ONLY_CLUSTER: 403,
+  READ_ONLY_CONSOLE: 403,
   REASON_REQUIRED: 422,
   /** The change needs a second person's approval. Submit it as a job to request that. */
   APPROVAL_REQUIRED: 409,

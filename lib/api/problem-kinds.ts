@@ -360,8 +360,12 @@ const kinds = {
   taskFailing: { figure: 'count', page: 'console', verdict: 'none', subject: 'target', isOfConsole: true },
   /** The last attempt to save the console's own archive failed. */
   archiveFailing: { figure: 'count', page: 'settings', verdict: 'none', isOfConsole: true },
-  /** Another console saves its archives to the same location. */
+  /** Another console has saved a newer archive without a takeover. */
   archiveShared: { figure: 'count', page: 'settings', verdict: 'none', isOfConsole: true },
+  /** The value is the space that saving or restoring an archive needs, against what there is. */
+  archiveSpaceLow: { figure: 'bytes', page: 'storage', verdict: 'none', isOfConsole: true },
+  /** Another console has taken over. The value is its generation. */
+  consoleReplaced: { figure: 'count', page: 'settings', verdict: 'none', isOfConsole: true },
   /** The console restored its data folder at start. The value is the archive's age at that time. */
   consoleRestored: { figure: 'duration', page: 'settings', verdict: 'none', isOfConsole: true },
   /** The value is the number of errors in the file. */

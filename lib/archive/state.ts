@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { restoredArchive } from '@/lib/api/archive';
+import { restoredArchive, successor } from '@/lib/api/archive';
 import { parseStored } from '@/lib/base/stored-json';
 import { replaceFile } from '@/lib/store/files/durable-file';
 
@@ -14,7 +14,7 @@ export type DataMarks = z.infer<typeof dataMarks>;
 
 const archiveState = z.object({
   installation: z.string(),
-  /** Null until the first archive after an installation or a restore. */
+  /** Null until the first archive after an installation or a takeover. */
   last: z
     .object({
       name: z.string(),
@@ -26,17 +26,44 @@ const archiveState = z.object({
       /** A checksum of the users and tokens. */
       accounts: z.string(),
       marks: dataMarks,
+      content: z
+        .object({ totalBytes: z.number(), largestBytes: z.number(), copyBytes: z.number() })
+        .optional(),
     })
     .nullable(),
   /** The newest names that this console began to write. */
   attempts: z.array(z.string()),
-  /** Archives from before a loss of data, which retention keeps. */
+  /** Archives with data that this console lacks, which retention keeps. */
   pinned: z.array(z.string()),
-  /** Set while another console writes to the same location. */
-  shared: z.object({ since: z.number(), quietSaves: z.int() }).nullable(),
+  /** Archives that were saved only because users or tokens had changed. */
+  extras: z.array(z.string()).default([]),
+  generation: z.int().default(0),
+  /** Identifies this console in the record of its generation. Release 0.6.0 stored none. */
+  claim: z.string().default(''),
+  /** Set until this console has created the record of its generation. */
+  takeover: z
+    .object({
+      /** The highest generation when the takeover began, if that is known. */
+      after: z.int().nullable(),
+      /** An operator chose this data, although there may be newer archives. */
+      isForced: z.boolean(),
+    })
+    .nullable()
+    .default(null),
+  replacedBy: successor.nullable().default(null),
+  /** After a takeover, only these backup schedules delete files that another console wrote. Null means all. */
+  confirmedSchedules: z.array(z.string()).nullable().default(null),
   restored: restoredArchive.extend({ isAudited: z.boolean() }).nullable(),
 });
 export type ArchiveState = z.infer<typeof archiveState>;
+
+export interface StateHolder {
+  readonly state: ArchiveState;
+  /** Throws if the change cannot be stored. */
+  update(change: Partial<ArchiveState>): void;
+}
+
+export const newClaim = (): string => randomBytes(8).toString('hex');
 
 const fileOf = (dataDir: string): string => path.join(dataDir, 'console', 'archive.json');
 
@@ -45,7 +72,12 @@ export const newArchiveState = (): ArchiveState => ({
   last: null,
   attempts: [],
   pinned: [],
-  shared: null,
+  extras: [],
+  generation: 0,
+  claim: newClaim(),
+  takeover: null,
+  replacedBy: null,
+  confirmedSchedules: null,
   restored: null,
 });
 
@@ -53,11 +85,16 @@ export const newArchiveState = (): ArchiveState => ({
 export function readArchiveState(dataDir: string): ArchiveState {
   const file = fileOf(dataDir);
   if (!existsSync(file)) return newArchiveState();
-  return parseStored(archiveState, readFileSync(file, 'utf8'), `file ${file}`);
+  const state = parseStored(archiveState, readFileSync(file, 'utf8'), `file ${file}`);
+  if (state.claim !== '') return state;
+  // A console that 0.6.0 restored has taken over without a generation.
+  const takeover = state.restored && { after: 0, isForced: !state.restored.isAtStart && state.last === null };
+  return { ...state, claim: newClaim(), takeover };
 }
 
 export function writeArchiveState(dataDir: string, state: ArchiveState): void {
   const file = fileOf(dataDir);
   mkdirSync(path.dirname(file), { recursive: true });
-  replaceFile(file, JSON.stringify(state), `${file}.tmp`, 0o600);
+  // Release 0.6.0 requires `shared`.
+  replaceFile(file, JSON.stringify({ ...state, shared: null }), `${file}.tmp`, 0o600);
 }

@@ -5,7 +5,7 @@ import path from 'node:path';
 import type { ArchiveSettings } from '@/lib/config/archive-settings';
 import type { BackupDestination } from '@/lib/config/backup-destinations';
 import { deleteObject, listObjects, rangesOf } from '@/lib/connect/s3/objects';
-import { hashOf, uploadStream } from '@/lib/connect/s3/upload-object';
+import { createObject, hashOf, uploadStream } from '@/lib/connect/s3/upload-object';
 import { syncFolder, toFolderError, unfinishedExtension } from '@/lib/data/backup/folder';
 import { moveFile } from '@/lib/store/files/durable-file';
 
@@ -24,6 +24,8 @@ export interface ArchiveStore {
   read(name: string): AsyncIterable<Buffer>;
   /** Resolves when the file was read back. An incomplete file never gets the name. */
   put(name: string, chunks: AsyncIterable<Buffer>, options: PutOptions): Promise<void>;
+  /** Leaves a file of that name as it is. Only reading it shows whose text it has. */
+  create(name: string, text: string): Promise<void>;
   remove(name: string): Promise<void>;
 }
 
@@ -46,6 +48,7 @@ export function archiveStoreOf(
         onSent: () => undefined,
         earlierKeys: earlier.map((one) => folder + one),
       }),
+    create: (file, text) => createObject({ ...access, isPatient: false }, folder + file, text),
     remove: (file) => deleteObject(access, folder + file),
   };
 }
@@ -60,11 +63,17 @@ class FolderStore implements ArchiveStore {
     throw new Error(`${known.message.replace(/^t/, 'T')}.`, { cause: error });
   };
 
+  private unless(code: string): (error: NodeJS.ErrnoException) => null {
+    return (error) => (error.code === code ? null : this.fail(error));
+  }
+
   async list(): Promise<Map<string, number>> {
     const sizes = new Map<string, number>();
     for (const name of await readdir(this.location).catch(this.fail)) {
       if (name.endsWith(unfinishedExtension)) continue;
-      sizes.set(name, (await stat(path.join(this.location, name))).size);
+      // Retention may just have deleted it.
+      const found = await stat(path.join(this.location, name)).catch(this.unless('ENOENT'));
+      if (found !== null) sizes.set(name, found.size);
     }
     return sizes;
   }
@@ -96,6 +105,20 @@ class FolderStore implements ArchiveStore {
       await rm(unfinished, { force: true }).catch(() => undefined);
       this.fail(error);
     }
+  }
+
+  async create(name: string, text: string): Promise<void> {
+    const file = await open(path.join(this.location, name), 'wx', 0o640).catch(this.unless('EEXIST'));
+    if (file === null) return;
+    try {
+      await writeFile(file, text)
+        .then(() => file.sync())
+        .finally(() => file.close());
+    } catch (error) {
+      await this.remove(name);
+      this.fail(error);
+    }
+    await syncFolder(this.location);
   }
 
   remove(name: string): Promise<void> {

@@ -48,6 +48,7 @@ export interface CommandLine {
   readonly serverPort?: string | undefined;
   readonly peerPort?: string | undefined;
   readonly single?: boolean | undefined;
+  readonly rehearsal?: boolean | undefined;
   readonly withServer?: boolean | undefined;
 }
 
@@ -160,6 +161,7 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
     backupFolders: (file?.content.backupFolders ?? []).map((folder) => inputs.absolutePath(folder, 'file')),
     backupDestinations: destinationsOf(inputs, collect),
     alerts: alertsOf(inputs, collect),
+    isRehearsal: options.rehearsal ?? collect.pick(textYesNo, [['ZOODECK_REHEARSAL', env.ZOODECK_REHEARSAL]]),
     heartbeat: heartbeatOf(inputs, collect),
     clusters: [
       ...(withServer ? [{ ...bundledCluster(plan, protobufOf(undefined, inputs)), ...probes }] : []),

@@ -140,6 +140,8 @@ export interface ConsoleSettings {
   readonly backupFolders: readonly string[];
   readonly backupDestinations?: readonly BackupDestination[];
   readonly archive?: ArchiveSettings | undefined;
+  /** The console stays on standby (standby.ts). */
+  readonly isRehearsal?: boolean | undefined;
   readonly alerts: readonly AlertTarget[];
   readonly heartbeat?: HeartbeatSettings | undefined;
   /** The Protobuf schemas of all clusters, for those from the form. */

@@ -1,13 +1,18 @@
 import type { Log } from './log';
 
+/** The systemd unit and the chart allow a minute for a stop. */
+export const lastArchiveMs = 40_000;
+
 /**
  * The phases of the console's shutdown, in order, with the time that is reserved for each. A phase may also use what
- * earlier ones have left. The total is three seconds, which leaves the launcher enough of a service manager's grace
- * period to stop the bundled members.
+ * earlier ones have left. Without an archive the total is three seconds, which leaves the launcher enough of a
+ * service manager's grace period to stop the bundled members.
  */
 const limitsMs = {
   /** Timers, runs, jobs and child processes end. They can still use sessions and store their last state. */
   work: 2_700,
+  /** Changes to users and tokens are archived. No other phase inherits this time. */
+  archive: lastArchiveMs,
   /** Sessions and tunnels close. */
   connections: 100,
   /** Waiting writes are stored, and the databases close. */
@@ -25,6 +30,7 @@ const phases = Object.keys(limitsMs) as StopPhase[];
 export class StopHooks {
   private readonly waiting: Record<StopPhase, StopHook[]> = {
     work: [],
+    archive: [],
     connections: [],
     databases: [],
     caches: [],
@@ -44,6 +50,7 @@ export class StopHooks {
       // A slow synchronous hook must not take the time that is reserved for the next phase.
       deadline = Math.max(deadline, performance.now()) + limitsMs[phase];
       await this.runPhase(phase, deadline - performance.now(), errors);
+      if (phase === 'archive') deadline -= lastArchiveMs;
     }
     return errors;
   }

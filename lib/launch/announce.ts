@@ -37,6 +37,8 @@ export function announce(
       `Warning: the console listens on ${settings.host} and has no login. Everyone who can reach it can change its clusters.`,
     );
   }
+  if (settings.isRehearsal === true)
+    printLine('Rehearsal: the console is read-only, and runs no schedules or alerts.');
   const warning = networkFolderWarning(settings.dataDir);
   if (warning !== null) printLine(`Warning: ${warning}`);
   printLine('Press Ctrl-C to stop.');

@@ -17,3 +17,16 @@ export function useArchiveSave() {
     onSuccess: (status) => client.setQueryData(statusQuery.queryKey, status),
   });
 }
+
+/** Every page depends on whether the console is read-only. */
+export function useTakeover(onDone: () => void) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: () => api('POST settings/archive/takeover'),
+    onSuccess: (status) => {
+      client.setQueryData(statusQuery.queryKey, status);
+      void client.invalidateQueries();
+      onDone();
+    },
+  });
+}

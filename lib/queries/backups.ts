@@ -37,7 +37,7 @@ export function useBackups(cluster: string) {
 export type BackupStep =
   | { readonly step: 'add'; readonly settings: BackupSettings }
   | { readonly step: 'change'; readonly id: string; readonly settings: BackupSettings }
-  | { readonly step: 'run' | 'stop' | 'remove'; readonly id: string }
+  | { readonly step: 'run' | 'stop' | 'remove' | 'confirmRetention'; readonly id: string }
   | { readonly step: 'deleteFile'; readonly id: string; readonly file: string };
 
 /** Also starts the first backup, which would otherwise wait for the scheduler's next round. */
@@ -59,6 +59,8 @@ function send(cluster: string, step: BackupStep): Promise<BackupsResponse> {
       return api('POST clusters/[cluster]/backups/[id]', { ...schedule, body: {} });
     case 'stop':
       return api('DELETE clusters/[cluster]/backups/[id]/run', schedule);
+    case 'confirmRetention':
+      return api('POST clusters/[cluster]/backups/[id]/retention', schedule);
     case 'remove':
       return api('DELETE clusters/[cluster]/backups/[id]', schedule);
     case 'deleteFile':

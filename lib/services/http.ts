@@ -13,10 +13,12 @@ import { lengthsFirst } from '@/lib/api/lengths-first';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { RolePermission } from '@/lib/access/permissions';
+import { standbyState } from '@/lib/config/standby';
 import { actorOf, asActor, anonymousActorOf, type Actor } from '@/lib/services/core/access/actor';
 import {
   type ClusterAction,
   currentPermissions,
+  requireActiveConsole,
   requireAllowed,
   requirePermission,
   requireSettings,
@@ -207,6 +209,8 @@ async function handleRequest(
     requireSameOrigin(request);
     // On a full disk this releases the reserve, which a revocation needs.
     if (request.method !== 'GET') checkDiskIfInDoubt();
+    const { firstCheck } = standbyState();
+    if (request.method !== 'GET' && firstCheck !== null) await firstCheck;
     actor = actorAt(auth, request);
     if (auth === 'people') requireLogin(actor);
     return await asActor(actor, () => withAuditContext(auditContext, work));
@@ -265,6 +269,8 @@ export function settingsRoute<
     readonly act?: string;
     /** A further check, before the input is read. */
     readonly requires?: () => void;
+    /** A console that was replaced accepts the request, although it is no GET. */
+    readonly worksOnStandby?: boolean;
   },
   handle: (input: RouteInput<Parsed<Query>, Parsed<Body>>) => Promise<z.input<Reply>> | z.input<Reply>,
 ): RouteHandler<Contract<Query, Body, Reply>> {
@@ -273,6 +279,7 @@ export function settingsRoute<
     auditContext.act = options.act ?? 'settings';
     requireSettings();
     try {
+      if (request.method !== 'GET' && options.worksOnStandby !== true) requireActiveConsole();
       options.requires?.();
       const response = await work();
       noteSettingsEnd(auditContext, request, null);

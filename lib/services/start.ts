@@ -41,6 +41,8 @@ const starts: readonly (() => unknown)[] = [
   // The first call starts counting the running time.
   retentionNow,
   startDiskWatch,
+  // The others must know whether the console is on standby.
+  startArchives,
   followConnectionSettings,
   followProbeSettings,
   followSchemaFiles,
@@ -71,7 +73,6 @@ const starts: readonly (() => unknown)[] = [
   startUsageSummaries,
   startCheckingDatabases,
   startWatchingClusterFiles,
-  startArchives,
   startBudget,
 ];
 

@@ -413,5 +413,10 @@ export const startOptions: readonly (readonly [string | null, string | null, str
     null,
     'Starts the bundled ensemble, with the id `local`, even if other clusters are configured.',
   ],
+  [
+    '--rehearsal',
+    'ZOODECK_REHEARSAL',
+    'Starts a read-only [rehearsal](../deploy/takeover.md#rehearse-a-takeover).',
+  ],
   ['--dev', null, 'Runs the console in development mode; only in a checkout.'],
 ];

@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import type { ArchiveStatus } from '@/lib/api/archive';
 import type { AuditPage } from '@/lib/api/audit';
@@ -13,6 +13,7 @@ import { base64, ConsoleApi, zoodeck } from '../support/console-api';
 import { startMember } from '../support/member';
 import { otherClient } from '../support/other-client';
 import { s3Keys, startSeaweedFs } from '../support/seaweedfs';
+import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 import { startWebhook } from '../support/webhook';
 import { axeFaults } from './axe';
@@ -152,4 +153,78 @@ archive: { destination: offsite, key: { secretEnv: KEY } }
       .waitFor();
     expect([await axeFaults(opened.page), await overflowOf(opened.page), opened.faults]).toEqual([[], 0, []]);
   }
+});
+
+test('a replaced console names its successor, sends one alert, and takes over again by keyboard', async () => {
+  const [home, hook, browser] = await Promise.all([tempDir('takeover'), startWebhook(), sharedBrowser()]);
+  onTestFinished(async () => void (await Promise.all([closePages(), hook.stop(), removeDir(home)])));
+  mkdirSync(`${home}/zoodeck`);
+  const env = { ZOODECK_ARCHIVE_KEY: zoodeck(['archive-key']), ZOODECK_ARCHIVE_FOLDER: home };
+  const config = `
+login: { users: true }
+roles: [{ name: everything, who: ['*'], can: [all] }]
+alerts: [{ type: webhook, url: '${hook.url}' }]
+backupFolders: ['${home}']
+`;
+  const backupsAre = (api: ConsoleApi, count: number) =>
+    api.when<BackupsResponse>(
+      'backups',
+      ({ schedules: [one] }) => one!.running === null && one!.files.length === count,
+    );
+  const first = await startConsole({ config, env });
+  onTestFinished(() => first.stop());
+  await addUsers(first, { ann: [] });
+  const old = await loggedIn(first.url);
+  await old.send('POST', 'backups', {
+    name: 'all',
+    paths: ['/'],
+    when: 'manually',
+    timeZone: 'UTC',
+    folder: home,
+    keep: 2,
+  });
+  const schedule = `backups/${(await backupsAre(old, 1)).schedules[0]!.id}`;
+  await old.send('POST', '/settings/archive');
+  await old.when<ArchiveStatus>('/settings/archive', ({ isSaving }) => !isSaving);
+  const second = await startConsole({ config, env });
+  onTestFinished(() => second.stop());
+  const next = await loggedIn(second.url);
+  await next.send('POST', schedule);
+  await backupsAre(next, 2);
+  await second.child.stop();
+
+  await first.advance(120_000);
+  await expect.poll(() => JSON.stringify(hook.take())).toContain('consoleReplaced');
+  await expect(old.send('POST', '/tokens', { name: 'late', days: 90, can: ['read'] })).rejects.toThrow(
+    'READ_ONLY_CONSOLE',
+  );
+  expect(await old.get('recorder')).toMatchObject({ state: 'off' });
+  for (const screen of screens) {
+    const { page, faults } = await openPageAs(browser, first, 'ann', screen);
+    await page.goto(`${first.url}/c/local/backups`);
+    await page
+      .getByRole('status')
+      .filter({ hasText: `:${second.port}` })
+      .getByRole('link')
+      .click();
+    await page.getByText(/took over at|已于/).waitFor();
+    expect([await axeFaults(page), await overflowOf(page), faults]).toEqual([[], 0, []]);
+  }
+  await first.advance(120_000);
+  expect(hook.take()).toEqual([]);
+
+  const { page } = await openPageAs(browser, first, 'ann');
+  const confirm = async (name: string): Promise<void> => {
+    await page.getByRole('button', { name: `${name}…` }).press('Enter');
+    await page.getByRole('alertdialog').getByRole('button', { name }).press('Enter');
+    await page.getByRole('alertdialog').waitFor({ state: 'detached' });
+  };
+  await page.goto(`${first.url}/settings/clusters`);
+  await confirm('Take over');
+  await page.locator('button:focus', { hasText: 'Save archive' }).waitFor();
+  await old.when<{ state: string }>('recorder', ({ state }) => state !== 'off');
+  await page.goto(`${first.url}/c/local/backups`);
+  await page.getByText('Another console made 1 of these backups').waitFor();
+  await confirm('Apply retention');
+  expect((await backupsAre(old, 2)).schedules[0]!.heldFiles).toBe(0);
 });

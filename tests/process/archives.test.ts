@@ -1,10 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
+import { hostname } from 'node:os';
 import path from 'node:path';
 import { generateX25519Identity } from 'age-encryption';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import * as route from '@/app/api/settings/archive/route';
+import * as takeover from '@/app/api/settings/archive/takeover/route';
 import { archiveName } from '@/lib/archive/series';
+import { archiveStoreOf } from '@/lib/archive/store';
 import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
 import { resolveConfig } from '@/lib/config/resolve';
@@ -13,6 +16,7 @@ import { restoreEmptyFolder } from '@/lib/launch/archive/empty-folder';
 import { restoreMarkOf } from '@/lib/launch/data-folder';
 import { configInputs } from '@/lib/launch/read-config';
 import { archiver, startArchives } from '@/lib/services/bulk/archive/archiver';
+import { succession } from '@/lib/services/bulk/archive/succession';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { consoleProblems } from '@/lib/services/health/alerts/console-problems';
@@ -92,7 +96,11 @@ async function save(text: string | Buffer = ''): Promise<string | null> {
 }
 
 const noteIn = (data: string): string => fs.readFileSync(at(data, 'console/note'), 'latin1');
-const names = (): string[] => fs.readdirSync(folder).sort();
+const names = (): string[] =>
+  fs
+    .readdirSync(folder)
+    .filter((name) => !name.startsWith('generation_'))
+    .sort();
 const sequences = (): number[] => names().map((name) => parseInt(name));
 const kinds = (): string[] => consoleProblems().map(({ kind }) => kind);
 
@@ -183,6 +191,18 @@ test('a key is rotated by a reload, and a missing key stops the start although a
   await reload();
   expect(archiver().status().nextAt).not.toBeNull();
   await save('second key');
+  const uses = () =>
+    archiver()
+      .status()
+      .keys!.map(({ position, archives }) => [position, archives]);
+  expect(uses()).toEqual([
+    [1, names().length - 1],
+    [2, 1],
+  ]);
+  configure({}, [next]);
+  await reload();
+  expect(uses()[1]).toEqual([null, 1]);
+  configure({}, [next, key]);
   const [older, newest] = [names()[0]!, names().at(-1)!].map((name) => path.join(folder, name));
   zoodeck(['restore', older!, '--data', at('manual'), '--config', at('zoodeck.yaml')]);
   expect(noteIn('manual')).toBe('first key');
@@ -260,20 +280,106 @@ test('a console that started empty, or lost a database, pushes out no good archi
   await expectNoStart('It has archives of several consoles');
 });
 
-test('both consoles notice that they write to one location, and delete nothing until one stops', async () => {
+/** Resolves when the console knows whether it is current. */
+async function boot(data: string): Promise<void> {
+  await start(data);
+  startArchives();
+  await succession()
+    .check()
+    .catch(() => undefined);
+}
+
+const refusal = async (): Promise<unknown> => (await callRoute(route.POST, 'POST', '')).body.error?.code;
+
+test('a replaced console stays read-only without the location, and keeps the other’s last archive when it takes over', async () => {
   configure({ keep: 1 });
-  const saveOn = async (data: string): Promise<boolean> => {
-    await start(data);
-    expect(await save()).toBeNull();
-    return kinds().includes('archiveShared');
-  };
-  const seen: boolean[] = [];
-  for (const data of ['old', 'new', 'old', 'new', 'new']) seen.push(await saveOn(data));
-  expect([seen, sequences()]).toEqual([
-    [false, false, true, true, true],
-    [2, 3, 4, 5],
+  await start('old');
+  await save('old');
+  await start('new');
+  await save('new');
+  const stored = names();
+  await boot('old');
+  expect([await refusal(), kinds(), archiver().status().nextAt]).toEqual([
+    'READ_ONLY_CONSOLE',
+    ['consoleReplaced'],
+    null,
   ]);
-  expect([await saveOn('new'), sequences()]).toEqual([false, [6]]);
+  expect(sentenceOf(consoleProblems()[0]!)).toContain(`the console on ${hostname()}:0 has taken over`);
+  fs.renameSync(folder, at('unmounted'));
+  await boot('old');
+  expect((await callRoute(takeover.POST, 'POST', '')).body.error.message).toContain('mount its disk');
+  fs.renameSync(at('unmounted'), folder);
+  await succession().check();
+  expect([await refusal(), names()]).toEqual(['READ_ONLY_CONSOLE', stored]);
+
+  expect((await callRoute(takeover.POST, 'POST', '')).body).toMatchObject({
+    generation: 2,
+    replacedBy: null,
+    pinned: stored,
+  });
+  await save('old again');
+  expect([names(), kinds()]).toEqual([[...stored, expect.stringContaining('_g2.')], []]);
+  await boot('new');
+  expect(kinds()).toEqual(['consoleReplaced']);
+  await restore('third');
+  expect(noteIn('third')).toBe('old again');
+});
+
+test('a copy of the console’s disk writes no archive with its older data', async () => {
+  await start('old');
+  await save();
+  await stop();
+  fs.cpSync(at('old'), at('copy'), { recursive: true });
+  await start('old');
+  await save();
+  await boot('copy');
+  expect([await refusal(), kinds(), sequences()]).toEqual(['READ_ONLY_CONSOLE', ['archiveShared'], [1, 2]]);
+});
+
+test('a restore by hand takes over, and a rehearsal leaves the location alone', async () => {
+  await start('old');
+  for (const text of ['1', '2']) await save(text);
+  const stored = names();
+  await start('rehearsal');
+  await setConfiguredSettings({ ...consoleHost().settings, isRehearsal: true });
+  startArchives();
+  expect([await refusal(), (await callRoute(takeover.POST, 'POST', '')).status]).toEqual([
+    'READ_ONLY_CONSOLE',
+    403,
+  ]);
+  await stop();
+  expect([noteIn('rehearsal'), fs.readdirSync(folder).sort()]).toEqual(['2', stored]);
+
+  zoodeck(['restore', path.join(folder, stored[0]!), '--data', at('manual'), '--key', at('keys')]);
+  await boot('manual');
+  expect(archiver().status()).toMatchObject({ generation: 1, replacedBy: null, pinned: [stored[1]] });
+});
+
+test('a removal is archived at once without a schedule, and any change of tokens at an orderly stop', async () => {
+  const token = (...args: string[]) => zoodeck(['token', ...args, '--data', at('old')]);
+  for (const name of ['first', 'second']) token('add', name, '--can', 'read');
+  await start('old');
+  await save();
+  token('remove', 'first');
+  await until(
+    'the removal is archived',
+    () => archiver().status().last!.name.startsWith('00000002') || undefined,
+  );
+  await start('old');
+  startArchives();
+  await stop();
+  expect(sequences()).toEqual([1, 2]);
+
+  await start('old');
+  startArchives();
+  token('remove', 'second');
+  token('add', 'third', '--can', 'read');
+  await start('new');
+  expect(
+    accounts()
+      .tokens.list()
+      .map(({ name }) => name),
+  ).toEqual(['third']);
 });
 
 test('in a bucket, a large archive survives a kill during its restore, and no error starts an empty console', async () => {
@@ -308,6 +414,10 @@ test('in a bucket, a large archive survives a kill during its restore, and no er
   expect(await s3.bucket.listObjects('/', 'archives/')).toMatchObject([
     { Key: `archives/zoodeck/${archiver().status().last!.name}` },
   ]);
+
+  const store = archiveStoreOf(consoleHost().settings.archive!);
+  for (const text of ['first', 'second']) await store.create('once.json', text);
+  expect(await s3.bucket.getObject('archives/zoodeck/once.json')).toBe('first');
 
   inBucket({ bucket: 'mistyped' });
   await expectNoStart('the bucket mistyped does not exist');

@@ -1,7 +1,7 @@
 'use client';
 
-import { Archive, CircleAlert, History, TriangleAlert, type LucideIcon } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { Archive, CircleAlert, History, KeyRound, Lock, TriangleAlert, type LucideIcon } from 'lucide-react';
+import { useState, type ReactNode } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
@@ -9,20 +9,34 @@ import { useDisplay } from '@/components/ui/display';
 import { Panel } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
-import type { ArchiveStatus, RestoredArchive } from '@/lib/api/archive';
+import type { ArchiveStatus, KeyUse, RestoredArchive, Successor } from '@/lib/api/archive';
 import { formatAbsolute, formatBytes, formatDuration } from '@/lib/base/format';
 import { useArchiveSave, useArchiveStatus } from '@/lib/queries/archive';
+import { TakeoverButton } from './takeover-button';
 
 /** Shows the console's last archive and its last restore. A console that has neither shows nothing. */
 export function ArchivePanel() {
   const t = useTranslations('settings.archive');
   const { data, error, refetch } = useArchiveStatus();
   const save = useArchiveSave();
+  const [hasTakenOver, setTakenOver] = useState(false);
   if (data === undefined)
     return error === null ? null : <ErrorNote error={error} onRetry={() => void refetch()} />;
-  const { location, isSaving, failure, sharedSince, pinned, restored } = data;
-  if (location === null && restored === null) return null;
-  const hasProblem = failure !== null || sharedSince !== null || pinned.length > 0;
+  const {
+    location,
+    isSaving,
+    failure,
+    checkFailure,
+    shortage,
+    keys,
+    replacedBy,
+    isRehearsal,
+    pinned,
+    restored,
+  } = data;
+  if (location === null && restored === null && replacedBy === null) return null;
+  const hasProblem =
+    (failure ?? checkFailure ?? shortage ?? replacedBy) !== null || isRehearsal || pinned.length > 0;
   const isBusy = isSaving || save.isPending;
   return (
     <Panel flush className={cx(hasProblem && 'order-first')}>
@@ -40,28 +54,20 @@ export function ArchivePanel() {
             )}
           </p>
         </div>
-        {location !== null && (
+        {replacedBy !== null && !isRehearsal && <TakeoverButton onDone={() => setTakenOver(true)} />}
+        {location !== null && replacedBy === null && !isRehearsal && (
           // A disabled button would lose the focus.
-          <Button aria-disabled={isBusy || undefined} onClick={() => isBusy || save.mutate()}>
+          <Button
+            autoFocus={hasTakenOver}
+            aria-disabled={isBusy || undefined}
+            onClick={() => isBusy || save.mutate()}
+          >
             {t('save')}
           </Button>
         )}
       </div>
-      {failure !== null && (
-        <Note icon={CircleAlert} className="bg-danger-soft text-danger-text">
-          <span role="alert">{t('failed')}</span> <span lang="en">{failure.message}</span>
-        </Note>
-      )}
-      {sharedSince !== null && (
-        <Note icon={TriangleAlert} className="bg-warn-soft text-warn-text">
-          {t('shared')}
-        </Note>
-      )}
-      {pinned.length > 0 && (
-        <Note icon={TriangleAlert} className="bg-warn-soft text-warn-text">
-          {t('pinned', { names: pinned.join(', ') })}
-        </Note>
-      )}
+      <Warnings {...data} />
+      {keys !== null && <Keys keys={keys} />}
       {restored !== null && <Restored {...restored} />}
       {save.error !== null && <ErrorNote error={save.error} className="m-3 mt-0" />}
     </Panel>
@@ -82,6 +88,74 @@ function LastArchive({ last, nextAt, isSaving, isSaved }: ArchiveStatus & { read
       <span role="status">{isSaving ? t('saving') : isSaved && t('saved')}</span>{' '}
       {!isSaving && nextAt !== null && t.rich('next', { time: () => <Time at={nextAt} /> })}
     </>
+  );
+}
+
+const warning = 'bg-warn-soft text-warn-text';
+
+function Warnings({ failure, checkFailure, shortage, replacedBy, isRehearsal, pinned }: ArchiveStatus) {
+  const t = useTranslations('settings.archive');
+  const locale = useLocale();
+  return (
+    <>
+      {isRehearsal && (
+        <Note icon={Lock} className={warning}>
+          {t('rehearsal')}
+        </Note>
+      )}
+      {replacedBy !== null && <Replaced {...replacedBy} />}
+      {failure !== null && (
+        <Note icon={CircleAlert} className="bg-danger-soft text-danger-text">
+          <span role="alert">{t('failed')}</span> <span lang="en">{failure.message}</span>
+        </Note>
+      )}
+      {checkFailure !== null && (
+        <Note icon={TriangleAlert} className={warning}>
+          {t('unchecked')} {failure === null && <span lang="en">{checkFailure.message}</span>}
+        </Note>
+      )}
+      {shortage !== null && (
+        <Note icon={TriangleAlert} className={warning}>
+          {t('shortage', {
+            step: shortage.step,
+            needed: formatBytes(shortage.neededBytes, locale),
+            available: formatBytes(shortage.availableBytes, locale),
+          })}
+        </Note>
+      )}
+      {pinned.length > 0 && (
+        <Note icon={TriangleAlert} className={warning}>
+          {t('pinned', { names: pinned.join(', ') })}
+        </Note>
+      )}
+    </>
+  );
+}
+
+function Replaced({ generation, console: successor, at }: Successor) {
+  const t = useTranslations('settings.archive');
+  return (
+    <Note icon={Lock} className={warning}>
+      {successor === null || at === null
+        ? t(generation === null ? 'shared' : 'replacedUnknown')
+        : t.rich('replaced', { successor, time: () => <Time at={at} /> })}{' '}
+      {t('readOnly')}
+    </Note>
+  );
+}
+
+function Keys({ keys }: { readonly keys: readonly KeyUse[] }) {
+  const t = useTranslations('settings.archive.keys');
+  return (
+    <Note icon={KeyRound} className="text-ink-2">
+      {keys.map(({ id, position, archives }) => (
+        <span key={id} className={cx('block', position === null && 'text-warn-text')}>
+          {position === null
+            ? t('missing', { id, archives })
+            : t(position === 1 ? 'first' : 'other', { id, position, archives })}
+        </span>
+      ))}
+    </Note>
   );
 }
 

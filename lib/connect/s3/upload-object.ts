@@ -37,13 +37,27 @@ const objectHeadersOf = (
   { encryption, kmsKeyId }: BackupDestination,
   key: string,
 ): Record<string, string> => ({
-  'content-type': key.endsWith('.age') ? 'application/octet-stream' : 'application/gzip',
+  'content-type': /\.(age|json)$/.test(key) ? 'application/octet-stream' : 'application/gzip',
   ...(encryption !== null && { 'x-amz-server-side-encryption': encryption }),
   ...(kmsKeyId !== null && { 'x-amz-server-side-encryption-aws-kms-key-id': kmsKeyId }),
 });
 
 /** The server rejects a body that does not match. */
 const digestOf = (part: Buffer) => ({ 'content-md5': createHash('md5').update(part).digest('base64') });
+
+/** Writes a small object unless it exists. A server without conditional writes replaces it. */
+export async function createObject(access: BucketAccess, key: string, text: string): Promise<void> {
+  const body = Buffer.from(text);
+  const headers = { ...objectHeadersOf(access.destination(), key), ...digestOf(body) };
+  const { code } = await send(access, {
+    method: 'PUT',
+    key,
+    headers: { ...headers, 'if-none-match': '*' },
+    body,
+    tolerated: ['PreconditionFailed', 'NotImplemented'],
+  });
+  if (code === 'NotImplemented') await send(access, { method: 'PUT', key, headers, body });
+}
 
 async function* partsOf({ file, size, destination, signal }: FileUpload): AsyncGenerator<Buffer, void> {
   const buffer = Buffer.alloc(Math.min(size, Math.max(partBytes, Math.ceil(size / partsMax))));

@@ -8,6 +8,14 @@ export const backups = {
     'Back up the tree once, or add a schedule. The console verifies each file and keeps the newest ones.',
   origin: 'From zoodeck.yaml',
   originHint: 'Edit it in the configuration file, in the backups section of this cluster.',
+  held: {
+    note: 'Another console made {count, number} of these backups before the takeover. Retention does not delete {count, plural, one {it} other {them}}.',
+    open: 'Apply retention…',
+    title: 'Apply retention to all backups?',
+    effect:
+      'This schedule keeps {keep, plural, one {# backup} other {# backups}}, so its next run deletes {count, plural, =0 {none} other {up to #}}. If the other console kept more, edit the schedule first.',
+    confirm: 'Apply retention',
+  },
   now: 'Back up now',
   stop: 'Stop backup',
   actions: 'Actions for {name}',

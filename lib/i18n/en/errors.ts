@@ -36,6 +36,10 @@ export const errors = {
     title: 'This cluster is read-only in the console',
     next: 'Nothing was changed. To allow changes, remove readOnly from this cluster in the console’s configuration.',
   },
+  READ_ONLY_CONSOLE: {
+    title: 'This console is read-only',
+    next: 'It was replaced, or runs as a rehearsal. Make the change in the current console.',
+  },
   REASON_REQUIRED: {
     title: 'This cluster requires a reason',
     next: 'Nothing was changed. Enter a reason above the button and try again.',

@@ -110,6 +110,12 @@ export const frame = {
     unknownNext:
       'It may have been removed, you may not have access to it, or the link may come from another console.',
   },
+  standby: {
+    replaced:
+      'This console is read-only: {successor, select, no {another console} other {the console on {successor}}} has replaced it.',
+    rehearsal: 'This console is a read-only rehearsal.',
+    details: 'Details',
+  },
   live: {
     title: 'Page updates',
     pause: 'Pause',

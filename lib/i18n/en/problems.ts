@@ -173,7 +173,11 @@ export const problems = {
       'The console’s disk {cause, select, inodes {is running out of inodes} trend {will be full in about {hours} h: {value} of {against} is free} other {is nearly full: {value} of {against} is free}}',
     consoleOverloaded: 'The console is overloaded, so its data may be out of date',
     archiveFailing: 'The console cannot save the archive of its own data',
-    archiveShared: 'Another console saves its archives to the same location',
+    archiveShared: 'This console is read-only, because another one has saved a newer archive',
+    archiveSpaceLow:
+      '{step, select, restore {A restore of the console’s archive needs about {value}, and its volume holds {against}} other {The console’s archive needs about {value} of free space, and {against} is free}}',
+    consoleReplaced:
+      'This console is read-only, because {successor, select, no {another console} other {the console on {successor}}} has taken over',
     consoleRestored: 'The console has been running on data restored from its archive of {savedAt}',
     configurationInvalid:
       'The configuration file is invalid{atLine, select, no {} other { at line {atLine}}}, so the previous settings still apply',
@@ -338,7 +342,10 @@ export const problems = {
     archiveFailing:
       '{reason, select, no {The cause is in the console’s log, and in Settings for users with the settings permission.} other {{reason}}} The console retries by itself.',
     archiveShared:
-      'Stop one of the consoles, or give each its own archive.name. Until then, no old archive is deleted, and a restore may use the data of either one.',
+      'This console has older data, as after a rollback of its disk. Stop it, or restart it with an empty data folder to restore the newer archive. To keep its data, choose Take over in Settings.',
+    archiveSpaceLow: 'Enlarge the volume, move backups off it, or lower diskBudgetMegabytes.',
+    consoleReplaced:
+      'It runs no schedules, and sends no further alerts. Stop it. If the takeover was a mistake, choose Take over in Settings.',
     consoleRestored:
       'The console started with an empty data folder{hasAge, select, yes {, and the archive was then {value} old} other {}}. {skipped, select, 0 {} other {The console skipped newer archives that it could not use ({skipped}). }}Later changes to the console’s own data are lost. Remove again the users and tokens that were removed since, and make sure that the earlier console stays stopped.',
     configurationInvalid:

@@ -99,6 +99,8 @@ export const routes = {
     'PUT clusters/[cluster]/backups/[id]': 'Changes a backup schedule',
     'POST clusters/[cluster]/backups/[id]': 'Runs a backup now',
     'DELETE clusters/[cluster]/backups/[id]': 'Removes a backup schedule',
+    'POST clusters/[cluster]/backups/[id]/retention':
+      'Lets retention delete the backups that another console made before a takeover',
     'DELETE clusters/[cluster]/backups/[id]/run': 'Stops a running backup',
     'GET clusters/[cluster]/backups/[id]/files/[name]': 'Downloads a backup',
     'POST clusters/[cluster]/backups/[id]/files/[name]': 'Uses a backup as the source of a restore',
@@ -233,6 +235,7 @@ export const routes = {
     'GET console': 'Reports the load of this console and its limits',
     'GET settings/archive': 'Reports the last archive of the console’s data, and the last restore',
     'POST settings/archive': 'Starts saving an archive of the console’s data',
+    'POST settings/archive/takeover': 'Makes a replaced console the current one again',
     'GET settings/reload': 'Reports whether the configuration file is in force',
     'POST settings/reload': 'Reloads the configuration file',
     'GET health': 'Reports the health of the console',

@@ -76,10 +76,34 @@ export const settings = {
     saved: 'Archive saved.',
     save: 'Save archive',
     failed: 'The last archive failed.',
-    shared:
-      'Another console saves its archives to this location. Stop one of them, or give each its own archive.name.',
+    unchecked: 'No old backup is deleted until the console can verify that it has not been replaced.',
+    shortage:
+      '{step, select, restore {A restore needs about {needed}, and this volume holds {available}} other {An archive needs about {needed} of free space, and {available} is free}}. Enlarge the volume, move backups off it, or lower diskBudgetMegabytes.',
+    replaced: 'The console on {successor} took over at <time></time>.',
+    replacedUnknown: 'Another console has taken over.',
+    shared: 'Another console has saved a newer archive.',
+    readOnly:
+      'This one is read-only, and runs no schedules or alerts. Stop it, unless you want it to take over.',
+    rehearsal: 'This is a rehearsal. The console is read-only, and runs no schedules or alerts.',
+    takeover: {
+      open: 'Take over…',
+      title: 'Take over with this console’s data?',
+      effect:
+        'The other console becomes read-only. This one lacks its history and its changes to users and tokens: those that were removed there work here.',
+      alternative:
+        'To continue with the other console’s data instead, restart this one with an empty data folder.',
+      confirm: 'Take over',
+    },
+    keys: {
+      first:
+        'Key {position, number} ({id}) encrypts new archives.{archives, plural, =0 {} one { # stored archive needs it.} other { # stored archives need it.}}',
+      other:
+        'Key {position, number} ({id}) {archives, plural, =0 {can be removed: no stored archive needs it} one {is still needed for # archive} other {is still needed for # archives}}.',
+      missing:
+        'The key {id} is missing from archive.key. {archives, plural, one {# archive needs} other {# archives need}} it.',
+    },
     pinned:
-      'A database or key of this console was lost. These earlier archives are kept until you delete them: {names}',
+      'These archives have data that this console lacks, so they are kept until you delete them: {names}',
     restored:
       'The data folder was restored at <time></time> from the archive of {savedAt}, which was then {age} old.',
     restoredNoAge:

@@ -10,6 +10,14 @@ export const backups: Translation<typeof source> = {
   emptyNext: '可以立即备份一次，也可以添加定时备份。控制台会校验每个文件，并保留最新的几个。',
   origin: '来自 zoodeck.yaml',
   originHint: '请在控制台配置文件中该集群的 backups: 下修改。',
+  held: {
+    note: '其中 {count, number} 个备份由接管前的另一个控制台创建，保留策略不会删除它们。',
+    open: '应用保留策略…',
+    title: '对所有备份应用保留策略？',
+    effect:
+      '该定时备份保留 {keep} 个文件，下次运行时{count, plural, =0 {不会删除文件} other {最多删除 # 个}}。如果另一个控制台保留得更多，请先修改该定时备份。',
+    confirm: '应用保留策略',
+  },
   now: '立即备份',
   stop: '停止备份',
   actions: '{name} 的操作',

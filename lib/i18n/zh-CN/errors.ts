@@ -38,6 +38,10 @@ export const errors: Translation<typeof source> = {
     title: '该集群在控制台中设为只读',
     next: '未做任何更改。控制台的管理员可在配置中取消只读。',
   },
+  READ_ONLY_CONSOLE: {
+    title: '本控制台为只读',
+    next: '它已被取代，或正在演练。请在当前使用的控制台中更改。',
+  },
   REASON_REQUIRED: {
     title: '该集群要求填写变更原因',
     next: '未做任何更改。请在按钮上方填写原因后重试。',

@@ -118,6 +118,12 @@ export const frame: Translation<typeof source> = {
     unknownTitle: '未配置名为“{id}”的集群',
     unknownNext: '该集群可能已被移除，您可能无权访问它，或者该链接来自另一个控制台。',
   },
+  standby: {
+    replaced:
+      '本控制台为只读：{successor, select, no {另一个控制台} other {{successor} 上的控制台}}已将其取代。',
+    rehearsal: '本控制台正在演练，为只读。',
+    details: '详情',
+  },
   live: {
     title: '页面更新',
     pause: '暂停',

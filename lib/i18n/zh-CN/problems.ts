@@ -167,7 +167,11 @@ export const problems: Translation<typeof source> = {
       '控制台的磁盘{cause, select, inodes {的 inode 即将用尽} trend {约 {hours} 小时后将写满：剩余 {value}，共 {against}} other {即将写满：剩余 {value}，共 {against}}}',
     consoleOverloaded: '控制台过载，显示的数据可能已过时',
     archiveFailing: '控制台无法保存自身数据的归档',
-    archiveShared: '另一个控制台正在向同一位置保存归档',
+    archiveShared: '另一个控制台保存了更新的归档，本控制台现为只读',
+    archiveSpaceLow:
+      '{step, select, restore {恢复控制台的归档约需 {value}，而其所在的卷共 {against}} other {保存控制台的归档约需 {value} 可用空间，目前剩余 {against}}}',
+    consoleReplaced:
+      '{successor, select, no {另一个控制台} other {{successor} 上的控制台}}已接管，本控制台现为只读',
     consoleRestored: '控制台正在使用从归档恢复的数据，该归档保存于 {savedAt}',
     configurationInvalid: '配置文件{atLine, select, no {} other {第 {atLine} 行}}有误，仍在使用之前的设置',
     alertTargetFailing: `告警目标“{target}”{partly, select, yes {的 {against} 个地址中有 {value} 个} other {}}发送失败：${targetFailure}`,
@@ -317,7 +321,10 @@ export const problems: Translation<typeof source> = {
     archiveFailing:
       '{reason, select, no {原因见控制台日志；拥有 settings 权限的用户也可以在“设置”中查看。} other {{reason} }}控制台会自动重试。',
     archiveShared:
-      '请停止其中一个控制台，或为每个控制台设置不同的 archive.name。在此之前不会删除旧归档，恢复时可能使用其中任一控制台的数据。',
+      '本控制台的数据较旧，例如磁盘曾被回滚。请将其停止，或使用空的数据目录重启以恢复更新的归档。如需保留其数据，请在“设置”中选择“接管”。',
+    archiveSpaceLow: '请为该卷扩容、将备份移到别处，或调低 diskBudgetMegabytes。',
+    consoleReplaced:
+      '它不再运行定时任务，也不再发送告警，请将其停止。如果这次接管是误操作，请在“设置”中选择“接管”。',
     consoleRestored:
       '控制台启动时数据目录为空{hasAge, select, yes {，恢复时距归档保存已过去 {value}} other {}}。{skipped, select, 0 {} other {已跳过 {skipped} 个无法使用的较新归档。}}控制台自身数据在此之后的变更已丢失。请重新删除此后删除过的用户和令牌，并确保原控制台保持停止。',
     configurationInvalid:

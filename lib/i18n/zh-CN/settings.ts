@@ -71,8 +71,30 @@ export const settings: Translation<typeof source> = {
     saved: '归档已保存。',
     save: '保存归档',
     failed: '最近一次归档失败。',
-    shared: '另一个控制台正在向此位置保存归档。请停止其中一个，或为每个控制台设置不同的 archive.name。',
-    pinned: '本控制台的数据库或密钥曾经丢失。以下较早的归档会一直保留，直到手动删除：{names}',
+    unchecked: '在确认本控制台未被取代之前，不会删除任何旧备份。',
+    shortage:
+      '{step, select, restore {恢复约需 {needed}，而该卷共 {available}} other {保存归档约需 {needed} 可用空间，目前剩余 {available}}}。请为该卷扩容、将备份移到别处，或调低 diskBudgetMegabytes。',
+    replaced: '{successor} 上的控制台已于 <time></time> 接管。',
+    replacedUnknown: '另一个控制台已接管。',
+    shared: '另一个控制台保存了更新的归档。',
+    readOnly: '本控制台现为只读，不运行定时任务，也不发送告警。如果不需要由它接管，请将其停止。',
+    rehearsal: '当前为演练。控制台为只读，不运行定时任务，也不发送告警。',
+    takeover: {
+      open: '接管…',
+      title: '使用本控制台的数据接管？',
+      effect:
+        '另一个控制台将变为只读。本控制台没有它的历史，也没有它对用户和令牌的更改：在那里删除的用户和令牌在这里仍然有效。',
+      alternative: '如需沿用另一个控制台的数据，请使用空的数据目录重启本控制台。',
+      confirm: '接管',
+    },
+    keys: {
+      first:
+        '密钥 {position, number}（{id}）用于加密新归档。{archives, plural, =0 {} other {有 # 个归档需要它。}}',
+      other:
+        '密钥 {position, number}（{id}）{archives, plural, =0 {可以删除：已没有归档需要它} other {仍有 # 个归档需要}}。',
+      missing: 'archive.key 中缺少密钥 {id}，有 {archives} 个归档需要它。',
+    },
+    pinned: '以下归档含有本控制台缺少的数据，会一直保留，直到手动删除：{names}',
     restored: '数据目录于 <time></time> 从归档恢复。该归档保存于 {savedAt}，比恢复早 {age}。',
     restoredNoAge:
       '数据目录于 <time></time> 从归档恢复。该归档保存于 {savedAt}。由于时钟有误，无法确定它比恢复早多久。',

@@ -37,16 +37,25 @@ export function adaptData(staging: string, manifest: Manifest, dataDir: string, 
   }
 }
 
-/** The restored console continues the same series of archives, but has not written any of them. */
-export function noteRestore(staging: string, restored: RestoredArchive): void {
+/** The restored console continues the same series of archives, and takes over from the generation `after` when it starts. */
+export function noteRestore(staging: string, restored: RestoredArchive, after: number | null): void {
   const fresh = newArchiveState();
-  let { installation, pinned } = fresh;
+  let { installation, generation, pinned, extras } = fresh;
   try {
-    ({ installation, pinned } = readArchiveState(staging));
+    ({ installation, generation, pinned, extras } = readArchiveState(staging));
   } catch {
     // A damaged file must not keep the rest of the data from being restored.
   }
-  writeArchiveState(staging, { ...fresh, installation, pinned, restored: { ...restored, isAudited: false } });
+  writeArchiveState(staging, {
+    ...fresh,
+    installation,
+    generation,
+    pinned,
+    extras,
+    takeover: { after, isForced: !restored.isAtStart },
+    confirmedSchedules: [],
+    restored: { ...restored, isAudited: false },
+  });
 }
 
 /** A login that ended after the archive was made must not work again. Its browser stays known. */

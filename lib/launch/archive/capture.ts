@@ -95,6 +95,8 @@ export interface CaptureOptions {
   readonly staging: string;
   /** If set, a copy is refused unless it leaves this much free. */
   readonly reservedBytes?: number;
+  /** Gets the space that the next copy needs, together with those that are still in the staging folder. */
+  readonly onCopy?: (bytes: number) => void;
 }
 
 class Capture {
@@ -107,9 +109,12 @@ class Capture {
   }
 
   private requireRoom(file: string): void {
-    const { reservedBytes } = this.options;
+    const { reservedBytes, onCopy } = this.options;
     if (reservedBytes === undefined) return;
-    const needed = statSync(file).size + reservedBytes;
+    const { size } = statSync(file);
+    const copies = filesAt(this.staging, '.').map((name) => statSync(path.join(this.staging, name)));
+    onCopy?.(copies.reduce((sum, copy) => sum + (copy.nlink === 1 ? copy.size : 0), size));
+    const needed = size + reservedBytes;
     const { bavail, bsize } = statfsSync(this.staging);
     if (needed > bavail * bsize)
       throw new StartupError(

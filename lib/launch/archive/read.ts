@@ -69,6 +69,11 @@ export class Archive {
     if (hash.digest('hex') !== sha256) throw damaged(this.file, `the checksum of ${name} is wrong`);
   }
 
+  /** Where the file begins in the zip file. Reading it needs nothing that belongs to later files. */
+  offsetOf({ name }: ArchivedFile): number {
+    return this.entries.get(name)!.relativeOffsetOfLocalHeader;
+  }
+
   close(): void {
     this.zip.close();
   }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { highestGeneration, type Listing } from '@/lib/archive/generation';
 import { archivesAmong, keyIdOf, type StoredArchive } from '@/lib/archive/series';
 import { archiveStoreOf, type ArchiveStore } from '@/lib/archive/store';
 import { formatDuration } from '@/lib/base/format';
@@ -37,7 +38,7 @@ export async function requireFirstInstallation(
 ): Promise<void> {
   const store = archiveStoreOf(settings);
   const unused = `No console has run in the data folder ${dataDir}`;
-  const archives = await listArchives(store).catch((cause: Error) => {
+  const { archives } = await listArchives(store).catch((cause: Error) => {
     throw new StartupError(
       `${unused}, and ${store.location} cannot be checked for archives. ${cause.message}\n${retryAdvice}\n${startEmptyAdvice}`,
       { cause },
@@ -70,7 +71,7 @@ async function restoreNewest(
   log: Log,
 ): Promise<void> {
   const { location } = store;
-  const archives = await listArchives(store);
+  const { archives, generation } = await listArchives(store);
   if (archives.length === 0) return logNoArchive(log, store, dataDir);
   const skipped: string[] = [];
   const reasons: string[] = [];
@@ -80,7 +81,7 @@ async function restoreNewest(
     try {
       const open = (file: string): Promise<Archive> => download(store, archive, settings, file);
       const force = existsSync(restoreMarkOf(dataDir));
-      const { manifest } = await restoreArchive(open, { dataDir, force, atStart: { skipped } });
+      const { manifest } = await restoreArchive(open, { dataDir, force, atStart: { skipped, generation } });
       const ageSeconds = Math.round((Date.now() - Date.parse(manifest.at)) / 1_000);
       const age =
         ageSeconds < 0
@@ -105,7 +106,7 @@ async function restoreNewest(
   throw new Error(`No archive can be used (${archives.length} found). ${reasons[0]}`);
 }
 
-async function listArchives(store: ArchiveStore): Promise<StoredArchive[]> {
+async function listArchives(store: ArchiveStore): Promise<Omit<Listing, 'record'>> {
   const sizes = await store.list();
   const archives = archivesAmong(sizes);
   const unknown = [...sizes.keys()].find((name) => /\.(age|zip)$/.test(name));
@@ -117,7 +118,7 @@ async function listArchives(store: ArchiveStore): Promise<StoredArchive[]> {
       `It has archives of several consoles, with ${[...installations].join(' and ')} in their names. ` +
         'Move those of the other consoles.',
     );
-  return archives;
+  return { archives, generation: highestGeneration(sizes, archives[0]?.installation ?? '') };
 }
 
 async function download(

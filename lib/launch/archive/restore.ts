@@ -7,6 +7,8 @@ import {
   rmdirSync,
   rmSync,
   statfsSync,
+  statSync,
+  truncateSync,
   writeFileSync,
 } from 'node:fs';
 import path from 'node:path';
@@ -32,7 +34,7 @@ export interface RestoreOptions {
   /** A file of `zoodeck backup` keeps them, so that a planned move or upgrade logs nobody out. */
   readonly keepsLogins?: boolean;
   /** Set if the console restores by itself. Only `console` must then be empty, and other folders that have data stay. */
-  readonly atStart?: { readonly skipped: readonly string[] };
+  readonly atStart?: { readonly skipped: readonly string[]; readonly generation: number };
 }
 
 export interface RestoredData {
@@ -42,6 +44,7 @@ export interface RestoredData {
 }
 
 const stagingName = '.restoring';
+const scratchName = 'archive.zip';
 
 /** `open` may write a decrypted copy to the file that it is given. The archive is closed afterwards. */
 export async function restoreArchive(
@@ -57,7 +60,7 @@ export async function restoreArchive(
   try {
     rmSync(staging, { recursive: true, force: true });
     mkdirSync(staging, { mode: 0o700 });
-    const archive = await open(path.join(staging, 'archive.zip'));
+    const archive = await open(path.join(staging, scratchName));
     const kept = await replaceData(archive, staging, options).finally(() => archive.close());
     isRestored = true;
     return { manifest: archive.manifest, kept };
@@ -94,13 +97,17 @@ async function replaceData(
     );
   await unpack(archive, files, staging, signal);
   adaptData(staging, { ...archive.manifest, files }, dataDir, options.keepsLogins === true);
-  noteRestore(staging, {
-    at: Date.now(),
-    archiveAt: Date.parse(archive.manifest.at),
-    name: path.basename(archive.file),
-    isAtStart: atStart !== undefined,
-    skipped: [...(atStart?.skipped ?? [])],
-  });
+  noteRestore(
+    staging,
+    {
+      at: Date.now(),
+      archiveAt: Date.parse(archive.manifest.at),
+      name: path.basename(archive.file),
+      isAtStart: atStart !== undefined,
+      skipped: [...(atStart?.skipped ?? [])],
+    },
+    atStart?.generation ?? null,
+  );
   syncAll(staging, files);
   return swap(dataDir, staging, present);
 }
@@ -112,6 +119,7 @@ function partsOf(root: string): string[] {
   return [...inConsole.filter((name) => !isLockFile(name)), ...others];
 }
 
+/** Begins with the last file, and cuts each one off a decrypted copy, so that the data is not on the volume twice. */
 async function unpack(
   archive: Archive,
   files: readonly ArchivedFile[],
@@ -119,16 +127,25 @@ async function unpack(
   signal?: AbortSignal,
 ): Promise<void> {
   const dataDir = path.dirname(staging);
-  const needed = files.reduce((sum, { bytes }) => sum + bytes, 0);
+  const scratch = path.join(staging, scratchName);
+  const scratchBytes = statSync(scratch, { throwIfNoEntry: false })?.size ?? 0;
+  const lastFirst = files.toSorted((one, other) => archive.offsetOf(other) - archive.offsetOf(one));
+  let [needed, unpacked, freed] = [0, 0, 0];
+  for (const file of lastFirst) {
+    unpacked += file.bytes;
+    needed = Math.max(needed, unpacked - freed);
+    freed = Math.max(0, scratchBytes - archive.offsetOf(file));
+  }
   const { bavail, bsize } = statfsSync(dataDir);
   if (needed > bavail * bsize)
     throw new StartupError(
       `The archive needs ${needed} bytes in ${dataDir}, and ${bavail * bsize} are free.`,
     );
-  for (const file of files) {
+  for (const file of lastFirst) {
     const target = path.join(staging, file.name);
     mkdirSync(path.dirname(target), { recursive: true, mode: 0o700 });
     await pipeline(archive.read(file), createWriteStream(target, { flags: 'wx', mode: 0o600 }), { signal });
+    if (scratchBytes > 0) truncateSync(scratch, archive.offsetOf(file));
   }
 }
 

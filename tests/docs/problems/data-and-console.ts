@@ -228,15 +228,29 @@ export const dataAndConsoleProblems = {
   archiveFailing: {
     subject: 'console',
     meaning: 'The console cannot save the [archive of its own data](../deploy/takeover.md#turn-on-archives).',
-    evidence: 'The last attempt failed.',
+    evidence: 'The last attempt failed, or the location has been unreadable for 15 minutes.',
     severity: warning,
     values: { reason: 'no' },
   },
   archiveShared: {
     subject: 'console',
     meaning:
-      'Two consoles save their [archives](../deploy/takeover.md#several-consoles) to the same location.',
-    evidence: 'The location has archives from another console.',
+      'Two consoles save their [archives](../deploy/takeover.md#only-one-console-is-current) to the same location.',
+    evidence: 'The newest archive is not this console’s, and no console has taken over.',
+    severity: warning,
+  },
+  archiveSpaceLow: {
+    subject: 'console',
+    meaning:
+      'The console’s volume is too small, or nearly so, to [save or restore an archive](../deploy/takeover.md#disk-space).',
+    evidence: 'The sizes of the files in the last archive.',
+    severity: warning,
+  },
+  consoleReplaced: {
+    subject: 'console',
+    meaning:
+      'Another console has [taken over](../deploy/takeover.md#only-one-console-is-current), so this one is read-only.',
+    evidence: 'The archives’ location has a later generation.',
     severity: warning,
   },
   consoleRestored: {

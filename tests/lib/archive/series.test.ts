@@ -4,6 +4,7 @@ import { parseConfigFile } from '@/lib/config/file';
 import { resolveConfig } from '@/lib/config/resolve';
 import { Secret } from '@/lib/config/secret';
 import { archiveDueAt } from '@/lib/services/bulk/archive/due';
+import { shortageOf } from '@/lib/services/bulk/archive/space';
 import { Random } from '../../sim/random';
 
 const key = `AGE-SECRET-KEY-1${'Q'.repeat(58)}`;
@@ -28,10 +29,50 @@ test('retention keeps the last good archives that were saved, whatever the clock
   }
 });
 
+test('a burst of removals costs only two scheduled archives, and a late archive of an earlier generation is not the newest', () => {
+  const sizes = new Map<string, number>();
+  const extras: string[] = [];
+  const nameOf = (sequence: number, generation: number) =>
+    archiveName(sequence, 0, '0000abcd', new Secret(key), generation);
+  for (let sequence = 1; sequence <= 30; sequence += 1) {
+    const name = nameOf(sequence, 10);
+    sizes.set(name, 1);
+    if (sequence > 5) extras.push(name);
+    for (const one of surplusOf(archivesAmong(sizes), 5, { unusable: [], pinned: [], extras }))
+      sizes.delete(one.name);
+  }
+  expect(archivesAmong(sizes.set(nameOf(31, 9), 1)).map(({ sequence }) => sequence)).toEqual([
+    30, 29, 5, 4, 3, 31,
+  ]);
+});
+
+test.each([
+  ['many small backups', { totalBytes: 700, largestBytes: 20, copyBytes: 10 }, undefined],
+  [
+    'a database that is nearly as large as the free space',
+    { totalBytes: 700, largestBytes: 250, copyBytes: 250 },
+    'save',
+  ],
+  ['backups on another disk', { totalBytes: 2_000, largestBytes: 20, copyBytes: 10 }, 'restore'],
+])(
+  'a volume of 1,000 GiB with 300 GiB free is judged for %s',
+  (_, { totalBytes, largestBytes, copyBytes }, step) => {
+    const unit = 2 ** 30;
+    const content = {
+      totalBytes: totalBytes * unit,
+      largestBytes: largestBytes * unit,
+      copyBytes: copyBytes * unit,
+    };
+    expect(shortageOf(100 * unit, content, { totalBytes: 1_000 * unit, freeBytes: 300 * unit })?.step).toBe(
+      step,
+    );
+  },
+);
+
 const minute = 60_000;
 const now = 600 * minute;
 const hourly = { after: (at: number) => (Math.floor(at / (60 * minute)) + 1) * 60 * minute };
-const same = { location: 'a', keyId: 'k', accounts: 'u' };
+const same = { location: 'a', keyId: 'k', accounts: 'none' as const };
 const last = {
   ...same,
   name: '',
@@ -44,7 +85,9 @@ const failure = (at: number, count: number) => ({ failure: { since: 0, at, count
 
 test.each([
   ['nothing changed', {}, {}, 60],
-  ['a user or a token changed', {}, { accounts: 'v' }, 5],
+  ['a user or a token was added', {}, { accounts: 'added' as const }, 5],
+  ['a user or a token was removed', {}, { accounts: 'removed' as const }, 0],
+  ['many attempts to archive a removal failed', {}, { ...failure(now, 9), accounts: 'removed' as const }, 1],
   ['the key changed', {}, { keyId: 'l' }, 0],
   ['the location changed', {}, { location: 'b' }, 0],
   ['the clock was ahead at the last archive', { at: now * 2 }, {}, 0],

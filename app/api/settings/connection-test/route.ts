@@ -4,6 +4,12 @@ import { testConnection } from '@/lib/services/entry/managed-clusters/connection
 import { requireManageOn } from '@/lib/services/entry/managed-clusters/hosts';
 
 export const POST = settingsRoute(
-  { act: 'connectionTest', requires: requireManageOn, body: clusterRequest, reply: connectionTestResponse },
+  {
+    act: 'connectionTest',
+    worksOnStandby: true,
+    requires: requireManageOn,
+    body: clusterRequest,
+    reply: connectionTestResponse,
+  },
   ({ body }) => testConnection(body),
 );

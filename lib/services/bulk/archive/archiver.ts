@@ -1,8 +1,7 @@
 import 'server-only';
-import { archiveStatus, type ArchiveStatus } from '@/lib/api/archive';
+import { archiveStatus, type ArchiveShortage, type ArchiveStatus } from '@/lib/api/archive';
 import { ApiError } from '@/lib/api/errors';
-import { keyIdOf } from '@/lib/archive/series';
-import { newArchiveState, readArchiveState, writeArchiveState, type ArchiveState } from '@/lib/archive/state';
+import { keyIdOf, keyUsesOf } from '@/lib/archive/series';
 import { minuteMs } from '@/lib/base/duration';
 import type { ArchiveSettings } from '@/lib/config/archive-settings';
 import { BackupCalendar } from '@/lib/config/backup-calendar';
@@ -11,84 +10,93 @@ import { consoleHost, onStop } from '@/lib/config/host';
 import { onSettingsChange } from '@/lib/config/live-settings';
 import { isSameSetting } from '@/lib/config/same-setting';
 import { singleton } from '@/lib/config/singleton';
+import { isOnStandby, standbyState } from '@/lib/config/standby';
+import { lastArchiveMs } from '@/lib/config/stop-hooks';
+import { waitAtMost } from '@/lib/config/wait-at-most';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
-import { every } from '@/lib/services/core/periodic/every';
+import { consoleFolder } from '@/lib/services/core/disk/disk-state';
+import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { Task } from '@/lib/services/core/periodic/tasks';
-import { archiveDueAt, type ArchiveFailure } from './due';
-import { dropSurplusArchives, saveArchive, storeOf, type StateHolder } from './save';
+import { volumeOf } from '@/lib/store/files/reserve';
+import { archiveDueAt, type AccountsChange, type ArchiveFailure } from './due';
+import { dropSurplusArchives, saveArchive } from './save';
+import { shortageOf } from './space';
+import { storeOf, succession } from './succession';
 
 /** Saves the console's own archive when it is due or requested, one at a time. */
 
-const checkEveryMs = 15_000;
+/** The command line removes users and tokens without informing this process. */
+const dueEveryMs = 2_000;
+const generationEveryMs = 30_000;
 const overdueAfterMs = 60 * minuteMs;
 
 const configured = (): ArchiveSettings | undefined => consoleHost().settings.archive;
 
-class Archiver implements StateHolder {
-  private readonly dataDir = consoleHost().settings.dataDir;
-  state = this.load();
-  failure: ArchiveFailure | null = null;
+class Archiver {
+  private readonly holder = succession();
+  private failure: ArchiveFailure | null = null;
   private failedWith: ArchiveSettings | null = null;
+  private shortage: ArchiveShortage | null = null;
   private saving: Promise<void> | null = null;
   private isRequested = false;
-  private tasks: { readonly save: Task; readonly retention: Task } | null = null;
-  private readonly stopper = new AbortController();
-  private cancelChecks = (): void => undefined;
+  /** The users and tokens that the newest archive may have. Null if they are unknown, as after a restart. */
+  private archivedAccounts: Set<string> | null = null;
+  private tasks: { readonly save: Task; readonly retention: Task; readonly loops: readonly Loop[] } | null =
+    null;
+  private stopper = new AbortController();
   private readonly unfollow = onSettingsChange(() => this.follow());
 
   constructor() {
     this.follow();
-  }
-
-  private load(): ArchiveState {
-    try {
-      return readArchiveState(this.dataDir);
-    } catch (error) {
-      // The console then counts as another installation, so it reports the earlier archives and leaves them alone.
-      consoleHost().log.error({ event: 'archiveStateLost', err: error }, 'archive.json could not be read');
-      return newArchiveState();
-    }
-  }
-
-  update(change: Partial<ArchiveState>): void {
-    this.state = { ...this.state, ...change };
-    writeArchiveState(this.dataDir, this.state);
+    standbyState().listeners.add(() => isOnStandby() && this.stopper.abort());
   }
 
   /** A console without `archive` has no such tasks. */
   private follow(): void {
     if (configured() === undefined) return this.endTasks();
     if (this.tasks !== null) return;
+    const scheduling = every('archiveScheduling', dueEveryMs, () => this.startDue());
+    scheduling.runIn(0);
+    const generation = every('archiveGeneration', generationEveryMs, () => this.holder.check(), {
+      hasOwnProblem: true,
+    });
     this.tasks = {
       save: new Task('archive', { hasOwnProblem: true, hangsAfterMs: overdueAfterMs }),
       retention: new Task('archiveRetention'),
+      loops: [scheduling, generation],
     };
-    const loop = every('archiveScheduling', checkEveryMs, () => this.startDue());
-    loop.runIn(0);
-    this.cancelChecks = loop.stop;
   }
 
   private endTasks(): void {
-    this.cancelChecks();
-    this.tasks?.save.stop();
-    this.tasks?.retention.stop();
-    this.tasks = null;
-    this.failure = null;
+    const { tasks } = this;
+    if (tasks !== null) for (const one of [tasks.save, tasks.retention, ...tasks.loops]) one.stop();
+    this.tasks = this.failure = this.shortage = null;
   }
 
-  private dueAt(settings: ArchiveSettings): number | null {
+  /** Compares the users and tokens with those in the last archive. A changed password or group counts as a removal. */
+  private accountsChange(): AccountsChange {
+    const { checksum, entries } = accounts().marks();
+    const isSame = checksum === this.holder.state.last?.accounts;
+    if (isSame) this.archivedAccounts ??= entries;
+    if (this.archivedAccounts === null || [...this.archivedAccounts].some((one) => !entries.has(one)))
+      return 'removed';
+    return isSame ? 'none' : 'added';
+  }
+
+  private dueAt(settings: ArchiveSettings, change = this.accountsChange()): number | null {
+    if (isOnStandby()) return null;
     const now = clock.now();
     const isCorrected = this.failure !== null && !isSameSetting(this.failedWith, settings);
     if (this.isRequested || isCorrected) return now;
     const calendar = BackupCalendar.of(settings.when, settings.timeZone);
     if (typeof calendar === 'string') throw new Error(calendar);
-    return archiveDueAt(calendar, this.state.last, {
+    return archiveDueAt(calendar, this.holder.state.last, {
       now,
       location: storeOf(settings).location,
       keyId: keyIdOf(settings.keys[0]!),
-      accounts: accounts().checksum(),
+      accounts: change,
       failure: this.failure,
     });
   }
@@ -96,28 +104,52 @@ class Archiver implements StateHolder {
   private startDue(): void {
     const [settings, { tasks }] = [configured(), this];
     if (settings === undefined || tasks === null || this.saving !== null) return;
+    this.measureSpace();
     if ((this.dueAt(settings) ?? Infinity) > clock.now()) return;
+    const isExtra = (this.dueAt(settings, 'none') ?? Infinity) > clock.now();
     this.isRequested = false;
     this.saving = tasks.save
-      .run(() => this.save(settings, tasks.retention))
+      .run(async () => {
+        if (await this.save(settings, isExtra))
+          await tasks.retention.run(() => dropSurplusArchives(settings));
+      })
       .finally(() => {
         this.saving = null;
+        this.measureSpace();
         if (this.isRequested) this.startDue();
       });
   }
 
-  private async save(settings: ArchiveSettings, retention: Task): Promise<void> {
+  /** Returns false if the console was replaced. */
+  private async save(settings: ArchiveSettings, isExtra: boolean): Promise<boolean> {
+    this.stopper = new AbortController();
+    let archived = this.archivedAccounts;
+    const before = accounts().marks().entries;
     try {
-      const archives = await saveArchive(settings, this, this.stopper.signal);
+      await saveArchive(settings, { signal: this.stopper.signal, isExtra });
+      archived = new Set();
       this.failure = null;
-      await retention.run(() => dropSurplusArchives(settings, this.state, archives));
+      return true;
     } catch (error) {
       const at = clock.now();
       const { since = at, count = 0 } = this.failure ?? {};
+      this.failure = null;
+      if (isOnStandby()) return false;
       this.failure = { since: Math.min(since, at), at, count: count + 1, message: (error as Error).message };
       this.failedWith = settings;
       throw error;
+    } finally {
+      // The archive has the accounts of some moment in between, and may have arrived in spite of an error.
+      if (!this.holder.isStopped)
+        this.archivedAccounts = archived && new Set([...archived, ...before, ...accounts().marks().entries]);
     }
+  }
+
+  /** Not during an archive, whose copies take up space. */
+  private measureSpace(): void {
+    const [{ last }, volume] = [this.holder.state, volumeOf(consoleFolder())];
+    const found = last?.content && volume && shortageOf(last.bytes, last.content, volume);
+    this.shortage = found ? { ...found, since: this.shortage?.since ?? clock.now() } : null;
   }
 
   /** An archive that is being saved may lack the caller's last changes, so another one follows it. */
@@ -128,45 +160,37 @@ class Archiver implements StateHolder {
     asActor(backgroundActor, () => this.startDue());
   }
 
-  /** The launcher cannot write this line, because it restores before the settings and the databases are open. */
-  auditRestore(): void {
-    const { restored } = this.state;
-    if (restored === null || restored.isAudited) return;
-    const { name, at, archiveAt, isAtStart, skipped } = restored;
-    const age = {
-      archiveAt: new Date(archiveAt).toISOString(),
-      ageSeconds: Math.round((at - archiveAt) / 1_000),
-    };
-    const details = { archive: name, ...age, isAtStart, skipped };
-    recordAuditEvent({ act: 'archiveRestore', details }, backgroundActor);
-    try {
-      this.update({ restored: { ...restored, isAudited: true } });
-    } catch (error) {
-      consoleHost().log.warn({ event: 'archiveStateNotStored', err: error }, 'archive.json was not written');
-    }
-  }
-
   /** Reads nothing, because problems and metrics ask often. */
-  summary(): Omit<ArchiveStatus, 'nextAt'> {
+  summary(): Omit<ArchiveStatus, 'nextAt' | 'keys'> {
     const settings = configured();
-    const { last, shared, pinned, restored } = this.state;
+    const { last, generation, replacedBy, pinned, restored } = this.holder.state;
     const location = settings === undefined ? null : storeOf(settings).location;
-    const failure = location === null ? null : this.failure;
+    const isInUse = location !== null && !isOnStandby();
+    const failure = isInUse ? this.failure : null;
     return {
       location,
       last: last?.location === location ? { name: last.name, at: last.at, bytes: last.bytes } : null,
       isSaving: this.saving !== null,
       failure: failure && { since: failure.since, message: failure.message },
-      sharedSince: last?.location === location ? (shared?.since ?? null) : null,
+      checkFailure: isInUse ? this.holder.failure : null,
+      shortage: isInUse ? this.shortage : null,
+      generation,
+      replacedBy,
+      isRehearsal: consoleHost().settings.isRehearsal === true,
+      sharedSince: replacedBy?.generation === null ? replacedBy.since : null,
       pinned,
       restored,
     };
   }
 
   status(): ArchiveStatus {
-    const settings = configured();
-    const nextAt = settings === undefined ? null : this.dueAt(settings);
-    return archiveStatus.parse({ ...this.summary(), nextAt });
+    const [settings, summary, { listing }] = [configured(), this.summary(), this.holder];
+    const isListed = settings !== undefined && listing?.location === summary.location;
+    return archiveStatus.parse({
+      ...summary,
+      nextAt: settings === undefined ? null : this.dueAt(settings),
+      keys: isListed ? keyUsesOf(listing.archives, settings.keys) : null,
+    });
   }
 
   async stop(): Promise<void> {
@@ -175,16 +199,60 @@ class Archiver implements StateHolder {
     this.stopper.abort();
     await this.saving;
   }
+
+  /** The machine may never return, and a restore would then revive what was removed. */
+  async saveBeforeExit(): Promise<void> {
+    const settings = configured();
+    if (settings === undefined || isOnStandby()) return;
+    const { attempts, restored } = this.holder.state;
+    if ((attempts.length === 0 && restored === null) || this.accountsChange() === 'none') return;
+    let outcome: unknown = new Error('It did not end in time.');
+    const saving = Promise.resolve(this.saving).then(() => this.save(settings, true));
+    await waitAtMost(
+      lastArchiveMs - 1_000,
+      saving.then(
+        () => (outcome = null),
+        (error: unknown) => (outcome = error),
+      ),
+    );
+    this.stopper.abort();
+    if (outcome !== null)
+      consoleHost().log.error(
+        { event: 'lastArchiveFailed', err: outcome },
+        'no archive was saved before the stop, so a restore may lack the last changes to users and tokens',
+      );
+  }
 }
 
 /** Returns the archiver of this process. The first call starts it. */
 export const archiver = singleton<Archiver>('archiver', () => {
   const started = new Archiver();
   onStop('work', () => started.stop());
+  onStop('archive', () => started.saveBeforeExit());
   onStop('caches', archiver.drop);
   return started;
 });
 
+/** The launcher cannot write this line, because it restores before the settings and the databases are open. */
+function auditRestore(): void {
+  const { restored } = succession().state;
+  if (restored === null || restored.isAudited) return;
+  const { name, at, archiveAt, isAtStart, skipped } = restored;
+  const age = {
+    archiveAt: new Date(archiveAt).toISOString(),
+    ageSeconds: Math.round((at - archiveAt) / 1_000),
+  };
+  const details = { archive: name, ...age, isAtStart, skipped };
+  recordAuditEvent({ act: 'archiveRestore', details }, backgroundActor);
+  try {
+    succession().update({ restored: { ...restored, isAudited: true } });
+  } catch (error) {
+    consoleHost().log.warn({ event: 'archiveStateNotStored', err: error }, 'archive.json was not written');
+  }
+}
+
 export function startArchives(): void {
-  archiver().auditRestore();
+  succession().checkAtStart();
+  archiver();
+  auditRestore();
 }

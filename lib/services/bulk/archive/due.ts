@@ -4,8 +4,10 @@ import type { Times } from '../backups/due';
 
 /** Decides when the next archive is due. Pure. */
 
-/** A restore would revive a removed user or token, so such a change does not wait for the schedule. */
-const accountsAfterMs = 5 * minuteMs;
+/** A restore would revive a removed user or token, so a removal is archived at once. */
+export type AccountsChange = 'none' | 'added' | 'removed';
+
+const addedAfterMs = 5 * minuteMs;
 const retryMaxMs = 30 * minuteMs;
 
 export interface ArchiveFailure {
@@ -19,7 +21,7 @@ export interface ArchiveSituation {
   readonly now: number;
   readonly location: string;
   readonly keyId: string;
-  readonly accounts: string;
+  readonly accounts: AccountsChange;
   readonly failure: ArchiveFailure | null;
 }
 
@@ -30,11 +32,11 @@ export function archiveDueAt(
   seen: ArchiveSituation,
 ): number | null {
   const { now, location, keyId, accounts, failure } = seen;
+  const pauseMaxMs = accounts === 'removed' && last !== null ? minuteMs : retryMaxMs;
   if (failure !== null)
-    return failure.at > now ? now : failure.at + Math.min(retryMaxMs, minuteMs * 2 ** (failure.count - 1));
-  if (last?.location !== location || last.keyId !== keyId || last.at > now) return now;
+    return failure.at > now ? now : failure.at + Math.min(pauseMaxMs, minuteMs * 2 ** (failure.count - 1));
+  if (last?.location !== location || last.keyId !== keyId || last.at > now || accounts === 'removed')
+    return now;
   const planned = times.after(last.at);
-  return planned === null || last.accounts === accounts
-    ? planned
-    : Math.min(planned, last.at + accountsAfterMs);
+  return planned === null || accounts === 'none' ? planned : Math.min(planned, last.at + addedAfterMs);
 }

@@ -1,71 +1,39 @@
 import 'server-only';
-import { archiveName, archivesAmong, keyIdOf, surplusOf, type StoredArchive } from '@/lib/archive/series';
-import type { ArchiveState } from '@/lib/archive/state';
-import { archiveStoreOf, type ArchiveStore } from '@/lib/archive/store';
+import type { ArchiveContent } from '@/lib/archive/messages';
+import { archiveName, keyIdOf, surplusOf } from '@/lib/archive/series';
 import type { ArchiveSettings } from '@/lib/config/archive-settings';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
-import { findDestination } from '../backups/s3/destinations';
 import { dataMarks, hasLostData } from './data-marks';
+import { storeOf, succession } from './succession';
 import { encryptedArchive } from './writer-process';
 
-/** Saves one archive, and deletes old ones. */
+/** Saves one archive, and deletes old ones. Both need proof that this console is the current one. */
 
 const attemptsKept = 20;
-/** Two consoles with the same schedule save in either order, so one quiet interval proves nothing. */
-const quietSavesNeeded = 2;
 
-export interface StateHolder {
-  readonly state: ArchiveState;
-  /** Throws if the change cannot be stored. */
-  update(change: Partial<ArchiveState>): void;
+export interface SaveOptions {
+  readonly signal: AbortSignal;
+  /** Only a change of users or tokens has made it due. */
+  readonly isExtra: boolean;
 }
 
-export const storeOf = (settings: ArchiveSettings): ArchiveStore =>
-  archiveStoreOf(settings, (used) => {
-    const current = findDestination(used.name)?.settings;
-    return current?.url === used.url ? current : used;
-  });
-
-/** A console that restored this one's archive, or a copy of its disk, has the same installation. */
-function sharedOf(
-  { last, attempts, shared }: ArchiveState,
-  archives: readonly StoredArchive[],
-  location: string,
-): ArchiveState['shared'] {
-  if (last?.location !== location) return null;
-  const isOthers = ({ name, sequence }: StoredArchive): boolean =>
-    sequence >= last.sequence && name !== last.name && !attempts.includes(name);
-  if (archives.some(isOthers)) return { since: shared?.since ?? clock.now(), quietSaves: 0 };
-  if (shared === null || shared.quietSaves + 1 >= quietSavesNeeded) return null;
-  return { ...shared, quietSaves: shared.quietSaves + 1 };
-}
-
-/** Returns the archives that are now in the location. */
 export async function saveArchive(
   settings: ArchiveSettings,
-  holder: StateHolder,
-  signal: AbortSignal,
-): Promise<StoredArchive[]> {
-  const store = storeOf(settings);
+  { signal, isExtra }: SaveOptions,
+): Promise<void> {
+  const [store, holder] = [storeOf(settings), succession()];
   const { location } = store;
   const { log } = consoleHost();
-  const sizes = await store.list();
-  const archives = archivesAmong(sizes);
-  const { installation, last, attempts } = holder.state;
-  // Otherwise a console that started empty would become the one that the next restore finds.
-  if (archives.some((one) => one.installation !== installation))
-    throw new Error(
-      `${location} has archives of another console. If they are this console's own, stop it, empty its data folder ` +
-        'and start it again, which restores them. Otherwise choose another archive.name, or move those archives.',
-    );
+  const archives = await holder.requireCurrent(settings);
+  const isStored = (name: string): boolean => archives.some((one) => one.name === name);
+  const { installation, generation, last, attempts, extras } = holder.state;
   const key = settings.keys[0]!;
-  const [at, marks, accountsMark] = [clock.now(), dataMarks(), accounts().checksum()];
-  const sequence = Math.max(archives[0]?.sequence ?? 0, last?.sequence ?? 0) + 1;
-  const name = archiveName(sequence, at, installation, key);
-  const shared = sharedOf(holder.state, archives, location);
-  const pinned = new Set(holder.state.pinned.filter((one) => sizes.has(one)));
+  const [at, marks, { checksum }] = [clock.now(), dataMarks(), accounts().marks()];
+  const sequence = archives.reduce((max, one) => Math.max(max, one.sequence), last?.sequence ?? 0) + 1;
+  const name = archiveName(sequence, at, installation, key, generation);
+  const pinned = new Set(holder.state.pinned.filter(isStored));
   if (last !== null && hasLostData(last.marks, marks)) {
     pinned.add(last.name);
     log.warn(
@@ -73,10 +41,16 @@ export async function saveArchive(
       'data was lost after an archive, so retention keeps it',
     );
   }
-  holder.update({ attempts: [name, ...attempts].slice(0, attemptsKept), pinned: [...pinned] });
+  holder.update({
+    // An upload that seemed to fail may have arrived, and must never look like another console's.
+    attempts: [name, ...attempts].filter((one, index) => index < attemptsKept || one === archives[0]?.name),
+    pinned: [...pinned],
+    extras: [...extras.filter(isStored), ...(isExtra ? [name] : [])],
+  });
   let bytes = 0;
+  let content: ArchiveContent | undefined;
   async function* counted(): AsyncGenerator<Buffer> {
-    for await (const chunk of encryptedArchive(key, signal)) {
+    for await (const chunk of encryptedArchive(key, signal, (found) => (content = found))) {
       bytes += chunk.length;
       yield chunk;
     }
@@ -86,22 +60,23 @@ export async function saveArchive(
     signal,
     earlier: lastAttempt < 0 ? attempts : attempts.slice(0, lastAttempt),
   });
+  // After a takeover in the meantime, no restore would choose this archive.
+  await holder.requireCurrent(settings);
+  signal.throwIfAborted();
   holder.update({
-    last: { name, sequence, at, bytes, location, keyId: keyIdOf(key), accounts: accountsMark, marks },
-    shared,
+    last: { name, sequence, at, bytes, location, keyId: keyIdOf(key), accounts: checksum, marks, content },
   });
   log.info({ event: 'archiveSaved', location, name, bytes }, 'an archive of the console was saved');
-  return archivesAmong(sizes.set(name, bytes));
 }
 
-/** Deletes nothing while two consoles write, because it is not known whose archives are the good ones. */
-export async function dropSurplusArchives(
-  settings: ArchiveSettings,
-  { shared, pinned, restored }: ArchiveState,
-  archives: readonly StoredArchive[],
-): Promise<void> {
-  if (shared !== null) return;
-  const store = storeOf(settings);
-  for (const { name } of surplusOf(archives, settings.keep, { pinned, unusable: restored?.skipped ?? [] }))
-    await store.remove(name);
+export async function dropSurplusArchives(settings: ArchiveSettings): Promise<void> {
+  for (const removed = new Set<string>(); ;) {
+    const archives = await succession().requireCurrent(settings);
+    const { pinned, extras, restored } = succession().state;
+    const surplus = surplusOf(archives, settings.keep, { pinned, extras, unusable: restored?.skipped ?? [] });
+    const oldest = surplus.findLast(({ name }) => !removed.has(name));
+    if (oldest === undefined) return;
+    await storeOf(settings).remove(oldest.name);
+    removed.add(oldest.name);
+  }
 }

@@ -1,12 +1,16 @@
 import 'server-only';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import path from 'node:path';
-import type { FromArchiveWriter, ToArchiveWriter } from '@/lib/archive/messages';
+import type { ArchiveContent, FromArchiveWriter, ToArchiveWriter } from '@/lib/archive/messages';
 import { consoleHost } from '@/lib/config/host';
 import type { Secret } from '@/lib/config/secret';
 
 /** Yields an encrypted archive of the data folder. A child process builds it, only as fast as it is consumed. */
-export async function* encryptedArchive(key: Secret, signal: AbortSignal): AsyncGenerator<Buffer, void> {
+export async function* encryptedArchive(
+  key: Secret,
+  signal: AbortSignal,
+  onEnd: (content: ArchiveContent) => void,
+): AsyncGenerator<Buffer, void> {
   const { settings, startProgram } = consoleHost();
   const { dataDir } = settings;
   const parent = path.join(dataDir, 'console', 'archive-staging');
@@ -39,7 +43,8 @@ export async function* encryptedArchive(key: Secret, signal: AbortSignal): Async
     });
   try {
     send({ dataDir, staging, key: key.reveal() });
-    for (let message = await next(); message.type !== 'end'; message = await next()) {
+    for (let message = await next(); ; message = await next()) {
+      if (message.type === 'end') return onEnd(message.content);
       if (message.type === 'failed') throw new Error(message.message);
       yield message.bytes;
     }

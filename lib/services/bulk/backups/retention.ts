@@ -4,10 +4,12 @@ import { unlink } from 'node:fs/promises';
 import path from 'node:path';
 import type { DataLoss } from '@/lib/api/backups';
 import { consoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { listBackups, type StoredBackup } from '@/lib/data/backup/folder';
 import { keptForLosses } from '@/lib/data/backup/retention';
 import { applyRetention, type BackupSeries } from '@/lib/data/backup/series';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
+import { succession } from '../archive/succession';
 import type { BucketFolder } from './s3/bucket-folder';
 import { backupStore, type Schedule } from './schedules';
 
@@ -23,16 +25,40 @@ export function keptFilesOf({ id }: Schedule, files: readonly StoredBackup[]): M
   return new Map([...kept].map(([{ name }, loss]) => [name, loss]));
 }
 
-async function dropSurplus(
+/** Why the last backup of a schedule deleted no old ones, by the schedule's id. */
+export const retentionFaults = singleton('backupRetentionFaults', () => new Map<string, string>());
+
+/** Returns the files that another console wrote, if this one has taken over. That console may have kept more than this one's schedule says. */
+export function heldFilesOf(
   { id, cluster, settings }: Schedule,
+  files: readonly StoredBackup[],
+): StoredBackup[] {
+  if (succession().state.confirmedSchedules?.includes(id) ?? true) return [];
+  const known = backupStore().contents(cluster.id, settings.name);
+  return files.filter(({ name }) => !known.has(name));
+}
+
+/** From the next backup on, retention covers all files of the schedule. */
+export function confirmRetention({ id }: Schedule): void {
+  const { confirmedSchedules } = succession().state;
+  if (confirmedSchedules?.includes(id) === false)
+    succession().update({ confirmedSchedules: [...confirmedSchedules, id] });
+}
+
+/** `made` is the new file, whose run is not stored yet. */
+async function dropSurplus(
+  schedule: Schedule,
+  made: string,
   list: () => Promise<readonly StoredBackup[]>,
   { open, remove }: Pick<BackupSeries, 'open' | 'remove'>,
-): Promise<string | null> {
+): Promise<void> {
+  const { id, cluster, settings } = schedule;
   const { log } = consoleHost();
   try {
     const contents = backupStore().contents(cluster.id, settings.name);
-    const files = await list();
-    // The run of the newest file is not stored yet.
+    const listed = await list();
+    const held = new Set(heldFilesOf(schedule, listed));
+    const files = listed.filter((file) => file.name === made || !held.has(file));
     const newest = files[0] === undefined || contents.has(files[0].name) ? [] : [files[0].name];
     const series: BackupSeries = {
       files,
@@ -54,31 +80,40 @@ async function dropSurplus(
       },
     };
     await applyRetention(series, settings.keep);
-    return null;
+    retentionFaults().delete(id);
   } catch (error) {
     const fields = { event: 'backupsNotDropped', cluster: cluster.id, schedule: settings.name, err: error };
     log.warn(fields, 'old backups could not be dropped');
-    return (error as Error).message;
+    retentionFaults().set(id, `Old backups were not deleted. ${(error as Error).message}`);
   }
 }
 
-export async function dropSurplusFiles(schedule: Schedule): Promise<void> {
-  const { id, localFolder } = schedule;
-  await dropSurplus(schedule, () => listBackups(localFolder, id), {
+export async function dropSurplusFiles(schedule: Schedule, made: string): Promise<void> {
+  const { id, localFolder, destination } = schedule;
+  await dropSurplus(schedule, made, () => listBackups(localFolder, id), {
     open: (name) => createReadStream(path.join(localFolder, name)),
-    remove: (name) => unlink(path.join(localFolder, name)),
+    async remove(name) {
+      // No other console has the files that wait for an upload, and they must not fill the disk while the bucket is unreachable.
+      if (destination === null) await succession().requireCurrent();
+      await unlink(path.join(localFolder, name));
+    },
   });
 }
 
-export async function dropSurplusObjects(schedule: Schedule, bucket: BucketFolder): Promise<void> {
+export async function dropSurplusObjects(
+  schedule: Schedule,
+  made: string,
+  bucket: BucketFolder,
+): Promise<void> {
   const list = async () => {
     await bucket.list();
     return (bucket.files ?? []).filter(({ mark }) => mark === schedule.id);
   };
-  const fault = await dropSurplus(schedule, list, {
+  await dropSurplus(schedule, made, list, {
     open: (name) => bucket.read(name),
-    remove: (name) => bucket.remove(name),
+    async remove(name) {
+      await succession().requireCurrent();
+      await bucket.remove(name);
+    },
   });
-  if (fault === null) bucket.retentionFaults.delete(schedule.id);
-  else bucket.retentionFaults.set(schedule.id, `Old backups were not deleted. ${fault}`);
 }

@@ -3,6 +3,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
+import { isActive, standbyState } from '@/lib/config/standby';
 import type { SubtreeBackupProgress } from '@/lib/data/backup/make';
 import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { checkDiskIfInDoubt, fullDisk } from '@/lib/services/core/disk/disk-state';
@@ -71,6 +72,11 @@ class Scheduler {
   constructor() {
     runCount().ended = 0;
     this.loop.runIn(0);
+    standbyState().listeners.add(() => {
+      if (isActive()) return this.loop.runIn(0);
+      this.requested.clear();
+      for (const { stopper } of this.runningBySchedule.values()) stopper.abort();
+    });
   }
 
   private async startDue(): Promise<void> {
@@ -108,7 +114,7 @@ class Scheduler {
       const schedules = schedulesOf(cluster, unusable);
       this.refreshListings(schedules);
       const next = this.next(schedules);
-      if (next !== undefined) this.begin(next);
+      if (next !== undefined && isActive()) this.begin(next);
       if (unusable[0] !== undefined) throw unusable[0];
     });
   }
@@ -140,8 +146,8 @@ class Scheduler {
     };
     const work = runBackup(schedule, { progress, signal: stopper.signal, onUpload })
       .then((run) => {
-        // A backup that was interrupted by a shutdown runs again after the restart.
-        if (this.isStopped && run.fault !== null) return;
+        // A backup that was interrupted by a shutdown or a takeover runs again later.
+        if ((this.isStopped || !isActive()) && run.fault !== null) return;
         if (run.file !== null) outdateListing(id);
         this.saveRun(schedule, run);
         this.report(schedule, run);

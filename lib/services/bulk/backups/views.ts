@@ -10,6 +10,7 @@ import type { WorkSpeed } from '@/lib/api/speed';
 import { systemTimeZone } from '@/lib/config/backup-calendar';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isOnStandby } from '@/lib/config/standby';
 import { missingPartsOf } from '@/lib/data/backup/format';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { currentPermissions } from '@/lib/services/core/access/decide';
@@ -18,7 +19,7 @@ import { dueAt, problemOf, type BackupRunHistory, type StoredBackupRun } from '.
 import { accessibleFiles } from './files';
 import { lastFolderListing, readFolder, type FolderListing } from './listings';
 import { mayAccessBackup } from './access';
-import { clusterReplacedAt, keptFilesOf } from './retention';
+import { clusterReplacedAt, heldFilesOf, keptFilesOf, retentionFaults } from './retention';
 import { bucketFolderOf } from './s3/bucket-folder';
 import { destinations, locationOf } from './s3/destinations';
 import { backupScheduler, type RunningBackup } from './scheduler';
@@ -37,6 +38,7 @@ function scheduleProblem(
   history: BackupRunHistory,
   { files, fault, faultSince, isLoading, isOutdated }: FolderListing,
 ): BackupProblem | null {
+  if (isOnStandby()) return null;
   const { id, settings, calendar, changedAt } = schedule;
   const scheduler = backupScheduler();
   // A bucket that cannot be listed has not lost its files. If that lasts, the next backup fails.
@@ -82,7 +84,6 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
   // Read last, so that a backup that is reported as finished has its file in the list.
   const folder = await readFolder(schedule);
   const contents = contentsOf(schedule);
-  const bucket = destination === null ? null : bucketFolderOf(cluster.id, destination);
   const before = clusterReplacedAt(cluster.id);
   const kept = keptFilesOf(schedule, folder.files ?? []);
   return {
@@ -102,7 +103,7 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
       history.last !== null && mayAccessBackup(currentPermissions(cluster.id), history.last.paths)
         ? history.last
         : null,
-    nextAt: dueAt(calendar, history, changedAt, correctedAt),
+    nextAt: isOnStandby() ? null : dueAt(calendar, history, changedAt, correctedAt),
     problem: problemView(schedule, history, folder),
     files: accessibleFiles(schedule, folder).map((file) => ({
       ...file,
@@ -114,11 +115,16 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
       missing: contents.get(file.name)?.missing.slice() ?? null,
       notUploaded: destination !== null && file.inBucket !== true,
     })),
+    // The file of a running backup is not known yet.
+    heldFiles:
+      running !== null || isOnStandby()
+        ? undefined
+        : heldFilesOf(schedule, accessibleFiles(schedule, folder)).length,
     // The folder need not exist before the first backup.
     folderFault:
       history.last === null && destination === null
         ? null
-        : (folder.fault ?? bucket?.retentionFaults.get(id) ?? null),
+        : (folder.fault ?? retentionFaults().get(id) ?? null),
     loading: folder.isLoading === true,
   };
 }

@@ -6,6 +6,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
+import { isActive } from '@/lib/config/standby';
 import { asActor } from '@/lib/services/core/access/actor';
 import { isAccountValid } from '@/lib/services/core/access/still-valid';
 import { ClusterTasks } from '@/lib/services/core/periodic/cluster-tasks';
@@ -71,6 +72,7 @@ class SavedRuns {
   }
 
   private next(): QueuedComparison | undefined {
+    if (!isActive()) return undefined;
     const [requested] = this.requested.values();
     if (requested !== undefined) return requested;
     const stored = clustersWithComparisons();

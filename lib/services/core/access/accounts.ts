@@ -1,8 +1,8 @@
 import 'server-only';
 import { Audit } from '@/lib/access/accounts/audit';
-import { accountsChecksum } from '@/lib/access/accounts/checksum';
 import { accountsFile, openAccounts } from '@/lib/access/accounts/database';
 import { Logins } from '@/lib/access/accounts/logins';
+import { accountMarks, type AccountMarks } from '@/lib/access/accounts/marks';
 import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
 import { consoleHost, onStop } from '@/lib/config/host';
@@ -33,7 +33,7 @@ const opened = singleton('accounts', () => {
     logins,
     tokens,
     audit: new Audit(db, settings.audit, retentionNow, futureFrom),
-    checksum: (): string => accountsChecksum(db),
+    marks: (): AccountMarks => accountMarks(db),
   };
 });
 

@@ -4,6 +4,7 @@ import type { ClusterPermissions } from '@/lib/access/roles';
 import type { ChangeRefusal } from '@/lib/api/clusters';
 import { ApiError } from '@/lib/api/errors';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isOnStandby, standbyState } from '@/lib/config/standby';
 import { joinPath } from '@/lib/protocol/path';
 import { currentActor, type Actor } from './actor';
 import { mayChangeSettings, needsLogin, permissionsFor } from './person';
@@ -18,7 +19,15 @@ export type ClusterAction = 'read' | 'arrange' | 'prepare' | 'change';
 
 /** Returns why the cluster accepts no changes. Responses pass this on to the pages. */
 export function changeRefusal(cluster: ClusterSettings): ChangeRefusal | null {
-  return cluster.readOnly ? 'readOnly' : null;
+  return cluster.readOnly || isOnStandby() ? 'readOnly' : null;
+}
+
+export function requireActiveConsole(): void {
+  const { reason } = standbyState();
+  if (reason === null) return;
+  const successor = reason.console === null ? 'another console' : `the console on ${reason.console}`;
+  const why = reason.cause === 'rehearsal' ? 'it runs as a rehearsal' : `${successor} has replaced it`;
+  throw new ApiError('READ_ONLY_CONSOLE', `This console is read-only, because ${why}.`, reason);
 }
 
 export function requireAllowed(
@@ -26,7 +35,9 @@ export function requireAllowed(
   act: ClusterAction,
   actor: Actor = currentActor(),
 ): void {
-  if (act === 'read' || act === 'arrange') return;
+  if (act === 'read') return;
+  requireActiveConsole();
+  if (act === 'arrange') return;
   if (changeRefusal(cluster) !== null) {
     throw new ApiError(
       'READ_ONLY_CLUSTER',

@@ -102,7 +102,7 @@ const nameOf = (target: AuditTarget): string => (target.kind === 'stdout' ? 'std
 
 const forwarders = singleton('auditForwarders', () => {
   const { settings, log } = consoleHost();
-  return settings.audit.targets.map(
+  return (settings.isRehearsal === true ? [] : settings.audit.targets).map(
     (target) => new Forwarder(accounts().audit, nameOf(target), sendTo(target), log),
   );
 });

@@ -5,7 +5,7 @@ import { consoleHost } from '@/lib/config/host';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor, type Actor } from '@/lib/services/core/access/actor';
-import { currentPermissions } from '@/lib/services/core/access/decide';
+import { changeRefusal, currentPermissions } from '@/lib/services/core/access/decide';
 import { isAccountValid } from '@/lib/services/core/access/still-valid';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { journalFirst, journalOutcome, journalSafely } from '@/lib/services/core/journal/journal';
@@ -95,7 +95,9 @@ class ClusterRestarts {
 
 /** A reload can take the permission away, or make the cluster read-only, while a plan runs. */
 const mayRestart = (cluster: ClusterSettings, actor: Actor): boolean =>
-  isAccountValid(actor) && !cluster.readOnly && currentPermissions(cluster.id, actor).hasAll('members');
+  isAccountValid(actor) &&
+  changeRefusal(cluster) === null &&
+  currentPermissions(cluster.id, actor).hasAll('members');
 
 function interrupt(plan: Plan): void {
   Object.assign(plan, {

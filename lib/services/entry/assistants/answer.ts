@@ -61,6 +61,7 @@ const nextSteps: Readonly<Partial<Record<ApiErrorCode, string>>> = {
   FORBIDDEN:
     'Do not try again. "clusters" lists the permissions of this token. Inform the person which one is missing.',
   NO_AUTH: 'Do not try again. Inform the person that the ACL of this znode refuses the console.',
+  READ_ONLY_CONSOLE: 'Do not try again. Inform the person that this console is not the current one.',
   READ_ONLY_CLUSTER: 'Do not try again. Inform the person that this console cannot change the cluster.',
   TOO_MANY: 'Ask for a smaller subtree, or wait as the message says.',
   TOO_LARGE: 'Ask for a smaller part.',

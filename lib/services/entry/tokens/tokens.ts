@@ -10,6 +10,7 @@ import { clock } from '@/lib/config/clock';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { currentPermissions } from '@/lib/services/core/access/decide';
+import { requireActiveConsole } from '@/lib/services/core/access/decide';
 import { mayChangeSettings, needsLogin, subjectOf, type Person } from '@/lib/services/core/access/person';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { knownClusters } from '@/lib/services/core/clusters/find';
@@ -110,6 +111,7 @@ function requireOwn(request: z.output<typeof newTokenRequest>): RolePermission[]
 }
 
 export function makeToken(request: z.output<typeof newTokenRequest>): NewTokenResponse {
+  requireActiveConsole();
   const person = requirePerson();
   const { claims, way } = person;
   const can = requireOwn(request);
@@ -135,6 +137,7 @@ export function makeToken(request: z.output<typeof newTokenRequest>): NewTokenRe
 }
 
 export function removeToken(id: string): TokensResponse {
+  requireActiveConsole();
   requirePerson();
   const token = visible().find((one) => one.id === id);
   if (token === undefined)

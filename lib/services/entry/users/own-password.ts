@@ -2,6 +2,7 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { PasswordChangeRequest, PasswordChangeResponse } from '@/lib/api/users';
 import { accounts } from '@/lib/services/core/access/accounts';
+import { requireActiveConsole } from '@/lib/services/core/access/decide';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { verifyPassword } from '../login/by-password';
@@ -13,6 +14,7 @@ export async function changeOwnPassword(
   request: Request,
   { currentPassword, password }: PasswordChangeRequest,
 ): Promise<PasswordChangeResponse> {
+  requireActiveConsole();
   const name = currentLocalUser();
   if (name === null)
     throw new ApiError('BAD_REQUEST', 'Only a local user who logged in with a password can change it here.');

@@ -1,12 +1,15 @@
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import { problemPage } from '@/lib/api/problem-page';
+import type { Problem } from '@/lib/api/problems';
+import { minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { isFrozen } from '@/lib/config/snapshot';
+import { isActive } from '@/lib/config/standby';
 import { every } from '@/lib/services/core/periodic/every';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { consoleProblems, recordConsoleProblems } from './console-problems';
@@ -65,10 +68,27 @@ function readSilences(now: number): ClusterSilence[] | undefined {
   }
 }
 
+/** The targets that know of each replacement, or are being informed. */
+const informed = singleton('replacementNotices', () => new Set<string>());
+
+/** A replaced console sends only this notice. Its other alerts and their resolutions would contradict its successor's. */
+function reportReplacement(own: readonly Problem[]): Promise<void>[] {
+  const problem = own.find(({ kind }) => kind === 'consoleReplaced' || kind === 'archiveShared');
+  if (problem === undefined || consoleHost().settings.isRehearsal === true) return [];
+  return activeTargets().map(async ({ name, delivery }) => {
+    const key = `${problem.since} ${name}`;
+    if (informed().has(key)) return;
+    informed().add(key);
+    if (!(await delivery.notify(conditionOf(noCluster, problem, '/'), clock.now())))
+      clock.after(minuteMs, () => void informed().delete(key));
+  });
+}
+
 /** Returns the deliveries in progress. They are not awaited here, because a slow target must not delay the others. */
 export async function runAlertRound(): Promise<Promise<void>[]> {
   const own = consoleProblems();
   recordConsoleProblems(own);
+  if (!isActive()) return reportReplacement(own);
   const targets = activeTargets();
   if (targets.length === 0) return [];
   const { clusters } = consoleHost().settings;

@@ -4,18 +4,24 @@ import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
+import { isOnStandby } from '@/lib/config/standby';
 import { archiver } from '@/lib/services/bulk/archive/archiver';
 
 /** The problems of the console's own archives. An archive that never ends is reported as a hanging task. */
 
 /** Long enough to reach every alert target. Settings shows the restore from then on. */
 const restoreShownMs = 60 * minuteMs;
+/** Until then, a location that cannot be read only delays the deletion of old backups. */
+const uncheckedMaxMs = 15 * minuteMs;
 const common = { tone: 'warn', member: null, against: null, isCertain: true, value: 1 } as const;
 
-const summary = () => (consoleHost().settings.archive === undefined ? null : archiver().summary());
+const summary = () =>
+  consoleHost().settings.archive === undefined && !isOnStandby() ? null : archiver().summary();
 
 export function archiveFailingProblems(): ProblemOf<'archiveFailing'>[] {
-  const failure = summary()?.failure;
+  const { failure: ofSave, checkFailure } = summary() ?? {};
+  const failure =
+    ofSave ?? (checkFailure && clock.now() - checkFailure.since >= uncheckedMaxMs && checkFailure);
   if (!failure) return [];
   const words = { reason: shortened(failure.message, 400) };
   return [{ ...common, kind: 'archiveFailing', since: failure.since, words }];
@@ -26,9 +32,24 @@ export function archiveSharedProblems(): ProblemOf<'archiveShared'>[] {
   return since === null ? [] : [{ ...common, kind: 'archiveShared', since }];
 }
 
+export function consoleReplacedProblems(): ProblemOf<'consoleReplaced'>[] {
+  const successor = summary()?.replacedBy;
+  if (!successor || successor.generation === null) return [];
+  const words = { successor: successor.console ?? 'no' };
+  return [{ ...common, kind: 'consoleReplaced', since: successor.since, value: successor.generation, words }];
+}
+
+export function archiveSpaceProblems(): ProblemOf<'archiveSpaceLow'>[] {
+  const shortage = summary()?.shortage;
+  if (!shortage) return [];
+  const { since, step, neededBytes: value, availableBytes: against } = shortage;
+  return [{ ...common, kind: 'archiveSpaceLow', since, value, against, words: { step } }];
+}
+
 export function consoleRestoredProblems(): ProblemOf<'consoleRestored'>[] {
   const restored = summary()?.restored;
-  if (!restored?.isAtStart || Math.abs(clock.now() - restored.at) > restoreShownMs) return [];
+  if (!restored?.isAtStart || isOnStandby() || Math.abs(clock.now() - restored.at) > restoreShownMs)
+    return [];
   const ageMs = restored.at - restored.archiveAt;
   const savedAt = `${new Date(restored.archiveAt).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
   const words = { savedAt, hasAge: ageMs < 0 ? 'no' : 'yes', skipped: String(restored.skipped.length) };

@@ -13,7 +13,13 @@ import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { overload } from '@/lib/services/core/meter/overload';
 import { diskProblemWithin, fillingDiskProblems, fullDiskProblems } from './disk-problems';
 import { heartbeatProblems } from './heartbeat';
-import { archiveFailingProblems, archiveSharedProblems, consoleRestoredProblems } from './archive-problems';
+import {
+  archiveFailingProblems,
+  archiveSharedProblems,
+  archiveSpaceProblems,
+  consoleReplacedProblems,
+  consoleRestoredProblems,
+} from './archive-problems';
 import { noCluster } from './rounds';
 import {
   clusterFileProblems,
@@ -109,6 +115,8 @@ const consoleRules: { readonly [Kind in ConsoleKind]: ConsoleRule<Kind> } = {
     within: (problem) => ({ ...problem, words: { reason: 'no' } }),
   },
   archiveShared: { detect: archiveSharedProblems, within: forReaders },
+  archiveSpaceLow: { detect: archiveSpaceProblems, within: forReaders },
+  consoleReplaced: { detect: consoleReplacedProblems, within: (problem) => problem },
   consoleRestored: { detect: consoleRestoredProblems, within: forReaders },
   configurationInvalid: {
     detect: configurationProblems,

@@ -8,6 +8,7 @@ import { consoleHost, onStop } from '@/lib/config/host';
 import { onSettingsChange } from '@/lib/config/live-settings';
 import { isSameSetting } from '@/lib/config/same-setting';
 import { singleton } from '@/lib/config/singleton';
+import { isActive } from '@/lib/config/standby';
 import { every } from '@/lib/services/core/periodic/every';
 import { taskStates } from '@/lib/services/core/periodic/tasks';
 import { sampledAt } from '@/lib/services/ensemble/metrics/sampler';
@@ -51,7 +52,8 @@ const current = singleton('heartbeatState', () => ({ state: newState() }));
 
 async function beat(state: State): Promise<void> {
   const { settings } = state;
-  state.isPaused = !isWorking();
+  // A replaced console's heartbeat would hide the failure of its successor.
+  state.isPaused = !isActive() || !isWorking();
   if (settings === undefined || state.isPaused) return;
   const { url, method } = settings;
   const failure = await requestTarget(url.reveal(), { method, readsReply: false }).then(

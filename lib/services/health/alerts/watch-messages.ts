@@ -7,6 +7,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isActive } from '@/lib/config/standby';
 import type { ReadChange } from '@/lib/data/history/reader';
 import { asActor, type Actor } from '@/lib/services/core/access/actor';
 import { mayChangeSettings } from '@/lib/services/core/access/person';
@@ -158,7 +159,8 @@ async function settled(work: readonly Promise<void>[]): Promise<void> {
   for (const result of await Promise.allSettled(work)) if (result.status === 'rejected') throw result.reason;
 }
 
-export const sendWatchMessages = (): Promise<void> => settled(consoleHost().settings.clusters.map(sendDue));
+export const sendWatchMessages = (): Promise<void> =>
+  settled(isActive() ? consoleHost().settings.clusters.map(sendDue) : []);
 
 export function startWatchMessages(): void {
   onStop('work', every('watchMessages', roundMs, sendWatchMessages).stop);

@@ -16,6 +16,7 @@ import { memberName } from '@/lib/base/connection-string';
 import { consoleHost } from '@/lib/config/host';
 import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { standbyState } from '@/lib/config/standby';
 import { changeRefusal, currentPermissions } from '@/lib/services/core/access/decide';
 import { currentGrants } from '@/lib/services/core/access/grants';
 import { currentViewer } from '@/lib/services/core/access/viewer';
@@ -134,6 +135,7 @@ export function clusterView(settings: ClusterSettings, viewer = currentViewer(se
     source: settings.source,
     production: settings.production,
     readOnly: settings.readOnly,
+    standby: standbyState().reason ?? undefined,
     refusesChanges: changeRefusal(settings) ?? (mayChange(settings.id) ? null : 'noRight'),
     grants: currentGrants(settings.id),
     requireReason: settings.requireReason,

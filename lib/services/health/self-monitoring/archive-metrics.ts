@@ -6,7 +6,7 @@ import { family } from './text-format';
 /** Ends with a line feed. It is empty if the console saves no archives. */
 export function archiveMetricsText(): string {
   if (consoleHost().settings.archive === undefined) return '';
-  const { last, failure } = archiver().summary();
+  const { last, failure, generation } = archiver().summary();
   const gauge = (name: string, help: string, value: number | null): string[] =>
     family(`zoodeck_archive_${name}`, 'gauge', help, [[{}, value]]);
   const lines = [
@@ -21,6 +21,7 @@ export function archiveMetricsText(): string {
       (last?.at ?? 0) / 1000,
     ),
     ...gauge('last_success_bytes', "Size of the console's last archive.", last?.bytes ?? null),
+    ...gauge('generation', 'Generation of this console. Each takeover raises it.', generation),
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -5,6 +5,7 @@ import { hasOperation, kindOfVersion, knowledgeOf } from '@/lib/client/capabilit
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
+import { isOnStandby } from '@/lib/config/standby';
 import { probeCreateMode } from '@/lib/data/subtree/create-probe';
 import { KeeperError } from '@/lib/protocol/errors';
 import { type Op, ops } from '@/lib/protocol/ops';
@@ -72,7 +73,8 @@ export function readCreateModes(cluster: ClusterSettings, path: string): Promise
     const client = session.use();
     const parent = isSeen ? await shownStat(client, path) : 'hidden';
     if (parent === null) throw new KeeperError('NONODE', { path });
-    const none = cluster.readOnly || (parent !== 'hidden' && isEphemeral(parent.ephemeralOwner));
+    const none =
+      cluster.readOnly || isOnStandby() || (parent !== 'hidden' && isEphemeral(parent.ephemeralOwner));
     const container = !none && (await canCreate(cluster, client, 'container'));
     const ttl = !none && (await canCreate(cluster, client, 'persistentWithTtl'));
     const isSupported: Record<CreateMode, boolean> = {

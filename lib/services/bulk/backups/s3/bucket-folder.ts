@@ -33,8 +33,6 @@ const briefly = (work: Promise<unknown>): Promise<unknown> =>
 export class BucketFolder {
   /** Why the last listing failed. */
   fault: string | null = null;
-  /** Why the last backup of a schedule could not delete older ones, by the schedule's id. */
-  readonly retentionFaults = new Map<string, string>();
   private known: Map<string, BucketBackup> | null = null;
   private listed: { readonly at: number; readonly with: BackupDestination } | null = null;
   private pending: Promise<void> | null = null;

@@ -64,7 +64,13 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
   ],
   'They read no znode': [
     'POST settings/storage/deletions',
-    ...['POST settings/archive', 'POST login', 'GET login/oidc', 'GET login/oidc/back'],
+    ...[
+      'POST settings/archive',
+      'POST settings/archive/takeover',
+      'POST login',
+      'GET login/oidc',
+      'GET login/oidc/back',
+    ],
     ...['PUT me/password', 'PUT settings/users/[name]', 'DELETE settings/users/[name]'],
     ...[
       'GET openapi.json',

@@ -44,6 +44,7 @@ DELETE clusters/[cluster]/backups/[id]                  login      no         ye
 GET    clusters/[cluster]/backups/[id]/files/[name]     login      no         yes        yes        yes
 POST   clusters/[cluster]/backups/[id]/files/[name]     login      no         yes        yes        yes
 DELETE clusters/[cluster]/backups/[id]/files/[name]     login      no         yes        yes        yes
+POST   clusters/[cluster]/backups/[id]/retention        login      no         no         yes        yes
 DELETE clusters/[cluster]/backups/[id]/run              login      no         yes        yes        yes
 GET    clusters/[cluster]/changes                       login      yes        yes        yes        yes
 GET    clusters/[cluster]/changes/[id]                  login      yes        yes        yes        yes
@@ -211,6 +212,7 @@ PUT    settings/users/[name]                            login      no         no
 DELETE settings/users/[name]                            login      no         no         no         yes
 GET    settings/archive                                 login      no         no         no         yes
 POST   settings/archive                                 login      no         no         no         yes
+POST   settings/archive/takeover                        login      no         no         no         yes
 GET    settings/clusters                                login      no         no         no         yes
 POST   settings/clusters                                login      no         no         no         yes
 PUT    settings/clusters/[id]                           login      no         no         no         yes

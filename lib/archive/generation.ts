@@ -1,0 +1,151 @@
+import { z } from 'zod';
+import type { Successor } from '@/lib/api/archive';
+import { archivesAmong, isNewerThan, type StoredArchive } from './series';
+import { newClaim, type ArchiveState, type StateHolder } from './state';
+import type { ArchiveStore } from './store';
+
+/**
+ * Decides which of the consoles of one installation is current. The first has generation 0. Each takeover creates the record of
+ * the next generation beside the archives, such as `generation_1f2e3d4c_2.json`, and only one console can create it.
+ */
+
+const generationRecord = z.object({ claim: z.string(), console: z.string().max(300), at: z.int() });
+type GenerationRecord = z.infer<typeof generationRecord>;
+const recordBytesMax = 4_096;
+
+/** What the location holds. */
+export interface Listing {
+  /** Newest first. */
+  readonly archives: readonly StoredArchive[];
+  /** The highest generation. */
+  readonly generation: number;
+  /** Null if that generation's record is missing or damaged. */
+  readonly record: GenerationRecord | null;
+}
+
+const recordName = (installation: string, generation: number): string =>
+  `generation_${installation}_${generation}.json`;
+
+/** Archives count too, because a lifecycle rule or a partial copy can lose the records. */
+export function highestGeneration(sizes: ReadonlyMap<string, number>, installation: string): number {
+  const recorded = [...sizes.keys()].map((name) => {
+    const [, owner, generation] = /^generation_(\w+)_(\d{1,9})\.json$/.exec(name) ?? [];
+    return owner === installation ? Number(generation) : 0;
+  });
+  return recorded.reduce((max, one) => Math.max(max, one), archivesAmong(sizes)[0]?.generation ?? 0);
+}
+
+async function readRecord(store: ArchiveStore, name: string): Promise<GenerationRecord | null> {
+  const chunks: Buffer[] = [];
+  for await (const chunk of store.read(name)) chunks.push(chunk);
+  try {
+    return generationRecord.parse(JSON.parse(Buffer.concat(chunks).toString()));
+  } catch {
+    return null;
+  }
+}
+
+async function list(store: ArchiveStore, installation: string): Promise<Listing> {
+  const sizes = await store.list();
+  const archives = archivesAmong(sizes);
+  // Otherwise a console that started empty would become the one that the next restore finds.
+  if (archives.some((one) => one.installation !== installation))
+    throw new Error(
+      `${store.location} has archives of another console. If they are this console's own, stop it, empty its data folder ` +
+        'and start it again, which restores them. Otherwise choose another archive.name, or move those archives.',
+    );
+  const generation = highestGeneration(sizes, installation);
+  const name = recordName(installation, generation);
+  const bytes = sizes.get(name) ?? 0;
+  return {
+    archives,
+    generation,
+    record: bytes > 0 && bytes <= recordBytesMax ? await readRecord(store, name) : null,
+  };
+}
+
+/** Returns the newest archive if it has data that this console lacks. */
+function unknownArchive(state: ArchiveState, { archives: [newest] }: Listing): StoredArchive | null {
+  const { last, attempts, restored, takeover, generation } = state;
+  if (newest === undefined || [...attempts, ...(restored?.skipped ?? [])].includes(newest.name)) return null;
+  // A replaced console can still finish an archive that it had begun.
+  if (takeover === null && newest.generation < generation) return null;
+  const own = last?.name ?? (takeover === null ? undefined : restored?.name);
+  return own === undefined || isNewerThan(newest, own) ? newest : null;
+}
+
+function hasLaterGeneration({ takeover, restored, ...own }: ArchiveState, listing: Listing): boolean {
+  const { generation, record } = listing;
+  if (record?.claim === own.claim) return false;
+  if (takeover === null)
+    return generation > own.generation || (generation === own.generation && record !== null);
+  // `zoodeck restore` does not see the location, so only the clocks show which takeover came later.
+  return takeover.after === null ? (record?.at ?? 0) > (restored?.at ?? 0) : generation > takeover.after;
+}
+
+/** Without a later generation, newer archives come from a copy of this console's disk, or from a predecessor that still runs. */
+function successorIn(state: ArchiveState, listing: Listing): Omit<Successor, 'since'> | null {
+  const { generation, record } = listing;
+  if (hasLaterGeneration(state, listing))
+    return { generation, console: record?.console ?? null, at: record?.at ?? null };
+  if (state.takeover?.isForced === true || unknownArchive(state, listing) === null) return null;
+  return { generation: null, console: null, at: null };
+}
+
+/** Calls must not overlap. They reject if the location cannot be read or written. */
+export class Generations {
+  constructor(
+    private readonly store: ArchiveStore,
+    private readonly holder: StateHolder,
+    /** This console's name, and the time. */
+    private readonly self: () => Pick<GenerationRecord, 'console' | 'at'>,
+  ) {}
+
+  /** Completes a takeover that waits, and sets `replacedBy` unless this console is current. Only a takeover clears that. */
+  async check(): Promise<Listing> {
+    const { holder } = this;
+    const listing = await this.claimIfDue(await list(this.store, holder.state.installation));
+    const { state } = holder;
+    const successor = successorIn(state, listing);
+    if (successor !== null) {
+      const since = state.replacedBy?.since ?? this.self().at;
+      holder.update({ replacedBy: { ...successor, since }, takeover: null });
+    } else if (state.takeover !== null) this.becomeCurrent(listing);
+    return listing;
+  }
+
+  /** Makes this console the current one, whatever data it lacks. It stays replaced if another one is faster. */
+  async takeOver(): Promise<Listing> {
+    const { holder } = this;
+    const { generation } = await list(this.store, holder.state.installation);
+    holder.update({ claim: newClaim(), takeover: { after: generation, isForced: true } });
+    return this.check();
+  }
+
+  private async claimIfDue(listing: Listing): Promise<Listing> {
+    const { state } = this.holder;
+    const { installation, takeover, claim } = state;
+    if (takeover === null || listing.record?.claim === claim || successorIn(state, listing) !== null)
+      return listing;
+    // After a crash or a lost reply, the stored claim shows that the record is this console's own.
+    this.holder.update({ takeover: { ...takeover, after: listing.generation } });
+    const name = recordName(installation, Math.max(listing.generation, state.generation) + 1);
+    await this.store.create(name, JSON.stringify({ claim, ...this.self() } satisfies GenerationRecord));
+    return list(this.store, installation);
+  }
+
+  private becomeCurrent(listing: Listing): void {
+    const { state } = this.holder;
+    if (listing.record?.claim !== state.claim)
+      throw new Error(`${this.store.location} does not list the record of this console's takeover yet.`);
+    const abandoned = unknownArchive(state, listing);
+    this.holder.update({
+      generation: listing.generation,
+      takeover: null,
+      replacedBy: null,
+      last: null,
+      pinned: [...new Set([...state.pinned, ...(abandoned === null ? [] : [abandoned.name])])],
+      ...(state.replacedBy !== null && { confirmedSchedules: [] }),
+    });
+  }
+}

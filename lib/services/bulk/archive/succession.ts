@@ -1,0 +1,157 @@
+import 'server-only';
+import os from 'node:os';
+import { isDeepStrictEqual } from 'node:util';
+import { ApiError } from '@/lib/api/errors';
+import { Generations, type Listing } from '@/lib/archive/generation';
+import {
+  newArchiveState,
+  readArchiveState,
+  writeArchiveState,
+  type ArchiveState,
+  type StateHolder,
+} from '@/lib/archive/state';
+import { archiveStoreOf, type ArchiveStore } from '@/lib/archive/store';
+import type { ArchiveSettings } from '@/lib/config/archive-settings';
+import { clock } from '@/lib/config/clock';
+import { consoleHost, onStop } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
+import { standbyState } from '@/lib/config/standby';
+import { waitAtMost } from '@/lib/config/wait-at-most';
+import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
+import { requireActiveConsole } from '@/lib/services/core/access/decide';
+import { recordAuditEvent } from '@/lib/services/core/audit/note';
+import { findDestination } from '../backups/s3/destinations';
+
+/** Holds the archives' state, finds out whether this console is still the current one, and puts it on standby if not. */
+
+/** A location that hangs must not keep the console from working. */
+const firstCheckMs = 10_000;
+
+export const storeOf = (settings: ArchiveSettings): ArchiveStore =>
+  archiveStoreOf(settings, (used) => {
+    const current = findDestination(used.name)?.settings;
+    return current?.url === used.url ? current : used;
+  });
+
+class Succession implements StateHolder {
+  private readonly host = consoleHost();
+  private readonly standby = standbyState();
+  state = this.load();
+  private stored: ArchiveState | null = null;
+  /** From the last check that succeeded. */
+  listing: (Listing & { readonly location: string }) | null = null;
+  failure: { readonly since: number; readonly message: string } | null = null;
+  private queue: Promise<unknown> = Promise.resolve();
+  isStopped = false;
+
+  constructor() {
+    this.publish();
+  }
+
+  private load(): ArchiveState {
+    try {
+      return readArchiveState(this.host.settings.dataDir);
+    } catch (error) {
+      // The console then counts as another installation, so it reports the earlier archives and leaves them alone.
+      this.host.log.error({ event: 'archiveStateLost', err: error }, 'archive.json could not be read');
+      return newArchiveState();
+    }
+  }
+
+  update(change: Partial<ArchiveState>): void {
+    if (this.isStopped) throw new Error('The console has stopped.');
+    const wasCurrent = this.state.replacedBy === null;
+    const state = (this.state = { ...this.state, ...change });
+    if (isDeepStrictEqual(state, this.stored)) return;
+    this.publish();
+    writeArchiveState(this.host.settings.dataDir, state);
+    this.stored = state;
+    if (wasCurrent && state.replacedBy !== null) {
+      const { console: by, generation } = state.replacedBy;
+      recordAuditEvent({ act: 'consoleReplaced', details: { by, generation } }, backgroundActor);
+    }
+  }
+
+  private publish(): void {
+    const { standby, host } = this;
+    const { replacedBy } = this.state;
+    const wasActive = standby.reason === null;
+    if (host.settings.isRehearsal === true) standby.reason = { cause: 'rehearsal', console: null };
+    else standby.reason = replacedBy && { cause: 'replaced', console: replacedBy.console };
+    if (wasActive === (standby.reason === null)) return;
+    if (standby.reason?.cause === 'replaced')
+      host.log.warn(
+        { event: 'consoleReplaced', ...replacedBy },
+        'another console has replaced this one, which is now read-only',
+      );
+    this.notify();
+  }
+
+  private notify(): void {
+    for (const listener of this.standby.listeners) asActor(backgroundActor, listener);
+  }
+
+  private run(settings: ArchiveSettings, step: 'check' | 'takeOver'): Promise<Listing> {
+    const store = storeOf(settings);
+    // The setting `name` is the same on the old machine and the new one.
+    const self = () => ({ console: `${os.hostname()}:${this.host.settings.port}`, at: Date.now() });
+    const result = this.queue.then(async () => {
+      try {
+        const listing = await new Generations(store, this, self)[step]();
+        [this.listing, this.failure] = [{ ...listing, location: store.location }, null];
+        return listing;
+      } catch (error) {
+        this.failure = { since: this.failure?.since ?? clock.now(), message: (error as Error).message };
+        throw error;
+      }
+    });
+    this.queue = result.catch(() => undefined);
+    return result;
+  }
+
+  /** Rejects if the location cannot be read. A rehearsal never looks there, because it would take over. */
+  async check(): Promise<void> {
+    const { archive, isRehearsal } = this.host.settings;
+    if (archive !== undefined && isRehearsal !== true) await this.run(archive, 'check');
+  }
+
+  checkAtStart(): void {
+    if (this.host.settings.archive === undefined) return;
+    this.standby.firstCheck = waitAtMost(
+      firstCheckMs,
+      this.check().catch(() => undefined),
+    ).then(() => {
+      this.standby.firstCheck = null;
+      if (!this.isStopped) this.notify();
+    });
+  }
+
+  /** Rejects unless the location shows, now, that no console has replaced this one. Returns its archives. */
+  async requireCurrent(settings = this.host.settings.archive): Promise<Listing['archives']> {
+    requireActiveConsole();
+    const listing = settings && (await this.run(settings, 'check'));
+    requireActiveConsole();
+    return listing?.archives ?? [];
+  }
+
+  async takeOver(): Promise<void> {
+    const { archive, isRehearsal } = this.host.settings;
+    if (isRehearsal === true || this.state.replacedBy === null) return requireActiveConsole();
+    if (archive === undefined) return this.update({ replacedBy: null, confirmedSchedules: [] });
+    await this.run(archive, 'takeOver').catch((cause: Error) => {
+      const next = this.state.takeover === null ? '' : ' The console keeps trying.';
+      throw new ApiError('STORAGE_FAILED', cause.message + next, {}, { cause });
+    });
+    requireActiveConsole();
+  }
+}
+
+export const succession = singleton<Succession>('succession', () => {
+  const made = new Succession();
+  onStop('databases', () => void (made.isStopped = true));
+  onStop('caches', () => {
+    succession.drop();
+    standbyState.drop();
+  });
+  return made;
+});

@@ -1,0 +1,256 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import type { ArchiveStatus } from '@/lib/api/archive';
+import type { BackupsResponse } from '@/lib/api/backups';
+import { Random } from '../sim/random';
+import { startConsole, type RunningConsole } from '../support/console';
+import { ConsoleApi, zoodeck } from '../support/console-api';
+import { startInProcess } from '../support/in-process';
+import { startRelay } from '../support/relay';
+import { s3Keys, startSeaweedFs } from '../support/seaweedfs';
+import { removeDir, tempDir } from '../support/temp';
+
+/**
+ * Up to three real consoles share one destination, and are stopped, killed, restored and started again in a seeded order.
+ * A model says which backups must exist, and which tokens must stay removed. `TAKEOVER_SEED=n` runs another story.
+ */
+
+interface Destination {
+  readonly settings: object;
+  readonly place: { folder: string } | { destination: string };
+  backups(): Promise<string[]>;
+  /** Only the archives become unreachable, so that backups still succeed and could be pruned. */
+  setReachable(isReachable: boolean): void;
+}
+
+const key = { secretEnv: 'KEY' };
+
+function inFolder(home: string): Destination {
+  const [mounted, unmounted, folder] = ['zoodeck', 'unmounted', 'znodes'].map((name) =>
+    path.join(home, name),
+  ) as [string, string, string];
+  for (const one of [mounted, folder]) fs.mkdirSync(one);
+  return {
+    settings: { backupFolders: [folder], archive: { folder: home, key, when: 'manually', keep: 2 } },
+    place: { folder },
+    backups: () => fs.promises.readdir(folder),
+    setReachable: (isReachable) =>
+      isReachable ? fs.renameSync(unmounted, mounted) : fs.renameSync(mounted, unmounted),
+  };
+}
+
+async function inBucket(): Promise<Destination> {
+  const s3 = await startSeaweedFs();
+  let isOpen = true;
+  const relay = await startRelay(s3.port, (socket, open) =>
+    isOpen ? socket.pipe(open()).pipe(socket) : socket.destroy(),
+  );
+  onTestFinished(async () => void (await Promise.all([relay.stop(), s3.stop()])));
+  const backupDestinations = Object.entries({ direct: s3.port, relayed: relay.port }).map(([name, port]) => ({
+    name,
+    endpoint: `http://127.0.0.1:${port}`,
+    bucket: 'backups',
+    accessKeyId: { secretEnv: 'ID' },
+    secretAccessKey: { secretEnv: 'SECRET' },
+  }));
+  return {
+    settings: { backupDestinations, archive: { destination: 'relayed', key, when: 'manually', keep: 2 } },
+    place: { destination: 'direct' },
+    backups: async () => ((await s3.bucket.listObjects('/', 'local/')) ?? []).map(({ Key }) => Key),
+    setReachable(isReachable) {
+      isOpen = isReachable;
+      relay.cut();
+    },
+  };
+}
+
+/** What the model knows of a console's data, or of an archive. */
+interface Data {
+  keep: number;
+  readonly seen: Set<string>;
+  isConfirmed: boolean;
+}
+
+interface Machine extends Data {
+  readonly running: RunningConsole;
+  readonly api: ConsoleApi;
+  knowsItIsReplaced: boolean;
+}
+
+class Story {
+  private machines: Machine[] = [];
+  private archived: Data = { keep: 1, seen: new Set(), isConfirmed: false };
+  private backups: string[] = [];
+  private readonly tokens = ['first', 'second', 'third', 'fourth'];
+  private schedule = '';
+  pruned = 0;
+
+  constructor(
+    private readonly random: Random,
+    private readonly destination: Destination,
+    private readonly start: () => Promise<RunningConsole>,
+  ) {}
+
+  private get current(): Machine {
+    return this.machines.at(-1)!;
+  }
+
+  private token(...args: string[]): string {
+    return zoodeck(['token', ...args, '--data', this.current.running.dataDir]);
+  }
+
+  private settings() {
+    return {
+      name: 'all',
+      paths: ['/'],
+      when: 'manually',
+      timeZone: 'UTC',
+      keep: this.current.keep,
+      ...this.destination.place,
+    };
+  }
+
+  /** Waits for an archive after the one that was the last before `cause`. */
+  private async archive(cause: () => unknown): Promise<void> {
+    const { api, keep, seen } = this.current;
+    const { last } = await api.get<ArchiveStatus>('/settings/archive');
+    await cause();
+    await api.when<ArchiveStatus>(
+      '/settings/archive',
+      (now) => !now.isSaving && now.last?.name !== last?.name,
+    );
+    this.archived = { keep, seen: new Set(seen), isConfirmed: false };
+  }
+
+  private async addMachine(): Promise<void> {
+    if (this.machines.length === 3) await this.machines.shift()!.running.stop();
+    const running = await this.start();
+    const api = new ConsoleApi(running.url);
+    this.machines.push({ ...structuredClone(this.archived), running, api, knowsItIsReplaced: false });
+    await api.when<ArchiveStatus>('/settings/archive', ({ last, isSaving }) => last !== null && !isSaving);
+  }
+
+  async begin(): Promise<void> {
+    await this.addMachine();
+    const { api } = this.current;
+    for (const name of this.tokens) this.token('add', name, '--can', 'read');
+    await api.send('POST', 'backups', this.settings());
+    const { schedules } = await api.when<BackupsResponse>(
+      'backups',
+      ({ schedules: [one] }) => one!.last !== null,
+    );
+    this.schedule = `backups/${schedules[0]!.id}`;
+    this.backups = await this.destination.backups();
+    this.current.seen.add(this.backups[0]!);
+    await this.archive(() => api.send('POST', '/settings/archive'));
+  }
+
+  /** Returns false if the console refuses. Either way, the destination must have exactly the backups of the model. */
+  private async backUp(machine: Machine, mayPrune: boolean): Promise<boolean> {
+    const { api, seen, keep, isConfirmed } = machine;
+    const refusal = await api.send('POST', this.schedule).then(() => null, String);
+    if (refusal !== null) expect(refusal).toContain('READ_ONLY_CONSOLE');
+    await api.when<BackupsResponse>(
+      'backups',
+      ({ schedules: [one] }) => one!.running === null && !one!.asked,
+    );
+    const found = (await this.destination.backups()).sort();
+    const added = found.filter((name) => !this.backups.includes(name));
+    for (const name of added) seen.add(name);
+    const all = [...this.backups, ...added];
+    const surplus = mayPrune ? all.filter((name) => isConfirmed || seen.has(name)).slice(0, -keep) : [];
+    this.backups = all.filter((name) => !surplus.includes(name));
+    this.pruned += surplus.length;
+    expect(found).toEqual(this.backups);
+    if (machine === this.current) expect(added).toHaveLength(1);
+    return refusal === null;
+  }
+
+  readonly steps = {
+    backUp: async () => {
+      const { current, random } = this;
+      current.keep = random.int(1, 4);
+      await current.api.send('PUT', this.schedule, this.settings());
+      for (let count = random.int(1, 3); count > 0; count -= 1) await this.backUp(current, true);
+    },
+    confirm: async () => {
+      await this.current.api.send('POST', `${this.schedule}/retention`);
+      this.current.isConfirmed = true;
+      await this.backUp(this.current, true);
+    },
+    removeToken: () => this.archive(() => this.token('remove', this.tokens.pop()!)),
+    replace: async () => {
+      const old = this.current;
+      await this.backUp(old, true);
+      const end = this.random.pick(['stop', 'kill', null] as const);
+      if (end !== null) await old.running.child[end]();
+      await this.addMachine();
+      expect(
+        this.token('list')
+          .match(/first|second|third|fourth/g)!
+          .sort(),
+      ).toEqual(this.tokens.toSorted());
+      await this.backUp(this.current, true);
+      // It still runs, and may not have noticed the takeover yet.
+      if (end === null) await this.backUp(old, false);
+    },
+    comeBack: async () => {
+      for (const old of this.machines.slice(0, -1)) {
+        await old.running.killAndRestart();
+        expect(await this.backUp(old, false)).toBe(false);
+        await expect(old.api.create('/late', '')).rejects.toThrow(
+          `:${this.current.running.port} has replaced it`,
+        );
+        old.knowsItIsReplaced = true;
+      }
+    },
+    outage: async () => {
+      this.destination.setReachable(false);
+      for (const machine of this.machines) {
+        if (!machine.running.child.running() || this.random.chance(0.3))
+          await machine.running.killAndRestart();
+        const isAccepted = await this.backUp(machine, false);
+        if (machine.knowsItIsReplaced) expect(isAccepted).toBe(false);
+      }
+      this.destination.setReachable(true);
+    },
+  };
+}
+
+test.each([
+  ['a folder', inFolder, 1],
+  ['an S3 bucket', inBucket, 2],
+])(
+  'consoles that replace each other on %s delete no kept backup, and revive no token',
+  async (_, destinationIn, seed) => {
+    const home = await tempDir('takeovers');
+    onTestFinished(() => removeDir(home));
+    const [destination, server] = await Promise.all([
+      destinationIn(home),
+      startInProcess(path.join(home, 'server')),
+    ]);
+    onTestFinished(() => server.stop());
+    const env = {
+      KEY: zoodeck(['archive-key']),
+      ID: s3Keys.admin.accessKeyId,
+      SECRET: s3Keys.admin.secretAccessKey,
+    };
+    const config = JSON.stringify({
+      clusters: [{ id: 'local', connect: `127.0.0.1:${server.port}` }],
+      ...destination.settings,
+    });
+    const random = new Random(Number(process.env.TAKEOVER_SEED ?? seed));
+    const story = new Story(random, destination, async () => {
+      const running = await startConsole({ config, env });
+      onTestFinished(() => running.stop());
+      return running;
+    });
+    await story.begin();
+    await story.steps.replace();
+    const waiting = [...Object.values(story.steps), ...Object.values(story.steps)];
+    while (waiting.length > 0) await waiting.splice(random.int(0, waiting.length - 1), 1)[0]!();
+    await story.steps.replace();
+    expect(story.pruned).toBeGreaterThan(0);
+  },
+);
