@@ -10,6 +10,7 @@ import { startInProcess } from '../support/in-process';
 import { startRelay } from '../support/relay';
 import { s3Keys, startSeaweedFs } from '../support/seaweedfs';
 import { removeDir, tempDir } from '../support/temp';
+import { until } from '../support/wait';
 
 /**
  * Up to three real consoles share one destination, and are stopped, killed, restored and started again in a seeded order.
@@ -149,6 +150,9 @@ class Story {
   /** Returns false if the console refuses. Either way, the destination must have exactly the backups of the model. */
   private async backUp(machine: Machine, mayPrune: boolean): Promise<boolean> {
     const { api, seen, keep, isConfirmed } = machine;
+    // Backups of the same second have the same name.
+    const nextSecond = Math.ceil(Date.now() / 1_000) * 1_000;
+    await until('the next second', () => Date.now() > nextSecond || undefined);
     const refusal = await api.send('POST', this.schedule).then(() => null, String);
     if (refusal !== null) expect(refusal).toContain('READ_ONLY_CONSOLE');
     await api.when<BackupsResponse>(
@@ -230,7 +234,7 @@ test.each([
       destinationIn(home),
       startInProcess(path.join(home, 'server')),
     ]);
-    onTestFinished(() => server.stop());
+    onTestFinished(() => server.close());
     const env = {
       KEY: zoodeck(['archive-key']),
       ID: s3Keys.admin.accessKeyId,
