@@ -20,6 +20,7 @@ import { identityQuestions } from '@/lib/services/core/identity/questions';
 import { visitLimits } from '@/lib/services/core/identity/read-evidence';
 import { startRecognizing } from '@/lib/services/core/identity/recognize';
 import { loadFormClusters } from '@/lib/services/entry/managed-clusters/activation';
+import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { auditLines, codeOf, formAs, inUse, reload } from '../lib/services/entry/managed-clusters/scene';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
@@ -258,6 +259,18 @@ describe('another address', () => {
   });
 });
 
+test('a subtree can move to a path below its own in a restored copy, but not through a second entry', async () => {
+  const own = await member();
+  await fill(own);
+  const ports = { copy: (await copyOf(own)).port, second: (await forwardTo(own)).port };
+  const others = Object.entries(ports).map(([id, port]) => cluster(id, [port], { chroot: '/app' }));
+  await start([cluster('main', [own.port]), ...others]);
+  const moveTo = (id: string) =>
+    plan({ kind: 'moveTree', from: { cluster: 'main', paths: ['/app'] }, to: '/below' }, id);
+  await expect(moveTo('second')).rejects.toThrow('itself or below it');
+  expect(await moveTo('copy')).toMatchObject({ state: 'planned' });
+});
+
 describe('masks and approval rules', () => {
   test.each([false, true])(
     'apply to a second entry with another address and a chroot (closed root: %s)',
@@ -276,6 +289,18 @@ describe('masks and approval rules', () => {
     },
   );
 
+  test('stay on an entry for another member of 3.4, where only the zxids can be compared', async () => {
+    const ensemble = await startApacheEnsemble(3, { release: 'apache 3.4' });
+    onTestFinished(() => ensemble.stop());
+    await fill(ensemble.members[0]!);
+    const ids = ['orders', 'second', 'third'];
+    await start(
+      ensemble.members.map(({ port }, at) => cluster(ids[at]!, [port])),
+      guarding('orders'),
+    );
+    for (const id of ids) expect(await guardsOf(id)).toEqual([true, true]);
+  });
+
   test('do not apply to a copy that runs beside the original', async () => {
     const own = await member();
     await fill(own);
@@ -284,6 +309,100 @@ describe('masks and approval rules', () => {
     await reload({ clusters: [first, cluster('staging', [(await copyOf(own)).port])] });
     await recognized('staging');
     expect([await guardsOf('staging'), identityQuestions()]).toEqual([[false, false], []]);
+  });
+
+  test('do not reach a copy through an upgrade while the original is stopped', async () => {
+    const own = await member();
+    await fill(own);
+    const clusters = [
+      cluster('orders', [own.port]),
+      cluster('app', [own.port], { chroot: '/app' }),
+      cluster('staging', [(await copyOf(own)).port]),
+    ];
+    await start(clusters, guarding('orders'));
+    await setUp('orders');
+    // Release 0.5.0 knew the top-level znodes, but not which ensembles differ.
+    const forgotten = `json_set(state, '$.distinct', json('[]'), '$.evidence.sessions', json('[]'))`;
+    await restart(clusters, async () => {
+      await own.halt();
+      const db = connectDatabase(`${host.dataDir}-next/console/changes.db`);
+      db.exec(`UPDATE ensembles SET state = ${forgotten}`);
+      db.close();
+    });
+    expect([await guardsOf('staging'), identityQuestions()]).toEqual([[false, false], []]);
+  });
+
+  test('leave a new copy when the original returns, although nobody opens it', async () => {
+    const own = await member();
+    await fill(own);
+    const proxy = await forwardTo(own);
+    const first = [cluster('orders', [proxy.port]), cluster('app', [proxy.port], { chroot: '/app' })];
+    await start(first, guarding('orders'));
+    proxy.refuse(true);
+    await restart([...first, cluster('staging', [(await copyOf(own)).port])]);
+    expect(await guardsOf('staging')).toEqual([true, true]);
+    proxy.refuse(false);
+    await until('the doubt ends', () => identityQuestions().length === 0 || undefined);
+    await until(
+      'app connects',
+      () => clusterSession(inUse('app')!).use().status.state === 'connected' || undefined,
+    );
+    await reload({});
+    expect([await guardsOf('staging'), await guardsOf('app', '')]).toEqual([
+      [false, false],
+      [true, true],
+    ]);
+  });
+
+  test.each(['its members', 'a person'])(
+    'of an entry that has never connected hold until the answer of %s',
+    async (who) => {
+      const [own, other] = await Promise.all([member(), member()]);
+      await Promise.all([fill(own), fill(other)]);
+      const proxy = await forwardTo(own);
+      proxy.refuse(true);
+      const second = cluster('second', [own.port], { chroot: '/app' });
+      await start(
+        [cluster('orders', [proxy.port]), second, cluster('other', [other.port])],
+        guarding('orders'),
+      );
+      expect([await guardsOf('second', ''), await guardsOf('other')].flat()).toEqual([
+        true,
+        true,
+        true,
+        true,
+      ]);
+      expect(identityQuestions()).toMatchObject(
+        ['second', 'other'].map((id) => ({ cluster: 'orders', id, reason: 'noAnswer', pausesWork: false })),
+      );
+      if (who === 'its members') proxy.refuse(false);
+      else
+        for (const given of ['same', 'different']) expect(codeOf(await answer('orders', given))).toBe('OK');
+      await until('no question is open', () => identityQuestions().length === 0 || undefined);
+      await reload({});
+      expect([await guardsOf('second', ''), await guardsOf('other')].flat()).toEqual([
+        true,
+        true,
+        false,
+        false,
+      ]);
+    },
+  );
+
+  test('of a later entry that cannot connect reach only the entries at its address', async () => {
+    const [own, other] = await Promise.all([member(), member()]);
+    await Promise.all([fill(own), fill(other)]);
+    const proxy = await forwardTo(own);
+    const earlier = [cluster('first', [proxy.port]), cluster('other', [other.port])];
+    await start(earlier, guarding('orders'));
+    await setUp('first');
+    proxy.refuse(true);
+    const named = { ...cluster('orders', []), members: [{ host: 'localhost', port: proxy.port }] };
+    await reload({ clusters: [...earlier, named] });
+    expect(consoleHost().settings.access.masked.flatMap(({ clusters }) => clusters)).toEqual([
+      'orders',
+      'first',
+    ]);
   });
 
   test('follow a cluster that is removed and added under another id and address', async () => {

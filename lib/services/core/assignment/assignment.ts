@@ -1,13 +1,26 @@
 import { randomUUID } from 'node:crypto';
 import type { RuleScope } from '@/lib/access/roles';
+import { groupBy } from '@/lib/base/group-by';
 import { isSameSetting } from '@/lib/config/same-setting';
+import { doubtsMax, dropSettledDoubts, suspectUnreached, type Draft, type RecordPair } from './doubts';
 import { areInDoubt, freeKey, hasAddressOf, type Ensemble, type Entry } from './ensemble';
-import { areRelated, compareEvidence, isProvenSame, type Evidence, type Timing } from './evidence';
+import {
+  areRelated,
+  compareEvidence,
+  haveOtherZxids,
+  isProvenSame,
+  overlaps,
+  type Evidence,
+  type Readings,
+  type Timing,
+  type Verdict,
+} from './evidence';
 import { differInRules } from './inherited-rules';
 
 /**
  * Decides which stored ensemble each configured cluster is. A cluster that is not recognized gets an empty record, with
  * doubts about those that it may be. So nothing of theirs runs, is undone or is pruned until that is settled.
+ * Old evidence raises no doubt about a cluster that was known before, so an outage or an upgrade changes no rules.
  */
 
 export interface Answer {
@@ -16,10 +29,10 @@ export interface Answer {
   readonly isSame: boolean;
 }
 
-export interface Findings {
-  /** What the members have just said, by cluster id. */
-  readonly evidence?: ReadonlyMap<string, Evidence>;
-  /** The same for clusters that leave, read just before. */
+export interface Findings extends Partial<Readings> {
+  /** The `ip:port` of clusters whose members may never have answered, by id. */
+  readonly endpoints?: ReadonlyMap<string, readonly string[]>;
+  /** What the members of clusters that leave said just before. */
   readonly parting?: ReadonlyMap<string, Evidence>;
   readonly answer?: Answer;
 }
@@ -43,9 +56,6 @@ export interface Assignment {
   readonly merges: readonly Merge[];
 }
 
-type Draft = { -readonly [Field in keyof Ensemble]: Ensemble[Field] };
-
-const doubtsMax = 20;
 const distinctMax = 100;
 
 const without = (list: readonly string[], item: string): string[] => list.filter((one) => one !== item);
@@ -59,11 +69,15 @@ class Planner {
   private readonly chosen = new Map<string, Draft>();
   private readonly created = new Set<Draft>();
   private readonly merges: Merge[] = [];
+  private readonly sideBySide: RecordPair[] = [];
+  /** The identities of the records that had been checked before. */
+  private readonly established: ReadonlySet<string>;
 
   constructor(
     private readonly known: readonly Ensemble[],
     private readonly situation: Situation,
   ) {
+    this.established = new Set(known.flatMap((one) => (one.isChecked ? one.identity : [])));
     this.records = known.map((one) => ({
       ...one,
       evidence: situation.parting?.get(one.key) ?? one.evidence,
@@ -86,7 +100,9 @@ class Planner {
     this.joinByAddress();
     for (const [id, found] of evidence) this.note(id, found);
     for (const id of evidence.keys()) this.weigh(id);
+    this.weighUnreached();
     if (answer !== undefined) this.accept(answer);
+    dropSettledDoubts(this.records, this.sideBySide, new Set(this.chosen.keys()));
     return { ensembles: this.finish(), merges: this.merges };
   }
 
@@ -216,8 +232,13 @@ class Planner {
     if (record === undefined) return;
     const isNew = !record.isChecked;
     record.isChecked = true;
-    const same = this.records.filter((other) => other !== record && this.compare(record, other, isNew));
+    const verdicts = groupBy(this.records, (other) => this.compare(record, other, isNew));
+    const same = verdicts.get('same') ?? [];
     for (const other of same) this.join(record, other);
+    for (const other of verdicts.get('different') ?? []) this.distinguish(record, other);
+    const isKnown = this.isOfKnownEnsemble(record);
+    for (const other of verdicts.get('unsure') ?? [])
+      if (!isKnown || this.timingOf(other) !== 'unknown') this.suspect(record, other, isNew);
     const mayBe = (other: Draft) => isNew || record.doubts.includes(other.identity);
     const homes = same.filter((other) => mayBe(other) && this.canTakeOver(record, other));
     const home = homes.find((other) => other.id === id) ?? homes[0];
@@ -227,31 +248,65 @@ class Planner {
     else record.doubts = including(record.doubts, home.identity);
   }
 
-  /** Returns whether they are the same ensemble, and otherwise updates the doubts. */
-  private compare(record: Draft, other: Draft, isNew: boolean): boolean {
-    const [now, before, isUsed] = [record.evidence!, other.evidence, this.isUsed(other)];
-    if (before === null) return false;
-    if (record.distinct.includes(other.identity) || other.distinct.includes(record.identity))
-      return isProvenSame(before, now);
-    const isConcurrent = this.situation.evidence?.has(other.id) === true;
-    const timing: Timing = !isUsed ? 'later' : isConcurrent ? 'concurrent' : 'unknown';
+  /** Whether its ensemble has been compared with all others before, through this entry or another one. */
+  private isOfKnownEnsemble({ family }: Draft): boolean {
+    return this.records.some(
+      (one) => one.family === family && one.evidence !== null && this.established.has(one.identity),
+    );
+  }
+
+  private timingOf(other: Draft): Timing {
+    if (!this.isUsed(other)) return 'later';
+    return this.situation.evidence?.has(other.id) === true ? 'concurrent' : 'unknown';
+  }
+
+  /** Returns null if there is nothing to learn. */
+  private compare(record: Draft, other: Draft, isNew: boolean): Verdict | null {
+    const [now, before, timing] = [record.evidence!, other.evidence, this.timingOf(other)];
+    if (other === record || before === null) return null;
+    if (isProvenSame(before, now)) return 'same';
+    if (record.distinct.includes(other.identity) || other.distinct.includes(record.identity)) return null;
     const verdict = compareEvidence(before, now, timing);
-    if (verdict === 'same') return true;
-    const isRelated = areRelated(before, now);
-    if (verdict === 'different') {
-      if (isRelated && timing === 'concurrent') this.separate(record, other);
-      else this.settle(record, other);
-      return false;
-    }
+    if (verdict === 'unsure' && timing === 'concurrent')
+      return haveOtherZxids(this.situation, record.id, other.id) ? 'different' : verdict;
+    // A copy can have the original's member names and epoch, so old evidence of those changes no rules.
+    const isWeak = verdict === 'same' && timing === 'unknown' && !overlaps(before.endpoints, now.endpoints);
+    return isWeak && !isNew && differInRules(this.situation.rules ?? [], record, other) ? null : verdict;
+  }
+
+  private distinguish(record: Draft, other: Draft): void {
+    this.settle(record, other);
+    if (this.timingOf(other) !== 'concurrent') return;
+    if (areRelated(other.evidence!, record.evidence!)) this.separate(record, other);
+    else this.sideBySide.push([record, other]);
+  }
+
+  private suspect(record: Draft, other: Draft, isNew: boolean): void {
     const isOpen = record.doubts.includes(other.identity) || other.doubts.includes(record.identity);
-    if (isOpen || (other.family === record.family && !(isNew && this.canTakeOver(record, other))))
-      return false;
+    if (isOpen || (other.family === record.family && !(isNew && this.canTakeOver(record, other)))) return;
+    const isRelated = areRelated(other.evidence!, record.evidence!);
     const isSuspect = isNew
       ? isRelated || differInRules(this.situation.rules ?? [], record, other)
-      : isRelated && isUsed;
+      : isRelated && this.isUsed(other);
     if (isSuspect) record.doubts = [...record.doubts, other.identity].slice(0, doubtsMax);
     else if (isNew) record.lookalikes = [...record.lookalikes, other.identity].slice(0, doubtsMax);
-    return false;
+  }
+
+  /** An entry that has never reached its members may be any new ensemble, or a known one at one of its addresses. */
+  private weighUnreached(): void {
+    const { entries, rules, endpoints } = this.situation;
+    if (rules === null) return;
+    const reached = [...this.chosen.values()].filter(({ evidence }) => evidence !== null);
+    const families = new Set(reached.map(({ family }) => family));
+    const unreached = entries
+      .flatMap(({ id, isLocal }) => (isLocal ? [] : this.chosen.get(id)!))
+      .filter(({ family }) => !families.has(family));
+    for (const record of reached) {
+      const isNew = !this.established.has(record.identity) && !this.isOfKnownEnsemble(record);
+      const isThere = ({ id }: Draft): boolean =>
+        overlaps(endpoints?.get(id) ?? [], record.evidence!.endpoints);
+      suspectUnreached(record, isNew ? unreached : unreached.filter(isThere), rules);
+    }
   }
 
   private canTakeOver(record: Draft, other: Draft): boolean {
@@ -324,7 +379,6 @@ class Planner {
     const named = new Set(rules?.flatMap(({ clusters }) => clusters ?? []));
     const keys = new Set([...this.known.map(({ key }) => key), ...this.chosen.keys()]);
     const before = new Map(this.known.map((one) => [one.identity, one]));
-    const identities = new Set(this.records.map(({ identity }) => identity));
     return this.records.map((record) => {
       if (this.isUsed(record)) record.key = record.id;
       else if (this.chosen.has(record.key))
@@ -332,8 +386,6 @@ class Planner {
       const former = record.names.filter((name) => name === record.key || named.has(name));
       // Without a login the rules are unknown, and they may return with the next start.
       record.names = rules === null ? record.names : former;
-      record.doubts = record.doubts.filter((identity) => identities.has(identity));
-      record.lookalikes = record.lookalikes.filter((identity) => identities.has(identity));
       const old = before.get(record.identity);
       return old !== undefined && isUnchanged(old, record) ? old : record;
     });

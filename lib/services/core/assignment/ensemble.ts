@@ -23,7 +23,7 @@ export const ensembleState = z.object({
   isChecked: z.boolean(),
   /** The identities of the records that may be the same ensemble. */
   doubts: z.array(z.string()),
-  /** Likewise, but only because both are empty or closed. This is of no interest until their rules differ. */
+  /** Likewise, but only because both are empty or closed, or one has never answered. This matters only if their rules differ. */
   lookalikes: z.array(z.string()).default([]),
   /** The identities of the records that resemble it, but are known to be other ensembles. */
   distinct: z.array(z.string()),

@@ -39,7 +39,7 @@ const sessionsApartMax = 10_000n;
 /** A single znode may just have been deleted. */
 const vanishedMin = 2;
 
-const overlaps = (one: readonly string[], other: readonly string[]): boolean =>
+export const overlaps = (one: readonly string[], other: readonly string[]): boolean =>
   one.some((item) => other.includes(item));
 const epochOf = ({ zxid }: Evidence): bigint => zxid >> 32n;
 const hostsOf = ({ endpoints }: Evidence): string[] => endpoints.map((one) => one.replace(/:\d+$/, ''));
@@ -106,6 +106,27 @@ function runSideBySide(one: Evidence, other: Evidence): boolean {
   if (one.peers.length === 0 || other.peers.length === 0) return true;
   // Members may know each other by different names.
   return !areRelated(one, other);
+}
+
+/** Both maps are by cluster id. */
+export interface Readings {
+  /** What the members have just said. */
+  readonly evidence: ReadonlyMap<string, Evidence>;
+  /** Read in new sessions, which were opened after all of `evidence` was complete. */
+  readonly laterZxids: ReadonlyMap<string, bigint>;
+}
+
+/** Opening a session is a transaction. So within one ensemble, a new session is never behind an earlier reading. */
+export function haveOtherZxids(
+  { evidence, laterZxids }: Partial<Readings>,
+  one: string,
+  other: string,
+): boolean {
+  const isBehind = (id: string, ahead: string): boolean => {
+    const [earlier, later] = [evidence?.get(ahead)?.zxid, laterZxids?.get(id)];
+    return earlier !== undefined && later !== undefined && later < earlier;
+  };
+  return isBehind(one, other) || isBehind(other, one);
 }
 
 export function compareEvidence(before: Evidence, now: Evidence, timing: Timing): Verdict {

@@ -40,6 +40,13 @@ export function differInRules(rules: readonly RuleScope[], one: Guarded, other: 
   );
 }
 
+/** Whether the heir would get a further rule, if it were the same ensemble as the source. */
+export const wouldInherit = (
+  rules: readonly RuleScope[],
+  { id, chroot }: Ensemble,
+  source: Ensemble,
+): boolean => rules.some((rule) => inherited(rule, { ids: [id], chroot, sources: [source] }).length > 0);
+
 /** Clusters with one chroot that inherit from the same records. */
 interface Heirs {
   readonly ids: string[];

@@ -5,9 +5,10 @@ import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings, ConsoleSettings } from '@/lib/config/settings';
 import { ensembleRegistry } from '../databases/ensembles';
+import { familiesOf } from '../assignment/doubts';
 import type { Ensemble } from '../assignment/ensemble';
 import { areRelated } from '../assignment/evidence';
-import { differInRules, protectionsOf } from '../assignment/inherited-rules';
+import { differInRules, protectionsOf, wouldInherit } from '../assignment/inherited-rules';
 
 /** The doubts that only a person can settle. A doubt on which neither stored data nor a rule depends is not asked. */
 
@@ -23,7 +24,7 @@ interface Doubt extends Pick<IdentityQuestion, 'pausesWork' | 'sharesRules'> {
 
 /** One answer settles the rules of two ensembles. Stored data returns to each cluster separately. */
 function oncePerEnsemble(doubts: readonly Doubt[]): Doubt[] {
-  const pairs = groupBy(doubts, ({ one, other }) => [one.family, other.family].sort().join());
+  const pairs = groupBy(doubts, ({ one, other }) => familiesOf(one, other));
   return [...pairs.values()].flatMap((ofPair) => {
     const pausing = groupBy(
       ofPair.filter(({ pausesWork }) => pausesWork),
@@ -43,11 +44,20 @@ function findQuestions(
   const families = groupBy(ensembles, ({ family }) => family);
   const inherits = (heir: Ensemble, { family }: Ensemble): boolean =>
     heir.family !== family && families.get(family)!.some((one) => differInRules(rules, heir, one));
+  const guards = (source: Ensemble, { family }: Ensemble): boolean =>
+    source.family !== family && families.get(family)!.some((heir) => wouldInherit(rules, heir, source));
   const doubts: Doubt[] = [];
   for (const holder of ensembles)
     for (const doubted of [...holder.doubts, ...holder.lookalikes].flatMap(
       (one) => byIdentity.get(one) ?? [],
     )) {
+      // The question goes to the entry that has never answered, and not to each healthy one that has its rules.
+      if (doubted.evidence === null && ids.has(doubted.key) && holder.evidence !== null) {
+        const isInUse = families.get(holder.family)!.some(({ key }) => ids.has(key));
+        if (isInUse && guards(doubted, holder))
+          doubts.push({ one: doubted, other: holder, pausesWork: false, sharesRules: true });
+        continue;
+      }
       const [one, other] = ids.has(holder.key) ? [holder, doubted] : [doubted, holder];
       if (!ids.has(one.key)) continue;
       const pausesWork = !ids.has(other.key) && other.chroot === one.chroot;

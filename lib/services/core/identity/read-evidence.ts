@@ -47,7 +47,7 @@ async function peersOf(client: ZooKeeperClient): Promise<string[] | null> {
   }
 }
 
-async function endpointsOf(cluster: ClusterSettings): Promise<string[]> {
+export async function endpointsOf(cluster: ClusterSettings): Promise<string[]> {
   if (hasTunnel(cluster)) return [];
   const resolved = cluster.members.map(async ({ host, port }) =>
     (await addressesOf(host)).map((address) => `${address}:${port}`),

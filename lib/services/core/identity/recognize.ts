@@ -1,11 +1,12 @@
 import 'server-only';
+import { minuteMs } from '@/lib/base/duration';
+import { groupBy } from '@/lib/base/group-by';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { onSettingsChange, prepareSettingsChanges, reapplySettings } from '@/lib/config/live-settings';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import { isSameSetting } from '@/lib/config/same-setting';
 import type { ClusterSettings, ConsoleSettings } from '@/lib/config/settings';
-import { waitAtMost } from '@/lib/config/wait-at-most';
 import { clusterSession, sessionAttachHooks } from '../clusters/sessions';
 import { ensembleRegistry } from '../databases/ensembles';
 import { journalDatabase } from '../databases/journal-database';
@@ -13,15 +14,25 @@ import { noteOwnSession } from '../databases/own-sessions';
 import { every } from '../periodic/every';
 import type { Assignment, Findings } from '../assignment/assignment';
 import { areInDoubt, entryOf, hasAddressOf, type Ensemble } from '../assignment/ensemble';
-import { areOfOneProcess, areRelated, compareEvidence, type Evidence } from '../assignment/evidence';
+import {
+  areOfOneProcess,
+  areRelated,
+  compareEvidence,
+  isProvenSame,
+  type Evidence,
+  type Readings,
+} from '../assignment/evidence';
 import { differInRules, protectionsOf, withInheritedRules } from '../assignment/inherited-rules';
-import { readEvidence, visit, visitLimits } from './read-evidence';
+import { identityQuestions } from './questions';
+import { readEvidence, visit } from './read-evidence';
+import { readTogether, resolveAll, visitAll, withLaterZxids } from './visits';
 
 /** Collects the evidence for the assignment: before a new address comes into use, and with each new session. */
 
-const visitsAtOnce = 16;
 const comparedMax = 200;
 const retryMs = 10_000;
+/** Each visit opens sessions, so two clusters that stay in doubt are seldom compared again. */
+const compareAgainMs = 10 * minuteMs;
 
 const byKey = (): Map<string, Ensemble> => new Map(ensembleRegistry().ensembles.map((one) => [one.key, one]));
 
@@ -30,24 +41,6 @@ const familyCount = (): number => new Set(ensembleRegistry().ensembles.map(({ fa
 function recordOf(cluster: ClusterSettings, records: ReadonlyMap<string, Ensemble>): Ensemble | undefined {
   const record = records.get(cluster.id);
   return record !== undefined && hasAddressOf(record, entryOf(cluster)) ? record : undefined;
-}
-
-/** Returns what those said that answered in time, by id. */
-async function visitAll(clusters: readonly ClusterSettings[]): Promise<Map<string, Evidence>> {
-  const found = new Map<string, Evidence>();
-  const waiting = clusters.filter(({ snapshot }) => snapshot === undefined);
-  const work = async (): Promise<void> => {
-    for (let cluster = waiting.shift(); cluster !== undefined; cluster = waiting.shift()) {
-      const evidence = await visit(cluster);
-      if (evidence === null) continue;
-      found.set(cluster.id, evidence);
-      if (clusterSession.made(cluster.id)?.settings === cluster)
-        for (const session of evidence.sessions) noteOwnSession(cluster.id, session);
-    }
-  };
-  await waitAtMost(visitLimits().roundMs, Promise.all(Array.from({ length: visitsAtOnce }, work)));
-  waiting.length = 0;
-  return new Map(found);
 }
 
 /** Returns the one of `clusters` that has the same members as an entry that is not configured yet. */
@@ -74,9 +67,9 @@ export async function findSame(
 async function withLookalikes(
   settings: ConsoleSettings,
   found: Map<string, Evidence>,
-): Promise<Map<string, Evidence>> {
+): Promise<Partial<Readings>> {
   const rules = protectionsOf(settings.access);
-  if (rules.length === 0) return found;
+  if (rules.length === 0) return { evidence: found };
   const records = byKey();
   const asked = settings.clusters.filter(({ id }) => found.has(id));
   const isLookalike = (cluster: ClusterSettings): boolean => {
@@ -93,11 +86,15 @@ async function withLookalikes(
       if (!differInRules(rules, own ?? { names: [one.id], chroot: one.chroot }, other)) return false;
       const now = found.get(one.id)!;
       const isOpen = own?.isChecked !== true || areRelated(other.evidence!, now) || areInDoubt(own, other);
-      return isOpen && compareEvidence(other.evidence!, now, 'unknown') === 'unsure';
+      return (
+        isOpen &&
+        !isProvenSame(other.evidence!, now) &&
+        compareEvidence(other.evidence!, now, 'unknown') !== 'different'
+      );
     });
   };
   const lookalikes = settings.clusters.filter(isLookalike).slice(0, comparedMax);
-  return lookalikes.length === 0 ? found : new Map([...found, ...(await visitAll(lookalikes))]);
+  return withLaterZxids(settings.clusters, new Map([...found, ...(await visitAll(lookalikes))]));
 }
 
 /** Returns the ids of the clusters that change to another record, so that their work must start again. */
@@ -141,11 +138,12 @@ async function prepare(next: ConsoleSettings, isStart = false): Promise<string[]
   // The old address is read first, so that the new one is never behind it.
   const parting = await visitAll(leaving);
   const hasCandidates = hasRules || kept.size < records.size;
-  const evidence = await withLookalikes(
-    next,
-    await visitAll([...(hasCandidates ? arriving : []), ...doubtful]),
-  );
-  return submit({ evidence, parting }, next);
+  const unreached = next.clusters.filter((one) => hasRules && !recordOf(one, records)?.evidence);
+  const [found, endpoints] = await Promise.all([
+    visitAll([...(hasCandidates ? arriving : []), ...doubtful]),
+    resolveAll(unreached),
+  ]);
+  return submit({ ...(await withLookalikes(next, found)), parting, endpoints }, next);
 }
 
 /** Returns the settings' rules with those that clusters inherit, as the same object if they are in force already. */
@@ -172,13 +170,25 @@ async function evidenceOfSession(
 
 async function recognize(cluster: ClusterSettings, now: Evidence | null): Promise<void> {
   if (now === null || hasEnded(cluster)) return;
-  const evidence = await withLookalikes(consoleHost().settings, new Map([[cluster.id, now]]));
   const { settings } = consoleHost();
-  if (hasEnded(cluster)) return;
+  await conclude(settings.clusters, await withLookalikes(settings, new Map([[cluster.id, now]])));
+}
+
+/** `clusters` are the settings with which the readings were made. An id may have another address by now. */
+async function conclude(clusters: readonly ClusterSettings[], readings: Partial<Readings>): Promise<void> {
+  const current = (): Findings => {
+    const ended = new Set(clusters.filter((one) => hasEnded(one)).map(({ id }) => id));
+    return {
+      ...readings,
+      evidence: new Map([...(readings.evidence ?? [])].filter(([id]) => !ended.has(id))),
+    };
+  };
+  const { settings } = consoleHost();
+  if (current().evidence?.size === 0) return;
   const registry = ensembleRegistry();
-  const plan = registry.plan(settings, { evidence }, () => true);
+  const plan = registry.plan(settings, current(), () => true);
   if (switching(plan, settings).length > 0) {
-    await reapplySettings((next) => (hasEnded(cluster) ? [] : submit({ evidence }, next)));
+    await reapplySettings((next) => submit(current(), next));
     return;
   }
   const families = familyCount();
@@ -213,11 +223,45 @@ function awaited(): ClusterSettings[] {
   );
 }
 
+const isConnected = (cluster: ClusterSettings): boolean =>
+  !hasEnded(cluster) && clusterSession(cluster).use().status.state === 'connected';
+
 /** A session keeps trying to connect, and is then recognized by its hook. If that has failed, a visit makes up for it. */
 async function reachAwaited(): Promise<void> {
   for (const cluster of awaited()) {
-    if (hasEnded(cluster) || clusterSession(cluster).use().status.state !== 'connected') continue;
+    if (!isConnected(cluster)) continue;
     if (awaited().includes(cluster)) await recognize(cluster, await visit(cluster));
+  }
+}
+
+/** Returns the entries of both ensembles for each question that their members can still settle. */
+function comparable(): ClusterSettings[][][] {
+  const questions = identityQuestions().filter(({ isInUse }) => isInUse);
+  if (questions.length === 0) return [];
+  const records = byKey();
+  const entries = groupBy(consoleHost().settings.clusters, ({ id }) => records.get(id)?.family);
+  return questions.map(({ cluster, id }) =>
+    [cluster, id].map((key) => entries.get(records.get(key)?.family) ?? []),
+  );
+}
+
+/** When the cluster is next compared with another one, by that one's id. */
+const comparisonsDue = perCluster(
+  'identityCompared',
+  (_: ClusterSettings) => new Map<string, number>(),
+  'forget',
+);
+
+/** An ensemble can return without a new session, or while nobody looks at it. */
+async function compareDoubted(): Promise<void> {
+  for (const sides of comparable()) {
+    const [one, other] = sides.map((entries) => entries.find(isConnected));
+    if (one === undefined || other === undefined) continue;
+    const due = comparisonsDue(one);
+    if (performance.now() < (due.get(other.id) ?? 0)) continue;
+    const readings = await readTogether([one, other]);
+    if (readings.evidence.size === 2) due.set(other.id, performance.now() + compareAgainMs);
+    await conclude([one, other], readings);
   }
 }
 
@@ -234,13 +278,18 @@ function logFailure(err: unknown): string[] {
 export async function startRecognizing(): Promise<void> {
   ensembleRegistry().isWaiting = true;
   journalDatabase();
-  const loop = every('ensembleRecognition', () => (awaited().length > 0 ? retryMs : null), reachAwaited);
+  const hasWork = (): boolean => awaited().length + comparable().length > 0;
+  const loop = every(
+    'ensembleRecognition',
+    () => (hasWork() ? retryMs : null),
+    () => reachAwaited().then(compareDoubted),
+  );
   onStop('work', loop.stop);
   prepareSettingsChanges((next) => prepare(next).catch(logFailure));
   onSettingsChange(({ before }) => {
     const host = consoleHost();
     host.settings = { ...host.settings, access: inheritedAccess(host.settings, before.access) };
-    if (loop.isIdle && awaited().length > 0) loop.runIn(0);
+    if (loop.isIdle && hasWork()) loop.runIn(0);
   }, 'first');
   sessionAttachHooks().set('identity', recognizeSession);
   await reapplySettings((next) => prepare(next, true).catch(logFailure));

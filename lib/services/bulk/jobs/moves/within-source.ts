@@ -1,21 +1,23 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isWithin } from '@/lib/protocol/path';
-import { areInDoubt } from '@/lib/services/core/assignment/ensemble';
+import { distinctionTest } from '@/lib/services/core/assignment/doubts';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { ensembleRegistry } from '@/lib/services/core/databases/ensembles';
+import { serveSideBySide } from '@/lib/services/core/identity/visits';
 import type { RootPair } from './pairs';
 
 /** Recognises a destination inside its own source, also if two entries with different chroots lead to one ensemble. */
 
 /** An ensemble that was restored from another one has the same znodes, but other members. */
-function areKnownToDiffer(...clusters: readonly ClusterSettings[]): boolean {
-  const [one, other] = clusters.map(({ id }) => ensembleRegistry().ensembles.find(({ key }) => key === id));
-  if (one?.isChecked !== true || other?.isChecked !== true) return false;
-  return one.family !== other.family && !areInDoubt(one, other);
+async function areDistinct(source: ClusterSettings, target: ClusterSettings): Promise<boolean> {
+  const { ensembles } = ensembleRegistry();
+  const [one, other] = [source, target].map(({ id }) => ensembles.find(({ key }) => key === id));
+  if (one !== undefined && other !== undefined && distinctionTest(ensembles)(one, other)) return true;
+  return serveSideBySide(source, target);
 }
 
 function statAt(cluster: ClusterSettings, fullPath: string) {
@@ -34,6 +36,8 @@ export async function isWithinSource(
   // Both entries can read the source's root, or else the target's chroot, which is then below it.
   const shared = belowChroot(target, from) === null ? target.chroot : from;
   const [one, other] = [await statAt(source, shared), await statAt(target, shared)];
-  if (one === null || other === null || areKnownToDiffer(source, target)) return false;
-  return one === 'hidden' || other === 'hidden' || (one.czxid === other.czxid && one.ctime === other.ctime);
+  if (one === null || other === null) return false;
+  const isAlike =
+    one === 'hidden' || other === 'hidden' || (one.czxid === other.czxid && one.ctime === other.ctime);
+  return isAlike && !(await areDistinct(source, target));
 }

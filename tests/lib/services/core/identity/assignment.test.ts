@@ -99,10 +99,15 @@ class Console {
   /** While the console is stopped, it cannot ask the old address once more. */
   configure(entries: Entry[], isStopped: boolean): void {
     const leaving = this.entries.filter((one) => !entries.includes(one));
+    const arriving = entries.filter((one) => !this.entries.includes(one));
     const parting = this.visit(isStopped ? [] : leaving);
     const before = new Map(leaving.map(({ id }) => [id, this.recordOf(id)]));
     this.entries = entries;
-    this.apply({ parting, evidence: this.visit(entries) });
+    // Unchanged entries are not always asked again.
+    const asked = entries.filter((one) => arriving.includes(one) || this.random.chance(0.6));
+    const evidence = this.visit(asked);
+    const laterZxids = new Map([...this.visit(asked)].map(([id, { zxid }]) => [id, zxid]));
+    this.apply({ parting, evidence, laterZxids });
     for (const entry of entries) {
       const [old, now] = [before.get(entry.id), this.recordOf(entry.id)];
       if (
