@@ -224,7 +224,7 @@ export const descriptions: Descriptions = {
     restore: 'Whether a console with an empty data folder restores the newest good archive at start.',
   }),
   diskBudgetMegabytes:
-    "The [limit](../deploy/disk.md) for metrics, history and recorders together, in MiB. By default it follows the volume's size.",
+    'The [limit](../deploy/disk.md) for metrics, history and recorders together, in MiB. Without it, the console deletes for space only when the disk is almost full.',
   backupFolders: 'Additional folders that schedules created on the Backups page may write to.',
   backupDestinations: 'S3-compatible buckets that schedules may upload to.',
   ...below('backupDestinations[]', {

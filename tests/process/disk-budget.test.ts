@@ -8,30 +8,35 @@ import * as deletions from '@/app/api/settings/storage/deletions/route';
 import * as storage from '@/app/api/settings/storage/route';
 import type { ClusterStorageResponse, StorageResponse } from '@/lib/api/storage';
 import { dayMs, hourMs } from '@/lib/base/duration';
+import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { segmentFile } from '@/lib/data/history/segments';
 import { jobs } from '@/lib/services/bulk/jobs/registry';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { checkDisk } from '@/lib/services/core/disk/disk-state';
 import { journal, journalSize } from '@/lib/services/core/journal/journal';
 import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
 import { lacksSamplesAfter } from '@/lib/services/ensemble/metrics/oldest-samples';
 import { applyBudget } from '@/lib/services/health/storage/budget';
+import { volumeOf } from '@/lib/store/files/reserve';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase } from '@/lib/store/sqlite/open';
+import { Random } from '../sim/random';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { mountSmallDisk, type SmallDisk } from '../support/small-disk';
 import { removeDir, tempDir } from '../support/temp';
 
-/** The volume has 64 MiB, so the budget is about 44 MiB. */
+/** The volume has 64 MiB, so the default budget is about 44 MiB, and the disk is short below 6.4 MiB. */
 
 const mib = 2 ** 20;
 const [kept, gone] = [cluster('kept', [1]), cluster('gone', [2])];
 let folder: string;
 let disk: SmallDisk;
 let host: ServicesHost | null;
+let logged: Record<string, unknown>[];
 
 const dataDir = (): string => path.join(folder, 'data');
 
@@ -40,8 +45,22 @@ async function start(clusters: readonly ClusterSettings[]): Promise<void> {
   await host?.stop({ keptAs: moved });
   if (host !== null) execFileSync('mv', [moved, dataDir()]);
   host = startServices(clusters, dataDir());
+  logged = [];
+  consoleHost().log.warn = (fields: object) => void logged.push({ ...fields });
   metricsDatabase();
   journalDatabase();
+}
+
+function setBudget(megabytes: number): void {
+  consoleHost().settings = { ...consoleHost().settings, diskBudgetBytes: megabytes * mib };
+}
+
+const loggedTotal = (field: string): number =>
+  logged.reduce((sum, line) => sum + (line['event'] === 'budgetDeleted' ? Number(line[field] ?? 0) : 0), 0);
+
+function setBackups(megabytes: number): void {
+  mkdirSync(path.join(dataDir(), 'backups'), { recursive: true });
+  writeFileSync(path.join(dataDir(), 'backups', 'all'), Buffer.alloc(megabytes * mib, 1));
 }
 
 beforeEach(async () => {
@@ -128,6 +147,65 @@ test('deletes nothing within the budget, even if other programs fill the rest of
   expect((await report()).kinds.filter(({ isLimitedByBudget }) => isLimitedByBudget)).toEqual([]);
 });
 
+test.each([
+  ['a budget is set', ['a', 'b']],
+  ['the disk is short', ['a']],
+  ['the disk is full', ['a', 'b', 'c']],
+])('earlier history beyond the default budget stays until %s', async (event, oldest) => {
+  openDatabase(path.join(dataDir(), 'console', 'changes.db'), journalMigrations).close();
+  await start([kept]);
+  setBackups(24);
+  const ids = [...'abcdefg'];
+  for (const id of ids) addJob(id, 'done', 40);
+  const lost = (): string[] =>
+    ids.filter((id) => count(journalDatabase(), `changes WHERE job = '${id}'`) < 40);
+  await applyBudget();
+  await applyBudget();
+  const { budget, kinds } = await report();
+  expect(budget.usedBytes).toBeGreaterThan(budget.bytes!);
+  expect([lost(), kinds.filter(({ isLimitedByBudget }) => isLimitedByBudget)]).toEqual([[], []]);
+  expect(logged).toMatchObject([{ event: 'budgetExceeded' }]);
+  if (event === 'a budget is set') setBudget(22);
+  else if (event === 'the disk is short') setBackups(32);
+  else {
+    disk.fill();
+    checkDisk();
+  }
+  await applyBudget();
+  expect(lost()).toEqual(oldest);
+  // The file cannot shrink, which must not cost more history in each round.
+  await applyBudget();
+  expect(logged.slice(1)).toMatchObject([
+    { event: 'budgetDeleted', kind: 'history', jobs: oldest, changes: 40 * oldest.length },
+  ]);
+});
+
+test.each([1, 2, 3])(
+  'growing data is deleted only on a short disk, never fills it, and all of it is logged (seed %i)',
+  async (seed) => {
+    const random = new Random(seed);
+    await start([kept]);
+    setBackups(random.int(10, 30));
+    const changes = addRecording(kept, []);
+    const added = { changes: 0, files: 0 };
+    for (let step = 0; step < 40; step += 1) {
+      const entries = random.int(0, 15);
+      addEntries('kept', entries);
+      added.changes += entries;
+      if (random.chance(0.7)) writeFileSync(segmentFile(changes, added.files++), Buffer.alloc(mib, 1));
+      const [{ freeBytes }, before] = [volumeOf(folder)!, loggedTotal('changes') + loggedTotal('files')];
+      expect(freeBytes).toBeGreaterThan(mib);
+      await applyBudget();
+      if (freeBytes >= 6.4 * mib) expect(loggedTotal('changes') + loggedTotal('files')).toBe(before);
+      expect({
+        changes: count(journalDatabase(), 'changes') + loggedTotal('changes'),
+        files: readdirSync(changes).length + loggedTotal('files'),
+      }).toEqual(added);
+    }
+    expect(loggedTotal('changes') + loggedTotal('files')).toBeGreaterThan(0);
+  },
+);
+
 test('the files of an archive that is being saved do not count against the budget', async () => {
   await start([kept]);
   const changes = addRecording(kept, Array<number>(25).fill(1));
@@ -150,6 +228,7 @@ test.each(['new', 'earlier'])(
     const file = path.join(dataDir(), 'console', 'changes.db');
     if (release === 'earlier') openDatabase(file, journalMigrations).close();
     await start([kept]);
+    setBudget(44);
     await accounts().users.add('ann', 'a long password', []);
     addJob('running', 'running', 20);
     addJob('old', 'done', 20);
@@ -175,6 +254,7 @@ test.each(['new', 'earlier'])(
 
 test('clients that fill the history lose their oldest names, and newer undo data stays', async () => {
   await start([kept]);
+  setBudget(44);
   const db = journalDatabase();
   const addClients = (clients: number, at: number): void => {
     db.exec(`WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers LIMIT ${clients})
@@ -192,7 +272,9 @@ test('clients that fill the history lose their oldest names, and newer undo data
 
 test('metrics and a recording make room for each other, and raw samples go before the minutes', async () => {
   await start([kept]);
+  setBudget(44);
   addSamples('kept', 700);
+  const samples = count(metricsDatabase(), 'samples');
   const changes = addRecording(kept, Array<number>(30).fill(1));
   const minutes = count(metricsDatabase(), 'minutes');
   await applyBudget();
@@ -205,6 +287,7 @@ test('metrics and a recording make room for each other, and raw samples go befor
   ]);
   expect([0, 29].map((index) => existsSync(segmentFile(changes, index)))).toEqual([false, true]);
   expect(count(metricsDatabase(), 'minutes')).toBe(minutes);
+  expect(loggedTotal('samples')).toBe(samples - count(metricsDatabase(), 'samples'));
   expect([23, 1].map((hours) => lacksSamplesAfter(metricsDatabase(), Date.now() - hours * hourMs))).toEqual([
     true,
     false,
@@ -229,6 +312,19 @@ test('the recording of a removed cluster ages out by the retention that it had',
     false,
   ]);
 });
+
+test.each([null, { days: 30, notBefore: 1 }])(
+  'the recording of a cluster that was removed before 0.6.0 stays (stored retention: %j)',
+  async (guessed) => {
+    await start([kept, gone]);
+    const changes = addRecording(gone, [400, 300]);
+    const file = path.join(changes, '..', 'retention.json');
+    if (guessed !== null) writeFileSync(file, JSON.stringify(guessed));
+    await start([kept]);
+    await applyBudget();
+    expect([readdirSync(changes).length, existsSync(file)]).toEqual([2, guessed !== null]);
+  },
+);
 
 /** Puts a row into each table with a column `cluster`, also into tables that are added later. */
 function fillTables(db: Db, id: string): string[] {

@@ -37,7 +37,7 @@ function Budget({ budget: { bytes, usedBytes, isConfigured }, kinds }: StorageRe
   const { locale } = useDisplay();
   const note = t('budgetNote', { source: bytes === null ? 'none' : isConfigured ? 'file' : 'volume' });
   const isLimited = kinds.some(({ isLimitedByBudget }) => isLimitedByBudget);
-  const needsNote = bytes === null || isLimited;
+  const needsNote = bytes === null || isLimited || usedBytes > bytes;
   return (
     <div className="flex flex-col gap-1.5 border-y border-line px-3 py-2">
       {bytes !== null && (

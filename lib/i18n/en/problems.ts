@@ -332,7 +332,7 @@ export const problems = {
     consoleDiskFull:
       '{cause, select, inodes {Delete files on the volume} quota {Free space or raise the quota on the volume} readOnly {Repair and remount the volume} other {Free space on the volume, or enlarge it}}{folder, select, no {} other { ({folder})}}. The console then resumes without a restart. Logins, reading and alerts still work.{heldLines, select, 0 {} other { Audit log lines that wait in memory, and that a restart would lose: {heldLines}.}}',
     consoleDiskFilling:
-      '{cause, select, inodes {Delete files on the volume} other {Free space on the volume, enlarge it, or lower diskBudgetMegabytes}}{folder, select, no {} other { ({folder})}}. When it is full, the console refuses changes.',
+      '{cause, select, inodes {Delete files on the volume} other {Free space on the volume, enlarge it, or set a lower diskBudgetMegabytes}}{folder, select, no {} other { ({folder})}}. When it is full, the console refuses changes.',
     consoleOverloaded:
       'Members may be healthy even if the console cannot read them. Until it recovers, missing readings neither raise nor resolve alerts. {cause, select, resources {Raise the console’s limit of open files} other {Give the console more CPU}}, or split the clusters between several consoles.',
     archiveFailing:

@@ -95,7 +95,7 @@ export const settings = {
     budget: 'Metrics, history and recorders use {used} of the disk budget of {budget}.',
     budgetLabel: 'Used share of the disk budget',
     budgetNote:
-      'Beyond the budget, the console deletes their oldest data. {source, select, file {The budget is set by diskBudgetMegabytes.} volume {The budget follows the volume’s size. To choose another, set diskBudgetMegabytes.} other {The volume’s size is unknown, so there is no budget until you set diskBudgetMegabytes.}}',
+      '{source, select, file {Beyond the budget, the console deletes their oldest data. The budget is set by diskBudgetMegabytes.} volume {This default budget follows the volume’s size. Data beyond it is deleted only when the disk is almost full. To enforce a budget, set diskBudgetMegabytes.} other {The volume’s size is unknown, so there is no budget until you set diskBudgetMegabytes.}}',
     limitedNote:
       'The budget, not the retention, limits how far back the history reaches. To keep more, enlarge the volume or raise the budget.',
     byKind: 'By kind',

@@ -311,7 +311,7 @@ export const problems: Translation<typeof source> = {
     consoleDiskFull:
       '{cause, select, inodes {请删除该卷上的一些文件} quota {请释放该卷的空间或提高配额} readOnly {请修复并重新挂载该卷} other {请释放该卷的空间或为其扩容}}{folder, select, no {} other {（{folder}）}}。之后控制台无需重启即可恢复。登录、读取和告警仍然可用。{heldLines, select, 0 {} other {有 {heldLines} 条审计日志暂存在内存中，重启会使其丢失。}}',
     consoleDiskFilling:
-      '{cause, select, inodes {请删除该卷上的一些文件} other {请释放该卷的空间、为其扩容，或调低 diskBudgetMegabytes}}{folder, select, no {} other {（{folder}）}}。磁盘写满后，控制台会拒绝变更。',
+      '{cause, select, inodes {请删除该卷上的一些文件} other {请释放该卷的空间、为其扩容，或设置更低的 diskBudgetMegabytes}}{folder, select, no {} other {（{folder}）}}。磁盘写满后，控制台会拒绝变更。',
     consoleOverloaded:
       '控制台读不到成员时，成员仍可能是正常的。恢复之前，缺失的读数既不会触发告警，也不会解除告警。{cause, select, resources {请提高控制台的打开文件数上限} other {请为控制台增加 CPU}}，或将集群分给多个控制台。',
     archiveFailing:

@@ -86,7 +86,7 @@ export const settings: Translation<typeof source> = {
     budget: '指标、历史和记录器已使用 {used}，磁盘预算为 {budget}。',
     budgetLabel: '磁盘预算的已用比例',
     budgetNote:
-      '超出预算时，控制台会删除其中最早的数据。{source, select, file {预算由 diskBudgetMegabytes 设置。} volume {预算随卷的大小而定。如需更改，请设置 diskBudgetMegabytes。} other {卷的大小未知，设置 diskBudgetMegabytes 之前没有预算。}}',
+      '{source, select, file {超出预算时，控制台会删除其中最早的数据。预算由 diskBudgetMegabytes 设置。} volume {默认预算随卷的大小而定。只有磁盘即将写满时，才会删除超出预算的数据。如需强制执行预算，请设置 diskBudgetMegabytes。} other {卷的大小未知，设置 diskBudgetMegabytes 之前没有预算。}}',
     limitedNote: '目前限制历史长度的是预算，而不是保留设置。如需保留更多，请为卷扩容或提高预算。',
     byKind: '按类型',
     kind: '类型',

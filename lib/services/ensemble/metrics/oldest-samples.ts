@@ -7,15 +7,20 @@ import { periodMs } from './sample-store';
 
 const stepRows = 2_000;
 
-/** Deletes a few of the oldest periods that end before `keptFrom`. Returns false if there are none. */
-export function dropOldestSamples(db: Db, keptFrom: number): boolean {
-  return (['samples', 'minutes'] as const).some((table) => {
+/** Deletes a few of the oldest periods that end before `keptFrom`. Returns null if there are none. */
+export function dropOldestSamples(
+  db: Db,
+  keptFrom: number,
+): { table: 'samples' | 'minutes'; rows: number } | null {
+  for (const table of ['samples', 'minutes'] as const) {
     const [row] = db
       .prepare(`SELECT period FROM ${table} ORDER BY period LIMIT 1 OFFSET ${stepRows}`)
       .all() as { period: number }[];
     const last = Math.min(row?.period ?? Infinity, Math.floor(keptFrom / periodMs[table]) - 1);
-    return db.prepare(`DELETE FROM ${table} WHERE period <= ?`).run([last]).changes > 0;
-  });
+    const rows = db.prepare(`DELETE FROM ${table} WHERE period <= ?`).run([last]).changes;
+    if (rows > 0) return { table, rows };
+  }
+  return null;
 }
 
 /** Whether the budget has deleted raw samples after this time, so that only the minutes have all of it. */

@@ -26,6 +26,17 @@ export function budgetOf(volumeBytes: number, keptBytes: number, configured: num
   return Math.floor(Math.max(usable - keptBytes, leastShare * volumeBytes));
 }
 
+/** Half of the free space that raises a warning, so that the warning comes before any deletion. */
+const shortShare = 0.1;
+const shortBytesMax = 2 ** 29;
+
+/**
+ * Nobody has chosen the default budget, so the stores may exceed it until the disk is short. `roomBytes` is what they
+ * hold, plus what they could still take.
+ */
+export const toleratedBytes = (budget: number, volumeBytes: number, roomBytes: number): number =>
+  Math.max(budget, Math.floor(roomBytes - Math.min(shortShare * volumeBytes, shortBytesMax)));
+
 /** Returns the highest level at which the demands fit if each is cut to it, but not below its floor. */
 function levelOf(
   budget: number,

@@ -15,8 +15,9 @@ import { retentionOf } from '@/lib/services/history/recorder/retention';
 import { volumeOf } from '@/lib/store/files/reserve';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import type { Db } from '@/lib/store/sqlite/driver';
-import { canShrink, pagesOf } from '@/lib/store/sqlite/pages';
-import { allocate, budgetOf, type Consumer } from './allocation';
+import { canShrink, emptyLog, pagesOf } from '@/lib/store/sqlite/pages';
+import { allocate, budgetOf, toleratedBytes, type Consumer } from './allocation';
+import { logDeletion, logExcess, logRecorderLimit } from './deletion-log';
 import { diskReading } from './disk-watch';
 import { deviceOf } from './folder-usage';
 import { databaseFile, takeInventory, type Inventory } from './inventory';
@@ -31,7 +32,7 @@ import {
 import { removalTest } from './removed-clusters';
 import { rebuildIfSmall, shrink, trimHistory, trimMetrics } from './trimming';
 
-/** Keeps metrics, history and recorders within the disk budget. */
+/** Keeps metrics, history and recorders within the disk budget if one is set, and otherwise within the disk. */
 
 const mebibyte = 2 ** 20;
 /** Rounds are frequent only while a few minutes of writes could use up the budget. */
@@ -52,7 +53,11 @@ const storeNames: readonly StoreName[] = ['metrics', 'history'];
 
 export interface Budget {
   readonly bytes: number;
+  /** Data is deleted only beyond this. It is at least `bytes`. */
+  readonly enforcedBytes: number;
   readonly usedBytes: number;
+  /** The databases on the console's volume. */
+  readonly inside: readonly StoreName[];
   readonly inventory: Inventory;
 }
 
@@ -62,6 +67,7 @@ const state = singleton('diskBudget', () => ({
   floors: { metrics: 0, history: 0 },
   /** Allowances that have just cut a recorder's folder. A whole file may be gone, so it is now far below them. */
   limited: new Set<string>(),
+  hasLoggedExcess: false,
 }));
 
 export const lastBudget = (): Budget | null => state().last;
@@ -70,9 +76,21 @@ export async function measureBudget(): Promise<Budget> {
   const inventory = await takeInventory();
   const { metrics, history } = inventory.bytes;
   const recorders = budgeted(inventory).reduce((sum, one) => sum + one.changes.bytes + one.restore.bytes, 0);
-  const volumeBytes = volumeOf(consoleFolder())?.totalBytes ?? Infinity;
-  const bytes = budgetOf(volumeBytes, inventory.keptBytes, consoleHost().settings.diskBudgetBytes ?? null);
-  return { bytes, usedBytes: metrics + history + recorders, inventory };
+  const [volume, configured] = [volumeOf(consoleFolder()), consoleHost().settings.diskBudgetBytes ?? null];
+  const bytes = budgetOf(volume?.totalBytes ?? Infinity, inventory.keptBytes, configured);
+  const inside: StoreName[] = [];
+  for (const name of storeNames)
+    if (stores[name].isDurable() && (await deviceOf(databaseFile(name))) === inventory.device)
+      inside.push(name);
+  // Temporary files, such as those of an archive, return their space by themselves.
+  const held = inside.reduce(
+    (sum, name) => sum + inventory.bytes[name],
+    recorders + inventory.bytes.temporary,
+  );
+  const cause = fullDisk()?.cause;
+  const isBinding = configured !== null || volume === null || cause === 'space' || cause === 'quota';
+  const enforcedBytes = isBinding ? bytes : toleratedBytes(bytes, volume.totalBytes, held + volume.freeBytes);
+  return { bytes, enforcedBytes, usedBytes: metrics + history + recorders, inside, inventory };
 }
 
 const budgeted = ({ recorders, device }: Inventory): RecorderFolder[] =>
@@ -98,26 +116,25 @@ function consumersOf(one: RecorderFolder): [changes: Consumer, restore: Consumer
   ];
 }
 
-function allowanceOf(name: string, bytes: number, { used, limit }: Consumer, isTight: boolean): Allowance {
+function allowanceOf(name: string, bytes: number, isReached: boolean, budget: Budget): Allowance {
   const { limited } = state();
-  if (bytes < limit && used > reachedShare * bytes) limited.add(name);
-  else if (!isTight) limited.delete(name);
+  if (isReached) limited.add(name);
+  else if (budget.usedBytes <= budget.enforcedBytes / 2) limited.delete(name);
   return { bytes, isLimiting: limited.has(name) };
 }
+
+const reaches = ({ used, limit }: Consumer, bytes: number, share: number): boolean =>
+  bytes < limit && used > share * bytes;
 
 /** Free pages that a file cannot return are lost to the recorders, though not to its own new rows. */
 const stuckBytes = (db: Db): number => (canShrink(db) ? 0 : pagesOf(db).freeBytes);
 
-async function allow({ bytes, usedBytes, inventory }: Budget): Promise<Map<RecorderFolder, number>> {
+function allow(budget: Budget): Map<RecorderFolder, number> {
+  const { enforcedBytes: bytes, inside, inventory } = budget;
   const folders = budgeted(inventory);
   const recorders = folders.flatMap(consumersOf);
-  const isInside = await Promise.all(
-    storeNames.map(
-      async (name) => stores[name].isDurable() && (await deviceOf(databaseFile(name))) === inventory.device,
-    ),
-  );
-  const [metrics, history] = storeNames.map((name, index): Consumer => {
-    const used = isInside[index] ? pagesOf(stores[name].db()).usedBytes : 0;
+  const [metrics, history] = storeNames.map((name): Consumer => {
+    const used = inside.includes(name) ? pagesOf(stores[name].db()).usedBytes : 0;
     return { used, limit: Infinity, floor: Math.max(floorBytes, Math.min(state().floors[name], used)) };
   }) as [Consumer, Consumer];
   const consumers = { metrics, history, recorders };
@@ -127,18 +144,22 @@ async function allow({ bytes, usedBytes, inventory }: Budget): Promise<Map<Recor
     stuck === 0
       ? shares.recorders
       : allocate(Math.max(bytes - stuck, Math.floor(bytes / 2)), consumers).recorders;
-  const isTight = usedBytes > bytes / 2;
+  // Data that is merely tolerated has not been shortened.
+  const share = bytes > budget.bytes ? 1 : reachedShare;
   const own = allowances();
-  storeNames.forEach((name, index) => {
-    own[name] = allowanceOf(name, isInside[index] ? shares[name] : Infinity, consumers[name], isTight);
-  });
-  const at = (index: number): Allowance =>
-    allowanceOf(
-      `${folders[index >> 1]!.folder} ${index % 2}`,
-      forRecorders[index]!,
-      recorders[index]!,
-      isTight,
-    );
+  for (const name of storeNames) {
+    const allowed = inside.includes(name) ? shares[name] : Infinity;
+    own[name] = allowanceOf(name, allowed, reaches(consumers[name], allowed, share), budget);
+  }
+  const at = (index: number): Allowance => {
+    const [one, consumer, allowedBytes] = [folders[index >> 1]!, recorders[index]!, forRecorders[index]!];
+    const part = index % 2 === 0 ? 'changes' : 'restore';
+    const name = `${one.folder} ${part}`;
+    const isReached = reaches(consumer, allowedBytes, isWritten(one) ? reachedShare : share);
+    if (isReached && isWritten(one) && !state().limited.has(name))
+      logRecorderLimit({ cluster: one.key, part, usedBytes: consumer.used, allowedBytes });
+    return allowanceOf(name, allowedBytes, isReached, budget);
+  };
   own.recorders = new Map(
     folders.map(({ key }, index) => [key, { changes: at(2 * index), restore: at(2 * index + 1) }]),
   );
@@ -154,8 +175,10 @@ async function limitRecorder(one: RecorderFolder, bytes: number): Promise<void> 
     recordedHistoryOf.made(cluster.id)?.closeDeleted();
   }
   const isCutByBudget = changes.bytes > bytes && bytes < (cluster?.history.bytes ?? Infinity);
-  if (isCutByBudget && !isWritten(one)) await trimChanges(one, { bytes, keptFrom: 0 });
-  else if (cluster === null && removalTest()(one.key)) await ageOut(one);
+  if (isCutByBudget && !isWritten(one)) {
+    const deleted = await trimChanges(one, { bytes, keptFrom: 0 });
+    if (deleted.files > 0) logDeletion('recorders', { cluster: one.key, ...deleted });
+  } else if (cluster === null && removalTest()(one.key)) await ageOut(one);
   else if (cluster !== null && !isWritten(one)) await expireWatched(one, cluster, () => isWritten(one));
 }
 
@@ -169,12 +192,18 @@ async function runAll(steps: readonly (() => Promise<void>)[]): Promise<void> {
 export async function applyBudget(): Promise<void> {
   const own = state();
   const budget = (own.last = await measureBudget());
-  const forChanges = await allow(budget);
-  const isNeeded = budget.usedBytes > budget.bytes || diskReading().filling !== null || fullDisk() !== null;
+  const { bytes, enforcedBytes, usedBytes } = budget;
+  if (usedBytes > bytes && enforcedBytes > bytes && !own.hasLoggedExcess) {
+    own.hasLoggedExcess = true;
+    logExcess({ usedBytes, budgetBytes: bytes, allowedBytes: enforcedBytes });
+  }
+  const forChanges = allow(budget);
+  const isNeeded = usedBytes > bytes || diskReading().filling !== null || fullDisk() !== null;
   await runAll([
     ...budget.inventory.recorders.map((one) => () => limitRecorder(one, forChanges.get(one) ?? Infinity)),
     ...storeNames.map((name) => async () => {
       const { db, trim } = stores[name];
+      if (usedBytes > enforcedBytes) tryWrite(() => emptyLog(db()));
       own.floors[name] = (await trim(allowances()[name].bytes)) ? 0 : pagesOf(db()).usedBytes;
       await shrink(db(), isNeeded);
     }),

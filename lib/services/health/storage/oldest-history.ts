@@ -35,12 +35,26 @@ interface Job {
   readonly head: number | null;
 }
 
+export interface DeletedHistory {
+  /** The ids of jobs and plans. */
+  readonly jobs: string[];
+  changes: number;
+  /** Names of clients that had left by this time. */
+  clientsBefore: string | null;
+}
+
+function evict(ids: readonly number[], deleted: DeletedHistory): void {
+  journal().evict(ids);
+  deleted.changes += ids.length;
+}
+
 const within = <Row extends { readonly bytes: number | null }>(rows: readonly Row[]): Row[] =>
   rows.slice(0, countWithin(rows, stepBytesMax));
 
 /** The job goes first, so that half a plan never runs. */
-function* dropJob(db: Db, id: string): Generator<void> {
-  yield void db.prepare('DELETE FROM jobs WHERE id = ?').run(id);
+function* dropJob(db: Db, id: string, deleted: DeletedHistory): Generator<void> {
+  db.prepare('DELETE FROM jobs WHERE id = ?').run(id);
+  yield void deleted.jobs.push(id);
   const sizes = db.prepare(
     'SELECT seq, length(data) AS bytes FROM jobItems WHERE job = ? ORDER BY seq LIMIT ?',
   );
@@ -52,12 +66,15 @@ function* dropJob(db: Db, id: string): Generator<void> {
 }
 
 /** The job's summary goes first, so that half a job is never undone. */
-function* dropEntriesOf(db: Db, job: string): Generator<void> {
+function* dropEntriesOf(db: Db, job: string, deleted: DeletedHistory): Generator<void> {
   const entries = db.prepare('SELECT id, bytes FROM changes WHERE job = ? ORDER BY id LIMIT ?');
   for (;;) {
     const rows = within(entries.all(job, stepRowsMax) as Entry[]);
     if (rows.length === 0) return;
-    yield journal().evict(rows.map(({ id }) => id));
+    yield evict(
+      rows.map(({ id }) => id),
+      deleted,
+    );
   }
 }
 
@@ -68,12 +85,16 @@ function isUnfinished(db: Db, job: string): boolean {
 }
 
 /** Clients that reconnect all the time can fill the database, and must not displace every undo. Those of the last day stay. */
-function* clientsBefore(at: number): Generator<Iterable<void>> {
-  while (dropClientsBefore(Math.min(at, clock.now() - dayMs))) yield [undefined];
+function* clientsBefore(at: number, deleted: DeletedHistory): Generator<Iterable<void>> {
+  const before = Math.min(at, clock.now() - dayMs);
+  while (dropClientsBefore(before)) {
+    deleted.clientsBefore = new Date(before).toISOString();
+    yield [undefined];
+  }
 }
 
-/** Each inner generator deletes something that must go as a whole, in short steps. */
-export function* oldestHistory(): Generator<Iterable<void>> {
+/** Each inner generator deletes something that must go as a whole, in short steps, and adds it to `deleted`. */
+export function* oldestHistory(deleted: DeletedHistory): Generator<Iterable<void>> {
   const db = journalDatabase();
   const all = db.prepare('SELECT id, state, at, head FROM jobs ORDER BY coalesce(ended, at)').all() as Job[];
   const lastRun = all.findLast(({ head }) => head !== null)?.id;
@@ -85,7 +106,7 @@ export function* oldestHistory(): Generator<Iterable<void>> {
       isPlan.get(id) !== undefined &&
       !isUnfinished(db, id)
     )
-      yield dropJob(db, id);
+      yield dropJob(db, id, deleted);
   const { newest } = db.prepare('SELECT coalesce(max(id), 0) AS newest FROM changes').get() as {
     newest: number;
   };
@@ -95,19 +116,24 @@ export function* oldestHistory(): Generator<Iterable<void>> {
   for (let after = 0; ;) {
     const rows = within(next.all(after, newest, stepRowsMax) as Entry[]);
     const [first] = rows;
-    yield* clientsBefore(first?.at ?? Infinity);
+    yield* clientsBefore(first?.at ?? Infinity, deleted);
     if (first === undefined) return;
     const end = rows.findIndex(({ job }) => job !== first.job);
     const same = end < 0 ? rows : rows.slice(0, end);
     after = same.at(-1)!.id;
     const { job } = first;
     if (job === null)
-      yield [journal().evict(same.flatMap(({ id }) => (pendingChangeIds().has(id) ? [] : id)))];
-    else yield job === lastRun || isUnfinished(db, job) ? [undefined] : dropWhole(db, job);
+      yield [
+        evict(
+          same.flatMap(({ id }) => (pendingChangeIds().has(id) ? [] : id)),
+          deleted,
+        ),
+      ];
+    else yield job === lastRun || isUnfinished(db, job) ? [undefined] : dropWhole(db, job, deleted);
   }
 }
 
-function* dropWhole(db: Db, job: string): Generator<void> {
-  yield* dropJob(db, job);
-  yield* dropEntriesOf(db, job);
+function* dropWhole(db: Db, job: string, deleted: DeletedHistory): Generator<void> {
+  yield* dropJob(db, job, deleted);
+  yield* dropEntriesOf(db, job, deleted);
 }

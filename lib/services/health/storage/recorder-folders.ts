@@ -3,10 +3,8 @@ import { existsSync, rmSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
-import { historyDefaults } from '@/lib/api/recorder';
 import { dayMs } from '@/lib/base/duration';
 import { parseStored } from '@/lib/base/stored-json';
-import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { retentionNow } from '@/lib/config/retention-clock';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -45,9 +43,8 @@ export interface RecorderFolder {
 
 const retentionName = 'retention.json';
 const notRestoreData = ['changes', retentionName, ownerFileName];
+/** Release 0.6.0 wrote `notBefore` where it had only guessed the days. */
 const storedRetention = z.object({ days: z.number().positive(), notBefore: z.number().default(0) });
-/** A folder of an earlier release does not say how long it was meant to stay, so its owner gets time to notice. */
-const graceMs = 7 * dayMs;
 
 /** Returns the key of the ensemble for each folder that exists. */
 export function recorderFolderKeys(): Map<string, string> {
@@ -105,14 +102,16 @@ export async function noteRetention(folder: string, { history: { days } }: Clust
 export async function trimChanges(
   { folder, changes }: RecorderFolder,
   limits: { readonly bytes: number; readonly keptFrom: number },
-): Promise<void> {
-  let { bytes } = changes;
+): Promise<{ files: number; bytes: number }> {
+  const deleted = { files: 0, bytes: 0 };
   for (const { file } of listSegments(path.join(folder, 'changes')).slice(0, -1)) {
     const usage = await databaseUsage(file);
-    if (bytes <= limits.bytes && usage.writtenAt >= limits.keptFrom) return;
+    if (changes.bytes - deleted.bytes <= limits.bytes && usage.writtenAt >= limits.keptFrom) break;
     for (const suffix of ['', '-wal', '-shm']) await rm(`${file}${suffix}`, { force: true });
-    bytes -= usage.bytes;
+    deleted.files += 1;
+    deleted.bytes += usage.bytes;
   }
+  return deleted;
 }
 
 /** The values that users' watches have recorded expire also after the last watch has ended. */
@@ -123,21 +122,25 @@ export async function expireWatched(
 ): Promise<void> {
   if (!existsSync(path.join(one.folder, watchesMarkName))) return;
   const keptFrom = retentionNow() - history.days * dayMs;
-  if (one.changes.writtenAt >= keptFrom) return trimChanges(one, { bytes: Infinity, keptFrom });
+  if (one.changes.writtenAt >= keptFrom) return void (await trimChanges(one, { bytes: Infinity, keptFrom }));
   if (isWritten()) return;
   rmSync(path.join(one.folder, 'changes'), { recursive: true, force: true });
   removeSegment(path.join(one.folder, knownTreeName));
   rmSync(path.join(one.folder, watchesMarkName), { force: true });
 }
 
-/** Applies the last known retention to the folder of a removed cluster. */
+/** Applies the last known retention to the folder of a removed cluster. One that was removed before 0.6.0 has none, and stays. */
 export async function ageOut(one: RecorderFolder): Promise<void> {
   const retention = await readRetention(one.folder);
-  if (retention === null)
-    return writeRetention(one.folder, { days: historyDefaults.days, notBefore: clock.now() + graceMs });
-  if (retentionNow() < retention.notBefore) return;
+  if (retention === null || retention.notBefore !== 0) return;
   const keptFrom = retentionNow() - retention.days * dayMs;
-  if (totalOf([one.changes, one.restore]).writtenAt < keptFrom)
-    await rm(one.folder, { recursive: true, force: true });
-  else await trimChanges(one, { bytes: Infinity, keptFrom });
+  const whole = totalOf([one.changes, one.restore]);
+  const isExpired = whole.writtenAt < keptFrom;
+  if (isExpired) await rm(one.folder, { recursive: true, force: true });
+  const { bytes } = isExpired ? whole : await trimChanges(one, { bytes: Infinity, keptFrom });
+  if (bytes > 0)
+    consoleHost().log.info(
+      { event: 'recordingExpired', cluster: one.key, days: retention.days, bytes },
+      'deleted expired recordings of a removed cluster',
+    );
 }

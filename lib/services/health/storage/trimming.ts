@@ -10,17 +10,20 @@ import { dropOldestSamples } from '@/lib/services/ensemble/metrics/oldest-sample
 import { volumeOf } from '@/lib/store/files/reserve';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { canShrink, emptyLog, pagesOf, rebuild, shrinkStep } from '@/lib/store/sqlite/pages';
-import { oldestHistory } from './oldest-history';
+import { logDeletion } from './deletion-log';
+import { oldestHistory, type DeletedHistory } from './oldest-history';
 
 /** Deletes the oldest metrics and history in short steps, and returns the freed pages to the file system. */
 
 /** Trimming goes a little below the allowance, so that it does not run in every round. */
 const trimTo = 0.95;
 const mebibyte = 2 ** 20;
+/** A database's log grows to several megabytes between two checkpoints. */
+const logRoomBytes = 16 * mebibyte;
 
 /** Deleting writes to the log first, and a full disk has only the reserve for that. */
 export async function betweenSteps(db: Db): Promise<void> {
-  if (fullDisk() !== null) emptyLog(db);
+  if (fullDisk() !== null || (volumeOf(consoleFolder())?.freeBytes ?? Infinity) < logRoomBytes) emptyLog(db);
   await setImmediate();
   await waitForLongReaders(db);
 }
@@ -36,15 +39,29 @@ async function trim(db: Db, bytes: number, units: Iterable<Iterable<void>>): Pro
 }
 
 /** The last hour always stays, because the diagnosis and the Overview need it. */
-function* oldestMetrics(db: Db): Generator<Iterable<void>> {
-  while (dropOldestSamples(db, clock.now() - hourMs)) yield [undefined];
+function* oldestMetrics(db: Db, deleted: { samples: number; minutes: number }): Generator<Iterable<void>> {
+  for (;;) {
+    const step = dropOldestSamples(db, clock.now() - hourMs);
+    if (step === null) return;
+    deleted[step.table] += step.rows;
+    yield [undefined];
+  }
 }
 
-export const trimMetrics = (bytes: number): Promise<boolean> =>
-  trim(metricsDatabase(), bytes, oldestMetrics(metricsDatabase()));
+export function trimMetrics(allowedBytes: number): Promise<boolean> {
+  const [db, deleted] = [metricsDatabase(), { samples: 0, minutes: 0 }];
+  return trim(db, allowedBytes, oldestMetrics(db, deleted)).finally(() => {
+    if (deleted.samples + deleted.minutes > 0) logDeletion('metrics', { ...deleted, allowedBytes });
+  });
+}
 
-export const trimHistory = (bytes: number): Promise<boolean> =>
-  trim(journalDatabase(), bytes, oldestHistory());
+export function trimHistory(allowedBytes: number): Promise<boolean> {
+  const deleted: DeletedHistory = { jobs: [], changes: 0, clientsBefore: null };
+  return trim(journalDatabase(), allowedBytes, oldestHistory(deleted)).finally(() => {
+    if (deleted.jobs.length + deleted.changes > 0 || deleted.clientsBefore !== null)
+      logDeletion('history', { ...deleted, allowedBytes });
+  });
+}
 
 /** Without `isNeeded`, free pages that new rows will soon reuse stay in the file. */
 export async function shrink(db: Db, isNeeded: boolean): Promise<void> {
