@@ -66,7 +66,8 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
   ),
   ...accept(
     'It runs only beyond the disk budget, on about 2,000 samples or on the kept jobs.',
-    ['DELETE FROM ⟦table⟧ WHERE period <= ?', '(period<?)'],
+    ['DELETE FROM samples WHERE period <= ?', '(period<?)'],
+    ['DELETE FROM minutes WHERE period <= ?', '(period<?)'],
     ['SELECT id, state, at, head FROM jobs', 'SCAN jobs'],
   ),
   ...accept('A job has one summary row.', ['WHERE c.job = ? AND c.head = 1', '(head=? AND job=?)']),
