@@ -220,7 +220,25 @@ test('--keep keeps the last backup before a rebuild to older data and before a w
   const checked = await zkData('check-backup', kept);
   expect(checked).toEqual({ code: 1, output: expect.stringContaining(`suspect ${last.file}: 1 znode`) });
   expect(checked.output).toContain(`The newest backup lacks most of the data in ${second.file}.`);
-  for (const { file } of [first, second]) rmSync(file);
+  // The data returns. A later cleanup is not that loss, although as few znodes remain.
+  await write(['/app', ...children('d', 40)]);
+  const full = await backUp();
+  const client = connectTo(server.port);
+  await Promise.all(children('d', 35).map((one) => client.delete(one, -1)));
+  client.close();
+  await backUp();
+  const cleaned = await backUp();
+  const warned = await zkData('check-backup', kept);
+  expect(warned).toEqual({ code: 0, output: expect.stringContaining(`good ${cleaned.file}: 7 znodes`) });
+  expect(warned.output).toContain(`warning: Most of the znodes in ${full.file} have been deleted.`);
+  expect(await zkData('check-backup', kept, '--fail-on-deletions')).toEqual({
+    code: 1,
+    output: expect.stringContaining(`suspect ${cleaned.file}`),
+  });
+  await restart();
+  await backUp();
+  expect((await zkData('check-backup', kept)).code).toBe(1);
+  for (const { file } of [first, second, full, cleaned]) rmSync(file);
   await backUp();
   expect(readdirSync(kept)).toHaveLength(1);
 });

@@ -17,6 +17,7 @@ import { counted } from './progress';
 
 export interface CheckOptions {
   readonly maxAgeHours?: number;
+  readonly failOnDeletions?: boolean;
 }
 
 interface IntactFile extends CheckedBackup {
@@ -46,11 +47,23 @@ async function readIntact(file: string, newer: readonly IntactFile[]): Promise<I
   return { ...checked, file, mark, loss };
 }
 
-/** Returns the earlier backup from before a loss, if this one has at most half of its znodes. */
-function fullerThan(backup: IntactFile, all: readonly IntactFile[]): IntactFile | undefined {
-  return all
-    .slice(all.indexOf(backup) + 1)
-    .find(({ mark, loss }) => mark === backup.mark && loss !== null && backup.nodes * 2 <= loss.nodesBefore);
+/** An earlier backup from before a loss, with at least twice the znodes. */
+interface Shortfall {
+  readonly file: string;
+  /** Clients deleted the znodes. The tree was not emptied, replaced or set back. */
+  readonly isDeletion: boolean;
+}
+
+function shortfallOf(backup: IntactFile, all: readonly IntactFile[]): Shortfall | undefined {
+  const earlier = all.slice(all.indexOf(backup) + 1).filter(({ mark }) => mark === backup.mark);
+  const lastReset = earlier.findIndex(({ loss }) => loss !== null && loss.kind !== 'deleted');
+  const sinceReset = earlier.slice(0, Math.max(0, lastReset));
+  const found = earlier.flatMap(({ file, loss }) => {
+    if (loss === null || backup.nodes * 2 > loss.nodesBefore) return [];
+    const wasRepaired = sinceReset.some(({ nodes }) => nodes * 2 > loss.nodesBefore);
+    return { file, isDeletion: loss.kind === 'deleted' || wasRepaired };
+  });
+  return found.find(({ isDeletion }) => !isDeletion) ?? found[0];
 }
 
 function describe({ file, head, nodes, unread, loss }: IntactFile): string {
@@ -66,22 +79,26 @@ function describe({ file, head, nodes, unread, loss }: IntactFile): string {
 }
 
 /** Prints the intact files. Returns the number of series whose newest backup still lacks the lost data. */
-function report(intact: readonly IntactFile[], out: LineOutput): number {
+function report(intact: readonly IntactFile[], failOnDeletions: boolean, out: LineOutput): number {
+  const fails = (shortfall: Shortfall | undefined): boolean =>
+    shortfall !== undefined && (failOnDeletions || !shortfall.isDeletion);
   for (const backup of intact)
-    out.line(`${fullerThan(backup, intact) === undefined ? 'good' : 'suspect'} ${describe(backup)}`);
+    out.line(`${fails(shortfallOf(backup, intact)) ? 'suspect' : 'good'} ${describe(backup)}`);
   const newest = intact.filter((backup) => intact.find(({ mark }) => mark === backup.mark) === backup);
-  const fuller = newest.flatMap((backup) => fullerThan(backup, intact) ?? []);
-  for (const { file } of fuller)
+  const shortfalls = newest.flatMap((backup) => shortfallOf(backup, intact) ?? []);
+  for (const shortfall of shortfalls)
     out.line(
-      `The newest backup lacks most of the data in ${file}. Restore that file. If the loss was intended, move it out of the folder, with any older ones.`,
+      fails(shortfall)
+        ? `The newest backup lacks most of the data in ${shortfall.file}. Restore that file. If the loss was intended, move it out of the folder, with any older ones.`
+        : `warning: Most of the znodes in ${shortfall.file} have been deleted. If that was not intended, restore that file. Use --fail-on-deletions to exit with 1.`,
     );
-  return fuller.length;
+  return shortfalls.filter(fails).length;
 }
 
 /** Reads backups completely. Returns the number of damaged files, unrepaired losses and locations without a recent backup. */
 export async function runCheckBackup(
   locations: readonly string[],
-  { maxAgeHours }: CheckOptions,
+  { maxAgeHours, failOnDeletions = false }: CheckOptions,
   out: LineOutput,
 ): Promise<number> {
   let faults = 0;
@@ -98,7 +115,7 @@ export async function runCheckBackup(
         out.flush();
       }
     }
-    faults += report(intact, out);
+    faults += report(intact, failOnDeletions, out);
     if (files.length === 0) out.line(`${location} has no backup.`);
     const newest = intact.reduce((most, { head }) => Math.max(most, Date.parse(head.at) || 0), 0);
     const isOld = maxAgeHours !== undefined && Date.now() - newest > maxAgeHours * hourMs;

@@ -124,6 +124,7 @@ export function addBackupCommands(
     .description('verify backups: checksums, counts, age, lost data')
     .argument('<place...>', 'backups, or folders of them')
     .option('--max-age-hours <count>', 'the maximum age of the newest good backup', wholeNumber)
+    .option('--fail-on-deletions', 'also exit with 1 if clients have deleted most znodes')
     .action((locations: string[], options: CheckOptions) =>
       withReadableErrors(async () => {
         if ((await runCheckBackup(locations, options, out)) > 0) markFailed();
