@@ -50,6 +50,9 @@ export const chartsQuery = metricsQuery.extend({
     .refine(isSeriesList, { error: 'must be names of series, separated by commas' })
     .optional()
     .describe('The series to return, separated by commas. All if absent, and none if empty.'),
+  sparse: flag.describe(
+    'Omits percentiles that are based on too few requests, and series for which nothing is stored.',
+  ),
   key: z.string().min(1).max(400).optional().describe('Any mntr key, such as `zk_proposal_count`.'),
   keys: flag.describe('Lists the numeric mntr keys that the members report.'),
 });

@@ -35,7 +35,14 @@ function useMetricsRoute(
   { range, from, to, refresh }: MetricsOptions,
   selection: Pick<RouteQuery<'GET clusters/[cluster]/metrics'>, 'series' | 'key' | 'keys'>,
 ) {
-  const query = { range, from: from ?? undefined, to: to ?? undefined, fit: 'true', ...selection } as const;
+  const query = {
+    range,
+    from: from ?? undefined,
+    to: to ?? undefined,
+    fit: 'true',
+    ...selection,
+    sparse: 'true',
+  } as const;
   return useQuery({
     ...apiQuery('GET clusters/[cluster]/metrics', { cluster, query }),
     refetchInterval: ({ state }) => to === null && refreshEvery(refresh, chartsPollMs(range, state.data)),

@@ -98,6 +98,7 @@ export async function readMetrics(
   cluster: Pick<ClusterSettings, 'id' | 'members'>,
   query: ChartsQuery,
   timing: Timing,
+  sharedAddresses: readonly string[] = [],
 ): Promise<MetricsResponse> {
   const store = new SampleStore(db);
   const { sampleEveryMs, now } = timing;
@@ -119,16 +120,21 @@ export async function readMetrics(
   const sizesByMember = groupBy(sizes, (row) => row.member);
   const times = timesOf(grid);
   const events = new EventStore(db).list(cluster.id, { from, to, limit: marksMax });
+  const isSparse = query.sparse === 'true';
+  const nulls = times.map(() => null);
   const members: MetricsResponse['members'] = [];
   for (const member of cluster.members) {
     await slice.yieldIfDue();
     const name = memberName(member);
-    const sampled = seriesOf(byMember.get(name) ?? [], grid, gapMs);
+    const sampled = seriesOf(byMember.get(name) ?? [], grid, gapMs, isSparse);
     // Samples show outages that are shorter than the interval of the sizes, but are not kept as long.
     const isGap = (point: number) =>
       times[point]! >= now - coarseKeptMs && (sampled.znodes?.[point] ?? null) === null;
     const folders = folderSeriesOf(sizesByMember.get(name) ?? [], grid, isGap);
-    members.push({ name, series: selected({ ...sampled, ...folders }, query) });
+    // The members behind a shared address report figures that are not stored.
+    const unstored = !isSparse && sharedAddresses.includes(name) ? seriesNames : [];
+    const empty = Object.fromEntries(unstored.map((series) => [series, nulls]));
+    members.push({ name, series: selected({ ...empty, ...sampled, ...folders }, query) });
   }
   await slice.yieldIfDue();
   return {
@@ -198,9 +204,10 @@ function ownMetrics(cluster: ClusterSettings, query: ChartsQuery): Promise<Metri
     query.to,
     query.fit,
     query.series,
+    query.sparse,
   ]);
   return answers.get(key, version, async () => ({
-    ...(await readMetrics(metricsDatabase(), cluster, query, timing)),
+    ...(await readMetrics(metricsDatabase(), cluster, query, timing, sharedAddresses)),
     folders,
     sharedAddresses,
   }));

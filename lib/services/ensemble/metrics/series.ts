@@ -91,7 +91,7 @@ const percentiles: Partial<Record<LevelName, readonly [count: CounterName, least
   updateP99: ['updateCount', 100],
 };
 
-function levelOf(sample: Sample, field: LevelName): number | undefined {
+function significantLevelOf(sample: Sample, field: LevelName): number | undefined {
   const needed = percentiles[field];
   return needed !== undefined && (sample[needed[0]] ?? Infinity) < needed[1] ? undefined : sample[field];
 }
@@ -137,19 +137,23 @@ function spansOf(rows: readonly SampleRow[], grid: Grid, gapMs: number): Series 
 
 /**
  * Returns one member's series. `rows` must be in time order and start before the first point, for the first rate.
- * Series that the member never reported are omitted. Rows further apart than `gapMs` leave a gap.
+ * Series that the member never reported are omitted. Rows further apart than `gapMs` leave a gap. `isSparse` is
+ * `sparse` of the API.
  */
-export function seriesOf(rows: readonly SampleRow[], grid: Grid, gapMs: number): Series {
+export function seriesOf(rows: readonly SampleRow[], grid: Grid, gapMs: number, isSparse = false): Series {
   const series = spansOf(rows, grid, gapMs);
   for (const field of levelNames) {
     // `flatMap` takes several times as long for a week of rows.
     const values: { at: number; value: number }[] = [];
     for (const { at, sample } of rows) {
-      const value = levelOf(sample, field);
+      const value = isSparse ? significantLevelOf(sample, field) : sample[field];
       if (value !== undefined) values.push({ at, value });
     }
     if (values.length > 0) series[field] = onGrid(grid, values, (bucket) => merge(field, bucket));
   }
+  // A sample lacks the reported connections while the console does not know its own share.
+  if (!isSparse && rows.some(({ sample }) => sample.ownRequests !== undefined))
+    series.connections ??= onGrid(grid, [], average);
   const counters = [
     ['receivedPerSecond', 'packetsReceived'],
     ['sentPerSecond', 'packetsSent'],

@@ -145,12 +145,12 @@ test('the rate of requests leaves out the console, and is unknown across its res
   });
 });
 
-test('a percentile appears when the member has counted enough requests', () => {
+test('a sparse percentile appears when the member has counted enough requests', () => {
   const rows = [0, 15, 99, 100].map((updateCount, index): SampleRow => ({
     ...{ at: index * 10_000, member: 'zk1' },
     sample: { updateCount, updateP50: 2, updateP99: 9 },
   }));
-  expect(seriesOf(rows, gridOf(0, 30_000, 10_000), 25_000)).toMatchObject({
+  expect(seriesOf(rows, gridOf(0, 30_000, 10_000), 25_000, true)).toMatchObject({
     updateP50: [null, 2, 2, 2],
     updateP99: [null, null, null, 9],
   });
