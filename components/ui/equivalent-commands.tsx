@@ -50,6 +50,9 @@ export function CommandLines({
     <div className="flex flex-col gap-1.5 text-xs text-ink-2">
       {typed !== null && <Lines text={typed} what={t('forTerminal')} />}
       <Lines text={zkCliLines(cluster, list.commands)} what={t('forZkCli')} />
+      {list.omittedSteps?.map((step) => (
+        <p key={step}>{t(`same.omitted.${step}`)}</p>
+      ))}
       <p>{t('same.direct')}</p>
     </div>
   );

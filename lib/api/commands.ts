@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { epochMs } from './common';
 import { fourLetterWords } from './four-letter-words';
+import { finishOps } from './jobs';
 
 /** POST /commands {member, word}: one four-letter word, on demand, rate-limited for the expensive ones. */
 export const commandRequest = z.object({ member: z.string(), word: z.enum(fourLetterWords) });
@@ -25,6 +26,7 @@ export const commandList = z.object({
   why: z
     .enum(['noText', 'tooLarge', 'acl', 'hidden', 'tooMany', 'twoClusters', 'outdated', 'finishSteps'])
     .nullable(),
+  omittedSteps: z.array(z.enum(finishOps)).optional().describe('The steps of the plan that have no command.'),
 });
 export type CommandList = z.infer<typeof commandList>;
 

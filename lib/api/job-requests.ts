@@ -140,6 +140,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
     keepTop: z.boolean().default(false),
     /** Stores the file unparsed, as one znode with the file's name. */
     asItIs: z.boolean().optional(),
+    quotas: z.boolean().optional().describe('With `false`, the quotas in the file are not set.'),
     /** Whether a value or an ACL that differs is replaced. */
     overwrite: z.boolean(),
     /** Whether znodes below the path that are not in the file are deleted. */

@@ -31,7 +31,7 @@ export const jobListedMax = 100;
 export const jobOps = ['create', 'set', 'acl', 'delete'] as const;
 export type JobOp = (typeof jobOps)[number];
 /** The steps after the creates: a sequence counter advances, or a new parent gets the ACL that would have kept its children out. */
-const finishOps = ['counter', 'finalAcl'] as const;
+export const finishOps = ['counter', 'finalAcl'] as const;
 export type FinishOp = (typeof finishOps)[number];
 const itemOp = z.enum([...jobOps, ...finishOps]);
 export type ItemOp = z.infer<typeof itemOp>;
@@ -299,9 +299,14 @@ export const jobItemRow = z.object({
 });
 export type JobItemRow = z.infer<typeof jobItemRow>;
 
+/** GET /jobs/:id/report */
+export const jobReportQuery = z.object({
+  steps: z.enum(['true', 'false']).optional().describe('With `false`, omits `counter` and `finalAcl` items.'),
+});
+
 /** GET /jobs/:id/items?after=&op=&limit= : the page after item `after`, in execution order. `rest` omits done items, and ignores `op`. */
-export const jobItemsQuery = z.object({
-  after: z.coerce.number().int().nonnegative().optional(),
+export const jobItemsQuery = jobReportQuery.extend({
+  after: z.coerce.number().int().optional(),
   op: itemOp.optional(),
   rest: z.enum(['true', 'false']).optional(),
   limit: z.coerce.number().int().min(1).max(200).default(100),

@@ -39,7 +39,10 @@ test('the steps are items of the plan and of the history, and undo sees no confl
   expect(planned.sample.map(({ op }) => op)).toEqual(['create', 'create', 'counter', 'finalAcl']);
   const filtered = await callRoute(items.GET, 'GET', 'c', { params, query: { op: 'counter' } });
   expect(filtered.body.items).toMatchObject([{ path: '/shown-2' }]);
-  expect((await callRoute(commands.GET, 'GET', 'c', { params })).body.why).toBe('finishSteps');
+  expect((await callRoute(commands.GET, 'GET', 'c', { params })).body.omittedSteps).toEqual([
+    'counter',
+    'finalAcl',
+  ]);
   expect(await run(planned)).toMatchObject({ state: 'done', done: 4 });
   expect(await rowsOf({ job: planned.id })).toMatchObject([
     { kind: 'counter', path: '/shown-2', outcome: 'done' },

@@ -24,6 +24,12 @@ export const terminal = {
     hidden: 'A value or an ACL is masked or cannot be read, so no command is shown.',
     tooMany: 'Commands are shown for plans of up to {limit, number} changes.',
     finishSteps: 'This plan advances a sequence counter or sets an ACL last, which zkCli cannot do safely.',
+    omitted: {
+      counter:
+        'These commands do not advance sequence counters. New sequential children can sort before existing ones, or be refused.',
+      finalAcl:
+        'These commands give each parent its ACL first. That ACL must allow your session to create the children.',
+    },
     twoClusters: 'This plan changes two clusters, and zkCli connects to one.',
     outdated: 'The plan is out of date. Create it again.',
   },

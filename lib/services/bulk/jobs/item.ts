@@ -18,6 +18,8 @@ export const stages: Readonly<Record<ItemOp, number>> = {
 /** Quotas are set after everything else. */
 export const lastStage = 4;
 export const stageSize = 2 ** 40;
+/** Parents that the run may have to add get negative numbers above this, so that the plan's own items count from 0. */
+export const beforeAllItems = -stageSize;
 
 /** This many steps run at the same time. */
 export const stepsAtOnce = 16;

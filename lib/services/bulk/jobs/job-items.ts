@@ -7,7 +7,16 @@ import { clusterOfKey, journalKey } from '@/lib/services/core/databases/journal-
 import { countOfSizesWithin, countWithin } from '@/lib/services/core/databases/within-bytes';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { prepareForRows, type RunForRows } from '@/lib/store/sqlite/many-rows';
-import { isStep, lastStage, stages, stageSize, type FinishStep, type ItemArgs, type JobItem } from './item';
+import {
+  beforeAllItems,
+  isStep,
+  lastStage,
+  stages,
+  stageSize,
+  type FinishStep,
+  type ItemArgs,
+  type JobItem,
+} from './item';
 import { storedItemArgs } from './stored-job';
 import { inSteps, stepRows, writeInSteps } from '@/lib/services/core/databases/steps';
 
@@ -82,6 +91,22 @@ export class JobItems {
     })();
   }
 
+  /** Numbers the items from `first` to `last` consecutively, in their order. The job must not have run. */
+  async renumber(job: string, first: number, last: number): Promise<void> {
+    const page = this.db.prepare(
+      `SELECT seq FROM jobItems WHERE job = ? AND seq >= ? AND seq <= ? ORDER BY seq LIMIT ${pageRows}`,
+    );
+    const update = this.db.prepare('UPDATE OR FAIL jobItems SET seq = ? WHERE job = ? AND seq = ?');
+    let next = first;
+    const step = this.db.transaction(() => {
+      const rows = page.all(job, next, last) as { seq: number }[];
+      for (const [index, { seq }] of rows.entries()) update.run(next + index, job, seq);
+      next += rows.length;
+      return rows.length === pageRows;
+    });
+    await inSteps(this.db, () => step.immediate());
+  }
+
   /** Adds arguments to a stored item. */
   amend(job: string, seq: number, args: ItemArgs): void {
     this.db
@@ -105,7 +130,7 @@ export class JobItems {
       `SELECT ${stepColumns} FROM jobItems INDEXED BY jobSteps WHERE job = ? AND state = ${pending} AND seq > ?
        AND op IN ('counter', 'finalAcl') ORDER BY seq LIMIT ${pageRows}`,
     );
-    for (let after = -1; ;) {
+    for (let after = beforeAllItems; ;) {
       const rows = query.all(job, after) as StoredItem<FinishOp>[];
       yield* rows.map((row) => itemOf(this.db, row));
       if (rows.length < pageRows) return;
@@ -114,7 +139,7 @@ export class JobItems {
   }
 
   /** Returns the next pending changes, up to the first step. `bytes` limits the total size of their data, but never excludes the first one. */
-  next(job: string, limit: number, bytes: number, after = -1): JobItem[] {
+  next(job: string, limit: number, bytes: number, after = beforeAllItems): JobItem[] {
     const from = `FROM ${byState} WHERE job = ? AND state = ${pending} AND seq > ? ORDER BY seq LIMIT ?`;
     const sizes = this.db
       .prepare(`SELECT group_concat(bytes) AS sizes FROM (SELECT coalesce(length(data), 0) AS bytes ${from})`)
@@ -151,14 +176,14 @@ export class JobItems {
     return row === undefined || isStep(row) ? null : itemOf(this.db, row);
   }
 
-  page(job: string, { after = -1, limit }: ItemsQuery): JobItemRow[] {
+  page(job: string, { after = beforeAllItems, limit }: ItemsQuery): JobItemRow[] {
     return this.db
       .prepare(`SELECT ${rowColumns} FROM jobItems WHERE job = ? AND seq > ? ORDER BY seq LIMIT ?`)
       .all(job, after, limit) as JobItemRow[];
   }
 
   /** Like `page`, for the items that are not done. */
-  pageOfRest(job: string, { after = -1, limit }: ItemsQuery): JobItemRow[] {
+  pageOfRest(job: string, { after = beforeAllItems, limit }: ItemsQuery): JobItemRow[] {
     const query = this.db.prepare(
       `SELECT ${rowColumns} FROM ${byState} WHERE job = ? AND jobItems.state = ? AND seq > ? ORDER BY seq LIMIT ?`,
     );
@@ -177,16 +202,25 @@ export class JobItems {
   }
 
   /** Like `page`, for one operation. It may be rare among the items of its stage. */
-  async pageOf(job: string, op: ItemOp, { after = -1, limit }: ItemsQuery): Promise<JobItemRow[]> {
+  async pageOf(
+    job: string,
+    op: ItemOp,
+    { after = beforeAllItems, limit }: ItemsQuery,
+  ): Promise<JobItemRow[]> {
     const query = this.db.prepare(
       `SELECT ${rowColumns} FROM jobItems WHERE job = ? AND seq > ? AND seq <= ? AND op = ? ORDER BY seq LIMIT ?`,
     );
     const rows: JobItemRow[] = [];
     for (const start of [this.firstOf(job, op), lastStage * stageSize])
-      await this.search(job, Math.max(after, start - 1), start + stageSize - 1, (from, to) => {
-        rows.push(...(query.all(job, from, to, op, limit - rows.length) as JobItemRow[]));
-        return rows.length === limit;
-      });
+      await this.search(
+        job,
+        start === 0 ? after : Math.max(after, start - 1),
+        start + stageSize - 1,
+        (from, to) => {
+          rows.push(...(query.all(job, from, to, op, limit - rows.length) as JobItemRow[]));
+          return rows.length === limit;
+        },
+      );
     return rows;
   }
 
@@ -220,7 +254,7 @@ export class JobItems {
   }
 
   *report(job: string): Generator<JobItemRow> {
-    for (let after = -1; ;) {
+    for (let after = beforeAllItems; ;) {
       const rows = this.page(job, { after, limit: pageRows });
       yield* rows;
       if (rows.length < pageRows) return;
@@ -237,7 +271,13 @@ export class JobItems {
   }
 
   /** Items have no index by path, so this is for small plans or ranges. */
-  has(job: string, cluster: string, path: string, after = -1, last = Number.MAX_SAFE_INTEGER): boolean {
+  has(
+    job: string,
+    cluster: string,
+    path: string,
+    after = beforeAllItems,
+    last = Number.MAX_SAFE_INTEGER,
+  ): boolean {
     const one = this.db.prepare(
       'SELECT 1 FROM jobItems WHERE job = ? AND cluster = ? AND path = ? AND seq > ? AND seq <= ? LIMIT 1',
     );
@@ -246,7 +286,7 @@ export class JobItems {
 
   /** Like `has`, for a plan of any size. */
   hasAnywhere(job: string, cluster: string, path: string): Promise<boolean> {
-    return this.search(job, -1, Number.MAX_SAFE_INTEGER, (from, to) =>
+    return this.search(job, beforeAllItems, Number.MAX_SAFE_INTEGER, (from, to) =>
       this.has(job, cluster, path, from, to),
     );
   }
@@ -260,7 +300,7 @@ export class JobItems {
       `SELECT seq, cluster, op, path FROM ${byState} WHERE job = ? AND state = ${pending} AND seq > ?
        ORDER BY seq LIMIT ${pageRows}`,
     );
-    for (let after = -1; ;) {
+    for (let after = beforeAllItems; ;) {
       const rows = query.all(job, after) as { seq: number; cluster: string; op: JobOp; path: string }[];
       for (const { seq, cluster, op, path } of rows)
         if (withAcls || (op !== 'acl' && !isStep({ op })))

@@ -87,6 +87,7 @@ export async function planJob(
       },
       remove: (seqs) => store.items.remove(id, seqs),
       amend: (seq, args) => store.items.amend(id, seq, args),
+      renumber: (first, last) => store.items.renumber(id, first, last),
       reserve: (parents) => store.parentsOf(id).save(parents),
       permits: (item) => permitsItem(item, actor, ruleKind),
     },

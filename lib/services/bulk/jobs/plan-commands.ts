@@ -1,8 +1,9 @@
 import 'server-only';
 import type { CommandList } from '@/lib/api/commands';
+import { finishOps } from '@/lib/api/jobs';
 import { planCommandsMax } from '@/lib/api/limits';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { hiddenDigest } from '@/lib/protocol/acl';
+import { aclOf, hiddenDigest } from '@/lib/protocol/acl';
 import {
   aclCommands,
   bytesOf,
@@ -12,6 +13,7 @@ import {
   setCommands,
   noCommandsBecause,
 } from '@/lib/shell/changes';
+import { needsTemporaryAcl } from '@/lib/services/core/acls/temporary-acl';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { readItem } from './item-detail';
 import type { JobItem } from './item';
@@ -39,6 +41,12 @@ async function commandsOf(cluster: ClusterSettings, job: string, item: JobItem):
   return createCommands({ path, data, acl, mode: kind?.kind ?? 'persistent' });
 }
 
+function mayRefuseChildren(job: string): boolean {
+  return [...jobs().store.items.pendingSteps(job)].some(
+    ({ args: { acl } }) => acl !== undefined && needsTemporaryAcl(aclOf(acl), { identities: [] }, false),
+  );
+}
+
 export async function readPlanCommands(cluster: ClusterSettings, id: string): Promise<CommandList> {
   const { kind, path, facts, state } = findJob(cluster, id);
   if (state !== 'planned' && state !== 'waiting') return noCommandsBecause('outdated');
@@ -49,14 +57,17 @@ export async function readPlanCommands(cluster: ClusterSettings, id: string): Pr
     const command = first && plannerOf(kind).subtreeCommand?.(path, first);
     if (command) return command;
   }
-  if (facts.ops.counter !== undefined || facts.ops.finalAcl !== undefined)
+  const omittedSteps = finishOps.filter((op) => facts.ops[op] !== undefined);
+  const changes = omittedSteps.reduce((count, op) => count - facts.ops[op]!, items);
+  if (changes > planCommandsMax) return noCommandsBecause('tooMany');
+  // zkCli would go on to delete the sources of the children that it could not create.
+  if (omittedSteps.length > 0 && (changes === 0 || (facts.ops.delete > 0 && mayRefuseChildren(id))))
     return noCommandsBecause('finishSteps');
-  if (items > planCommandsMax) return noCommandsBecause('tooMany');
   const lists: CommandList[] = [];
   for (const item of store.items.all(id)) {
     const list = await commandsOf(cluster, id, item);
     if (list.why !== null) return list;
     lists.push(list);
   }
-  return joinCommandLists(lists);
+  return { ...joinCommandLists(lists), ...(omittedSteps.length > 0 && { omittedSteps }) };
 }

@@ -36,6 +36,7 @@ interface ImportPlan {
   readonly prune: boolean;
   readonly name?: string | undefined;
   readonly keepTop: boolean;
+  readonly quotas?: boolean | undefined;
   readonly asItIs?: boolean | undefined;
 }
 
@@ -92,7 +93,8 @@ class ImportComparison {
         const parent = ancestors.enter(node.path);
         const now = found.get(node.path) ?? null;
         if (now !== null) this.existing.noteExisting(node.path, now);
-        if (node.quota !== undefined) await this.quotas.add(node.path, node.quota);
+        if (node.quota !== undefined && this.options.quotas !== false)
+          await this.quotas.add(node.path, node.quota);
         const canBeParent = await this.compare(node, now, parent);
         if (!canBeParent) plan.parents.counters.noteOmitted(node.path);
         ancestors.push(node, { canBeParent, isNew: now === null });

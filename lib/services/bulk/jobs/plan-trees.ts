@@ -38,6 +38,7 @@ async function planAcl(
   plan: PlanBuilder,
 ): Promise<void> {
   const wanted = aclHash(acl);
+  plan.isNumberedFromZero = true;
   const writes = new AclWrites(cluster, plan);
   await writes.visit(paths, async (node) => {
     if (aclHash(aclView(node.acl)) === wanted) plan.facts.unchanged += 1;

@@ -8,6 +8,7 @@ export interface PlanStore {
   readonly add: (items: readonly (JobItem | FinishStep)[]) => void;
   readonly remove: (seqs: readonly number[]) => void;
   readonly amend?: (seq: number, args: ItemArgs) => void;
+  readonly renumber?: (first: number, last: number) => Promise<void>;
   readonly reserve?: (parents: readonly ReservedParent[]) => void;
   /** Whether the user's role allows an item. */
   readonly permits?: (item: ItemAccess) => boolean;
@@ -45,6 +46,12 @@ export class PlanWriter {
   amend(seq: number, args: ItemArgs): void {
     if (this.batch.some((item) => item.seq === seq)) this.flush();
     this.store.amend?.(seq, args);
+  }
+
+  /** Closes the gaps between the numbers of these stages. No item may be added to them afterwards. */
+  async renumber(firstStage: number, finalStage: number): Promise<void> {
+    this.flush();
+    await this.store.renumber?.(firstStage * stageSize, (finalStage + 1) * stageSize - 1);
   }
 
   flush(): void {

@@ -24,6 +24,7 @@ import type { SeenZnode } from './checks/parent-states';
 import { QuotaForecast } from './checks/quota-forecast';
 import { transactionRoom } from './checks/request-size';
 import {
+  beforeAllItems,
   largeReadBytes,
   lastStage,
   stages,
@@ -66,6 +67,8 @@ export class PlanBuilder extends PlanFacts {
   exposure = new Exposure();
   /** For an undo: returns a missing parent as the undone job found it. */
   savedParent: (path: string) => SavedParent | null = () => null;
+  /** The API shows the numbers of items. With this, they count from 0 whatever their stages are. */
+  isNumberedFromZero = false;
   private readonly writer: PlanWriter;
   private readonly trees = new OpenTrees(() => this.cancelled());
   private readonly checks = new Map<string, ItemChecks>();
@@ -253,8 +256,9 @@ export class PlanBuilder extends PlanFacts {
         isApproved(at) &&
         this.permits({ cluster, op: 'create', path: at, args: {} }),
     );
+    const first = beforeAllItems + 1 + this.reserved.size;
     for (const parent of parents) this.reserved.add(parent.path);
-    this.store.reserve?.(parents.map((parent) => ({ ...parent, seq: this.writer.nextSeq(stages.create) })));
+    this.store.reserve?.(parents.map((parent, index) => ({ ...parent, seq: first + index })));
   }
 
   /** Call this after a new znode's last child, to save memory. */
@@ -301,6 +305,8 @@ export class PlanBuilder extends PlanFacts {
   async finish(): Promise<void> {
     const { facts } = this;
     this.writer.flush();
+    if (this.isNumberedFromZero) await this.writer.renumber(0, lastStage);
+    else if (facts.lockout.length > 0) await this.writer.renumber(stages.acl, stages.acl);
     facts.exposed = this.exposure.found;
     for (const checks of this.checks.values())
       for (const { paths, count } of checks.uncreatableDeletes())

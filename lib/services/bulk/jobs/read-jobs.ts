@@ -10,8 +10,11 @@ import type {
   JobView,
 } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { isDescendant, isWithin, parentPath } from '@/lib/protocol/path';
 import { currentPermissions } from '@/lib/services/core/access/decide';
+import { isStep } from './item';
+import type { ItemsQuery } from './job-items';
 import { underWay, type JobRecord } from './job-store';
 import { findJob, jobs, unsavedJobs, viewOf } from './registry';
 import { isSingle, seesJob } from './touched';
@@ -81,13 +84,18 @@ export async function listItems(
 ): Promise<JobItemsResponse> {
   const [job, stored] = [findJob(cluster, id).id, jobs().store.items];
   await trySettlingJob(job);
-  const range = { after: query.after, limit: query.limit + 1 };
-  const items =
-    query.rest === 'true'
-      ? stored.pageOfRest(job, range)
-      : query.op === undefined
-        ? stored.page(job, range)
-        : await stored.pageOf(job, query.op, range);
+  const pageOf = async (range: ItemsQuery): Promise<JobItemRow[]> => {
+    if (query.rest === 'true') return stored.pageOfRest(job, range);
+    return query.op === undefined ? stored.page(job, range) : stored.pageOf(job, query.op, range);
+  };
+  const items: JobItemRow[] = [];
+  const slice = new TimeSlice();
+  for (let { after } = query; items.length <= query.limit; await slice.yieldIfDue()) {
+    const page = await pageOf({ after, limit: query.limit + 1 });
+    items.push(...page.filter((item) => query.steps !== 'false' || !isStep(item)));
+    if (page.length <= query.limit) break;
+    after = page.at(-1)!.seq;
+  }
   return { items: items.slice(0, query.limit), more: items.length > query.limit };
 }
 

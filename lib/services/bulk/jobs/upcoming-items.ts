@@ -1,6 +1,6 @@
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { withFirstChildren } from './expiring-parents';
-import type { JobItem } from './item';
+import { beforeAllItems, type JobItem } from './item';
 import type { JobItems } from './job-items';
 
 /** Loads a job's pending changes ahead of the run, up to the next step, and divides them into chunks. */
@@ -12,7 +12,7 @@ const chunkBytes = 4_000_000;
 
 export class UpcomingItems {
   private loaded: JobItem[] = [];
-  private lastSeq = -1;
+  private lastSeq = beforeAllItems;
 
   constructor(
     private readonly items: JobItems,
@@ -22,7 +22,7 @@ export class UpcomingItems {
   /** Call this if taken items are still pending, or the plan has new ones. */
   reset(): void {
     this.loaded = [];
-    this.lastSeq = -1;
+    this.lastSeq = beforeAllItems;
   }
 
   /** If so, no step is next. */

@@ -49,13 +49,13 @@ test('an export has only the quotas of znodes that the user may read unmasked', 
   expect(lines.map((line) => JSON.parse(line) as object)).toMatchObject([{ path: '/a', quota: limits }]);
 });
 
-test('an import sets a quota only if the role allows that', async () => {
+test('an import sets a quota only if the role and the request allow that', async () => {
   const file = (await exportedBy('olga', '/b')).toString('base64');
-  const planBy = async (user: string, path: string): Promise<JobView> => {
+  const planBy = async (user: string, path: string, quotas?: boolean): Promise<JobView> => {
     const headers = asUser(user);
     const started = await callRoute(jobs.POST, 'POST', 'c', {
       headers,
-      body: { kind: 'import', path, file, overwrite: true, prune: false },
+      body: { kind: 'import', path, file, overwrite: true, prune: false, quotas },
     });
     expect(started.body).toMatchObject({ state: 'planning' });
     const { id } = started.body as JobView;
@@ -68,6 +68,7 @@ test('an import sets a quota only if the role allows that', async () => {
     items: 1,
     left: [{ path: '/a/new', why: 'quotaRole' }],
   });
+  expect(await planBy('olga', '/new', false)).toMatchObject({ sample: [{ path: '/new' }], left: [] });
   const { sample, quotaChanges } = await planBy('olga', '/new');
   expect(quotaChanges).toEqual({ quotas: 1, znodes: 3 });
   expect(sample.map(({ path }) => path)).toEqual([
