@@ -15,7 +15,7 @@ export const slowFiles = {
   'lib/services/bulk': `
     backups/backups backups/restore backups/subtree compare/large-sides jobs/advice jobs/approval jobs/chunks
     jobs/cleanup jobs/cleanup-run jobs/interruptions jobs/large-plans jobs/no-loss jobs/plan-checks
-    jobs/restored-queues jobs/rights
+    jobs/released-results jobs/restored-queues jobs/rights
     jobs/shutdown jobs/wide-parent transfer/exports`,
   'lib/services/core': `
     access/hidden-names journal/broken-changes parser-pool/limits probes/address-watch probes/kept-readings
@@ -27,7 +27,7 @@ export const slowFiles = {
     checks/checks diagnosis/generated/clients/experience diagnosis/generated/incidents diagnosis/latency
     diagnosis/slow-harm diagnosis/slow-probes lenses-recorded overview/clusters`,
   'lib/services/history': 'changes/history-model recorder/readers restore/builds watches/watch-model',
-  rules: 'report docs imports lint ports query-plans size',
+  rules: 'report docs imports lint ports query-plans size surface',
   server: `
     net/fuzz net/limits recorder/spans recover/build recover/out-folder source/load storage/power-loss
     storage/snapshot tools/recover-accidents tools/recover-inspect tools/zk-data transport/socket-transport`,

@@ -227,14 +227,14 @@ export const suites = {
   packaging: {
     about: 'Installation from git, releases, Node versions and the workflows',
     share: 3,
-    needs: ['actionlint'],
+    needs: ['actionlint', 'helm'],
     files: { install: 'build-commit node-versions project release workflows' },
   },
   kubernetes: {
     about: 'The image, the Helm chart and a real control plane',
     share: 3,
-    needs: ['containers', 'kubernetes', 'root'],
-    files: { install: 'cluster empty-members helm image', process: 'container-entrypoint' },
+    needs: ['containers', 'helm', 'kubernetes', 'root'],
+    files: { install: 'chart-surface cluster empty-members helm image', process: 'container-entrypoint' },
   },
   samples: {
     about: 'Sample files from other systems',

@@ -11,7 +11,7 @@ const output = path.join(root, 'dist/release');
 
 const usage = `Usage: npm run release -- VERSION
 
-Sets the version, dates the changelog, stores the release's data for the upgrade tests, commits and tags.
+Sets the version, dates the changelog, stores the release's data and public surface for the upgrade tests, commits and tags.
 It then writes the package, its SBOM, the release notes and their checksums to dist/release. It publishes nothing.`;
 
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
@@ -21,6 +21,16 @@ const git = (...args: string[]) =>
 
 const node = (...args: string[]) => execFileSync(process.execPath, args, { cwd: root, stdio: 'inherit' });
 
+/** Fails if this release breaks the surface of an earlier one. */
+function storeSurface(): void {
+  const tests = ['tests/rules/surface.test.ts', 'tests/install/chart-surface.test.ts'];
+  execFileSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...tests], {
+    cwd: root,
+    stdio: 'inherit',
+    env: { ...process.env, STORE_SURFACE: '1' },
+  });
+}
+
 /** Leaves the work tree as it was if a step fails. */
 function commitRelease(version: string): void {
   const current = JSON.parse(read('package.json')).version;
@@ -29,12 +39,16 @@ function commitRelease(version: string): void {
   // Fails now, instead of after the build, if git does not know the author.
   git('var', 'GIT_AUTHOR_IDENT');
   const changelog = withRelease(read('CHANGELOG.md'), version, new Date().toISOString().slice(0, 10));
-  const fixture = ['zip', 'json'].map((type) => `tests/releases/data/${version}.${type}`);
+  const fixture = [
+    ...['zip', 'json'].map((type) => `tests/releases/data/${version}.${type}`),
+    ...['programs', 'chart'].map((part) => `tests/releases/surface/stored/${version}-${part}.json.gz`),
+  ];
   try {
     writeFileSync(path.join(root, 'CHANGELOG.md'), changelog);
     for (const [file, place] of Object.entries(versionPlaces))
       writeFileSync(path.join(root, file), withVersion(read(file), place, version));
     node('lib/launch/build.mjs');
+    storeSurface();
     node('tests/releases/write.mjs', version, root);
     git('add', 'CHANGELOG.md', ...Object.keys(versionPlaces), ...fixture);
     git('commit', '--message', `Release ${version}`);

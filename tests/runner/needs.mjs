@@ -83,9 +83,9 @@ export const needs = {
   containers: {
     debian: { buildah: '/usr/bin/buildah', mmdebstrap: '/usr/bin/mmdebstrap', runc: '/usr/sbin/runc' },
   },
+  helm: { conda: { 'kubernetes-helm': cached('helm/bin/helm') } },
   kubernetes: {
     conda: {
-      'kubernetes-helm': cached('helm/bin/helm'),
       etcd: cached('etcd/bin/etcd'),
       'kubernetes-server': cached('kubernetes/bin/kube-apiserver'),
     },
