@@ -28,8 +28,8 @@ export const terminal: Translation<typeof source> = {
     tooMany: '仅为不超过 {limit, number} 项变更的计划显示命令。',
     finishSteps: '此计划会推进顺序计数器或最后设置 ACL，zkCli 无法安全地完成这些步骤。',
     omitted: {
-      counter: '这些命令不会推进顺序计数器。新的顺序子节点可能排在现有子节点之前，或被拒绝。',
-      finalAcl: '这些命令会先设置父节点的 ACL，该 ACL 必须允许你的会话创建子节点。',
+      counter: '这些命令不会推进顺序计数器。新的顺序子 znode 可能排在现有子 znode 之前，或被拒绝。',
+      finalAcl: '这些命令会先设置父 znode 的 ACL，该 ACL 必须允许所用会话创建子 znode。',
     },
     twoClusters: '此计划会修改两个集群，而 zkCli 只连接一个。',
     outdated: '计划已过时，请重新生成。',
