@@ -6,9 +6,23 @@ import { problem, silence } from './problems';
 
 /** Why a target did not accept a message. It quotes neither the target's address nor its response. */
 export const deliveryFailure = z.object({
-  why: z.enum(['status', 'refused', 'noAddress', 'timeout', 'tls', 'login', 'rejected', 'other']),
+  why: z.enum([
+    'status',
+    'refused',
+    'noAddress',
+    'timeout',
+    'tls',
+    'login',
+    'rejected',
+    'proxyFailed',
+    'proxyRefused',
+    'proxyOrTarget',
+    'other',
+  ]),
   /** An HTTP or SMTP status, or an error code such as `ECONNRESET`. */
   code: z.string(),
+  /** The host and port of the proxy, if `why` is about one. */
+  proxy: z.string().optional(),
 });
 export type DeliveryFailure = z.infer<typeof deliveryFailure>;
 

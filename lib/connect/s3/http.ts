@@ -1,30 +1,28 @@
-import { EnvHttpProxyAgent, fetch } from 'undici';
-import { trustOptions } from '@/lib/client/authorities';
 import type { BackupDestination, StorageServer } from '@/lib/config/backup-destinations';
-import { networkError, timeoutError } from './errors';
+import { OutboundClient, possibleProxyRefusal } from '@/lib/connect/http/outbound-client';
+import { proxyErrorIn, type ProxyError } from '@/lib/connect/http/proxy-error';
+import { networkError, storageError, timeoutError, TransientError } from './errors';
 import { errorCodeIn } from './xml';
 
 /** One HTTP request to S3 or STS, with limits on time and memory. Redirects are never followed, because they would forward credentials. */
 
 /** The size of an upload's parts and of a download's ranges, and the most that is kept of any response. */
 export const partBytes = 8 * 1_048_576;
-const connectMaxMs = 10_000;
 /** A response that keeps trickling in ends after this many timeouts. */
 const timeoutsPerRequest = 10;
 
-/** Idle connections close by themselves, so the agent of replaced settings needs no cleanup. */
-const agents = new WeakMap<StorageServer, EnvHttpProxyAgent>();
+const clients = new WeakMap<StorageServer, OutboundClient>();
 
-function agentOf(server: StorageServer): EnvHttpProxyAgent {
-  if (!agents.has(server)) {
-    const trust = { ...trustOptions(server.ca === null ? undefined : [server.ca]), timeout: connectMaxMs };
-    const timeouts = { headersTimeout: 0, bodyTimeout: 0 };
-    agents.set(
-      server,
-      new EnvHttpProxyAgent({ connect: trust, requestTls: trust, proxyTls: trustOptions(), ...timeouts }),
-    );
-  }
-  return agents.get(server)!;
+function clientOf(server: StorageServer): OutboundClient {
+  if (!clients.has(server))
+    clients.set(server, new OutboundClient(server.ca === null ? undefined : [server.ca]));
+  return clients.get(server)!;
+}
+
+function proxyFailure(destination: BackupDestination, { message, detail }: ProxyError): Error {
+  const failure = storageError(destination, message);
+  const isPermanent = /^40[0-7]$|CERT|UNABLE_TO_VERIFY|INVALID_URL/.test(detail);
+  return isPermanent ? failure : new TransientError(failure, /TIMEOUT|TIMEDOUT/.test(detail));
 }
 
 export interface ByteRange {
@@ -78,17 +76,21 @@ export async function exchange(
   const deadline = setTimeout(abort, timeoutsPerRequest * timeoutMs);
   signal?.addEventListener('abort', abort);
   try {
-    const dispatcher = agentOf(server);
-    const response = await fetch(url, { ...init, redirect: 'manual', dispatcher, signal: controller.signal });
+    const response = await clientOf(server).fetch(url, { ...init, signal: controller.signal });
     const { status, headers } = response;
     idle.refresh();
     const kept = (status === 200 ? range : undefined) ?? { from: 0, bytes: partBytes };
     const { body, hasMore } = await readRange(response.body, kept, () => idle.refresh());
     // Objects are compressed, so they never start like a document. S3 sends white space while it completes an upload.
     const code = status === 206 ? null : errorCodeIn(body.toString('latin1', 0, 65_536));
+    const refusal =
+      code === null && !headers.has('x-amz-request-id') ? possibleProxyRefusal(url, status) : null;
+    if (refusal !== null) throw refusal;
     return { status, headers, body, hasMore, code };
   } catch (error) {
     signal?.throwIfAborted();
+    const ofProxy = proxyErrorIn(error);
+    if (ofProxy !== undefined) throw proxyFailure(destination, ofProxy);
     throw controller.signal.aborted
       ? timeoutError(destination, server, timeoutMs)
       : networkError(destination, server, error);

@@ -7,7 +7,7 @@ const how =
 const unreached = 'The console cannot reach {member}';
 /** Why an alert target fails, as `deliveryFailure` names it. */
 export const targetFailure =
-  '{why, select, status {it responds with HTTP status {code}} refused {its port refuses connections} noAddress {its host name does not resolve} timeout {it does not respond in time} tls {the TLS connection fails ({code})} login {the mail server rejects the login} rejected {the mail server rejects the message ({code})} other {the connection fails ({code})}}';
+  '{why, select, status {it responds with HTTP status {code}} refused {its port refuses connections} noAddress {its host name does not resolve} timeout {it does not respond in time} tls {the TLS connection fails ({code})} login {the mail server rejects the login} rejected {the mail server rejects the message ({code})} proxyFailed {the proxy {proxy} cannot be used ({code})} proxyRefused {the proxy {proxy} refuses the request with HTTP status {code}} proxyOrTarget {it or the proxy {proxy} responds with HTTP status {code}} other {the connection fails ({code})}}';
 
 /** What must happen before a failing member is started, as `StartAdvice` names it. */
 const beforeStart =

@@ -7,7 +7,7 @@ const how =
 const unreached = '控制台无法连接 {member}';
 
 export const targetFailure =
-  '{why, select, status {返回 HTTP 状态码 {code}} refused {端口拒绝连接} noAddress {主机名无法解析} timeout {响应超时} tls {TLS 连接失败（{code}）} login {邮件服务器拒绝登录} rejected {邮件服务器拒收（{code}）} other {连接失败（{code}）}}';
+  '{why, select, status {返回 HTTP 状态码 {code}} refused {端口拒绝连接} noAddress {主机名无法解析} timeout {响应超时} tls {TLS 连接失败（{code}）} login {邮件服务器拒绝登录} rejected {邮件服务器拒收（{code}）} proxyFailed {无法使用代理 {proxy}（{code}）} proxyRefused {代理 {proxy} 拒绝了请求，HTTP 状态码 {code}} proxyOrTarget {目标或代理 {proxy} 返回 HTTP 状态码 {code}} other {连接失败（{code}）}}';
 
 const beforeStart =
   '{start, select, compare {它可能保存着正在服务的成员所缺少的写入。启动或修复它之前，请按恢复向导复制并比较它的目录。} rebuild {请勿启动或修复它：正在服务的成员已丢失数据，它可能保存着唯一的副本。} inspect {启动或修复它之前，请按恢复向导复制并检查所有成员的目录。} other {}}';

@@ -1,18 +1,8 @@
 import 'server-only';
-import { EnvHttpProxyAgent, fetch, type RequestInit, type Response } from 'undici';
-import { trustOptions } from '@/lib/client/authorities';
 import { singleton } from '@/lib/config/singleton';
+import { OutboundClient } from '@/lib/connect/http/outbound-client';
 
-/**
- * Fetches URLs outside the ensembles. It honours HTTPS_PROXY, HTTP_PROXY and NO_PROXY and trusts the system's CAs. In
- * Node 20, the built-in `fetch` does neither.
- */
+const outboundClient = singleton('outboundClient', () => new OutboundClient());
 
-const outboundDispatcher = singleton('outboundDispatcher', () => {
-  const trust = trustOptions();
-  return new EnvHttpProxyAgent({ connect: trust, requestTls: trust, proxyTls: trust });
-});
-
-export function fetchOutbound(url: string, init: RequestInit): Promise<Response> {
-  return fetch(url, { ...init, dispatcher: outboundDispatcher() });
-}
+/** Fetches a URL outside the ensembles, with the connections that all services share. */
+export const fetchOutbound: OutboundClient['fetch'] = (url, init) => outboundClient().fetch(url, init);

@@ -7,6 +7,8 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { isHopError } from '@/lib/connect/tunnel/hop-error';
 import { localize } from '@/lib/i18n/localize';
 import { fetchOutbound } from '@/lib/services/core/http/outbound';
+import { possibleProxyRefusal } from '@/lib/connect/http/outbound-client';
+import { proxyErrorIn } from '@/lib/connect/http/proxy-error';
 import { fillPlaceholders, type Placeholders } from './command';
 import { reason } from './reasons';
 import type { RestartOutcome } from './rolling';
@@ -43,22 +45,21 @@ async function attempt(
       return exitFailure(await runOnMember(cluster, target, line, running));
     }
     case 'webhook': {
-      const { ok, status, body } = await fetchOutbound(
-        fillPlaceholders([restart.url.reveal()], values).words[0]!,
-        {
-          method: 'POST',
-          headers: { 'content-type': 'application/json' },
-          body: JSON.stringify({
-            cluster: cluster.id,
-            member: memberName(member),
-            ...values,
-            port: member.port,
-          }),
-          signal: running.signal,
-          redirect: 'manual',
-        },
-      );
+      const url = fillPlaceholders([restart.url.reveal()], values).words[0]!;
+      const { ok, status, body } = await fetchOutbound(url, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify({
+          cluster: cluster.id,
+          member: memberName(member),
+          ...values,
+          port: member.port,
+        }),
+        signal: running.signal,
+      });
       await body?.cancel();
+      const refusal = possibleProxyRefusal(url, status);
+      if (refusal !== null) throw refusal;
       return ok ? null : localize('restarts.failures.webhook', { status });
     }
   }
@@ -95,6 +96,12 @@ export async function restartMember(
     if (signal.aborted) {
       const { is: why, next: advice } = reason('commandRuns', { member });
       return { output, fault: reason('notBack', { member, seconds, why, advice }), mayAct: true };
+    }
+    const ofProxy = proxyErrorIn(error);
+    if (ofProxy !== undefined) {
+      // A proxy also responds with these if it loses the connection after it has passed the request on.
+      const mayAct = ofProxy.why === 'proxyOrTarget' && ['502', '504'].includes(ofProxy.detail);
+      return { output, fault: reason('commandFailed', { member, why: ofProxy.message }), mayAct };
     }
     const { code = '', message } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
     const fault = reason('commandFailed', { member, why: message || code });

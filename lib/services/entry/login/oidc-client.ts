@@ -15,6 +15,7 @@ import {
 } from 'openid-client';
 import type { OidcLogin } from '@/lib/config/access-settings';
 import { fetchOutbound } from '@/lib/services/core/http/outbound';
+import { possibleProxyRefusal } from '@/lib/connect/http/outbound-client';
 
 /**
  * Runs OIDC discovery for each login. Nothing is cached, so new keys and endpoints apply immediately, and the console
@@ -39,14 +40,20 @@ function authentication({ secret }: OidcLogin, secretIn: SecretIn): ClientAuth {
 
 /** All requests of one step share its deadline. Otherwise each of them could take the whole time. */
 function fetchUntil(deadline: AbortSignal): CustomFetch {
-  return async (url, { method, headers, body, redirect }) =>
-    (await fetchOutbound(url, {
+  return async (url, { method, headers, body }) => {
+    const response = await fetchOutbound(url, {
       method,
       headers,
       body: body as string | URLSearchParams | null,
-      redirect,
       signal: deadline,
-    })) as unknown as Response;
+    });
+    const isOfProvider =
+      response.headers.has('www-authenticate') || /json/.test(response.headers.get('content-type') ?? '');
+    const cause = isOfProvider ? null : possibleProxyRefusal(url, response.status);
+    if (cause === null) return response as unknown as Response;
+    await response.body?.cancel();
+    throw new TypeError('fetch failed', { cause });
+  };
 }
 
 /** Returns the provider's spelling of the issuer if it differs only in a trailing slash. */

@@ -1,6 +1,7 @@
 import 'server-only';
 import type { Secret } from '@/lib/config/secret';
 import { fetchOutbound } from '@/lib/services/core/http/outbound';
+import { possibleProxyRefusal } from '@/lib/connect/http/outbound-client';
 
 /** How long a target may take to respond. */
 export const targetTimeoutMs = 10_000;
@@ -24,11 +25,11 @@ export async function requestTarget(url: string, request: TargetRequest): Promis
     },
     body: JSON.stringify(body),
     signal: AbortSignal.timeout(targetTimeoutMs),
-    redirect: 'manual',
   });
   const { ok, status } = response;
   if (ok && readsReply) return response.json();
   await response.body?.cancel();
-  if (!ok) throw Object.assign(new Error(`the target answers with status ${status}`), { status });
-  return null;
+  if (ok) return null;
+  const error = possibleProxyRefusal(url, status) ?? new Error(`the target answers with status ${status}`);
+  throw Object.assign(error, { status });
 }

@@ -1,5 +1,6 @@
 import type { AlertTargetView, DeliveryFailure } from '@/lib/api/alerts';
 import { reasonText } from '@/lib/base/reason';
+import { proxyErrorIn } from '@/lib/connect/http/proxy-error';
 
 /** The outcomes of the messages to one target. Pure. */
 
@@ -16,6 +17,8 @@ const causesMax = 5;
 
 /** Keeps only codes, because the message of an error may quote a secret URL or the target's response. */
 export function failureOf(error: unknown): DeliveryFailure {
+  const ofProxy = proxyErrorIn(error);
+  if (ofProxy !== undefined) return { why: ofProxy.why, code: ofProxy.detail, proxy: ofProxy.proxy };
   const chain: ErrorFields[] = [];
   for (let one = error; typeof one === 'object' && one !== null && chain.length < causesMax;) {
     chain.push(one);
