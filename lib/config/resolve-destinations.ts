@@ -44,6 +44,13 @@ function checkNames({ file }: DestinationInputs, collect: ConfigIssueCollector):
   );
 }
 
+/** Other names at Amazon, such as a load balancer's, may lead to a store that has a region of its own. */
+const regionalEndpoint =
+  /(?:^|\.)s3(?:-accesspoint)?(?:-fips)?(?:\.dualstack)?[.-]([a-z]{2,4}(?:-[a-z]+)+-\d+)(?:\.vpce)?\.amazonaws\.(?:com|com\.cn|eu)\.?$/;
+
+const namedRegion = (entry: DestinationEntry): string | undefined =>
+  entry.region ?? regionalEndpoint.exec(new URL(entry.endpoint).hostname)?.[1];
+
 type Connection = Pick<BackupDestination, 'region' | 'credentials'>;
 
 function withKeys(
@@ -55,7 +62,7 @@ function withKeys(
   const read = (key: Exclude<keyof AccessKeys, 'kind'>) =>
     new Secret(secretOf(entry[key]!, `${field}.${key}`, inputs, collect, keyError) ?? '');
   return {
-    region: entry.region ?? defaultRegion,
+    region: namedRegion(entry) ?? defaultRegion,
     credentials: {
       kind: 'keys',
       accessKeyId: read('accessKeyId'),
@@ -94,7 +101,7 @@ function withWebIdentity(
   const required = (key: 'roleArn' | 'tokenFile', name: string): string =>
     given[key] ?? variable(name, webIdentityFields[key]) ?? missing(key, name);
   const ownRegion = variable('AWS_REGION', region) ?? variable('AWS_DEFAULT_REGION', region);
-  const bucketRegion = entry.region ?? ownRegion ?? defaultRegion;
+  const bucketRegion = namedRegion(entry) ?? ownRegion ?? defaultRegion;
   const stsEndpoint = given.stsEndpoint ?? variable('AWS_ENDPOINT_URL_STS', webIdentityFields.stsEndpoint);
   const ca = given.ca ?? (stsEndpoint === undefined ? undefined : entry.ca);
   const credentials: WebIdentity = {

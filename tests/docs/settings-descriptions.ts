@@ -230,7 +230,8 @@ export const descriptions: Descriptions = {
   ...below('backupDestinations[]', {
     name: 'Name by which schedules refer to it.',
     endpoint: 'URL of the server, without the bucket.',
-    region: 'Region for signatures; `us-east-1` if omitted, or `AWS_REGION` with a web identity.',
+    region:
+      'Region for signatures. If omitted: that of an Amazon endpoint, `AWS_REGION` with a web identity, or `us-east-1`.',
     bucket: 'Name of an existing bucket.',
     prefix: 'Folder in the bucket; each cluster gets a folder below it.',
     pathStyle: 'Puts the bucket in the path of URLs; `false` puts it in the host name.',

@@ -133,6 +133,27 @@ test('a destination without keys takes its web identity from the file, or else f
   });
 });
 
+test.each([
+  ['s3.eu-central-1.amazonaws.com', 'eu-central-1'],
+  ['S3-us-west-2.amazonaws.com:443', 'us-west-2'],
+  ['s3.dualstack.ap-southeast-2.amazonaws.com', 'ap-southeast-2'],
+  ['s3-fips.dualstack.us-gov-west-1.amazonaws.com', 'us-gov-west-1'],
+  ['s3-fips-us-gov-west-1.amazonaws.com', 'us-gov-west-1'],
+  ['s3.cn-north-1.amazonaws.com.cn', 'cn-north-1'],
+  ['bucket.vpce-1a2b-3c4d.s3.eu-north-1.vpce.amazonaws.com', 'eu-north-1'],
+  ['s3.amazonaws.com', null],
+  ['s3-accelerate.amazonaws.com', null],
+  ['minio-1.eu-north-1.elb.amazonaws.com', null],
+  ['s3.eu-north-1.amazonaws.com.example.org', null],
+])('the settings take the region of %s as %s, unless they name one', (host, region) => {
+  const env = { ...podVariables, AWS_REGION: 'eu-west-1', AWS_ENDPOINT_URL_STS: endpoint };
+  const keys = { accessKeyId: { secretFile: 'id' }, secretAccessKey: { secretFile: 'key' } };
+  const regions = [{}, keys, { region: 'own' }].map(
+    (more) => keylessDestination({ endpoint: `https://${host}`, ...more }, env, 'text').region,
+  );
+  expect(regions).toEqual([region ?? 'eu-west-1', region ?? 'us-east-1', 'own']);
+});
+
 test('an incomplete web identity is an error in the settings, and has no fallback', () => {
   const env = { ...podVariables, AWS_ENDPOINT_URL_STS: endpoint };
   const cases: [object, Record<string, string>, string][] = [
