@@ -2,6 +2,7 @@ import { memberName } from '@/lib/base/connection-string';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import type { BundledServers } from './bundled-server';
 import { isLoopback } from '@/lib/base/loopback';
+import { isWildcardHost } from '@/lib/base/listen-host';
 import { networkFolderWarning } from './network-folder';
 
 export function printLine(line: string): void {
@@ -9,6 +10,8 @@ export function printLine(line: string): void {
 }
 
 export function consoleUrl({ host, port, basePath }: ConsoleSettings): string {
+  // The console does not answer to a wildcard address as a host name.
+  if (isWildcardHost(host)) return `http://localhost:${port}${basePath}`;
   return `http://${host.includes(':') ? `[${host}]` : host}:${port}${basePath}`;
 }
 

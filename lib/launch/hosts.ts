@@ -1,5 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { isIP } from 'node:net';
+import { formatIpRange, parseIp } from '@/lib/base/ip-range';
+import { isWildcardHost } from '@/lib/base/listen-host';
 
 /**
  * Checks the Host header against DNS rebinding. Another site can point its own name at the console's address, and then
@@ -7,15 +9,17 @@ import { isIP } from 'node:net';
  */
 
 const loopbackNames = ['localhost', '127.0.0.1', '::1'];
-const wildcardHosts = ['0.0.0.0', '::'];
 
 export function allowedHostNames(host: string, more: readonly string[]): ReadonlySet<string> {
-  const own = wildcardHosts.includes(host) ? [] : [host];
+  const own = isWildcardHost(host) ? [] : [host];
   return new Set([...loopbackNames, ...own, ...more].map((name) => normalize(name)));
 }
 
+/** An IPv6 address has many spellings. */
 function normalize(name: string): string {
-  return name.toLowerCase().replace(/^\[|\]$/g, '');
+  const bare = name.toLowerCase().replace(/^\[|\]$/g, '');
+  const address = bare.includes(':') ? parseIp(bare) : null;
+  return address === null ? bare : formatIpRange(address);
 }
 
 /** Returns the host name of a Host header, or null if it is invalid. The port is ignored, so port forwarding works. */

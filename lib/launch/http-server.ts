@@ -1,5 +1,6 @@
 import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import { listenHost } from '@/lib/base/listen-host';
 import { StartupError } from './startup-error';
 import { describeListenError } from './ports';
 import { endWhenStalled } from './stalled-uploads';
@@ -68,7 +69,7 @@ export function createHttpServer(handler: RequestListener): HttpServer {
             new StartupError(describeListenError(host, port, error.code ?? error.message), { cause: error }),
           ),
         );
-        server.listen({ host, port }, resolve);
+        server.listen({ host: listenHost(host), port }, resolve);
       }),
     close() {
       const closed = new Promise<void>((resolve) => server.close(() => resolve()));

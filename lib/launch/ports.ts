@@ -1,5 +1,6 @@
 import { createServer } from 'node:net';
 import { bundledHost, type BundledPlan, ensembleMembers, peerPortOffset } from '@/lib/config/bundled';
+import { listenHost } from '@/lib/base/listen-host';
 import { StartupError } from './startup-error';
 
 /** Returns why the port cannot be used, or null. The port is released again. */
@@ -7,7 +8,7 @@ export async function portErrorOf(host: string, port: number): Promise<string | 
   const server = createServer();
   const code = await new Promise<string | null>((resolve) => {
     server.once('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message));
-    server.listen({ host, port, exclusive: true }, () => resolve(null));
+    server.listen({ host: listenHost(host), port, exclusive: true }, () => resolve(null));
   });
   if (code === null) await new Promise((resolve) => server.close(resolve));
   return code === null ? null : describeListenError(host, port, code);
@@ -26,6 +27,7 @@ export function describeListenError(
       return platform === 'win32'
         ? `Port ${port} on ${host} is reserved. \`netsh interface ipv4 show excludedportrange tcp\` lists what Windows reserves.`
         : `Port ${port} on ${host} needs privileges that this user does not have.`;
+    case 'EAFNOSUPPORT':
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':
       return `${host} is not an address of this machine.`;

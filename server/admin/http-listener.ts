@@ -5,6 +5,7 @@ import type { ConnectionGate } from '@/server/net/client-port';
 import type { HostPort } from '@/server/quorum/contract';
 import { sendPieces } from '@/server/net/send-pieces';
 import type { Log } from '@/server/runtime/log';
+import { isWildcardHost } from '@/lib/base/listen-host';
 import { inPieces } from './pieces';
 
 /** An HTTP listener that limits the resources of each client. Only POSTs to selected paths use their body. */
@@ -81,7 +82,8 @@ export class HttpListener {
     server.timeout = idleTimeoutMs;
     return new Promise((resolve, reject) => {
       server.once('error', reject);
-      server.listen(address, () => {
+      // As in Java, 0.0.0.0 includes IPv6 if the machine has it.
+      server.listen(isWildcardHost(address.host) ? { port: address.port } : address, () => {
         server.off('error', reject);
         server.on('error', (error) => log.warn(`${name} did not accept a connection: ${error.message}`));
         log.info(`${name} answers at ${address.host}:${listener.port}.`);

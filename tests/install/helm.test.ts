@@ -47,7 +47,7 @@ function consoleSettings(manifests: readonly Manifest[]) {
     return text;
   };
   // The image sets ZOODECK_HOST, and its entry point removes the ZOODECK_PORT of a Service.
-  const env: Record<string, string> = { ZOODECK_HOST: '0.0.0.0', ...environmentOf(set, 0), ZOODECK_PORT: '' };
+  const env: Record<string, string> = { ZOODECK_HOST: '::', ...environmentOf(set, 0), ZOODECK_PORT: '' };
   const name = env.ZOODECK_CONFIG;
   const file = name === undefined ? null : { name, content: parseConfigFile(name, readText(name)) };
   return resolveConfig({ options: {}, env, file, readText, absolutePath: (one) => one }).settings;
@@ -227,8 +227,8 @@ async function notes(values: object): Promise<string> {
 
 test.each<readonly [string, object, string, string]>([
   ['by default', {}, '127.0.0.1', 'listens only inside its pod'],
-  ['with a login', { config: login }, '0.0.0.0', 'zoodeck user add'],
-  ['when it is open', { allowAnonymous: true }, '0.0.0.0', 'WARNING: The console has no login'],
+  ['with a login', { config: login }, '::', 'zoodeck user add'],
+  ['when it is open', { allowAnonymous: true }, '::', 'WARNING: The console has no login'],
 ])('the notes say who can reach the console %s', async (_, console, host, sentence) => {
   expect(consoleSettings(await render({ console })).host).toBe(host);
   expect(await notes({ console })).toContain(sentence);

@@ -30,7 +30,7 @@ spec:
           args: [zoodeck]
           env:
             - { name: ZOODECK_CONFIG, value: /etc/zoodeck/config/zoodeck.yaml }
-            - { name: ZOODECK_HOST, value: {{ if include "zoodeck.console.isExposed" . }}0.0.0.0{{ else }}127.0.0.1{{ end }} }
+            - { name: ZOODECK_HOST, value: {{ if include "zoodeck.console.isExposed" . }}"::"{{ else }}127.0.0.1{{ end }} }
             {{- with $console.env }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
