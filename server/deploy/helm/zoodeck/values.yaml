@@ -5,6 +5,8 @@ image:
   repository: zoodeck
   # The default is the chart's appVersion.
   tag: ''
+  # Such as sha256:0123…. It replaces the tag.
+  digest: ''
   pullPolicy: IfNotPresent
   # Names of existing Secrets.
   pullSecrets: []
@@ -39,6 +41,11 @@ console:
 
   service:
     type: ClusterIP
+    # By default, a Service has only the cluster's first address family. PreferDualStack gives it both.
+    ipFamilyPolicy: ''
+    ipFamilies: []
+    # The port of a sidecar that gets the requests in place of the console, such as a login proxy.
+    targetPort: ''
     annotations: {}
   ingress:
     enabled: false
@@ -55,13 +62,19 @@ console:
     enabled: false
     interval: 30s
     labels: {}
-    # With a login: an existing Secret whose key `token` is a token of the console.
+    # Keep the label `cluster` of the metrics if the target has one too. The dashboard and the rules need it.
+    honorLabels: true
+    relabelings: []
+    metricRelabelings: []
+    # With a login: an existing Secret whose key `token` is a token with the `metrics` permission.
     tokenSecret: ''
 
   persistence:
     # The default is 10Gi, which fits 50 clusters and one recorder. An upgrade keeps the size that is installed.
     size: ''
     storageClass: ''
+    # The name of an existing PersistentVolumeClaim. It replaces size and storageClass.
+    existingClaim: ''
   resources:
     requests: { cpu: 100m, memory: 512Mi }
     limits: { memory: 1Gi }
@@ -73,6 +86,9 @@ console:
     fsGroupChangePolicy: OnRootMismatch
     seccompProfile: { type: RuntimeDefault }
   env: []
+  envFrom: []
+  # Sidecars.
+  extraContainers: []
   extraVolumes: []
   extraVolumeMounts: []
   podAnnotations: {}
@@ -126,6 +142,9 @@ ensemble:
 
   service:
     type: ClusterIP
+    # By default, a Service has only the cluster's first address family. PreferDualStack gives it both.
+    ipFamilyPolicy: ''
+    ipFamilies: []
     annotations: {}
   podDisruptionBudget:
     enabled: true
@@ -142,6 +161,9 @@ ensemble:
     enabled: false
     interval: 30s
     labels: {}
+    honorLabels: false
+    relabelings: []
+    metricRelabelings: []
 
   persistence:
     # The default is 10Gi. An upgrade keeps the size that is installed.
@@ -158,6 +180,9 @@ ensemble:
     fsGroupChangePolicy: OnRootMismatch
     seccompProfile: { type: RuntimeDefault }
   env: []
+  envFrom: []
+  # Sidecars.
+  extraContainers: []
   extraVolumes: []
   extraVolumeMounts: []
   podAnnotations: {}

@@ -71,8 +71,14 @@ imagePullSecrets:
 
 {{- define "zoodeck.containerSettings" -}}
 {{- $root := first . -}}
-image: {{ printf "%s:%s" $root.Values.image.repository ($root.Values.image.tag | default $root.Chart.AppVersion) | quote }}
+{{- $image := $root.Values.image -}}
+{{- $version := empty $image.digest | ternary (print ":" ($image.tag | default $root.Chart.AppVersion)) (print "@" $image.digest) -}}
+image: {{ print $image.repository $version | quote }}
 imagePullPolicy: {{ $root.Values.image.pullPolicy }}
+{{- with (get $root.Values (last .)).envFrom }}
+envFrom:
+  {{- toYaml . | nindent 2 }}
+{{- end }}
 {{- with (get $root.Values (last .)).resources }}
 resources:
   {{- toYaml . | nindent 2 }}
@@ -122,4 +128,13 @@ securityContext:
 {{- define "zoodeck.secretVolume" -}}
 - name: {{ first . }}
   secret: { secretName: {{ last . | quote }}, defaultMode: 288 }
+{{- end -}}
+
+{{/* Takes (list VALUES KEY...), and returns those of the keys that are not empty. */}}
+{{- define "zoodeck.givenKeys" -}}
+{{- $given := dict -}}
+{{- range $key := rest . -}}
+{{- with get (first $) $key }}{{ $_ := set $given $key . }}{{ end -}}
+{{- end -}}
+{{- with $given }}{{ toYaml . }}{{ end -}}
 {{- end -}}

@@ -27,6 +27,12 @@
 {{- end -}}
 {{- end -}}
 {{- end -}}
+{{- $name := include "zoodeck.name" (list . "console") -}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
+{{- if eq (empty .spec.volumeClaimTemplates) (empty $console.persistence.existingClaim) -}}
+{{- fail (printf "console.persistence.existingClaim was added or removed, and Kubernetes cannot change that in the StatefulSet %s. Set it back, or run `kubectl delete statefulset %s` and upgrade again. That keeps the old claim, but copies no data." $name $name) -}}
+{{- end -}}
+{{- end -}}
 {{- if and $console.ingress.enabled (not $console.ingress.host) -}}
 {{- fail "console.ingress needs console.ingress.host: the console answers only to host names that it knows." -}}
 {{- end -}}
@@ -36,6 +42,12 @@
 {{- end -}}
 
 {{- if $ensemble.enabled -}}
+{{- if $ensemble.persistence.existingClaim -}}
+{{- fail (printf "ensemble.persistence must not have existingClaim: each member needs its own volume. Member N uses the claim data-%s-N if it exists." (include "zoodeck.name" (list . "ensemble"))) -}}
+{{- end -}}
+{{- if $ensemble.service.targetPort -}}
+{{- fail "ensemble.service must not have targetPort: clients connect to the members' own ports." -}}
+{{- end -}}
 {{- $name := include "zoodeck.name" (list . "ensemble") -}}
 {{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace $name | dig "spec" "replicas" 0 | int -}}
 {{- $step := sub $ensemble.replicas $running | int -}}

@@ -12,7 +12,7 @@ spec:
   {{- /* A rule with an empty `from` would allow everyone. */}}
   {{- with .Values.console.networkPolicy.from }}
   ingress:
-    - ports: [{ port: 3000 }]
+    - ports: [{ port: {{ $.Values.console.service.targetPort | default 3000 }} }]
       from:
         {{- toYaml . | nindent 8 }}
   {{- else }}

@@ -10,8 +10,9 @@ metadata:
   {{- end }}
 spec:
   type: {{ .Values.console.service.type }}
+  {{- with include "zoodeck.givenKeys" (list .Values.console.service "ipFamilyPolicy" "ipFamilies") }}{{ nindent 2 . }}{{ end }}
   selector:
     {{- include "zoodeck.selector" $this | nindent 4 }}
   ports:
-    - { name: http, port: 3000 }
+    - { name: http, port: 3000{{ with .Values.console.service.targetPort }}, targetPort: {{ . }}{{ end }} }
 {{- end }}

@@ -15,9 +15,9 @@ spec:
   endpoints:
     - port: http
       path: /api/metrics
-      {{- with $monitor.interval }}
-      interval: {{ . }}
-      {{- end }}
+      # Otherwise a target's own label `cluster` would replace that of the metrics.
+      honorLabels: {{ dig "honorLabels" true $monitor }}
+      {{- with include "zoodeck.givenKeys" (list $monitor "interval" "relabelings" "metricRelabelings") }}{{ nindent 6 . }}{{ end }}
       {{- with $monitor.tokenSecret }}
       authorization:
         credentials: { name: {{ quote . }}, key: token }

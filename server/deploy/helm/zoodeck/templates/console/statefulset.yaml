@@ -66,6 +66,9 @@ spec:
             {{- with $console.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
+        {{- with $console.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         - { name: tmp, emptyDir: {} }
         - name: config
@@ -79,11 +82,18 @@ spec:
         {{- include "zoodeck.secretVolume" (list "ensemble-tls" .) | nindent 8 }}
         {{- end }}
         {{- range $index, $name := $console.existingSecrets }}
-        {{- include "zoodeck.secretVolume" (list (printf "secret-%d" $index) $name) | nindent 8 }}
+        # Optional, so that one cluster's missing Secret does not keep the pod from starting.
+        - name: secret-{{ $index }}
+          secret: { secretName: {{ quote $name }}, defaultMode: 288, optional: true }
         {{- end }}
         {{- with $console.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
+  {{- with $console.persistence.existingClaim }}
+        - name: data
+          persistentVolumeClaim: { claimName: {{ quote . }} }
+  {{- else }}
   volumeClaimTemplates:
     {{- include "zoodeck.volumeClaim" $this | nindent 4 }}
+  {{- end }}
 {{- end }}

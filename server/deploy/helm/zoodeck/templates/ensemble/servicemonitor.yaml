@@ -17,7 +17,5 @@ spec:
   endpoints:
     - port: metrics
       path: /metrics
-      {{- with $monitor.interval }}
-      interval: {{ . }}
-      {{- end }}
+      {{- with include "zoodeck.givenKeys" (list $monitor "interval" "honorLabels" "relabelings" "metricRelabelings") }}{{ nindent 6 . }}{{ end }}
 {{- end }}

@@ -11,6 +11,7 @@ metadata:
   {{- end }}
 spec:
   type: {{ .Values.ensemble.service.type }}
+  {{- with include "zoodeck.givenKeys" (list .Values.ensemble.service "ipFamilyPolicy" "ipFamilies") }}{{ nindent 2 . }}{{ end }}
   selector:
     {{- include "zoodeck.selector" $this | nindent 4 }}
   ports:
@@ -29,6 +30,7 @@ metadata:
     zoodeck/service: members
 spec:
   clusterIP: None
+  {{- with include "zoodeck.givenKeys" (list .Values.ensemble.service "ipFamilyPolicy" "ipFamilies") }}{{ nindent 2 . }}{{ end }}
   publishNotReadyAddresses: true
   selector:
     {{- include "zoodeck.selector" $this | nindent 4 }}

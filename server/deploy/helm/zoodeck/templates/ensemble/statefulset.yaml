@@ -82,6 +82,9 @@ spec:
             {{- with $ensemble.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
+        {{- with $ensemble.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         - { name: logs, emptyDir: {} }
         - name: config
