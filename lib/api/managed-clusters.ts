@@ -181,11 +181,13 @@ export const managedCluster = z.object({
   /** The secrets that are stored, such as `auth.0.secret`, `sasl.secret`, `tls.key`, `ssh.key` and `ssh.secret`. */
   storedSecrets: z.array(z.string()),
   /**
-   * Why a cluster from the form is not in use, or null. `overridden`: the file has the same id, and both entries are
+   * Why a cluster is not in use, or null. `overridden`: the file has the same id, and both entries are
    * listed. `secretsLost`: the key file is missing or was replaced. `duplicate`: it has members of a configured cluster
-   * whose roles, masks or approval rules it would bypass.
+   * whose roles, masks or approval rules it would bypass. `secretMissing`: a cluster of the file lacks a secret.
    */
-  inactive: z.enum(['overridden', 'hostNotAllowed', 'secretsLost', 'duplicate']).nullable(),
+  inactive: z.enum(['overridden', 'hostNotAllowed', 'secretsLost', 'duplicate', 'secretMissing']).nullable(),
+  /** With `secretMissing`, one message for each missing file or variable. */
+  missing: z.array(z.string()).optional(),
   /** The entry for the configuration file, with references in place of secrets. Null unless it is from the form. */
   yaml: z.string().nullable(),
 });

@@ -4,6 +4,17 @@ import { type ConfigIssue, configIssuesOf } from './errors';
 /** Collects configuration errors, so that all of them are reported at once. */
 export class ConfigIssueCollector {
   readonly faults: ConfigIssue[] = [];
+  private readonly missing = new WeakSet<ConfigIssue>();
+
+  /** Records that a file or a variable is absent, empty or unreadable. */
+  addMissing(issue: ConfigIssue): void {
+    this.faults.push(issue);
+    this.missing.add(issue);
+  }
+
+  get hasOnlyMissing(): boolean {
+    return this.faults.every((issue) => this.missing.has(issue));
+  }
 
   /** Validates the first source that has a value. Returns undefined if none has one, or if it is invalid. */
   pick<Schema extends z.ZodType>(
@@ -24,7 +35,7 @@ export class ConfigIssueCollector {
       return read();
     } catch (error) {
       const { code, message, path } = error as NodeJS.ErrnoException;
-      this.faults.push({
+      this.addMissing({
         source,
         field,
         message: `${path === undefined ? '' : `${path} `}cannot be read (${code ?? message})`,

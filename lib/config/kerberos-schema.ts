@@ -50,6 +50,8 @@ export interface KerberosSettings {
 interface Paths {
   readonly absolutePath: (path: string) => string;
   readonly readText: (path: string) => string;
+  /** Called for each file that the login needs, before it is read. */
+  readonly onFile?: (path: string) => void;
 }
 
 function loginOf(entry: KerberosEntry, { absolutePath, readText }: Paths): KerberosLogin | string {
@@ -92,8 +94,10 @@ function principalOf({ principal: named, secret, krb5Conf }: KerberosLogin): str
 export function kerberosSettingsOf(entry: KerberosEntry, paths: Paths): KerberosSettings | string {
   const { service, serverPrincipal = null, realm = null, canonicalize = null } = entry;
   try {
+    for (const path of [entry.jaas, entry.krb5Conf]) if (path !== undefined) paths.onFile?.(path);
     const login = loginOf(entry, paths);
     if (typeof login === 'string') return login;
+    if (login.secret.kind === 'keytab') paths.onFile?.(login.secret.path);
     const naming = { service, principal: serverPrincipal, realm, canonicalize };
     return { principal: principalOf(login), login, naming };
   } catch (error) {

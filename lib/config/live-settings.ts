@@ -1,4 +1,5 @@
 import { consoleHost, onStop } from './host';
+import { listedClusters } from './listed-clusters';
 import { endCluster, forgetCluster } from './per-cluster';
 import { isSameSetting } from './same-setting';
 import type { ClusterSettings, ConsoleSettings } from './settings';
@@ -97,11 +98,12 @@ function withOtherClusters(settings: ConsoleSettings): ConsoleSettings {
     const ids = new Set(taken.map(({ id }) => id));
     return ({ id }: ClusterSettings): boolean => !ids.has(id);
   };
-  const clusters = [...configured, ...formClusters.filter(isFree(configured))];
-  if (snapshot === null || !isFree(clusters)(snapshot)) return { ...settings, clusters };
+  const withDisabled = (clusters: readonly ClusterSettings[]) => listedClusters({ ...settings, clusters });
+  const clusters = [...configured, ...formClusters.filter(isFree(withDisabled(configured)))];
+  if (snapshot === null || !isFree(withDisabled(clusters))(snapshot)) return { ...settings, clusters };
   return {
     ...settings,
-    access: withSnapshotMasks(settings.access, snapshot.id, clusters),
+    access: withSnapshotMasks(settings.access, snapshot.id, withDisabled(clusters)),
     clusters: [...clusters, snapshot],
   };
 }

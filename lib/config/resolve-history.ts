@@ -1,25 +1,11 @@
 import { parseMember } from '@/lib/base/connection-string';
 import type { ConfigIssueCollector } from './collector';
 import { type HistoryEntry, type HistorySettings, defaultHistorySettings } from './history-schema';
-import { type KerberosEntry, type KerberosSettings, kerberosSettingsOf } from './kerberos-schema';
+import { kerberosOf } from './resolve-kerberos';
 import { passwordOf, type SecretInputs } from './secrets';
 import { pemOf } from './tls';
 
 type Inputs = SecretInputs & { readonly absolutePath: (name: string, from: 'file') => string };
-
-function kerberosOf(
-  entry: KerberosEntry,
-  field: string,
-  inputs: Inputs,
-  collect: ConfigIssueCollector,
-): KerberosSettings | null {
-  const { readText, file } = inputs;
-  const absolutePath = (name: string): string => inputs.absolutePath(name, 'file');
-  const settings = kerberosSettingsOf(entry, { absolutePath, readText });
-  if (typeof settings !== 'string') return settings;
-  collect.faults.push({ source: file?.name ?? '', field, message: settings });
-  return null;
-}
 
 export function historyOf(
   entry: HistoryEntry,

@@ -4,7 +4,7 @@ import { backupSettingsOf } from './backup-schema';
 import { bundledAddresses, type BundledPlan, peerPortOffset, bundledPortsError } from './bundled';
 import { checkReferenceIssues } from './check-references';
 import { ConfigIssueCollector } from './collector';
-import { ConfigError } from './errors';
+import { ConfigError, describeConfigIssue } from './errors';
 import {
   basePath,
   type ClusterEntry,
@@ -16,10 +16,10 @@ import {
   defaultMemberCriticalAfterSeconds,
 } from './file-schema';
 import { defaultHistorySettings } from './history-schema';
-import { type KerberosSettings, kerberosSettingsOf } from './kerberos-schema';
 import { protobufSettingsOf, type ProtobufSettings } from './protobuf-schema';
 import { credentialsOf, prometheusOf, saslOf, secretOf } from './secrets';
-import type { ClusterSettings, ClusterTls, ConsoleSettings } from './settings';
+import { listedClusters } from './listed-clusters';
+import type { ClusterSettings, ClusterTls, ConsoleSettings, DisabledFileCluster } from './settings';
 import { pemOf } from './tls';
 import { z } from 'zod';
 import { alertTargetOf } from './alert-targets';
@@ -29,6 +29,7 @@ import { defaultAudit } from './audit-schema';
 import { accessOf, openAccess } from './resolve-access';
 import { destinationsOf } from './resolve-destinations';
 import { historyOf } from './resolve-history';
+import { kerberosOf } from './resolve-kerberos';
 import { socksOf, sshOf } from './resolve-tunnel';
 import { restartSettingsOf, defaultRestartSettings } from './restart-schema';
 import { logSettingsOf } from './logs-schema';
@@ -116,6 +117,7 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
     ]) ?? defaults.host;
   const probes = probesOf(inputs, collect);
   const publicUrl = file?.content.publicUrl === undefined ? null : new URL(file.content.publicUrl);
+  const { usable, disabled } = fileClustersOf(inputs, collect);
   const settings: ConsoleSettings = {
     name: file?.content.name,
     host: host.replace(/^\[|\]$/g, ''),
@@ -166,24 +168,27 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
       ...(chosenConnect === undefined
         ? []
         : [{ ...connectedCluster(chosenConnect, protobufOf(undefined, inputs)), ...probes }]),
-      ...(file?.content.clusters ?? []).map((entry, index) => clusterOf(entry, index, inputs, collect)),
+      ...usable,
     ],
+    disabledClusters: disabled,
   };
-  checkReservedIds(settings.clusters, file?.name ?? '', collect);
+  const listed = listedClusters(settings);
+  checkReservedIds(listed, file?.name ?? '', collect);
   checkProtobufFiles(inputs, collect);
-  const ids = [...settings.clusters.map(({ id }) => id), ...(inputs.storedIds?.(settings.dataDir) ?? [])];
+  const ids = [...listed.map(({ id }) => id), ...(inputs.storedIds?.(settings.dataDir) ?? [])];
   collect.faults.push(...checkReferenceIssues(file?.name ?? '', file?.content.clusters ?? [], ids));
   const access = accessOf(inputs, ids, settings.trustedProxies.length > 0, collect);
   checkPublicPath(publicUrl, settings, file?.name ?? '', collect);
-  if (file?.content.requireLogin === true && access.login === null && !isLoopback(settings.host))
-    collect.faults.push({
-      source: file.name,
-      field: 'requireLogin',
-      message: `refuses to serve ${settings.host} without login: anyone who reaches the console could change its clusters`,
-    });
+  if (access.login === null) checkWithoutLogin(settings.host, inputs, collect);
   const archive = archiveOf(inputs, settings.dataDir, settings.backupDestinations ?? [], collect);
   if (collect.faults.length > 0) throw new ConfigError(collect.faults);
   return { settings: { ...settings, access, archive }, bundled: withServer ? plan : null };
+}
+
+function checkWithoutLogin(host: string, { file }: ConfigInputs, collect: ConfigIssueCollector): void {
+  if (file?.content.requireLogin !== true || isLoopback(host)) return;
+  const message = `refuses to serve ${host} without login: anyone who reaches the console could change its clusters`;
+  collect.faults.push({ source: file.name, field: 'requireLogin', message });
 }
 
 /** The paths may differ behind a trusted proxy, which can set its own prefix. */
@@ -335,6 +340,23 @@ export function connectedCluster(text: string, protobuf: ProtobufSettings): Clus
   };
 }
 
+/** A missing secret disables only its cluster. Any other error makes the file invalid. */
+function fileClustersOf(
+  inputs: ConfigInputs,
+  collect: ConfigIssueCollector,
+): { usable: ClusterSettings[]; disabled: DisabledFileCluster[] } {
+  const usable: ClusterSettings[] = [];
+  const disabled: DisabledFileCluster[] = [];
+  inputs.file?.content.clusters.forEach((entry, index) => {
+    const own = new ConfigIssueCollector();
+    const cluster = clusterOf(entry, index, inputs, own);
+    if (own.faults.length === 0) usable.push(cluster);
+    else disabled.push({ cluster, missing: own.faults.map(describeConfigIssue) });
+    if (!own.hasOnlyMissing) collect.faults.push(...own.faults);
+  });
+  return { usable, disabled };
+}
+
 function clusterOf(
   entry: ClusterEntry,
   index: number,
@@ -342,6 +364,10 @@ function clusterOf(
   collect: ConfigIssueCollector,
 ): ClusterSettings {
   const { members, chroot } = connectionOf(entry.connect);
+  if (entry.kerberos !== undefined && entry.sasl !== undefined) {
+    const message = 'cannot be used together with sasl: a session has one login';
+    collect.faults.push({ source: inputs.file!.name, field: `clusters[${index}].kerberos`, message });
+  }
   return {
     id: entry.id,
     label: entry.label ?? entry.id,
@@ -357,7 +383,10 @@ function clusterOf(
     tls: tlsOf(entry, index, inputs, collect),
     credentials: credentialsOf(entry, index, inputs, collect),
     sasl: saslOf(entry, index, inputs, collect),
-    kerberos: kerberosOf(entry, index, inputs, collect),
+    kerberos:
+      entry.kerberos === undefined
+        ? null
+        : kerberosOf(entry.kerberos, `clusters[${index}].kerberos`, inputs, collect),
     ssh: sshOf(entry.ssh, `clusters[${index}].ssh`, inputs, collect),
     socks5: socksOf(entry.socks5, `clusters[${index}].socks5`, inputs, collect),
     restart: restartSettingsOf(entry.restart, inputs.absolutePath('.', 'file'), (reference, validate) =>
@@ -378,23 +407,6 @@ function clusterOf(
     protobuf: protobufOf(entry.protobuf, inputs),
     history: historyOf(entry.history, `clusters[${index}].history`, inputs, collect),
   };
-}
-
-function kerberosOf(
-  entry: ClusterEntry,
-  index: number,
-  { absolutePath, readText, file }: ConfigInputs,
-  collect: ConfigIssueCollector,
-): KerberosSettings | null {
-  if (entry.kerberos === undefined) return null;
-  const addError = (message: string): null => {
-    collect.faults.push({ source: file?.name ?? '', field: `clusters[${index}].kerberos`, message });
-    return null;
-  };
-  if (entry.sasl !== undefined) return addError('cannot be used together with sasl: a session has one login');
-  const paths = { absolutePath: (path: string) => absolutePath(path, 'file'), readText };
-  const settings = kerberosSettingsOf(entry.kerberos, paths);
-  return typeof settings === 'string' ? addError(settings) : settings;
 }
 
 function protobufOf(own: ClusterEntry['protobuf'], { file, absolutePath }: ConfigInputs): ProtobufSettings {

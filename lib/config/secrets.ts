@@ -26,16 +26,20 @@ export function secretOf(
     collect.faults.push({ source, field: `${field}.${name}`, message });
     return null;
   };
+  const addMissing = (message: string): null => {
+    collect.addMissing({ source, field: `${field}.${name}`, message });
+    return null;
+  };
   let text: string | null;
   if (reference.secretEnv !== undefined) {
     text = inputs.env[reference.secretEnv] ?? null;
-    if (text === null || text === '') return addError(`the variable ${reference.secretEnv} is not set`);
+    if (text === null || text === '') return addMissing(`the variable ${reference.secretEnv} is not set`);
   } else {
     const path = reference.secretFile ?? '';
     text = collect.attempt(source, `${field}.secretFile`, () => inputs.readText(path));
     if (text === null) return null;
     text = text.replace(/[\r\n]+$/, '');
-    if (text === '') return addError(`${path} is empty`);
+    if (text === '') return addMissing(`${path} is empty`);
   }
   if (Buffer.byteLength(text) > secretBytesMax) return addError(`is longer than ${secretBytesMax} bytes`);
   if (isPlaceholder(text)) return addError('contains a placeholder such as ${NAME} that was not expanded');

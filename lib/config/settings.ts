@@ -111,6 +111,14 @@ export interface ClusterSettings {
   readonly snapshot?: SnapshotSettings;
 }
 
+/** A cluster of the file that lacks a secret. */
+export interface DisabledFileCluster {
+  /** Never connect with these settings: their credentials are incomplete. */
+  readonly cluster: ClusterSettings;
+  /** One message for each missing file or variable. */
+  readonly missing: readonly string[];
+}
+
 export interface ConsoleSettings {
   /** Distinguishes this console from others that send to the same Alertmanager. */
   readonly name?: string | undefined;
@@ -145,4 +153,6 @@ export interface ConsoleSettings {
   /** The Protobuf schemas of all clusters, for those from the form. */
   readonly protobuf?: ProtobufSettings;
   readonly clusters: readonly ClusterSettings[];
+  /** These are not in `clusters`. */
+  readonly disabledClusters?: readonly DisabledFileCluster[];
 }

@@ -37,7 +37,9 @@ export function pemOf(
     const where = `${field}.${name}`;
     const text = collect.attempt(source, where, () => inputs.readText(path).replaceAll(/\r\n?/g, '\n'));
     if (text === null || header.test(text)) return text;
-    collect.faults.push({ source, field: where, message: `${path} holds no PEM text` });
+    const issue = { source, field: where, message: `${path} holds no PEM text` };
+    if (text.trim() === '') collect.addMissing(issue);
+    else collect.faults.push(issue);
     return null;
   };
   const key = pem('key', keyHeader);

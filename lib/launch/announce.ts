@@ -35,6 +35,8 @@ export function announce(
   }
   if (clusters.length > listedClustersMax)
     printLine(`… and ${clusters.length - listedClustersMax} more: ${consoleUrl(settings)}/clusters`);
+  for (const { cluster, missing } of settings.disabledClusters ?? [])
+    printLine(`Warning: the cluster ${cluster.id} is disabled. ${missing.join('; ')}`);
   if (settings.access.login === null && !isLoopback(settings.host)) {
     printLine(
       `Warning: the console listens on ${settings.host} and has no login. Everyone who can reach it can change its clusters.`,

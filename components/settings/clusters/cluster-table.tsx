@@ -161,6 +161,11 @@ function Name({ cluster }: ClusterProps) {
       {inactive !== null && (
         <span className="text-xs text-warn-text">{t(`settings.clusters.inactive.${inactive}`)}</span>
       )}
+      {cluster.missing?.map((message) => (
+        <span key={message} lang="en" className="text-xs text-ink-2 wrap-anywhere">
+          {message}
+        </span>
+      ))}
     </span>
   );
 }

@@ -147,7 +147,7 @@ export const problems = {
       'The console’s database {target} {how, select, damaged {is damaged} removed {was removed or replaced while in use} missing {was lost, and has been replaced by an empty one} other {cannot be opened, so new data is only in memory}}',
     clusterFileLost: 'The console’s file {target} is missing, damaged or replaced',
     clustersDisabled:
-      'The console does not monitor {clusters}: {why, select, secretsLost {clusters.key cannot decrypt the stored secrets} hostNotAllowed {manage.hosts does not allow the address} other {another cluster has the same members}}',
+      'The console does not monitor {clusters}: {why, select, secretMissing {a secret that zoodeck.yaml names is missing} secretsLost {clusters.key cannot decrypt the stored secrets} hostNotAllowed {manage.hosts does not allow the address} other {another cluster has the same members}}',
     taskFailing: task.is,
     settingsDiffer:
       '{what, select, value {{member} has {setting} {own}, but the others have {others}} line {{member} has a different {setting} line from the others} other {Members have a different {setting}: {own}}}{more, select, yes {. Also different: {rest}} other {}}',
@@ -309,7 +309,7 @@ export const problems = {
     clusterFileLost:
       '{what, select, key {The next start would disable the added clusters that have secrets. Put the file back, or save each of them again in Settings.} other {The next start would fail, or lose the added clusters. Put the file back, or save one of them again in Settings.}}',
     clustersDisabled:
-      'Alerts, backups and recording have stopped there. {why, select, secretsLost {Put console/clusters.key back into the data folder, or enter the secrets again in Settings.} hostNotAllowed {Allow the hosts in zoodeck.yaml, or remove the entry in Settings.} other {Change or remove the entry in Settings.}}',
+      'Alerts, backups and recording have stopped there. {why, select, secretMissing {Provide the file or the variable that Settings names. A variable needs a restart.} secretsLost {Put console/clusters.key back into the data folder, or enter the secrets again in Settings.} hostNotAllowed {Allow the hosts in zoodeck.yaml, or remove the entry in Settings.} other {Change or remove the entry in Settings.}}',
     taskFailing: task.next,
     settingsDiffer: 'Make zoo.cfg the same on all members, then restart the changed members one at a time.',
     growingFolders:

@@ -25,6 +25,7 @@ export const settings = {
     inactive: {
       overridden: 'Not in use: the configuration file has a cluster with the same ID.',
       hostNotAllowed: 'Not in use: manage.hosts does not allow one of its hosts.',
+      secretMissing: 'Not in use: a secret is missing.',
       secretsLost: 'Not in use: its secrets cannot be decrypted. Edit the cluster and enter them again.',
       duplicate:
         'Not in use: it would bypass the access rules of a configured cluster with the same members.',

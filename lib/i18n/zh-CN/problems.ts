@@ -141,7 +141,7 @@ export const problems: Translation<typeof source> = {
       '控制台的数据库 {target} {how, select, damaged {已损坏} removed {在使用中被删除或替换} missing {已丢失，并已被空数据库取代} other {无法打开，新数据仅保存在内存中}}',
     clusterFileLost: '控制台的文件 {target} 丢失、损坏或被替换',
     clustersDisabled:
-      '控制台未在监控 {clusters}：{why, select, secretsLost {clusters.key 无法解密已存储的密码或密钥} hostNotAllowed {manage.hosts 不允许该地址} other {另一个集群具有相同的成员}}',
+      '控制台未在监控 {clusters}：{why, select, secretMissing {缺少 zoodeck.yaml 引用的密码或密钥} secretsLost {clusters.key 无法解密已存储的密码或密钥} hostNotAllowed {manage.hosts 不允许该地址} other {另一个集群具有相同的成员}}',
     taskFailing: task.is,
     settingsDiffer:
       '{what, select, value {{member} 的 {setting} 为 {own}，其他成员为 {others}} line {{member} 的 {setting} 行与其他成员不同} other {各成员的 {setting} 不同：{own}}}{more, select, yes {。其他不同之处：{rest}} other {}}',
@@ -292,7 +292,7 @@ export const problems: Translation<typeof source> = {
     clusterFileLost:
       '{what, select, key {下次启动时，带密码或密钥的已添加集群将被停用。请放回该文件，或在设置中逐个重新保存这些集群。} other {下次启动会失败，或丢失已添加的集群。请放回该文件，或在设置中重新保存其中任一集群。}}',
     clustersDisabled:
-      '其告警、备份和记录均已停止。{why, select, secretsLost {请将 console/clusters.key 放回数据目录，或在设置中重新输入密码或密钥。} hostNotAllowed {请在 zoodeck.yaml 中允许这些主机，或在设置中移除该条目。} other {请在设置中修改或移除该条目。}}',
+      '其告警、备份和记录均已停止。{why, select, secretMissing {请提供设置中列出的文件或环境变量。环境变量需要重启才能生效。} secretsLost {请将 console/clusters.key 放回数据目录，或在设置中重新输入密码或密钥。} hostNotAllowed {请在 zoodeck.yaml 中允许这些主机，或在设置中移除该条目。} other {请在设置中修改或移除该条目。}}',
     taskFailing: task.next,
     settingsDiffer: '请让所有成员的 zoo.cfg 保持一致，并逐个重启改动过的成员。',
     growingFolders:

@@ -27,6 +27,7 @@ export const settings: Translation<typeof source> = {
     inactive: {
       overridden: '未启用：配置文件中有 ID 相同的集群。',
       hostNotAllowed: '未启用：manage.hosts 不允许其中的某个主机。',
+      secretMissing: '未启用：缺少密码或密钥。',
       secretsLost: '未启用：无法解密其密码或密钥。请编辑该集群并重新输入。',
       duplicate: '未启用：已配置的某个集群具有相同的成员，启用会绕过该集群的访问规则。',
     },

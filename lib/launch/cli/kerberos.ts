@@ -79,6 +79,8 @@ function subjectOfCluster(context: CliContext, options: Options, id: string): Su
       context.defaultDataDir,
     ),
   );
+  const disabled = settings.disabledClusters?.find((one) => one.cluster.id === id);
+  if (disabled !== undefined) throw new StartupError(disabled.missing.join('\n'));
   const cluster = settings.clusters.find((one) => one.id === id);
   if (cluster === undefined) throw new StartupError(`There is no cluster "${id}".`);
   const { kerberos, members, tls } = cluster;

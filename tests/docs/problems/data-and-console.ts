@@ -209,11 +209,12 @@ export const dataAndConsoleProblems = {
   clustersDisabled: {
     subject: 'console',
     meaning:
-      'The console does not monitor some [clusters that were added in the browser](../deploy/add-cluster.md).',
+      'The console does not monitor some clusters [of the file](../deploy/configuration.md#a-missing-secret) or [from the browser](../deploy/add-cluster.md).',
     evidence:
-      'Their secrets cannot be decrypted, their hosts are not allowed, or they duplicate another cluster.',
+      'Their secrets are missing or cannot be decrypted, their hosts are not allowed, or they duplicate another cluster.',
     severity: critical,
     cases: {
+      'A secret is missing': { why: 'secretMissing' },
       'The key is lost': { why: 'secretsLost' },
       'A host is not allowed': { why: 'hostNotAllowed' },
       'It is a duplicate': {},

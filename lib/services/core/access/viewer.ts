@@ -1,6 +1,7 @@
 import 'server-only';
 import type { Viewer } from '@/lib/access/viewer';
 import { consoleHost } from '@/lib/config/host';
+import { listedClusters } from '@/lib/config/listed-clusters';
 import { currentActor } from './actor';
 import { currentPermissions } from './decide';
 
@@ -12,7 +13,7 @@ export function currentViewer(cluster: string): Viewer {
     permissionsIn: lookup,
     // Computed on demand, because it is rarely needed and looks at every cluster.
     get readsAll() {
-      return consoleHost().settings.clusters.every(({ id }) => lookup(id).hasAll('read'));
+      return listedClusters(consoleHost().settings).every(({ id }) => lookup(id).hasAll('read'));
     },
   };
 }

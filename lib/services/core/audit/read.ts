@@ -3,6 +3,7 @@ import type { AuditLine } from '@/lib/access/accounts/audit';
 import type { AuditQuery } from '@/lib/api/audit';
 import { ApiError } from '@/lib/api/errors';
 import { consoleHost } from '@/lib/config/host';
+import { listedClusters } from '@/lib/config/listed-clusters';
 import { accounts } from '../access/accounts';
 import { currentPermissions } from '../access/decide';
 
@@ -15,7 +16,7 @@ export type AuditLinePredicate = (line: AuditLine) => boolean;
 
 export function auditVisibility(): AuditLinePredicate {
   const permissionsByCluster = new Map(
-    consoleHost().settings.clusters.map(({ id }) => [id, currentPermissions(id)]),
+    listedClusters(consoleHost().settings).map(({ id }) => [id, currentPermissions(id)]),
   );
   const all = [...permissionsByCluster.values()];
   if (!all.some((permissions) => permissions.has('audit')))

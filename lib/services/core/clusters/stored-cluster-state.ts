@@ -2,7 +2,7 @@ import 'server-only';
 import type { ManagedCluster } from '@/lib/api/managed-clusters';
 import { singleton } from '@/lib/config/singleton';
 
-/** What is wrong with the clusters from the form. The group `entry` writes it, and the console's problems read it. */
+/** The disabled clusters, and the lost files of the form. The group `entry` writes this, and the console's problems read it. */
 
 export interface DisabledCluster {
   readonly id: string;

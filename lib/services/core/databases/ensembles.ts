@@ -5,6 +5,7 @@ import { isSameSetting } from '@/lib/config/same-setting';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import type { Db } from '@/lib/store/sqlite/driver';
+import { listedClusters } from '@/lib/config/listed-clusters';
 import { catchUpLater } from '../disk/disk-state';
 import { assign, type Assignment, type Findings, type Merge } from '../assignment/assignment';
 import { entryOf, hasAddressOf, type Ensemble } from '../assignment/ensemble';
@@ -76,7 +77,7 @@ class Registry {
   }
 
   plan(settings: ConsoleSettings, findings: Findings, mayMerge: (id: string) => boolean): Assignment {
-    const entries = settings.clusters.map(entryOf);
+    const entries = listedClusters(settings).map(entryOf);
     const byId = new Map(entries.map((entry) => [entry.id, entry]));
     const known = this.ensembles.map((one) => {
       const stays = byId.has(one.key) && hasAddressOf(one, byId.get(one.key)!);
@@ -221,7 +222,7 @@ export const bucketFolderName = (cluster: string): string =>
 
 /** Returns the stored ensembles that no cluster uses, and that no cluster may turn out to be. */
 export function unusedEnsembles(): Ensemble[] {
-  const ids = new Set(consoleHost().settings.clusters.map(({ id }) => id));
+  const ids = new Set(listedClusters(consoleHost().settings).map(({ id }) => id));
   const { ensembles } = ensembleRegistry();
   const doubted = new Set(ensembles.flatMap(({ key, doubts }) => (ids.has(key) ? doubts : [])));
   return ensembles.filter(({ key, identity }) => !ids.has(key) && !doubted.has(identity));

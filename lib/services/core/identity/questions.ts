@@ -35,7 +35,7 @@ function oncePerEnsemble(doubts: readonly Doubt[]): Doubt[] {
 }
 
 function findQuestions(
-  { clusters, access }: ConsoleSettings,
+  { clusters, access, disabledClusters = [] }: ConsoleSettings,
   ensembles: readonly Ensemble[],
 ): IdentityQuestion[] {
   const [ids, rules] = [new Set(clusters.map(({ id }) => id)), protectionsOf(access)];
@@ -50,7 +50,8 @@ function findQuestions(
     )) {
       const [one, other] = ids.has(holder.key) ? [holder, doubted] : [doubted, holder];
       if (!ids.has(one.key)) continue;
-      const pausesWork = !ids.has(other.key) && other.chroot === one.chroot;
+      const isDisabled = disabledClusters.some(({ cluster }) => cluster.id === other.key);
+      const pausesWork = !ids.has(other.key) && !isDisabled && other.chroot === one.chroot;
       const sharesRules = inherits(one, other) || inherits(other, one);
       if (sharesRules || (pausesWork && one.doubts.includes(other.identity)))
         doubts.push({ one, other, pausesWork, sharesRules });

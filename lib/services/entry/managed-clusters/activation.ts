@@ -7,6 +7,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { closeForbiddenConnections } from '@/lib/services/core/clusters/allowed-hosts';
 import { storedClusterState } from '@/lib/services/core/clusters/stored-cluster-state';
 import { every } from '@/lib/services/core/periodic/every';
+import { listedClusters } from '@/lib/config/listed-clusters';
 import { formClusterSettings } from './cluster-settings';
 import { bypassesByName, configuredMembers } from './duplicates';
 import { hasForbiddenHost } from './hosts';
@@ -22,7 +23,7 @@ export interface FormClusterState extends FormCluster {
 }
 
 export function formClusterStates(): FormClusterState[] {
-  const { clusters } = consoleHost().settings;
+  const clusters = listedClusters(consoleHost().settings);
   const configuredIds = new Set(clusters.flatMap(({ id, source }) => (source === 'form' ? [] : [id])));
   const members = configuredMembers();
   const inactiveOf = (settings: ClusterSettings, hasSecrets: boolean): ManagedCluster['inactive'] => {
@@ -40,9 +41,23 @@ export function formClusterStates(): FormClusterState[] {
 function noteDisabled(states: readonly FormClusterState[]): void {
   const known = storedClusterState();
   const sinces = new Map(known.disabled.map(({ id, since }) => [id, since]));
-  known.disabled = states.flatMap(({ settings: { id }, inactive: reason }) =>
+  const { disabledClusters = [] } = consoleHost().settings;
+  const ofFile = disabledClusters.map(({ cluster }) => ({
+    settings: cluster,
+    inactive: 'secretMissing' as const,
+  }));
+  known.disabled = [...ofFile, ...states].flatMap(({ settings: { id }, inactive: reason }) =>
     reason === null || reason === 'overridden' ? [] : { id, reason, since: sinces.get(id) ?? clock.now() },
   );
+}
+
+function logMissingSecrets(): void {
+  const { log, settings } = consoleHost();
+  for (const { cluster, missing } of settings.disabledClusters ?? [])
+    log.error(
+      { event: 'clusterSecretMissing', cluster: cluster.id, missing },
+      'a cluster is disabled, because a secret is missing',
+    );
 }
 
 /** An overridden cluster is left out, so that it is checked again before it returns. */
@@ -54,7 +69,7 @@ export async function activateFormClusters(): Promise<FormClusterState[]> {
 }
 
 async function activateAndLog(): Promise<void> {
-  if (clusterStore().clusters.length === 0) return;
+  if (clusterStore().clusters.length === 0) return noteDisabled([]);
   for (const { settings, inactive } of await activateFormClusters()) {
     if (inactive === null) continue;
     const fields = { event: 'formClusterInactive', cluster: settings.id, reason: inactive };
@@ -66,6 +81,7 @@ async function activateAndLog(): Promise<void> {
 export function loadFormClusters(): Promise<void> {
   onSettingsChange(({ origin }) => {
     if (origin !== 'file' && origin !== 'identity') return;
+    if (origin === 'file') logMissingSecrets();
     closeForbiddenConnections();
     activateAndLog().catch((error: unknown) =>
       consoleHost().log.error(
@@ -74,6 +90,7 @@ export function loadFormClusters(): Promise<void> {
       ),
     );
   });
+  logMissingSecrets();
   return activateAndLog();
 }
 

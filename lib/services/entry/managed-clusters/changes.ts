@@ -18,6 +18,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { jobs } from '@/lib/services/bulk/jobs/registry';
 import { currentAuditContext } from '@/lib/services/core/audit/context';
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
+import { listedClusters } from '@/lib/config/listed-clusters';
 import { activateFormClusters } from './activation';
 import { formClusterSettings } from './cluster-settings';
 import { findBypassed } from './duplicates';
@@ -39,7 +40,7 @@ import { formView, listManagedClusters } from './views';
 export type ClusterInput = z.output<typeof clusterRequest>;
 
 const configuredCluster = (id: string): ClusterSettings | undefined =>
-  consoleHost().settings.clusters.find((one) => one.id === id && one.source !== 'form');
+  listedClusters(consoleHost().settings).find((one) => one.id === id && one.source !== 'form');
 
 const isTaken = (id: string): boolean => (configuredCluster(id) ?? clusterStore().find(id)) !== undefined;
 
@@ -122,7 +123,7 @@ export async function addCluster(request: ClusterInput): Promise<ManagedCluster>
   currentAuditContext().cluster = id;
   const split = await checkedForSaving(request, id);
   if (isTaken(id)) throw fieldError('CLUSTER_EXISTS', 'id', `Another cluster has the id "${id}".`);
-  const configured = consoleHost().settings.clusters.filter(({ source }) => source !== 'form');
+  const configured = listedClusters(consoleHost().settings).filter(({ source }) => source !== 'form');
   if (configured.length + clusterStore().clusters.length >= clustersMax)
     throw new ApiError('TOO_MANY', `A console can have at most ${clustersMax} clusters. Remove one first.`);
   return save(withStoredSecrets(split, undefined));

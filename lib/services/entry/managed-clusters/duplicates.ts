@@ -10,6 +10,7 @@ import { protectionsOf } from '@/lib/services/core/assignment/inherited-rules';
 import { findSame } from '@/lib/services/core/identity/recognize';
 import { lastEnsembleConfig } from '@/lib/services/core/probes/read-config';
 import { addressesOf } from '@/lib/services/core/clusters/addresses';
+import { listedClusters } from '@/lib/config/listed-clusters';
 
 /**
  * Access rules name a cluster's id and paths below its chroot. A second entry for the same members inherits masks and
@@ -48,7 +49,7 @@ function keyOf({ ssh }: ClusterSettings, { host, port }: Member): string {
 /** Maps the configured members to their clusters. */
 export function configuredMembers(): ReadonlyMap<string, readonly ClusterSettings[]> {
   const clusters = new Map<string, ClusterSettings[]>();
-  for (const cluster of consoleHost().settings.clusters) {
+  for (const cluster of listedClusters(consoleHost().settings)) {
     if (cluster.source === 'form') continue;
     for (const key of cluster.members.map((member) => keyOf(cluster, member)))
       clusters.set(key, [...(clusters.get(key) ?? []), cluster]);
@@ -65,7 +66,9 @@ function knownRelatives(form: ClusterSettings): ClusterSettings[] {
   );
   return ids.length === 0
     ? []
-    : consoleHost().settings.clusters.filter(({ id, source }) => source !== 'form' && ids.includes(id));
+    : listedClusters(consoleHost().settings).filter(
+        ({ id, source }) => source !== 'form' && ids.includes(id),
+      );
 }
 
 /** Asks no member and no name server. */
@@ -89,7 +92,7 @@ export async function findBypassed(
   form: ClusterSettings,
   isNewAddress: boolean,
 ): Promise<ClusterSettings | null> {
-  const candidates = consoleHost().settings.clusters.filter(
+  const candidates = listedClusters(consoleHost().settings).filter(
     (one) => one.source !== 'snapshot' && (isNewAddress || one.source !== 'form') && bypasses(form, one),
   );
   if (candidates.length === 0) return null;
@@ -103,5 +106,6 @@ export async function findBypassed(
       if ((await keysOf(cluster, member, until)).some((key) => own.has(key))) return cluster;
     }
   }
-  return isNewAddress ? findSame(form, candidates) : null;
+  const usable = candidates.filter((one) => consoleHost().settings.clusters.includes(one));
+  return isNewAddress ? findSame(form, usable) : null;
 }

@@ -53,8 +53,13 @@ export function formView({ stored, settings, inactive }: FormClusterState): Mana
 export function listManagedClusters(): ManagedClustersResponse {
   const { settings } = consoleHost();
   const configured = settings.clusters.filter(({ source }) => source !== 'form');
+  const disabled = (settings.disabledClusters ?? []).map(({ cluster, missing }): ManagedCluster => ({
+    ...configuredView(cluster),
+    inactive: 'secretMissing',
+    missing: [...missing],
+  }));
   return {
-    clusters: [...configured.map(configuredView), ...formClusterStates().map(formView)],
+    clusters: [...configured.map(configuredView), ...disabled, ...formClusterStates().map(formView)],
     questions: identityQuestions(),
     block: manageBlock(settings),
     hosts: manageHosts(settings)?.slice() ?? null,

@@ -9,10 +9,12 @@ import type { z } from 'zod';
 import { clock } from '@/lib/config/clock';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { currentActor } from '@/lib/services/core/access/actor';
-import { currentPermissions } from '@/lib/services/core/access/decide';
+import { currentPermissions, knowsCluster } from '@/lib/services/core/access/decide';
 import { mayChangeSettings, needsLogin, subjectOf, type Person } from '@/lib/services/core/access/person';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { knownClusters } from '@/lib/services/core/clusters/find';
+import { consoleHost } from '@/lib/config/host';
+import { listedClusters } from '@/lib/config/listed-clusters';
 
 /** Manages personal tokens. A token never has more permissions than its owner, because each request checks both. */
 
@@ -30,7 +32,8 @@ const ownPermissions = (): RolePermission[] =>
 
 /** A user with every permission in every cluster manages all users' tokens. */
 function seesAll(): boolean {
-  const all = knownClusters().map(({ id }) => currentPermissions(id));
+  const known = listedClusters(consoleHost().settings).filter(({ id }) => knowsCluster(id));
+  const all = known.map(({ id }) => currentPermissions(id));
   return all.length > 0 && clusterPermissions.every((right) => all.every((access) => access.hasAll(right)));
 }
 

@@ -13,6 +13,7 @@ import { mayChangeSettings } from '@/lib/services/core/access/person';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
+import { listedClusters } from '@/lib/config/listed-clusters';
 import { clusterChecks } from '../checks/rounds';
 import { seesCheck } from '../checks/sources';
 import { noCluster } from './rounds';
@@ -47,7 +48,7 @@ export function noteExpiredByUser({ cluster, kind, member, until }: ClusterSilen
 /** A problem of the console concerns all clusters, so `members` in one of them is not enough. */
 const maySilenceConsole = (): boolean =>
   mayChangeSettings(currentActor().person) ||
-  consoleHost().settings.clusters.every(({ id }) => currentPermissions(id).hasAll('members'));
+  listedClusters(consoleHost().settings).every(({ id }) => currentPermissions(id).hasAll('members'));
 
 /** The silence of a check or of a backup reveals its name. */
 function seesSilence(cluster: ClusterSettings, { kind, member }: Silence): boolean {

@@ -186,7 +186,7 @@ function taskFamilies({ tasks }: ConsoleResponse, problems: readonly ClusterProb
     ...family(
       'zoodeck_cluster_disabled',
       'gauge',
-      '1 for each cluster from the form that the console cannot use.',
+      '1 for each cluster that the console cannot use.',
       problems.flatMap(({ kind, sources = [], target: reason = '' }) =>
         kind === 'clustersDisabled' ? sources.map(({ cluster }): Sample => [{ cluster, reason }, 1]) : [],
       ),

@@ -9,6 +9,7 @@ import { journalDatabase, journalIsDurable } from '@/lib/services/core/databases
 import { journalKey, tablesWithJournalKeys } from '@/lib/services/core/databases/journal-keys';
 import { journal } from '@/lib/services/core/journal/journal';
 import type { Db } from '@/lib/store/sqlite/driver';
+import { listedClusters } from '@/lib/config/listed-clusters';
 import { ownedTables, visitRows, type OwnedTable, type RowRange } from './cluster-rows';
 import { stepBytesMax } from './oldest-history';
 import { recorderFolderKeys } from './recorder-folders';
@@ -32,7 +33,7 @@ export function removalTest(): (key: string) => boolean {
   const unused = new Set(unusedEnsembles().map(({ key }) => key));
   const inUse = new Set([
     ...saved,
-    ...consoleHost().settings.clusters.map(({ id }) => id),
+    ...listedClusters(consoleHost().settings).map(({ id }) => id),
     ...ensembleRegistry().ensembles.flatMap(({ key }) => (unused.has(key) ? [] : key)),
   ]);
   return (key) => key !== '' && !inUse.has(key);
