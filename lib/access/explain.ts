@@ -1,5 +1,5 @@
 import { patternMatchesPath, patternCoversSubtree } from './path-pattern';
-import type { RolePermission } from './permissions';
+import { effectivePermissions, type RolePermission } from './permissions';
 import { appliesToCluster, matchingSubjects, roleSubjectsOf, type Claims, type Role } from './roles';
 
 export interface PermissionQuery {
@@ -27,6 +27,6 @@ function coversPath({ paths }: Role, { path, isDeep }: PermissionQuery): boolean
 export function verdictOf(role: Role, claims: Claims, query: PermissionQuery): Verdict {
   if (matchedBy(role, claims).length === 0) return 'who';
   if (!appliesToCluster(role, query.cluster)) return 'cluster';
-  if (!role.can.has(query.right)) return 'right';
+  if (!effectivePermissions(role.can).has(query.right)) return 'right';
   return coversPath(role, query) ? 'grants' : 'path';
 }

@@ -15,8 +15,8 @@ export const clusterPermissions = [
   'audit',
 ] as const;
 
-/** `settings` applies to the console itself. */
-export const rolePermissions = [...clusterPermissions, 'settings'] as const;
+/** `metrics` allows only `/api/metrics`, and shows the cluster nowhere else. `settings` applies to the console itself. */
+export const rolePermissions = [...clusterPermissions, 'metrics', 'settings'] as const;
 export type RolePermission = (typeof rolePermissions)[number];
 
 /** These permissions include `read`, because they cannot be used without seeing znodes. */
@@ -37,8 +37,12 @@ export type GrantedPermission = RolePermission | 'all';
 
 export function grantedPermissions(names: readonly GrantedPermission[]): ReadonlySet<RolePermission> {
   const granted = new Set<RolePermission>(
-    names.flatMap((name) => (name === 'all' ? rolePermissions : [name])),
+    names.flatMap((name) => (name === 'all' ? [...clusterPermissions, 'settings' as const] : [name])),
   );
   if ([...granted].some((right) => permissionsImplyingRead.has(right))) granted.add('read');
   return granted;
 }
+
+/** `read` includes `metrics`. Lists of permissions leave that out, so that earlier releases can read stored tokens. */
+export const effectivePermissions = (can: ReadonlySet<RolePermission>): ReadonlySet<RolePermission> =>
+  can.has('read') ? new Set([...can, 'metrics']) : can;

@@ -6,7 +6,7 @@ import {
   mayMatchDescendant,
   type PathPattern,
 } from './path-pattern';
-import type { RolePermission } from './permissions';
+import { effectivePermissions, type RolePermission } from './permissions';
 
 /** Roles only grant permissions. Anything that no role grants is denied. */
 
@@ -128,7 +128,7 @@ export function permissionsOfRoles(roles: readonly Role[]): ClusterPermissions {
   // Null means the whole cluster.
   const granted = new Map<RolePermission, readonly PathPattern[] | null>();
   for (const { can, paths } of roles)
-    for (const right of can) {
+    for (const right of effectivePermissions(can)) {
       const before = granted.get(right);
       granted.set(right, before === null || paths === null ? null : [...(before ?? []), ...paths]);
     }
@@ -170,6 +170,19 @@ export function intersectPermissions(
     below: (can, path) => left.below(can, path) && right.below(can, path),
     leads: (can, path) => left.leads(can, path) && right.leads(can, path),
     children: (can, path) => intersect(left.children(can, path), right.children(can, path)),
+  };
+}
+
+/** Returns the permissions with `read` wherever they have `metrics`. */
+export function readingThroughMetrics(own: ClusterPermissions): ClusterPermissions {
+  const needed = (can: RolePermission): RolePermission => (can === 'read' ? 'metrics' : can);
+  return {
+    has: (can) => own.has(needed(can)),
+    hasAll: (can) => own.hasAll(needed(can)),
+    at: (can, path) => own.at(needed(can), path),
+    below: (can, path) => own.below(needed(can), path),
+    leads: (can, path) => own.leads(needed(can), path),
+    children: (can, path) => own.children(needed(can), path),
   };
 }
 

@@ -169,6 +169,10 @@ const role = z
     path: ['can'],
     error: 'includes members, which applies to the whole cluster and needs a role without paths',
   })
+  .refine((entry) => entry.on.paths === undefined || !entry.can.includes('metrics'), {
+    path: ['can'],
+    error: 'includes metrics, which applies to the whole cluster and needs a role without paths',
+  })
   .refine((entry) => !isScoped(entry.on) || !entry.can.includes('settings'), {
     path: ['can'],
     error: 'includes settings, which applies to the whole console and needs a role without "on"',

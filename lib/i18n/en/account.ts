@@ -100,6 +100,7 @@ export const account = {
       reveal: 'Reveal masked values',
       approve: 'Approve changes',
       audit: 'Read the audit log',
+      metrics: 'Scrape metrics',
       settings: 'Change settings',
     },
     includeRead:

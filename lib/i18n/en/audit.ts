@@ -110,6 +110,7 @@ export const audit = {
     members: 'Tried to manage members',
     clients: 'Tried to view clients',
     backups: 'Tried to manage backups',
+    metrics: 'Tried to scrape metrics',
     audit: 'Tried to read the audit log',
   },
   attempts: {

@@ -52,6 +52,7 @@ export const tokens = {
       reveal: 'Reveal masked values',
       approve: 'Approve changes',
       audit: 'Read the audit log',
+      metrics: 'Scrape metrics',
       settings: 'Change settings',
     },
   },

@@ -101,6 +101,7 @@ export const account: Translation<typeof source> = {
       reveal: '查看脱敏的值',
       approve: '审批变更',
       audit: '查看审计日志',
+      metrics: '抓取指标',
       settings: '修改设置',
     },
     includeRead: '以下权限包含“读取”，因此也能查看名称、值和历史记录：{permissions}',

@@ -109,6 +109,7 @@ export const audit = {
     members: '尝试管理成员',
     clients: '尝试查看客户端',
     backups: '尝试管理备份',
+    metrics: '尝试抓取指标',
     audit: '尝试查看审计日志',
   },
   attempts: {

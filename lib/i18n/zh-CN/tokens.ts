@@ -45,6 +45,7 @@ export const tokens = {
       reveal: '查看脱敏的值',
       approve: '审批变更',
       audit: '查看审计日志',
+      metrics: '抓取指标',
       settings: '修改设置',
     },
   },

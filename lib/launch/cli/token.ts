@@ -88,7 +88,7 @@ export function limitsOf(
     );
   const list = paths === undefined ? null : (JSON.parse(paths) as string[]);
   return {
-    can: can.length === 0 ? rolePermissions : parsePermissionNames(can),
+    can: parsePermissionNames(can.length === 0 ? ['all'] : can),
     clusters: pathsByCluster.size === 0 ? null : [...pathsByCluster.keys()],
     paths: list === null || list.some((text) => pathPattern(text).isDeep && text === '/**') ? null : list,
   };

@@ -10,6 +10,7 @@ import {
   roleSubjectsOf,
   noAccess,
   permissionsOfRoles,
+  readingThroughMetrics,
   type Claims,
   type ClusterPermissions,
   type Role,
@@ -25,6 +26,8 @@ export interface Person {
   readonly limits: TokenLimits | null;
   /** Details from the login method, for the permissions page. */
   readonly facts: Readonly<Record<string, string>>;
+  /** Only while `/api/metrics` is built, which has no value of a znode. `metrics` then counts as `read`. */
+  readonly isScraping?: true;
 }
 
 /** Returns the name as written in roles: `user:ann`, `token:deploy`. */
@@ -104,5 +107,5 @@ export function permissionsFor(person: Person | 'console' | null, cluster: strin
   if (known?.of !== of) personCache.set(person, { roles, of });
   const permissions = of.get(cluster) ?? findPermissions(person, cluster);
   of.set(cluster, permissions);
-  return permissions;
+  return person.isScraping === true ? readingThroughMetrics(permissions) : permissions;
 }

@@ -24,11 +24,11 @@ function currentPerson(): Person | null {
 }
 
 const ownPermissions = (): RolePermission[] =>
-  rolePermissions.filter((right) =>
-    right === 'settings'
-      ? mayChangeSettings(currentActor().person)
-      : knownClusters().some(({ id }) => currentPermissions(id).has(right)),
-  );
+  rolePermissions.filter((right) => {
+    if (right === 'settings') return mayChangeSettings(currentActor().person);
+    const scope = right === 'metrics' ? 'hasAll' : 'has';
+    return consoleHost().settings.clusters.some(({ id }) => currentPermissions(id)[scope](right));
+  });
 
 /** A user with every permission in every cluster manages all users' tokens. */
 function seesAll(): boolean {

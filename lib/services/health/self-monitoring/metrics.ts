@@ -21,6 +21,11 @@ import { prometheusText, type ClusterProblem } from './prometheus';
 import { consoleReport } from './report';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { hasEnded } from '@/lib/config/per-cluster';
+import { ApiError } from '@/lib/api/errors';
+import { storedClusterState } from '@/lib/services/core/clusters/stored-cluster-state';
+import { asActor, currentActor } from '@/lib/services/core/access/actor';
+import { currentPermissions } from '@/lib/services/core/access/decide';
+import { needsLogin } from '@/lib/services/core/access/person';
 
 /** Asks no member. Leaves out those without a current reading, and those behind a jump host that fails. */
 function memberFigures(cluster: ClusterSettings): MemberFigures[] {
@@ -67,13 +72,12 @@ async function unlessFailing<Item>(
   return items;
 }
 
-/** Returns the metrics of the console and of these clusters, which the caller may fully read. */
-export async function metricsText(wanted: readonly ClusterSettings[]): Promise<string> {
+/** Returns the metrics of the console and of these clusters. The permissions in `viewed` decide on the console's problems. */
+async function metricsText(wanted: readonly ClusterSettings[], viewed: string): Promise<string> {
   const ofClusters = await unlessFailing(wanted, clusterProblems);
   const backups = await unlessFailing(wanted, backupFigures);
   // A cluster may have been removed while other requests ran.
   const clusters = wanted.filter((cluster) => !hasEnded(cluster));
-  const viewed = clusters[0]?.id ?? noCluster;
   const problems = [
     ...visibleConsoleProblems(viewed).map((problem) => ({ ...problem, cluster: noCluster })),
     ...ofClusters,
@@ -94,4 +98,21 @@ export async function metricsText(wanted: readonly ClusterSettings[]): Promise<s
     availabilityMetricsText(clusters) +
     memberMetricsText(clusters.flatMap(memberFigures))
   );
+}
+
+/** The metrics count all users' activity, so the caller needs the permission for a whole cluster. */
+export function scrape(): Promise<string> {
+  const mayScrape = ({ id }: { readonly id: string }): boolean => currentPermissions(id).hasAll('metrics');
+  const clusters = consoleHost().settings.clusters.filter(mayScrape);
+  // A scrape must also report that its only cluster is disabled.
+  const viewed = clusters[0] ?? storedClusterState().disabled.find(mayScrape);
+  if (needsLogin() && viewed === undefined)
+    throw new ApiError(
+      'FORBIDDEN',
+      'Metrics require the "metrics" or "read" permission for a whole cluster.',
+      { permission: 'read' },
+    );
+  const { person, ...author } = currentActor();
+  const scraper = person === null || person === 'console' ? person : { ...person, isScraping: true as const };
+  return asActor({ ...author, person: scraper }, () => metricsText(clusters, viewed?.id ?? noCluster));
 }
