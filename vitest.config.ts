@@ -39,6 +39,7 @@ const needOwnNetwork = globs(
   'install/cluster',
   'process/default-config',
   'process/faults',
+  'process/ipv6',
 );
 const inBrowser = globs('e2e/*', 'install/installed');
 

@@ -221,8 +221,8 @@ export const suites = {
   launcher: {
     about: '`npm start`, signals and systemd',
     share: 4,
-    needs: ['systemd'],
-    files: { process: 'linux signals staged-faults start supervisor systemd' },
+    needs: ['systemd', 'cCompiler', 'root'],
+    files: { process: 'ipv6 linux signals staged-faults start supervisor systemd' },
   },
   packaging: {
     about: 'Installation from git, releases, Node versions and the workflows',
@@ -234,7 +234,7 @@ export const suites = {
     about: 'The image, the Helm chart and a real control plane',
     share: 3,
     needs: ['containers', 'kubernetes', 'root'],
-    files: { install: 'cluster empty-members helm image', process: 'container-entrypoint' },
+    files: { install: 'cluster empty-members helm helm-pods image', process: 'container-entrypoint' },
   },
   samples: {
     about: 'Sample files from other systems',

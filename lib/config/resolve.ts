@@ -4,7 +4,7 @@ import { backupSettingsOf } from './backup-schema';
 import { bundledAddresses, type BundledPlan, peerPortOffset, bundledPortsError } from './bundled';
 import { checkReferenceIssues } from './check-references';
 import { ConfigIssueCollector } from './collector';
-import { ConfigError, describeConfigIssue } from './errors';
+import { ConfigError } from './errors';
 import {
   basePath,
   type ClusterEntry,
@@ -181,7 +181,8 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
   checkPublicPath(publicUrl, settings, file?.name ?? '', collect);
   if (access.login === null) checkWithoutLogin(settings.host, inputs, collect);
   const archive = archiveOf(inputs, settings.dataDir, settings.backupDestinations ?? [], collect);
-  if (collect.faults.length > 0) throw new ConfigError(collect.faults);
+  if (collect.faults.length > 0)
+    throw new ConfigError([...new Set([...collect.faults, ...disabled.flatMap(({ missing }) => missing)])]);
   return { settings: { ...settings, access, archive }, bundled: withServer ? plan : null };
 }
 
@@ -351,7 +352,7 @@ function fileClustersOf(
     const own = new ConfigIssueCollector();
     const cluster = clusterOf(entry, index, inputs, own);
     if (own.faults.length === 0) usable.push(cluster);
-    else disabled.push({ cluster, missing: own.faults.map(describeConfigIssue) });
+    else disabled.push({ cluster, missing: own.faults });
     if (!own.hasOnlyMissing) collect.faults.push(...own.faults);
   });
   return { usable, disabled };

@@ -7,6 +7,7 @@ import type { AlertTarget, HeartbeatSettings } from './alert-targets';
 import type { ArchiveSettings } from './archive-settings';
 import type { AuditSettings } from './audit-schema';
 import type { BackupDestination } from './backup-destinations';
+import type { ConfigIssue } from './errors';
 import type { HistorySettings } from './history-schema';
 import type { KerberosSettings } from './kerberos-schema';
 import type { LogSettings } from './logs-schema';
@@ -115,8 +116,7 @@ export interface ClusterSettings {
 export interface DisabledFileCluster {
   /** Never connect with these settings: their credentials are incomplete. */
   readonly cluster: ClusterSettings;
-  /** One message for each missing file or variable. */
-  readonly missing: readonly string[];
+  readonly missing: readonly ConfigIssue[];
 }
 
 export interface ConsoleSettings {

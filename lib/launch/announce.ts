@@ -3,6 +3,7 @@ import type { ConsoleSettings } from '@/lib/config/settings';
 import type { BundledServers } from './bundled-server';
 import { isLoopback } from '@/lib/base/loopback';
 import { isWildcardHost } from '@/lib/base/listen-host';
+import { describeConfigIssue } from '@/lib/config/errors';
 import { networkFolderWarning } from './network-folder';
 
 export function printLine(line: string): void {
@@ -36,7 +37,9 @@ export function announce(
   if (clusters.length > listedClustersMax)
     printLine(`… and ${clusters.length - listedClustersMax} more: ${consoleUrl(settings)}/clusters`);
   for (const { cluster, missing } of settings.disabledClusters ?? [])
-    printLine(`Warning: the cluster ${cluster.id} is disabled. ${missing.join('; ')}`);
+    printLine(
+      `Warning: the cluster ${cluster.id} is disabled. ${missing.map(describeConfigIssue).join('; ')}`,
+    );
   if (settings.access.login === null && !isLoopback(settings.host)) {
     printLine(
       `Warning: the console listens on ${settings.host} and has no login. Everyone who can reach it can change its clusters.`,

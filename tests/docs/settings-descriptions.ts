@@ -192,7 +192,7 @@ const cluster: Descriptions = {
 
 /** One sentence for each setting, by its path. `[]` is an item of a list. */
 export const descriptions: Descriptions = {
-  host: 'Address that the console listens on.',
+  host: 'Address that the console listens on; `::` for all of IPv4 and IPv6.',
   port: 'Port that the console listens on.',
   data: "Folder for the console's data; if omitted, `./data` in a checkout and the user's data folder otherwise.",
   allowedHosts:

@@ -267,6 +267,10 @@ test('a change restarts only the pods that cannot reload it', async () => {
 test.each([
   ['console: { replicas: 2 }', /must be 1, not 2.*logins, history and jobs/],
   ['console: { replicaCount: 1 }', /replicaCount/],
+  ['image: { digest: latest }', /digest/],
+  ['console: { extraContainers: [{ name: a }] }', /image/],
+  ['ensemble: { persistence: { existingClaim: a } }', /each member needs its own volume/],
+  ['ensemble: { service: { targetPort: 1 } }', /must not have targetPort/],
   ['ensemble: { replicas: 0 }', /ensemble.replicas/],
   ['ensemble: { replicas: three }', /ensemble.replicas/],
   ['ensemble: { persistence: { size: 10GB } }', /persistence.size/],
@@ -348,6 +352,14 @@ test('an earlier installation changes by only one member at a time, and keeps th
     await expect(resize(3, 'zoodeck', '1536M')).rejects.toThrow(
       'has 1536Mi, and Kubernetes cannot change that',
     );
+    const sets = '/apis/apps/v1/namespaces/default/statefulsets';
+    answers[`${sets}/zoodeck`] = answers[`${sets}/${ensembleName}`]!;
+    const withClaim = (existingClaim: string) =>
+      helm(folder, ['template', 'zoodeck', chart, ...options], {
+        console: { persistence: { existingClaim } },
+      });
+    expect(await withClaim('')).not.toContain('claimName');
+    await expect(withClaim('own')).rejects.toThrow('kubectl delete statefulset zoodeck`');
   } finally {
     api.close();
   }

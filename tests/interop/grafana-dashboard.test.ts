@@ -2,16 +2,18 @@ import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { createClient, openAcl } from '@/lib/client';
 import { runToEnd, startChild, type Child } from '../support/child';
 import { startConsole, type RunningConsole } from '../support/console';
+import { zoodeck } from '../support/console-api';
 import { root, startMember, type Member } from '../support/member';
 import { freePorts } from '../support/ports';
 import { createSlowDisk, type SlowDisk } from '../support/slow-disk';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** Runs the queries of the Grafana dashboard on a real Prometheus, which scrapes a real console. */
+/** Runs the queries of the Grafana dashboard on a real Prometheus, which scrapes a real console. The target has its own label `cluster`. */
 
 interface Dashboard {
   readonly templating: { readonly list: readonly { name: string; type: string; query: string }[] };
@@ -27,6 +29,10 @@ const dashboard = JSON.parse(
 ) as Dashboard;
 const diskDelayMs = 200;
 
+const manual = readFileSync(path.join(root, 'docs/operate/alerts.md'), 'utf8');
+const fromManual = (key: string): string => new RegExp(`^${key}:[^\`]*`, 'm').exec(manual)![0];
+
+let token: string;
 let home: string;
 let disk: SlowDisk;
 let full: Member;
@@ -50,18 +56,27 @@ beforeAll(async () => {
   const [port, closedPort] = await freePorts(2);
   const noHttp = 'adminServer: false, metricsProvider: false';
   const config = [
+    'login: { users: true }',
+    "roles: [{ name: prometheus, who: ['token:prometheus'], can: [metrics] }]",
     'clusters:',
     `  - { id: full, connect: "${full.address}", writeProbe: true, ${noHttp} }`,
     `  - { id: stock, connect: "${stock.address}", ${noHttp} }`,
     `  - { id: down, connect: "127.0.0.1:${closedPort}", ${noHttp} }`,
+    `  - { id: locked, connect: "127.0.0.1:${closedPort}", sasl: { username: a, secretFile: missing } }`,
   ].join('\n');
   console = await startConsole({ config, env: { ZOODECK_SAMPLE_SECONDS: '2' } });
+  const settings = ['--data', console.dataDir, '--config', path.join(console.dataDir, '../zoodeck.yaml')];
+  token = zoodeck(['token', 'add', 'prometheus', '--can', 'metrics', ...settings]).trim();
   const file = path.join(home, 'prometheus.yml');
   const job = {
-    ...{ job_name: 'zoodeck', metrics_path: '/api/metrics', scrape_interval: '2s' },
-    static_configs: [{ targets: [`127.0.0.1:${console.port}`] }],
+    ...parse(fromManual('scrape_configs')).scrape_configs[0],
+    scrape_interval: '2s',
+    authorization: { credentials: token },
+    static_configs: [{ targets: [`127.0.0.1:${console.port}`], labels: { cluster: 'kubernetes' } }],
   };
-  await writeFile(file, JSON.stringify({ scrape_configs: [job] }));
+  await writeFile(path.join(home, 'rules.yml'), fromManual('groups'));
+  const rules = { global: { evaluation_interval: '2s' }, rule_files: ['rules.yml'] };
+  await writeFile(file, JSON.stringify({ ...rules, scrape_configs: [job] }));
   prometheusUrl = `http://127.0.0.1:${port}`;
   prometheus = startChild('/usr/bin/prometheus', [
     `--config.file=${file}`,
@@ -158,8 +173,29 @@ test('values that were not read are absent, and not zero', async () => {
   expect(down['Members up']).toEqual([{ Up: 0 }, { Listed: 1 }]);
 });
 
+test('the rules of the manual name the ZooKeeper cluster, and none for a problem of the console', async () => {
+  const alerts = await until('the rule has found the outage', async () => {
+    const found = await ask<{ alerts: Record<'labels' | 'annotations', Record<string, string>>[] }>(
+      'alerts',
+      {},
+    );
+    return found.alerts.some(({ annotations }) => annotations.summary?.startsWith('down: '))
+      ? found.alerts
+      : undefined;
+  });
+  const disabled = alerts.filter(({ labels }) => labels.kind === 'clustersDisabled');
+  expect(disabled.map(({ labels }) => [labels.cluster, labels.target])).toEqual([
+    [undefined, 'secretMissing'],
+  ]);
+});
+
 test('promtool accepts the names and types of all metrics', async () => {
   const file = path.join(home, 'metrics.txt');
-  await writeFile(file, await (await fetch(`${console.url}/api/metrics`)).text());
+  await writeFile(
+    file,
+    await (
+      await fetch(`${console.url}/api/metrics`, { headers: { authorization: `Bearer ${token}` } })
+    ).text(),
+  );
   await expect(runToEnd('sh', ['-c', '/usr/bin/promtool check metrics < "$0"', file])).resolves.toBe('');
 });

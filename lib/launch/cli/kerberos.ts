@@ -5,6 +5,7 @@ import { kerberosEntry, kerberosSettingsOf, type KerberosSettings } from '@/lib/
 import { checkKerberos, type CheckStep } from '@/lib/connect/kerberos-check/check';
 import type { ConnectionTls } from '@/lib/client/tls';
 import { readTextFile } from '@/lib/store/files/text-file';
+import { describeConfigIssue } from '@/lib/config/errors';
 import { StartupError } from '../startup-error';
 import { readConfig, withoutStack } from '../read-config';
 import { command, print, type CliContext } from './accounts';
@@ -80,7 +81,7 @@ function subjectOfCluster(context: CliContext, options: Options, id: string): Su
     ),
   );
   const disabled = settings.disabledClusters?.find((one) => one.cluster.id === id);
-  if (disabled !== undefined) throw new StartupError(disabled.missing.join('\n'));
+  if (disabled !== undefined) throw new StartupError(disabled.missing.map(describeConfigIssue).join('\n'));
   const cluster = settings.clusters.find((one) => one.id === id);
   if (cluster === undefined) throw new StartupError(`There is no cluster "${id}".`);
   const { kerberos, members, tls } = cluster;

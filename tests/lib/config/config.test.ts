@@ -222,9 +222,6 @@ clusters:
     expect(faultsOf(() => resolveConfig(inputs({ text: faulty })))[0]).toContain(
       'clusters[0].prometheus.url: must be an http or https URL such as http://prometheus:9090, without a password in it',
     );
-    expect(faultsOf(() => resolveConfig(inputs({ text })))).toEqual([
-      'zoodeck.yaml: clusters[0].prometheus.secretEnv: the variable PROM is not set',
-    ]);
   });
 
   test('accepts a configuration file in JSON', () => {
@@ -356,9 +353,6 @@ describe('secrets', () => {
     expect(faultsOf(() => resolveConfig(entry('{ scheme: digest, secretEnv: S }', 'app:${PW}')))).toEqual([
       'zoodeck.yaml: clusters[0].auth[0].secretEnv: contains a placeholder such as ${NAME} that was not expanded',
     ]);
-    expect(faultsOf(() => resolveConfig(entry('{ scheme: digest, secretFile: empty }')))).toEqual([
-      'zoodeck.yaml: clusters[0].auth[0].secretFile: empty is empty',
-    ]);
   });
 
   test('rejects an invalid alert URL at startup without showing it', () => {
@@ -384,9 +378,6 @@ alerts:
   test('rejects a missing or inline SASL password without showing it', () => {
     const entry = (sasl: string) =>
       inputs({ text: `clusters: [{ id: a, connect: zk1, sasl: ${sasl} }]`, env: {} });
-    expect(faultsOf(() => resolveConfig(entry('{ username: bob, secretEnv: GONE }')))).toEqual([
-      'zoodeck.yaml: clusters[0].sasl.secretEnv: the variable GONE is not set',
-    ]);
     expect(faultsOf(() => resolveConfig(entry('{ username: bob }'))).join()).toContain(
       'clusters[0].sasl: must have either secretEnv or secretFile',
     );

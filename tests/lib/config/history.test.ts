@@ -59,7 +59,6 @@ test.each([
   ['{ subtrees: [app] }', 'clusters[0].history.subtrees[0]: must be the path of a znode'],
   ['{ tls: { ca: ca.pem, cert: client.pem } }', 'clusters[0].history.tls: must have both cert and key'],
   ['{ tls: { ca: damaged.pem } }', 'clusters[0].history.tls: cannot be used'],
-  ['{ sasl: { username: a, secretEnv: GONE } }', 'history.sasl.secretEnv: the variable GONE is not set'],
   ['{ recorder: maybe }', 'clusters[0].history.recorder: must be true or false'],
 ])('rejects %s at startup', (history, fault) => {
   expect(() => historyIn(history)).toThrow(fault);

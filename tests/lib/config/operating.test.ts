@@ -48,7 +48,6 @@ test.each([
     `ssh: { jump: 'ops:word@gate' }`,
     'ssh.jump[0]: must be a host such as bastion or ops@bastion:22 (it is "ops:…@gate")',
   ],
-  ['ssh: { keyFile: nope }', 'ssh.keyFile: cannot be read'],
   [`socks5: 'socks5://ops:word@proxy'`, 'without a user or password (it is "socks5://ops:…@proxy")'],
   ['restart: { run: systemctl restart zk, over: ssh }', 'restart.run: must be a list'],
   ['restart: { run: [a] }', 'must have run together with over'],

@@ -4,6 +4,10 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { consoleHost } from '@/lib/config/host';
 import { manageBlock } from '@/lib/config/manage';
 import { readConfig } from '@/lib/launch/read-config';
+import { describeConfigIssue } from '@/lib/config/errors';
+import { keytabBytes } from '@/lib/sasl/kerberos/keytab';
+import { entryOf } from '../../support/kerberos-tickets';
+import { caPem, clientKey, clientPem } from '../../support/tls-certificates';
 import { startServices } from '../../support/console-host';
 import { removeDir, tempDir } from '../../support/temp';
 
@@ -99,18 +103,66 @@ test('reports a missing file or secret until it appears', async () => {
   rmSync(file);
   await seconds(4);
   expect(reloader.status.invalid!.issues).toMatchObject([{ message: 'The file cannot be read (ENOENT).' }]);
-  writeFileSync(file, `${clusters('b')}    sasl: { username: ann, secretFile: secret }\n`);
+  writeFileSync(file, `${clusters('b')}alerts: [{ type: slack, secretFile: secret }]\n`);
   await seconds(4);
   expect(reloader.status.invalid!.issues).toMatchObject([
     {
       line: 4,
-      field: 'clusters[0].sasl.secretFile',
+      field: 'alerts[0].secretFile',
       message: `${path.join(dir, 'secret')} cannot be read (ENOENT)`,
     },
   ]);
-  writeFileSync(path.join(dir, 'secret'), 'word');
+  writeFileSync(path.join(dir, 'secret'), 'http://127.0.0.1:1');
   await seconds(4);
   expect([reloader.status.invalid, ids()]).toEqual([null, ['b']]);
+});
+
+const missing = () =>
+  consoleHost().settings.disabledClusters!.flatMap((one) => one.missing.map(describeConfigIssue));
+const keytab = keytabBytes([entryOf('console')]);
+
+test.each([
+  ['auth: [{ scheme: digest, secretFile: late }]', 'ann:word'],
+  ['sasl: { username: ann, secretFile: late }', 'word'],
+  ['tls: { ca: late }', caPem],
+  ['tls: { cert: client.pem, key: late }', clientKey],
+  ['ssh: { keyFile: late }', clientKey],
+  ["prometheus: { url: 'http://127.0.0.1:1', secretFile: late }", 'token'],
+  ['restart: { webhook: { secretFile: late } }', 'http://127.0.0.1:1'],
+  ['history: { sasl: { username: ann, secretFile: late } }', 'word'],
+  ['kerberos: { keytab: late, krb5Conf: krb5.conf }', keytab],
+  ['history: { kerberos: { keytab: late, krb5Conf: krb5.conf } }', keytab],
+])('only the cluster with %s is disabled while that file is missing', async (line, content) => {
+  const { dir, reloader } = await start((folder) => {
+    writeFileSync(path.join(folder, 'zoodeck.yaml'), `${clusters('a', 'b')}    ${line}\n`);
+    writeFileSync(path.join(folder, 'client.pem'), clientPem);
+    writeFileSync(path.join(folder, 'krb5.conf'), '[libdefaults]\ndefault_realm = EXAMPLE.COM\n');
+  });
+  const disabled = [null, ['a'], [expect.stringMatching(/clusters\[1\].*late cannot be read/)]];
+  const state = () => [reloader.status.invalid, ids(), missing()];
+  expect(state()).toEqual(disabled);
+  writeFileSync(path.join(dir, 'late'), content);
+  await seconds(4);
+  expect(state()).toEqual([null, ['a', 'b'], []]);
+  rmSync(path.join(dir, 'late'));
+  await seconds(4);
+  expect(state()).toEqual(disabled);
+});
+
+test.each([
+  ['sasl: { username: ann, secretEnv: GONE }', 'sasl.secretEnv: the variable GONE is not set'],
+  ['sasl: { username: ann, secretFile: blank }', 'sasl.secretFile: blank is empty'],
+  ['tls: { ca: blank }', 'tls.ca: blank holds no PEM text'],
+])('an edit that adds %s still removes a role', async (line, message) => {
+  const role = "  - { name: gone, who: ['user:bob'], can: [edit] }\n";
+  const { dir, reload } = await start(login + role + clusters('a'));
+  writeFileSync(path.join(dir, 'blank'), '\n');
+  const status = await reload(`${login}masked: [{ clusters: [a] }]\n${clusters('a')}    ${line}\n`);
+  expect([status.invalid, ids(), missing()]).toEqual([null, [], [expect.stringContaining(message)]]);
+  expect(consoleHost().settings.access).toMatchObject({
+    roles: [{ name: 'all' }],
+    masked: [{ clusters: ['a'] }],
+  });
 });
 
 test('a reload never removes the login, its rules or the block on managing clusters', async () => {

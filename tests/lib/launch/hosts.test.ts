@@ -141,3 +141,9 @@ describe('a probe', () => {
     }
   });
 });
+
+test('an IPv6 address is allowed in any spelling, and a wildcard in none', () => {
+  const allowed = allowedHostNames('0:0:0:0:0:0:0:0', ['[2001:DB8:0:0::07]']);
+  const headers = ['[2001:db8::7]:3000', '[::1]', '[2001:db8::8]', '[::]:3000'];
+  expect(headers.map((header) => isAllowedHost(header, allowed))).toEqual([true, true, false, false]);
+});

@@ -6,6 +6,7 @@ import { manageBlock, manageHosts } from '@/lib/config/manage';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { StoredCluster } from '@/lib/config/stored-clusters';
 import { identityQuestions } from '@/lib/services/core/identity/questions';
+import { describeConfigIssue } from '@/lib/config/errors';
 import { formClusterStates, type FormClusterState } from './activation';
 import { yamlOf } from './yaml';
 
@@ -56,7 +57,7 @@ export function listManagedClusters(): ManagedClustersResponse {
   const disabled = (settings.disabledClusters ?? []).map(({ cluster, missing }): ManagedCluster => ({
     ...configuredView(cluster),
     inactive: 'secretMissing',
-    missing: [...missing],
+    missing: missing.map(describeConfigIssue),
   }));
   return {
     clusters: [...configured.map(configuredView), ...disabled, ...formClusterStates().map(formView)],

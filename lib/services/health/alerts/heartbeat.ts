@@ -63,7 +63,7 @@ async function beat(state: State): Promise<void> {
   state.failing = failure && { since: Math.min(state.failing?.since ?? now, now), failure };
   if (failure === null) state.sentAt = now;
   // The original error may quote the URL.
-  else throw new Error(`the heartbeat was not accepted (${failure.why}, ${failure.code})`);
+  else throw new Error(`the heartbeat was not accepted (${Object.values(failure).join(', ')})`);
 }
 
 function pauseMs({ settings, isPaused, failures }: State): number | null {

@@ -33,6 +33,7 @@ const access = {
   ...loginWith([
     { name: 'admins', who: ['user:admin'], can: ['all'] },
     { name: 'readers', who: ['user:reader'], can: ['read'] },
+    { name: 'scrapers', who: ['user:scraper'], can: ['metrics'] },
     { name: 'operators', who: ['user:operator'], can: ['members'] },
     { name: 'team', who: ['user:team'], on: { clusters: ['a'] }, can: ['all'] },
     { name: 'app', who: ['user:app'], on: { paths: ['/app/**'] }, can: ['all'] },
@@ -98,6 +99,18 @@ async function outage(...ids: string[]): Promise<string> {
   for (const id of ids) await overviewOf(id);
   return kinds(await pageOf('admin', ids[0]))[0]!;
 }
+
+test('the metrics permission reports the same problems and targets as read', async () => {
+  const down = await outage('a', 'b');
+  await reload([hook(bad)]);
+  setInvalid({ since: clock.now(), issues: [{ line: 1, field: '', message: 'is wrong' }] });
+  await rounds(30);
+  const linesOf = async (user: string) =>
+    (await metrics(user)).match(/^zoodeck_(problem|alert|conf).*/gm)!.join('\n');
+  const lines = await linesOf('scraper');
+  expect(lines).toBe(await linesOf('reader'));
+  for (const kind of [down, 'alertTargetFailing', 'configurationInvalid']) expect(lines).toContain(kind);
+});
 
 test('alerts follow reloads of targets and clusters without duplicates', async () => {
   const down = await outage('a', 'b');
