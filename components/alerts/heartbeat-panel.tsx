@@ -47,7 +47,7 @@ function HeartbeatState({ heartbeat }: { readonly heartbeat: HeartbeatView }) {
       </p>
       {failing !== null && (
         <p className="text-danger-text">
-          {t.rich('failing', { ...failing.failure, time: () => <Time at={failing.since} /> })}
+          {t.rich('failing', { proxy: '', ...failing.failure, time: () => <Time at={failing.since} /> })}
         </p>
       )}
       {isPaused && <p className="text-ink-2">{t('paused')}</p>}

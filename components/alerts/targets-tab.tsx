@@ -128,7 +128,7 @@ function LastResult({ target: { lastResult, failing } }: { readonly target: Aler
   const { since, count, total } = failing;
   return (
     <>
-      <p className="text-danger-text">{t.rich('failed', { ...values, ...failure })}</p>
+      <p className="text-danger-text">{t.rich('failed', { ...values, proxy: '', ...failure })}</p>
       {(since < at || count < total) && (
         <p className="text-ink-2">
           {t.rich('failingSince', {

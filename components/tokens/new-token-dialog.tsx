@@ -10,7 +10,6 @@ import { ErrorNote } from '@/components/ui/states';
 import { tokenNameMax } from '@/lib/api/limits';
 import type { NewTokenResponse, TokensResponse } from '@/lib/api/tokens';
 import { useNewToken } from '@/lib/queries/tokens';
-import { rolePermissions } from '@/lib/access/permissions';
 import { CheckboxGroup } from './checkbox-group';
 
 export interface NewTokenDialogProps {
@@ -22,6 +21,12 @@ export interface NewTokenDialogProps {
 const lifetimes = { days7: 7, days30: 30, days90: 90, days365: 365, daysNever: null } as const;
 type Lifetime = keyof typeof lifetimes;
 const lifetimeNames = Object.keys(lifetimes) as Lifetime[];
+
+const permissionNames = [
+  ...['read', 'edit', 'delete', 'acl', 'jobs', 'members', 'clients', 'backups', 'reveal', 'approve', 'audit'],
+  'metrics',
+  'settings',
+] as const;
 
 const linesOf = (text: string): string[] =>
   text
@@ -57,7 +62,7 @@ export function NewTokenDialog({ offered, onClose, onCreated }: NewTokenDialogPr
       { onSuccess: onCreated },
     );
   };
-  const rights = rolePermissions.filter((right) => offered.rights.includes(right));
+  const rights = permissionNames.filter((right) => offered.rights.includes(right));
   return (
     <Dialog
       open

@@ -6,7 +6,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { availabilityViewOf } from '@/lib/services/core/probes/harm/harm-watch';
 import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
 import { problemsOf } from '@/lib/services/health/diagnosis/diagnosis';
-import { metricsText } from '@/lib/services/health/self-monitoring/metrics';
+import { scrape } from '@/lib/services/health/self-monitoring/metrics';
 import { callRoute, cluster, startServices } from '../../support/console-host';
 import type { MixedEnsemble } from '../../support/ensemble-members';
 import type { ServerKind } from '../../support/member';
@@ -100,9 +100,7 @@ test.each<[string, ServerKind]>([
     const { clusters } = (await callRoute(clustersRoute.GET, 'GET', '')).body as ClustersResponse;
     expect(clusters[0]!.health).toMatchObject({ availability: { downMs } });
     expect(clusters[0]!.health!.verdict.tone).not.toBe('good');
-    expect(await metricsText([settings])).toContain(
-      `zoodeck_cluster_downtime_seconds{cluster="shop"} ${downMs / 1_000}\n`,
-    );
+    expect(await scrape()).toContain(`zoodeck_cluster_downtime_seconds{cluster="shop"} ${downMs / 1_000}\n`);
   },
   240_000,
 );
