@@ -85,7 +85,7 @@ test.each<[string, ServerKind]>([
   'the downtime of %s on %s is that of a client, and is the same everywhere',
   async (fault, kind) => {
     const scene = await stage(kind);
-    const { writer, availability, settings } = scene;
+    const { writer, availability } = scene;
     const repair = await faults[fault]!(scene);
     await until('the client has waited', () => Date.now() - writer.wroteAt > 35_000 || undefined, 60_000);
     await repair();
