@@ -12,7 +12,7 @@ export function printLine(line: string): void {
 
 export function consoleUrl({ host, port, basePath }: ConsoleSettings): string {
   // The console does not answer to a wildcard address as a host name.
-  if (isWildcardHost(host)) return `http://localhost:${port}${basePath}`;
+  if (isWildcardHost(host)) return `http://127.0.0.1:${port}${basePath}`;
   return `http://${host.includes(':') ? `[${host}]` : host}:${port}${basePath}`;
 }
 

@@ -40,9 +40,10 @@ async function expectServing(hosts: readonly string[], env: Record<string, strin
   });
   onTestFinished(() => console.stop());
   const printed = /Console: +(\S+)/.exec(console.child.output())![1]!;
+  let version = 0;
   for (const origin of [printed, ...hosts.map((host) => `http://${host}:${console.port}`)]) {
     const headers = { origin, 'x-user': 'ann', 'content-type': 'application/json' };
-    const body = JSON.stringify({ path: '/', data: '', version: -1 });
+    const body = JSON.stringify({ path: '/', data: '', version: version++ });
     const written = await fetch(`${origin}/api/clusters/a/data`, { method: 'PUT', headers, body });
     expect(written.status, await written.text()).toBe(200);
     const page = await fetch(`${origin}/c/a`, { headers });
