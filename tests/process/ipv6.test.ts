@@ -46,7 +46,7 @@ async function expectServing(hosts: readonly string[], env: Record<string, strin
     const body = JSON.stringify({ path: '/', data: '', version: version++ });
     const written = await fetch(`${origin}/api/clusters/a/data`, { method: 'PUT', headers, body });
     expect(written.status, await written.text()).toBe(200);
-    const page = await fetch(`${origin}/c/a`, { headers });
+    const page = await fetch(`${origin}/c/a/tree`, { headers });
     expect([page.status, new URL(page.url).origin]).toEqual([200, origin]);
   }
   for (const host of hosts)
