@@ -7,6 +7,7 @@ import type { AlertTarget, HeartbeatSettings } from './alert-targets';
 import type { ArchiveSettings } from './archive-settings';
 import type { AuditSettings } from './audit-schema';
 import type { BackupDestination } from './backup-destinations';
+import type { ConfigIssue } from './errors';
 import type { HistorySettings } from './history-schema';
 import type { KerberosSettings } from './kerberos-schema';
 import type { LogSettings } from './logs-schema';
@@ -111,6 +112,13 @@ export interface ClusterSettings {
   readonly snapshot?: SnapshotSettings;
 }
 
+/** A cluster of the file that lacks a secret. */
+export interface DisabledFileCluster {
+  /** Never connect with these settings: their credentials are incomplete. */
+  readonly cluster: ClusterSettings;
+  readonly missing: readonly ConfigIssue[];
+}
+
 export interface ConsoleSettings {
   /** Distinguishes this console from others that send to the same Alertmanager. */
   readonly name?: string | undefined;
@@ -147,4 +155,6 @@ export interface ConsoleSettings {
   /** The Protobuf schemas of all clusters, for those from the form. */
   readonly protobuf?: ProtobufSettings;
   readonly clusters: readonly ClusterSettings[];
+  /** These are not in `clusters`. */
+  readonly disabledClusters?: readonly DisabledFileCluster[];
 }

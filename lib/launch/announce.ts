@@ -2,6 +2,8 @@ import { memberName } from '@/lib/base/connection-string';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import type { BundledServers } from './bundled-server';
 import { isLoopback } from '@/lib/base/loopback';
+import { isWildcardHost } from '@/lib/base/listen-host';
+import { describeConfigIssue } from '@/lib/config/errors';
 import { networkFolderWarning } from './network-folder';
 
 export function printLine(line: string): void {
@@ -9,6 +11,8 @@ export function printLine(line: string): void {
 }
 
 export function consoleUrl({ host, port, basePath }: ConsoleSettings): string {
+  // The console does not answer to a wildcard address as a host name.
+  if (isWildcardHost(host)) return `http://127.0.0.1:${port}${basePath}`;
   return `http://${host.includes(':') ? `[${host}]` : host}:${port}${basePath}`;
 }
 
@@ -32,6 +36,10 @@ export function announce(
   }
   if (clusters.length > listedClustersMax)
     printLine(`… and ${clusters.length - listedClustersMax} more: ${consoleUrl(settings)}/clusters`);
+  for (const { cluster, missing } of settings.disabledClusters ?? [])
+    printLine(
+      `Warning: the cluster ${cluster.id} is disabled. ${missing.map(describeConfigIssue).join('; ')}`,
+    );
   if (settings.access.login === null && !isLoopback(settings.host)) {
     printLine(
       `Warning: the console listens on ${settings.host} and has no login. Everyone who can reach it can change its clusters.`,

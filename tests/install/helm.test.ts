@@ -47,7 +47,7 @@ function consoleSettings(manifests: readonly Manifest[]) {
     return text;
   };
   // The image sets ZOODECK_HOST, and its entry point removes the ZOODECK_PORT of a Service.
-  const env: Record<string, string> = { ZOODECK_HOST: '0.0.0.0', ...environmentOf(set, 0), ZOODECK_PORT: '' };
+  const env: Record<string, string> = { ZOODECK_HOST: '::', ...environmentOf(set, 0), ZOODECK_PORT: '' };
   const name = env.ZOODECK_CONFIG;
   const file = name === undefined ? null : { name, content: parseConfigFile(name, readText(name)) };
   return resolveConfig({ options: {}, env, file, readText, absolutePath: (one) => one }).settings;
@@ -227,8 +227,8 @@ async function notes(values: object): Promise<string> {
 
 test.each<readonly [string, object, string, string]>([
   ['by default', {}, '127.0.0.1', 'listens only inside its pod'],
-  ['with a login', { config: login }, '0.0.0.0', 'zoodeck user add'],
-  ['when it is open', { allowAnonymous: true }, '0.0.0.0', 'WARNING: The console has no login'],
+  ['with a login', { config: login }, '::', 'zoodeck user add'],
+  ['when it is open', { allowAnonymous: true }, '::', 'WARNING: The console has no login'],
 ])('the notes say who can reach the console %s', async (_, console, host, sentence) => {
   expect(consoleSettings(await render({ console })).host).toBe(host);
   expect(await notes({ console })).toContain(sentence);
@@ -267,6 +267,10 @@ test('a change restarts only the pods that cannot reload it', async () => {
 test.each([
   ['console: { replicas: 2 }', /must be 1, not 2.*logins, history and jobs/],
   ['console: { replicaCount: 1 }', /replicaCount/],
+  ['image: { digest: latest }', /digest/],
+  ['console: { extraContainers: [{ name: a }] }', /image/],
+  ['ensemble: { persistence: { existingClaim: a } }', /each member needs its own volume/],
+  ['ensemble: { service: { targetPort: 1 } }', /must not have targetPort/],
   ['ensemble: { replicas: 0 }', /ensemble.replicas/],
   ['ensemble: { replicas: three }', /ensemble.replicas/],
   ['ensemble: { persistence: { size: 10GB } }', /persistence.size/],
@@ -348,6 +352,14 @@ test('an earlier installation changes by only one member at a time, and keeps th
     await expect(resize(3, 'zoodeck', '1536M')).rejects.toThrow(
       'has 1536Mi, and Kubernetes cannot change that',
     );
+    const sets = '/apis/apps/v1/namespaces/default/statefulsets';
+    answers[`${sets}/zoodeck`] = answers[`${sets}/${ensembleName}`]!;
+    const withClaim = (existingClaim: string) =>
+      helm(folder, ['template', 'zoodeck', chart, ...options], {
+        console: { persistence: { existingClaim } },
+      });
+    expect(await withClaim('')).not.toContain('claimName');
+    await expect(withClaim('own')).rejects.toThrow('kubectl delete statefulset zoodeck`');
   } finally {
     api.close();
   }

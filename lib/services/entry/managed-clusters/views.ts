@@ -6,6 +6,7 @@ import { manageBlock, manageHosts } from '@/lib/config/manage';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { StoredCluster } from '@/lib/config/stored-clusters';
 import { identityQuestions } from '@/lib/services/core/identity/questions';
+import { describeConfigIssue } from '@/lib/config/errors';
 import { formClusterStates, type FormClusterState } from './activation';
 import { yamlOf } from './yaml';
 
@@ -53,8 +54,13 @@ export function formView({ stored, settings, inactive }: FormClusterState): Mana
 export function listManagedClusters(): ManagedClustersResponse {
   const { settings } = consoleHost();
   const configured = settings.clusters.filter(({ source }) => source !== 'form');
+  const disabled = (settings.disabledClusters ?? []).map(({ cluster, missing }): ManagedCluster => ({
+    ...configuredView(cluster),
+    inactive: 'secretMissing',
+    missing: missing.map(describeConfigIssue),
+  }));
   return {
-    clusters: [...configured.map(configuredView), ...formClusterStates().map(formView)],
+    clusters: [...configured.map(configuredView), ...disabled, ...formClusterStates().map(formView)],
     questions: identityQuestions(),
     block: manageBlock(settings),
     hosts: manageHosts(settings)?.slice() ?? null,

@@ -9,11 +9,12 @@ import type { z } from 'zod';
 import { clock } from '@/lib/config/clock';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { currentActor } from '@/lib/services/core/access/actor';
-import { currentPermissions } from '@/lib/services/core/access/decide';
-import { requireActiveConsole } from '@/lib/services/core/access/decide';
+import { currentPermissions, knowsCluster, requireActiveConsole } from '@/lib/services/core/access/decide';
 import { mayChangeSettings, needsLogin, subjectOf, type Person } from '@/lib/services/core/access/person';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { knownClusters } from '@/lib/services/core/clusters/find';
+import { consoleHost } from '@/lib/config/host';
+import { listedClusters } from '@/lib/config/listed-clusters';
 
 /** Manages personal tokens. A token never has more permissions than its owner, because each request checks both. */
 
@@ -23,15 +24,16 @@ function currentPerson(): Person | null {
 }
 
 const ownPermissions = (): RolePermission[] =>
-  rolePermissions.filter((right) =>
-    right === 'settings'
-      ? mayChangeSettings(currentActor().person)
-      : knownClusters().some(({ id }) => currentPermissions(id).has(right)),
-  );
+  rolePermissions.filter((right) => {
+    if (right === 'settings') return mayChangeSettings(currentActor().person);
+    const scope = right === 'metrics' ? 'hasAll' : 'has';
+    return consoleHost().settings.clusters.some(({ id }) => currentPermissions(id)[scope](right));
+  });
 
 /** A user with every permission in every cluster manages all users' tokens. */
 function seesAll(): boolean {
-  const all = knownClusters().map(({ id }) => currentPermissions(id));
+  const known = listedClusters(consoleHost().settings).filter(({ id }) => knowsCluster(id));
+  const all = known.map(({ id }) => currentPermissions(id));
   return all.length > 0 && clusterPermissions.every((right) => all.every((access) => access.hasAll(right)));
 }
 
