@@ -86,13 +86,11 @@ export function parseOptions(
     .option('--server-port <number>', 'client port of the first bundled server (default 2181)')
     .option('--peer-port <number>', 'first port the bundled servers speak to each other on (default 2188)')
     .option('--with-server', 'start the bundled servers although other clusters are named')
-    .addOption(
-      new Option('--rehearsal', 'start read-only, without schedules, alerts or a takeover').hideHelp(isOpen),
-    )
     .addHelpText('after', (isOpen ? openExamples : environment)(start))
     .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, '')) })
     .showHelpAfterError(`See \`${start} ${isOpen ? 'open ' : ''}--help\`.`)
     .allowExcessArguments(false);
+  if (!isOpen) command.option('--rehearsal', 'start read-only, without schedules, alerts or a takeover');
   if (checkout) command.option('--dev', 'run the console in development mode');
   command.parse(argv.slice(isOpen ? 1 : 0), { from: 'user' });
   const options = command.opts<Record<string, string & true>>();

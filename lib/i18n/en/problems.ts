@@ -343,7 +343,8 @@ export const problems = {
       '{reason, select, no {The cause is in the console’s log, and in Settings for users with the settings permission.} other {{reason}}} The console retries by itself.',
     archiveShared:
       'This console has older data, as after a rollback of its disk. Stop it, or restart it with an empty data folder to restore the newer archive. To keep its data, choose Take over in Settings.',
-    archiveSpaceLow: 'Enlarge the volume, move backups off it, or lower diskBudgetMegabytes.',
+    archiveSpaceLow:
+      'Enlarge the volume, move backups off it, or limit the history with diskBudgetMegabytes.',
     consoleReplaced:
       'It runs no schedules, and sends no further alerts. Stop it. If the takeover was a mistake, choose Take over in Settings.',
     consoleRestored:

@@ -79,7 +79,7 @@ export const settings = {
     failed: 'The last archive failed.',
     unchecked: 'No old backup is deleted until the console can verify that it has not been replaced.',
     shortage:
-      '{step, select, restore {A restore needs about {needed}, and this volume holds {available}} other {An archive needs about {needed} of free space, and {available} is free}}. Enlarge the volume, move backups off it, or lower diskBudgetMegabytes.',
+      '{step, select, restore {A restore needs about {needed}, and this volume holds {available}} other {An archive needs about {needed} of free space, and {available} is free}}. Enlarge the volume, move backups off it, or limit the history with diskBudgetMegabytes.',
     replaced: 'The console on {successor} took over at <time></time>.',
     replacedUnknown: 'Another console has taken over.',
     shared: 'Another console has saved a newer archive.',

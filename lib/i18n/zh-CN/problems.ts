@@ -322,7 +322,7 @@ export const problems: Translation<typeof source> = {
       '{reason, select, no {原因见控制台日志；拥有 settings 权限的用户也可以在“设置”中查看。} other {{reason} }}控制台会自动重试。',
     archiveShared:
       '本控制台的数据较旧，例如磁盘曾被回滚。请将其停止，或使用空的数据目录重启以恢复更新的归档。如需保留其数据，请在“设置”中选择“接管”。',
-    archiveSpaceLow: '请为该卷扩容、将备份移到别处，或调低 diskBudgetMegabytes。',
+    archiveSpaceLow: '请为该卷扩容、将备份移到别处，或用 diskBudgetMegabytes 限制历史的大小。',
     consoleReplaced:
       '它不再运行定时任务，也不再发送告警，请将其停止。如果这次接管是误操作，请在“设置”中选择“接管”。',
     consoleRestored:

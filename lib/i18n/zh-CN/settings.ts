@@ -74,7 +74,7 @@ export const settings: Translation<typeof source> = {
     failed: '最近一次归档失败。',
     unchecked: '在确认本控制台未被取代之前，不会删除任何旧备份。',
     shortage:
-      '{step, select, restore {恢复约需 {needed}，而该卷共 {available}} other {保存归档约需 {needed} 可用空间，目前剩余 {available}}}。请为该卷扩容、将备份移到别处，或调低 diskBudgetMegabytes。',
+      '{step, select, restore {恢复约需 {needed}，而该卷共 {available}} other {保存归档约需 {needed} 可用空间，目前剩余 {available}}}。请为该卷扩容、将备份移到别处，或用 diskBudgetMegabytes 限制历史的大小。',
     replaced: '{successor} 上的控制台已于 <time></time> 接管。',
     replacedUnknown: '另一个控制台已接管。',
     shared: '另一个控制台保存了更新的归档。',

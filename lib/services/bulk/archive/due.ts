@@ -1,6 +1,6 @@
 import type { ArchiveState } from '@/lib/archive/state';
 import { minuteMs } from '@/lib/base/duration';
-import type { Times } from '../backups/due';
+import type { BackupCalendar } from '@/lib/config/backup-calendar';
 
 /** Decides when the next archive is due. Pure. */
 
@@ -27,7 +27,7 @@ export interface ArchiveSituation {
 
 /** Returns null if no archive is planned. Times in the future come from a wrong clock, and are not trusted. */
 export function archiveDueAt(
-  times: Times,
+  times: Pick<BackupCalendar, 'after'>,
   last: ArchiveState['last'],
   seen: ArchiveSituation,
 ): number | null {

@@ -20,7 +20,6 @@ import { waitAtMost } from '@/lib/config/wait-at-most';
 import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { requireActiveConsole } from '@/lib/services/core/access/decide';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
-import { findDestination } from '../backups/s3/destinations';
 
 /** Holds the archives' state, finds out whether this console is still the current one, and puts it on standby if not. */
 
@@ -29,7 +28,7 @@ const firstCheckMs = 10_000;
 
 export const storeOf = (settings: ArchiveSettings): ArchiveStore =>
   archiveStoreOf(settings, (used) => {
-    const current = findDestination(used.name)?.settings;
+    const current = consoleHost().settings.backupDestinations?.find(({ name }) => name === used.name);
     return current?.url === used.url ? current : used;
   });
 
@@ -94,7 +93,7 @@ class Succession implements StateHolder {
   private run(settings: ArchiveSettings, step: 'check' | 'takeOver'): Promise<Listing> {
     const store = storeOf(settings);
     // The setting `name` is the same on the old machine and the new one.
-    const self = () => ({ console: `${os.hostname()}:${this.host.settings.port}`, at: Date.now() });
+    const self = () => ({ console: `${os.hostname()}:${this.host.settings.port}`, at: clock.now() });
     const result = this.queue.then(async () => {
       try {
         const listing = await new Generations(store, this, self)[step]();

@@ -3,6 +3,7 @@ import { minuteMs } from '@/lib/base/duration';
 import { groupBy } from '@/lib/base/group-by';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { consoleHost, onStop } from '@/lib/config/host';
+import { listedClusters } from '@/lib/config/listed-clusters';
 import { onSettingsChange, prepareSettingsChanges, reapplySettings } from '@/lib/config/live-settings';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import { isSameSetting } from '@/lib/config/same-setting';
@@ -138,7 +139,7 @@ async function prepare(next: ConsoleSettings, isStart = false): Promise<string[]
   // The old address is read first, so that the new one is never behind it.
   const parting = await visitAll(leaving);
   const hasCandidates = hasRules || kept.size < records.size;
-  const unreached = next.clusters.filter((one) => hasRules && !recordOf(one, records)?.evidence);
+  const unreached = listedClusters(next).filter((one) => hasRules && !recordOf(one, records)?.evidence);
   const [found, endpoints] = await Promise.all([
     visitAll([...(hasCandidates ? arriving : []), ...doubtful]),
     resolveAll(unreached),

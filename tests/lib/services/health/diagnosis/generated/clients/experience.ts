@@ -81,6 +81,9 @@ function missedPauses(world: ServiceWorld): (isProbed: boolean) => number {
   };
 }
 
+const listedOf = ({ members, leader }: ServiceWorld): string =>
+  members.map((one) => (one.isListed ? (one === leader ? 'L' : 'f') : '-')).join('');
+
 /** Returns the first thing that the console got wrong, with the story, or null. */
 async function judgeByClients(seed: number): Promise<string | null> {
   const { random, name, world, steps } = stage(seed);
@@ -92,9 +95,7 @@ async function judgeByClients(seed: number): Promise<string | null> {
   ];
   const startsAt = !needsPast.has(name) && random.chance(0.2) ? 50 : 0;
   const isWhole = world.members.every(({ isListed }) => isListed);
-  const listed = world.members
-    .map((one) => (one.isListed ? (one === world.leader ? 'L' : 'f') : '-'))
-    .join('');
+  const listed = listedOf(world);
   const { product, whitelist } = world.setup;
   const story = JSON.stringify({
     seed,
