@@ -44,7 +44,7 @@ DELETE clusters/[cluster]/backups/[id]                  login      no         ye
 GET    clusters/[cluster]/backups/[id]/files/[name]     login      no         yes        yes        yes
 POST   clusters/[cluster]/backups/[id]/files/[name]     login      no         yes        yes        yes
 DELETE clusters/[cluster]/backups/[id]/files/[name]     login      no         yes        yes        yes
-POST   clusters/[cluster]/backups/[id]/retention        login      no         no         yes        yes
+POST   clusters/[cluster]/backups/[id]/retention        login      no         no         no         yes
 DELETE clusters/[cluster]/backups/[id]/run              login      no         yes        yes        yes
 GET    clusters/[cluster]/changes                       login      yes        yes        yes        yes
 GET    clusters/[cluster]/changes/[id]                  login      yes        yes        yes        yes

@@ -44,7 +44,7 @@ const wordsFor = (path: string): Record<string, string> => ({
   },
   ...{ atLine: '3', target: 'slack', partly: 'no', code: '500', cause: 'eventLoop' },
   ...{ file: 'changes-1.db', clusters: 'main' },
-  ...{ hasAge: 'yes', skipped: '0', savedAt: '2026-01-31 02:30:00 UTC' },
+  ...{ hasAge: 'yes', skipped: '0', savedAt: '2026-01-31 02:30:00 UTC', step: 'save', successor: 'no' },
   ...{ affected: 'yes', exceeds: 'no', fastest: 'm', of: 'disk', by: 'znodes' },
   ...{ where: 'all', seconds: '6', suspects: 'm', harm: 'other', self: 'no' },
   ...{ system: 'Kafka', finding: 'a broker is missing', missing: 'm', unread: 'no', check: path },
