@@ -21,9 +21,12 @@ const pollEveryMs = 25;
 /** How far a browser's clock may be ahead. */
 const aheadMs = 600_000;
 
+/** A request may name a time beyond the range of dates. */
+const timeText = (ms: number): string => (new Date(ms).toJSON() as string | null) ?? `${ms} ms`;
+
 function unknownTimeError(atMs: number, oldest: number | null, why: string, more: object = {}): ApiError {
-  const from = oldest === null ? '' : ` The oldest point in time is ${new Date(oldest).toISOString()}.`;
-  const message = `The state at ${new Date(atMs).toISOString()} is not known: ${why}.${from}`;
+  const from = oldest === null ? '' : ` The oldest point in time is ${timeText(oldest)}.`;
+  const message = `The state at ${timeText(atMs)} is not known: ${why}.${from}`;
   return new ApiError('MOMENT_UNKNOWN', message, { oldest, ...more });
 }
 
@@ -44,7 +47,7 @@ const explanations: Readonly<Record<Doubt, string>> = {
 export function unknownPastError(path: string, atMs: number, reasons: readonly Doubt[]): ApiError {
   const certainty: Certainty = { level: 'unknown', reasons: [...new Set(reasons)] };
   const why = certainty.reasons.map((reason) => explanations[reason]).join('; ');
-  const message = `The state of ${path} at ${new Date(atMs).toISOString()} is not known: ${why}.`;
+  const message = `The state of ${path} at ${timeText(atMs)} is not known: ${why}.`;
   return new ApiError('MOMENT_UNKNOWN', message, { path, certainty });
 }
 
@@ -78,7 +81,7 @@ export async function requirePointInTime(cluster: ClusterSettings, atMs: number)
     const gap = gaps.find(({ sinceMs, atMs: endMs }) => (sinceMs ?? endMs) < atMs && atMs <= endMs);
     if (gap === undefined) continue;
     const [from, to] = [gap.sinceMs ?? gap.atMs, gap.atMs];
-    const times = `${new Date(from).toISOString()} to ${new Date(to).toISOString()}`;
+    const times = `${timeText(from)} to ${timeText(to)}`;
     throw unknownTimeError(atMs, oldest, `nothing was recorded from ${times}`, { gap: { from, to } });
   }
 }
