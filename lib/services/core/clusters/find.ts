@@ -21,6 +21,11 @@ export function knownCluster(id: string): ClusterSettings | undefined {
 export function findCluster(id: string): ClusterSettings {
   const cluster = knownCluster(id);
   if (cluster === undefined) {
+    if (consoleHost().settings.disabledClusters?.some((one) => one.cluster.id === id) && knowsCluster(id))
+      throw new ApiError(
+        'UNKNOWN_CLUSTER',
+        `The cluster "${id}" is disabled, because one of its secrets is missing.`,
+      );
     throw new ApiError(
       'UNKNOWN_CLUSTER',
       `No cluster is named "${id.slice(0, 100)}" in the console's configuration.`,

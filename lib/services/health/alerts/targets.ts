@@ -2,6 +2,7 @@ import 'server-only';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
+import { listedClusters } from '@/lib/config/listed-clusters';
 import { isSameSetting } from '@/lib/config/same-setting';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
@@ -49,7 +50,9 @@ function migrateReceivers(alerts: readonly AlertTarget[]): void {
   }
 }
 
-function follow(before: readonly ActiveTarget[], { alerts, clusters }: ConsoleSettings): ActiveTarget[] {
+function follow(before: readonly ActiveTarget[], settings: ConsoleSettings): ActiveTarget[] {
+  // The alerts of a disabled cluster stay open, because nothing shows that they are over.
+  const [{ alerts }, clusters] = [settings, listedClusters(settings)];
   const now = clock.now();
   const earlier = before.map(({ target }) => target);
   if (!isSameSetting(earlier, alerts)) migrateReceivers(alerts);

@@ -1,12 +1,15 @@
 import { beforeAll, expect, test } from 'vitest';
+import type { AlertTarget } from '@/lib/config/alert-targets';
 import { consoleHost } from '@/lib/config/host';
 import { listedClusters } from '@/lib/config/listed-clusters';
 import { setConfiguredSettings, setFormClusters } from '@/lib/config/live-settings';
+import { Secret } from '@/lib/config/secret';
 import { ensembleRegistry } from '@/lib/services/core/databases/ensembles';
 import { startRecognizing } from '@/lib/services/core/identity/recognize';
 import { loadFormClusters } from '@/lib/services/entry/managed-clusters/activation';
 import { bypassesByName } from '@/lib/services/entry/managed-clusters/duplicates';
 import { listManagedClusters } from '@/lib/services/entry/managed-clusters/views';
+import { activeTargets } from '@/lib/services/health/alerts/targets';
 import { removalTest } from '@/lib/services/health/storage/removed-clusters';
 import { cluster } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
@@ -103,4 +106,12 @@ test('Settings and the metrics report it until it returns', async () => {
   await setDisabled(false);
   const { status, text } = await get('metrics', 'prometheus');
   expect([status, text.includes(line)]).toEqual([200, false]);
+});
+
+test('neither its alerts nor its routes take it for a removed cluster', async () => {
+  await setDisabled(true);
+  await expect(sendTo('prod', headers)('node', { query: { path: '/' } })).rejects.toThrow('is disabled');
+  const target = { type: 'webhook', url: new Secret('http://127.0.0.1:1'), clusters: null } as AlertTarget;
+  await setConfiguredSettings({ ...consoleHost().settings, alerts: [target] });
+  expect(activeTargets()[0]!.delivery.covers('prod')).toBe(true);
 });
