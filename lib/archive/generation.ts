@@ -9,9 +9,15 @@ import type { ArchiveStore } from './store';
  * the next generation beside the archives, such as `generation_1f2e3d4c_2.json`, and only one console can create it.
  */
 
-const generationRecord = z.object({ claim: z.string(), console: z.string().max(300), at: z.int() });
+const generationRecord = z.object({
+  claim: z.string(),
+  console: z.string().max(300),
+  at: z.int(),
+  /** The pinned archives, which the data of an earlier archive does not know. */
+  pinned: z.array(z.string()).default([]),
+});
 type GenerationRecord = z.infer<typeof generationRecord>;
-const recordBytesMax = 4_096;
+const recordBytesMax = 1_048_576;
 
 /** What the location holds. */
 export interface Listing {
@@ -70,7 +76,9 @@ function unknownArchive(state: ArchiveState, { archives: [newest] }: Listing): S
   if (newest === undefined || [...attempts, ...(restored?.skipped ?? [])].includes(newest.name)) return null;
   // A replaced console can still finish an archive that it had begun.
   if (takeover === null && newest.generation < generation) return null;
-  const own = last?.name ?? (takeover === null ? undefined : restored?.name);
+  // A file that was restored by hand may have been renamed.
+  const origin = restored?.isAtStart === true ? restored.name : attempts[0];
+  const own = last?.name ?? (takeover === null ? undefined : origin);
   return own === undefined || isNewerThan(newest, own) ? newest : null;
 }
 
@@ -102,10 +110,20 @@ export class Generations {
   ) {}
 
   /** Completes a takeover that waits, and sets `replacedBy` unless this console is current. Only a takeover clears that. */
-  async check(): Promise<Listing> {
+  async check(mayBeEmpty = false): Promise<Listing> {
     const { holder } = this;
     const listing = await this.claimIfDue(await list(this.store, holder.state.installation));
     const { state } = holder;
+    if (
+      !mayBeEmpty &&
+      listing.archives.length === 0 &&
+      listing.record === null &&
+      state.last?.location === this.store.location
+    )
+      throw new Error(
+        `${this.store.location} has none of this console's archives. Check that the right disk is mounted. ` +
+          'If they were deleted, choose "Save archive" in Settings.',
+      );
     const successor = successorIn(state, listing);
     if (successor !== null) {
       const since = state.replacedBy?.since ?? this.self().at;
@@ -130,7 +148,12 @@ export class Generations {
     // After a crash or a lost reply, the stored claim shows that the record is this console's own.
     this.holder.update({ takeover: { ...takeover, after: listing.generation } });
     const name = recordName(installation, Math.max(listing.generation, state.generation) + 1);
-    await this.store.create(name, JSON.stringify({ claim, ...this.self() } satisfies GenerationRecord));
+    const kept = [...state.pinned, ...(listing.record?.pinned ?? []), unknownArchive(state, listing)?.name];
+    const pinned = listing.archives.map((one) => one.name).filter((one) => kept.includes(one));
+    await this.store.create(
+      name,
+      JSON.stringify({ claim, pinned, ...this.self() } satisfies GenerationRecord),
+    );
     return list(this.store, installation);
   }
 
@@ -144,7 +167,13 @@ export class Generations {
       takeover: null,
       replacedBy: null,
       last: null,
-      pinned: [...new Set([...state.pinned, ...(abandoned === null ? [] : [abandoned.name])])],
+      pinned: [
+        ...new Set([
+          ...state.pinned,
+          ...listing.record.pinned,
+          ...(abandoned === null ? [] : [abandoned.name]),
+        ]),
+      ],
       ...(state.replacedBy !== null && { confirmedSchedules: [] }),
     });
   }

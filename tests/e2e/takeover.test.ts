@@ -194,7 +194,7 @@ backupFolders: ['${home}']
   await second.child.stop();
 
   await first.advance(120_000);
-  await expect.poll(() => JSON.stringify(hook.take())).toContain('consoleReplaced');
+  await expect.poll(() => JSON.stringify(hook.take())).toContain(`:${first.port}: This console is read-only`);
   await expect(old.send('POST', '/tokens', { name: 'late', days: 90, can: ['read'] })).rejects.toThrow(
     'READ_ONLY_CONSOLE',
   );

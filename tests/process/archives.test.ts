@@ -350,9 +350,35 @@ test('a restore by hand takes over, and a rehearsal leaves the location alone', 
   await stop();
   expect([noteIn('rehearsal'), fs.readdirSync(folder).sort()]).toEqual(['2', stored]);
 
-  zoodeck(['restore', path.join(folder, stored[0]!), '--data', at('manual'), '--key', at('keys')]);
+  fs.copyFileSync(path.join(folder, stored[0]!), at('renamed.age'));
+  const byHand = (data: string) =>
+    zoodeck(['restore', at('renamed.age'), '--data', at(data), '--key', at('keys')]);
+  byHand('tried');
+  await start('tried');
+  await setConfiguredSettings({ ...consoleHost().settings, isRehearsal: true });
+  startArchives();
+  await boot('tried');
+  expect([await refusal(), fs.readdirSync(folder).sort()]).toEqual(['READ_ONLY_CONSOLE', stored]);
+
+  configure({ keep: 1 });
+  byHand('manual');
   await boot('manual');
   expect(archiver().status()).toMatchObject({ generation: 1, replacedBy: null, pinned: [stored[1]] });
+  await save();
+  byHand('again');
+  await boot('again');
+  await save();
+  expect(names()).toEqual([stored[1], expect.stringContaining('_g1.'), expect.stringContaining('_g2.')]);
+});
+
+test('an empty folder in place of the archives allows no deletion, until somebody saves an archive there', async () => {
+  await start('old');
+  await save();
+  fs.renameSync(folder, at('unmounted'));
+  fs.mkdirSync(folder);
+  await expect(succession().requireCurrent()).rejects.toThrow("has none of this console's archives");
+  expect(archiver().status().keys).toMatchObject([{ archives: 1 }]);
+  expect([await save(), await succession().requireCurrent()]).toMatchObject([null, [{ sequence: 2 }]]);
 });
 
 test('a removal is archived at once without a schedule, and any change of tokens at an orderly stop', async () => {

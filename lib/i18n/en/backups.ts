@@ -9,7 +9,7 @@ export const backups = {
   origin: 'From zoodeck.yaml',
   originHint: 'Edit it in the configuration file, in the backups section of this cluster.',
   held: {
-    note: 'Another console made {count, number} of these backups before the takeover. Retention does not delete {count, plural, one {it} other {them}}.',
+    note: 'Another console made {count, number} of these backups. Retention does not delete {count, plural, one {it} other {them}}.',
     open: 'Apply retention…',
     title: 'Apply retention to all backups?',
     effect:

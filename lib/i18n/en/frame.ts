@@ -108,12 +108,12 @@ export const frame = {
     members: '{count, plural, one {# member} other {# members}}',
     unknownTitle: 'No cluster called “{id}” is configured',
     unknownNext:
-      'It may have been removed, you may not have access to it, or the link may come from another console.',
+      'It may have been removed or be disabled because a secret is missing, you may not have access to it, or the link may come from another console.',
   },
   standby: {
     replaced:
-      'This console is read-only: {successor, select, no {another console} other {the console on {successor}}} has replaced it.',
-    rehearsal: 'This console is a read-only rehearsal.',
+      'This console is read-only: {successor, select, no {another console} other {the console on {successor}}} has replaced it. Backups, watches and alerts have stopped here.',
+    rehearsal: 'This console is a read-only rehearsal, without backups, watches or alerts.',
     details: 'Details',
   },
   live: {

@@ -346,7 +346,7 @@ export const problems = {
     archiveSpaceLow:
       'Enlarge the volume, move backups off it, or limit the history with diskBudgetMegabytes.',
     consoleReplaced:
-      'It runs no schedules, and sends no further alerts. Stop it. If the takeover was a mistake, choose Take over in Settings.',
+      'Stop this console: it runs no schedules, and sends no further alerts. If the takeover was a mistake, choose Take over in Settings.',
     consoleRestored:
       'The console started with an empty data folder{hasAge, select, yes {, and the archive was then {value} old} other {}}. {skipped, select, 0 {} other {The console skipped newer archives that it could not use ({skipped}). }}Later changes to the console’s own data are lost. Remove again the users and tokens that were removed since, and make sure that the earlier console stays stopped.',
     configurationInvalid:

@@ -11,7 +11,7 @@ export const backups: Translation<typeof source> = {
   origin: '来自 zoodeck.yaml',
   originHint: '请在控制台配置文件中该集群的 backups: 下修改。',
   held: {
-    note: '其中 {count, number} 个备份由接管前的另一个控制台创建，保留策略不会删除它们。',
+    note: '其中 {count, number} 个备份由另一个控制台创建，保留策略不会删除它们。',
     open: '应用保留策略…',
     title: '对所有备份应用保留策略？',
     effect:

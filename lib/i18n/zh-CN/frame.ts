@@ -116,12 +116,12 @@ export const frame: Translation<typeof source> = {
     tls: 'TLS',
     members: '{count, plural, other {#}} 个成员',
     unknownTitle: '未配置名为“{id}”的集群',
-    unknownNext: '该集群可能已被移除，您可能无权访问它，或者该链接来自另一个控制台。',
+    unknownNext: '该集群可能已被移除或因缺少凭据而停用，您可能无权访问它，或者该链接来自另一个控制台。',
   },
   standby: {
     replaced:
-      '本控制台为只读：{successor, select, no {另一个控制台} other {{successor} 上的控制台}}已将其取代。',
-    rehearsal: '本控制台正在演练，为只读。',
+      '本控制台为只读：{successor, select, no {另一个控制台} other {{successor} 上的控制台}}已将其取代。这里的备份、监听和告警均已停止。',
+    rehearsal: '本控制台正在演练，为只读，不运行备份、监听和告警。',
     details: '详情',
   },
   live: {

@@ -324,7 +324,7 @@ export const problems: Translation<typeof source> = {
       '本控制台的数据较旧，例如磁盘曾被回滚。请将其停止，或使用空的数据目录重启以恢复更新的归档。如需保留其数据，请在“设置”中选择“接管”。',
     archiveSpaceLow: '请为该卷扩容、将备份移到别处，或用 diskBudgetMegabytes 限制历史的大小。',
     consoleReplaced:
-      '它不再运行定时任务，也不再发送告警，请将其停止。如果这次接管是误操作，请在“设置”中选择“接管”。',
+      '本控制台不再运行定时任务，也不再发送告警，请停止本控制台。如果这次接管是误操作，请在“设置”中选择“接管”。',
     consoleRestored:
       '控制台启动时数据目录为空{hasAge, select, yes {，恢复时距归档保存已过去 {value}} other {}}。{skipped, select, 0 {} other {已跳过 {skipped} 个无法使用的较新归档。}}控制台自身数据在此之后的变更已丢失。请重新删除此后删除过的用户和令牌，并确保原控制台保持停止。',
     configurationInvalid:

@@ -78,7 +78,7 @@ export const settings: Translation<typeof source> = {
     replaced: '{successor} 上的控制台已于 <time></time> 接管。',
     replacedUnknown: '另一个控制台已接管。',
     shared: '另一个控制台保存了更新的归档。',
-    readOnly: '本控制台现为只读，不运行定时任务，也不发送告警。如果不需要由它接管，请将其停止。',
+    readOnly: '本控制台现为只读，不运行定时任务，也不发送告警。如果不需要重新接管，请停止本控制台。',
     rehearsal: '当前为演练。控制台为只读，不运行定时任务，也不发送告警。',
     takeover: {
       open: '接管…',

@@ -40,9 +40,9 @@ export function adaptData(staging: string, manifest: Manifest, dataDir: string, 
 /** The restored console continues the same series of archives, and takes over from the generation `after` when it starts. */
 export function noteRestore(staging: string, restored: RestoredArchive, after: number | null): void {
   const fresh = newArchiveState();
-  let { installation, generation, pinned, extras } = fresh;
+  let { installation, generation, attempts, pinned, extras } = fresh;
   try {
-    ({ installation, generation, pinned, extras } = readArchiveState(staging));
+    ({ installation, generation, attempts, pinned, extras } = readArchiveState(staging));
   } catch {
     // A damaged file must not keep the rest of the data from being restored.
   }
@@ -50,6 +50,8 @@ export function noteRestore(staging: string, restored: RestoredArchive, after: n
     ...fresh,
     installation,
     generation,
+    // Each scheduled archive has its own name there.
+    attempts: attempts.slice(0, 1),
     pinned,
     extras,
     takeover: { after, isForced: !restored.isAtStart },

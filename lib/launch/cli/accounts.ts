@@ -6,6 +6,7 @@ import { Audit } from '@/lib/access/accounts/audit';
 import { accountMigrations, accountsFile, openAccounts } from '@/lib/access/accounts/database';
 import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
+import { readArchiveState } from '@/lib/archive/state';
 import { accountNameMax, isAccountName } from '@/lib/base/account';
 import { defaultAudit } from '@/lib/config/audit-schema';
 import { bundledClusterId, connectedClusterId, dataDirOf } from '@/lib/config/resolve';
@@ -105,6 +106,20 @@ export function openCliAccounts(dataDir: string, { mayCreate = false } = {}): Db
   return openAccounts(dataDir);
 }
 
+function warnIfReplaced(dataDir: string): void {
+  try {
+    const { replacedBy } = readArchiveState(dataDir);
+    if (replacedBy === null) return;
+    const successor =
+      replacedBy.console === null ? 'another console' : `the console on ${replacedBy.console}`;
+    printToStderr(
+      `Warning: ${successor} has replaced this one, and has its own users and tokens. Run the command there too.`,
+    );
+  } catch {
+    // The console reports a damaged file, which must not prevent a revocation.
+  }
+}
+
 export async function withAccounts<T>(
   dataDir: string,
   work: (accounts: Accounts) => T | Promise<T>,
@@ -112,6 +127,7 @@ export async function withAccounts<T>(
 ): Promise<T> {
   const by = systemUser();
   becomeOwner(dataDir);
+  warnIfReplaced(dataDir);
   const db = (() => {
     try {
       return openCliAccounts(dataDir, options);

@@ -21,7 +21,7 @@ import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { Task } from '@/lib/services/core/periodic/tasks';
 import { volumeOf } from '@/lib/store/files/reserve';
 import { archiveDueAt, type AccountsChange, type ArchiveFailure } from './due';
-import { dropSurplusArchives, saveArchive } from './save';
+import { dropSurplusArchives, saveArchive, type ArchiveCause } from './save';
 import { shortageOf } from './space';
 import { storeOf, succession } from './succession';
 
@@ -107,11 +107,11 @@ class Archiver {
     this.measureSpace();
     if ((this.dueAt(settings) ?? Infinity) > clock.now()) return;
     const isExtra = (this.dueAt(settings, 'none') ?? Infinity) > clock.now();
+    const cause = this.isRequested ? 'request' : isExtra ? 'accounts' : 'schedule';
     this.isRequested = false;
     this.saving = tasks.save
       .run(async () => {
-        if (await this.save(settings, isExtra))
-          await tasks.retention.run(() => dropSurplusArchives(settings));
+        if (await this.save(settings, cause)) await tasks.retention.run(() => dropSurplusArchives(settings));
       })
       .finally(() => {
         this.saving = null;
@@ -121,12 +121,12 @@ class Archiver {
   }
 
   /** Returns false if the console was replaced. */
-  private async save(settings: ArchiveSettings, isExtra: boolean): Promise<boolean> {
+  private async save(settings: ArchiveSettings, cause: ArchiveCause): Promise<boolean> {
     this.stopper = new AbortController();
     let archived = this.archivedAccounts;
     const before = accounts().marks().entries;
     try {
-      await saveArchive(settings, { signal: this.stopper.signal, isExtra });
+      await saveArchive(settings, { signal: this.stopper.signal, cause });
       archived = new Set();
       this.failure = null;
       return true;
@@ -160,6 +160,11 @@ class Archiver {
     asActor(backgroundActor, () => this.startDue());
   }
 
+  async takeOver(): Promise<void> {
+    await this.holder.takeOver();
+    asActor(backgroundActor, () => this.startDue());
+  }
+
   /** Reads nothing, because problems and metrics ask often. */
   summary(): Omit<ArchiveStatus, 'nextAt' | 'keys'> {
     const settings = configured();
@@ -188,6 +193,8 @@ class Archiver {
     const isListed = settings !== undefined && listing?.location === summary.location;
     return archiveStatus.parse({
       ...summary,
+      // A pin outlives its file, because a location can be incomplete for a while.
+      pinned: summary.pinned.filter((name) => !isListed || listing.archives.some((one) => one.name === name)),
       nextAt: settings === undefined ? null : this.dueAt(settings),
       keys: isListed ? keyUsesOf(listing.archives, settings.keys) : null,
     });
@@ -207,7 +214,7 @@ class Archiver {
     const { attempts, restored } = this.holder.state;
     if ((attempts.length === 0 && restored === null) || this.accountsChange() === 'none') return;
     let outcome: unknown = new Error('It did not end in time.');
-    const saving = Promise.resolve(this.saving).then(() => this.save(settings, true));
+    const saving = Promise.resolve(this.saving).then(() => this.save(settings, 'accounts'));
     await waitAtMost(
       lastArchiveMs - 1_000,
       saving.then(

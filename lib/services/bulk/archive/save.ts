@@ -13,27 +13,26 @@ import { encryptedArchive } from './writer-process';
 
 const attemptsKept = 20;
 
+/** `accounts`: only a change of users or tokens has made it due. */
+export type ArchiveCause = 'schedule' | 'request' | 'accounts';
+
 export interface SaveOptions {
   readonly signal: AbortSignal;
-  /** Only a change of users or tokens has made it due. */
-  readonly isExtra: boolean;
+  readonly cause: ArchiveCause;
 }
 
-export async function saveArchive(
-  settings: ArchiveSettings,
-  { signal, isExtra }: SaveOptions,
-): Promise<void> {
+export async function saveArchive(settings: ArchiveSettings, { signal, cause }: SaveOptions): Promise<void> {
   const [store, holder] = [storeOf(settings), succession()];
   const { location } = store;
   const { log } = consoleHost();
-  const archives = await holder.requireCurrent(settings);
+  const archives = await holder.requireCurrent(settings, cause === 'request');
   const isStored = (name: string): boolean => archives.some((one) => one.name === name);
   const { installation, generation, last, attempts, extras } = holder.state;
   const key = settings.keys[0]!;
   const [at, marks, { checksum }] = [clock.now(), dataMarks(), accounts().marks()];
   const sequence = archives.reduce((max, one) => Math.max(max, one.sequence), last?.sequence ?? 0) + 1;
   const name = archiveName(sequence, at, installation, key, generation);
-  const pinned = new Set(holder.state.pinned.filter(isStored));
+  const pinned = new Set(holder.state.pinned);
   if (last !== null && hasLostData(last.marks, marks)) {
     pinned.add(last.name);
     log.warn(
@@ -45,7 +44,7 @@ export async function saveArchive(
     // An upload that seemed to fail may have arrived, and must never look like another console's.
     attempts: [name, ...attempts].filter((one, index) => index < attemptsKept || one === archives[0]?.name),
     pinned: [...pinned],
-    extras: [...extras.filter(isStored), ...(isExtra ? [name] : [])],
+    extras: [...extras.filter(isStored), ...(cause === 'accounts' ? [name] : [])],
   });
   let bytes = 0;
   let content: ArchiveContent | undefined;
@@ -78,5 +77,6 @@ export async function dropSurplusArchives(settings: ArchiveSettings): Promise<vo
     if (oldest === undefined) return;
     await storeOf(settings).remove(oldest.name);
     removed.add(oldest.name);
+    consoleHost().log.info({ event: 'archiveDropped', name: oldest.name }, 'an old archive was deleted');
   }
 }

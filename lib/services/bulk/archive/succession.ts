@@ -32,6 +32,9 @@ export const storeOf = (settings: ArchiveSettings): ArchiveStore =>
     return current?.url === used.url ? current : used;
   });
 
+/** The setting `name` is the same on the old machine and the new one. */
+export const ownAddress = (): string => `${os.hostname()}:${consoleHost().settings.port}`;
+
 class Succession implements StateHolder {
   private readonly host = consoleHost();
   private readonly standby = standbyState();
@@ -59,13 +62,18 @@ class Succession implements StateHolder {
 
   update(change: Partial<ArchiveState>): void {
     if (this.isStopped) throw new Error('The console has stopped.');
-    const wasCurrent = this.state.replacedBy === null;
+    const before = this.state;
     const state = (this.state = { ...this.state, ...change });
     if (isDeepStrictEqual(state, this.stored)) return;
     this.publish();
     writeArchiveState(this.host.settings.dataDir, state);
     this.stored = state;
-    if (wasCurrent && state.replacedBy !== null) {
+    if (state.generation > before.generation)
+      this.host.log.warn(
+        { event: 'consoleTookOver', generation: state.generation },
+        'this console has taken over, and any earlier one becomes read-only',
+      );
+    if (before.replacedBy === null && state.replacedBy !== null) {
       const { console: by, generation } = state.replacedBy;
       recordAuditEvent({ act: 'consoleReplaced', details: { by, generation } }, backgroundActor);
     }
@@ -90,13 +98,12 @@ class Succession implements StateHolder {
     for (const listener of this.standby.listeners) asActor(backgroundActor, listener);
   }
 
-  private run(settings: ArchiveSettings, step: 'check' | 'takeOver'): Promise<Listing> {
+  private run(settings: ArchiveSettings, step: 'check' | 'takeOver', mayBeEmpty = false): Promise<Listing> {
     const store = storeOf(settings);
-    // The setting `name` is the same on the old machine and the new one.
-    const self = () => ({ console: `${os.hostname()}:${this.host.settings.port}`, at: clock.now() });
+    const self = () => ({ console: ownAddress(), at: clock.now() });
     const result = this.queue.then(async () => {
       try {
-        const listing = await new Generations(store, this, self)[step]();
+        const listing = await new Generations(store, this, self)[step](mayBeEmpty);
         [this.listing, this.failure] = [{ ...listing, location: store.location }, null];
         return listing;
       } catch (error) {
@@ -115,6 +122,10 @@ class Succession implements StateHolder {
   }
 
   checkAtStart(): void {
+    const { takeover } = this.state;
+    // The folder of a rehearsal must not displace newer data if it is later started without the flag.
+    if (this.host.settings.isRehearsal === true && takeover?.isForced === true)
+      this.update({ takeover: { ...takeover, isForced: false } });
     if (this.host.settings.archive === undefined) return;
     this.standby.firstCheck = waitAtMost(
       firstCheckMs,
@@ -126,9 +137,12 @@ class Succession implements StateHolder {
   }
 
   /** Rejects unless the location shows, now, that no console has replaced this one. Returns its archives. */
-  async requireCurrent(settings = this.host.settings.archive): Promise<Listing['archives']> {
+  async requireCurrent(
+    settings = this.host.settings.archive,
+    mayBeEmpty = false,
+  ): Promise<Listing['archives']> {
     requireActiveConsole();
-    const listing = settings && (await this.run(settings, 'check'));
+    const listing = settings && (await this.run(settings, 'check', mayBeEmpty));
     requireActiveConsole();
     return listing?.archives ?? [];
   }

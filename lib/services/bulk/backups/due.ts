@@ -68,7 +68,7 @@ export interface ScheduleSnapshot {
   /** The console's start time, or that of the running backup. */
   readonly awakeSince: number;
   /** The files in the folder, or null if it could not be read. */
-  readonly files: readonly { readonly name: string }[] | null;
+  readonly files: readonly { readonly name: string; readonly at?: number }[] | null;
   readonly folderFault: { readonly message: string; readonly since: number } | null;
 }
 
@@ -95,6 +95,8 @@ export function problemOf(times: Times, history: BackupRunHistory, seen: Schedul
   // Nothing would replace the deleted file of a manual backup, so the problem would never end.
   if (lastGood === null || due === null) return null;
   if (folderFault !== null) return problem('gone', folderFault.since, folderFault.message);
-  const exists = files === null || files.some(({ name }) => name === lastGood.file);
+  // Before a takeover, the other console may have replaced the file with newer ones.
+  const exists =
+    files?.some(({ name, at = 0 }) => name === lastGood.file || (at > lastGood.at && at <= now)) ?? true;
   return exists ? null : problem('gone', lastGood.at, null);
 }

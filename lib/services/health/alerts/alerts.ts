@@ -10,6 +10,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { isFrozen } from '@/lib/config/snapshot';
 import { isActive } from '@/lib/config/standby';
+import { ownAddress } from '@/lib/services/bulk/archive/succession';
 import { every } from '@/lib/services/core/periodic/every';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { consoleProblems, recordConsoleProblems } from './console-problems';
@@ -75,11 +76,14 @@ const informed = singleton('replacementNotices', () => new Set<string>());
 function reportReplacement(own: readonly Problem[]): Promise<void>[] {
   const problem = own.find(({ kind }) => kind === 'consoleReplaced' || kind === 'archiveShared');
   if (problem === undefined || consoleHost().settings.isRehearsal === true) return [];
+  const condition = conditionOf(noCluster, problem, '/');
+  // Both consoles have the same name and the same public address.
+  const notice = { ...condition, text: `On ${ownAddress()}: ${condition.text}` };
   return activeTargets().map(async ({ name, delivery }) => {
     const key = `${problem.since} ${name}`;
     if (informed().has(key)) return;
     informed().add(key);
-    if (!(await delivery.notify(conditionOf(noCluster, problem, '/'), clock.now())))
+    if (!(await delivery.notify(notice, clock.now())))
       clock.after(minuteMs, () => void informed().delete(key));
   });
 }

@@ -78,6 +78,9 @@ test('reports a failed backup, a late backup or a missing file as a problem', ()
     ...{ kind: 'failed', message: 'The disk is full.', lastGoodAt: day(1) },
   });
   expect(problemOf(daily, good(day(1)), seen(day(1, 4), { files: [] }))).toMatchObject({ kind: 'gone' });
+  const withFile = (at: number) =>
+    problemOf(daily, good(day(1)), seen(day(1, 4), { files: [{ name: 'other', at }] }))?.kind;
+  expect([day(0), day(1, 3), day(9)].map(withFile)).toEqual(['gone', undefined, 'gone']);
   const away = { files: null, folderFault: { message: 'The disk is away.', since: day(1, 3) } };
   expect(problemOf(daily, good(day(1)), seen(day(1, 4), away))).toMatchObject({
     ...{ kind: 'gone', message: 'The disk is away.', since: day(1, 3) },
