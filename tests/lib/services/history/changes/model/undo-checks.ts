@@ -81,7 +81,7 @@ export async function checkSingleUndos(undoing: Undoing): Promise<void> {
     const back = random.int(1, 2);
     const row = rows.filter((one) => one.path === path).at(-back);
     if (row === undefined) continue;
-    const { after, certainty } = (await ask.change(row.id)).body;
+    const { before: shown, after, certainty } = (await ask.change(row.id)).body;
     const isIt = (change: Change): boolean =>
       change.kind === row.kind &&
       (after === null ||
@@ -99,17 +99,17 @@ export async function checkSingleUndos(undoing: Undoing): Promise<void> {
       findings.hold(`undo of the ${row.kind} of ${path} takes away later changes`, lost.length, 0);
     }
     const isBeforeGap = rows.some(({ kind, id }) => kind === 'gap' && id > row.id);
+    // A watch can merge writes, and thinning then drops the row's `since`. Its undo returns to the version that the row shows.
+    const merged = row.kind === 'set' && shown && after ? after.version - shown.version - 1 : 0;
+    const writes = own.slice(0, index + 1).filter(({ kind }) => kind === row.kind);
+    const first = writes.at(-1 - Math.min(merged, row.recorded?.thinned ?? 0));
     const part = row.kind === 'set' || row.kind === 'acl' ? aspects[row.kind] : content;
     if (
       certainty.level === 'exact' &&
       row.recorded?.since === null &&
       (row.kind !== 'delete' || (back === 1 && !isBeforeGap && own[index]?.who !== 'console'))
     )
-      findings.hold(
-        `undo of the ${row.kind} of ${path}`,
-        part(truth.tree.get(path)),
-        part(own[index]?.before),
-      );
+      findings.hold(`undo of the ${row.kind} of ${path}`, part(truth.tree.get(path)), part(first?.before));
     await ask.undo(answer.body.change.id);
     await undoing.follow();
     if (!before.get(path)?.owner) holdTree(undoing, `undo of the undo of a ${row.kind}`, before, null);
