@@ -1,22 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
-import { hostname } from 'node:os';
 import path from 'node:path';
 import { generateX25519Identity } from 'age-encryption';
-import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
-import * as route from '@/app/api/settings/archive/route';
-import * as takeover from '@/app/api/settings/archive/takeover/route';
+import { expect, onTestFinished, test } from 'vitest';
 import { archiveName } from '@/lib/archive/series';
 import { archiveStoreOf } from '@/lib/archive/store';
 import { consoleHost } from '@/lib/config/host';
-import { setConfiguredSettings } from '@/lib/config/live-settings';
-import { resolveConfig } from '@/lib/config/resolve';
 import { Secret } from '@/lib/config/secret';
-import { restoreEmptyFolder } from '@/lib/launch/archive/empty-folder';
 import { restoreMarkOf } from '@/lib/launch/data-folder';
-import { configInputs } from '@/lib/launch/read-config';
 import { archiver, startArchives } from '@/lib/services/bulk/archive/archiver';
-import { succession } from '@/lib/services/bulk/archive/succession';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { consoleProblems } from '@/lib/services/health/alerts/console-problems';
@@ -25,94 +17,35 @@ import { archiveMetricsText } from '@/lib/services/health/self-monitoring/archiv
 import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { startChild } from '../support/child';
 import { zoodeck } from '../support/console-api';
-import { callRoute, startServices, type ServicesHost } from '../support/console-host';
 import { root } from '../support/member';
 import { startRelay } from '../support/relay';
-import { s3Keys, startSeaweedFs } from '../support/seaweedfs';
-import { removeDir, tempDir } from '../support/temp';
+import { startSeaweedFs } from '../support/seaweedfs';
 import { until } from '../support/wait';
+import {
+  at,
+  change,
+  configure,
+  expectNoStart,
+  flip,
+  folder,
+  key,
+  kinds,
+  logged,
+  names,
+  noteIn,
+  reload,
+  restore,
+  s3Env,
+  save,
+  sequences,
+  start,
+  stop,
+  archiveScene,
+} from './archive-scene';
 
 /** Scheduled archives, and the restore at start. tests/e2e/takeover.test.ts has a whole console. */
 
-let home: string;
-let folder: string;
-let key: string;
-let host: ServicesHost | null = null;
-let logged: string[];
-const at = (...names: string[]): string => path.join(home, ...names);
-
-beforeEach(async () => {
-  [home, key, logged] = [await tempDir('archives'), await generateX25519Identity(), []];
-  folder = at('mnt/zoodeck');
-  fs.mkdirSync(folder, { recursive: true });
-  configure();
-});
-afterEach(async () => {
-  await stop();
-  await removeDir(home);
-});
-
-function configure(archive: object = {}, keys = [key], more: object = {}): void {
-  fs.writeFileSync(at('keys'), keys.join('\n'));
-  const entry = { folder: 'mnt', key: { secretFile: 'keys' }, when: 'manually', ...archive };
-  fs.writeFileSync(at('zoodeck.yaml'), JSON.stringify({ archive: entry, ...more }));
-}
-
-const s3Env = { ID: s3Keys.admin.accessKeyId, SECRET: s3Keys.admin.secretAccessKey, WRONG: 'wrong' };
-const inputsOf = (data: string) => configInputs({ config: 'zoodeck.yaml', data }, s3Env as never, home);
-const log = (fields: object): void => void logged.push((fields as { event: string }).event);
-const restore = (data: string) =>
-  restoreEmptyFolder(inputsOf(data), { info: () => {}, warn: log, error: log });
-
-function reload(): Promise<unknown> {
-  const { settings } = consoleHost();
-  const { archive, backupDestinations } = resolveConfig(inputsOf(settings.dataDir)).settings;
-  return setConfiguredSettings({ ...settings, archive, backupDestinations });
-}
-
-/** Starts the services on a data folder, as the launcher does. */
-async function start(data: string): Promise<void> {
-  await stop();
-  await restore(data);
-  fs.mkdirSync(at(data, 'console'), { recursive: true });
-  host = startServices([], at(data));
-  await reload();
-}
-
-async function stop(): Promise<void> {
-  if (host === null) return;
-  const { dataDir } = host;
-  await host.stop({ keptAs: `${dataDir}.kept` });
-  fs.renameSync(`${dataDir}.kept`, dataDir);
-  host = null;
-}
-
-/** Saves an archive with a file that has this text. Returns why that failed, or null. */
-async function save(text: string | Buffer = ''): Promise<string | null> {
-  fs.writeFileSync(path.join(host!.dataDir, 'console/note'), text);
-  expect((await callRoute(route.POST, 'POST', '')).body).toMatchObject({ isSaving: true });
-  await until('the archive ends', () => !archiver().status().isSaving || undefined);
-  return archiver().status().failure?.message ?? null;
-}
-
-const noteIn = (data: string): string => fs.readFileSync(at(data, 'console/note'), 'latin1');
-const names = (): string[] =>
-  fs
-    .readdirSync(folder)
-    .filter((name) => !name.startsWith('generation_'))
-    .sort();
-const sequences = (): number[] => names().map((name) => parseInt(name));
-const kinds = (): string[] => consoleProblems().map(({ kind }) => kind);
-
-function change(name: string, edit: (bytes: Buffer) => Buffer): void {
-  fs.writeFileSync(path.join(folder, name), edit(fs.readFileSync(path.join(folder, name))));
-}
-const flip = (index: number) => (bytes: Buffer) => bytes.fill(bytes.at(index)! ^ 1, index, index + 1);
-
-async function expectNoStart(message: string | RegExp): Promise<void> {
-  await expect(restore('new')).rejects.toThrow(message);
-  expect(fs.existsSync(at('new'))).toBe(false);
-}
+archiveScene();
 
 test('the first archive is saved by itself, is encrypted, and restores without its login sessions', async () => {
   await start('old');
@@ -168,7 +101,7 @@ test('damaged archives and those of a newer release are skipped, and do not coun
   change(first!, flip(1_000));
   await expectNoStart('No archive can be used (6 found). A newer Zoodeck wrote the archive');
   change(first!, flip(1_000));
-  logged = [];
+  logged.length = 0;
   configure({ keep: 2 });
   await start('new');
   expect([noteIn('new'), logged]).toEqual([
@@ -278,134 +211,6 @@ test('a console that started empty, or lost a database, pushes out no good archi
   configure();
   fs.writeFileSync(path.join(folder, archiveName(9, 0, '00000000', new Secret(key))), 'x');
   await expectNoStart('It has archives of several consoles');
-});
-
-/** Resolves when the console knows whether it is current. */
-async function boot(data: string): Promise<void> {
-  await start(data);
-  startArchives();
-  await succession()
-    .check()
-    .catch(() => undefined);
-}
-
-const refusal = async (): Promise<unknown> => (await callRoute(route.POST, 'POST', '')).body.error?.code;
-
-test('a replaced console stays read-only without the location, and keeps the other’s last archive when it takes over', async () => {
-  configure({ keep: 1 });
-  await start('old');
-  await save('old');
-  await start('new');
-  await save('new');
-  const stored = names();
-  await boot('old');
-  expect([await refusal(), kinds(), archiver().status().nextAt]).toEqual([
-    'READ_ONLY_CONSOLE',
-    ['consoleReplaced'],
-    null,
-  ]);
-  expect(sentenceOf(consoleProblems()[0]!)).toContain(`the console on ${hostname()}:0 has taken over`);
-  fs.renameSync(folder, at('unmounted'));
-  await boot('old');
-  expect((await callRoute(takeover.POST, 'POST', '')).body.error.message).toContain('mount its disk');
-  fs.renameSync(at('unmounted'), folder);
-  await succession().check();
-  expect([await refusal(), names()]).toEqual(['READ_ONLY_CONSOLE', stored]);
-
-  expect((await callRoute(takeover.POST, 'POST', '')).body).toMatchObject({
-    generation: 2,
-    replacedBy: null,
-    pinned: stored,
-  });
-  await save('old again');
-  expect([names(), kinds()]).toEqual([[...stored, expect.stringContaining('_g2.')], []]);
-  await boot('new');
-  expect(kinds()).toEqual(['consoleReplaced']);
-  await restore('third');
-  expect(noteIn('third')).toBe('old again');
-});
-
-test('a copy of the console’s disk writes no archive with its older data', async () => {
-  await start('old');
-  await save();
-  await stop();
-  fs.cpSync(at('old'), at('copy'), { recursive: true });
-  await start('old');
-  await save();
-  await boot('copy');
-  expect([await refusal(), kinds(), sequences()]).toEqual(['READ_ONLY_CONSOLE', ['archiveShared'], [1, 2]]);
-});
-
-test('a restore by hand takes over, and a rehearsal leaves the location alone', async () => {
-  await start('old');
-  for (const text of ['1', '2']) await save(text);
-  const stored = names();
-  await start('rehearsal');
-  await setConfiguredSettings({ ...consoleHost().settings, isRehearsal: true });
-  startArchives();
-  expect([await refusal(), (await callRoute(takeover.POST, 'POST', '')).status]).toEqual([
-    'READ_ONLY_CONSOLE',
-    403,
-  ]);
-  await stop();
-  expect([noteIn('rehearsal'), fs.readdirSync(folder).sort()]).toEqual(['2', stored]);
-
-  fs.copyFileSync(path.join(folder, stored[0]!), at('renamed.age'));
-  const byHand = (data: string) =>
-    zoodeck(['restore', at('renamed.age'), '--data', at(data), '--key', at('keys')]);
-  byHand('tried');
-  await start('tried');
-  await setConfiguredSettings({ ...consoleHost().settings, isRehearsal: true });
-  startArchives();
-  await boot('tried');
-  expect([await refusal(), fs.readdirSync(folder).sort()]).toEqual(['READ_ONLY_CONSOLE', stored]);
-
-  configure({ keep: 1 });
-  byHand('manual');
-  await boot('manual');
-  expect(archiver().status()).toMatchObject({ generation: 1, replacedBy: null, pinned: [stored[1]] });
-  await save();
-  byHand('again');
-  await boot('again');
-  await save();
-  expect(names()).toEqual([stored[1], expect.stringContaining('_g1.'), expect.stringContaining('_g2.')]);
-});
-
-test('an empty folder in place of the archives allows no deletion, until somebody saves an archive there', async () => {
-  await start('old');
-  await save();
-  fs.renameSync(folder, at('unmounted'));
-  fs.mkdirSync(folder);
-  await expect(succession().requireCurrent()).rejects.toThrow("has none of this console's archives");
-  expect(archiver().status().keys).toMatchObject([{ archives: 1 }]);
-  expect([await save(), await succession().requireCurrent()]).toMatchObject([null, [{ sequence: 2 }]]);
-});
-
-test('a removal is archived at once without a schedule, and any change of tokens at an orderly stop', async () => {
-  const token = (...args: string[]) => zoodeck(['token', ...args, '--data', at('old')]);
-  for (const name of ['first', 'second']) token('add', name, '--can', 'read');
-  await start('old');
-  await save();
-  token('remove', 'first');
-  await until(
-    'the removal is archived',
-    () => archiver().status().last!.name.startsWith('00000002') || undefined,
-  );
-  await start('old');
-  startArchives();
-  await stop();
-  expect(sequences()).toEqual([1, 2]);
-
-  await start('old');
-  startArchives();
-  token('remove', 'second');
-  token('add', 'third', '--can', 'read');
-  await start('new');
-  expect(
-    accounts()
-      .tokens.list()
-      .map(({ name }) => name),
-  ).toEqual(['third']);
 });
 
 test('in a bucket, a large archive survives a kill during its restore, and no error starts an empty console', async () => {
