@@ -115,7 +115,7 @@ const markOf = (key: string): string | undefined => parseBackupName(posix.basena
 
 /**
  * Aborts the open upload, and those of the same schedule whose ids are unknown: after a lost reply, an outage or a
- * killed console. A schedule makes one upload at a time, and no other console has its mark. Never rejects.
+ * killed console. A schedule makes one upload at a time, and only a takeover shares its mark. Never rejects.
  */
 async function abortUploads(upload: Upload, openId: string | null): Promise<void> {
   const { key, destination, signal, earlierKeys = [] } = upload;
