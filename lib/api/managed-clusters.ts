@@ -111,7 +111,7 @@ export const clusterRequest = formObject({
     .string()
     .max(20_000)
     .superRefine((given, context) => {
-      const connection = parseConnectionString(given);
+      const connection = parseConnectionString(given, { isPasted: true });
       if (typeof connection === 'string')
         context.addIssue({ code: 'custom', message: `must be host:port,host:port/chroot: ${connection}` });
     }),

@@ -76,9 +76,9 @@ function withOneChroot(text: string): { readonly text: string } | string {
   return `the chroot must appear only once, at the end: ${corrected}`;
 }
 
-/** Returns the connection, or an error message that never contains a password. */
-export function parseConnectionString(text: string): ConnectionString | string {
-  const { text: plain, fault } = copiedConnection(text);
+/** Returns the connection, or an error message that never contains a password. With `isPasted`, a comment may follow. */
+export function parseConnectionString(text: string, { isPasted = false } = {}): ConnectionString | string {
+  const { text: plain, fault } = copiedConnection(text, isPasted);
   const connection = parsePlain(plain);
   if (fault === null) return connection;
   return typeof connection === 'string' ? fault : `${fault}; write ${formatConnectionString(connection)}`;

@@ -1,3 +1,6 @@
+import { copiedValue } from './copied-line';
+import { jdbcConnection } from './jdbc-address';
+
 /**
  * Converts connection strings copied from other programs to ZooKeeper's `host:port,host:port/chroot`:
  *
@@ -6,6 +9,7 @@
  *   zk:a:2181,b:2181/pulsar                       Pulsar
  *   zk+hierarchical://a:2181;b:2181/ledgers       BookKeeper
  *   a,b,c:2181:/hbase                             HBase; the port applies to all hosts
+ *   jdbc:solr://a:2181/solr?collection=books      Solr; also Phoenix, Drill and Hive
  *   zookeeper.connect=a:2181/kafka                a line of a settings file, also with a colon
  *   zkCli.sh -server a:2181                       a command-line option
  *   ["a:2181", "b:2181"]                          a list in JSON, Python or YAML
@@ -18,12 +22,6 @@ export interface CopiedConnection {
   readonly fault: string | null;
 }
 
-/** Must not match `zk1: 2181`, which is a host and its port. */
-const setting = /^(?:export\s+)?[\w.-]+(?:\s*=\s*|:\s+(?!\d+(?:[\s,;/]|$)))/;
-const option = /^(?:[^\s:,;]+\s+)?--?[a-z][\w-]*(?:\s*=\s*|\s+)/i;
-const quoted = /^(?:(["'])(.*)\1|[“‘](.*)[”’])$/s;
-const list = /^\[(\s*["'].*)\]$/s;
-const listItem = /^\s*-\s+/gm;
 /** Full-width punctuation from Chinese keyboards. */
 const fullWidth: Readonly<Record<string, string>> = { '：': ':', '，': ',', '、': ',', '；': ';' };
 /** Must not match `zookeeper:2181`, which is a host and its port. */
@@ -91,17 +89,24 @@ const withSharedPort = (text: string): string =>
       .join(','),
   );
 
-/** Extracts the value from a copied line, without its key, quotes or list syntax. */
-function valueIn(given: string): string {
-  const line = given.replace(/[\u200b-\u200d\u2060\ufeff]/g, '').trim();
-  const value = line.replace(option, '').replace(setting, '').replace(quoted, '$2$3').trim();
-  const isList = list.test(value) || /^-\s/.test(value);
-  const plain = isList ? value.replace(list, '$1').replace(listItem, '').replace(/["']/g, '').trim() : value;
-  return plain.replace(/^[^/]*/, (hosts) => hosts.replace(/[：，、；]/g, (mark) => fullWidth[mark]!));
+const secretFault = 'set the user and password as credentials, not here';
+
+export function copiedConnection(given: string, isPasted = false): CopiedConnection {
+  const { value, isOpenEnded } = copiedValue(given, isPasted);
+  const converted = inOwnForm(
+    value.replace(/^[^/]*/, (hosts) => hosts.replace(/[：，、；]/g, (mark) => fullWidth[mark]!)),
+  );
+  const beforeWords = isOpenEnded
+    ? /^[^/]*\/\S*(?=\s+(?![\w.-]+:\d)\S)/.exec(converted.text)?.[0]
+    : undefined;
+  if (beforeWords === undefined || converted.fault !== null) return converted;
+  return { text: beforeWords, fault: 'a chroot with spaces needs quotes around the address' };
 }
 
-export function copiedConnection(given: string): CopiedConnection {
-  const line = valueIn(given);
+function inOwnForm(line: string): CopiedConnection {
+  const jdbc = jdbcConnection(line);
+  if (jdbc !== null && credentialOf(jdbc) === '')
+    return { text: jdbc, fault: /password=/i.test(line) ? secretFault : null };
   const known = scheme.exec(line)?.[0] ?? '';
   const other = known === '' ? (otherScheme.exec(line)?.[0] ?? '') : '';
   const after = line.slice(known.length + other.length);
@@ -110,7 +115,7 @@ export function copiedConnection(given: string): CopiedConnection {
   const { text, settings } = addressOf(rest.slice(credential.length), known !== '');
   const isSecret = credential !== '' || settings.some(({ name }) => passwordSetting.test(name));
   const plain = withSharedPort(text);
-  if (isSecret) return { text: plain, fault: 'set the user and password as credentials, not here' };
+  if (isSecret) return { text: plain, fault: secretFault };
   if (other === '') return { text: plain, fault: null };
   // The rest is a database name or a page, not a chroot.
   return { text: plain.replace(/[/?].*$/s, ''), fault: `${other} is not a ZooKeeper address` };

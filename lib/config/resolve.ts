@@ -320,8 +320,8 @@ function bundledCluster(plan: BundledPlan, protobuf: ProtobufSettings): ClusterS
 }
 
 /** The connection string is already validated, so an error here is a bug. */
-export function connectionOf(text: string): ConnectionString {
-  const connection = parseConnectionString(text);
+export function connectionOf(text: string, options?: { readonly isPasted: boolean }): ConnectionString {
+  const connection = parseConnectionString(text, options);
   if (typeof connection === 'string') throw new Error(connection);
   return connection;
 }

@@ -107,7 +107,7 @@ function AddressFields({ form, hosts }: FieldsProps & Pick<ClusterFormProps, 'ho
   // The field would join the lines of a pasted list, and then it could not be parsed.
   const pasteLines = (event: ClipboardEvent): void => {
     const text = event.clipboardData.getData('text').trim();
-    const connection = parseConnectionString(text);
+    const connection = parseConnectionString(text, { isPasted: true });
     if (!text.includes('\n') || typeof connection === 'string') return;
     event.preventDefault();
     form.change({ connect: formatConnectionString(connection) });

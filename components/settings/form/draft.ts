@@ -100,7 +100,7 @@ export const labelLengthMax = 60;
 
 /** The name of a cluster whose user gave it none: its first member, and its chroot. */
 export function defaultLabel(connect: string): string | undefined {
-  const connection = parseConnectionString(connect);
+  const connection = parseConnectionString(connect, { isPasted: true });
   const first = typeof connection === 'string' ? undefined : connection.members[0];
   if (typeof connection === 'string' || first === undefined) return undefined;
   return (memberName(first).replace(/:2181$/, '') + connection.chroot).slice(0, labelLengthMax);

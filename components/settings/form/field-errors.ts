@@ -18,7 +18,7 @@ export function draftErrors(draft: Draft, stored: readonly string[]): FieldError
   const check = (field: string, isValid: boolean, kind: FieldError['kind'] = 'required'): void => {
     if (!isValid) errors[field] ??= { kind };
   };
-  const connection = parseConnectionString(draft.connect);
+  const connection = parseConnectionString(draft.connect, { isPasted: true });
   check('connect', draft.connect.trim() !== '');
   if (typeof connection === 'string') errors['connect'] ??= { kind: 'connect', detail: connection };
   draft.auth.forEach(({ scheme, user, secret }, index) => {

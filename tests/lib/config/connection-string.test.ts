@@ -130,3 +130,73 @@ test.each([
   expect(written(text)).toMatch(/^set the user and password as credentials, not here; write a:1,b:2\/?x?/);
   expect(written(text)).not.toMatch(/s3|cret/);
 });
+
+const pasted = (text: string): string => {
+  const connection = parseConnectionString(text, { isPasted: true });
+  return typeof connection === 'string' ? connection : formatConnectionString(connection);
+};
+
+test.each([
+  'kafka-topics.sh --zookeeper ADDRESS --list',
+  '$ bin/kafka-topics.sh --describe --topic orders \\\n  --zookeeper ADDRESS \\\n  --if-exists',
+  'kafka-configs.sh --zk-tls-config-file tls.properties --zookeeper="ADDRESS" --describe',
+  'kafka-acls.sh --authorizer-properties zookeeper.connect=ADDRESS --list',
+  'zookeeper-shell.sh ADDRESS ls /brokers/ids',
+  'docker exec -it zk zkCli.sh -timeout 5000 -server ADDRESS ls /',
+  'zkCli.sh -server ADDRESS | grep x',
+  'bin/solr start -c -z ADDRESS -p 8983',
+  'java -Xmx1g -DzkHost=ADDRESS -jar start.jar',
+  'SOLR_OPTS="-DzkHost=ADDRESS"',
+  'export ZK=ADDRESS; ./run.sh',
+  'ZK=ADDRESS ./run.sh',
+  'ZK_HOST="ADDRESS" # production',
+  '- KAFKA_ZOOKEEPER_CONNECT=ADDRESS',
+  'zookeeper.connect=ADDRESS   # was old:2181/kafka',
+  'zookeeper.connect=ADDRESS ; production',
+  '# The ensemble\r\nzookeeper.connect=ADDRESS\r\nzookeeper.session.timeout.ms=18000\r\n',
+  "connect: 'ADDRESS' # it's production",
+  '"zkHost": "ADDRESS",',
+  'zk = "ADDRESS"; // production',
+  'ADDRESS # production',
+  'ADDRESS --list',
+  'ADDRESS ls /',
+  'ADDRESS (production)',
+  'ADDRESS（生产）',
+  '`ADDRESS`',
+  'jdbc:solr://ADDRESS?collection=books',
+  'url=jdbc:drill:schema=dfs;zk=ADDRESS;tries=2',
+])('finds the address in the pasted line %j', (line) => {
+  for (const address of ['a:1', 'a:1/kafka', '10.0.0.1:1,b.example:2/x/y', '[::1]:1,b:2/订单'])
+    expect(pasted(line.replace('ADDRESS', address))).toBe(address);
+});
+
+test.each([
+  ['zookeeper.connect=a\\:1,\\\n    b\\:2/\\u8BA2', 'a:1,b:2/订'],
+  ['a\\:1/x', 'a:1/x'],
+  ['address=zookeeper\\://a\\:1?backup\\=b\\:2', 'a:1,b:2'],
+  ['jdbc:phoenix:a,b:2182:/hbase-secure:me@EXAMPLE.ORG:/etc/me.keytab', 'a:2182,b:2182/hbase-secure'],
+  ['jdbc:phoenix:a:/hbase;autocommit=true', 'a:2181/hbase'],
+  ['jdbc:phoenix+zk:a\\:1,b\\:2::/hbase', 'a:1,b:2/hbase'],
+  ['jdbc:hive2://a:1,b:2/db;serviceDiscoveryMode=zooKeeper;zooKeeperNamespace=hs2', 'a:1,b:2/hs2'],
+  [
+    'jdbc:solr://a:1/solr?password=s3cret',
+    'set the user and password as credentials, not here; write a:1/solr',
+  ],
+  ['- a:1 # first\n- b:2 # second', 'a:1,b:2'],
+  ['a\nb\nc', '"a\nb\nc" is not host:port'],
+  ['a:1\nb:2/x', 'a:1,b:2/x'],
+  ['ZK=a:1/x, b:2/x', 'a:1,b:2/x'],
+  ['a:1/my app', 'a:1/my app'],
+  ['-server "a:1/my app #2" ls /', 'a:1/my app #2'],
+  [
+    'zookeeper.connect=a:1/kafka production',
+    'a chroot with spaces needs quotes around the address; write a:1/kafka',
+  ],
+])('the pasted text %j gives %j', (text, wanted) => {
+  expect(pasted(text)).toBe(wanted);
+});
+
+test.each(['a:1/team #2', 'a:1/app (old)', 'a:1/x -z y', 'a:1/x\\:y', 'a:1/x;'])(
+  'a program or a file keeps the whole chroot of %j',
+  (text) => expect(written(text)).toBe(text),
+);

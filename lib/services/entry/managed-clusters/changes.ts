@@ -51,7 +51,9 @@ export function noteAudit(details: Readonly<Record<string, unknown>>): void {
 
 /** Normalizes a request, and checks all that does not depend on stored data. */
 export async function checkedRequest(request: ClusterInput, id: string): Promise<SplitEntry> {
-  const connect = formatConnectionString(connectionOf(request.connect));
+  // A stored chroot stays, even if a part of it looks like a comment.
+  const isPasted = request.connect !== clusterStore().find(id)?.stored.entry.connect;
+  const connect = formatConnectionString(connectionOf(request.connect, { isPasted }));
   noteAudit({ connect, ...(request.ssh !== undefined && { jump: request.ssh.jump }) });
   for (const field of ['adminServer', 'metricsProvider'] as const) {
     const fault = portCountFault(request[field], connect);
@@ -103,7 +105,8 @@ function freeId({ label, connect }: ClusterInput): string {
     )
       .join('-')
       .slice(0, 50);
-  const base = slugOf(label) || slugOf(connectionOf(connect).members[0]?.host) || 'cluster';
+  const base =
+    slugOf(label) || slugOf(connectionOf(connect, { isPasted: true }).members[0]?.host) || 'cluster';
   // A later start could give these ids to other clusters.
   const reserved = [bundledClusterId, connectedClusterId, snapshotClusterId];
   for (let count = 1; ; count += 1) {
