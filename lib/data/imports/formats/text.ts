@@ -70,6 +70,21 @@ function rejectAmbiguous(): never {
   );
 }
 
+/** zookeeper-util and zk-batch write `/path::value`, or only the path if there is no value. */
+function rejectDump(content: readonly string[], name: string): void {
+  const [first = ''] = content;
+  if (!first.startsWith('/') || isTableNamed.test(name) || (isYamlNamed.test(name) && yamlLine.test(first)))
+    return;
+  const separators = content
+    .filter((line) => line.startsWith('/'))
+    .map((line) => /::|[=,;|\t]|: /.exec(line)?.[0]);
+  const valued = separators.filter((one) => one !== undefined);
+  if (2 * valued.filter((one) => one === '::').length > valued.length)
+    throw storeInsteadError(
+      'it is a dump with lines of the form /path::value, which does not say whether its values are Base64, or where they end. Load it with the tool that wrote it, or convert it to CSV with the columns path and value',
+    );
+}
+
 function parserOf(content: readonly string[], name: string): Parser | null {
   const lines = content.map((line) => line.trim());
   const first = lines[0] ?? '';
@@ -88,9 +103,10 @@ function parserOf(content: readonly string[], name: string): Parser | null {
 }
 
 export function parseText(text: string, name: string): ParsedImport | Promise<ParsedImport> {
+  const content = linesOf(text).filter((line) => !/^\s*([#!]|$)/.test(line));
+  rejectDump(content, name);
   const separator = separatorOf(text);
   if (separator !== null) return parseCsv(text, separator);
-  const content = linesOf(text).filter((line) => !/^\s*([#!]|$)/.test(line));
   if (content.length === 0) throw importError('it has no settings');
   const parser = parserOf(content, name.replace(/\.gz$/i, ''));
   if (parser === null && isTableNamed.test(name))

@@ -89,3 +89,16 @@ test('the file extension decides the format of ambiguous text', async () => {
   expect(await read('a: 1\nb: c: d\n', 'a.properties')).toEqual(['properties', '/a 1', '/b c: d']);
   expect(await read('name value\n', 'some.properties')).toEqual(['properties', '/name value']);
 });
+
+test.each([
+  '/app\r\n/app/url::amRiYw==\r\n',
+  '\ufeff/app::a=b=c\n/app/hosts::a,b\n',
+  '/app::\n/app/rule::force: true\nenabled: false\n',
+])('refuses the dump %j, and names its format', async (text) => {
+  for (const name of ['dump', 'zk.txt', 'zk.properties'])
+    expect(await faultOf(text, name)).toContain('/path::value');
+});
+
+test('two colons in a value or in one name do not make a dump', async () => {
+  expect(await read('/a=host=::1\n/a::b=c=d\n')).toEqual(['zkui', '/a/host ::1', '/a::b/c d']);
+});
