@@ -27,13 +27,14 @@ export const suites = {
 
   // The subjects. CI runs those of one share, so keep the shares about equally long.
   explorer: {
-    about: 'The tree’s keyboard, menus, readers and unusual names',
+    about: 'The tree’s keyboard, menus, readers, value formats and unusual names',
     share: 5,
+    needs: ['yamlParsers'],
     files: {
       e2e: `
         explorer edges places marks tabs reader hex protobuf znode-status form-input readable-names
         hostile-names rows`,
-      interop: 'console-forms tree-copy',
+      interop: 'console-forms tree-copy value-parsers',
       field: 'console-names console-trees',
     },
   },

@@ -3,7 +3,7 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { checkSyntax, hasSyntax, type LocatedProblem } from '@/lib/data/editing/syntax/check';
-import type { Shape } from '@/lib/data/editing/syntax/shape';
+import type { Shape } from '@/lib/data/text/shape';
 
 interface SyntaxErrorNote {
   /** A translated sentence that names the position. */
@@ -17,8 +17,12 @@ interface SyntaxErrorNote {
 export function useSyntaxMessage(): (problem: LocatedProblem) => string {
   const t = useTranslations('editor.syntax');
   return useCallback(
-    ({ code, subject, line, column }) =>
-      t('at', { line: String(line), column: String(column + 1), problem: t(code, { subject }) }),
+    ({ code, subject, line, column, firstLine = line }) =>
+      t('at', {
+        line: String(line),
+        column: String(column + 1),
+        problem: t(code, { subject, first: String(firstLine) }),
+      }),
     [t],
   );
 }

@@ -91,11 +91,18 @@ function Notes({
     return (
       <details key={note} open={counts[note] === 1}>
         <summary className="cursor-pointer py-1 text-warn-text">{text}</summary>
-        {paths.map((path) => (
-          <button key={path} type="button" onClick={() => onOpen(path)} className="link block h-6 max-w-full">
-            <ReadablePath path={path} truncate />
-          </button>
-        ))}
+        <div className="max-h-36 overflow-y-auto">
+          {paths.map((path) => (
+            <button
+              key={path}
+              type="button"
+              onClick={() => onOpen(path)}
+              className="link block h-6 max-w-full -outline-offset-2"
+            >
+              <ReadablePath path={path} truncate />
+            </button>
+          ))}
+        </div>
         {counts[note] > paths.length && t('notes.more', { count: counts[note] - paths.length })}
       </details>
     );

@@ -3,7 +3,7 @@ import { lockoutPermissions } from './acl-change';
 import { aclEntry, znodePath } from './common';
 import { jobOps, jobView } from './jobs';
 import { lensWarnings } from './lenses';
-import { setValuesMax } from './limits';
+import { aclEntriesMax, setValuesMax } from './limits';
 
 /** What a review says before a write: POST /advice for direct writes, and GET /jobs/:id/advice for a plan. */
 
@@ -11,7 +11,7 @@ import { setValuesMax } from './limits';
 const intendedWrite = z.object({
   op: z.enum(jobOps),
   path: znodePath,
-  acl: z.array(aclEntry).max(1000).optional(),
+  acl: z.array(aclEntry).max(aclEntriesMax).optional(),
 });
 export type IntendedWrite = z.infer<typeof intendedWrite>;
 export const adviceRequest = z.object({ writes: z.array(intendedWrite).min(1).max(setValuesMax) });
@@ -34,7 +34,13 @@ const changeGroup = z.object({
 });
 export type ChangeGroup = z.infer<typeof changeGroup>;
 
-const syntaxProblem = z.object({ code: z.string(), subject: z.string(), line: z.int(), column: z.int() });
+const syntaxProblem = z.object({
+  code: z.string(),
+  subject: z.string(),
+  line: z.int(),
+  column: z.int(),
+  firstLine: z.int().optional(),
+});
 
 export const advice = z.object({
   groups: z.array(changeGroup),

@@ -31,6 +31,8 @@ export const planSkipReason = z.enum([
   'parserLimit',
   /** Its value is not plain UTF-8 text, or would no longer be. */
   'binary',
+  /** A match is a part of an escape, or it is unclear how to escape its replacement. */
+  'escape',
   /** Its new value would exceed jute.maxbuffer. */
   'tooLarge',
   /** Its kind or TTL differs, and cannot be changed. */

@@ -7,6 +7,8 @@ export const listedValuesMax = 100;
 export const listedValueBytesMax = 2_048;
 /** The values that one transaction sets. */
 export const setValuesMax = 100;
+/** The entries of an ACL that is set. More would not fit into the body of a request. */
+export const aclEntriesMax = 2_000;
 /** A TTL has 40 bits of milliseconds: almost 35 years. */
 export const ttlMsMax = 2 ** 40 - 1;
 /** The maximum number of missing parents that one request creates. */

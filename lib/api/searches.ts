@@ -9,6 +9,7 @@ import { treeOrigin } from './tree-origin';
  * The search ends at `searchResultsMax` matches. A search by value reads every value below the path.
  */
 export const searchResultsMax = 1_000;
+export const skippedPathsMax = 1_000;
 
 export const searchFields = ['name', 'path', 'value'] as const;
 export type SearchField = (typeof searchFields)[number];
@@ -53,8 +54,8 @@ const valuePreview = z.object({
   matches: z.array(valueMatch),
   version: z.int(),
   czxid: hexId,
-  /** Why a replacement leaves this value alone. `binary` is anything but plain UTF-8 text. */
-  kept: z.enum(['binary', 'ephemeral', 'system']).nullable(),
+  /** Why a replacement leaves this value alone. `binary` is anything but plain UTF-8 text. With `escape`, only a part of an escape matches. */
+  kept: z.enum(['binary', 'ephemeral', 'system', 'escape']).nullable(),
 });
 export type ValuePreview = z.infer<typeof valuePreview>;
 
@@ -80,7 +81,7 @@ export const searchView = z.object({
   masked: z.int().describe('The unreadable znodes whose values are masked'),
   skipped: z
     .object({ masked: z.array(z.string()), unreadable: z.array(z.string()) })
-    .describe('Up to 5 paths of the masked znodes, and of the other unreadable ones'),
+    .describe(`Up to ${skippedPathsMax} paths of the masked znodes, and of the other unreadable ones`),
   expected: z
     .int()
     .nullable()

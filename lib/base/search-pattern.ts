@@ -62,3 +62,10 @@ export function expandReplacement(
     return index < groups.length ? (groups[index] ?? '') : written;
   });
 }
+
+/** The longest parts of a text that a matching value without backslashes must have. Its white space and apostrophes can differ. */
+export const storedWords = (text: string): string[] =>
+  (text.match(/[^\s']+/g) ?? []).sort((one, other) => other.length - one.length).slice(0, 4);
+
+/** Whether the pattern needs a space after a colon, which the editor adds to compact JSON. */
+export const needsIndentedJson = (pattern: string): boolean => /:(?: |\\s(?![*?]))/.test(pattern);

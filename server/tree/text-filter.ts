@@ -1,3 +1,4 @@
+import { storedWords } from '@/lib/base/search-pattern';
 import { isWholeBlock } from '@/lib/base/snappy-block';
 import type { TextFilter } from '@/lib/protocol/tree-copy';
 
@@ -10,6 +11,7 @@ const notPlain = 1;
 const notBase64 = 2;
 const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const padding = 0x3d;
+const backslash = 0x5c;
 
 const isControl = (byte: number): boolean =>
   byte < 9 || (byte > 13 && byte < 32 && byte !== 27) || byte === 127;
@@ -18,7 +20,7 @@ const table = (valueOf: (byte: number) => number) =>
 const digitValues = table((byte) => Math.max(0, digits.indexOf(String.fromCharCode(byte))));
 const controls = table((byte) => Number(isControl(byte)));
 const kinds = table((byte) => {
-  if (byte > 127 || isControl(byte)) return notPlain;
+  if (byte > 127 || byte === backslash || isControl(byte)) return notPlain;
   return byte === padding || digits.includes(String.fromCharCode(byte)) ? 0 : notBase64;
 });
 
@@ -51,12 +53,37 @@ function mayBeUtf8(bytes: Uint8Array): boolean {
   return missing === 0;
 }
 
-export class ZnodeFilter {
-  private readonly kept: RegExp | null;
-  private readonly names: RegExp | null;
+class Word {
   private readonly needle: Uint8Array;
   private readonly folded: Uint8Array;
   private readonly shifts: Uint8Array;
+
+  constructor(text: string, matchCase: boolean) {
+    this.needle = Buffer.from(text);
+    this.folded = table((byte) => (!matchCase && byte >= 65 && byte <= 90 ? byte + 32 : byte));
+    const start = this.needle.subarray(0, -1);
+    this.shifts = table((byte) => Math.min(255, start.length - start.lastIndexOf(this.folded[byte]!)));
+  }
+
+  /** Horspool's search. It gives up on a long needle in a repetitive value, which would take quadratic time. */
+  mayBeIn(value: Uint8Array): boolean {
+    const { needle, folded, shifts } = this;
+    const last = needle.length - 1;
+    let budget = 4 * value.length;
+    for (let at = last; at < value.length; at += shifts[value[at]!]!) {
+      let same = 0;
+      while (same <= last && folded[value[at - same]!] === needle[last - same]) same += 1;
+      budget -= same;
+      if (same > last || budget < 0) return true;
+    }
+    return false;
+  }
+}
+
+export class ZnodeFilter {
+  private readonly kept: RegExp | null;
+  private readonly names: RegExp | null;
+  private readonly words: readonly Word[];
   /** Reused while values have the same length. */
   private decoded = new Uint8Array(0);
   private readonly scratch = new Uint8Array(base64BytesMax);
@@ -68,10 +95,7 @@ export class ZnodeFilter {
     // The console also matches names as it shows them: with escapes and times decoded.
     const wanted = `${text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}|[^ -$&-~]|\\d{13}`;
     this.names = inName || inPath ? new RegExp(wanted, matchCase ? 'g' : 'gi') : null;
-    this.needle = Buffer.from(text);
-    this.folded = table((byte) => (!matchCase && byte >= 65 && byte <= 90 ? byte + 32 : byte));
-    const start = this.needle.subarray(0, -1);
-    this.shifts = table((byte) => Math.min(255, start.length - start.lastIndexOf(this.folded[byte]!)));
+    this.words = storedWords(text).map((word) => new Word(word, matchCase));
   }
 
   isKept(path: string): boolean {
@@ -86,22 +110,13 @@ export class ZnodeFilter {
     return names.test(path);
   }
 
-  /** Horspool's search. It gives up on a long needle in a repetitive value, which would take quadratic time. */
-  private mayContainNeedle(value: Uint8Array): boolean {
-    const { needle, folded, shifts } = this;
-    const last = needle.length - 1;
-    let budget = 4 * value.length;
-    for (let at = last; at < value.length; at += shifts[value[at]!]!) {
-      let same = 0;
-      while (same <= last && folded[value[at - same]!] === needle[last - same]) same += 1;
-      budget -= same;
-      if (same > last || budget < 0) return true;
-    }
-    return false;
+  private mayContainWords(value: Uint8Array): boolean {
+    for (const word of this.words) if (!word.mayBeIn(value)) return false;
+    return true;
   }
 
   mayMatchValue(value: Uint8Array): boolean {
-    if (this.mayContainNeedle(value)) return true;
+    if (this.mayContainWords(value)) return true;
     const { length } = value;
     const kind = kindOf(value);
     if ((kind & notPlain) !== 0 || (length > 8 && (value[0]! << 8) + value[1]! === lz4Block)) return true;

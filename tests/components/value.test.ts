@@ -17,7 +17,7 @@ import {
 import { formatText } from '@/components/node/value/format-text';
 import { lineEndings, lineSeparatorOf } from '@/components/node/value/line-separator';
 import { openValue, shapeOf } from '@/components/node/value/open-value';
-import { looksLikeProperties } from '@/lib/data/editing/syntax/shape';
+import { looksLikeProperties } from '@/lib/data/text/shape';
 import { propertyLines } from '@/lib/base/properties';
 
 const bytes = fc.uint8Array({ maxLength: 300 });

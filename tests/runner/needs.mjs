@@ -54,6 +54,9 @@ export const needs = {
     },
     conda: { traefik: '/opt/traefik/bin/traefik' },
   },
+  yamlParsers: {
+    debian: { 'libyaml-snake-java': '/usr/share/java/snakeyaml.jar', 'python3-yaml': python('yaml') },
+  },
   firefox: { debian: { 'firefox-esr': '/usr/bin/firefox-esr' } },
   mail: { debian: { 'exim4-daemon-light': '/usr/sbin/exim4' } },
   ldap: { debian: { slapd: '/usr/sbin/slapd' } },

@@ -16,7 +16,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { MoreAbout } from '@/components/terms/term';
 import { Switch } from '@/components/ui/switch';
 import type { ClusterView } from '@/lib/api/clusters';
-import { intendedShape } from '@/lib/data/editing/syntax/shape';
+import { intendedShape } from '@/lib/data/text/shape';
 import { createModes, type CreateMode } from '@/lib/queries/create-modes';
 import { CommandLines } from '@/components/ui/equivalent-commands';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';

@@ -1,6 +1,6 @@
 import type { NodeResponse } from '@/lib/api/znodes';
 import { driftOf, type Current, type Edit, type Merger } from '@/lib/data/editing/edit';
-import { intendedShape } from '@/lib/data/editing/syntax/shape';
+import { intendedShape } from '@/lib/data/text/shape';
 import { fromBase64, sameBytes } from '@/lib/data/values/bytes';
 import { decodingOf, isDraftError, storedOf, type Draft } from '../value/draft';
 import type { Value } from './value-merger';

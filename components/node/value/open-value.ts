@@ -1,6 +1,6 @@
 import { isReadable } from '@/lib/base/readable';
 import type { ProtobufHint } from '@/lib/api/protobuf';
-import { shapeOf, type Shape } from '@/lib/data/editing/syntax/shape';
+import { shapeOf, type Shape } from '@/lib/data/text/shape';
 import { schemaFor, unpackOnServer } from '@/lib/queries/values';
 import { decodeText, encodeText } from '@/lib/data/values/bytes';
 import type { ValueForm } from '@/lib/data/values/decoded-value';
@@ -11,7 +11,7 @@ import type { EditableDecoding } from './decode-for-editing';
  * only if these steps reproduce the original bytes.
  */
 
-export { isJson, shapeOf, shapes, type Shape } from '@/lib/data/editing/syntax/shape';
+export { isJson, shapeOf, shapes, type Shape } from '@/lib/data/text/shape';
 
 export interface OpenValue extends EditableDecoding {
   readonly shape: Shape;

@@ -49,11 +49,18 @@ export function isSameValue(left: Buffer | null, right: Buffer | null, rules: Va
   if (!hasRules(rules) && isPlainlyDifferent(left, right)) return false;
   const [one, other] = [valueText(left), valueText(right)];
   if (one === null || other === null || one.mark !== other.mark) return false;
-  const expected = substituted(one.text, rules)?.text;
-  if (expected === undefined || expected === other.text) return expected !== undefined;
-  if (rules.ignored.length === 0 && isPlainlyDifferentText(expected, other.text)) return false;
-  const first = selectedIn(expected, rules.ignored);
-  const second = first && selectedIn(other.text, rules.ignored);
+  const result = substituted(one.text, rules);
+  return (
+    result !== null &&
+    [...new Set([result.text, result.unquoted])].some((text) => isSameText(text, other.text, rules))
+  );
+}
+
+function isSameText(one: string, other: string, { ignored }: ValueRules): boolean {
+  if (one === other) return true;
+  if (ignored.length === 0 && isPlainlyDifferentText(one, other)) return false;
+  const first = selectedIn(one, ignored);
+  const second = first && selectedIn(other, ignored);
   return first !== null && second !== null && isSameApartFromIgnored(first, second);
 }
 

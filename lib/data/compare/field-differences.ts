@@ -1,10 +1,9 @@
 import type { FieldDifferenceRow } from '@/lib/api/comparisons';
-import { applyEdits } from './edits';
 import { canonical, isAttribute, type Field } from './field';
 import { fieldPatternText } from './field-pattern';
 import { selectedIn, type SelectedText } from './keep-ignored';
 import type { ValueRules } from './rules';
-import { replacementsIn, substituted } from './substitute';
+import { replaceWords, substituted } from './substitute';
 import { suggestedWords } from './suggest';
 import { valueText } from './value-text';
 
@@ -84,7 +83,7 @@ function wordsFor({ left, right }: FieldDifference): readonly [string, string] |
   if (words === null || words.some((word) => word.length > shownChars || /["'\\<&\r\n]|^\s|\s$/.test(word)))
     return null;
   const [from, to] = words;
-  return applyEdits(left.text, replacementsIn(left.text, [{ from, to }])) === right.text ? words : null;
+  return replaceWords(left.text, [{ from, to }]) === right.text ? words : null;
 }
 
 /** Numbers and words such as `true` appear in many unrelated fields. */

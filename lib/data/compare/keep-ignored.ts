@@ -1,3 +1,4 @@
+import { losesOldParsers } from '@/lib/data/text/yaml-scalars';
 import { appendEdit, applyEdits, removalEdits, sortEdits, type Edit } from './edits';
 import { canonical, type Field } from './field';
 import { select, type FieldPattern, type Selection } from './field-pattern';
@@ -145,7 +146,8 @@ export function editsKeepingIgnored(
   if (!merger.merge(left.root, right.root)) return null;
   const edits = sortEdits(merger.edits);
   const result = selectedIn(applyEdits(left.text, edits), patterns);
-  return result !== null && isSameApartFromIgnored(result, left) && ignoredOf(result) === ignoredOf(right)
-    ? edits
-    : null;
+  // A field can move from a block into brackets.
+  if (result === null || (left.dialect.startsWith('YAML') && losesOldParsers(result.text, left.text)))
+    return null;
+  return isSameApartFromIgnored(result, left) && ignoredOf(result) === ignoredOf(right) ? edits : null;
 }

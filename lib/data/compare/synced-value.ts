@@ -1,4 +1,5 @@
 import type { Substitution } from '@/lib/api/comparisons';
+import { losesOldParsers } from '@/lib/data/text/yaml-scalars';
 import { applyEdits, type Edit } from './edits';
 import { isMentioned } from './field-pattern';
 import { editsKeepingIgnored, selectedIn, type SelectedText } from './keep-ignored';
@@ -53,6 +54,7 @@ function substitutedSafely(text: string, rules: ValueRules): Substituted | null 
   const result = substituted(text, rules);
   if (result === null || result.substitutions.length > substitutionsMax) return null;
   const dialect = result.text === text ? undefined : structureOf(text)?.dialect;
+  if (dialect?.startsWith('YAML') === true && losesOldParsers(result.text, text)) return null;
   return dialect === undefined || dialect === structureOf(result.text)?.dialect ? result : null;
 }
 

@@ -2,6 +2,7 @@ import type { Documents } from '@/lib/data/compare/field';
 import { readJson } from '@/lib/data/compare/formats/json';
 import { readProperties } from '@/lib/data/compare/formats/properties';
 import { readYaml } from '@/lib/data/compare/formats/yaml';
+import { losesOldParsers } from '@/lib/data/text/yaml-scalars';
 import { changedSide, chooseSide, mapSides, type Resolve, type Sides } from './edit';
 import { mergeJson } from './merge-json';
 import { mergeLines } from './merge-lines';
@@ -23,7 +24,9 @@ function mergeCheckedLines(sides: Sides<string>, resolve: Resolve): string {
   const format = [readJson, readProperties, readYaml].find(
     (read) => accepts(read, sides.mine) && accepts(read, sides.theirs),
   );
-  if (format === undefined || merged.trim() === '' || accepts(format, merged)) return merged;
+  if (format === undefined || merged.trim() === '') return merged;
+  const lacksQuotes = format === readYaml && losesOldParsers(merged, sides.mine, sides.theirs);
+  if (accepts(format, merged) && !lacksQuotes) return merged;
   return sides[chooseSide(resolve, { kind: 'invalid', place: '', ...sides })];
 }
 

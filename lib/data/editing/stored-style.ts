@@ -1,3 +1,4 @@
+import { escapeNonAscii } from '@/lib/data/text/escapes';
 import { showEscaped } from '@/lib/data/values/layout';
 import { originsOf } from './hunks';
 
@@ -68,13 +69,9 @@ export function restoreEscapes(stored: string, edited: string, always: boolean):
   const origins = originsOf(shown, typed);
   const escapesNew = always || !/\P{ASCII}/u.test(stored);
   const isUpperCase = /\\u\d{0,3}[A-F]/.test(stored);
-  const escape = (unit: string): string => {
-    const digits = unit.charCodeAt(0).toString(16).padStart(4, '0');
-    return `\\u${isUpperCase ? digits.toUpperCase() : digits}`;
-  };
   const pieces = typed.map((token, index) => {
     if (shown[origins[index]!] === token) return spelled[origins[index]!];
-    return escapesNew && token.charCodeAt(0) > 0x7f ? token.replace(/[^]/g, escape) : token;
+    return escapesNew && token.charCodeAt(0) > 0x7f ? escapeNonAscii('json', token, isUpperCase) : token;
   });
   return pieces.join('');
 }

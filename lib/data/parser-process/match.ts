@@ -1,10 +1,12 @@
 import { searchFields, type SearchField, type ValuePreview } from '@/lib/api/searches';
 import { readableName } from '@/lib/base/readable-names';
-import type { SearchPattern } from '@/lib/base/search-pattern';
+import { needsIndentedJson, type SearchPattern } from '@/lib/base/search-pattern';
+import { StoredText } from '@/lib/data/text/stored-text';
 import { nodeName } from '@/lib/protocol/path';
 import { readValue } from '@/lib/data/values/read';
 import type { Schema } from '@/lib/data/values/decoded-value';
 import { simpleTextOf } from './simple-text';
+import { SpellingFilter } from './spelling-filter';
 
 /** Checks whether a znode matches a search, and in which parts. Pure. */
 
@@ -20,7 +22,7 @@ export interface SearchCriteria {
 export interface Match {
   readonly places: SearchField[];
   readonly excerpt: string | null;
-  readonly preview?: Pick<ValuePreview, 'count' | 'matches'> & { readonly isPlain: boolean };
+  readonly preview?: Pick<ValuePreview, 'count' | 'matches'> & { readonly kept: 'binary' | 'escape' | null };
 }
 
 const before = 30;
@@ -38,6 +40,7 @@ export class Matcher {
   private readonly inName: boolean;
   private readonly inPath: boolean;
   private readonly inValue: boolean;
+  private readonly spellings: SpellingFilter;
 
   constructor({ text, places, matchCase }: SearchCriteria) {
     this.matchCase = matchCase;
@@ -45,6 +48,7 @@ export class Matcher {
     this.inName = places.includes('name');
     this.inPath = places.includes('path');
     this.inValue = places.includes('value');
+    this.spellings = new SpellingFilter(text, matchCase);
   }
 
   /** Decodes nothing that needs a parser process. Returns undefined for such a value. */
@@ -54,8 +58,12 @@ export class Matcher {
     if (text === undefined) return undefined;
     // Decoding changes the length of base64, so such a text is the stored one.
     const stored = text?.length === data.length && data.length > 8 ? text : data.toString('utf8');
-    const decoded = text === null || text === stored ? null : this.excerptIn(text);
-    return this.withExcerpt(path, this.excerptIn(stored) ?? decoded);
+    if (text === null) return this.withExcerpt(path, this.excerptIn(stored));
+    const folded = this.folded(text);
+    const excerpt = (text === stored ? null : this.excerptIn(stored)) ?? this.excerptIn(text, folded);
+    return excerpt === null && this.spellings.mayHide(text, folded)
+      ? undefined
+      : this.withExcerpt(path, excerpt);
   }
 
   /** Prefers an excerpt of the stored value to one of the decoded value, except for a protobuf message. */
@@ -67,21 +75,32 @@ export class Matcher {
     const { text } = await readValue(data, { path, schema, bytesMax: unpackedBytesMax });
     return this.withExcerpt(
       path,
-      (text === null || text === stored ? null : this.excerptIn(text)) ?? asStored,
+      (text === null ? null : (this.excerptIn(text) ?? this.excerptAsShown(text))) ?? asStored,
     );
   }
 
-  private indexIn(text: string): number {
-    return (this.matchCase ? text : text.toLowerCase()).indexOf(this.needle);
+  private excerptAsShown(text: string): string | null {
+    const { inFields, inEditor, stored } = new StoredText(
+      text.replace(/^\uFEFF/, ''),
+      needsIndentedJson(this.needle),
+    );
+    return inFields === stored ? null : (this.excerptIn(inFields.text) ?? this.excerptIn(inEditor.text));
   }
 
-  private excerptIn(text: string): string | null {
-    const at = this.indexIn(text);
+  private folded(text: string): string {
+    return this.matchCase ? text : text.toLowerCase();
+  }
+
+  private excerptIn(text: string, folded = this.folded(text)): string | null {
+    const at = folded.indexOf(this.needle);
     return at < 0 ? null : excerptOf(text, at, this.needle.length);
   }
 
   private isIn(path: string): boolean {
-    return this.indexIn(path) >= 0 || (encodedName.test(path) && this.indexIn(decodedPath(path)) >= 0);
+    return (
+      this.folded(path).includes(this.needle) ||
+      (encodedName.test(path) && this.folded(decodedPath(path)).includes(this.needle))
+    );
   }
 
   private withExcerpt(path: string, excerpt: string | null): Match | null {

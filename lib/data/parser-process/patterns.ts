@@ -2,8 +2,17 @@ import { isUtf8 } from 'node:buffer';
 import { createContext, Script } from 'node:vm';
 import { ApiError } from '@/lib/api/errors';
 import { searchFields, type ValueMatch } from '@/lib/api/searches';
-import { compilePattern, expandReplacement, groupsMax, type SearchPattern } from '@/lib/base/search-pattern';
+import {
+  compilePattern,
+  expandReplacement,
+  groupsMax,
+  needsIndentedJson,
+  type SearchPattern,
+} from '@/lib/base/search-pattern';
 import { slowCharsMax } from '@/lib/data/compare/root';
+import { Respeller } from '@/lib/data/text/respell';
+import { matchesIn, StoredText, type TextMatch } from '@/lib/data/text/stored-text';
+import { losesOldParsers } from '@/lib/data/text/yaml-scalars';
 import type { Schema } from '@/lib/data/values/decoded-value';
 import { readValue } from '@/lib/data/values/read';
 import { nodeName } from '@/lib/protocol/path';
@@ -44,7 +53,7 @@ export interface SearchedZnode {
 
 interface ValueTexts {
   /** The decoded text comes first, because the Tree page shows it. A byte order mark is left out. */
-  readonly texts: readonly string[];
+  readonly texts: readonly StoredText[];
   /** The value is stored as the UTF-8 text that it shows. */
   readonly isPlain: boolean;
 }
@@ -52,38 +61,40 @@ interface ValueTexts {
 const withoutBom = (text: string): string => (text.startsWith('\uFEFF') ? text.slice(1) : text);
 const bufferOf = (data: Uint8Array): Buffer => Buffer.from(data.buffer, data.byteOffset, data.byteLength);
 
-async function textsOf({ path, data, schema }: SearchedZnode): Promise<ValueTexts> {
+async function textsOf({ path, data, schema }: SearchedZnode, isIndented: boolean): Promise<ValueTexts> {
   if (data === null) return { texts: [], isPlain: true };
-  const stored = withoutBom(bufferOf(data).toString('utf8'));
+  const stored = new StoredText(withoutBom(bufferOf(data).toString('utf8')), isIndented);
   let text = schema === null ? simpleTextOf(bufferOf(data)) : undefined;
   if (text === undefined) ({ text } = await readValue(data, { path, schema, bytesMax: unpackedBytesMax }));
   if (text === null) return { texts: [stored], isPlain: false };
   const decoded = withoutBom(text);
-  if (decoded !== stored) return { texts: [decoded, stored], isPlain: false };
+  if (decoded !== stored.source)
+    return { texts: [new StoredText(decoded, isIndented), stored], isPlain: false };
   return { texts: [stored], isPlain: isUtf8(data) };
 }
 
-/** An empty match is no match: there would be nothing to show. */
-function* matchesIn(text: string, pattern: RegExp): Generator<RegExpExecArray> {
-  for (const match of text.matchAll(pattern)) if (match[0] !== '') yield match;
-}
+const hasAny = (matches: Iterator<TextMatch>): boolean => matches.next().done !== true;
 
 const shortened = (text: string, max: number): string =>
   text.length > max ? `${text.slice(0, max)}…` : text;
 
-function previewOf(text: string, match: RegExpExecArray): ValueMatch {
+function previewOf(
+  { source, inEditor }: StoredText,
+  { view: { text }, found: match, ...range }: TextMatch,
+): ValueMatch {
   const { index } = match;
   const end = index + match[0].length;
-  const head = text.slice(0, index);
-  const before = /[^\r\n]*$/.exec(head.slice(-shownChars.before - 1))![0];
+  const head = inEditor.text.slice(0, inEditor.indexAt(range.start));
+  const before = /[^\r\n]*$/.exec(text.slice(Math.max(0, index - shownChars.before - 1), index))![0];
   const after = /^[^\r\n]*/.exec(text.slice(end, end + shownChars.after + 1))![0];
   const start =
-    match[0]
+    inEditor.text
+      .slice(head.length, inEditor.indexAt(range.end))
       .slice(0, shownChars.match)
       .split(/[\r\n]/)
       .find(Boolean) ?? '';
   return {
-    line: (head.match(/\r\n|\r|\n/g)?.length ?? 0) + 1,
+    line: (source.slice(0, range.start).match(/\r\n|\r|\n/g)?.length ?? 0) + 1,
     before: before.length > shownChars.before ? `…${before.slice(1)}` : before.trimStart(),
     groups: match.slice(0, groupsMax + 1).map((group) => shortened(group ?? '', shownChars.match)),
     after: shortened(after, shownChars.after),
@@ -104,7 +115,8 @@ export class PatternMatcher {
   /** Takes many znodes, because each start of the time limit costs a thread. */
   async matches(znodes: readonly SearchedZnode[]): Promise<(Match | null)[]> {
     const values: ValueTexts[] = [];
-    for (const znode of znodes) values.push(await textsOf(znode));
+    const isIndented = needsIndentedJson(this.wanted.text);
+    for (const znode of znodes) values.push(await textsOf(znode, isIndented));
     let current = '';
     return withinLimit(
       () => znodes.map(({ path }, index) => this.matchOf((current = path), values[index]!)),
@@ -116,7 +128,9 @@ export class PatternMatcher {
     const { places, previews = false } = this.wanted;
     const isIn = (text: string): boolean =>
       [text, decodedPath(text)].some((one) => this.names.exec(one)?.[0]);
-    const text = texts.find((one) => matchesIn(one, this.values).next().done !== true);
+    const shown = texts.find((one) => hasAny(one.matches(this.values)));
+    const text =
+      shown ?? texts.find((one) => one.syntax !== null && hasAny(matchesIn(one.stored, this.values)));
     const found = {
       name: places.includes('name') && isIn(nodeName(path)),
       path: places.includes('path') && isIn(path),
@@ -124,13 +138,16 @@ export class PatternMatcher {
     };
     const where = searchFields.filter((place) => found[place]);
     if (text === undefined) return where.length === 0 ? null : { places: where, excerpt: null };
-    const listed: RegExpExecArray[] = [];
+    const listed: TextMatch[] = [];
     let count = 0;
-    for (const match of matchesIn(text, this.values)) if (count++ < listedMax) listed.push(match);
-    const excerpt = excerptOf(text, listed[0]!.index, Math.min(listed[0]![0].length, shownChars.match));
+    for (const match of shown?.matches(this.values) ?? matchesIn(text.stored, this.values))
+      if (count++ < listedMax) listed.push(match);
+    const { view, found: first } = listed[0]!;
+    const excerpt = excerptOf(view.text, first.index, Math.min(first[0].length, shownChars.match));
     if (!previews) return { places: where, excerpt };
     const matches = listed.map((match) => previewOf(text, match));
-    return { places: where, excerpt, preview: { count, matches, isPlain } };
+    const kept = !isPlain ? 'binary' : shown === undefined ? 'escape' : null;
+    return { places: where, excerpt, preview: { count, matches, kept } };
   }
 }
 
@@ -138,8 +155,12 @@ export interface Replacement extends SearchPattern {
   readonly replacement: string;
 }
 
+interface Skipped {
+  readonly skipped: 'binary' | 'escape' | 'tooLarge';
+}
+
 export type ReplacedValue =
-  | { readonly skipped: 'binary' | 'tooLarge' }
+  | Skipped
   /** `breaks` is the format that only the old value has. */
   | { readonly data: Buffer; readonly breaks: string | null };
 
@@ -151,7 +172,30 @@ async function brokenFormat(before: string, after: string): Promise<string | nul
   // JSON with a trailing comma or without its quotes may still be valid in a more lenient dialect.
   if (format === 'JSON') return [dialect, format].includes(structureOf(after)?.dialect ?? '') ? null : format;
   if (!['YAML', 'XML'].includes(format) || after.length > slowCharsMax) return null;
-  return structureOf(after) === null ? format : null;
+  return structureOf(after) === null || (format === 'YAML' && losesOldParsers(after, before)) ? format : null;
+}
+
+function replaceAll(wanted: Replacement, text: StoredText, lengthMax: number): string | Skipped {
+  const pattern = compilePattern(wanted, 'value');
+  const respeller = new Respeller(text);
+  const storedMatch = ({ start, end }: TextMatch): TextMatch | undefined =>
+    [...matchesIn(text.stored, pattern, { start, end })].find(
+      (one) => one.start === start && one.end === end,
+    );
+  let [result, from] = ['', 0];
+  for (const shown of text.matches(pattern)) {
+    // If the stored text matches too, a backslash in the replacement is meant as an escape.
+    const match =
+      (wanted.replacement.includes('\\') && shown.view !== text.stored && storedMatch(shown)) || shown;
+    const written = respeller.write(match, expandReplacement(wanted, wanted.replacement, match.found));
+    if (written === null) return { skipped: 'escape' };
+    result += text.source.slice(from, match.start) + written;
+    from = match.end;
+    if (result.length > lengthMax) return { skipped: 'tooLarge' };
+  }
+  return from === 0 && hasAny(matchesIn(text.stored, pattern))
+    ? { skipped: 'escape' }
+    : result + text.source.slice(from);
 }
 
 /** Changes only the bytes of the matches. */
@@ -160,20 +204,14 @@ export async function replaceInValue(
   znode: SearchedZnode & { readonly data: Uint8Array },
   bytesMax: number,
 ): Promise<ReplacedValue> {
-  const { texts, isPlain } = await textsOf(znode);
+  const { texts, isPlain } = await textsOf(znode, needsIndentedJson(wanted.text));
   if (!isPlain) return { skipped: 'binary' };
-  const text = texts[0]!;
-  const replaceAll = (): string | null => {
-    let [result, from] = ['', 0];
-    for (const match of matchesIn(text, compilePattern(wanted, 'value'))) {
-      result += text.slice(from, match.index) + expandReplacement(wanted, wanted.replacement, match);
-      from = match.index + match[0].length;
-      if (result.length > bytesMax) return null;
-    }
-    return result + text.slice(from);
-  };
-  const replaced = withinLimit(replaceAll, () => znode.path);
-  if (replaced === null) return { skipped: 'tooLarge' };
+  const text = texts[0]!.source;
+  const replaced = withinLimit(
+    () => replaceAll(wanted, texts[0]!, bytesMax),
+    () => znode.path,
+  );
+  if (typeof replaced !== 'string') return replaced;
   // Half of a surrogate pair has no UTF-8 form.
   if (/\p{Cs}/u.test(replaced)) return { skipped: 'binary' };
   const bom = znode.data.subarray(0, znode.data.length - Buffer.byteLength(text));

@@ -139,6 +139,7 @@ export const jobs = {
     onPurpose: 'its ignored fields cannot be kept exactly (in XML, a rule must begin with the root element)',
     unparsed: 'cannot be parsed to keep ignored fields',
     parserLimit: 'applying the rules to its value takes too much time or memory',
+    escape: 'its escapes prevent an exact replacement; edit it by hand',
     binary: 'its value is not plain text, or would no longer be',
     tooLarge: 'its new value would be larger than jute.maxbuffer',
     substitution: 'a substitution cannot be applied exactly',

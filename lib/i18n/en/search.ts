@@ -41,6 +41,7 @@ export const search = {
   kept: {
     name: 'name only',
     binary: 'binary',
+    escape: 'part of an escape',
     ephemeral: 'ephemeral',
     system: 'system',
     role: 'no permission',

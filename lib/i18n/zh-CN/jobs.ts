@@ -138,6 +138,7 @@ export const jobs: Translation<typeof source> = {
     onPurpose: '无法原样保留其被忽略的字段（XML 的规则须以根元素开头）',
     parserLimit: '对其值应用规则所需的时间或内存超出限制',
     unparsed: '无法解析，不能保留被忽略的字段',
+    escape: '其中的转义序列导致无法精确替换，请手动编辑',
     binary: '它的值不是纯文本，或替换后不再是纯文本',
     tooLarge: '它的新值将超过 jute.maxbuffer',
     substitution: '无法准确应用替换规则',

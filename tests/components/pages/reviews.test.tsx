@@ -56,7 +56,7 @@ const warnings: Record<string, Warning> = {
   'a repeated key': {
     effects: ['set', 'create'],
     value: '{"limit":2,"limit":3}',
-    text: /“limit” appears twice/,
+    text: /“limit” is already in line \d+\. This last one wins/,
   },
   'an ACL that the history cannot keep': {
     effects: ['delete', 'acl'],

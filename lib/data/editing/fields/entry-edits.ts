@@ -72,7 +72,12 @@ export function valueEdit(
     document.format.shape === 'yaml' && !isBracketed(parent) ? trailerAt(document.text, span[1]) : '';
   const spellings =
     type === 'text'
-      ? spellingsOf(document, { source: style ?? source, text: field.text }, text, 'value')
+      ? spellingsOf(
+          document,
+          { source: style ?? source, text: field.text, isInBrackets: isBracketed(parent) },
+          text,
+          'value',
+        )
       : [text + blockCommentOf(source)];
   const isExact = (edit: Edit): boolean => {
     const read = readEntry(document, parent, head + edit.text + trailer);
@@ -90,7 +95,12 @@ export function keySource(
 ): string | undefined {
   const source = model === undefined ? '' : document.text.slice(model.entry![0], model.keyEnd);
   if (key === model?.name) return source;
-  const spellings = spellingsOf(document, { source, text: model?.name ?? '' }, key, 'key');
+  const spellings = spellingsOf(
+    document,
+    { source, text: model?.name ?? '', isInBrackets: isBracketed(parent) },
+    key,
+    'key',
+  );
   // The key `404` stays a number.
   if (document.format.shape === 'yaml' && [source, key].every((one) => /^(?:0|[1-9]\d*)$/.test(one)))
     return key;

@@ -1,6 +1,8 @@
 import { lineEndOf } from '@/lib/data/compare/field';
+import { changeOf } from '@/lib/data/text/change';
+import { escapeNonAscii, escapeSpecial } from '@/lib/data/text/escapes';
+import { isPlainText, unprintable } from '@/lib/data/text/yaml-plain';
 import type { FieldDocument } from './document';
-import { bareTypeOf } from './scalar-type';
 
 /** Proposes how to write a text, beginning with the spelling that is closest to the old one. The caller verifies them. Pure. */
 
@@ -8,26 +10,12 @@ export interface Spelled {
   /** With quotes and escapes. */
   readonly source: string;
   readonly text: string;
+  readonly isInBrackets?: boolean;
 }
 
-const unprintable = /(?![\t\n])[\p{Cc}\p{Cs}\u2028\u2029\ufeff\ufffe\uffff]/gu;
-const unicodeEscape = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
-const isLowSurrogate = (unit = ''): boolean => /[\udc00-\udfff]/.test(unit);
-
-function escaped({ escapesUnicode }: FieldDocument, text: string): string {
-  const printable = text.replace(unprintable, unicodeEscape);
-  return escapesUnicode ? printable.replace(/[\u0080-\uffff]/g, unicodeEscape) : printable;
-}
-
-/** The range of the old text that is replaced, and what replaces it. */
-function changeOf(old: string, text: string): [from: number, to: number, inserted: string] {
-  const shorter = Math.min(old.length, text.length);
-  let [from, kept] = [0, 0];
-  while (from < shorter && old[from] === text[from]) from += 1;
-  if (from > 0 && isLowSurrogate(old[from])) from -= 1;
-  while (from + kept < shorter && old.at(-1 - kept) === text.at(-1 - kept)) kept += 1;
-  if (isLowSurrogate(old[old.length - kept])) kept -= 1;
-  return [from, old.length - kept, text.slice(from, text.length - kept)];
+function escaped({ escapesUnicode, format: { shape } }: FieldDocument, text: string): string {
+  const printable = escapeSpecial(shape, text);
+  return escapesUnicode ? escapeNonAscii(shape, printable) : printable;
 }
 
 /** Each match is one character of the text. The group is a line continuation before it. */
@@ -43,7 +31,7 @@ function patched(old: Spelled, text: string, unit: RegExp, write: (text: string)
 
 function doubleQuoted(document: FieldDocument, old: Spelled, text: string): string[] {
   const write = (part: string): string => {
-    const written = escaped(document, JSON.stringify(part).slice(1, -1));
+    const written = escaped(document, part);
     return /[^\\]\\\//.test(old.source) ? written.replaceAll('/', '\\/') : written;
   };
   const whole = `"${write(text)}"`;
@@ -56,10 +44,7 @@ function doubleQuoted(document: FieldDocument, old: Spelled, text: string): stri
 
 function property(document: FieldDocument, old: Spelled, text: string, isKey: boolean): string[] {
   const write = (part: string): string => {
-    const written = escaped(
-      document,
-      part.replace(/[\\\t\n\r\f]/g, (one) => JSON.stringify(one).slice(1, -1)),
-    );
+    const written = escaped(document, part);
     return isKey ? written.replace(/[\s=:#!]/g, '\\$&') : written;
   };
   return [patched(old, text, propertyUnit, write), write(text)].flatMap((one) => [
@@ -110,8 +95,7 @@ function unescapedYaml(document: FieldDocument, old: Spelled, text: string): str
     const inner = { source: old.source.slice(1, -1), text: old.text };
     return [`'${patched(inner, text, /''|\r?\n[ \t]*|[^]/g, write)}'`, `'${write(text)}'`];
   }
-  // Some parsers reject these without quotes.
-  if (bareTypeOf('yaml', text) !== 'text' || /^(?:=|<<|-)$|^(?:[?:]|---|\.\.\.)|\t|:$/.test(text)) return [];
+  if (!isPlainText(text, old.source, old.isInBrackets === true)) return [];
   return old.source.includes('\n') ? [refolded(old, text), text] : [text];
 }
 

@@ -2,7 +2,7 @@ import type { ValueSummary } from '@/lib/api/advice';
 import { excerpts, valuePreview } from '@/lib/data/values/change-preview';
 import { readValue } from '@/lib/data/values/read';
 import { checkSyntax, type LocatedProblem } from '../syntax/check';
-import { intendedShape } from '../syntax/shape';
+import { intendedShape } from '@/lib/data/text/shape';
 import { summarize } from './summary';
 
 export interface StoredChange {

@@ -1,6 +1,6 @@
 import type { ValueSummary } from '@/lib/api/advice';
 import { excerpts } from '@/lib/data/values/change-preview';
-import { shapeOf } from '../syntax/shape';
+import { shapeOf } from '@/lib/data/text/shape';
 import { fieldChanges, listedMax, wholeLengthMax } from './field-changes';
 import { boundedDiff } from './sequence-diff';
 

@@ -2,11 +2,13 @@ import type { SyntaxProblem } from './problem';
 
 /** Finds the first syntax error of a text. Each parser is loaded on demand. */
 
-export interface LocatedProblem extends Required<SyntaxProblem> {
+export interface LocatedProblem extends Required<Omit<SyntaxProblem, 'firstOffset'>> {
   /** From 1. */
   readonly line: number;
   /** From 0. */
   readonly column: number;
+  /** The first line of a repeated key. */
+  readonly firstLine?: number;
 }
 
 const subjectLengthMax = 40;
@@ -48,7 +50,8 @@ export async function checkSyntax(
   let offset = Math.min(start + problem.offset, text.length - 1);
   while (offset > 0 && '\r\n'.includes(text[offset]!)) offset -= 1;
   const marked = /^[^][^\r\n]*/.exec(text.slice(offset, offset + Math.max(1, problem.length)))![0];
-  const lines = text.slice(0, offset).split(/\r\n|\r|\n/);
+  const linesBefore = (end: number): string[] => text.slice(0, end).split(/\r\n|\r|\n/);
+  const lines = linesBefore(offset);
   return {
     code: problem.code,
     offset,
@@ -56,5 +59,6 @@ export async function checkSyntax(
     subject: readable(problem.subject ?? marked),
     line: lines.length,
     column: lines.at(-1)!.length,
+    ...(problem.firstOffset !== undefined && { firstLine: linesBefore(start + problem.firstOffset).length }),
   };
 }

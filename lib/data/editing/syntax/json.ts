@@ -1,5 +1,5 @@
 import { createScanner, printParseErrorCode, visit } from 'jsonc-parser';
-import type { SyntaxCode, SyntaxProblem } from './problem';
+import { repeatedKeyIn, type KeyEntry, type SyntaxCode, type SyntaxProblem } from './problem';
 
 const codes: Partial<Record<ReturnType<typeof printParseErrorCode>, SyntaxCode>> = {
   InvalidNumberFormat: 'number',
@@ -51,17 +51,18 @@ export function jsonProblem(text: string): SyntaxProblem | null {
 /** The text must be valid JSON. Unlike the parser's visitor, this does not recurse. */
 function repeatedKey(text: string): SyntaxProblem | null {
   const scanner = createScanner(text, true);
-  const objects: Set<string>[] = [];
+  const objects: KeyEntry[][] = [];
   let last = { offset: 0, length: 0, subject: '' };
   while (scanner.getPosition() < text.length) {
     scanner.scan();
     const offset = scanner.getTokenOffset();
-    if (text[offset] === '{') objects.push(new Set());
-    else if (text[offset] === '}') objects.pop();
-    else if (text[offset] !== ':')
+    if (text[offset] === '{') objects.push([]);
+    else if (text[offset] === '}') {
+      const problem = repeatedKeyIn(objects.pop()!);
+      if (problem !== null) return problem;
+    } else if (text[offset] !== ':')
       last = { offset, length: scanner.getTokenLength(), subject: scanner.getTokenValue() };
-    else if (objects.at(-1)!.has(last.subject)) return { ...last, code: 'duplicateKey' };
-    else objects.at(-1)!.add(last.subject);
+    else objects.at(-1)!.push({ ...last, key: last.subject });
   }
   return null;
 }

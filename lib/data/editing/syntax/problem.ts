@@ -22,6 +22,7 @@ export type SyntaxCode =
   | 'duplicateKey'
   | 'alias'
   | 'reserved'
+  | 'inBrackets'
   | 'tag'
   | 'openElement'
   | 'wrongEndTag'
@@ -37,4 +38,22 @@ export interface SyntaxProblem {
   readonly length: number;
   /** The text that the sentence names. By default, it is the marked text. */
   readonly subject?: string;
+  /** A repeated key is marked at its last entry, which wins. This is the offset of its first. */
+  readonly firstOffset?: number;
+}
+
+export interface KeyEntry extends Omit<SyntaxProblem, 'code'> {
+  readonly key: unknown;
+}
+
+/** The entries are those of one map. */
+export function repeatedKeyIn(entries: readonly KeyEntry[]): SyntaxProblem | null {
+  const offsets = new Map<unknown, number>();
+  for (const { key, offset } of entries) {
+    const firstOffset = offsets.get(key);
+    if (firstOffset !== undefined)
+      return { ...entries.findLast((last) => Object.is(last.key, key))!, code: 'duplicateKey', firstOffset };
+    offsets.set(key, offset);
+  }
+  return null;
 }

@@ -1,6 +1,7 @@
 import { Composer, isAlias, isMap, isScalar, Lexer, Parser, visit } from 'yaml';
 import type { CST, Document, ErrorCode, Node, YAMLError } from 'yaml';
-import type { SyntaxCode, SyntaxProblem } from './problem';
+import { missingQuotes } from '@/lib/data/text/yaml-scalars';
+import { repeatedKeyIn, type SyntaxCode, type SyntaxProblem } from './problem';
 
 const codes: Partial<Record<ErrorCode, SyntaxCode>> = {
   BAD_DQ_ESCAPE: 'escape',
@@ -53,12 +54,11 @@ function nameProblem(document: Document): SyntaxProblem | null {
       if (!isAlias(node)) anchors.add(node.anchor);
       else if (!anchors.has(node.source)) problem ??= problemAt('alias', node);
       if (!isMap(node)) return;
-      const keys = new Set<unknown>();
-      for (const { key } of node.items) {
-        if (!isScalar(key) || key.value === '<<') continue;
-        if (keys.has(key.value)) problem ??= problemAt('duplicateKey', key);
-        keys.add(key.value);
-      }
+      problem ??= repeatedKeyIn(
+        node.items.flatMap(({ key }) =>
+          isScalar(key) && key.value !== '<<' ? [{ ...problemAt('duplicateKey', key), key: key.value }] : [],
+        ),
+      );
     },
   });
   return problem;
@@ -81,5 +81,8 @@ export async function yamlProblem(text: string, pause: () => Promise<void>): Pro
     const problem = error === undefined ? nameProblem(document) : explained(document, error);
     if (problem !== null) return problem;
   }
-  return null;
+  const [unquoted] = missingQuotes(text);
+  return unquoted === undefined
+    ? null
+    : { code: 'inBrackets', offset: unquoted.start, length: unquoted.end - unquoted.start };
 }

@@ -1,6 +1,12 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import { searchResultsMax, type SearchResult, type SearchView, type ValuePreview } from '@/lib/api/searches';
+import {
+  searchResultsMax,
+  skippedPathsMax,
+  type SearchResult,
+  type SearchView,
+  type ValuePreview,
+} from '@/lib/api/searches';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { TreeOrigin, TreeSource } from '@/lib/data/subtree/source';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
@@ -21,7 +27,6 @@ import { BatchMatcher, requireValidPattern } from './batch-matcher';
 const runningMax = 4;
 /** The previews of one search. Beyond this, each value lists only its first match. */
 const previewsMax = 4_000;
-const skippedPathsMax = 5;
 
 /** A search with `readMax` also stops after this many bytes of values. */
 const boundedBytesMax = 32 * 1_048_576;
@@ -46,6 +51,7 @@ class Search extends Run {
   private unreadable = 0;
   private masked = 0;
   private readonly skipped: SearchView['skipped'] = { masked: [], unreadable: [] };
+  private readonly namedParents = new Set<string>();
   private previews = 0;
   private limited = false;
   private expected: number | null = null;
@@ -103,7 +109,7 @@ class Search extends Run {
     this.previews += matches.length;
     const isSystem = clusterSession(this.cluster).use().isSystem(path);
     const owner = isSystem ? 'system' : isEphemeral(stat.ephemeralOwner) ? 'ephemeral' : null;
-    const kept = preview.isPlain ? owner : 'binary';
+    const kept = preview.kept ?? owner;
     return { count: preview.count, matches, version: stat.version, czxid: formatZxid(stat.czxid), kept };
   }
 
@@ -129,7 +135,9 @@ class Search extends Run {
     if (paths.length === skippedPathsMax) return;
     // The recorder lists further siblings only if they match, so their names would reveal unreadable values.
     const isFirstOnly = why === 'unreadable' && this.origin.source === 'recorder';
-    if (!isFirstOnly || !paths.some((other) => parentPath(other) === parentPath(path))) paths.push(path);
+    if (isFirstOnly && this.namedParents.has(parentPath(path))) return;
+    if (isFirstOnly) this.namedParents.add(parentPath(path));
+    paths.push(path);
   }
 
   async search(tree: TreeSource, wanted: BoundedCriteria, seen: VisibleSubtrees): Promise<void> {

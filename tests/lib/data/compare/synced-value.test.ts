@@ -94,6 +94,11 @@ test.each([
   [['/other#$.pool: 5=20'], '{"pool":5}', '{"pool":5}'],
   [['#$.pool: 5=20'], 'pool: &p 5\nn: *p', 'refused: substitution'],
   [['#$.pool: 5=20'], '[db]\npool=5', 'refused: substitution'],
+  [['se=no'], 'country: se # se', 'country: "no" # no'],
+  [['auto=5', 'latest=1.10', 'true=off'], 'a: [auto, latest, true]', 'a: [5, "1.10", off]'],
+  [['#$.a: db1=db?x'], 'a: [db1]\nb: db1', 'a: ["db?x"]\nb: db1'],
+  [['[db]=[db?x]'], 'a: [db]', 'refused: substitution'],
+  [['#$.url: dev:1=live:2'], 'url=dev\\:1\nb=dev\\:1', 'url=live\\:2\nb=dev\\:1'],
   [['dev=a"b'], '{"x":"dev"}', 'refused: substitution'],
   [[`a=${'b'.repeat(9_000)}`], 'a'.repeat(200), 'refused: substitution'],
 ])('applies or rejects substitutions (case %#)', (rules, left, result) =>

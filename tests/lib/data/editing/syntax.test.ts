@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkSyntax } from '@/lib/data/editing/syntax/check';
+import { shapeOf } from '@/lib/data/text/shape';
 import { Random } from '../../../sim/random';
 import { randomSettings } from '../compare/generated/settings';
 import { written } from '../compare/generated/writers';
@@ -29,6 +30,8 @@ test.each([
   ['yaml', 'a: b: c', '1:3 nestedKey b'],
   ['yaml', 'a:\n    b: 1\n  c: 2', '3:0 indent  '],
   ['yaml', 'a: 1\na: 2', '2:0 duplicateKey a'],
+  ['properties', 'a=1\n#---\na=2', null],
+  ['yaml', 'a: x?y\nb: ["x?y", x?y]', '2:11 inBrackets x?y'],
   ['yaml', 'a: *x', '1:3 alias *x'],
   ['yaml', 'a: @x@', '1:3 reserved @'],
   ['xml', '<a>\n<b></a>', '2:3 wrongEndTag </b>'],
@@ -44,6 +47,26 @@ test.each([
 ])('%s %j: %s', async (shape, text, expected) => {
   const found = await checkSyntax(shape, text);
   expect(found && `${found.line}:${found.column} ${found.code} ${found.subject}`).toBe(expected);
+});
+
+test.each([
+  ['json', '{"b": 0,\n"a": 1,\n"a": {"a": 2},\n"a": 3}'],
+  ['yaml', 'b: 0\na: 1\n"a": {a: 2}\na: 3'],
+  ['properties', 'b=0\r\na=1\r\n\\u0061=2\r\na=3'],
+])('in %s, a repeated key is marked where it wins', async (shape, text) => {
+  expect(await checkSyntax(shape, text)).toMatchObject({ code: 'duplicateKey', firstLine: 2, line: 4 });
+});
+
+test.each([
+  ['yaml', 'configVersion: v3.0\nkey: org.shop.Orders\nconditions:\n - method=get => host=10.0.0.1\n...\n'],
+  ['yaml', '# A tag rule\r\n---\r\nforce: true\r\n...\r\n'],
+  ['yaml', '!!org.apache.dubbo.admin.model.store.TagRoute\nenabled: true\nforce: false\n'],
+  ['yaml', 'a: 1\n---\norg.shop.Orders:1.0: [\n  x\n]\n'],
+  ['properties', '\\u8BA2\\u5355=1\nhost\\:port=a'],
+  ['text', 'Note: see the runbook'],
+  ['text', 'To be continued\n...'],
+])('a value opens as %s: %j', (shape, text) => {
+  expect(shapeOf(text)).toBe(shape);
 });
 
 test.each(['yaml', 'xml'] as const)('valid %s has no error', async (shape) => {

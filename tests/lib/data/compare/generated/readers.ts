@@ -21,7 +21,7 @@ export type Reader = (text: string) => Leaf[];
 const tagKey = '(tag)';
 const namesOf = (key: string): string[] => key.split(/[.[\]]+/).filter((name) => name !== '');
 
-function leavesOf(value: unknown, id: string, names: readonly string[] = []): Leaf[] {
+export function leavesOf(value: unknown, id: string, names: readonly string[] = []): Leaf[] {
   if (typeof value !== 'object' || value === null)
     return [{ id, names, type: typeof value, text: String(value) }];
   const keys = Object.keys(value).sort();

@@ -24,13 +24,16 @@ export function isJson(text: string): boolean {
   }
 }
 
-/** Every line must be a mapping, a list item, a comment or indented. A single `key: value` is more likely a sentence. */
-function looksLikeYaml(text: string): boolean {
-  if (/^---(\s|$)/.test(text)) return true;
-  const contentLines = text.split(/\r\n|\r|\n/).filter((line) => line.trim() !== '' && !/^\s*#/.test(line));
-  if (contentLines.length < 2) return false;
-  const structural = /^\s*(- |-$|("[^"]*"|'[^']*'|[^\s:=#][^:=]*):(\s|$))/;
-  const nested = /^\s{2,}\S/;
+/** A comment, a directive, the start or end of a document, or its tag, which SnakeYAML writes for a Java class. */
+const yamlMarker = /^(?:%(?:YAML|TAG) .*|(?:---|\.\.\.)(?: .*)?|![\w!<]\S*)?\s*(?:#.*)?$/;
+
+/** Every line must be a mapping, a list item, a marker or indented. A single `key: value` is more likely a sentence. */
+export function looksLikeYaml(text: string, linesMin = 2): boolean {
+  if (/^(?:---(?:\s|$)|%YAML |!![\w.$]+\s+[{[])/.test(text)) return true;
+  const contentLines = text.split(/\r\n|\r|\n/).filter((line) => !yamlMarker.test(line));
+  if (contentLines.length < (/^(?:---|\.\.\.|!!\S+)$/m.test(text) ? 1 : linesMin)) return false;
+  const structural = /^\s*(- |-$|("[^"]*"|'[^']*'|[^\s:=#][^:=]*(?::[^\s:=]+)*):(\s|$))/;
+  const nested = /^\s+\S|^[\]}]\s*$/;
   return (
     structural.test(contentLines[0] as string) &&
     contentLines.every((line) => structural.test(line) || nested.test(line))
@@ -46,7 +49,7 @@ export function looksLikeProperties(text: string): boolean {
         !isContinued(lines[index - 1] ?? '') && line.trim() !== '' && !/^\s*[#!]/.test(line),
     );
   if (contentLines.length === 0) return false;
-  const named = contentLines.filter((line) => /^\s*[\w.\-/[\]]+\s*=/.test(line));
+  const named = contentLines.filter((line) => /^\s*(?:[\w.\-/[\]]|\\[u :=])+\s*=/.test(line));
   return (
     named.length === contentLines.length ||
     (contentLines.length >= 4 && named.length >= contentLines.length * 0.8)

@@ -1,0 +1,36 @@
+"""Reads and writes values with PyYAML and json. parser.ts describes the protocol."""
+import base64
+import json
+import math
+import sys
+
+import yaml
+
+yaml.SafeLoader.add_multi_constructor('!', lambda loader, _, node: loader.construct_mapping(node, deep=True))
+
+
+def key(value):
+    # Encoding fails for the halves of a surrogate pair, which JSON would join.
+    return value.encode().decode() if isinstance(value, str) else f'(not text) {value}'
+
+
+def plain(value):
+    if isinstance(value, dict):
+        return {key(name): plain(item) for name, item in value.items()}
+    if isinstance(value, list):
+        return [plain(item) for item in value]
+    return value if value is None or isinstance(value, (int, float)) and math.isfinite(value) else key(value)
+
+
+commands = {
+    'readYaml': lambda text: plain(list(yaml.safe_load_all(text))),
+    'writeYaml': lambda text: yaml.safe_dump({'k': text}, width=20),
+    'writeJson': lambda text: json.dumps({'k': text}),
+}
+for line in sys.stdin:
+    command, text = line.split(' ')
+    try:
+        reply = {'value': commands[command](base64.b64decode(text).decode())}
+    except (yaml.YAMLError, ValueError) as error:
+        reply = {'error': str(error)}
+    print(json.dumps(reply), flush=True)
