@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { aclEntry, hexId, znodePath } from './common';
+import { aclEntriesMax } from './limits';
 
 /** What the console reports about a change of ACLs before it is made. */
 
@@ -86,7 +87,7 @@ export const subtreeClients = z.object({
 export type SubtreeClients = z.infer<typeof subtreeClients>;
 
 /** POST /acl/lockout: which permissions the console would lack under this ACL. It changes nothing. */
-export const lockoutRequest = z.object({ path: znodePath, acl: z.array(aclEntry).min(1).max(1000) });
+export const lockoutRequest = z.object({ path: znodePath, acl: z.array(aclEntry).min(1).max(aclEntriesMax) });
 export const lockoutResponse = z.object({ lockout: lockoutPermissions });
 
 /** GET /acl/identities?path= : identities in a sample of the ACLs around a znode, the most frequent first. */

@@ -3,7 +3,7 @@ import { aclIdentity } from './acl-change';
 import { changesFilter, shownKinds } from './changes';
 import { aclEntry, base64, expectedCzxid, znodePath } from './common';
 import { comparisonLists } from './comparisons';
-import { cleanupDaysMax, syncPathsMax, jobRootsMax, setValuesMax } from './limits';
+import { aclEntriesMax, cleanupDaysMax, syncPathsMax, jobRootsMax, setValuesMax } from './limits';
 import { searchPattern, searchResultsMax } from './searches';
 
 /** The body of POST /jobs: one schema for each kind in job-kinds.ts. */
@@ -36,7 +36,7 @@ const plannedChange = z.discriminatedUnion('op', [
   z.object({
     op: z.literal('acl'),
     path: znodePath,
-    acl: z.array(aclEntry).min(1).max(1000),
+    acl: z.array(aclEntry).min(1).max(aclEntriesMax),
     aversion: z.int(),
     czxid: expectedCzxid,
   }),
@@ -47,7 +47,7 @@ const plannedChange = z.discriminatedUnion('op', [
     op: z.literal('create'),
     path: znodePath,
     data: base64.nullable(),
-    acl: z.array(aclEntry).min(1).max(1000).nullable(),
+    acl: z.array(aclEntry).min(1).max(aclEntriesMax).nullable(),
   }),
 ]);
 export type PlannedChange = z.output<typeof plannedChange>;
@@ -78,7 +78,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
     /** The default is `subtree`. */
     ageOf: childAge.optional(),
   }),
-  z.object({ kind: z.literal('aclTree'), paths, acl: z.array(aclEntry).min(1).max(1000) }),
+  z.object({ kind: z.literal('aclTree'), paths, acl: z.array(aclEntry).min(1).max(aclEntriesMax) }),
   /** Adds and removes permissions, and keeps all other entries. A mistyped `sameAs` must not grant everywhere. */
   z.strictObject({
     kind: z.literal('aclChange'),

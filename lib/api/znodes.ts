@@ -12,7 +12,7 @@ import {
   version,
   znodePath,
 } from './common';
-import { childrenPageMax, listedValuesMax, statsPageMax, ttlMsMax } from './limits';
+import { aclEntriesMax, childrenPageMax, listedValuesMax, statsPageMax, ttlMsMax } from './limits';
 import { protobufHint } from './protobuf';
 
 /** Larger values are only loaded with `full=1`. */
@@ -240,7 +240,7 @@ export type ConflictDetails = z.infer<typeof conflictDetails>;
 /** PUT /acl. `allowLockout` overrides a LOCKOUT error, which means that the console would lose ADMIN or READ. */
 export const setAclRequest = z.object({
   path: znodePath,
-  acl: z.array(aclEntry).min(1).max(1000),
+  acl: z.array(aclEntry).min(1).max(aclEntriesMax),
   aversion: version.min(0),
   czxid: expectedCzxid,
   allowLockout: z.boolean().default(false),
