@@ -10,7 +10,20 @@ updates:
       # Zoodeck relies on internals of these, so each gets its own pull request.
       compatible:
         update-types: [minor, patch]
-        exclude-patterns: [next, recharts, node-zookeeper-client, ssh2, s3mini, libsql]
+        exclude-patterns:
+          [
+            next,
+            recharts,
+            node-zookeeper-client,
+            ssh2,
+            node-forge,
+            zod,
+            esbuild,
+            libsql,
+            playwright-core,
+            vitest,
+            '@vitest/*',
+          ]
     ignore:
       # The types follow the oldest supported Node version.
       - dependency-name: '@types/node'
