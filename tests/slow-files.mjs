@@ -27,7 +27,7 @@ export const slowFiles = {
     checks/checks diagnosis/generated/clients/experience diagnosis/generated/incidents diagnosis/latency
     diagnosis/slow-harm diagnosis/slow-probes lenses-recorded overview/clusters`,
   'lib/services/history': 'changes/history-model recorder/readers restore/builds watches/watch-model',
-  rules: 'report docs imports lint ports query-plans size surface',
+  rules: 'report docs imports lint metrics-reference ports query-plans size surface',
   server: `
     net/fuzz net/limits recorder/spans recover/build recover/out-folder source/load storage/power-loss
     storage/snapshot tools/recover-accidents tools/recover-inspect tools/zk-data transport/socket-transport`,
