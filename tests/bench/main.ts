@@ -9,6 +9,7 @@ import { benchEnsembles } from './ensemble';
 import { benchFailover } from './failover';
 import { benchLargeJobs } from './jobs';
 import { benchMemory } from './memory';
+import { methodsHelp } from './methods';
 import { benchRecorder, recorderFigures, type RecorderFigure } from './recorder';
 import { benchRecover } from './recover';
 import { benchResync } from './resync';
@@ -167,6 +168,7 @@ const command = new Command('bench')
     storm,
   )
   .option('--scale <factor>', 'multiplies the clients of the part storms, such as 0.1', factor, 1)
+  .addHelpText('after', methodsHelp)
   .addHelpText('after', stormsHelp)
   .parse();
 const options = command.opts<{

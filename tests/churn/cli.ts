@@ -27,6 +27,18 @@ const { minutes, collectEvery } = new Command('churn')
   )
   .option('--minutes <number>', 'how long', positive, 120)
   .option('--collect-every <minutes>', 'time between forced garbage collections', positive, 20)
+  .addHelpText(
+    'after',
+    `
+It needs Linux. To find a leak, compare the lines marked "collected" after the first hour.
+Memory rises at first without a leak, and resident memory varies from minute to minute:
+
+  - Code is loaded when a route is first used.
+  - Bounded buffers fill: 10,000 live events for each watched cluster, the console's recent
+    writes, and up to 24 MiB of mntr keys over six hours.
+  - V8 collects old garbage late, and returns pages late.
+  - Only a garbage collection frees a finished SQLite statement.`,
+  )
   .parse()
   .opts<{ minutes: number; collectEvery: number }>();
 

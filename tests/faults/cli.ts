@@ -97,6 +97,13 @@ async function main(): Promise<void> {
       '--recovery [pattern]',
       'instead, follow docs/operate/recovery.md for each failure, such as "3.9, full"',
     )
+    .addHelpText(
+      'after',
+      `
+With --recorder, three Apache members have 160 MB of heap and a tree of 18 MB. A client
+attempts 75 writes of 20 KB a second for a minute. The slow link carries 300 KB a second,
+and the small disk has 10 MB.`,
+    )
     .parse()
     .opts<Options>();
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(130));

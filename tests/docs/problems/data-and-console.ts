@@ -185,7 +185,7 @@ export const dataAndConsoleProblems = {
   consoleOverloaded: {
     subject: 'console',
     meaning: 'The console is overloaded, so its data may be out of date.',
-    evidence: 'It keeps falling behind, or cannot open connections.',
+    evidence: 'Stalls of 400 ms or more fill 12 of 30 seconds, or it cannot open connections.',
     severity: warning,
     more: 'If it cannot open connections, raise its limit of open files. A member that is certainly down is still reported.',
   },
