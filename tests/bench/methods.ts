@@ -39,8 +39,8 @@ Figures of the part console:
   watches    The time from an acknowledged write to its row on the Watches page, with and
              without a recorder. Request counts include probes and the check of ACLs, so
              they vary more between two windows than between 1 and 100 users.
-  harm       The members' CPU time and throughput, with and without browsers. With idle
-             cores, the difference in throughput is smaller than the noise.
+  harm       The share of one core that browsers cost three Apache members. Windows with
+             the console alternate with windows in which it is paused.
   rest       30 clusters of 3 members with active clients and no browser, compared with
              a program that only sends mntr and srvr.
   quiet      The console's requests over two minutes after a browser has left, including
