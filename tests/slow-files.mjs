@@ -7,11 +7,12 @@ export const slowFiles = {
   'lib/config': 'live-settings',
   'lib/data': `
     backup/retention compare/generated-values editing/generated-fields history/block history/history
-    imports/any-bytes parser-process/simple-text subtree/pace-control subtree/usage values/hostile
+    imports/any-bytes parser-process/simple-text subtree/pace-control subtree/usage text/replacements
+    values/hostile
     values/messages`,
   'lib/lenses': 'bad-input kafka references',
   'lib/recipes': 'examples groups locks',
-  'lib/services': 'request-limits routes terminal',
+  'lib/services': 'documented-limits request-limits routes terminal',
   'lib/services/bulk': `
     backups/backups backups/restore backups/subtree compare/large-sides jobs/advice jobs/approval jobs/chunks
     jobs/cleanup jobs/cleanup-run jobs/interruptions jobs/large-plans jobs/no-loss jobs/plan-checks

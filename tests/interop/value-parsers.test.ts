@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { stringify } from 'dot-properties';
 import { afterAll, describe, test } from 'vitest';
 import { leavesOf, readers, type Reader } from '../lib/data/compare/generated/readers';
 import { checkFieldEdits } from '../lib/data/editing/generated/check-fields';
@@ -25,6 +26,8 @@ describe('SnakeYAML, PyYAML and Properties', { timeout: 3_600_000 }, () => {
   test('read edited YAML as it was typed', () => checkFieldEdits('yaml', () => yaml));
   test('read edited properties as they were typed', () => checkFieldEdits('properties', () => properties));
   test('read a text that Fields, a merge or a sync wrote in any position', () => checkTypedYaml(yaml));
+  test('read the replacements in continued lines', () =>
+    checkReplacements((k) => stringify({ k }, { lineWidth: 30 }), properties));
 
   test.each([
     ['Properties', java, 'writeProperties', properties],

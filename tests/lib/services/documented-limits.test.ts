@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as acl from '@/app/api/clusters/[cluster]/acl/route';
+import * as node from '@/app/api/clusters/[cluster]/node/route';
 import { parseImport } from '@/lib/data/imports/parse';
 import { openAcl } from '@/lib/protocol/data';
 import { callRoute, cluster } from '../../support/console-host';
@@ -13,7 +14,7 @@ const limitAfter = (words: string): number =>
 
 test('an ACL may have as many entries as the manual says', async () => {
   await scene.client.create('/a', null, openAcl, 'persistent');
-  const { acl: open } = (await callRoute(acl.GET, 'GET', 'c', { query: { path: '/a' } })).body;
+  const open = (await callRoute(node.GET, 'GET', 'c', { query: { path: '/a' } })).body.acl!;
   const set = async (length: number) => {
     const entries = Array.from({ length }, (_, n) =>
       n === 0 ? open[0]! : { ...open[0]!, scheme: 'ip', id: `10.0.${n >> 8}.${n % 256}` },

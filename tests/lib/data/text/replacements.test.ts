@@ -68,7 +68,8 @@ const asciiJson = (value: unknown): string =>
 test.each([
   ['json', (k: string) => asciiJson({ k }).replaceAll('/', '\\/')],
   ['yaml', (k: string) => dump({ k }, { lineWidth: 30 })],
-  ['properties', (k: string) => stringify({ k }, { lineWidth: 30 })],
+  // This library breaks lines within escapes, and then misreads them. Java judges such lines in `interop/value-parsers`.
+  ['properties', (k: string) => stringify({ k }, { lineWidth: 10_000 })],
 ] as const)('generated %s is found and replaced as it is read', { timeout: 3_600_000 }, (format, write) =>
   checkReplacements(write, readers[format]),
 );
