@@ -67,5 +67,5 @@ export function expandReplacement(
 export const storedWords = (text: string): string[] =>
   (text.match(/[^\s']+/g) ?? []).sort((one, other) => other.length - one.length).slice(0, 4);
 
-/** Whether the pattern needs a space after a colon, which the editor adds to compact JSON. */
-export const needsIndentedJson = (pattern: string): boolean => /:(?: |\\s(?![*?]))/.test(pattern);
+/** Whether the pattern needs a space after a key, which the editor adds to compact JSON. */
+export const needsIndentedJson = (pattern: string): boolean => /(?:^|"):(?: |\\s(?![*?]))/.test(pattern);

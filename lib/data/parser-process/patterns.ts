@@ -128,7 +128,7 @@ export class PatternMatcher {
     const { places, previews = false } = this.wanted;
     const isIn = (text: string): boolean =>
       [text, decodedPath(text)].some((one) => this.names.exec(one)?.[0]);
-    const shown = texts.find((one) => hasAny(one.matches(this.values)));
+    const shown = texts.find((one) => one.has(this.values));
     const text =
       shown ?? texts.find((one) => one.syntax !== null && hasAny(matchesIn(one.stored, this.values)));
     const found = {

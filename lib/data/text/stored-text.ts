@@ -79,6 +79,12 @@ export class StoredText {
       .some(({ start, end }) => (start < match.start || end > match.end) && /\S/.test(this.source[start]!));
   }
 
+  has(pattern: RegExp): boolean {
+    // Most values end here, without the cost of an iterator.
+    if (this.inFields === this.stored && this.source.search(pattern) < 0) return false;
+    return this.matches(pattern).next().done !== true;
+  }
+
   /** Of two that overlap, the earlier one wins, then the longer one, then the more decoded one. */
   matches(pattern: RegExp, within?: Range): Generator<TextMatch, undefined> {
     return this.inFields === this.stored
