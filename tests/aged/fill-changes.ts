@@ -1,10 +1,10 @@
 import { keptBytesMax, keptEntriesMax, keptJobBytesMax } from '@/lib/api/changes';
 import { dayMs } from '@/lib/base/duration';
 import { firstIdAt } from '@/lib/data/history/change-ids';
-import { stages, stageSize } from '@/lib/services/bulk/jobs/item';
-import { itemStates } from '@/lib/services/bulk/jobs/job-items';
-import { itemsKeptMax, jobsKeptMax } from '@/lib/services/bulk/jobs/job-store';
-import { PlanBuilder } from '@/lib/services/bulk/jobs/plan';
+import { stages, stageSize } from '@/lib/services/bulk/jobs/items/item';
+import { itemStates } from '@/lib/services/bulk/jobs/store/job-items';
+import { itemsKeptMax, jobsKeptMax } from '@/lib/services/bulk/jobs/store/job-store';
+import { PlanBuilder } from '@/lib/services/bulk/jobs/planning/plan';
 import { imageOf } from '@/lib/services/core/journal/image';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { nodeOf } from './fill-history';

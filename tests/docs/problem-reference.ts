@@ -7,7 +7,7 @@ import { problems } from '@/lib/i18n/en/problems';
 import { evidence } from '@/lib/i18n/en/server/evidence';
 import { noCluster } from '@/lib/services/health/alerts/rounds';
 import { alertName } from '@/lib/services/health/alerts/alertmanager-labels';
-import type { Cause } from '@/lib/services/health/diagnosis/candidates';
+import type { Cause } from '@/lib/services/health/diagnosis/evidence/candidates';
 import { root } from '../support/project-files.mjs';
 import { dataAndConsoleProblems } from './problems/data-and-console';
 import { subjects, type ProblemDescription, type Values } from './problems/description';

@@ -11,7 +11,7 @@ import { dayMs, hourMs } from '@/lib/base/duration';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { segmentFile } from '@/lib/data/history/segments';
-import { jobs } from '@/lib/services/bulk/jobs/registry';
+import { jobs } from '@/lib/services/bulk/jobs/lifecycle/registry';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';

@@ -10,7 +10,7 @@ import { fastestPace } from '@/lib/data/subtree/pace-control';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { ops } from '@/lib/protocol/ops';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { faultsMax } from '@/lib/services/bulk/jobs/job-run';
+import { faultsMax } from '@/lib/services/bulk/jobs/running/job-run';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { deleteNode } from '@/lib/services/tree/edit/delete-node';

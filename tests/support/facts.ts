@@ -1,4 +1,4 @@
-import type { Facts } from '@/lib/services/health/diagnosis/facts';
+import type { Facts } from '@/lib/services/health/diagnosis/facts/facts';
 import { withProgress } from '@/lib/services/core/probes/harm/progress';
 import { HarmRecord } from '@/lib/services/core/probes/harm/record';
 import type { ProbeResults } from '@/lib/services/core/latency/measurements';

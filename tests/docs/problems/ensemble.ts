@@ -6,13 +6,13 @@ const bySlowness = 'Warning, or critical from 1 second.';
 const byAbsence =
   'Warning, or critical after [five minutes](../operate/alerts.md#severity), or if no member serves.';
 const recovery = 'See [Recovery](../operate/recovery.md#choose-your-case).';
-const quietCauses = ['hypotheses.ts', 'whyQuiet', 'directCauses', 'exitCauses'] as const;
+const quietCauses = ['detectors/members/hypotheses.ts', 'whyQuiet', 'directCauses', 'exitCauses'] as const;
 
 const idleMember = {
   subject: 'outages',
   severity: byAbsence,
   values: { start: 'compare' },
-  causes: ['hypotheses.ts', 'whyNotServing'],
+  causes: ['detectors/members/hypotheses.ts', 'whyNotServing'],
   more: recovery,
 } as const;
 
@@ -32,7 +32,7 @@ export const ensembleProblems = {
     evidence:
       'One runs standalone, or two have been leaders for 10 seconds. Or their server lines share no address, and their ids or zxids conflict.',
     severity: critical,
-    causes: ['identities.ts', 'strangers', 'otherEnsembles'],
+    causes: ['detectors/members/identities.ts', 'strangers', 'otherEnsembles'],
   },
   noneAnswers: {
     subject: 'outages',
@@ -53,7 +53,7 @@ export const ensembleProblems = {
       'Enough voters are up': { writes: 'no' },
       'The console cannot see every voter': { some: 'yes' },
     },
-    causes: ['hypotheses.ts', 'whyNoLeader'],
+    causes: ['detectors/members/hypotheses.ts', 'whyNoLeader'],
     more: 'See [A lost quorum](../operate/recovery.md#a-lost-quorum).',
   },
   writesStalled: {
@@ -62,7 +62,7 @@ export const ensembleProblems = {
     evidence:
       'The zxid has not changed for 12 seconds, while outstanding requests pile up or the [latency probe](../operate/latency.md) gets no reply. No member shows that writes commit.',
     severity: critical,
-    causes: ['stalled-requests.ts', 'ofCluster'],
+    causes: ['detectors/clients/stalled-requests.ts', 'ofCluster'],
   },
   dataLost: {
     subject: 'data',
@@ -71,7 +71,7 @@ export const ensembleProblems = {
       'On the same members, the zxid went back, the tree is empty after an election, or the oldest znodes changed.',
     severity: 'Critical, and later a note. It also ends if the connection string changes.',
     values: { refuses: 'yes' },
-    causes: ['lost-data.ts', 'lostData'],
+    causes: ['detectors/members/lost-data.ts', 'lostData'],
     more: 'See [Recovery](../operate/recovery.md#choose-your-case), or [acknowledge an intended loss](../operate/diagnosis.md#acknowledge-an-intended-loss-of-data).',
   },
   dataDiffers: {
@@ -87,7 +87,7 @@ export const ensembleProblems = {
     meaning: 'Several addresses report the same server id, so together they have one vote.',
     evidence: 'The ids that serving members report.',
     severity: 'Warning, or critical if they are different processes.',
-    causes: ['identities.ts', 'twinProblem'],
+    causes: ['detectors/members/identities.ts', 'twinProblem'],
   },
   crashLoop: {
     subject: 'outages',
@@ -96,7 +96,7 @@ export const ensembleProblems = {
       'It started three times, with at most six minutes between starts. Rolling restarts do not count.',
     severity: byAbsence,
     values: { start: 'compare' },
-    causes: ['hypotheses.ts', 'exitCauses'],
+    causes: ['detectors/members/hypotheses.ts', 'exitCauses'],
     more: recovery,
   },
   memberDown: {
@@ -126,7 +126,7 @@ export const ensembleProblems = {
       'Its zxid has not changed for 12 seconds while requests wait. Or it applies writes without an fsync, which shows since ZooKeeper 3.6. Behind a load balancer, a new session takes more than 12 seconds.',
     severity: critical,
     cases: { 'Requests wait': {}, 'Its disk hangs': { of: 'disk' } },
-    causes: ['stalled-requests.ts', 'ofMember'],
+    causes: ['detectors/clients/stalled-requests.ts', 'ofMember'],
   },
   outOfReach: {
     subject: 'outages',
@@ -139,7 +139,7 @@ export const ensembleProblems = {
       'The console has a session there': { known: 'session' },
       Otherwise: { known: 'no' },
     },
-    causes: ['hypotheses.ts', 'whyQuiet', 'directCauses'],
+    causes: ['detectors/members/hypotheses.ts', 'whyQuiet', 'directCauses'],
   },
   clientsAhead: {
     subject: 'access',
@@ -148,7 +148,7 @@ export const ensembleProblems = {
       "Five refusals over 10 seconds in a [member's log](../operate/logs.md), or connect requests that lead to no session for 20 seconds. Before ZooKeeper 3.6, or without `mntr` and the AdminServer, the console can only compare packets, and marks the problem as uncertain.",
     severity: 'Warning, or critical if it is certain and no client is connected.',
     values: { sure: 'yes' },
-    causes: ['admission.ts', 'clientsAhead'],
+    causes: ['detectors/clients/admission.ts', 'clientsAhead'],
   },
   noSessions: {
     subject: 'access',
@@ -156,7 +156,7 @@ export const ensembleProblems = {
     evidence:
       'Three attempts of the [latency probe](../operate/latency.md) fail over 20 seconds, or the console has had no session for two minutes. Or the member rejects a login that another member accepts.',
     severity: warning,
-    causes: ['admission.ts', 'noSessions'],
+    causes: ['detectors/clients/admission.ts', 'noSessions'],
   },
   unlistedDown: {
     subject: 'ensemble',
@@ -247,7 +247,7 @@ export const ensembleProblems = {
     evidence:
       'The epoch shows three elections within 15 minutes that no restart or reconfig explains. If the console cannot see restarts, it needs more than two for each voter, and marks the problem as uncertain. If the first election followed a stall, the next [stall](#recurringstalls) is enough.',
     severity: warning,
-    causes: ['stability.ts', 'repeatedElections'],
+    causes: ['detectors/members/stability.ts', 'repeatedElections'],
     more: 'The problem ends 3 to 15 minutes after the last election.',
   },
   recurringStalls: {
@@ -262,7 +262,7 @@ export const ensembleProblems = {
       'A disk stalls': { why: 'disk' },
       'The cause is unknown': {},
     },
-    causes: ['recurring-stalls.ts', 'hypothesesOf'],
+    causes: ['detectors/clients/recurring-stalls.ts', 'hypothesesOf'],
     more: 'It replaces the problems that each stall causes, and ends after three periods without one, but not within 90 seconds. If the first stall cost a leader, the problem is `repeatedElections` instead.',
   },
   recentOutage: {
@@ -292,7 +292,7 @@ export const ensembleProblems = {
     evidence:
       "Three probes in a minute take 100 ms (300 ms if the console's host is busy), while another member answers quickly.",
     severity: bySlowness,
-    causes: ['late-answers.ts', 'hangingMember'],
+    causes: ['detectors/clients/late-answers.ts', 'hangingMember'],
   },
   slowWrites: {
     subject: 'speed',
@@ -300,7 +300,7 @@ export const ensembleProblems = {
     evidence:
       'Writes average at least 100 ms in three successive readings of `mntr`, over at least 15 requests. The [latency probe](../operate/latency.md#slow-writes) can also show it.',
     severity: bySlowness,
-    causes: ['slow-requests.ts', 'withSharedCause'],
+    causes: ['detectors/clients/slow-requests.ts', 'withSharedCause'],
   },
   slowReads: {
     subject: 'speed',
@@ -334,7 +334,7 @@ export const ensembleProblems = {
       'Of at least five clients, four fifths go within 90 seconds. Every member must be listed. A return to a number that was usual in the last day does not count, as after a batch job.',
     severity:
       'Critical if the members count new attempts to connect. Warning if only `srvr` suggests them, or if the sessions of clients that had stayed for ten minutes expire. Otherwise a note.',
-    causes: ['missing-clients.ts', 'hypothesesOf'],
+    causes: ['detectors/clients/missing-clients.ts', 'hypothesesOf'],
     more: 'It ends when two fifths of the clients are back, or 15 minutes after their last attempt. After expiries, it lasts for up to a day.',
   },
   hostAtLimit: {
@@ -351,7 +351,7 @@ export const ensembleProblems = {
     evidence:
       'Its count of rejected connections rises (since ZooKeeper 3.6), or its [log](../operate/logs.md) has five refusals over 10 seconds. Only the log shows the reason.',
     severity: warning,
-    causes: ['admission.ts', 'refusesClients'],
+    causes: ['detectors/clients/admission.ts', 'refusesClients'],
   },
   breakingConnections: {
     subject: 'access',
@@ -359,7 +359,7 @@ export const ensembleProblems = {
     evidence:
       'One session had several connections in turn, or `mntr` has shown 10 reconnects per minute for 45 seconds.',
     severity: 'Warning if the console can name a client, and otherwise a note.',
-    causes: ['clients.ts', 'breakingConnections'],
+    causes: ['detectors/clients/clients.ts', 'breakingConnections'],
   },
   expiringSessions: {
     subject: 'access',
@@ -367,7 +367,7 @@ export const ensembleProblems = {
     evidence:
       'In `mntr`, sessions expired three times within ten minutes. Members do not report whose they were. A host is certain if its sessions fell silent and then ended, and probable if only their ends match.',
     severity: 'Warning if successive sessions of one host expired, and otherwise a note.',
-    causes: ['expiring-sessions.ts', 'expiringSessions'],
+    causes: ['analysis/expiring-sessions.ts', 'expiringSessions'],
   },
   failedHandshakes: {
     subject: 'access',
@@ -381,7 +381,7 @@ export const ensembleProblems = {
     evidence:
       'Its count of failed logins keeps rising, or its [log](../operate/logs.md) has five refusals over 10 seconds. Clients that lack a required login show only in the log.',
     severity: 'Warning if clients lack a required login or no client is connected, and otherwise a note.',
-    causes: ['admission.ts', 'refusedLogins'],
+    causes: ['detectors/clients/admission.ts', 'refusedLogins'],
   },
   deadlock: {
     subject: 'clients',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { systemProblems } from '@/lib/services/health/diagnosis/systems';
+import { systemProblems } from '@/lib/services/health/diagnosis/detectors/znodes/systems';
 import { problemCommand, problemFigures } from '@/lib/api/problem-figures';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { seenIn } from '../../support/lens-tree';

@@ -13,18 +13,18 @@ import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { requireAllowed } from '@/lib/services/core/access/decide';
 import { needsLogin } from '@/lib/services/core/access/person';
 import { pathNeedsApproval } from '@/lib/services/core/access/second-person';
-import { decide, noteApproval, applyApprovalRule, applyNewApprovalRules } from './approval';
+import { decide, noteApproval, applyApprovalRule, applyNewApprovalRules } from './review/approval';
 import { Exposure } from './checks/exposure';
-import { discard, saveJob } from './job-end';
-import { openHead } from './job-head';
-import type { JobRecord } from './job-store';
-import { jobErrorOf, work } from './job-work';
-import { pairsOf } from './moves/job-pairs';
-import { deletesCopiesOf } from './moves/pairs';
-import { PlanBuilder } from './plan';
-import { finishCreates } from './plan-finish';
-import { plannerOf } from './planners';
-import { readJob } from './read-jobs';
+import { discard, saveJob } from './lifecycle/job-end';
+import { openHead } from './store/job-head';
+import type { JobRecord } from './store/job-store';
+import { jobErrorOf, work } from './lifecycle/job-work';
+import { pairsOf } from './store/job-pairs';
+import { deletesCopiesOf } from './items/pairs';
+import { PlanBuilder } from './planning/plan';
+import { finishCreates } from './planning/plan-finish';
+import { plannerOf } from './planners/planners';
+import { readJob } from './lifecycle/read-jobs';
 import {
   findJob,
   isOwnJob,
@@ -35,9 +35,9 @@ import {
   viewOf,
   trackJobWork,
   type ActiveJob,
-} from './registry';
-import { trySettlingJob } from './unanswered/settle-job';
-import { isSingle, permitsItem, requireItems, requireJobs, requireNeeded } from './touched';
+} from './lifecycle/registry';
+import { trySettlingJob } from './lifecycle/settle-job';
+import { isSingle, permitsItem, requireItems, requireJobs, requireNeeded } from './store/touched';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { snapshotClusterId } from '@/lib/api/snapshots';
 import { openedSnapshot } from '@/lib/snapshot/opened-snapshot';

@@ -15,7 +15,7 @@ import { oneLine } from '@/lib/services/core/access/one-line';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { readNode } from '@/lib/services/tree/browse/node';
 import { planJob, stopJob } from '@/lib/services/bulk/jobs/jobs';
-import { readJob } from '@/lib/services/bulk/jobs/read-jobs';
+import { readJob } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
 import { clusterTool, awaitToolWork, pathInput, waitSecondsMax, type Tool } from './tool';
 
 /** The only tool that deals with changes. It stores a plan, which no tool can run. */

@@ -15,7 +15,7 @@ import { consoleHost } from '@/lib/config/host';
 import { bundledClusterId, connectedClusterId, connectionOf } from '@/lib/config/resolve';
 import { isSameSetting } from '@/lib/config/same-setting';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { jobs } from '@/lib/services/bulk/jobs/registry';
+import { jobs } from '@/lib/services/bulk/jobs/lifecycle/registry';
 import { currentAuditContext } from '@/lib/services/core/audit/context';
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { listedClusters } from '@/lib/config/listed-clusters';

@@ -5,8 +5,8 @@ import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { linkTo } from './links';
 import type { Condition } from './rounds';
-import type { JobRecord } from '@/lib/services/bulk/jobs/job-store';
-import { jobs } from '@/lib/services/bulk/jobs/registry';
+import type { JobRecord } from '@/lib/services/bulk/jobs/store/job-store';
+import { jobs } from '@/lib/services/bulk/jobs/lifecycle/registry';
 
 /** How long the alert for an emergency stays active. */
 const emergencyMs = 10 * 60_000;

@@ -28,7 +28,7 @@ import {
   disabledClusterProblems,
 } from './stored-data-problems';
 import { activeTargets, seesTarget } from './targets';
-import { taskProblem } from '../diagnosis/failed-tasks';
+import { taskProblem } from '../diagnosis/detectors/console/failed-tasks';
 import { failingTasks } from '../tasks/task-troubles';
 import { PeriodStore } from '../periods/period-store';
 import { trackPeriods } from '../periods/periods';

@@ -1,6 +1,6 @@
 import { isOutageKind } from '@/lib/api/problem-kinds';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
-import { stallEffects } from '../diagnosis/recurring-stalls';
+import { stallEffects } from '../diagnosis/detectors/clients/recurring-stalls';
 import { isApprovalKind } from './approval-alerts';
 import type { Condition } from './rounds';
 

@@ -7,12 +7,12 @@ import {
 } from '@/lib/api/health-criteria';
 import { problemKinds } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
-import { admissionOf } from './admission';
-import { agreementCriterion } from './agreement';
-import type { Facts } from './facts';
-import { stabilityCriterion } from './stability';
-import { progressOf } from './stalled-requests';
-import { checkTolerance } from './tolerance';
+import { admissionOf } from './detectors/clients/admission';
+import { agreementCriterion } from './detectors/members/agreement';
+import type { Facts } from './facts/facts';
+import { stabilityCriterion } from './detectors/members/stability';
+import { progressOf } from './detectors/clients/stalled-requests';
+import { checkTolerance } from './detectors/members/tolerance';
 
 /** Decides which criteria of health have positive evidence. Pure. */
 

@@ -1,11 +1,11 @@
 import { problemKindNames } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
-import { withOneLoadAlert, withReaders } from './clients';
-import type { Facts } from './facts';
-import { withOneRefusal } from './missing-clients';
-import { expectedByRestart } from './planned-restart';
+import { withOneLoadAlert, withReaders } from './detectors/clients/clients';
+import type { Facts } from './facts/facts';
+import { withOneRefusal } from './detectors/clients/missing-clients';
+import { expectedByRestart } from './detectors/members/planned-restart';
 import { problemDetectors, problemRules, ruleOf } from './problem-rules';
-import { withOneStallProblem } from './recurring-stalls';
+import { withOneStallProblem } from './detectors/clients/recurring-stalls';
 
 /** Finds what is wrong, since when and at which member, from the changes between readings. Pure. */
 

@@ -1,5 +1,5 @@
 import type { Problem } from '@/lib/api/problems';
-import type { Facts } from './facts';
+import type { Facts } from './facts/facts';
 
 /**
  * Diagnoses a cluster once per reading. A diagnosis is looked up by the facts that its viewer may see, so viewers share

@@ -2,7 +2,7 @@ import type { ClusterPermissions } from '@/lib/access/roles';
 import { seesSources, type Viewer } from '@/lib/access/viewer';
 import type { Problem } from '@/lib/api/problems';
 import { mayAccessBackup } from '@/lib/services/bulk/backups/access';
-import { reasoningWithin } from './evidence';
+import { reasoningWithin } from './evidence/evidence';
 import { ruleOf } from './problem-rules';
 
 /** Filters problems for a user with partial access. Znodes and clients need permission; member metrics do not. Pure. */

@@ -21,7 +21,7 @@ import { changeRefusal, currentPermissions } from '@/lib/services/core/access/de
 import { currentGrants } from '@/lib/services/core/access/grants';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { healthOf } from '../diagnosis/diagnosis';
-import { jobsUnderWay } from '@/lib/services/bulk/jobs/read-jobs';
+import { jobsUnderWay } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
 import { availabilityFigureOf } from '@/lib/services/core/probes/harm/harm-watch';
 import { clusterLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { roleOf } from '@/lib/services/core/probes/member-row';

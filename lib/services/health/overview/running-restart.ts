@@ -5,7 +5,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { progressOf } from '@/lib/services/ensemble/restarts/progress';
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
-import { recentRestarts } from '../diagnosis/restart-facts';
+import { recentRestarts } from '../diagnosis/facts/restart-facts';
 
 /** Everybody sees the progress, because it explains a missing member. The user's name needs the permission for plans. */
 export function runningRestart(cluster: ClusterSettings): RestartProgress | null {

@@ -1,8 +1,8 @@
 import 'server-only';
 import { dayMs, minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
-import { underWay } from '@/lib/services/bulk/jobs/job-store';
-import { jobs } from '@/lib/services/bulk/jobs/registry';
+import { underWay } from '@/lib/services/bulk/jobs/store/job-store';
+import { jobs } from '@/lib/services/bulk/jobs/lifecycle/registry';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { journal, pendingChangeIds } from '@/lib/services/core/journal/journal';

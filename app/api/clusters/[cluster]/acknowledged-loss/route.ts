@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { acknowledgedLoss, acknowledgeLossBody } from '@/lib/api/problems';
-import { acknowledgeLoss, reopenLoss } from '@/lib/services/health/diagnosis/intended-loss';
+import { acknowledgeLoss, reopenLoss } from '@/lib/services/health/diagnosis/facts/intended-loss';
 
 /** Changes nothing in the cluster, so read-only clusters allow it. */
 const access = {

@@ -1,7 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { jobRequest, jobsQuery, jobsResponse, jobView } from '@/lib/api/jobs';
 import { planJob } from '@/lib/services/bulk/jobs/jobs';
-import { listJobs } from '@/lib/services/bulk/jobs/read-jobs';
+import { listJobs } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
 
 export const GET = clusterGet(
   { permission: 'read', where: 'somewhere', query: jobsQuery, reply: jobsResponse },

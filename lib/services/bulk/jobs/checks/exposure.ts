@@ -4,7 +4,7 @@ import type { JobView } from '@/lib/api/jobs';
 import { aclView, hiddenDigest } from '@/lib/protocol/acl';
 import { isSystem, parentPath } from '@/lib/protocol/path';
 import { currentPermissions } from '@/lib/services/core/access/decide';
-import type { NewItem } from '../item';
+import type { NewItem } from '../items/item';
 import type { ItemChecks } from './item-checks';
 
 /** Finds new znodes that are more open than the existing znode above them. ZooKeeper's ACLs are not inherited. */

@@ -14,10 +14,10 @@ import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { alwaysAcceptedBytes, requestLimit } from '@/lib/services/core/clusters/request-limit';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { canCreate } from '@/lib/services/tree/edit/create-modes';
-import { largeReadBytes, valueBytesOf, type NewItem } from '../item';
+import { largeReadBytes, valueBytesOf, type NewItem } from '../items/item';
 import { aclLoss, valueLoss } from './losses';
 import { ParentStates, type SeenZnode } from './parent-states';
-import { requestBytes } from './request-size';
+import { requestBytes } from '../items/request-size';
 
 /** Predicts what keeps an item from running, or from being undone. Every item of every plan passes through here. */
 

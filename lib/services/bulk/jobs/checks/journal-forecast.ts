@@ -1,6 +1,6 @@
 import { keptJobBytesMax, journalValueBytesMax } from '@/lib/api/changes';
 import type { JobOp, JobView } from '@/lib/api/jobs';
-import type { NewItem } from '../item';
+import type { NewItem } from '../items/item';
 
 /**
  * Estimates how much of a plan the journal can keep: every znode with its values, only ACLs and versions, only the

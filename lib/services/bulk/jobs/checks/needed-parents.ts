@@ -5,7 +5,7 @@ import { readZnodes } from '@/lib/data/subtree/read-znodes';
 import { partsOf } from '@/lib/services/core/journal/image';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { isSystem, parentPath } from '@/lib/protocol/path';
-import { savedParentOf, type SavedParent } from '../saved-parents';
+import { savedParentOf, type SavedParent } from '../store/saved-parents';
 import { expiringKindOf, type ItemChecks } from './item-checks';
 import type { ParentState } from './parent-states';
 

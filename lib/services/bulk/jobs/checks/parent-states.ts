@@ -7,7 +7,7 @@ import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { aclOf } from '@/lib/protocol/acl';
 import type { Acl } from '@/lib/protocol/data';
 import { parentPath } from '@/lib/protocol/path';
-import type { NewItem } from '../item';
+import type { NewItem } from '../items/item';
 
 /** Tracks the parents of a plan's items in one cluster, as they will be when the items run. */
 

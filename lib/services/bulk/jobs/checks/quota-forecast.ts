@@ -8,7 +8,7 @@ import { findCluster } from '@/lib/services/core/clusters/find';
 import { settingInForce } from '@/lib/services/ensemble/members/line-in-force';
 import { quotasBelow } from '@/lib/services/tree/quota/tree';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
-import type { NewItem } from '../item';
+import type { NewItem } from '../items/item';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import type { TreeSource } from '@/lib/data/subtree/source';
 

@@ -1,10 +1,10 @@
 import 'server-only';
 import type { JobState, SkippedChild } from '@/lib/api/jobs';
 import { meter } from '@/lib/services/core/meter/meter';
-import { failureForCode } from '../apply';
-import { faultsMax } from '../job-run';
-import type { RunContext } from '../job-writer';
-import type { CleanupStore, Settlement, Skip } from './cleanup-store';
+import { failureForCode } from '../items/apply';
+import { faultsMax } from '../running/job-run';
+import type { RunContext } from '../running/job-writer';
+import type { CleanupStore, Settlement, Skip } from '../store/cleanup-store';
 import { batchValueBytes, CleanupWriter, LostTransaction, type Refusal } from './cleanup-writer';
 import { deleteLargeChild } from './large-child';
 import {

@@ -16,16 +16,16 @@ import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { journalSafely } from '@/lib/services/core/journal/journal';
 import { meter } from '@/lib/services/core/meter/meter';
-import type { AppliedItem } from '../apply';
-import { imageWithKind } from '../images';
-import type { JobItem } from '../item';
-import { JobJournal } from '../job-journal';
-import { deleteCost } from '../job-run';
-import type { RunContext } from '../job-writer';
-import { ParentKeeper } from '../parent-keeper';
-import { StateReader } from '../state-reader';
-import { requireItems } from '../touched';
-import type { CleanupStore } from './cleanup-store';
+import type { AppliedItem } from '../items/apply';
+import { imageWithKind } from '../items/images';
+import type { JobItem } from '../items/item';
+import { JobJournal } from '../running/job-journal';
+import { deleteCost } from '../running/job-run';
+import type { RunContext } from '../running/job-writer';
+import { ParentKeeper } from '../running/parent-keeper';
+import { StateReader } from '../running/state-reader';
+import { requireItems } from '../store/touched';
+import type { CleanupStore } from '../store/cleanup-store';
 import { mayBePlanned, type ReadItem } from './planned-children';
 
 /** Reads and deletes the znodes of a cleanup at the cluster's pace, and journals each transaction before it is sent. */

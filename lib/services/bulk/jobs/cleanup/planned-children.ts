@@ -4,9 +4,9 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parentPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ImageParts } from '@/lib/services/core/journal/image';
-import type { ItemFailure } from '../apply';
-import type { JobItem } from '../item';
-import type { CleanupStore, Skip } from './cleanup-store';
+import type { ItemFailure } from '../items/apply';
+import type { JobItem } from '../items/item';
+import type { CleanupStore, Skip } from '../store/cleanup-store';
 
 /** Groups the pending items of a cleanup by child, and compares znodes with the plan. */
 

@@ -7,12 +7,19 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { ancestorPaths, parentPath } from '@/lib/protocol/path';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { journalSafely } from '@/lib/services/core/journal/journal';
-import type { AppliedItem, ItemFailure } from '../apply';
-import { checkChunk, sendChunk, type ChunkContext } from '../apply-chunk';
-import { ItemSender } from '../item-sender';
-import type { JobItem } from '../item';
-import { itemStates } from '../job-items';
-import type { CleanupStore, ItemOutline, PartialChild, SavedZnode, Settlement, Skip } from './cleanup-store';
+import type { AppliedItem, ItemFailure } from '../items/apply';
+import { checkChunk, sendChunk, type ChunkContext } from '../running/apply-chunk';
+import { ItemSender } from '../running/item-sender';
+import type { JobItem } from '../items/item';
+import { itemStates } from '../store/job-items';
+import type {
+  CleanupStore,
+  ItemOutline,
+  PartialChild,
+  SavedZnode,
+  Settlement,
+  Skip,
+} from '../store/cleanup-store';
 import { batchValueBytes, type CleanupWriter } from './cleanup-writer';
 import { mayBePlanned, skipReasonOf } from './planned-children';
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { openAcl, permissions } from '@/lib/protocol/data';
-import type { AppliedItem } from '@/lib/services/bulk/jobs/apply';
-import { checkChunk, sendChunk, type ChunkContext } from '@/lib/services/bulk/jobs/apply-chunk';
-import { ItemSender } from '@/lib/services/bulk/jobs/item-sender';
-import type { JobItem } from '@/lib/services/bulk/jobs/item';
-import { StateReader } from '@/lib/services/bulk/jobs/state-reader';
+import type { AppliedItem } from '@/lib/services/bulk/jobs/items/apply';
+import { checkChunk, sendChunk, type ChunkContext } from '@/lib/services/bulk/jobs/running/apply-chunk';
+import { ItemSender } from '@/lib/services/bulk/jobs/running/item-sender';
+import type { JobItem } from '@/lib/services/bulk/jobs/items/item';
+import { StateReader } from '@/lib/services/bulk/jobs/running/state-reader';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';

@@ -11,7 +11,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
 import { openAcl } from '@/lib/protocol/data';
-import { jobs as jobRegistry } from '@/lib/services/bulk/jobs/registry';
+import { jobs as jobRegistry } from '@/lib/services/bulk/jobs/lifecycle/registry';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { allConditions } from '@/lib/services/health/alerts/conditions';
 import { withApprovalOutcome } from '@/lib/services/health/alerts/approval-alerts';

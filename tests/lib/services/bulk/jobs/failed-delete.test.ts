@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import { stageSize } from '@/lib/services/bulk/jobs/item';
-import { reportOf } from '@/lib/services/bulk/jobs/read-jobs';
-import { jobs } from '@/lib/services/bulk/jobs/registry';
+import { stageSize } from '@/lib/services/bulk/jobs/items/item';
+import { reportOf } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
+import { jobs } from '@/lib/services/bulk/jobs/lifecycle/registry';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { cluster } from '../../../../support/console-host';
 import { plan, run } from '../../../../support/import-jobs';

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { keptJobBytesMax } from '@/lib/api/changes';
-import { JobJournal } from '@/lib/services/bulk/jobs/job-journal';
-import type { JobRecord } from '@/lib/services/bulk/jobs/job-store';
-import { PlanBuilder } from '@/lib/services/bulk/jobs/plan';
+import { JobJournal } from '@/lib/services/bulk/jobs/running/job-journal';
+import type { JobRecord } from '@/lib/services/bulk/jobs/store/job-store';
+import { PlanBuilder } from '@/lib/services/bulk/jobs/planning/plan';
 import { journal } from '@/lib/services/core/journal/journal';
 import { startServices, type ServicesHost } from '../../../../support/console-host';
 

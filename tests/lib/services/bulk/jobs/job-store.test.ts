@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { stages, stageSize } from '@/lib/services/bulk/jobs/item';
-import { JobStore } from '@/lib/services/bulk/jobs/job-store';
+import { stages, stageSize } from '@/lib/services/bulk/jobs/items/item';
+import { JobStore } from '@/lib/services/bulk/jobs/store/job-store';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { openDatabase } from '@/lib/services/core/databases/database';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { JournalForecast } from '@/lib/services/bulk/jobs/checks/journal-forecast';
-import { JobStore, type JobRecord } from '@/lib/services/bulk/jobs/job-store';
-import { PlanBuilder } from '@/lib/services/bulk/jobs/plan';
+import { JobStore, type JobRecord } from '@/lib/services/bulk/jobs/store/job-store';
+import { PlanBuilder } from '@/lib/services/bulk/jobs/planning/plan';
 import { openDatabase } from '@/lib/services/core/databases/database';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 

@@ -7,7 +7,7 @@ import { jobs as english } from '@/lib/i18n/en/jobs';
 import { jobs as chinese } from '@/lib/i18n/zh-CN/jobs';
 import { openAcl } from '@/lib/protocol/data';
 import { isWithin } from '@/lib/protocol/path';
-import { plannerOf } from '@/lib/services/bulk/jobs/planners';
+import { plannerOf } from '@/lib/services/bulk/jobs/planners/planners';
 import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { callRoute, cluster } from '../../../../support/console-host';

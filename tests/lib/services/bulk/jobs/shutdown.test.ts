@@ -4,7 +4,7 @@ import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import type { JobView } from '@/lib/api/jobs';
 import { consoleHost } from '@/lib/config/host';
 import { openAcl } from '@/lib/protocol/data';
-import { jobs as registry } from '@/lib/services/bulk/jobs/registry';
+import { jobs as registry } from '@/lib/services/bulk/jobs/lifecycle/registry';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { holdTransaction } from '../../../../support/held-work';
 import { serviceScene } from '../../../../support/service-scene';

@@ -9,7 +9,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { defaultBackupFolder } from '@/lib/services/bulk/backups/schedules';
-import { jobs } from '@/lib/services/bulk/jobs/registry';
+import { jobs } from '@/lib/services/bulk/jobs/lifecycle/registry';
 import { connectTo } from '../../../../support/connect';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';

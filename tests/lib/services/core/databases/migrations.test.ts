@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { changesQuery } from '@/lib/api/changes';
 import { JournalStore } from '@/lib/services/core/journal/journal-store';
-import { JobStore } from '@/lib/services/bulk/jobs/job-store';
+import { JobStore } from '@/lib/services/bulk/jobs/store/job-store';
 import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
 import { openDatabase } from '@/lib/services/core/databases/database';
 import { removeDir, tempDir } from '../../../../support/temp';

@@ -19,7 +19,7 @@ import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import type { RouteHandler } from '@/lib/services/http';
-import { jobs as registry } from '@/lib/services/bulk/jobs/registry';
+import { jobs as registry } from '@/lib/services/bulk/jobs/lifecycle/registry';
 import { journal } from '@/lib/services/core/journal/journal';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
 

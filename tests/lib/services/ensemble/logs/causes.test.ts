@@ -4,9 +4,9 @@ import { unread, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { analyseLog } from '@/lib/services/ensemble/logs/analyse';
 import { entriesOf } from '@/lib/services/ensemble/logs/entries';
 import { knownMessages, recognise } from '@/lib/services/ensemble/logs/messages';
-import { withReasoning } from '@/lib/services/health/diagnosis/candidates';
+import { withReasoning } from '@/lib/services/health/diagnosis/evidence/candidates';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import { outageProblem } from '@/lib/services/health/diagnosis/outages';
+import { outageProblem } from '@/lib/services/health/diagnosis/detectors/members/outages';
 import { factsWith } from '../../../../support/facts';
 import { failures } from './failures';
 

@@ -4,8 +4,8 @@ import { type ProbeReading, readingOf } from '@/lib/services/core/probes/reading
 import { analyseLog } from '@/lib/services/ensemble/logs/analyse';
 import { judgeCriteria } from '@/lib/services/health/diagnosis/criteria';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import type { Facts } from '@/lib/services/health/diagnosis/facts';
-import { countedRefusals } from '@/lib/services/health/diagnosis/refusal-counts';
+import type { Facts } from '@/lib/services/health/diagnosis/facts/facts';
+import { countedRefusals } from '@/lib/services/health/diagnosis/analysis/refusal-counts';
 import { factsWith } from '../../../../support/facts';
 
 /** tests/interop/incidents/admission.test.ts checks the counters of real servers. */

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { ConnectionFacts } from '@/lib/services/core/command-output/connections';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
-import type { ClientsSnapshot } from '@/lib/services/health/diagnosis/client-hosts';
+import type { ClientsSnapshot } from '@/lib/services/health/diagnosis/analysis/client-hosts';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import type { ClientFacts } from '@/lib/services/health/diagnosis/client-facts';
-import { largeBelow, type NamespaceSnapshot } from '@/lib/services/health/diagnosis/heavy-reads';
+import type { ClientFacts } from '@/lib/services/health/diagnosis/facts/client-facts';
+import { largeBelow, type NamespaceSnapshot } from '@/lib/services/health/diagnosis/origins/heavy-reads';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../support/facts';

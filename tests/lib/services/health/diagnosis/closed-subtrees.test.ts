@@ -6,7 +6,7 @@ import { digestId } from '@/lib/services/core/acls/digest';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { DeniedReads } from '@/lib/services/core/clusters/denied-reads';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { closedFacts, type ClosedSubtree } from '@/lib/services/health/diagnosis/closed-facts';
+import { closedFacts, type ClosedSubtree } from '@/lib/services/health/diagnosis/facts/closed-facts';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import { closedSamplePath } from '@/lib/services/tree/edit/sample-tree';
 import { cluster as settings } from '../../../../support/console-host';

@@ -4,10 +4,10 @@ import { DataLossWatch } from '@/lib/services/core/probes/data-loss';
 import { type ProbeReading, readingOf } from '@/lib/services/core/probes/reading';
 import { analyseLog } from '@/lib/services/ensemble/logs/analyse';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
-import type { LogFinding } from '@/lib/services/health/diagnosis/candidates';
+import type { LogFinding } from '@/lib/services/health/diagnosis/evidence/candidates';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import { reasoningWithin } from '@/lib/services/health/diagnosis/evidence';
-import { latestLoss } from '@/lib/services/health/diagnosis/loss-facts';
+import { reasoningWithin } from '@/lib/services/health/diagnosis/evidence/evidence';
+import { latestLoss } from '@/lib/services/health/diagnosis/facts/loss-facts';
 import { factsWith } from '../../../../support/facts';
 
 const now = 1_000_000;

@@ -7,7 +7,7 @@ import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { ongoingOutage } from '@/lib/services/health/alerts/ongoing-outage';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import type { Facts } from '@/lib/services/health/diagnosis/facts';
+import type { Facts } from '@/lib/services/health/diagnosis/facts/facts';
 import { factsWith } from '../../../../support/facts';
 import { forSeeds, problemsAt, probeTimes, trailsAt } from './readings-model';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import type { HostLoad } from '@/lib/services/health/diagnosis/facts';
+import type { HostLoad } from '@/lib/services/health/diagnosis/facts/facts';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../support/facts';

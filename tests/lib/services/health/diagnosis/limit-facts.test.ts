@@ -6,7 +6,7 @@ import { limitsPath, limitsText, noLimits, statsPath, unusedText } from '@/lib/p
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { limitFacts, watchNearLimits } from '@/lib/services/health/diagnosis/limit-facts';
+import { limitFacts, watchNearLimits } from '@/lib/services/health/diagnosis/facts/limit-facts';
 import { sendFourLetterWord } from '@/lib/services/core/four-letter/send';
 import { Secret } from '@/lib/config/secret';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';

@@ -5,8 +5,8 @@ import { createdStat } from '@/lib/protocol/data';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { LargeZnodes } from '@/lib/services/core/clusters/large-znodes';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { differences } from '@/lib/services/health/diagnosis/differences';
-import { limitProblems, type LimitFacts } from '@/lib/services/health/diagnosis/limits';
+import { differences } from '@/lib/services/health/diagnosis/evidence/differences';
+import { limitProblems, type LimitFacts } from '@/lib/services/health/diagnosis/analysis/limits';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 
 const day = 86_400_000;

@@ -7,7 +7,7 @@ import { memberView } from '@/lib/services/core/probes/member-row';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import type { Facts } from '@/lib/services/health/diagnosis/facts';
+import type { Facts } from '@/lib/services/health/diagnosis/facts/facts';
 import { absenceStarts } from '@/lib/services/health/periods/absences';
 import { type Period, trackPeriods } from '@/lib/services/health/periods/periods';
 import { factsWith } from '../../../../support/facts';

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import type { Problem, ProblemOrigin } from '@/lib/api/problems';
 import { parseCons } from '@/lib/services/core/command-output/connections';
 import { nextStepOf } from '@/lib/services/health/alerts/sentences';
-import { mainHolder, mainSubtree } from '@/lib/services/health/diagnosis/holders';
-import { Origins } from '@/lib/services/health/diagnosis/origins';
-import { stormSource } from '@/lib/services/health/diagnosis/storm';
-import { treeGrowth, type GrowthStat } from '@/lib/services/health/diagnosis/tree-growth';
-import { writerOf, type ConnectionsSnapshot } from '@/lib/services/health/diagnosis/writers';
+import { mainHolder, mainSubtree } from '@/lib/services/health/diagnosis/analysis/holders';
+import { Origins } from '@/lib/services/health/diagnosis/origin-cache';
+import { stormSource } from '@/lib/services/health/diagnosis/origins/storm';
+import { treeGrowth, type GrowthStat } from '@/lib/services/health/diagnosis/origins/tree-growth';
+import { writerOf, type ConnectionsSnapshot } from '@/lib/services/health/diagnosis/origins/writers';
 
 /** Builds a `cons` snapshot from tuples of session, last operation, requests received and last zxid. */
 function look(at: number, ...connections: [bigint, string, number, number][]): ConnectionsSnapshot {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
-import { expectsExpiries } from '@/lib/services/health/diagnosis/expiring-sessions';
-import type { ClientFacts } from '@/lib/services/health/diagnosis/client-facts';
-import { largestSessionOf, needsEphemerals } from '@/lib/services/health/diagnosis/large-sessions';
-import { SessionEndings } from '@/lib/services/health/diagnosis/session-endings';
+import { expectsExpiries } from '@/lib/services/health/diagnosis/analysis/expiring-sessions';
+import type { ClientFacts } from '@/lib/services/health/diagnosis/facts/client-facts';
+import { largestSessionOf, needsEphemerals } from '@/lib/services/health/diagnosis/analysis/large-sessions';
+import { SessionEndings } from '@/lib/services/health/diagnosis/analysis/session-endings';
 import { closeSessionTxn } from '@/lib/protocol/txn';
 import type { Random } from '../../../../sim/random';
 import { factsWith } from '../../../../support/facts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { withMeasurement, type Measurement } from '@/lib/services/core/latency/measurements';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
-import type { Facts } from '@/lib/services/health/diagnosis/facts';
+import type { Facts } from '@/lib/services/health/diagnosis/facts/facts';
 import { forSeeds, problemsAt, trailsAt } from './readings-model';
 
 interface Scene {

@@ -8,7 +8,10 @@ import {
   noElections,
   withChanges,
 } from '@/lib/services/ensemble/elections/election-record';
-import { repeatedElections, stabilityCriterion } from '@/lib/services/health/diagnosis/stability';
+import {
+  repeatedElections,
+  stabilityCriterion,
+} from '@/lib/services/health/diagnosis/detectors/members/stability';
 import { Random } from '../../../../sim/random';
 import { factsWith } from '../../../../support/facts';
 import { forSeeds } from './readings-model';

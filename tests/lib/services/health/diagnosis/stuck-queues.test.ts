@@ -7,7 +7,7 @@ import {
   newQueueUse,
   updateQueueUse,
   type QueueUse,
-} from '@/lib/services/health/diagnosis/queue-uses';
+} from '@/lib/services/health/diagnosis/analysis/queue-uses';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../support/facts';
 

@@ -3,8 +3,8 @@ import type { RecoveryOutcome } from '@/lib/api/recovery';
 import { formatZxid, makeZxid } from '@/lib/protocol/zxid';
 import { DataLossWatch } from '@/lib/services/core/probes/data-loss';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
-import { latestLoss, lossAfterRebuild } from '@/lib/services/health/diagnosis/loss-facts';
-import { lostData } from '@/lib/services/health/diagnosis/lost-data';
+import { latestLoss, lossAfterRebuild } from '@/lib/services/health/diagnosis/facts/loss-facts';
+import { lostData } from '@/lib/services/health/diagnosis/detectors/members/lost-data';
 import {
   advanceRecord,
   hasLostData,

@@ -1,7 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { jobRunRequest, jobView } from '@/lib/api/jobs';
 import { runJob, stopJob } from '@/lib/services/bulk/jobs/jobs';
-import { readSettledJob } from '@/lib/services/bulk/jobs/read-jobs';
+import { readSettledJob } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
 
 export const GET = clusterGet(
   { permission: 'read', where: 'somewhere', reply: jobView },

@@ -19,7 +19,7 @@ import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsFromConf } from '@/lib/services/ensemble/members/member-facts';
 import { reportOf } from '@/lib/services/ensemble/members/reported-config';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import type { Facts } from '@/lib/services/health/diagnosis/facts';
+import type { Facts } from '@/lib/services/health/diagnosis/facts/facts';
 import { factsWith } from '../../../../../support/facts';
 import { failureOf, membership, type Reply, replyOf } from './answers';
 import type { Member, World } from './world';

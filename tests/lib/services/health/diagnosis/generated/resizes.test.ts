@@ -5,7 +5,7 @@ import { listFromConf } from '@/lib/services/core/probes/own-list';
 import { availabilityOf } from '@/lib/services/core/probes/quorum';
 import { type ProbeReading, unread } from '@/lib/services/core/probes/reading';
 import { restartRefusals } from '@/lib/services/ensemble/members/restart-advice';
-import { unsafeLists } from '@/lib/services/health/diagnosis/tolerance';
+import { unsafeLists } from '@/lib/services/health/diagnosis/detectors/members/tolerance';
 import { Random } from '../../../../../sim/random';
 import { factsWith, rowOf } from '../../../../../support/facts';
 import { canSplit, confOf, randomResize, type Resize, survives, toleranceOf, votingIds } from './resize';

@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { commandList } from '@/lib/api/commands';
-import { readPlanCommands } from '@/lib/services/bulk/jobs/plan-commands';
+import { readPlanCommands } from '@/lib/services/bulk/jobs/review/plan-commands';
 
 export const GET = clusterGet(
   { permission: 'read', where: 'somewhere', reply: commandList },

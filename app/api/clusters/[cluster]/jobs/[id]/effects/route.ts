@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { jobEffects, jobEffectsQuery } from '@/lib/api/jobs';
-import { readEffects } from '@/lib/services/bulk/jobs/effects';
+import { readEffects } from '@/lib/services/bulk/jobs/review/effects';
 
 /** Changes nothing. It queries the members for watches and sessions, so it runs only on request. */
 export const POST = clusterRoute(

@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { jobItemsQuery, jobItemsResponse } from '@/lib/api/jobs';
-import { listItems } from '@/lib/services/bulk/jobs/read-jobs';
+import { listItems } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
 
 export const GET = clusterGet(
   { permission: 'read', where: 'somewhere', query: jobItemsQuery, reply: jobItemsResponse },

@@ -1,7 +1,7 @@
 import { rawClusterRoute } from '@/lib/services/http';
 import { downloadQuery } from '@/lib/api/download';
 import { downloadOf, isDownloadCheck } from '@/lib/services/core/http/download';
-import { planText } from '@/lib/services/bulk/jobs/plan-file';
+import { planText } from '@/lib/services/bulk/jobs/planners/plan-file';
 
 /** Downloads a plan that has not run yet, as a file that can be imported. */
 export const GET = rawClusterRoute(

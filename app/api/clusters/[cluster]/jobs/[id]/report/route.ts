@@ -2,8 +2,8 @@ import { parsed, rawClusterRoute } from '@/lib/services/http';
 import { jobReportQuery } from '@/lib/api/jobs';
 import { csvLine, csvMark } from '@/lib/base/csv';
 import { downloadOf } from '@/lib/services/core/http/download';
-import { isStep } from '@/lib/services/bulk/jobs/item';
-import { reportOf } from '@/lib/services/bulk/jobs/read-jobs';
+import { isStep } from '@/lib/services/bulk/jobs/items/item';
+import { reportOf } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
 
 /** Downloads the result for each znode of a job, as CSV. */
 export const GET = rawClusterRoute(

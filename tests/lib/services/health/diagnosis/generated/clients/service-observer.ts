@@ -13,7 +13,7 @@ import {
   withChanges,
 } from '@/lib/services/ensemble/elections/election-record';
 import { judgeCriteria } from '@/lib/services/health/diagnosis/criteria';
-import type { Facts } from '@/lib/services/health/diagnosis/facts';
+import type { Facts } from '@/lib/services/health/diagnosis/facts/facts';
 import { replyOf } from '../answers';
 import { nameOf, Observer, timeOf } from '../observer';
 import type { Member } from '../world';

@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { jobItemResponse } from '@/lib/api/jobs';
-import { readItem } from '@/lib/services/bulk/jobs/item-detail';
+import { readItem } from '@/lib/services/bulk/jobs/review/item-detail';
 
 export const GET = clusterGet(
   { permission: 'read', where: 'somewhere', reply: jobItemResponse },

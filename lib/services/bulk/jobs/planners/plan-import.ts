@@ -1,0 +1,236 @@
+import 'server-only';
+import type { AclEntry } from '@/lib/api/common';
+import { ApiError } from '@/lib/api/errors';
+import type { JobRequestOf } from '@/lib/api/jobs';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { aclView } from '@/lib/protocol/acl';
+import { openAcl } from '@/lib/protocol/data';
+import { isEphemeral } from '@/lib/protocol/owners';
+import { absolutePath, isDescendant, parentPath } from '@/lib/protocol/path';
+import { formatZxid } from '@/lib/protocol/zxid';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { requirePath } from '@/lib/services/core/clusters/views';
+import { aclHash, partsOf, type ImageParts } from '@/lib/services/core/journal/image';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import type { ImportNode } from '@/lib/data/imports/imported';
+import { withStaged, type ImportFile, type StagedImport } from '../../transfer/stage';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { readZnodes } from '@/lib/data/subtree/read-znodes';
+import type { ParentStates } from '../checks/parent-states';
+import { ImportAncestors, type Ancestor, type TargetNode } from './import-ancestors';
+import { pruneTrees } from './import-deletes';
+import { ImportQuotas } from './import-quotas';
+import type { PlanBuilder } from '../planning/plan';
+import { backupTimeOf, uploadedFile } from '../../transfer/uploads';
+import { isPlanFile, planSaved } from './plan-file';
+import type { Planner } from '../planning/planner';
+import { isSystem, requireExists, requireNotSystem } from '../planning/request-checks';
+
+/** Plans an import by comparing the file with the current znodes: new, changed, unchanged and, on request, deleted. */
+
+interface ImportPlan {
+  readonly path: string;
+  readonly file: ImportFile;
+  readonly subtree?: string | undefined;
+  readonly overwrite: boolean;
+  readonly prune: boolean;
+  readonly name?: string | undefined;
+  readonly keepTop: boolean;
+  readonly quotas?: boolean | undefined;
+  readonly asItIs?: boolean | undefined;
+}
+
+const openEntries: readonly AclEntry[] = aclView(openAcl);
+
+async function planImport(cluster: ClusterSettings, options: ImportPlan, plan: PlanBuilder): Promise<void> {
+  const work = async (staged: StagedImport): Promise<void> => {
+    const { staging, left, deletes, lacksAcls, missing } = staged;
+    const { path } = options;
+    for (const one of left) plan.skip(absolutePath(path, one.path), one.why);
+    for (const one of staging.unread()) plan.skip(absolutePath(path, one), 'unread');
+    plan.facts.lacksAcls = lacksAcls;
+    plan.facts.missing = [...missing];
+    plan.facts.expected = staging.count;
+    const { parents } = await plan.checksOf(cluster.id);
+    await new ImportComparison(cluster, options, parents, plan).add(staging.pages());
+    const roots = deletes.map((one) => absolutePath(path, one));
+    // If the file was not read to the end, it is not known which znodes it lacks.
+    if (plan.cancelled()) return;
+    const pruned = { cluster, target: path, staging };
+    if (roots.length > 0) await pruneTrees({ ...pruned, roots, isExplicit: true }, plan);
+    if (options.prune) await pruneTrees({ ...pruned, roots: [path], isExplicit: false }, plan);
+  };
+  await withStaged(options.file, options, work, plan.cancelled);
+}
+
+class ImportComparison {
+  private readonly ancestors: ImportAncestors;
+  private readonly quotas: ImportQuotas;
+  private readonly gate: ValueGate;
+
+  constructor(
+    private readonly cluster: ClusterSettings,
+    private readonly options: ImportPlan,
+    private readonly existing: ParentStates,
+    private readonly plan: PlanBuilder,
+  ) {
+    this.ancestors = new ImportAncestors(options.path, (znode, counter) => this.noteEnd(znode, counter));
+    this.quotas = new ImportQuotas(cluster, options.overwrite, plan);
+    this.gate = new ValueGate(cluster, { reveals: 'all' });
+  }
+
+  async add(pages: Iterable<readonly ImportNode[]>): Promise<void> {
+    const { plan, ancestors } = this;
+    const slice = new TimeSlice();
+    for (const page of pages) {
+      if (plan.cancelled()) return;
+      const wanted = page
+        .filter((node) => !this.isSystem(node))
+        .flatMap((node) => ancestors.withImplied(node));
+      const found = await this.read(wanted);
+      for (const node of wanted) {
+        await slice.yieldIfDue();
+        const parent = ancestors.enter(node.path);
+        const now = found.get(node.path) ?? null;
+        if (now !== null) this.existing.noteExisting(node.path, now);
+        if (node.quota !== undefined && this.options.quotas !== false)
+          await this.quotas.add(node.path, node.quota);
+        const canBeParent = await this.compare(node, now, parent);
+        if (!canBeParent) plan.parents.counters.noteOmitted(node.path);
+        ancestors.push(node, { canBeParent, isNew: now === null });
+      }
+      plan.facts.read += page.length;
+    }
+    ancestors.end();
+  }
+
+  private noteEnd({ path, isNew, canBeParent }: Ancestor & { readonly path: string }, counter: number): void {
+    const { parents, facts } = this.plan;
+    // A parent that stays takes over the counter only with numbered children, or when a backup is restored.
+    const isNumbered = (parents.counters.get(path)?.afterNumbers ?? 0) > 0;
+    if (canBeParent && path !== '/' && (isNew || isNumbered || facts.restoredTo !== undefined))
+      parents.noteCounter(this.cluster.id, path, counter);
+    this.plan.closeParent(this.cluster.id, path);
+  }
+
+  /** ZooKeeper's system znodes are never changed. A znode with the same name deeper in the tree is an ordinary one. */
+  private isSystem(node: ImportNode): boolean {
+    const path = absolutePath(this.options.path, node.path);
+    const isSystem = clusterSession(this.cluster).use().isSystem(path);
+    if (isSystem) this.plan.skip(path, 'system');
+    return isSystem;
+  }
+
+  /** Reads the current znodes. Skips paths below a znode that does not exist. */
+  private async read(wanted: readonly TargetNode[]): Promise<ReadonlyMap<string, ImageParts | null>> {
+    const { cluster, plan } = this;
+    const missing = this.ancestors.missing;
+    const toRead = wanted.filter(({ path }) => missing === null || !isDescendant(path, missing));
+    if (toRead.length === 0) return new Map();
+    const paths = toRead.map(({ path }) => path);
+    const found = await readZnodes(await plan.treeOf(cluster), paths, { acl: true, data: true, kinds: true });
+    return new Map(found.flatMap((node) => (node === null ? [] : [[node.path, partsOf(node)]])));
+  }
+
+  /** Plans one znode, and returns whether it can have children afterwards. */
+  private async compare(node: TargetNode, now: ImageParts | null, parent: Ancestor | null): Promise<boolean> {
+    const { plan } = this;
+    const { path } = node;
+    if (node.isNot !== undefined) plan.skip(path, node.isNot);
+    else if (now === null) return this.create(node, parent);
+    else if (now.stat !== null && isEphemeral(now.stat.ephemeralOwner)) {
+      // Only its session should write an ephemeral.
+      if (!node.implied) plan.skip(path, 'ephemeral');
+      return false;
+    } else if (!node.implied) {
+      // Importing a backup again repairs a counter that an abandoned job left behind.
+      const args = node.kind === undefined ? {} : { kind: node.kind };
+      if (node.cversion !== undefined)
+        plan.parents.noteCreate({ cluster: this.cluster.id, op: 'create', path, args }, null);
+      await this.change(node, now);
+    }
+    return now !== null;
+  }
+
+  private async create(node: TargetNode, parent: Ancestor | null): Promise<boolean> {
+    const { cluster, plan } = this;
+    const { path, data } = node;
+    if (parent !== null && !parent.canBeParent) {
+      plan.skip(path, 'noParent');
+      return false;
+    }
+    const args = { acl: node.acl ?? openEntries, kind: node.kind };
+    if ((await plan.addFound({ cluster: cluster.id, op: 'create', path, args, data })) === null) return false;
+    plan.facts.bytes += data?.byteLength ?? 0;
+    return true;
+  }
+
+  private async change({ path, data, acl }: TargetNode, now: ImageParts): Promise<void> {
+    const { plan } = this;
+    const cluster = this.cluster.id;
+    if (now.stat === null || now.data === 'noAuth') return plan.skip(path, 'unreadable');
+    // Reporting a masked value as unchanged would confirm a guess.
+    const isHidden = now.stat.dataLength > 0 && (await this.gate.refusal(path)) === 'masked';
+    const same =
+      !isHidden && (now.data === null || data === null ? now.data === data : data.equals(now.data));
+    const sameAcl = acl === null || (now.acl !== null && aclHash(aclView(now.acl)) === aclHash(acl));
+    if (same && sameAcl) {
+      plan.facts.unchanged += 1;
+      return;
+    }
+    if (!this.options.overwrite) return plan.skip(path, isHidden ? 'notCompared' : 'differs');
+    const czxid = formatZxid(now.stat.czxid);
+    if (!same) {
+      const args = { version: now.stat.version, czxid };
+      await plan.addFound({ cluster, op: 'set', path, args, data }, now);
+      plan.facts.bytes += data?.byteLength ?? 0;
+    }
+    if (!sameAcl && acl !== null)
+      await plan.addFound(
+        { cluster, op: 'acl', path, args: { version: now.stat.aversion, czxid, acl } },
+        now,
+      );
+  }
+}
+
+function fileOf(cluster: ClusterSettings, { file, upload }: JobRequestOf<'import'>): ImportFile {
+  if ((file === undefined) === (upload === undefined))
+    throw new ApiError('BAD_REQUEST', 'An import takes either a file or the id of an upload.');
+  return upload === undefined ? Buffer.from(file ?? '', 'base64') : uploadedFile(cluster, upload);
+}
+
+async function checkSubtree(file: ImportFile, subtree = '/'): Promise<void> {
+  requirePath(subtree);
+  if (subtree !== '/' && (await isPlanFile(file)))
+    throw new ApiError(
+      'BAD_REQUEST',
+      'A plan file runs as a whole. Omit subtree, or remove lines from the file.',
+    );
+}
+
+export const importPlanner: Planner<JobRequestOf<'import'>> = {
+  // The content of the file is only known later, and is checked by `requireItems`.
+  needs: ({ id }, { path, prune }) => [
+    { cluster: id, paths: [path], permissions: prune ? ['jobs', 'edit', 'delete'] : ['jobs', 'edit'] },
+  ],
+  async check(cluster, request) {
+    requirePath(request.path);
+    if (isSystem(cluster, request.path)) requireNotSystem(cluster, request.path);
+    const file = fileOf(cluster, request);
+    await checkSubtree(file, request.subtree);
+    // An upload may be large, so it is only validated during planning.
+    if (typeof file !== 'string' && !(await isPlanFile(file)))
+      await withStaged(file, request, async () => undefined);
+    return requireExists(cluster, parentPath(request.path));
+  },
+  facts(cluster, { upload }) {
+    const restoredTo = upload === undefined ? null : backupTimeOf(cluster, upload);
+    return restoredTo === null ? {} : { restoredTo };
+  },
+  roots: ({ path }) => [path],
+  async plan(cluster, request, plan) {
+    const file = fileOf(cluster, request);
+    if (await isPlanFile(file)) return planSaved(cluster, { file, path: request.path }, plan);
+    return planImport(cluster, { ...request, file }, plan);
+  },
+};

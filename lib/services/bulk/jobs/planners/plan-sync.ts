@@ -1,0 +1,177 @@
+import 'server-only';
+import type { ComparisonList, ComparisonRules, DifferenceRow } from '@/lib/api/comparisons';
+import { ApiError } from '@/lib/api/errors';
+import type { JobRequestOf } from '@/lib/api/jobs';
+import { planZnodeSync, type ZnodeSyncPlan } from '@/lib/data/compare/plan';
+import type { PlannedLine } from '@/lib/data/compare/plan-file';
+import { compareRules } from '@/lib/data/compare/rules';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { absolutePath, parentPath } from '@/lib/protocol/path';
+import type { Comparison } from '../../compare/comparison';
+import { comparisonAnywhere } from '../../compare/comparisons';
+import { sidesAt } from '../../compare/difference';
+import type { FoundList } from '../../compare/found-list';
+import { SyncCounters } from './sync-counters';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { parseEach } from '@/lib/services/core/parser-pool/parse';
+import type { NewItem } from '../items/item';
+import type { PlanBuilder } from '../planning/plan';
+import { ConditionalItems } from '../planning/conditional-items';
+import type { Planner } from '../planning/planner';
+import { requireExists } from '../planning/request-checks';
+
+/**
+ * Plans a sync of the right side of a comparison from the left side, for whole lists or single paths. Each item has the
+ * version that was compared, so that later changes are not overwritten.
+ */
+
+type SyncRequest = JobRequestOf<'bringOver'>;
+
+const pageItems = 500;
+/** A page ends early after this many substitutions or bytes of values, because rules can make values large. */
+const pageSubstitutions = 20_000;
+const pageBytes = 8 * 1_048_576;
+
+/** The differences to sync. A new znode includes its ancestors, and a deleted one includes its descendants. */
+class SelectedDifferences {
+  private readonly paths: ReadonlySet<string>;
+  private readonly ancestors = new Set<string>();
+
+  constructor(private readonly request: SyncRequest) {
+    this.paths = new Set(request.paths);
+    for (const path of this.paths)
+      for (let at = path; at !== '/' && !this.ancestors.has((at = parentPath(at)));) this.ancestors.add(at);
+  }
+
+  has({ is, path }: DifferenceRow): boolean {
+    if (this.request.lists.some((list) => list === is) || this.paths.has(path)) return true;
+    if (is === 'left') return this.ancestors.has(path);
+    if (is !== 'right' || this.paths.size === 0) return false;
+    for (let at = path; at !== '/';) if (this.paths.has((at = parentPath(at)))) return true;
+    return false;
+  }
+}
+
+export function itemOf(cluster: ClusterSettings, root: string, line: PlannedLine): NewItem {
+  const { op, path, data = null, acl, version, aversion, czxid, ttlMs, container } = line;
+  return {
+    cluster: cluster.id,
+    op,
+    path: absolutePath(root, path),
+    args: {
+      ...(acl !== undefined && { acl }),
+      ...(version !== undefined && { version }),
+      ...(aversion !== undefined && { aversion }),
+      ...(czxid !== undefined && { czxid }),
+      ...(ttlMs !== undefined && { kind: { kind: 'ttl' as const, ttlMs } }),
+      ...(container === true && { kind: { kind: 'container' as const } }),
+    },
+    ...((op === 'create' || op === 'set') && { data }),
+  };
+}
+
+function requireTarget(cluster: ClusterSettings, { comparison, path }: SyncRequest): Comparison {
+  const run = comparisonAnywhere(comparison);
+  const { side } = run.side('right').state;
+  const isTarget = side.kind === 'tree' && side.cluster === cluster.id && side.path === path;
+  if (isTarget && side.at === undefined) return run;
+  throw new ApiError(
+    'BAD_REQUEST',
+    `The right side of the comparison is not ${path} of ${cluster.id} as it is now, so it cannot be changed there.`,
+  );
+}
+
+const noRules = compareRules([], []);
+
+/** Plans the sync of each row. Values are only parsed if there are rules. */
+async function* planRows(found: FoundList, rules: ComparisonRules, rows: readonly DifferenceRow[]) {
+  const hasRules = rules.ignore.length + rules.substitute.length > 0;
+  for await (const [row, outcome] of parseEach('sync', rules, rows, (one) =>
+    hasRules ? sidesAt(found, one) : null,
+  )) {
+    const sides = outcome === null ? sidesAt(found, row) : null;
+    if (sides !== null) yield { row, brought: planZnodeSync(sides.left, sides.right, sides.parts, noRules) };
+    else yield { row, brought: outcome !== null && 'value' in outcome ? outcome.value : null };
+  }
+}
+
+/** Adds what the rules did to a value, so that the plan can show it. */
+function withNotes(item: NewItem, { substitutions = [], copiesIgnored = false }: ZnodeSyncPlan): NewItem {
+  if (item.op !== 'create' && item.op !== 'set') return item;
+  const notes = {
+    ...(substitutions.length > 0 && { substitutions }),
+    ...(copiesIgnored && { copiesIgnored }),
+  };
+  return { ...item, args: { ...item.args, ...notes } };
+}
+
+/** Yields the rows of a list page by page. Deletions are in reverse order, so that children come first. */
+async function* rowsOf(found: FoundList, is: ComparisonList): AsyncGenerator<DifferenceRow[]> {
+  const isBackwards = is === 'right';
+  for (let after = isBackwards ? Number.MAX_SAFE_INTEGER : 0; ;) {
+    const rows = await found.page({ is, after, limit: pageItems }, isBackwards);
+    yield rows;
+    if (rows.length < pageItems) return;
+    after = rows.at(-1)!.seq;
+  }
+}
+
+async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: PlanBuilder): Promise<void> {
+  const run = requireTarget(cluster, request);
+  const { certainty } = run.side('left').state;
+  if (certainty !== undefined) plan.addDoubts(certainty.reasons);
+  const wanted = new SelectedDifferences(request);
+  const { rules } = run.view;
+  const { found } = run.pairs;
+  const target = await ConditionalItems.of(cluster.id, plan);
+  const counters = new SyncCounters(run.side('left'), request.path, plan);
+  const add = async (items: readonly NewItem[]) => target.add(await counters.addTo(items));
+  const slice = new TimeSlice();
+  const { parents } = await plan.checksOf(cluster.id);
+  for await (const rows of rowsOf(found, 'different')) {
+    await slice.yieldIfDue();
+    if (plan.cancelled()) return;
+    for await (const { brought } of planRows(
+      found,
+      rules,
+      rows.filter((one) => one.in.includes('acl') && wanted.has(one)),
+    ))
+      for (const line of brought?.lines ?? []) parents.expectAcl(itemOf(cluster, request.path, line));
+  }
+  for (const is of ['left', 'different', 'right'] as const)
+    for await (const rows of rowsOf(found, is)) {
+      await slice.yieldIfDue();
+      if (plan.cancelled()) return;
+      let page = { items: [] as NewItem[], substitutions: 0, bytes: 0 };
+      for await (const { row, brought } of planRows(
+        found,
+        rules,
+        rows.filter((one) => wanted.has(one)),
+      )) {
+        if (plan.cancelled()) return;
+        plan.facts.read += 1;
+        const skipReason = brought === null ? 'parserLimit' : brought.stays;
+        if (skipReason !== null) plan.skip(absolutePath(request.path, row.path), skipReason);
+        if (brought === null) continue;
+        page.items.push(
+          ...brought.lines.map((line) => withNotes(itemOf(cluster, request.path, line), brought)),
+        );
+        page.substitutions += brought.substitutions?.length ?? 0;
+        page.bytes += brought.lines[0]?.data?.byteLength ?? 0;
+        if (page.substitutions < pageSubstitutions && page.bytes < pageBytes) continue;
+        await add(page.items);
+        page = { items: [], substitutions: 0, bytes: 0 };
+      }
+      await add(page.items);
+    }
+}
+
+export const syncPlanner: Planner<SyncRequest> = {
+  needs: ({ id }, { path }) => [{ cluster: id, paths: [path], permissions: ['jobs'] }],
+  async check(cluster, request) {
+    requireTarget(cluster, request);
+    return requireExists(cluster, request.path);
+  },
+  roots: ({ path }) => [path],
+  plan: planSync,
+};

@@ -1,0 +1,409 @@
+import 'server-only';
+import type { FinishOp, ItemOp, JobItemRow, JobOp } from '@/lib/api/jobs';
+import { storedReader } from '@/lib/base/stored-json';
+import { consoleHost } from '@/lib/config/host';
+
+import { clusterOfKey, journalKey } from '@/lib/services/core/databases/journal-keys';
+import { countOfSizesWithin, countWithin } from '@/lib/services/core/databases/within-bytes';
+import type { Db } from '@/lib/store/sqlite/driver';
+import { prepareForRows, type RunForRows } from '@/lib/store/sqlite/many-rows';
+import {
+  beforeAllItems,
+  isStep,
+  lastStage,
+  stages,
+  stageSize,
+  type FinishStep,
+  type ItemArgs,
+  type JobItem,
+} from '../items/item';
+import { storedItemArgs } from './stored-job';
+import { inSteps, stepRows, writeInSteps } from '@/lib/services/core/databases/steps';
+
+/** The items of all jobs. There may be millions, so each query reads a bounded range of an index. */
+
+export const itemStates = { pending: 0, done: 1, failed: 2, skipped: 3 } as const;
+const { pending, done: succeeded, failed: failedState, skipped } = itemStates;
+/** Without the hint, SQLite would scan all items of a job, because they are already in order. */
+const byState = 'jobItems INDEXED BY jobItemsByState';
+/** The number of rows that are read or deleted at a time, so that other requests are served in between. */
+const pageRows = 1_000;
+const dropBytesMax = 16 * 2 ** 20;
+
+export interface ItemResult {
+  readonly seq: number;
+  readonly fault: { readonly code: string; readonly message: string } | null;
+}
+
+interface StoredItem<Op = JobOp> {
+  readonly seq: number;
+  readonly cluster: string;
+  readonly op: Op;
+  readonly path: string;
+  readonly args: string;
+  readonly data: Buffer | null;
+}
+
+const stepColumns = 'seq, cluster, op, path, args, NULL AS data';
+const rowColumns = `seq, op, path, CASE state WHEN ${pending} THEN 'pending' WHEN ${succeeded} THEN 'done'
+  WHEN ${skipped} THEN 'skipped' ELSE 'failed' END AS state, code, message`;
+
+export interface ItemsQuery {
+  /** Returns items after this sequence number. Omitted for the first page. */
+  readonly after?: number | undefined;
+  readonly limit: number;
+}
+
+export class JobItems {
+  private sweeping: Promise<void> | null = null;
+  /** The sweep has passed the jobs up to this id. Null once it has passed all. */
+  private sweptTo: string | null = null;
+
+  private readonly insert: RunForRows;
+
+  constructor(private readonly db: Db) {
+    this.insert = prepareForRows(
+      db,
+      `INSERT OR FAIL INTO jobItems (job, state, seq, cluster, op, path, args, data)
+       SELECT ?, ${pending}, * FROM (VALUES (?, ?, ?, ?, ?, ?))`,
+    );
+  }
+
+  add(job: string, items: readonly (JobItem | FinishStep)[]): void {
+    const keyOf = (cluster: string): string => journalKey(this.db, cluster);
+    const rows = items.map((item) => {
+      const { seq, cluster, op, path, args } = item;
+      const stored = JSON.stringify(withSource(args, keyOf));
+      return [seq, keyOf(cluster), op, path, stored, ('data' in item && item.data) || null];
+    });
+    const add = this.db.transaction(() => {
+      this.insert(rows, job);
+      this.db.prepare('UPDATE jobs SET items = items + ? WHERE id = ?').run(items.length, job);
+    });
+    add.immediate();
+  }
+
+  remove(job: string, seqs: readonly number[]): void {
+    const remove = this.db.prepare('DELETE FROM jobItems WHERE job = ? AND seq = ?');
+    this.db.transaction(() => {
+      for (const seq of seqs) remove.run(job, seq);
+      this.db.prepare('UPDATE jobs SET items = items - ? WHERE id = ?').run(seqs.length, job);
+    })();
+  }
+
+  /** Numbers the items from `first` to `last` consecutively, in their order. The job must not have run. */
+  async renumber(job: string, first: number, last: number): Promise<void> {
+    const page = this.db.prepare(
+      `SELECT seq FROM jobItems WHERE job = ? AND seq >= ? AND seq <= ? ORDER BY seq LIMIT ${pageRows}`,
+    );
+    const update = this.db.prepare('UPDATE OR FAIL jobItems SET seq = ? WHERE job = ? AND seq = ?');
+    let next = first;
+    const step = this.db.transaction(() => {
+      const rows = page.all(job, next, last) as { seq: number }[];
+      for (const [index, { seq }] of rows.entries()) update.run(next + index, job, seq);
+      next += rows.length;
+      return rows.length === pageRows;
+    });
+    await inSteps(this.db, () => step.immediate());
+  }
+
+  /** Adds arguments to a stored item. */
+  amend(job: string, seq: number, args: ItemArgs): void {
+    this.db
+      .prepare('UPDATE jobItems SET args = json_patch(args, ?) WHERE job = ? AND seq = ?')
+      .run(JSON.stringify(args), job, seq);
+  }
+
+  /** Returns the next pending items if they are steps of one kind. */
+  nextSteps(job: string, limit: number): FinishStep[] {
+    const rows = this.db
+      .prepare(
+        `SELECT ${stepColumns} FROM ${byState} WHERE job = ? AND state = ${pending} ORDER BY seq LIMIT ?`,
+      )
+      .all(job, limit) as StoredItem<ItemOp>[];
+    const end = rows.findIndex(({ op }) => op !== rows[0]!.op);
+    return (end < 0 ? rows : rows.slice(0, end)).filter(isStep).map((row) => itemOf(this.db, row));
+  }
+
+  *pendingSteps(job: string): Generator<FinishStep> {
+    const query = this.db.prepare(
+      `SELECT ${stepColumns} FROM jobItems INDEXED BY jobSteps WHERE job = ? AND state = ${pending} AND seq > ?
+       AND op IN ('counter', 'finalAcl') ORDER BY seq LIMIT ${pageRows}`,
+    );
+    for (let after = beforeAllItems; ;) {
+      const rows = query.all(job, after) as StoredItem<FinishOp>[];
+      yield* rows.map((row) => itemOf(this.db, row));
+      if (rows.length < pageRows) return;
+      after = rows.at(-1)!.seq;
+    }
+  }
+
+  /** Returns the next pending changes, up to the first step. `bytes` limits the total size of their data, but never excludes the first one. */
+  next(job: string, limit: number, bytes: number, after = beforeAllItems): JobItem[] {
+    const from = `FROM ${byState} WHERE job = ? AND state = ${pending} AND seq > ? ORDER BY seq LIMIT ?`;
+    const sizes = this.db
+      .prepare(`SELECT group_concat(bytes) AS sizes FROM (SELECT coalesce(length(data), 0) AS bytes ${from})`)
+      .get(job, after, limit);
+    const rows = this.db
+      .prepare(`SELECT seq, cluster, op, path, args, data ${from}`)
+      .all(job, after, countOfSizesWithin(sizes, bytes)) as StoredItem[];
+    const end = rows.findIndex(isStep);
+    return (end < 0 ? rows : rows.slice(0, end)).map((row) => itemOf(this.db, row));
+  }
+
+  /** Stores the results, which also answer all that the job has sent. Each item must be settled only once. */
+  settle(job: string, results: readonly ItemResult[]): void {
+    const update = this.db.prepare(
+      `UPDATE OR FAIL jobItems SET state = ?, code = ?, message = ?, data = NULL
+       WHERE job = ? AND seq IN (SELECT value FROM json_each(?))`,
+    );
+    const done = results.filter(({ fault }) => fault === null).map(({ seq }) => seq);
+    this.db.transaction(() => {
+      update.run(succeeded, null, null, job, JSON.stringify(done));
+      for (const { seq, fault } of results)
+        if (fault !== null) update.run(failedState, fault.code, fault.message, job, `[${seq}]`);
+      this.db
+        .prepare('UPDATE jobs SET done = done + ?, faults = faults + ?, sent = NULL WHERE id = ?')
+        .run(done.length, results.length - done.length, job);
+    })();
+  }
+
+  /** Returns null for a step. */
+  get(job: string, seq: number): JobItem | null {
+    const row = this.db
+      .prepare('SELECT seq, cluster, op, path, args, data FROM jobItems WHERE job = ? AND seq = ?')
+      .get(job, seq) as StoredItem | undefined;
+    return row === undefined || isStep(row) ? null : itemOf(this.db, row);
+  }
+
+  page(job: string, { after = beforeAllItems, limit }: ItemsQuery): JobItemRow[] {
+    return this.db
+      .prepare(`SELECT ${rowColumns} FROM jobItems WHERE job = ? AND seq > ? ORDER BY seq LIMIT ?`)
+      .all(job, after, limit) as JobItemRow[];
+  }
+
+  /** Like `page`, for the items that are not done. */
+  pageOfRest(job: string, { after = beforeAllItems, limit }: ItemsQuery): JobItemRow[] {
+    const query = this.db.prepare(
+      `SELECT ${rowColumns} FROM ${byState} WHERE job = ? AND jobItems.state = ? AND seq > ? ORDER BY seq LIMIT ?`,
+    );
+    const rows = [pending, failedState, skipped].flatMap(
+      (state) => query.all(job, state, after, limit) as JobItemRow[],
+    );
+    return rows.sort((one, other) => one.seq - other.seq).slice(0, limit);
+  }
+
+  /** Returns the last number in the stage of the creates and their steps. */
+  lastOfCreates(job: string): number {
+    const query = this.db.prepare(
+      'SELECT coalesce(max(seq), -1) AS seq FROM jobItems WHERE job = ? AND seq < ?',
+    );
+    return (query.get(job, stageSize) as { seq: number }).seq;
+  }
+
+  /** Like `page`, for one operation. It may be rare among the items of its stage. */
+  async pageOf(
+    job: string,
+    op: ItemOp,
+    { after = beforeAllItems, limit }: ItemsQuery,
+  ): Promise<JobItemRow[]> {
+    const query = this.db.prepare(
+      `SELECT ${rowColumns} FROM jobItems WHERE job = ? AND seq > ? AND seq <= ? AND op = ? ORDER BY seq LIMIT ?`,
+    );
+    const rows: JobItemRow[] = [];
+    for (const start of [this.firstOf(job, op), lastStage * stageSize])
+      await this.search(
+        job,
+        start === 0 ? after : Math.max(after, start - 1),
+        start + stageSize - 1,
+        (from, to) => {
+          rows.push(...(query.all(job, from, to, op, limit - rows.length) as JobItemRow[]));
+          return rows.length === limit;
+        },
+      );
+    return rows;
+  }
+
+  /** Divides the numbers in (`after`, `last`] into ranges with few items, and passes them on until one has what is wanted. */
+  private async search(
+    job: string,
+    after: number,
+    last: number,
+    isFoundIn: (after: number, last: number) => boolean,
+  ): Promise<boolean> {
+    const end = this.db.prepare(
+      `SELECT seq FROM jobItems WHERE job = ? AND seq > ? ORDER BY seq LIMIT 1 OFFSET ${stepRows}`,
+    );
+    let [from, isFound] = [after, false];
+    await inSteps(this.db, () => {
+      const to = Math.min(last, (end.get(job, from) as { seq: number } | undefined)?.seq ?? last);
+      isFound = isFoundIn(from, to);
+      from = to;
+      return !isFound && to < last;
+    });
+    return isFound;
+  }
+
+  /** Returns the first sequence number of an operation. A plan that undoes a job has all its items in the first stage. */
+  private firstOf(job: string, op: ItemOp): number {
+    const first = stages[op] * stageSize;
+    const own = this.db
+      .prepare('SELECT seq FROM jobItems WHERE job = ? AND seq >= ? AND seq < ? LIMIT 1')
+      .get(job, first, first + stageSize);
+    return own === undefined ? 0 : first;
+  }
+
+  *report(job: string): Generator<JobItemRow> {
+    for (let after = beforeAllItems; ;) {
+      const rows = this.page(job, { after, limit: pageRows });
+      yield* rows;
+      if (rows.length < pageRows) return;
+      after = rows.at(-1)!.seq;
+    }
+  }
+
+  /** Yields all changes with their values, one at a time. */
+  *all(job: string): Generator<JobItem> {
+    for (const { seq } of this.report(job)) {
+      const item = this.get(job, seq);
+      if (item !== null) yield item;
+    }
+  }
+
+  /** Items have no index by path, so this is for small plans or ranges. */
+  has(
+    job: string,
+    cluster: string,
+    path: string,
+    after = beforeAllItems,
+    last = Number.MAX_SAFE_INTEGER,
+  ): boolean {
+    const one = this.db.prepare(
+      'SELECT 1 FROM jobItems WHERE job = ? AND cluster = ? AND path = ? AND seq > ? AND seq <= ? LIMIT 1',
+    );
+    return one.get(job, journalKey(this.db, cluster), path, after, last) !== undefined;
+  }
+
+  /** Like `has`, for a plan of any size. */
+  hasAnywhere(job: string, cluster: string, path: string): Promise<boolean> {
+    return this.search(job, beforeAllItems, Number.MAX_SAFE_INTEGER, (from, to) =>
+      this.has(job, cluster, path, from, to),
+    );
+  }
+
+  /** Yields the paths that pending items create, set or delete. ACL changes fire no watches, so they are optional. */
+  *pending(
+    job: string,
+    withAcls = false,
+  ): Generator<{ seq: number; cluster: string; op: ItemOp; path: string }> {
+    const query = this.db.prepare(
+      `SELECT seq, cluster, op, path FROM ${byState} WHERE job = ? AND state = ${pending} AND seq > ?
+       ORDER BY seq LIMIT ${pageRows}`,
+    );
+    for (let after = beforeAllItems; ;) {
+      const rows = query.all(job, after) as { seq: number; cluster: string; op: JobOp; path: string }[];
+      for (const { seq, cluster, op, path } of rows)
+        if (withAcls || (op !== 'acl' && !isStep({ op })))
+          yield { seq, cluster: clusterOfKey(this.db, cluster), op, path };
+      if (rows.length < pageRows) return;
+      after = rows.at(-1)!.seq;
+    }
+  }
+
+  /** Returns the clusters of the items. A move has all items of one cluster before those of the other. */
+  clustersOf(job: string): string[] {
+    const end = (order: 'ASC' | 'DESC') =>
+      this.db.prepare(`SELECT cluster FROM jobItems WHERE job = ? ORDER BY seq ${order} LIMIT 1`).get(job);
+    const ends = [end('ASC'), end('DESC')] as ({ cluster: string } | undefined)[];
+    return [
+      ...new Set(ends.flatMap((one) => (one === undefined ? [] : [clusterOfKey(this.db, one.cluster)]))),
+    ];
+  }
+
+  faults(job: string, limit: number): { op: ItemOp; path: string; code: string; message: string }[] {
+    return this.db
+      .prepare(
+        `SELECT op, path, code, message FROM ${byState} WHERE job = ? AND state = ${failedState} ORDER BY seq LIMIT ?`,
+      )
+      .all(job, limit) as ReturnType<JobItems['faults']>;
+  }
+
+  sample(job: string, limit: number): { op: ItemOp; path: string }[] {
+    return this.db
+      .prepare('SELECT op, path FROM jobItems WHERE job = ? ORDER BY seq LIMIT ?')
+      .all(job, limit) as { op: ItemOp; path: string }[];
+  }
+
+  /**
+   * Deletes the items of pruned jobs in batches. A sweep that is running starts over, and both callers wait for it. If the
+   * database closes, a later sweep deletes the rest.
+   */
+  sweep(): Promise<void> {
+    this.sweptTo = '';
+    return (this.sweeping ??= this.sweepAll());
+  }
+
+  private async sweepAll(): Promise<void> {
+    try {
+      // Another sweep may be requested between the last step and the end of this one.
+      do await writeInSteps(this.db, () => this.sweepStep());
+      while (this.sweptTo !== null && this.db.open);
+    } catch (error) {
+      // For example, the disk is full. The sweep is retried when the next job is pruned.
+      consoleHost().log.warn(
+        { event: 'jobItemsNotDropped', err: error },
+        'items of old jobs could not be dropped',
+      );
+    } finally {
+      this.sweeping = null;
+    }
+  }
+
+  /** Skips from job to job in the index, and deletes a batch if one was pruned. Returns false after the last job. */
+  private sweepStep(): boolean {
+    const [row] = this.db
+      .prepare(
+        `WITH RECURSIVE held (job, number) AS (
+           SELECT min(job), 1 FROM jobItems WHERE job > ?
+           UNION ALL SELECT (SELECT min(job) FROM jobItems WHERE job > held.job), number + 1 FROM held
+           WHERE held.job IN (SELECT id FROM jobs) AND number < ${pageRows})
+         SELECT job, job IN (SELECT id FROM jobs) AS isKept FROM held ORDER BY number DESC LIMIT 1`,
+      )
+      .all([this.sweptTo]) as { job: string | null; isKept: number }[];
+    const { job, isKept } = row!;
+    if (job === null || isKept === 1 || !this.dropBatch(job)) this.sweptTo = job;
+    return job !== null;
+  }
+
+  /** Returns whether the job may have more items. */
+  private dropBatch(job: string): boolean {
+    const rows = this.db
+      .prepare(`SELECT seq, length(data) AS bytes FROM jobItems WHERE job = ? ORDER BY seq LIMIT ${pageRows}`)
+      .all(job) as { seq: number; bytes: number | null }[];
+    const count = countWithin(rows, dropBytesMax);
+    this.db.prepare('DELETE FROM jobItems WHERE job = ? AND seq <= ?').run(job, rows[count - 1]!.seq);
+    return count < rows.length || count === pageRows;
+  }
+}
+
+function withSource(args: ItemArgs, clusterOf: (cluster: string) => string): ItemArgs {
+  if (args.source === undefined) return args;
+  const cluster = clusterOf(args.source.cluster);
+  return cluster === args.source.cluster ? args : { ...args, source: { ...args.source, cluster } };
+}
+
+const argsFrom = storedReader(storedItemArgs, 'job item');
+
+function itemOf<Op>(
+  db: Db,
+  { seq, cluster, op, path, args, data }: StoredItem<Op>,
+): Omit<JobItem, 'op'> & { readonly op: Op } {
+  return {
+    seq,
+    cluster: clusterOfKey(db, cluster),
+    op,
+    path,
+    args: withSource(argsFrom(args), (key) => clusterOfKey(db, key)),
+    data: data === null ? null : Buffer.from(data),
+  };
+}

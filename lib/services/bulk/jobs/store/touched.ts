@@ -1,0 +1,151 @@
+import 'server-only';
+import type { RolePermission } from '@/lib/access/permissions';
+import type { ClusterPermissions } from '@/lib/access/roles';
+import type { ChangeKind } from '@/lib/api/changes';
+import { ApiError, isApiError } from '@/lib/api/errors';
+import { findJobKind, jobKindOf, ruleKindOf, type JobKind } from '@/lib/api/job-kinds';
+import type { ItemOp } from '@/lib/api/jobs';
+import { consoleHost } from '@/lib/config/host';
+import type { Actor } from '@/lib/services/core/access/actor';
+import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
+import { needsLogin } from '@/lib/services/core/access/person';
+import { isAccountValid } from '@/lib/services/core/access/still-valid';
+import { isKnownMasked } from '@/lib/services/core/redaction/gate';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import type { JobItem } from '../items/item';
+import type { JobRecord, Touched } from './job-store';
+
+/** The subtrees that a job touches, and the permissions needed to request it, to see it, and to run each item. */
+
+export type Needed = Touched & { readonly permissions: readonly RolePermission[] };
+
+export const permissionFor: Readonly<Record<ItemOp, RolePermission>> = {
+  create: 'edit',
+  set: 'edit',
+  acl: 'acl',
+  delete: 'delete',
+  // These complete a create, and leave nothing else behind.
+  counter: 'edit',
+  finalAcl: 'edit',
+};
+
+export const isSingle = (kind: ChangeKind): boolean => findJobKind(kind)?.access === 'singleChange';
+
+/** Checks the permissions for a request before anything is read. Returns the subtrees that it touches. */
+export function requireNeeded(kind: JobKind, needed: readonly Needed[]): Touched[] {
+  for (const { cluster, paths, permissions } of needed)
+    for (const permission of permissions)
+      requirePermission(findCluster(cluster), permission, isSingle(kind) ? { at: paths } : { below: paths });
+  return needed.map(({ permissions: _, ...touched }) => touched);
+}
+
+/** A stored job, or the summary entry of the journal, which may also have the kind `createPath`. */
+type Job = Pick<JobRecord, 'cluster' | 'path'> & {
+  readonly kind: ChangeKind;
+  readonly facts: Pick<JobRecord['facts'], 'copy' | 'touched' | 'undoes'>;
+};
+
+/** Returns the subtrees of a job. For one planned while login was disabled, only their common ancestor is known. */
+export function touchedBy({ cluster, path, kind, facts }: Job): readonly Touched[] {
+  const { touched, copy } = facts;
+  if (touched !== undefined) return touched;
+  if (copy === null) return [{ cluster, paths: [path] }];
+  const { from, to } = copy;
+  return [
+    { cluster, paths: [to] },
+    { cluster: from.cluster, paths: [from.path], isSource: findJobKind(kind)?.source === 'kept' },
+  ];
+}
+
+/** Returns the other cluster that a move or its undo changes, or null. Both belong to the move's destination. */
+export function otherSourceOf({ cluster, kind, facts: { copy, pairs } }: JobRecord): string | null {
+  if (pairs !== undefined)
+    return [pairs.from.cluster, pairs.to.cluster].find((one) => one !== cluster) ?? null;
+  const isMove = findJobKind(kind)?.source === 'deleted';
+  return isMove && copy !== null && copy.from.cluster !== cluster ? copy.from.cluster : null;
+}
+
+export const hasJobPermission = (job: Job, right: RolePermission): boolean =>
+  touchedBy(job).every(({ cluster, paths }) => {
+    const access = currentPermissions(cluster);
+    const has = isSingle(ruleKindOf(job.kind, job.facts)) ? access.at : access.below;
+    return access.hasAll(right) || paths.every((path) => has(right, path));
+  });
+
+/** Whether the caller may read everything that the job touches. It is hidden from other users. */
+export const seesJob = (job: Job): boolean => !needsLogin() || hasJobPermission(job, 'read');
+
+const undoneBy = { create: 'delete', set: 'set', acl: 'acl', delete: 'create' } as const;
+
+/** Whether the caller may undo a job in all that it changed. The plan of the undo checks each item again. */
+export function mayUndoJob(job: JobRecord): boolean {
+  const inverses = Object.entries(undoneBy).filter(([op]) => (job.facts.ops[op as ItemOp] ?? 0) > 0);
+  const changed = touchedBy(job).filter(({ isSource }) => isSource !== true);
+  const scope = { ...job, facts: { ...job.facts, touched: changed } };
+  // The undo of a transaction needs no more permissions than the transaction.
+  const needed = [
+    ...(job.kind === 'setValues' ? [] : ['jobs' as const]),
+    ...inverses.map(([, op]) => permissionFor[op]),
+  ];
+  return !needsLogin() || needed.every((right) => hasJobPermission(scope, right));
+}
+
+/** Throws unless the caller may run or stop the job in every subtree that it changes. */
+export function requireJobs(job: JobRecord): void {
+  const { access } = jobKindOf(ruleKindOf(job.kind, job.facts));
+  if (!needsLogin() || access === 'singleChange') return;
+  for (const { cluster, paths, isSource } of touchedBy(job))
+    if (isSource !== true) requirePermission(findCluster(cluster), access, { below: paths });
+}
+
+function isMasked(id: string, path: string): boolean {
+  const cluster = consoleHost().settings.clusters.find((one) => one.id === id);
+  return cluster !== undefined && isKnownMasked(cluster, path);
+}
+
+export type ItemAccess = Pick<JobItem, 'cluster' | 'path' | 'args'> & { readonly op: ItemOp };
+
+export function permitsItem(item: ItemAccess, actor: Actor | null, kind: JobKind): boolean {
+  try {
+    requireItems([item], actor, kind);
+    return true;
+  } catch (error) {
+    if (isApiError(error, 'FORBIDDEN')) return false;
+    throw error;
+  }
+}
+
+/** Checks the permissions for single items. Called when they are planned, and again when they run. */
+export function requireItems(items: readonly ItemAccess[], actor: Actor | null, kind: JobKind): void {
+  if (!needsLogin()) return;
+  if (actor !== null && !isAccountValid(actor))
+    throw new ApiError(
+      'FORBIDDEN',
+      `The account of ${actor.name ?? 'the requester'} was removed, or has expired.`,
+    );
+  const known = new Map<string, ClusterPermissions>();
+  const permissionsIn = (cluster: string): ClusterPermissions => {
+    const access = known.get(cluster) ?? currentPermissions(cluster, actor ?? anonymous);
+    known.set(cluster, access);
+    return access;
+  };
+  const requireAt = (cluster: string, right: RolePermission, path: string): void => {
+    if (permissionsIn(cluster).at(right, path)) return;
+    const message = `You don't have the "${right}" permission for ${path}.`;
+    throw new ApiError('FORBIDDEN', message, { right, cluster });
+  };
+  const kindAccess = jobKindOf(kind).access;
+  for (const { cluster, op, path, args } of items) {
+    if (kindAccess !== 'singleChange') requireAt(cluster, kindAccess, path);
+    requireAt(cluster, permissionFor[op], path);
+    const { source } = args;
+    if (source === undefined) continue;
+    requireAt(source.cluster, 'read', source.path);
+    if (!isMasked(source.cluster, source.path)) continue;
+    // The copy must not show a value that the original hides.
+    if (!isMasked(cluster, path) || permissionsIn(cluster).at('reveal', path))
+      requireAt(source.cluster, 'reveal', source.path);
+  }
+}
+
+const anonymous: Actor = { address: null, name: null, reason: null, person: null };

@@ -1,0 +1,124 @@
+import type { CriterionReason } from '@/lib/api/health-criteria';
+import type { ProblemOf } from '@/lib/api/problems';
+import { minuteMs } from '@/lib/base/duration';
+import { isOutage, openEpisode } from '@/lib/services/core/probes/harm/episodes';
+import { seesAllWrites, serviceStateOf } from '@/lib/services/core/probes/harm/service-state';
+import type { Stall } from '@/lib/services/core/probes/harm/stall-signs';
+import { downMsIn } from '@/lib/services/core/probes/harm/uptime';
+import { observed, servingRole, sourceOf, type Observation } from '@/lib/services/core/probes/observations';
+import type { JudgedMember } from '@/lib/services/core/probes/quorum';
+import { withReasoning, type Hypothesis } from '../../evidence/candidates';
+import type { Facts, ProblemDetector } from '../../facts/facts';
+import { outageProblem } from '../members/outages';
+
+/** Reports requests that do not complete, and names the evidence that they do. Pure. */
+
+type Kind = 'writesStalled' | 'memberStalled';
+
+interface StalledMember extends Stall {
+  readonly member: JudgedMember;
+}
+
+function evidenceFor({ member: { name, row }, of, since, waitedMs }: StalledMember): (Observation | null)[] {
+  const reading = row.reading!;
+  const { at, outstanding, zxid } = reading;
+  const seconds = Math.round((at - since) / 1_000);
+  if (of === 'disk') return [observed('noLogWrites', name, sourceOf(reading), at, { seconds })];
+  return [
+    zxid === null ? null : observed('zxidStill', name, 'srvr', at, { seconds }),
+    outstanding ? observed('outstanding', name, sourceOf(reading), at, { count: outstanding }) : null,
+    waitedMs === null
+      ? null
+      : observed('probeWaits', name, 'console', at, { seconds: Math.floor(waitedMs / 1_000) }),
+  ];
+}
+
+function ofMember(stall: StalledMember, { now, logs }: Facts): ProblemOf<Kind> {
+  const { member, of, since } = stall;
+  const seen = evidenceFor(stall);
+  const problem = outageProblem(now, { kind: 'memberStalled', member: member.name, since, words: { of } });
+  const hypotheses: Hypothesis[] =
+    of === 'disk'
+      ? [{ cause: 'diskHangs', supporting: seen }, { cause: 'stuckThread' }]
+      : [{ cause: 'stuckThread' }, { cause: 'peerLink' }, { cause: 'diskHangs' }];
+  const logged: Hypothesis[] = [
+    { cause: 'diskFull', needsLog: true },
+    { cause: 'outOfMemory', needsLog: true },
+  ];
+  return withReasoning(problem, seen, [...hypotheses, ...logged], logs);
+}
+
+function ofCluster(stalls: readonly StalledMember[], { availability, now, logs }: Facts): ProblemOf<Kind> {
+  const waiting = stalls.filter(({ of }) => of === 'requests');
+  const disks = stalls.filter(({ of }) => of === 'disk').flatMap(evidenceFor);
+  const problem = outageProblem(now, {
+    kind: 'writesStalled',
+    since: Math.min(...waiting.map(({ since }) => since)),
+    words: { members: waiting.map(({ member }) => member.name).join(', ') },
+  });
+  const hypotheses: Hypothesis[] = [
+    { cause: 'diskHangs', supporting: disks },
+    { cause: 'diskFull' },
+    { cause: 'stuckThread' },
+    ...(availability.quorum.mode === 'standalone' ? [] : [{ cause: 'peerLink' } as const]),
+    { cause: 'outOfMemory', needsLog: true },
+  ];
+  return withReasoning(problem, waiting.flatMap(evidenceFor), hypotheses, logs);
+}
+
+export const stalledRequests: ProblemDetector<Kind> = (facts) => {
+  const { members, progress } = facts.availability;
+  const stalls = members.flatMap((member): StalledMember[] => {
+    const stall = progress?.stalls.get(member.name);
+    return stall?.isConfirmed === true ? [{ ...stall, member }] : [];
+  });
+  if (progress?.isStalled !== true || !seesAllWrites(facts.availability))
+    return stalls.map((stall) => ofMember(stall, facts));
+  const disks = stalls.filter(({ of }) => of === 'disk');
+  return [ofCluster(stalls, facts), ...disks.map((stall) => ofMember(stall, facts))];
+};
+
+/** A tenth of five minutes, less the error of a sample. Stalls are timed from the first probe that waits, and seem shorter. */
+const recent = { withinMs: 5 * minuteMs, downMinMs: 20_000, stallsMin: 3 };
+
+/** A cluster that has just failed its clients is not healthy, even if it works right now. */
+export const recentOutage: ProblemDetector<'recentOutage'> = ({ harm, now, availability }) => {
+  const from = now - recent.withinMs;
+  const outages = harm.episodes.filter((one) => isOutage(one) && one.to > from);
+  const value = Math.round(downMsIn(outages, harm.observed, { from, to: now }));
+  const stalls = outages.filter(({ kind }) => kind === 'stall').length;
+  const hasSuffered = value >= recent.downMinMs || (value > 0 && stalls >= recent.stallsMin);
+  if (!hasSuffered || serviceStateOf(availability) !== 'up') return [];
+  if (openEpisode(harm.episodes, 'vanished', null) !== undefined) return [];
+  const since = Math.min(...outages.map((one) => one.from));
+  return [{ kind: 'recentOutage', tone: 'note', member: null, since, value, against: null, isCertain: true }];
+};
+
+/** Evidence is current for this long, or until the next reading if that is later. */
+const currentMs = 20_000;
+
+const recentReadings = ({ readings, contact }: JudgedMember) =>
+  readings.filter(({ at }, index) => contact.at - at <= currentMs || index >= readings.length - 2);
+
+function hasCommitted(one: JudgedMember): boolean {
+  const [before, last] = one.readings.slice(-2);
+  return last !== undefined && before!.role === last.role && (before!.zxid ?? last.zxid) !== last.zxid;
+}
+
+/** A queue that was empty or has halved is being served. */
+function drains(one: JudgedMember): boolean {
+  const counts = recentReadings(one).flatMap(({ outstanding }) => outstanding ?? []);
+  return counts.some((count, index) => count === 0 || count * 2 <= (counts[index - 1] ?? 0));
+}
+
+export function progressOf({ availability: { members, progress } }: Facts): CriterionReason {
+  const serving = members.filter((one) => servingRole(one) !== null && !one.isRemoved);
+  const suspected = [...(progress?.stalls.values() ?? [])];
+  if (suspected.some(({ of }) => of === 'requests')) return 'requestsWait';
+  if (serving.some(hasCommitted)) return 'writesCommit';
+  const readFrom = Math.min(...serving.map((one) => recentReadings(one)[0]?.at ?? Infinity));
+  if ((progress?.syncedAt ?? 0) >= readFrom) return 'probeCompletes';
+  const counted = serving.filter(({ row }) => row.reading!.outstanding !== null);
+  if (counted.length === 0) return 'queueUnread';
+  return counted.every(drains) ? 'nothingWaits' : 'requestsWait';
+}
