@@ -121,6 +121,26 @@ test('there are no import cycles between folders', () => {
   expect(circlesIn(imported)).toEqual([]);
 });
 
+test.each([
+  ['lib/services/bulk/jobs/', 'items store checks planning running cleanup lifecycle undo planners review'],
+  ['lib/services/health/diagnosis/', 'evidence analysis origins facts detectors'],
+])('each stage in %s imports only earlier stages', (folder, order) => {
+  const stages = order.split(' ');
+  const rank = (file: string): number => {
+    const [stage = '', ...rest] = file.slice(folder.length).split('/');
+    return rest.length === 0 ? stages.length : stages.indexOf(stage);
+  };
+  const files = sources().filter((file) => file.startsWith(folder));
+  expect(new Set(files.map(rank))).toEqual(new Set([...stages.keys(), stages.length]));
+  const wrong = files.flatMap((file) =>
+    importsOf(file)
+      .map((specifier) => resolve(file, specifier))
+      .filter((target) => target?.startsWith(folder) && rank(target) > rank(file))
+      .map((target) => `${file} imports ${target}`),
+  );
+  expect(wrong).toEqual([]);
+});
+
 test('there are no import cycles between files, even for types', () => {
   const nameOf = (file: string): string => file.replace(/(\/index)?\.tsx?$/, '');
   const imported = new Map(

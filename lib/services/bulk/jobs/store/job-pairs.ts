@@ -1,14 +1,15 @@
 import 'server-only';
+import type { CopyEndpoints } from '@/lib/api/changes';
 import { ApiError } from '@/lib/api/errors';
 import { parseStoredOrNull } from '@/lib/base/stored-json';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { ancestorPaths, nodeName, parentPath, pathSuffix } from '@/lib/protocol/path';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { clusterOfKey, journalKey } from '@/lib/services/core/databases/journal-keys';
 import { journal } from '@/lib/services/core/journal/journal';
 import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
 import { entryPagesOf } from './job-entries';
 import type { JobRecord, JobStore } from './job-store';
-import { inferRoots } from './inferred-roots';
 import { copyPaths, reversed, storedPairs, type Pairs, type RootPair } from '../items/pairs';
 
 /** Finds the pairs of a move, or of the undo of one. Releases up to 0.6.0 did not store them. */
@@ -85,4 +86,35 @@ export async function pairsOf(store: JobStore, id: string): Promise<Pairs | null
   const undone = kind === 'restore' ? undoneJobOf(id, job, head) : null;
   const pairs = undone === null ? null : await pairsOf(store, undone);
   return pairs && reversed(pairs);
+}
+
+/**
+ * Returns the roots of a move from the paths that it created and deleted. Its summary has only the common ancestor of
+ * several sources, and the earliest releases stored none. A root that is ambiguous is left out. Pure.
+ */
+function inferRoots(
+  copy: CopyEndpoints | null,
+  created: ReadonlySet<string>,
+  deleted: ReadonlySet<string>,
+): RootPair[] {
+  if (copy?.into === false) return [{ from: copy.from.path, to: copy.to }];
+  const targets = [...created].filter((path) =>
+    copy === null ? !created.has(parentPath(path)) : parentPath(path) === copy.to,
+  );
+  const byName = new Map(targets.map((path) => [nodeName(path), path]));
+  const isRename = copy === null && targets.length === 1;
+  const newParents =
+    copy === null ? [] : [...ancestorPaths(copy.to), copy.to].filter((at) => created.has(at));
+  const isComplete = deleted.size === created.size - newParents.length;
+  const roots = new Map<string, RootPair>();
+  for (const path of deleted) {
+    if (deleted.has(parentPath(path))) continue;
+    // An incomplete move may have left the root itself in place.
+    const matches = (isComplete ? [path] : [path, ...ancestorPaths(path).slice(1)]).flatMap((from) => {
+      const to = isRename ? targets[0] : byName.get(nodeName(from));
+      return to !== undefined && created.has(to + pathSuffix(from, path)) ? { from, to } : [];
+    });
+    if (matches.length === 1) roots.set(matches[0]!.to, matches[0]!);
+  }
+  return [...roots.values()];
 }

@@ -6,7 +6,6 @@ import { needsLogin } from '@/lib/services/core/access/person';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { journal } from '@/lib/services/core/journal/journal';
 import type { JobEntry } from '@/lib/services/core/journal/journal-store';
-import { lastingChangesOf } from './lasting-changes';
 import { ConditionalItems, type ConditionalItem } from '../planning/conditional-items';
 import { inverseOf } from '../items/inverse';
 import { entryPagesOf, hasEntries } from '../store/job-entries';
@@ -135,3 +134,18 @@ export const jobUndoPlanner: Planner<JobRequestOf<'restore'>> = {
   roots: ({ job }) => [jobToUndo(job).path],
   plan: (_, { job }, plan) => planJobUndo(job, plan),
 };
+
+/**
+ * Returns a filter for a job's journal entries, newest first. It drops the deletes that a cleanup has itself restored,
+ * and those creates, because an undo must not touch a child that is in use.
+ */
+function lastingChangesOf(job: string): (entry: JobEntry) => boolean {
+  if (journal().head(job)?.row.kind !== 'deleteChildren') return () => true;
+  const restored = new Set<number>();
+  return ({ row }) => {
+    if (row.kind === 'delete') return !restored.delete(row.id);
+    if (row.undoes !== null && (row.outcome === 'done' || row.code === 'NODEEXISTS'))
+      restored.add(row.undoes);
+    return false;
+  };
+}

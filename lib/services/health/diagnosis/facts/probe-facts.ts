@@ -1,8 +1,12 @@
 import 'server-only';
+import type { SessionView } from '@/lib/api/clusters';
 import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { probeSessionOf } from '@/lib/services/core/latency/cluster-probe';
 import { waitedMs } from '@/lib/services/core/latency/measurements';
 import { memberProbes } from '@/lib/services/core/latency/own-probes';
+import type { FailedAttempts } from '@/lib/services/core/latency/probe-session';
 import { currentLatencyOf } from '@/lib/services/core/probes/current-latency';
 import type { ProbeSeries } from '../analysis/slow-probes';
 
@@ -22,4 +26,24 @@ export function waitingProbes(cluster: ClusterSettings): ProbeSeries[] {
   return all.some(hasWaited)
     ? all.filter(({ member }) => currentLatencyOf(cluster, member).sync !== null)
     : [];
+}
+
+/** Whether the console's own sessions open. It opens none for this purpose. */
+export interface OwnSessions {
+  readonly main: Pick<SessionView, 'state' | 'since'>;
+  /** The latency probe's session on each member. */
+  readonly probes: readonly {
+    readonly member: string;
+    readonly isOpen: boolean;
+    readonly failed: FailedAttempts | null;
+  }[];
+}
+
+export function ownSessionsOf(cluster: ClusterSettings): OwnSessions {
+  const { state, since } = clusterSession(cluster).view();
+  const probes = [...memberProbes(cluster)].map(([member, probe]) => {
+    const { open, failed } = probeSessionOf(probe);
+    return { member, isOpen: open !== null, failed };
+  });
+  return { main: { state, since }, probes };
 }

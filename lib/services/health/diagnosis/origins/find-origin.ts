@@ -1,7 +1,9 @@
 import 'server-only';
 import pMap from 'p-map';
+import type { LoadRate } from '@/lib/api/load';
 import type { Problem, ProblemOrigin } from '@/lib/api/problems';
 import { readingEveryMs } from '@/lib/api/reading';
+import { minuteMs } from '@/lib/base/duration';
 import { hostOf } from '@/lib/services/core/command-output/connections';
 import { ownReadBytesMax, sessionsBytes, watchesBytes } from '@/lib/base/readings';
 import { groupBy } from '@/lib/base/group-by';
@@ -23,9 +25,9 @@ import {
   clusterWatches,
   type WatchReading,
 } from '@/lib/services/ensemble/sessions/watch-reading';
+import { topLoadOf } from '../../load/load';
 import { requestRates } from '../analysis/client-hosts';
 import { mainHolder, mainSubtree } from '../analysis/holders';
-import { loadOrigin } from './load-origin';
 import { stormSource, type Version } from './storm';
 import { treeGrowth, type GrowthTreeReader } from './tree-growth';
 import { writerOf, type ConnectionsSnapshot } from './writers';
@@ -338,3 +340,18 @@ export const originFinders = {
   tree: treeOrigin,
   load: loadOrigin,
 } satisfies Readonly<Record<string, OriginFinder>>;
+
+const standsOut = (one: LoadRate): boolean => one.share >= 0.6 && one.perSecond >= 25;
+
+/** Names the client and the top-level znode with most of the requests, from the summaries of the load. */
+async function loadOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
+  const to = clock.now();
+  const { client, path } = await topLoadOf(cluster, { from: to - minuteMs / 2, to });
+  return {
+    place: path && standsOut(path) ? { path: path.path, count: path.perSecond, watches: null } : null,
+    client:
+      client && standsOut(client)
+        ? { address: client.address, session: null, count: client.perSecond, isCertain: true }
+        : null,
+  };
+}
