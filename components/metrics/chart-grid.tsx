@@ -4,13 +4,13 @@ import { Fragment, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import type { MetricsResponse } from '@/lib/api/metrics';
+import { Store } from '@/lib/base/store';
 import { useRefreshChoice } from '@/lib/queries/refresh';
 import { useTimeline } from '@/lib/queries/timeline';
 import { drawnRange } from './chart-data';
 import { chartGroups, hasData, latencySpecs, sinceResetSpecs, type ChartSpec } from './chart-specs';
 import type { ChartView } from './chart-view';
 import { chartColumns } from './charts-skeleton';
-import { CursorStore } from './cursor';
 import { Fold } from './fold';
 import { KeyChart } from './key-chart';
 import { LatencyTabs } from './latency-tabs';
@@ -30,7 +30,7 @@ interface ChartGridProps extends Pick<ChartView, 'cluster' | 'state' | 'shown'> 
 /** Charts with a shared time axis, the causes of a selection, and all values as a table. */
 export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridProps) {
   const t = useTranslations('metrics');
-  const [cursor] = useState(() => new CursorStore());
+  const [cursor] = useState(() => new Store<number | null>(null));
   const { cluster, state, shown } = props;
   const { data: timeline } = useTimeline(cluster, { ...state, refresh: useRefreshChoice() });
   const members = all.members.filter(({ name }) => shown.includes(name));

@@ -3,8 +3,8 @@
 import { useChartWidth, usePlotArea } from 'recharts';
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
+import { useStore } from '@/components/ui/use-store';
 import { zoneOffsetMs } from '@/lib/base/format';
-import { useCursor, type CursorStore } from './cursor';
 import {
   lineKey,
   lonePoints,
@@ -15,6 +15,7 @@ import {
   type PlotLine,
   type TimeRange,
 } from './chart-data';
+import type { CursorStore } from './chart-view';
 import type { StallBand } from './stalls';
 import { axisLabel, type ValueAxis } from './value-axis';
 
@@ -135,7 +136,7 @@ export function ChartBackdrop(props: BackdropProps) {
 /** Draws the crosshair, which all charts share, and the points nearest to it. */
 export function ChartCursor(props: Drawing & { readonly cursor: CursorStore }) {
   const { cursor, rows, lines } = props;
-  const at = useCursor(cursor);
+  const at = useStore(cursor);
   const scales = useScales(props);
   if (at === null || scales === null) return null;
   const times = rows.map(({ t }) => t);

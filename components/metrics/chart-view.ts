@@ -1,6 +1,6 @@
 import type { TimelineEntry } from '@/lib/api/timeline';
+import type { Store } from '@/lib/base/store';
 import type { TimeRange } from './chart-data';
-import type { CursorStore } from './cursor';
 import type { StallBand } from './stalls';
 import type { MetricsState } from './use-metrics-state';
 
@@ -16,3 +16,6 @@ export interface ChartView {
   readonly held: number | null;
   readonly shown: readonly string[];
 }
+
+/** Holds the time under the pointer. All chart headings share it, and no chart is redrawn when it changes. */
+export type CursorStore = Store<number | null>;

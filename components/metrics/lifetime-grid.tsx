@@ -8,13 +8,14 @@ import { Skeleton } from '@/components/ui/panel';
 import { Segmented } from '@/components/ui/segmented';
 import { ErrorNote } from '@/components/ui/states';
 import type { MetricRange, MetricsResponse } from '@/lib/api/metrics';
+import { Store } from '@/lib/base/store';
 import { useMetrics } from '@/lib/queries/metrics';
 import { pagePaths } from '@/lib/queries/paths';
 import { useRefreshChoice } from '@/lib/queries/refresh';
 import { drawnRange, latestValue } from './chart-data';
 import { hasData, linesOf, seriesIn, sinceResetSpecs, type ChartSpec } from './chart-specs';
+import type { CursorStore } from './chart-view';
 import { chartColumns } from './charts-skeleton';
-import { CursorStore } from './cursor';
 import { Tile } from './tile';
 import { valueText } from './value-axis';
 
@@ -24,7 +25,7 @@ const lifetimeSeries = sinceResetSpecs.flatMap(seriesIn);
 export function LifetimeGrid({ cluster, member }: { readonly cluster: string; readonly member: string }) {
   const t = useTranslations('metrics');
   const [range, setRange] = useState<MetricRange>('1h');
-  const [cursor] = useState(() => new CursorStore());
+  const [cursor] = useState(() => new Store<number | null>(null));
   const { data, error, refetch } = useMetrics(
     cluster,
     { range, to: null, refresh: useRefreshChoice() },

@@ -2,7 +2,7 @@
 
 import { useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import { nearestIndex, type TimeRange, type PlotMargin } from './chart-data';
-import type { CursorStore } from './cursor';
+import type { CursorStore } from './chart-view';
 
 export interface PlotActions {
   readonly cursor: CursorStore;

@@ -5,10 +5,11 @@ import { useDisplay } from '@/components/ui/display';
 import { Swatch } from '@/components/ui/member-name';
 import { useMemberNames } from '@/components/ui/member-names';
 import { useNow } from '@/components/ui/now';
+import { useStore } from '@/components/ui/use-store';
 import { formatList, formatTime } from '@/lib/base/format';
 import { bandKey, lineKey, pointIndex } from './chart-data';
 import type { Drawing } from './chart-overlay';
-import { useCursor, type CursorStore } from './cursor';
+import type { CursorStore } from './chart-view';
 import { valueText } from './value-axis';
 
 /** The values under the crosshair, in the unit of the axis. It is on the side that has more room. */
@@ -24,7 +25,7 @@ export function PlotTooltip({
   const { locale, zone } = useDisplay();
   const { nameOf } = useMemberNames();
   const now = useNow();
-  const at = useCursor(cursor);
+  const at = useStore(cursor);
   const times = rows.map((row) => row.t);
   const row = at === null ? undefined : rows[pointIndex(times, at) ?? -1];
   if (at === null || row === undefined) return null;

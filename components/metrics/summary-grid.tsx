@@ -11,12 +11,12 @@ import { Popover } from '@/components/ui/popover';
 import { ErrorState } from '@/components/ui/states';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { slowestLatency } from '@/lib/base/slowest-latency';
+import { Store } from '@/lib/base/store';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { useRefreshChoice } from '@/lib/queries/refresh';
 import { useTimeline } from '@/lib/queries/timeline';
 import { drawnRange, figureOf, hasValue } from './chart-data';
-import { CursorStore } from './cursor';
 import { withOutages } from './outages';
 import { stallBands } from './stalls';
 import { combined, isMarked, reportingMembers, slowestWrites, type MemberState } from './summary-data';
@@ -41,7 +41,7 @@ const counts = [
 
 export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }: SummaryGridProps) {
   const t = useTranslations('metrics.summary');
-  const [cursor] = useState(() => new CursorStore());
+  const [cursor] = useState(() => new Store<number | null>(null));
   const { styleOf } = useMemberNames();
   const timeline = useTimeline(cluster, { range: '1h', to: null, refresh: useRefreshChoice() });
   if (metrics === undefined)

@@ -4,6 +4,7 @@ import { useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore, type 
 import { fitPath, type Names } from '@/lib/base/fit-path';
 import { clockOf } from '@/lib/base/format';
 import { shortPath } from '@/lib/base/readable-names';
+import { Store } from '@/lib/base/store';
 import { visibleName } from '@/lib/base/visible-name';
 import { cx } from './cx';
 import { useDisplay } from './display';
@@ -12,9 +13,8 @@ import { VisibleText } from './visible-text';
 
 /** The paths of all rendered rows. Each row adds its own, so no list has to pass them down. */
 const rendered = new Set<Names>();
-const listeners = new Set<() => void>();
 const none: readonly Names[] = [];
-let published = none;
+const published = new Store(none);
 let isStale = false;
 
 /** Many rows mount in one commit, and are published together. */
@@ -23,14 +23,8 @@ function publish(): void {
   isStale = true;
   queueMicrotask(() => {
     isStale = false;
-    published = [...rendered];
-    for (const listener of listeners) listener();
+    published.set([...rendered]);
   });
-}
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
 }
 
 /** Only a row that lacks room renders again when the other rows change. */
@@ -44,8 +38,8 @@ function useOtherPaths(names: Names, isNeeded: boolean): readonly Names[] {
     };
   }, [names]);
   return useSyncExternalStore(
-    subscribe,
-    () => (isNeeded ? published : none),
+    published.subscribe,
+    () => (isNeeded ? published.get() : none),
     () => none,
   );
 }

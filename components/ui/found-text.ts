@@ -1,7 +1,9 @@
 'use client';
 
-import { useMemo, useSyncExternalStore } from 'react';
+import { useMemo } from 'react';
 import type { ValueMatch } from '@/lib/api/searches';
+import { Store } from '@/lib/base/store';
+import { useStore } from './use-store';
 
 /** The match that the user chose in the search. The view of the value marks it. */
 
@@ -13,25 +15,11 @@ export interface TextSpot {
   readonly to: number;
 }
 
-let anchor: ValueMatch['anchor'] | null = null;
-const listeners = new Set<() => void>();
+const anchor = new Store<ValueMatch['anchor'] | null>(null);
 
-export function showFoundText(next: ValueMatch['anchor'] | null): void {
-  anchor = next;
-  for (const listener of listeners) listener();
-}
+export const showFoundText = (next: ValueMatch['anchor'] | null): void => anchor.set(next);
 
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
-}
-
-export const useFoundAnchor = (): ValueMatch['anchor'] | null =>
-  useSyncExternalStore(
-    subscribe,
-    () => anchor,
-    () => null,
-  );
+export const useFoundAnchor = (): ValueMatch['anchor'] | null => useStore(anchor);
 
 /** Returns null if the text no longer has the match. */
 export function spotOf(text: string, found: ValueMatch['anchor'] | null): TextSpot | null {

@@ -2,23 +2,24 @@
 
 import { useSyncExternalStore } from 'react';
 import { consoleTime } from '@/lib/base/console-clock';
+import { Listeners } from '@/lib/base/store';
 
 // One timer for all relative times on screen. It runs only while one is shown.
 const tickMs = 1_000;
-const listeners = new Set<() => void>();
+const listeners = new Listeners();
 let timer: ReturnType<typeof setInterval> | null = null;
 let current = consoleTime(Date.now());
 
 function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
+  const unsubscribe = listeners.subscribe(listener);
   current = consoleTime(Date.now());
   timer ??= setInterval(() => {
     if (document.hidden) return;
     current = consoleTime(Date.now());
-    for (const notify of listeners) notify();
+    listeners.notify();
   }, tickMs);
   return () => {
-    listeners.delete(listener);
+    unsubscribe();
     if (listeners.size === 0 && timer !== null) {
       clearInterval(timer);
       timer = null;

@@ -1,36 +1,29 @@
 'use client';
 
-import { useEffect, useSyncExternalStore } from 'react';
+import { useEffect } from 'react';
+import { Store } from '@/lib/base/store';
+import { useStore } from './use-store';
 
 /**
  * Loads code that most visits never need (menus, dialogs, toasts) on first use. The wrappers in this folder have the
  * same props as the real components, so callers do not notice.
  */
 export interface OnDemand<Module> {
-  readonly get: () => Module | null;
-  readonly subscribe: (listener: () => void) => () => void;
+  readonly loaded: Store<Module | null>;
   /** Starts loading, once. After a failure, the next call retries. */
   readonly request: () => void;
 }
 
 export function onDemand<Module>(load: () => Promise<Module>): OnDemand<Module> {
-  let module: Module | null = null;
+  const loaded = new Store<Module | null>(null);
   let pending = false;
-  const listeners = new Set<() => void>();
   return {
-    get: () => module,
-    subscribe: (listener) => {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
+    loaded,
     request: () => {
-      if (module !== null || pending) return;
+      if (loaded.get() !== null || pending) return;
       pending = true;
       load()
-        .then((loaded) => {
-          module = loaded;
-          for (const listener of listeners) listener();
-        })
+        .then((module) => loaded.set(module))
         .catch(() => undefined)
         .finally(() => {
           pending = false;
@@ -44,5 +37,5 @@ export function useOnDemand<Module>(source: OnDemand<Module>, wanted: boolean): 
   useEffect(() => {
     if (wanted) source.request();
   }, [source, wanted]);
-  return useSyncExternalStore(source.subscribe, source.get, () => null);
+  return useStore(source.loaded);
 }

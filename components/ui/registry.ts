@@ -1,6 +1,8 @@
 'use client';
 
-import { useEffect, useRef, useSyncExternalStore } from 'react';
+import { useEffect, useRef } from 'react';
+import { Store } from '@/lib/base/store';
+import { useStore } from './use-store';
 
 interface Registry<Entry> {
   /** Lists an entry while the component is mounted. */
@@ -12,20 +14,12 @@ interface Registry<Entry> {
 /** Lets the components of a page offer something to the frame. */
 export function createRegistry<Entry>(): Registry<Entry> {
   const entries = new Map<object, Entry>();
-  const listeners = new Set<() => void>();
-  const none: readonly Entry[] = [];
-  let all = none;
+  const all = new Store<readonly Entry[]>([]);
 
   function put(key: object, entry: Entry | null): void {
     if (entry === null) entries.delete(key);
     else entries.set(key, entry);
-    all = [...entries.values()];
-    for (const listener of listeners) listener();
-  }
-
-  function subscribe(listener: () => void): () => void {
-    listeners.add(listener);
-    return () => listeners.delete(listener);
+    all.set([...entries.values()]);
   }
 
   return {
@@ -37,11 +31,6 @@ export function createRegistry<Entry>(): Registry<Entry> {
         return () => put(mine, null);
       }, []);
     },
-    useAll: () =>
-      useSyncExternalStore(
-        subscribe,
-        () => all,
-        () => none,
-      ),
+    useAll: () => useStore(all),
   };
 }

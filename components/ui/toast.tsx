@@ -1,25 +1,19 @@
 'use client';
 
-import { useSyncExternalStore } from 'react';
+import { Store } from '@/lib/base/store';
 import { onDemand, useOnDemand } from './on-demand';
 import type { ToastOptions } from './toast-impl';
+import { useStore } from './use-store';
 
 const toasters = onDemand(() => import('./toast-impl'));
 
 // The first toasts may arrive before their code has loaded. They are queued here and handed over once.
-let waiting: readonly ToastOptions[] = [];
-const listeners = new Set<() => void>();
+const waiting = new Store<readonly ToastOptions[]>([]);
 
 function add(options: ToastOptions): void {
-  const loaded = toasters.get();
+  const loaded = toasters.loaded.get();
   if (loaded !== null) return loaded.show(options);
-  waiting = [...waiting, options];
-  for (const listener of listeners) listener();
-}
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+  waiting.set([...waiting.get(), options]);
 }
 
 /** Shows an action's result. Error toasts stay until dismissed, and must not be the only place that shows an error. */
@@ -29,11 +23,7 @@ export function useToast(): (options: ToastOptions) => void {
 
 /** Renders the toasts. Mounted once, at the root. */
 export function Toaster() {
-  const queued = useSyncExternalStore(
-    subscribe,
-    () => waiting,
-    () => waiting,
-  );
+  const queued = useStore(waiting);
   const impl = useOnDemand(toasters, queued.length > 0);
   return impl && <impl.Toaster queued={queued} />;
 }

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { Store } from '@/lib/base/store';
 
 export type TooltipSide = 'top' | 'bottom' | 'left' | 'right';
 
@@ -15,25 +16,17 @@ const openDelayMs = 350;
 const closeDelayMs = 120;
 
 export class TooltipStore {
-  private shown: ShownTooltip | null = null;
+  readonly shown = new Store<ShownTooltip | null>(null);
   private timer: ReturnType<typeof setTimeout> | undefined;
-  private readonly listeners = new Set<() => void>();
-
-  readonly get = (): ShownTooltip | null => this.shown;
-
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
-  };
 
   showSoon(tooltip: ShownTooltip): void {
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.set(tooltip), this.shown === null ? openDelayMs : 0);
+    this.timer = setTimeout(() => this.shown.set(tooltip), this.shown.get() === null ? openDelayMs : 0);
   }
 
   show(tooltip: ShownTooltip): void {
     clearTimeout(this.timer);
-    this.set(tooltip);
+    this.shown.set(tooltip);
   }
 
   hideSoon(owner: string): void {
@@ -42,19 +35,15 @@ export class TooltipStore {
   }
 
   hide(owner: string): void {
-    if (this.shown !== null && this.shown.owner !== owner) return;
+    const shown = this.shown.get();
+    if (shown !== null && shown.owner !== owner) return;
     clearTimeout(this.timer);
-    this.set(null);
+    this.shown.set(null);
   }
 
   update(owner: string, content: ReactNode): void {
-    if (this.shown?.owner === owner && this.shown.content !== content) this.set({ ...this.shown, content });
-  }
-
-  private set(next: ShownTooltip | null): void {
-    if (next === this.shown) return;
-    this.shown = next;
-    for (const listener of this.listeners) listener();
+    const shown = this.shown.get();
+    if (shown?.owner === owner && shown.content !== content) this.shown.set({ ...shown, content });
   }
 }
 

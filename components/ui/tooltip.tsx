@@ -6,7 +6,6 @@ import {
   useId,
   useLayoutEffect,
   useRef,
-  useSyncExternalStore,
   type FocusEvent,
   type MouseEvent,
   type PointerEvent,
@@ -14,6 +13,7 @@ import {
   type ReactNode,
 } from 'react';
 import { TooltipStore, placeTooltip, type TooltipSide } from './tooltip-store';
+import { useStore } from './use-store';
 
 /**
  * The whole page shares one tooltip layer. A tooltip opens after a delay on hover, and immediately on keyboard focus.
@@ -76,7 +76,7 @@ export function Tooltip({ content, side = 'top', opensOnClick = false, children 
 
 /** Renders the current tooltip. Mounted once, at the root. */
 export function TooltipLayer() {
-  const shown = useSyncExternalStore(store.subscribe, store.get, () => null);
+  const shown = useStore(store.shown);
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (shown === null || box.current === null) return;

@@ -1,9 +1,10 @@
 'use client';
 
-import { useEffect, useSyncExternalStore } from 'react';
+import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { useToast } from '@/components/ui/toast';
+import { useStore } from '@/components/ui/use-store';
 import type { SavedWatch } from '@/lib/api/saved-watches';
 import { newWatches } from './new-watches';
 import { useWatchTexts } from './use-watch-texts';
@@ -17,7 +18,7 @@ export function useLimitNotices(cluster: string, watches: readonly SavedWatch[])
   const readable = useReadablePath();
   const toast = useToast();
   const texts = useWatchTexts();
-  const waiting = useSyncExternalStore(newWatches.subscribe, newWatches.get, newWatches.get);
+  const waiting = useStore(newWatches.waiting);
   useEffect(() => {
     const done = waiting.filter((added) => {
       const watch = watches.find(({ path }) => added.cluster === cluster && path === added.path);

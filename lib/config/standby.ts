@@ -1,4 +1,5 @@
 import type { Standby } from '@/lib/api/archive';
+import { Listeners } from '@/lib/base/store';
 import { singleton } from './singleton';
 
 /**
@@ -11,13 +12,13 @@ interface StandbyState {
   /** Set during the first check after the start, for which changes and schedules wait briefly. */
   firstCheck: Promise<void> | null;
   /** Called when the console goes on standby, or leaves it. */
-  readonly listeners: Set<() => void>;
+  readonly listeners: Listeners;
 }
 
 export const standbyState = singleton<StandbyState>('standby', () => ({
   reason: null,
   firstCheck: null,
-  listeners: new Set(),
+  listeners: new Listeners(),
 }));
 
 export const isOnStandby = (): boolean => standbyState().reason !== null;

@@ -1,3 +1,4 @@
+import { Listeners } from '@/lib/base/store';
 import { basePath } from './paths';
 
 /**
@@ -15,7 +16,7 @@ export function browserStore<Value>(
   name: string,
   parse: (text: string | null) => Value,
 ): BrowserStore<Value> {
-  const listeners = new Set<() => void>();
+  const listeners = new Listeners();
   const cache = new Map<string, { readonly text: string | null; readonly value: Value }>();
   /** Texts that the browser failed to store. A full storage can still be read, but returns the previous text. */
   const unsaved = new Map<string, string>();
@@ -45,13 +46,13 @@ export function browserStore<Value>(
       } catch {
         unsaved.set(key, text);
       }
-      for (const listener of listeners) listener();
+      listeners.notify();
     },
     subscribe(listener) {
-      listeners.add(listener);
+      const unsubscribe = listeners.subscribe(listener);
       window.addEventListener('storage', listener);
       return () => {
-        listeners.delete(listener);
+        unsubscribe();
         window.removeEventListener('storage', listener);
       };
     },

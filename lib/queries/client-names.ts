@@ -1,6 +1,7 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import type { ClientNamesResponse, ClientReference, KnownName } from '@/lib/api/clients';
 import { namedClientsMax } from '@/lib/base/client-limits';
+import { Listeners } from '@/lib/base/store';
 import { api } from './api';
 import { useCluster } from './clusters';
 import { loginGate } from './login-gate';
@@ -14,7 +15,7 @@ const none: readonly KnownName[] = [];
 
 interface Entry {
   readonly client: ClientReference;
-  readonly listeners: Set<() => void>;
+  readonly listeners: Listeners;
   names: readonly KnownName[];
   askedAt: number;
 }
@@ -37,14 +38,13 @@ export class ClientNames {
   subscribe(key: string, listener: () => void): () => void {
     const entry = this.entries.get(key) ?? {
       client: JSON.parse(key) as ClientReference,
-      listeners: new Set(),
+      listeners: new Listeners(),
       names: none,
       askedAt: -Infinity,
     };
     this.entries.set(key, entry);
-    entry.listeners.add(listener);
     this.askIn(Date.now() - entry.askedAt < delayMs.refresh ? delayMs.refresh : delayMs.batch);
-    return () => entry.listeners.delete(listener);
+    return entry.listeners.subscribe(listener);
   }
 
   refresh(): void {
@@ -78,7 +78,7 @@ export class ClientNames {
         )
           return;
         entry.names = names;
-        for (const listener of entry.listeners) listener();
+        entry.listeners.notify();
       });
       this.askIn(reply?.pending === true ? delayMs.pending : delayMs.refresh);
     }

@@ -1,3 +1,5 @@
+import { Listeners } from '@/lib/base/store';
+
 /**
  * Unsaved input by user, cluster, znode and part. Each draft is one entry in browser storage, so that all tabs show the same draft, and a tab
  * never replaces the draft of another znode. Secrets, and drafts that do not fit, stay in the memory of their tab.
@@ -33,7 +35,7 @@ export const draftCharactersMax = 4_000_000;
 
 export class DraftStore {
   private readonly entries = new Map<string, Entry>();
-  private readonly listeners = new Set<() => void>();
+  private readonly listeners = new Listeners();
   private keys: readonly DraftKey[] | null = null;
 
   constructor(
@@ -44,10 +46,7 @@ export class DraftStore {
     private readonly onPending: () => void,
   ) {}
 
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
-  };
+  readonly subscribe = this.listeners.subscribe;
 
   /** Returns null without a draft, and the same object while the draft is unchanged. */
   read(key: DraftKey<StoredPart>): unknown {
@@ -71,7 +70,7 @@ export class DraftStore {
     this.entries.set(name, { value, state: isSecret ? 'secret' : before === 'full' ? 'full' : 'pending' });
     if (isSecret) this.remove(name);
     else this.onPending();
-    this.notify();
+    this.listeners.notify();
   }
 
   drop(key: DraftKey<StoredPart>): void {
@@ -79,7 +78,7 @@ export class DraftStore {
     this.entries.delete(name);
     this.remove(name);
     this.keys = null;
-    this.notify();
+    this.listeners.notify();
   }
 
   /** Returns the same list until a draft is added or removed. */
@@ -96,7 +95,7 @@ export class DraftStore {
       // After a reload, an older copy would pass for the whole draft.
       if (entry.state === 'full') this.remove(name);
     }
-    this.notify();
+    this.listeners.notify();
     return [...this.entries].every(([name, { state }]) => state === 'stored' || isCopy(name));
   }
 
@@ -115,7 +114,7 @@ export class DraftStore {
     for (const [name, { state }] of this.entries)
       if (state === 'stored' && (changed ?? name) === name) this.entries.delete(name);
     this.keys = null;
-    this.notify();
+    this.listeners.notify();
   }
 
   private store(name: string, text: string): boolean {
@@ -148,10 +147,6 @@ export class DraftStore {
 
   private nameOf({ user, cluster, path, part }: DraftKey<StoredPart>): string {
     return this.prefix + JSON.stringify([user, cluster, path, part]);
-  }
-
-  private notify(): void {
-    for (const listener of this.listeners) listener();
   }
 }
 

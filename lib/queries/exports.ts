@@ -1,6 +1,7 @@
 import { useMutation } from '@tanstack/react-query';
 import { useSyncExternalStore } from 'react';
 import type { ExportFormat } from '@/lib/api/transfer';
+import { Listeners } from '@/lib/base/store';
 import { api, apiUrl } from './api';
 import { useRun } from './run';
 
@@ -19,7 +20,7 @@ export interface FollowedExport extends ExportParams {
 const pollMaxMs = 1_000;
 const storageKey = 'zoodeck.exports';
 const none: readonly FollowedExport[] = [];
-const listeners = new Set<() => void>();
+const listeners = new Listeners();
 let followed: readonly FollowedExport[] | null = null;
 
 function readStored(): readonly FollowedExport[] {
@@ -40,16 +41,11 @@ function set(next: readonly FollowedExport[]): void {
   } catch {
     // Storage is disabled or full. The list then lasts only as long as the page.
   }
-  for (const listener of listeners) listener();
-}
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+  listeners.notify();
 }
 
 export function useFollowedExports(): readonly FollowedExport[] {
-  return useSyncExternalStore(subscribe, current, () => none);
+  return useSyncExternalStore(listeners.subscribe, current, () => none);
 }
 
 export function forgetExport(id: string): void {

@@ -1,4 +1,5 @@
 import { useCallback, useSyncExternalStore } from 'react';
+import { Listeners } from '@/lib/base/store';
 import { basePath } from './paths';
 
 /**
@@ -7,7 +8,7 @@ import { basePath } from './paths';
  */
 export type GuidePosition = string | null;
 
-const listeners = new Set<() => void>();
+const listeners = new Listeners();
 /** The fallback if sessionStorage is not available. */
 const fallback = new Map<string, GuidePosition>();
 const keyOf = (cluster: string): string => `zoodeck.guide${basePath}:${cluster}`;
@@ -29,17 +30,12 @@ export function setGuidePosition(cluster: string, position: GuidePosition): void
   } catch {
     fallback.set(key, position);
   }
-  for (const listener of listeners) listener();
-}
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+  listeners.notify();
 }
 
 export function useGuidePosition(cluster: string): GuidePosition {
   return useSyncExternalStore(
-    subscribe,
+    listeners.subscribe,
     useCallback(() => read(cluster), [cluster]),
     () => null,
   );

@@ -8,6 +8,7 @@ import type {
   ZnodeEvent,
 } from '@/lib/api/live';
 import { watchesPerStreamMax } from '@/lib/api/limits';
+import { Listeners, Store } from '@/lib/base/store';
 
 /**
  * The browser side of the live stream: one EventSource per tab and cluster. If many tabs are open, the console ends
@@ -123,7 +124,7 @@ export interface LiveTransport {
 }
 
 export class LiveClient {
-  private state: LiveState = initialLiveState;
+  private readonly state = new Store(initialLiveState);
   private source: EventSource | null = null;
   private lastEventId: string | null = null;
   private hadHello = false;
@@ -137,22 +138,13 @@ export class LiveClient {
   private isHidden = false;
   private isKeptAwake = false;
   private readonly requested = new Map<symbol, readonly WatchTarget[]>();
-  private readonly stateListeners = new Set<() => void>();
-  private readonly listeners = new Set<(message: LiveMessage) => void>();
+  private readonly listeners = new Listeners<LiveMessage>();
 
   constructor(private readonly transport: LiveTransport) {}
 
-  readonly getState = (): LiveState => this.state;
-
-  readonly onState = (listener: () => void): (() => void) => {
-    this.stateListeners.add(listener);
-    return () => this.stateListeners.delete(listener);
-  };
-
-  subscribe(listener: (message: LiveMessage) => void): () => void {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
-  }
+  readonly getState = this.state.get;
+  readonly onState = this.state.subscribe;
+  readonly subscribe = this.listeners.subscribe;
 
   /** Requests watches until the returned function is called. Each call is independent of the others. */
   watch(targets: readonly WatchTarget[]): () => void {
@@ -178,19 +170,19 @@ export class LiveClient {
     on('hello', (hello: HelloEvent) => this.hello(hello));
     on('session', (session: SessionView) => {
       this.step({ kind: 'session', session });
-      this.emit({ kind: 'session', session });
+      this.listeners.notify({ kind: 'session', session });
     });
-    on('znode', (event: ZnodeEvent) => this.emit({ kind: 'znode', event }));
+    on('znode', (event: ZnodeEvent) => this.listeners.notify({ kind: 'znode', event }));
     on('dropped', (event: DroppedEvent) => {
-      this.emit({ kind: 'dropped', event });
-      this.emit({ kind: 'resync' });
+      this.listeners.notify({ kind: 'dropped', event });
+      this.listeners.notify({ kind: 'resync' });
     });
     on('watches', (answer: WatchesResponse) => {
-      const { refused } = this.state;
+      const { refused } = this.getState();
       this.step({ kind: 'watches', answer, refused });
     });
-    on('overview', () => this.emit({ kind: 'overview' }));
-    on('watched', () => this.emit({ kind: 'watched' }));
+    on('overview', () => this.listeners.notify({ kind: 'overview' }));
+    on('watched', () => this.listeners.notify({ kind: 'watched' }));
     source.onerror = () => this.onError(source);
   }
 
@@ -205,7 +197,7 @@ export class LiveClient {
 
   /** Reconnects immediately, for example after a new login. */
   readonly retry = (): void => {
-    if (this.state.connection !== 'lost') return;
+    if (this.getState().connection !== 'lost') return;
     clearTimeout(this.retryTimer);
     this.start();
   };
@@ -225,7 +217,7 @@ export class LiveClient {
   private planSleep(): void {
     clearTimeout(this.sleepTimer);
     if (!this.isHidden || this.isKeptAwake) {
-      if (this.state.connection === 'asleep') this.start();
+      if (this.getState().connection === 'asleep') this.start();
       return;
     }
     this.sleepTimer = setTimeout(() => {
@@ -238,10 +230,10 @@ export class LiveClient {
     this.retryMs = retryFirstMs;
     this.isBrief = hello.brief;
     this.step({ kind: 'hello', hello });
-    this.emit({ kind: 'session', session: hello.session });
-    if (this.hadHello && !hello.resumed) this.emit({ kind: 'resync' });
+    this.listeners.notify({ kind: 'session', session: hello.session });
+    if (this.hadHello && !hello.resumed) this.listeners.notify({ kind: 'resync' });
     // The console sends `watched` only to open streams.
-    this.emit({ kind: 'watched' });
+    this.listeners.notify({ kind: 'watched' });
     this.hadHello = true;
     this.scheduleWatchUpdate();
   }
@@ -267,26 +259,27 @@ export class LiveClient {
   }
 
   private async putWatches(): Promise<void> {
-    const stream = this.state.stream;
+    const stream = this.getState().stream;
     if (stream === null || this.putting) return;
     const { set, refused } = unionOf(this.requested.values());
-    if (sameTargets(set, this.state.watches)) return;
+    if (sameTargets(set, this.getState().watches)) return;
     this.putting = true;
     try {
-      const before = this.state.watches;
+      const before = this.getState().watches;
       const answer = await this.transport.setWatches(stream, set);
-      if (this.state.stream !== stream) return;
+      if (this.getState().stream !== stream) return;
       this.step({ kind: 'watches', answer, refused });
       const armed = answer.watches.filter(
         (watch) => watch.active && before.get(watchKey(watch))?.active !== true,
       );
-      if (armed.length > 0) this.emit({ kind: 'armed', targets: armed });
+      if (armed.length > 0) this.listeners.notify({ kind: 'armed', targets: armed });
     } catch {
       // The server may have lost the stream. A new stream requests the same watches again.
-      if (this.state.stream === stream) this.reopen();
+      if (this.getState().stream === stream) this.reopen();
     } finally {
       this.putting = false;
-      if (!sameTargets(unionOf(this.requested.values()).set, this.state.watches)) this.scheduleWatchUpdate();
+      if (!sameTargets(unionOf(this.requested.values()).set, this.getState().watches))
+        this.scheduleWatchUpdate();
     }
   }
 
@@ -300,14 +293,7 @@ export class LiveClient {
   }
 
   private step(step: LiveAction): void {
-    const next = reduceLive(this.state, step);
-    if (next === this.state) return;
-    this.state = next;
-    for (const listener of this.stateListeners) listener();
-  }
-
-  private emit(message: LiveMessage): void {
-    for (const listener of this.listeners) listener(message);
+    this.state.set(reduceLive(this.getState(), step));
   }
 }
 

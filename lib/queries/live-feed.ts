@@ -1,5 +1,6 @@
 import type { DroppedEvent, WatchTarget, ZnodeEvent } from '@/lib/api/live';
 import type { StatView } from '@/lib/api/common';
+import { Store } from '@/lib/base/store';
 import { isWithin } from '@/lib/protocol/path';
 
 /** A page's live feed: a bounded list of events, newest first, with gap rows for dropped events. */
@@ -73,19 +74,14 @@ const batchMs = 100;
 
 /** Holds one feed and notifies its subscribers. Its owner dispatches the events. */
 export class FeedStore {
-  private feed: FeedState = emptyFeed;
+  private readonly feed = new Store(emptyFeed);
   private pending: FeedAction[] = [];
   private timer: ReturnType<typeof setTimeout> | null = null;
-  private readonly listeners = new Set<() => void>();
 
   constructor(private readonly rowsMax: number) {}
 
-  readonly get = (): FeedState => this.feed;
-
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
-  };
+  readonly get = this.feed.get;
+  readonly subscribe = this.feed.subscribe;
 
   readonly dispatch = (step: FeedAction): void => {
     this.pending.push(step);
@@ -99,7 +95,6 @@ export class FeedStore {
     this.timer = null;
     const pending = this.pending;
     this.pending = [];
-    for (const step of pending) this.feed = reduceFeed(this.feed, step, this.rowsMax);
-    for (const listener of this.listeners) listener();
+    this.feed.set(pending.reduce((feed, step) => reduceFeed(feed, step, this.rowsMax), this.get()));
   }
 }

@@ -1,5 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
+import { Listeners } from '@/lib/base/store';
 import { basePath } from './paths';
 
 /**
@@ -8,7 +9,7 @@ import { basePath } from './paths';
  */
 
 const cookie = 'zoodeck_refresh';
-const listeners = new Set<() => void>();
+const listeners = new Listeners();
 let choice: RefreshChoice | null = null;
 
 function readCookie(): RefreshChoice {
@@ -17,15 +18,10 @@ function readCookie(): RefreshChoice {
   return text === 'off' ? 'off' : 'auto';
 }
 
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
-}
-
 export function setRefreshChoice(next: RefreshChoice): void {
   choice = next;
   document.cookie = `${cookie}=${next}; path=${basePath || '/'}; samesite=lax`;
-  for (const notify of listeners) notify();
+  listeners.notify();
 }
 
 /** For use outside of rendering, in the browser only. */
@@ -34,7 +30,7 @@ export function refreshChoice(): RefreshChoice {
 }
 
 export function useRefreshChoice(): RefreshChoice {
-  return useSyncExternalStore(subscribe, refreshChoice, () => 'auto');
+  return useSyncExternalStore(listeners.subscribe, refreshChoice, () => 'auto');
 }
 
 /** Returns the interval, or false while the pages are paused. */

@@ -1,5 +1,6 @@
 import type { AclEntry, StatView } from '@/lib/api/common';
 import type { ChildSummary, NodeResponse } from '@/lib/api/znodes';
+import { Store } from '@/lib/base/store';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { api } from './api';
 import { statsPageMax } from '@/lib/api/limits';
@@ -19,8 +20,6 @@ export interface RowStat {
   readonly changes: number;
 }
 
-type Listener = () => void;
-
 const letsEveryoneChange = ({ scheme, id, permissions }: AclEntry): boolean =>
   (scheme === 'world' || (scheme === 'ip' && id.endsWith('/0'))) &&
   permissions.some((name) => name !== 'READ');
@@ -31,8 +30,7 @@ export class RowStats {
   private readonly protectedAt = new Map<string, StatView>();
   private readonly stale = new Set<string>();
   private readonly inFlight = new Set<string>();
-  private readonly listeners = new Set<Listener>();
-  private revision = 0;
+  private readonly revision = new Store(0);
   /** Counts how often all rows were expired. Data that belongs to the rows is then read again too. */
   refreshes = 0;
 
@@ -65,12 +63,8 @@ export class RowStats {
     if (this.isProtected(path) !== before) this.notify();
   }
 
-  readonly getRevision = (): number => this.revision;
-
-  readonly subscribe = (listener: Listener): (() => void) => {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
-  };
+  readonly getRevision = this.revision.get;
+  readonly subscribe = this.revision.subscribe;
 
   /** Loads the Stats of the paths that are missing or stale. */
   async load(paths: readonly string[]): Promise<void> {
@@ -150,7 +144,6 @@ export class RowStats {
   }
 
   private notify(): void {
-    this.revision += 1;
-    for (const listener of this.listeners) listener();
+    this.revision.set(this.revision.get() + 1);
   }
 }

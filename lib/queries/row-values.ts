@@ -1,6 +1,7 @@
 import type { StatView } from '@/lib/api/common';
 import { listedValueBytesMax, listedValuesMax } from '@/lib/api/limits';
 import type { ListedValue } from '@/lib/api/znodes';
+import { Store } from '@/lib/base/store';
 import type { RowStats } from './row-stats';
 
 /**
@@ -27,10 +28,9 @@ export class RowValues {
   /** The error of the last request. */
   error: unknown = null;
   private readonly entries = new Map<string, Entry>();
-  private readonly listeners = new Set<() => void>();
   private shown: readonly string[] = [];
   private isBusy = false;
-  private revision = 0;
+  private readonly revision = new Store(0);
 
   constructor(
     private readonly rows: RowStats,
@@ -41,12 +41,8 @@ export class RowValues {
     return this.entries.get(path)?.value;
   }
 
-  readonly getRevision = (): number => this.revision;
-
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
-  };
+  readonly getRevision = this.revision.get;
+  readonly subscribe = this.revision.subscribe;
 
   /** Call it whenever the visible rows or their Stats change. */
   show(paths: readonly string[]): void {
@@ -98,7 +94,6 @@ export class RowValues {
 
   private settle(error: unknown): undefined {
     this.error = error;
-    this.revision += 1;
-    for (const listener of this.listeners) listener();
+    this.revision.set(this.revision.get() + 1);
   }
 }

@@ -1,5 +1,6 @@
 import type { WatchedChange, WatchedChangesQuery, WatchedChangesResponse } from '@/lib/api/saved-watches';
 import { minuteMs } from '@/lib/base/duration';
+import { Store } from '@/lib/base/store';
 
 /** The loaded changes of a user's watches: an unbroken, bounded part of the history, newest first. */
 
@@ -30,7 +31,7 @@ type Range = Partial<Pick<WatchedChangesQuery, 'before' | 'after' | 'limit'>>;
 
 /** Sends one request at a time. Demands during a request are merged into one further request. */
 export class WatchedFeed {
-  private rows: WatchedRows = {
+  private readonly rows = new Store<WatchedRows>({
     changes: null,
     position: 0,
     next: null,
@@ -39,22 +40,17 @@ export class WatchedFeed {
     isBehind: false,
     isLoadingOlder: false,
     error: null,
-  };
+  });
   private readonly wanted = new Set<'all' | 'newer' | 'older'>();
   private isBusy = false;
   private isHeld = false;
   /** No first page has arrived since the last reload, so the rows cannot be continued. */
   private isOutdated = true;
-  private readonly listeners = new Set<() => void>();
 
   constructor(private readonly request: (range: Range) => Promise<WatchedChangesResponse>) {}
 
-  readonly get = (): WatchedRows => this.rows;
-
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
-  };
+  readonly get = this.rows.get;
+  readonly subscribe = this.rows.subscribe;
 
   /** Starts again with the newest page, even while the feed is held. The old rows stay until it arrives. */
   readonly reload = (): void => this.want('all');
@@ -69,7 +65,7 @@ export class WatchedFeed {
   /** A held feed adds no new rows, and catches up when it is released. */
   hold(isHeld: boolean): void {
     this.isHeld = isHeld;
-    if (!isHeld && this.rows.isBehind) this.loadNewer();
+    if (!isHeld && this.get().isBehind) this.loadNewer();
   }
 
   private want(part: 'all' | 'newer' | 'older'): void {
@@ -100,14 +96,14 @@ export class WatchedFeed {
   }
 
   private async readNewer(): Promise<void> {
-    const isStill = (): boolean => this.isHeld || this.rows.lacksNewest;
-    const page = isStill() ? null : await this.read({ after: this.rows.position });
+    const isStill = (): boolean => this.isHeld || this.get().lacksNewest;
+    const page = isStill() ? null : await this.read({ after: this.get().position });
     if (page === null || isStill()) return this.update({ isBehind: true });
     // The history was deleted, and counts from the start again.
-    if (page.position < this.rows.position) return this.readAll();
+    if (page.position < this.get().position) return this.readAll();
     // The rows between the page and the loaded ones are missing, so those become older pages again.
     if (page.next !== null) return this.update({ ...page, isBehind: false, error: null });
-    const known = this.rows.changes!;
+    const known = this.get().changes!;
     const all =
       page.changes.length === 0
         ? known
@@ -121,14 +117,15 @@ export class WatchedFeed {
   }
 
   private async readOlder(): Promise<void> {
-    if (this.rows.next === null) return this.update({ isLoadingOlder: false });
-    const { changes, next, expiredBefore } = await this.read({ before: this.rows.next });
-    const all = [...this.rows.changes!, ...changes];
+    const before = this.get().next;
+    if (before === null) return this.update({ isLoadingOlder: false });
+    const { changes, next, expiredBefore } = await this.read({ before });
+    const all = [...this.get().changes!, ...changes];
     this.update({
       changes: all.slice(-feedRowsMax),
       next,
       expiredBefore,
-      lacksNewest: this.rows.lacksNewest || all.length > feedRowsMax,
+      lacksNewest: this.get().lacksNewest || all.length > feedRowsMax,
       isLoadingOlder: false,
       error: null,
     });
@@ -148,8 +145,7 @@ export class WatchedFeed {
   }
 
   private update(next: Partial<WatchedRows>): void {
-    this.rows = { ...this.rows, ...next };
-    for (const listener of this.listeners) listener();
+    this.rows.set({ ...this.get(), ...next });
   }
 }
 

@@ -1,4 +1,5 @@
 import type { NodeResponse } from '@/lib/api/znodes';
+import { Listeners } from '@/lib/base/store';
 import { driftOf, type Revision } from '@/lib/data/editing/edit';
 import { fromBase64, noBytes } from '@/lib/data/values/bytes';
 import type { DraftKey, DraftStore } from '@/lib/queries/draft-store';
@@ -30,7 +31,7 @@ export class ValueSession {
   private choice: ValueViewPreference = {};
   /** Decoding is asynchronous. Only the latest request may show its result. */
   private requests = 0;
-  private readonly listeners = new Set<() => void>();
+  private readonly listeners = new Listeners();
 
   constructor(
     private readonly store: DraftStore,
@@ -39,10 +40,7 @@ export class ValueSession {
 
   readonly get = (): Draft | null => this.shown?.draft ?? null;
 
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
-  };
+  readonly subscribe = this.listeners.subscribe;
 
   /** Call it whenever the znode, the preferences or the stored draft change. */
   async follow(node: NodeResponse, choice: ValueViewPreference, record: ValueRecord | null): Promise<void> {
@@ -128,6 +126,6 @@ export class ValueSession {
 
   private show(shown: Shown | null): void {
     this.shown = shown;
-    for (const listener of this.listeners) listener();
+    this.listeners.notify();
   }
 }

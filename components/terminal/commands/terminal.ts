@@ -1,3 +1,4 @@
+import { Listeners } from '@/lib/base/store';
 import type { ClusterApi } from '@/lib/queries/api';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { LiveClient } from '@/lib/queries/live-client';
@@ -57,7 +58,7 @@ const handlers: Readonly<Record<Exclude<CommandName, 'addauth' | 'version'>, Run
 
 export class Terminal {
   private state: TerminalState;
-  private readonly listeners = new Set<() => void>();
+  private readonly listeners = new Listeners();
   private readonly watches: Watches;
   private lastId = 0;
   private running = new AbortController();
@@ -71,10 +72,7 @@ export class Terminal {
 
   readonly getState = (): TerminalState => this.state;
 
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
-  };
+  readonly subscribe = this.listeners.subscribe;
 
   /** Runs the lines of a text until one fails. A line never answers a prompt, so pasted text cannot confirm itself. */
   async run(cluster: ClusterView, text: string): Promise<void> {
@@ -245,7 +243,7 @@ export class Terminal {
 
   private update(change: Partial<TerminalState>): void {
     this.state = { ...this.state, ...change };
-    for (const listener of this.listeners) listener();
+    this.listeners.notify();
   }
 }
 

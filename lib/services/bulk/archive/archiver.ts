@@ -50,7 +50,7 @@ class Archiver {
 
   constructor() {
     this.follow();
-    standbyState().listeners.add(() => isOnStandby() && this.stopper.abort());
+    standbyState().listeners.subscribe(() => isOnStandby() && this.stopper.abort());
   }
 
   /** A console without `archive` has no such tasks. */

@@ -95,7 +95,7 @@ class Succession implements StateHolder {
   }
 
   private notify(): void {
-    for (const listener of this.standby.listeners) asActor(backgroundActor, listener);
+    asActor(backgroundActor, () => this.standby.listeners.notify());
   }
 
   private run(settings: ArchiveSettings, step: 'check' | 'takeOver', mayBeEmpty = false): Promise<Listing> {

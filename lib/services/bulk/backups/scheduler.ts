@@ -72,7 +72,7 @@ class Scheduler {
   constructor() {
     runCount().ended = 0;
     this.loop.runIn(0);
-    standbyState().listeners.add(() => {
+    standbyState().listeners.subscribe(() => {
       if (isActive()) return this.loop.runIn(0);
       this.requested.clear();
       for (const { stopper } of this.runningBySchedule.values()) stopper.abort();

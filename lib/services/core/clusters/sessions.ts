@@ -1,5 +1,6 @@
 import 'server-only';
 import type { SessionView } from '@/lib/api/clusters';
+import { Listeners } from '@/lib/base/store';
 import { ZooKeeperClient } from '@/lib/client/client';
 import type { ClientOptions } from '@/lib/client/client-options';
 import type { SessionStatus } from '@/lib/client/session-status';
@@ -51,8 +52,8 @@ export class ClusterSession {
   private holders = 0;
   private usedAt = clock.now();
   private idleSince = clock.now();
-  private readonly listeners = new Set<(view: SessionView) => void>();
-  private readonly openListeners = new Set<(client: ZooKeeperClient) => void>();
+  private readonly listeners = new Listeners<SessionView>();
+  private readonly openListeners = new Listeners<ZooKeeperClient>();
   private readonly sweep = setInterval(() => {
     this.observedLineage().keepLater();
     this.closeIfIdle(clock.now());
@@ -153,7 +154,7 @@ export class ClusterSession {
         .then(() => Promise.all([...sessionAttachHooks().values()].map((work) => work(settings.id, client))))
         .catch(() => undefined);
     });
-    for (const listener of this.openListeners) listener(client);
+    this.openListeners.notify(client);
     client.connect();
     return client;
   }
@@ -177,7 +178,7 @@ export class ClusterSession {
       if (lost) consoleHost().log.warn({ ...fields, fault: status.fault }, 'no session to the cluster');
       else consoleHost().log.info(fields, 'session to the cluster');
     }
-    for (const listener of this.listeners) listener(view);
+    this.listeners.notify(view);
   }
 
   /** Keeps the session open until the returned function is called (once). */
@@ -198,14 +199,11 @@ export class ClusterSession {
   }
 
   /** Subscribes to changes of the session's state. Returns a function that unsubscribes. */
-  onChange(listener: (view: SessionView) => void): () => void {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
-  }
+  readonly onChange = this.listeners.subscribe;
 
   /** Calls the listener with the current client, and with each new client before it connects. */
   onOpen(listener: (client: ZooKeeperClient) => void): void {
-    this.openListeners.add(listener);
+    this.openListeners.subscribe(listener);
     if (this.client !== null) listener(this.client);
   }
 
@@ -256,7 +254,7 @@ export class ClusterSession {
     this.idleSince = clock.now();
     lineageOf(this.settings.id).observe(client.lastZxid);
     const closed = client.close();
-    for (const listener of this.listeners) listener(this.view());
+    this.listeners.notify(this.view());
     return closed;
   }
 

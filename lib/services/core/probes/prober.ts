@@ -306,7 +306,7 @@ function makeProber(settings: ClusterSettings): Prober {
       monitors.delete(member);
       reportedConfigs(settings).delete(member);
     },
-    onRead: (at) => readingListeners(settings.id).forEach((listener) => listener(at)),
+    onRead: (at) => readingListeners(settings.id).notify(at),
   });
   noteSession(session, prober);
   return prober;

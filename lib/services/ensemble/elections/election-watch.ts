@@ -51,7 +51,7 @@ class ElectionWatch {
         | undefined;
       if (row !== undefined) this.record = parseStored(electionRecord, row.record, 'record of elections');
     });
-    readingListeners(cluster.id).add((at) => this.update(at));
+    readingListeners(cluster.id).subscribe((at) => this.update(at));
     const session = clusterSession(cluster);
     this.isConnected = session.view().state === 'connected';
     session.onChange(({ state }) => {

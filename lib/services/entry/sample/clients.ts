@@ -1,6 +1,7 @@
 import 'server-only';
 import type { ChildProcess } from 'node:child_process';
 import type { SampleActor } from '@/lib/api/sample';
+import { Listeners } from '@/lib/base/store';
 import { consoleHost } from '@/lib/config/host';
 import type { FromClients, ToClients } from '@/lib/launch/sample/messages';
 
@@ -11,7 +12,7 @@ const stderrMax = 2_000;
 
 export class ClientsProcess {
   private readonly child: ChildProcess;
-  private readonly listeners = new Set<() => void>();
+  private readonly listeners = new Listeners();
   private known: readonly SampleActor[] = [];
   private isEnding = false;
   private lastWords = '';
@@ -55,7 +56,7 @@ export class ClientsProcess {
     return new Promise((resolve) => {
       const done = (found: Found | null): void => {
         clearTimeout(timer);
-        this.listeners.delete(listener);
+        unsubscribe();
         resolve(found);
       };
       const listener = (): void => {
@@ -63,7 +64,7 @@ export class ClientsProcess {
         if (found !== null) done(found);
       };
       const timer = setTimeout(() => done(null), withinMs);
-      this.listeners.add(listener);
+      const unsubscribe = this.listeners.subscribe(listener);
       void this.ended.then(() => done(null));
       listener();
     });
@@ -87,6 +88,6 @@ export class ClientsProcess {
       if (actor.session !== null && !this.known.some(({ session }) => session === actor.session))
         this.onSession(actor.session, actor);
     this.known = actors;
-    for (const listener of this.listeners) listener();
+    this.listeners.notify();
   }
 }

@@ -108,7 +108,7 @@ export class ClusterLenses {
     this.znodes = new LensZnodeCache(cluster, () => this.isStopped);
     this.recorded = new RecordedChanges(cluster);
     this.sessions = new LensSessions(cluster);
-    readingListeners(cluster.id).add(() => this.repeatIfInDoubt());
+    readingListeners(cluster.id).subscribe(() => this.repeatIfInDoubt());
   }
 
   /** A round that relied on the probes must not show a lost connection later than one that asked the members. */

@@ -60,7 +60,7 @@ class LoadCollector {
     this.periods = { clients: new ClientPeriods(cluster, budget), paths: new PathPeriods(cluster, budget) };
     const message = 'the load could not be summarized';
     this.reads = new BackgroundReads(cluster, { event: 'loadNotSummarized', message });
-    readingListeners(cluster.id).add((at) => {
+    readingListeners(cluster.id).subscribe((at) => {
       // A member that answers later than the others would have its requests counted in the next period.
       if (this.isStopped || this.reads.isBusy || clusterProber(cluster).awaitsReading) return;
       this.reads.begin(() => this.advance(at));

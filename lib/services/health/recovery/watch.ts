@@ -41,7 +41,7 @@ class RecoveryWatch {
         | undefined;
       if (row !== undefined) Object.assign(this, parseStored(storedState, row.state, 'state of the members'));
     });
-    readingListeners(cluster.id).add((at) => this.update(at));
+    readingListeners(cluster.id).subscribe((at) => this.update(at));
   }
 
   /** Takes in the latest readings. */

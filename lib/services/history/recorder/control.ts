@@ -74,7 +74,7 @@ async function restart(cluster: ClusterSettings): Promise<void> {
 export function startRecorders(): void {
   const begin = (): void => {
     forEachCluster(startIfWanted);
-    standbyState().listeners.add(() => {
+    standbyState().listeners.subscribe(() => {
       for (const cluster of consoleHost().settings.clusters) void restart(cluster);
     });
     onClusterChange(['history', 'juteMaxBuffer', 'ssh', 'socks5'], (cluster) => void restart(cluster));

@@ -1,6 +1,7 @@
 import 'server-only';
 import type { RecorderFailure, RecorderView } from '@/lib/api/recorder';
 import { memberName, type Member } from '@/lib/base/connection-string';
+import { Listeners } from '@/lib/base/store';
 import { roundTrip } from '@/lib/client/presence';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
@@ -79,24 +80,18 @@ export class ClusterRecorder {
   private closedSince: number | null = null;
   private watchUntil = -Infinity;
   private ownId: number | null = null;
-  private readonly listeners = new Set<() => void>();
+  private readonly listeners = new Listeners();
 
   readonly search: LeaderSearch;
   interruptions = new Interruptions();
 
   constructor(private readonly cluster: ClusterSettings) {
     this.search = new LeaderSearch(cluster);
-    this.users = new UserWatches(cluster, () => this.notify());
+    this.users = new UserWatches(cluster, () => this.listeners.notify());
   }
 
   /** Calls the listener when the history has new changes, or its writer a new state. */
-  onChange(listener: () => void): void {
-    this.listeners.add(listener);
-  }
-
-  private notify(): void {
-    for (const listener of this.listeners) listener();
-  }
+  readonly onChange = this.listeners.subscribe;
 
   /** Whether any watch records, also if it is only for users' watches. */
   get hasWatcher(): boolean {
@@ -230,7 +225,7 @@ export class ClusterRecorder {
     this.process ??= new RecorderProcess(processSettings(this.cluster, this.serverId), tunnel, {
       status: (status) => this.handleStatus(status),
       sessions: () => noteSessions(this.cluster),
-      written: () => this.notify(),
+      written: () => this.listeners.notify(),
       changed: (changes, isMissed) =>
         changeFeed(this.cluster.id).publish(feedChanges(this.cluster, changes), isMissed),
       ended: (reason) => this.onEnded(reason),
@@ -254,7 +249,7 @@ export class ClusterRecorder {
       if (status.phase === 'receiving' && (status.behindSeconds ?? 0) > 1)
         void this.reportWrites(this.process);
     }
-    this.notify();
+    this.listeners.notify();
   }
 
   /** Earlier connection failures no longer apply. The reason for a crash does, because it may have caused a pause. */
@@ -327,7 +322,7 @@ export class ClusterRecorder {
     this.fault = { fault: 'ended', reason };
     this.process = this.status = null;
     this.onSyncChanged();
-    this.notify();
+    this.listeners.notify();
     this.scheduleCheck(restartMs);
   }
 

@@ -2,6 +2,7 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import { watchLimits, type WatchFilter } from '@/lib/api/watch-modes';
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
+import { Listeners } from '@/lib/base/store';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { forEachCluster } from '@/lib/config/live-settings';
@@ -42,7 +43,7 @@ export class ClusterWatches {
   private covered = '';
   /** The last state that the users of each filter were notified of. */
   private states = new Map<string, string>();
-  private readonly waiters = new Set<() => void>();
+  private readonly waiters = new Listeners();
   private following: Promise<void> | null = null;
   private isBehind = false;
 
@@ -118,14 +119,14 @@ export class ClusterWatches {
     await new Promise<void>((resolve) => {
       const end = (): void => {
         clearTimeout(timer);
-        this.waiters.delete(check);
+        unsubscribe();
         resolve();
       };
       const check = (): void => {
         if (this.isStopped || watches.every((watch) => this.statusOf(watch).state !== 'starting')) end();
       };
       const timer = setTimeout(end, startWaitMs);
-      this.waiters.add(check);
+      const unsubscribe = this.waiters.subscribe(check);
       check();
     });
     if (!this.isStopped) this.followStates();
@@ -142,7 +143,7 @@ export class ClusterWatches {
       while (this.isBehind && !this.isStopped) {
         this.isBehind = false;
         this.followStates();
-        for (const check of this.waiters) check();
+        this.waiters.notify();
         await this.notices.readNew(this.running);
       }
     } catch (error) {
@@ -220,7 +221,7 @@ export class ClusterWatches {
   async stop(): Promise<void> {
     this.isStopped = true;
     for (const close of this.onStop) close();
-    for (const check of this.waiters) check();
+    this.waiters.notify();
     await this.following;
     this.notices.stop();
   }

@@ -13,7 +13,7 @@ export const liveHub = perCluster(
   'live',
   (cluster: ClusterSettings) => {
     const hub = new LiveHub(clusterSession(cluster));
-    readingListeners(cluster.id).add((at) => hub.publishOverview(at));
+    readingListeners(cluster.id).subscribe((at) => hub.publishOverview(at));
     return hub;
   },
   (hub) => hub.stop(),

@@ -34,7 +34,7 @@ class HarmWatch {
 
   constructor(private readonly cluster: ClusterSettings) {
     this.record = harmRecordOf(cluster);
-    readingListeners(cluster.id).add((at) => this.conclude(at));
+    readingListeners(cluster.id).subscribe((at) => this.conclude(at));
   }
 
   private conclude(at: number): void {
