@@ -9,7 +9,6 @@ import { Page, PageHeader } from '@/components/ui/panel';
 import type { AlertsResponse } from '@/lib/api/alerts';
 import { useAlerts } from '@/lib/queries/alerts';
 import { pagePaths } from '@/lib/queries/paths';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 
 const tabs = ['problems', 'checks', 'silences', 'targets'] as const;
 type Tab = (typeof tabs)[number];
@@ -36,7 +35,7 @@ export interface AlertsFrameProps {
 /** The header and the tabs of the Alerts page. */
 export function AlertsFrame({ cluster, tab, actions, children }: AlertsFrameProps) {
   const t = useTranslations('alerts');
-  const { data } = useAlerts(cluster, useRefreshChoice());
+  const { data } = useAlerts(cluster);
   const lacksTarget = data?.targets?.some(({ coversCluster }) => coversCluster) === false;
   return (
     <Page>

@@ -4,7 +4,6 @@ import { parseAsStringLiteral, useQueryState } from 'nuqs';
 import { Skeleton } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import { useAlerts } from '@/lib/queries/alerts';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { AlertsFrame } from './alerts-frame';
 import { ProblemsTab } from './problems-tab';
 import { SilencesTab } from './silences-tab';
@@ -15,8 +14,7 @@ const tabParser = parseAsStringLiteral(['problems', 'silences', 'targets']).with
 
 export function AlertsPage({ cluster }: { readonly cluster: string }) {
   const [tab] = useQueryState('tab', tabParser);
-  const choice = useRefreshChoice();
-  const { data, error, refetch } = useAlerts(cluster, choice);
+  const { data, error, refetch } = useAlerts(cluster);
   const Content = contents[tab];
   return (
     <AlertsFrame cluster={cluster} tab={tab}>

@@ -14,7 +14,7 @@ import type { ChangeItem } from '@/components/change-row/change-item';
 import type { ChangesQuery } from '@/lib/api/changes';
 import { useChanges, type ChangesFilter } from '@/lib/queries/changes';
 import type { FeedRow } from '@/lib/queries/live-feed';
-import { useRefreshChoice } from '@/lib/queries/refresh';
+import { usePaused } from '@/lib/queries/refresh';
 import { authorFilters, mergeChanges } from './merge';
 
 // Repeats the API contract's values, because importing its module would add its parser to the bundle.
@@ -123,7 +123,7 @@ export function useChangeItems(cluster: string, params: ChangesParams, source: C
   const query = useChanges(cluster, filterOf(params), !source.isHeld && everyMs);
   const { hasNextPage, dataUpdatedAt } = query;
   const pages = query.data?.pages;
-  const isFrozen = useRefreshChoice() === 'off' || source.isHeld;
+  const isFrozen = usePaused() || source.isHeld;
   const [shown, setShown] = useState({ feed: source.feed, at: dataUpdatedAt });
   // Frozen events are released together with the next response.
   if (shown.at !== dataUpdatedAt || (!isFrozen && shown.feed !== source.feed))

@@ -47,7 +47,7 @@ export function useLiveChanges(cluster: string, filteredPath: string | null, isN
 
 /** Returns the changes per second when the page opened, or null until that is known. */
 function useChangeRate(cluster: string): number | null {
-  const { data } = useOverview(cluster, 'off');
+  const { data } = useOverview(cluster, { isPolled: false });
   const [first, setFirst] = useState<ZxidReading | null>(null);
   const [rate, setRate] = useState<number | null>(null);
   if (data === undefined || rate !== null) return rate;

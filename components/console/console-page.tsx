@@ -7,7 +7,6 @@ import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import type { ConsoleResponse } from '@/lib/api/console';
 import { useConsoleReport } from '@/lib/queries/console';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { ConsoleLimitsPanel } from './limits-panel';
 import { ClusterCosts } from './cluster-costs';
 import { ProcessPanel } from './process-panel';
@@ -20,8 +19,7 @@ const ConsoleProblems = dynamic(() => import('./console-problems').then((module)
 
 export function ConsolePage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('console');
-  const choice = useRefreshChoice();
-  const { data, error, refetch } = useConsoleReport(cluster, choice);
+  const { data, error, refetch } = useConsoleReport(cluster);
   return (
     <Page>
       <PageHeader title={t('title')} note={data && <Version report={data} />} />

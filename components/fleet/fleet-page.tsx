@@ -17,10 +17,9 @@ import { sortFromText, sortToText, type Sort } from '@/components/ui/sort';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import { Since } from '@/components/ui/values';
 import type { Problem } from '@/lib/api/problems';
-import { refreshEvery } from '@/lib/base/refresh';
 import { clustersPollMs, clustersQuery } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
-import { useRefreshChoice } from '@/lib/queries/refresh';
+import { usePolling } from '@/lib/queries/refresh';
 import { FleetFilters } from './fleet-filters';
 import { filtered, stateFilters, worstFirst, type FleetRow } from './fleet-rows';
 import { FleetTable } from './fleet-table';
@@ -29,11 +28,9 @@ import { FleetTable } from './fleet-table';
 export function FleetPage({ isHome = false }: { readonly isHome?: boolean }) {
   const t = useTranslations('fleet');
   const router = useRouter();
-  const choice = useRefreshChoice();
   const { data, error, isError, isFetching, refetch } = useQuery({
     ...clustersQuery,
-    refetchInterval: refreshEvery(choice, clustersPollMs),
-    refetchOnWindowFocus: choice !== 'off',
+    ...usePolling(clustersPollMs),
   });
   const only = isHome && data?.clusters.length === 1 ? data.clusters[0]!.id : null;
   useEffect(() => {

@@ -19,7 +19,7 @@ import { useDraftKeys } from '@/lib/queries/drafts';
 import { useVisitor } from '@/components/account/visitor';
 import { openGlossary } from '@/components/terms/glossary-host';
 import type { ActionGroup } from '@/components/ui/actions';
-import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
+import { setPaused, usePaused } from '@/lib/queries/refresh';
 import { usePreferences } from './preferences';
 
 /** Returns the palette actions that every page has: theme, time zone, language, auto-refresh and help. */
@@ -30,7 +30,7 @@ export function useGlobalActions(openSheet: () => void): ActionGroup {
   const other = useLocale() === 'en' ? 'zh-CN' : 'en';
   const account = useTranslations('account.menu');
   const { person } = useVisitor();
-  const paused = useRefreshChoice() === 'off';
+  const paused = usePaused();
   const themes = [
     { value: 'light', icon: Sun },
     { value: 'dark', icon: Moon },
@@ -65,8 +65,8 @@ export function useGlobalActions(openSheet: () => void): ActionGroup {
         })),
       { id: 'language', icon: Languages, label: t('language'), run: () => setLocale(other) },
       paused
-        ? { id: 'resume', icon: Play, label: t('resume'), run: () => setRefreshChoice('auto') }
-        : { id: 'pause', icon: Pause, label: t('pause'), run: () => setRefreshChoice('off') },
+        ? { id: 'resume', icon: Play, label: t('resume'), run: () => setPaused(false) }
+        : { id: 'pause', icon: Pause, label: t('pause'), run: () => setPaused(true) },
       { id: 'keys', icon: Keyboard, label: t('keys'), run: openSheet },
       { id: 'words', icon: BookOpen, label: t('words'), run: openGlossary },
       ...(person === null || person.way === 'proxy'

@@ -6,7 +6,6 @@ import { useMemberNames } from '@/components/ui/member-names';
 import { Sparkline } from '@/components/ui/sparkline';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { useMetrics } from '@/lib/queries/metrics';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 
 const trendPointsMax = 60;
 
@@ -22,7 +21,7 @@ export function downsample(values: readonly (number | null)[], pointsMax: number
 }
 
 export const useLatencyHistory = (cluster: string) =>
-  useMetrics(cluster, { range: '15m', to: null, refresh: useRefreshChoice() }, latencySeries).data;
+  useMetrics(cluster, { range: '15m', to: null }, latencySeries).data;
 
 interface LatencyTrendProps {
   readonly history: MetricsResponse | undefined;

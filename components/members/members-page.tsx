@@ -11,7 +11,6 @@ import { blindGroups, ensembleBlindGroups } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { useCluster } from '@/lib/queries/clusters';
 import { useOverview } from '@/lib/queries/overview';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { BlindSpots } from './blind-spots';
 import { EventList } from './event-list';
 import { useUpCount } from './member-columns';
@@ -55,8 +54,7 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
   const url = useMembersUrlState();
   const view = useCluster(cluster);
   const mayManage = useMayManage(cluster);
-  const choice = useRefreshChoice();
-  const { data: overview, error, refetch } = useOverview(cluster, choice);
+  const { data: overview, error, refetch } = useOverview(cluster);
   const members = useMembersReading(cluster, mayManage, overview);
   const restart = useRestart(cluster, mayManage);
   const upCount = useUpCount(overview);

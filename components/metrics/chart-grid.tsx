@@ -5,7 +5,6 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { Store } from '@/lib/base/store';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { useTimeline } from '@/lib/queries/timeline';
 import { drawnRange } from './chart-data';
 import { chartGroups, hasData, latencySpecs, sinceResetSpecs, type ChartSpec } from './chart-specs';
@@ -32,7 +31,7 @@ export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridPr
   const t = useTranslations('metrics');
   const [cursor] = useState(() => new Store<number | null>(null));
   const { cluster, state, shown } = props;
-  const { data: timeline } = useTimeline(cluster, { ...state, refresh: useRefreshChoice() });
+  const { data: timeline } = useTimeline(cluster, state);
   const members = all.members.filter(({ name }) => shown.includes(name));
   const metrics = { ...all, members };
   const range = drawnRange(all);

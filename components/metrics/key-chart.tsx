@@ -10,7 +10,6 @@ import { Segmented } from '@/components/ui/segmented';
 import { useErrorText } from '@/components/ui/states';
 import { formatTime } from '@/lib/base/format';
 import { useKeyMetrics } from '@/lib/queries/metrics';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { hasValue } from './chart-data';
 import { ChartPanel } from './chart-panel';
 import type { ChartView } from './chart-view';
@@ -23,7 +22,7 @@ export function KeyChart({ view, charted }: { readonly view: ChartView; readonly
   const { zone } = useDisplay();
   const { nameOf, styleOf } = useMemberNames();
   const { name } = charted;
-  const { data, error } = useKeyMetrics(cluster, { ...state, refresh: useRefreshChoice() }, name);
+  const { data, error } = useKeyMetrics(cluster, state, name);
   const errorText = useErrorText(error);
   const key = data?.key;
   const mode = key?.kind === 'gauge' ? 'value' : charted.mode;

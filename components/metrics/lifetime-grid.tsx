@@ -11,7 +11,6 @@ import type { MetricRange, MetricsResponse } from '@/lib/api/metrics';
 import { Store } from '@/lib/base/store';
 import { useMetrics } from '@/lib/queries/metrics';
 import { pagePaths } from '@/lib/queries/paths';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { drawnRange, latestValue } from './chart-data';
 import { hasData, linesOf, seriesIn, sinceResetSpecs, type ChartSpec } from './chart-specs';
 import type { CursorStore } from './chart-view';
@@ -26,11 +25,7 @@ export function LifetimeGrid({ cluster, member }: { readonly cluster: string; re
   const t = useTranslations('metrics');
   const [range, setRange] = useState<MetricRange>('1h');
   const [cursor] = useState(() => new Store<number | null>(null));
-  const { data, error, refetch } = useMetrics(
-    cluster,
-    { range, to: null, refresh: useRefreshChoice() },
-    lifetimeSeries,
-  );
+  const { data, error, refetch } = useMetrics(cluster, { range, to: null }, lifetimeSeries);
   const members = data?.members.filter(({ name }) => name === member) ?? [];
   const specs = sinceResetSpecs.filter((spec) => hasData(members, spec));
   const href = pagePaths.metrics(cluster, { member, range });

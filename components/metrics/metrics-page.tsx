@@ -11,7 +11,6 @@ import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { useMetrics } from '@/lib/queries/metrics';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { ChartsSkeleton } from './charts-skeleton';
 import { MetricsToolbar } from './metrics-toolbar';
 import { hasValue, shownMembers } from './chart-data';
@@ -37,7 +36,7 @@ interface MetricsPageProps {
 
 export function MetricsPage({ cluster, whatChanged: WhatChanged }: MetricsPageProps) {
   const state = useMetricsState(cluster);
-  const { data, error, refetch } = useMetrics(cluster, { ...state, refresh: useRefreshChoice() });
+  const { data, error, refetch } = useMetrics(cluster, state);
   // Null until the first use, when the dialog's code loads.
   const [isComparing, setComparing] = useState<boolean | null>(null);
   usePageReading({ isPast: state.to !== null || (state.at !== null && state.view === 'charts') });

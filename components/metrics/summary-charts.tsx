@@ -5,7 +5,6 @@ import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { Skeleton } from '@/components/ui/panel';
 import type { SeriesName } from '@/lib/api/measures';
 import { useMetrics } from '@/lib/queries/metrics';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import type { MemberState } from './summary-data';
 
 export interface SummaryChartsProps {
@@ -31,11 +30,7 @@ const series: readonly SeriesName[] = [
 
 /** Latency, requests, connections and size in the last hour. The grid fills a taller parent. */
 export function SummaryCharts({ cluster, member, states }: SummaryChartsProps) {
-  const { data, error, refetch } = useMetrics(
-    cluster,
-    { range: '1h', to: null, refresh: useRefreshChoice() },
-    series,
-  );
+  const { data, error, refetch } = useMetrics(cluster, { range: '1h', to: null }, series);
   const loaded = useOnDemand(grid, true);
   return (
     <div className="grid h-full min-w-0 grid-cols-1 grid-rows-[repeat(4,minmax(172px,1fr))] gap-3 sm:grid-cols-2 sm:grid-rows-[repeat(2,minmax(188px,1fr))]">

@@ -14,7 +14,6 @@ import { slowestLatency } from '@/lib/base/slowest-latency';
 import { Store } from '@/lib/base/store';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { useTimeline } from '@/lib/queries/timeline';
 import { drawnRange, figureOf, hasValue } from './chart-data';
 import { withOutages } from './outages';
@@ -43,7 +42,7 @@ export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }
   const t = useTranslations('metrics.summary');
   const [cursor] = useState(() => new Store<number | null>(null));
   const { styleOf } = useMemberNames();
-  const timeline = useTimeline(cluster, { range: '1h', to: null, refresh: useRefreshChoice() });
+  const timeline = useTimeline(cluster, { range: '1h', to: null });
   if (metrics === undefined)
     return (
       <ErrorState error={error} onRetry={onRetry} className="col-span-full row-span-full justify-center" />

@@ -10,7 +10,6 @@ import { ErrorNote, ErrorState } from '@/components/ui/states';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { useOverview } from '@/lib/queries/overview';
 import { pagePaths } from '@/lib/queries/paths';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { AvailabilityStrip } from './availability-strip';
 import { liveRowClass, OverviewSkeleton } from './overview-skeleton';
 import { ProblemList, type ProblemListProps } from './problem-list';
@@ -46,8 +45,7 @@ interface OverviewPageProps {
 
 export function OverviewPage({ cluster, parts }: OverviewPageProps) {
   const t = useTranslations('overview');
-  const choice = useRefreshChoice();
-  const { data, error, refetch } = useOverview(cluster, choice);
+  const { data, error, refetch } = useOverview(cluster);
   return (
     <Page>
       <h1 className="sr-only">{t('title')}</h1>

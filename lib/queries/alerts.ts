@@ -1,14 +1,13 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
 import { api, apiQuery, invalidate } from './api';
+import { usePolling } from './refresh';
 
 const alertsPollMs = 5_000;
 
-export function useAlerts(cluster: string, refresh: RefreshChoice) {
+export function useAlerts(cluster: string) {
   return useQuery({
     ...apiQuery('GET clusters/[cluster]/alerts', { cluster }),
-    refetchInterval: refreshEvery(refresh, alertsPollMs),
-    refetchOnWindowFocus: refresh !== 'off',
+    ...usePolling(alertsPollMs),
   });
 }
 

@@ -1,9 +1,8 @@
 import { skipToken, useInfiniteQuery, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ChangesQuery, ChangesResponse } from '@/lib/api/changes';
 import { changesPageMax } from '@/lib/api/limits';
-import { refreshEvery } from '@/lib/base/refresh';
 import { api, apiKey, apiQuery, invalidate } from './api';
-import { useRefreshChoice } from './refresh';
+import { useRefreshEvery } from './refresh';
 import { invalidateNode, type WithReason } from './znodes';
 import { parentPath } from '@/lib/protocol/path';
 
@@ -46,7 +45,6 @@ function readChanges(
 
 /** `everyMs` is the default poll interval, or false to keep the list as it is. */
 export function useChanges(cluster: string, filter: ChangesFilter, everyMs: number | false) {
-  const choice = useRefreshChoice();
   return useInfiniteQuery({
     queryKey: [...apiKey('GET clusters/[cluster]/changes', { cluster }), filter],
     queryFn: ({ pageParam, signal }) =>
@@ -54,7 +52,7 @@ export function useChanges(cluster: string, filter: ChangesFilter, everyMs: numb
     initialPageParam: undefined as number | undefined,
     getNextPageParam: (page) => (page.more ? (page.next ?? page.changes.at(-1)?.id) : undefined),
     staleTime: 0,
-    refetchInterval: everyMs !== false && refreshEvery(choice, everyMs),
+    refetchInterval: useRefreshEvery(everyMs),
     refetchOnWindowFocus: everyMs !== false,
   });
 }

@@ -1,13 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
-import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
 import { apiQuery } from './api';
+import { usePolling } from './refresh';
 
 const consolePollMs = 5_000;
 
-export function useConsoleReport(cluster: string, refresh: RefreshChoice) {
+export function useConsoleReport(cluster: string) {
   return useQuery({
     ...apiQuery('GET console', { query: { cluster } }),
-    refetchInterval: refreshEvery(refresh, consolePollMs),
-    refetchOnWindowFocus: refresh !== 'off',
+    ...usePolling(consolePollMs),
   });
 }

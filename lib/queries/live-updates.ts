@@ -9,7 +9,7 @@ import type { ChildList } from './children';
 import { writeZxid } from './clusters';
 import { Coalescer } from './coalescer';
 import type { LiveMessage } from './live-client';
-import { refreshChoice } from './refresh';
+import { isPaused } from './refresh';
 import type { RowStats } from './row-stats';
 import { refetchSavedWatches } from './saved-watches';
 import { childrenDiffer, nodeDiffers, noOlder } from './stat-compare';
@@ -39,11 +39,11 @@ export class LiveUpdates {
       case 'resync':
         return this.resync();
       case 'overview':
-        // Refetches only in `auto` refresh mode and in a visible tab. Otherwise the overview is only marked as stale.
+        // Refetches only in a visible tab that is not paused. Otherwise the overview is only marked as stale.
         return this.nodes.request('overview', () =>
           this.client.invalidateQueries({
             queryKey: apiKey('GET clusters/[cluster]/overview', { cluster: this.cluster }),
-            refetchType: refreshChoice() === 'auto' && !document.hidden ? 'active' : 'none',
+            refetchType: !isPaused() && !document.hidden ? 'active' : 'none',
           }),
         );
       case 'watched':

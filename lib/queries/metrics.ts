@@ -1,8 +1,8 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
 import type { SeriesName } from '@/lib/api/measures';
 import type { MetricRange, MetricsResponse } from '@/lib/api/metrics';
 import { apiQuery } from './api';
+import { usePaused } from './refresh';
 import type { RouteQuery } from './routes';
 
 export interface MetricsOptions {
@@ -11,7 +11,6 @@ export interface MetricsOptions {
   readonly from?: number | null;
   /** The end of the range. Null means now. */
   readonly to: number | null;
-  readonly refresh: RefreshChoice;
 }
 
 /** A longer range changes more slowly, so it is polled less often. */
@@ -32,9 +31,10 @@ function chartsPollMs(range: MetricRange, metrics: MetricsResponse | undefined):
 
 function useMetricsRoute(
   cluster: string,
-  { range, from, to, refresh }: MetricsOptions,
+  { range, from, to }: MetricsOptions,
   selection: Pick<RouteQuery<'GET clusters/[cluster]/metrics'>, 'series' | 'key' | 'keys'>,
 ) {
+  const isActive = !usePaused();
   const query = {
     range,
     from: from ?? undefined,
@@ -45,8 +45,8 @@ function useMetricsRoute(
   } as const;
   return useQuery({
     ...apiQuery('GET clusters/[cluster]/metrics', { cluster, query }),
-    refetchInterval: ({ state }) => to === null && refreshEvery(refresh, chartsPollMs(range, state.data)),
-    refetchOnWindowFocus: refresh !== 'off',
+    refetchInterval: ({ state }) => to === null && isActive && chartsPollMs(range, state.data),
+    refetchOnWindowFocus: isActive,
     placeholderData: keepPreviousData,
   });
 }
@@ -63,5 +63,5 @@ export function useKeyMetrics(cluster: string, options: MetricsOptions, key: str
 
 /** The reply's `keys` lists what the members report. */
 export function useReportedKeys(cluster: string) {
-  return useMetricsRoute(cluster, { range: '5m', to: null, refresh: 'auto' }, { series: '', keys: 'true' });
+  return useMetricsRoute(cluster, { range: '5m', to: null }, { series: '', keys: 'true' });
 }

@@ -1,20 +1,16 @@
-import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { Silence } from '@/lib/api/problems';
 import { api, apiQuery, invalidate } from './api';
+import { usePolling } from './refresh';
 
 const overviewPollMs = 5_000;
 
-export function overviewQuery(cluster: string, refresh: RefreshChoice) {
-  return queryOptions({
+export function useOverview(cluster: string, { isPolled = true } = {}) {
+  const polling = usePolling(overviewPollMs);
+  return useQuery({
     ...apiQuery('GET clusters/[cluster]/overview', { cluster }),
-    refetchInterval: refreshEvery(refresh, overviewPollMs),
-    refetchOnWindowFocus: refresh !== 'off',
+    ...(isPolled ? polling : { refetchOnWindowFocus: false }),
   });
-}
-
-export function useOverview(cluster: string, refresh: RefreshChoice) {
-  return useQuery(overviewQuery(cluster, refresh));
 }
 
 /** Removes the sample tree, and on the bundled ensemble also its clients. Then refetches all queries. */

@@ -1,5 +1,4 @@
 import { useSyncExternalStore } from 'react';
-import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
 import { Listeners } from '@/lib/base/store';
 import { basePath } from './paths';
 
@@ -10,28 +9,28 @@ import { basePath } from './paths';
 
 const cookie = 'zoodeck_refresh';
 const listeners = new Listeners();
-let choice: RefreshChoice | null = null;
+let paused: boolean | null = null;
 
-function readCookie(): RefreshChoice {
-  const text = new RegExp(`(?:^|; )${cookie}=([^;]*)`).exec(document.cookie)?.[1];
-  // Earlier releases also stored intervals.
-  return text === 'off' ? 'off' : 'auto';
-}
-
-export function setRefreshChoice(next: RefreshChoice): void {
-  choice = next;
-  document.cookie = `${cookie}=${next}; path=${basePath || '/'}; samesite=lax`;
+export function setPaused(next: boolean): void {
+  paused = next;
+  document.cookie = `${cookie}=${next ? 'off' : 'auto'}; path=${basePath || '/'}; samesite=lax`;
   listeners.notify();
 }
 
-/** For use outside of rendering, in the browser only. */
-export function refreshChoice(): RefreshChoice {
-  return (choice ??= readCookie());
-}
+/** For use outside of rendering, in the browser only. Earlier releases also stored intervals in the cookie. */
+export const isPaused = (): boolean =>
+  (paused ??= new RegExp(`(?:^|; )${cookie}=([^;]*)`).exec(document.cookie)?.[1] === 'off');
 
-export function useRefreshChoice(): RefreshChoice {
-  return useSyncExternalStore(listeners.subscribe, refreshChoice, () => 'auto');
-}
+export const usePaused = (): boolean => useSyncExternalStore(listeners.subscribe, isPaused, () => false);
 
 /** Returns the interval, or false while the pages are paused. */
-export const useRefreshEvery = (ownMs: number): number | false => refreshEvery(useRefreshChoice(), ownMs);
+export const useRefreshEvery = (ownMs: number | false): number | false => !usePaused() && ownMs;
+
+/** Returns the options of a query that reloads at an interval and on focus, unless the pages are paused. */
+export function usePolling(ownMs: number | false): {
+  refetchInterval: number | false;
+  refetchOnWindowFocus: boolean;
+} {
+  const isActive = !usePaused();
+  return { refetchInterval: isActive && ownMs, refetchOnWindowFocus: isActive };
+}

@@ -1,16 +1,16 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { SampleRole } from '@/lib/api/sample';
-import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
 import { api, apiQuery } from './api';
+import { useRefreshEvery } from './refresh';
 
 const pollMs = 1_000;
 const clientsQuery = (cluster: string) => apiQuery('GET clusters/[cluster]/living', { cluster });
 
 /** Returns the activity of the sample's clients. The console tracks it, so no member is queried. */
-export function useSampleClients(cluster: string, refresh: RefreshChoice) {
+export function useSampleClients(cluster: string) {
   return useQuery({
     ...clientsQuery(cluster),
-    refetchInterval: refreshEvery(refresh, pollMs),
+    refetchInterval: useRefreshEvery(pollMs),
   });
 }
 

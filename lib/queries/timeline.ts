@@ -1,8 +1,8 @@
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { Note, NoteInput, TimelineEntry, TimelineResponse } from '@/lib/api/timeline';
-import { refreshEvery } from '@/lib/base/refresh';
 import { api, apiQuery, invalidate } from './api';
 import { metricsPollMs, type MetricsOptions } from './metrics';
+import { usePolling } from './refresh';
 
 /** A cluster's events and operator notes, over the same ranges as its charts. */
 
@@ -19,15 +19,14 @@ function withRestartsFolded({ entries, ...rest }: TimelineResponse): Timeline {
   return { ...rest, entries: entries.filter((entry) => !isPart(entry)), parts: entries.filter(isPart) };
 }
 
-export function useTimeline(cluster: string, { range, from, to, refresh }: MetricsOptions) {
+export function useTimeline(cluster: string, { range, from, to }: MetricsOptions) {
   return useQuery({
     ...apiQuery('GET clusters/[cluster]/timeline', {
       cluster,
       query: { range, from: from ?? undefined, to: to ?? undefined },
     }),
     select: withRestartsFolded,
-    refetchInterval: to === null && refreshEvery(refresh, Math.max(pollMinMs, metricsPollMs[range])),
-    refetchOnWindowFocus: refresh !== 'off',
+    ...usePolling(to === null && Math.max(pollMinMs, metricsPollMs[range])),
     placeholderData: keepPreviousData,
   });
 }

@@ -14,7 +14,7 @@ import type { ClusterView } from '@/lib/api/clusters';
 import { consoleTime } from '@/lib/base/console-clock';
 import { formatTime } from '@/lib/base/format';
 import { pausedSince, refetchPolled, staleSince } from '@/lib/queries/polled';
-import { useRefreshChoice } from '@/lib/queries/refresh';
+import { usePaused } from '@/lib/queries/refresh';
 import { liveStatusOf, type LiveStatus } from './live-state';
 
 const LivePanel = dynamic(() => import('./live-panel').then((module) => module.LivePanel), { ssr: false });
@@ -48,7 +48,7 @@ export function LiveIndicator({ cluster, isOffline = false, isStreamLost = false
       readings,
       session: cluster?.session.state,
       staleAt: probedAt ?? (arrivedAt === null ? null : consoleTime(arrivedAt)),
-      isPaused: useRefreshChoice() === 'off',
+      isPaused: usePaused(),
       isSnapshot: cluster?.snapshot?.mode === 'readOnly',
     },
     now,

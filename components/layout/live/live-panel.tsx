@@ -7,7 +7,7 @@ import { Button } from '@/components/ui/button';
 import type { PageReading } from '@/components/ui/page-reading';
 import { Time } from '@/components/ui/time';
 import type { ClusterView } from '@/lib/api/clusters';
-import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
+import { setPaused, usePaused } from '@/lib/queries/refresh';
 import type { LiveStatus } from './live-state';
 import { SessionFacts } from './session-facts';
 
@@ -20,14 +20,14 @@ interface LivePanelProps {
 
 export function LivePanel({ cluster, status: { kind, at }, readings, onRefresh }: LivePanelProps) {
   const t = useTranslations('frame.live');
-  const isPaused = useRefreshChoice() === 'off';
+  const isPaused = usePaused();
   return (
     <div className="flex flex-col gap-2 text-sm">
       <p className="text-ink-2">
         {t(`notes.${kind}`)} {at !== null && t.rich('dataFrom', { time: () => <Time at={at} hasAge /> })}
       </p>
       <div className="flex gap-2">
-        <Button icon={isPaused ? Play : Pause} onClick={() => setRefreshChoice(isPaused ? 'auto' : 'off')}>
+        <Button icon={isPaused ? Play : Pause} onClick={() => setPaused(!isPaused)}>
           {t(isPaused ? 'resume' : 'pause')}
         </Button>
         <Button

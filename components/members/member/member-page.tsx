@@ -20,7 +20,6 @@ import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
 import { useOverview } from '@/lib/queries/overview';
 import { pagePaths } from '@/lib/queries/paths';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { BlindSpots } from '../blind-spots';
 import { EventList } from '../event-list';
 import { referenceZxid } from '../lag';
@@ -57,8 +56,7 @@ export interface MemberPageProps {
 export function MemberPage({ cluster, member: name, ...parts }: MemberPageProps) {
   const t = useTranslations('members.page');
   const table = useTranslations('overview.members');
-  const choice = useRefreshChoice();
-  const { data: overview, error, refetch } = useOverview(cluster, choice);
+  const { data: overview, error, refetch } = useOverview(cluster);
   const members = useMembersReading(cluster, useMayManage(cluster), overview);
   const member = overview?.members.find((one) => one.name === name);
   const refresh = (): void => {

@@ -13,7 +13,6 @@ import { formatMeasure } from '@/lib/base/format';
 import { useCluster } from '@/lib/queries/clusters';
 import { useLoad } from '@/lib/queries/load';
 import { pagePaths } from '@/lib/queries/paths';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { Gaps, LoadList, Warning } from './load-list';
 import type { LoadSelection } from './selection';
 
@@ -31,7 +30,7 @@ export function LoadLists({
   readonly selection: LoadSelection;
 }) {
   const t = useTranslations('load');
-  const { data, error, refetch } = useLoad(cluster, { ...selection, refresh: useRefreshChoice() });
+  const { data, error, refetch } = useLoad(cluster, selection);
   const [isDetailed, setDetailed] = useState(false);
   const failure = error !== null && <ErrorNote error={error} onRetry={() => void refetch()} />;
   if (data === undefined) return failure || <Skeleton className="h-40" />;

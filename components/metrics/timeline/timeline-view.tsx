@@ -11,7 +11,6 @@ import { useToast } from '@/components/ui/toast';
 import type { Note, TimelineEntry } from '@/lib/api/timeline';
 import { consoleTime } from '@/lib/base/console-clock';
 import { formatList } from '@/lib/base/format';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { useNoteChange, useTimeline, type Timeline } from '@/lib/queries/timeline';
 import type { MetricsState } from '../use-metrics-state';
 import { EntryRows } from './entry-row';
@@ -26,7 +25,7 @@ export interface TimelineViewProps {
 }
 
 export function TimelineView({ cluster, state }: TimelineViewProps) {
-  const { data, error, refetch } = useTimeline(cluster, { ...state, refresh: useRefreshChoice() });
+  const { data, error, refetch } = useTimeline(cluster, state);
   if (data === undefined) {
     if (error !== null) return <ErrorState error={error} onRetry={() => void refetch()} />;
     return <Skeleton className="h-64" />;

@@ -16,7 +16,6 @@ import { consoleTime } from '@/lib/base/console-clock';
 import { minuteMs } from '@/lib/base/duration';
 import { formatDuration, formatTime } from '@/lib/base/format';
 import { useMetricChanges } from '@/lib/queries/metric-changes';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { useTimeline } from '@/lib/queries/timeline';
 import { pageOfEntry } from '../timeline/entry-row';
 import { useTimelineEntryText } from '../timeline/use-entry-text';
@@ -53,7 +52,7 @@ function Body({ cluster, subject, Changes }: BodyProps) {
   const { zone } = useDisplay();
   const now = useNow();
   const [period] = useState(() => periodOf(subject, consoleTime(Date.now())));
-  const { data, error, refetch } = useMetricChanges(cluster, { ...period, refresh: useRefreshChoice() });
+  const { data, error, refetch } = useMetricChanges(cluster, period);
   if (data === undefined)
     return error === null ? (
       <Skeleton className="h-96" />
@@ -113,7 +112,7 @@ function Events({ cluster, from, to, hint }: Lookback & { readonly hint: string 
   const t = useTranslations('metrics.changed');
   const readableText = useReadableText();
   const textOf = useTimelineEntryText();
-  const { data, error, refetch } = useTimeline(cluster, { range: '15m', from, to, refresh: 'off' });
+  const { data, error, refetch } = useTimeline(cluster, { range: '15m', from, to });
   if (data === undefined)
     return error === null ? (
       <Skeleton className="h-5" />

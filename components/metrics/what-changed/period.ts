@@ -3,7 +3,7 @@ import type { Problem } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import type { MetricsOptions } from '@/lib/queries/metrics';
 
-export type Period = Omit<MetricsOptions, 'refresh'>;
+export type Period = MetricsOptions;
 
 export interface WhatChangedProps {
   readonly cluster: string;

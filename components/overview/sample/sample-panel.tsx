@@ -12,7 +12,6 @@ import { useToast } from '@/components/ui/toast';
 import { useSampleClients, useStartSampleClients } from '@/lib/queries/sample-clients';
 import { useRemoveSample } from '@/lib/queries/overview';
 import { pagePaths, sampleTreePath } from '@/lib/queries/paths';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { useCluster } from '@/lib/queries/clusters';
 import { commandListOf } from '@/lib/shell/changes';
@@ -61,7 +60,7 @@ interface ClientsProps {
 }
 
 function Clients({ cluster, texts, children }: ClientsProps) {
-  const { data: status, isError } = useSampleClients(cluster, useRefreshChoice());
+  const { data: status, isError } = useSampleClients(cluster);
   const start = useStartSampleClients(cluster);
   if (status === undefined) return isError ? null : <SampleSkeleton hasClients />;
   if (status.running)
