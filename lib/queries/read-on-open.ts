@@ -42,14 +42,14 @@ export function useReadOnOpen(read: Read, subject: string, bytes: number | null 
 
 /** Estimates the bytes that reading all sessions costs, from the probes' metrics. */
 export function useSessionsBytes(cluster: string): number | null | undefined {
-  const { data, error } = useOverview(cluster, 'off');
+  const { data, error } = useOverview(cluster, { isPolled: false });
   if (data !== undefined) return sessionsBytes(data.members);
   return error === null ? undefined : null;
 }
 
 /** Estimates the bytes that reading all watches costs at most, assuming that each is on a different path. */
 export function useWatchesBytes(cluster: string): number | null | undefined {
-  const { data, error } = useOverview(cluster, 'off');
+  const { data, error } = useOverview(cluster, { isPolled: false });
   if (data === undefined) return error === null ? undefined : null;
   const watches = data.members.reduce((sum, member) => sum + (member.watches ?? 0), 0);
   return watchesBytes({ watches, paths: watches });
