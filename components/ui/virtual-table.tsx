@@ -30,8 +30,6 @@ export interface VirtualTableProps<Row> {
   /** Called on a click on a row, or on Enter for the active row. */
   readonly onOpen: (row: Row) => void;
   readonly openKey?: string | null;
-  /** The key of a new row, which is highlighted briefly. */
-  readonly glowKey?: string | null;
   /** Returns content that spans all columns, or null for a normal row. */
   readonly across?: (row: Row) => ReactNode;
   readonly minWidthPx: number;
@@ -40,7 +38,7 @@ export interface VirtualTableProps<Row> {
 
 /** Renders only the visible rows. It is one tab stop: navigation keys move through the rows, and Enter opens one. */
 export function VirtualTable<Row>(props: VirtualTableProps<Row>) {
-  const { label, columns, rows, rowKey, onOpen, openKey = null, glowKey = null } = props;
+  const { label, columns, rows, rowKey, onOpen, openKey = null } = props;
   const scroller = useRef<HTMLDivElement>(null);
   const id = useId();
   const isPhone = usePhone();
@@ -95,7 +93,6 @@ export function VirtualTable<Row>(props: VirtualTableProps<Row>) {
                 role="row"
                 aria-rowindex={index + 2}
                 aria-selected={key === openKey}
-                data-glow={key === glowKey ? '' : undefined}
                 onClick={() => {
                   setActive(index);
                   onOpen(row);

@@ -31,11 +31,6 @@ export function isHierarchical(config: QuorumConfig): boolean {
   return config instanceof Hierarchical;
 }
 
-/** Whether two configs have the same servers, roles, addresses, groups and weights. Versions are ignored. */
-export function sameMembers(left: QuorumConfig, right: QuorumConfig): boolean {
-  return left.withVersion(0n).toText() === right.withVersion(0n).toText();
-}
-
 const keyPattern = /^(server|group|weight)\.(-?\d{1,15})$/;
 
 /** Whether a zoo.cfg key belongs to the dynamic configuration. Like Apache, this checks only the prefix. */

@@ -4,7 +4,6 @@ export const common = {
   reasonOptional: 'Reason (optional)',
   onCluster: '{action} on {cluster}',
   showDetails: 'Show details',
-  hideDetails: 'Hide details',
   reasonHelp: 'This cluster requires a reason. The history shows it with the change.',
   close: 'Close',
   cancel: 'Cancel',
@@ -43,8 +42,6 @@ export const common = {
   filter: 'Filter',
   all: 'All',
   none: 'None',
-  yes: 'Yes',
-  no: 'No',
   zxid: 'zxid',
   missingParts: {
     kinds: 'No TTLs or containers',

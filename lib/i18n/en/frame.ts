@@ -103,8 +103,6 @@ export const frame = {
     snapshot: 'Read-only snapshot',
     noRight: 'Read-only for you',
     noRightHint: 'Your roles do not let you change this cluster.',
-    bundled: 'Bundled server',
-    tls: 'TLS',
     members: '{count, plural, one {# member} other {# members}}',
     unknownTitle: 'No cluster called “{id}” is configured',
     unknownNext:

@@ -7,7 +7,6 @@ export const common: Translation<typeof source> = {
   reasonOptional: '变更原因（可选）',
   onCluster: '{action}（{cluster}）',
   showDetails: '查看详情',
-  hideDetails: '收起详情',
   reasonHelp: '该集群要求说明原因，变更历史会一并保存。',
   close: '关闭',
   cancel: '取消',
@@ -45,8 +44,6 @@ export const common: Translation<typeof source> = {
   filter: '筛选',
   all: '全部',
   none: '无',
-  yes: '是',
-  no: '否',
   zxid: ' zxid',
   missingParts: {
     kinds: '不含 TTL 和容器',

@@ -112,8 +112,6 @@ export const frame: Translation<typeof source> = {
     snapshot: '只读快照',
     noRight: '您只能读取',
     noRightHint: '您的角色不允许更改该集群。',
-    bundled: '内置服务器',
-    tls: 'TLS',
     members: '{count, plural, other {#}} 个成员',
     unknownTitle: '未配置名为“{id}”的集群',
     unknownNext: '该集群可能已被移除或因缺少凭据而停用，您可能无权访问它，或者该链接来自另一个控制台。',

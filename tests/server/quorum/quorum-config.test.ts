@@ -7,7 +7,6 @@ import {
   isQuorumKey,
   parseQuorumText,
   QuorumConfigError,
-  sameMembers,
 } from '@/server/quorum/quorum-config';
 
 /** The output of Apache 3.8.0's QuorumMaj and QuorumHierarchical for these inputs. Lines are separated by @. */
@@ -147,12 +146,10 @@ test('recognizes dynamic config keys by prefix, as Apache does', () => {
   expect(['serverCnxnFactory', 'version', 'clientPort'].some(isQuorumKey)).toBe(false);
 });
 
-test('sameMembers compares the members and ignores the version', () => {
-  const one = parse('server.1=a:1:2@server.2=b:1:2@version=1');
-  expect(sameMembers(one, parse('server.2=b:1:2@server.1=a:1:2@version=9'))).toBe(true);
-  expect(sameMembers(one, parse('server.1=a:1:2@server.2=b:1:2:observer@version=1'))).toBe(false);
-  expect(one.withVersion(0x1ffn).toText()).toMatch(/\nversion=1ff$/);
-  expect(sameMembers(one.withVersion(3n), one)).toBe(true);
+test('the text of a config ignores the order of its lines, and ends with its version in hex', () => {
+  const text = parse('server.1=a:1:2@server.2=b:1:2@version=1').withVersion(0x1ffn).toText();
+  expect(text).toBe(parse('server.2=b:1:2@server.1=a:1:2@version=1ff').toText());
+  expect(text).toMatch(/\nversion=1ff$/);
 });
 
 function voters(count: number): string {

@@ -76,7 +76,7 @@ export function dumpFromJson(reply: unknown): DumpFacts {
   return { sessions, ephemerals: pathsBySession(fields['session_id_to_ephemeral_paths']) };
 }
 
-export function pathsBySession(value: unknown): Map<bigint, string[]> {
+function pathsBySession(value: unknown): Map<bigint, string[]> {
   const found = new Map<bigint, string[]>();
   for (const [id, paths] of Object.entries(recordOf(value))) {
     const sessionId = sessionIdOf(id);

@@ -1,4 +1,3 @@
-import { pathsBySession } from './dump';
 import { countOf, listOf, recordOf, sessionIdOf, wholeLines } from './text';
 
 /**
@@ -46,11 +45,6 @@ export function watchesByPathFromJson(reply: unknown): WatchedPaths {
       }),
     ]),
   );
-}
-
-/** AdminServer's `watches`. */
-export function watchesFromJson(reply: unknown): WatchedPaths {
-  return invert(pathsBySession(recordOf(reply)['session_id_to_watched_paths']));
 }
 
 function invert(bySession: ReadonlyMap<bigint, readonly string[]>): WatchedPaths {

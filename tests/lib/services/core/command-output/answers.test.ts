@@ -9,7 +9,6 @@ import {
   parseWchs,
   watchCountFromJson,
   watchesByPathFromJson,
-  watchesFromJson,
 } from '@/lib/services/core/command-output/watches';
 import { parseJsonExactly } from '@/lib/services/core/probes/json';
 
@@ -66,7 +65,6 @@ describe.each(kinds)('responses of %s', (kind) => {
         .sort();
     expect(plain(parseWchc(text('wchc')))).toEqual(plain(byPath));
     expect(plain(watchesByPathFromJson(json('watches-by-path')))).toEqual(plain(byPath));
-    expect(plain(watchesFromJson(json('watches')))).toEqual(plain(byPath));
     expect(parseWchs(text('wchs'))).toEqual({ sessions: 4, paths: byPath.size, watches: 6 });
     expect(watchCountFromJson(json('watch-summary'))).toEqual(parseWchs(text('wchs')));
   });
@@ -88,7 +86,7 @@ test('parses an invalid response as empty', () => {
   for (const reply of [null, [], 'x', { connections: 'x', session_id_to_ephemeral_paths: [1] }]) {
     expect(connectionsFromJson(reply)).toEqual([]);
     expect(dumpFromJson(reply)).toEqual({ sessions: new Map(), ephemerals: new Map() });
-    expect(watchesFromJson(reply).size + watchesByPathFromJson(reply).size).toBe(0);
+    expect(watchesByPathFromJson(reply).size).toBe(0);
     expect(watchCountFromJson(reply)).toBe(null);
   }
   expect(parseWchs('nonsense')).toBe(null);
