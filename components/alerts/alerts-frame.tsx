@@ -9,7 +9,6 @@ import { Page, PageHeader } from '@/components/ui/panel';
 import type { AlertsResponse } from '@/lib/api/alerts';
 import { useAlerts } from '@/lib/queries/alerts';
 import { pagePaths } from '@/lib/queries/paths';
-import { useRefreshChoice } from '@/lib/queries/refresh';
 
 const tabs = ['problems', 'checks', 'silences', 'targets'] as const;
 type Tab = (typeof tabs)[number];
@@ -28,19 +27,17 @@ function countOf(data: AlertsResponse | undefined, tab: Tab): number {
 export interface AlertsFrameProps {
   readonly cluster: string;
   readonly tab: Tab;
-  /** The controls in the header. */
-  readonly actions?: ReactNode;
   readonly children: ReactNode;
 }
 
 /** The header and the tabs of the Alerts page. */
-export function AlertsFrame({ cluster, tab, actions, children }: AlertsFrameProps) {
+export function AlertsFrame({ cluster, tab, children }: AlertsFrameProps) {
   const t = useTranslations('alerts');
-  const { data } = useAlerts(cluster, useRefreshChoice());
+  const { data } = useAlerts(cluster);
   const lacksTarget = data?.targets?.some(({ coversCluster }) => coversCluster) === false;
   return (
     <Page>
-      <PageHeader title={t('title')}>{actions}</PageHeader>
+      <PageHeader title={t('title')} />
       <LinkTabs label={t('tabs.label')}>
         {tabs.map((one) => (
           <LinkTab
