@@ -1,3 +1,5 @@
+import type { RoutesWithWrongParams } from '@/lib/queries/routes';
+
 /**
  * Registers each route's types with the browser's client (lib/queries/api.ts). Nothing imports this file, so no schema
  * reaches a bundle. A test reports a missing row.
@@ -150,3 +152,7 @@ declare module '@/lib/queries/routes' {
     zstd: typeof import('./zstd/route');
   }
 }
+
+type None<Names extends never> = Names;
+/** If this fails to compile, give the route that the error names a `params` option with its folder's placeholders. */
+export type ParamsMatchFolders = None<RoutesWithWrongParams>;

@@ -18,7 +18,9 @@ type DeepReadonly<Value> = Value extends object
   : Value;
 
 /** A part is `undefined` if the route has no schema for it. */
-export interface Contract<Query, Body, Reply> {
+export interface Contract<Query, Body, Reply, Param> {
+  /** The names of the path's placeholders, apart from `[cluster]`. */
+  readonly param: Param;
   readonly query: Query extends z.ZodUndefined ? undefined : QueryValues<z.input<Query>, z.output<Query>>;
   readonly body: DeepReadonly<z.input<Body>>;
   readonly reply: z.output<Reply>;

@@ -27,6 +27,15 @@ type ParamNames<Name> = Name extends `${string}[${infer Param}]${infer Rest}`
   ? Param | ParamNames<Rest>
   : never;
 
+type Difference<Left, Right> = Exclude<Left, Right> | Exclude<Right, Left>;
+
+/** The routes whose `params` option differs from the placeholders in their folder. */
+export type RoutesWithWrongParams = {
+  [Name in Route]: Difference<Routes[Name]['param'], Exclude<ParamNames<Name>, 'cluster'>> extends never
+    ? never
+    : Name;
+}[Route];
+
 /** The values for the placeholders in a route's path. */
 export type Params<Name extends Route> = { readonly [Param in ParamNames<Name>]: string | number };
 

@@ -17,7 +17,6 @@ import { standbyState } from '@/lib/config/standby';
 import { actorOf, asActor, anonymousActorOf, type Actor } from '@/lib/services/core/access/actor';
 import {
   type ClusterAction,
-  currentPermissions,
   requireActiveConsole,
   requireAllowed,
   requirePermission,
@@ -37,6 +36,7 @@ import { noteAction } from '@/lib/services/core/clusters/actions';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { asPurpose, purposeOf } from '@/lib/services/core/meter/meter';
 import { clusterChanged } from '@/lib/services/core/probes/changed';
+import { replyText } from '@/lib/services/core/http/reply-text';
 import { readBody, releaseBody } from '@/lib/services/core/http/request-body';
 import { checkDiskIfInDoubt } from '@/lib/services/core/disk/disk-state';
 import { asDiskRefusal } from '@/lib/services/core/disk/refusal';
@@ -49,10 +49,17 @@ import { asDiskRefusal } from '@/lib/services/core/disk/refusal';
 /** A response lists this many validation errors, and counts the rest. */
 const listedErrorsMax = 10;
 
-export interface RouteInput<Query, Body> {
-  readonly query: Query;
-  readonly body: Body;
-  readonly params: Readonly<Record<string, string>>;
+type Params<Param extends string> = Readonly<Record<Param, string>>;
+
+interface DeclaredParams<Param extends string> {
+  /** The placeholders in the route's folder, apart from `[cluster]`. app/api/registry.ts checks that they match. */
+  readonly params?: readonly Param[];
+}
+
+export interface RouteInput<Query, Body, Param extends string> {
+  readonly query: Parsed<Query>;
+  readonly body: Parsed<Body>;
+  readonly params: Params<Param>;
   readonly request: Request;
   /** The response headers. The handler may add to them. */
   readonly headers: Headers;
@@ -61,7 +68,7 @@ export interface RouteInput<Query, Body> {
 /** `people` requires a login if logins are configured; `everybody` is public. Cluster routes also need a permission. */
 export type RouteAuth = 'people' | 'everybody';
 
-export interface RouteOptions<Query extends z.ZodType, Body extends z.ZodType, Reply extends z.ZodType> {
+export interface RouteOptions<Query, Body, Reply, Param extends string> extends DeclaredParams<Param> {
   readonly query?: Query;
   readonly body?: Body;
   readonly reply: Reply;
@@ -159,29 +166,6 @@ export function parsed<Schema extends z.ZodType>(
   throw new ApiError('BAD_REQUEST', `The ${what} is not valid: ${faults.join('; ')}${more}.`, { faults });
 }
 
-const jsonCache = new WeakMap<object, string>();
-
-/** A member's newest zxid would reveal to a user with partial access when others write. */
-function withoutZxid(this: { readonly source?: unknown }, key: string, value: unknown): unknown {
-  if (key === 'zxid' && this.source === 'recorder') return null;
-  return key === 'provenance' && typeof value === 'object' && value !== null
-    ? { ...value, zxid: '0x0' }
-    : value;
-}
-
-function seesZxids(): boolean {
-  const { cluster } = currentAuditContext();
-  return cluster === null || currentPermissions(cluster).hasAll('read');
-}
-
-function textOf(schema: z.ZodType, reply: unknown, isShared: boolean): string {
-  if (!isShared || typeof reply !== 'object' || reply === null)
-    return JSON.stringify(schema.parse(reply), seesZxids() ? undefined : withoutZxid);
-  const text = jsonCache.get(reply) ?? JSON.stringify(schema.parse(reply));
-  jsonCache.set(reply, text);
-  return text;
-}
-
 function requireLogin({ person }: Actor): void {
   if (person !== null || !needsLogin()) return;
   throw new ApiError('LOGIN_REQUIRED', 'Log in first, or send a token: Authorization: Bearer …');
@@ -226,18 +210,17 @@ export function route<
   Reply extends z.ZodType,
   Query extends z.ZodType = z.ZodUndefined,
   Body extends z.ZodType = z.ZodUndefined,
+  Param extends string = never,
 >(
-  options: RouteOptions<Query, Body, Reply> & {
+  options: RouteOptions<Query, Body, Reply, Param> & {
     readonly auth: RouteAuth;
     readonly permission?: DescribedPermission;
     /** Runs around the whole request, from before its input is read. */
     readonly around?: (request: Request, work: () => Promise<Response>) => Promise<Response>;
   },
   /** Returns a `Response` if it has validated and serialized the reply itself. */
-  handle: (
-    input: RouteInput<Parsed<Query>, Parsed<Body>>,
-  ) => Promise<z.input<Reply> | Response> | z.input<Reply>,
-): RouteHandler<Contract<Query, Body, Reply>> {
+  handle: (input: RouteInput<Query, Body, Param>) => Promise<z.input<Reply> | Response> | z.input<Reply>,
+): RouteHandler<Contract<Query, Body, Reply, Param>> {
   const { around = (_, work) => work() } = options;
   const respond = async (request: Request, context: Context): Promise<Response> => {
     const params = await context.params;
@@ -245,10 +228,10 @@ export function route<
     const query = options.query && parsed(options.query, search, 'query');
     const body = options.body && parsed(options.body, await readBody(request), 'body');
     const headers = new Headers({ 'content-type': 'application/json', 'cache-control': 'no-store' });
-    const input = { query, body, params, request, headers } as RouteInput<Parsed<Query>, Parsed<Body>>;
+    const input = { query, body, params, request, headers } as RouteInput<Query, Body, Param>;
     const reply = await handle(input);
     if (reply instanceof Response) return reply;
-    return new Response(textOf(options.reply, reply, options.isShared === true), { headers });
+    return new Response(replyText(options.reply, reply, options.isShared === true), { headers });
   };
   const handler = (request: Request, context: Context): Promise<Response> =>
     handleRequest(request, options.auth, () => around(request, () => respond(request, context)));
@@ -263,8 +246,9 @@ export function settingsRoute<
   Reply extends z.ZodType,
   Query extends z.ZodType = z.ZodUndefined,
   Body extends z.ZodType = z.ZodUndefined,
+  Param extends string = never,
 >(
-  options: RouteOptions<Query, Body, Reply> & {
+  options: RouteOptions<Query, Body, Reply, Param> & {
     /** The action's name in the audit log. */
     readonly act?: string;
     /** A further check, before the input is read. */
@@ -272,8 +256,8 @@ export function settingsRoute<
     /** A console that was replaced accepts the request, although it is no GET. */
     readonly worksOnStandby?: boolean;
   },
-  handle: (input: RouteInput<Parsed<Query>, Parsed<Body>>) => Promise<z.input<Reply>> | z.input<Reply>,
-): RouteHandler<Contract<Query, Body, Reply>> {
+  handle: (input: RouteInput<Query, Body, Param>) => Promise<z.input<Reply>> | z.input<Reply>,
+): RouteHandler<Contract<Query, Body, Reply, Param>> {
   const around = async (request: Request, work: () => Promise<Response>): Promise<Response> => {
     const auditContext = currentAuditContext();
     auditContext.act = options.act ?? 'settings';
@@ -289,12 +273,15 @@ export function settingsRoute<
       throw error;
     }
   };
-  return route<Reply, Query, Body>({ ...options, auth: 'people', permission: 'settings', around }, handle);
+  return route<Reply, Query, Body, Param>(
+    { ...options, auth: 'people', permission: 'settings', around },
+    handle,
+  );
 }
 
-type ClusterHandler<Query, Body, Reply extends z.ZodType> = (
+type ClusterHandler<Query, Body, Reply extends z.ZodType, Param extends string> = (
   cluster: ClusterSettings,
-  input: RouteInput<Parsed<Query>, Parsed<Body>>,
+  input: RouteInput<Query, Body, Param>,
 ) => Promise<z.input<Reply> | Response> | z.input<Reply>;
 
 export interface RequiredPermission<Input> {
@@ -326,12 +313,16 @@ function authorize<Input>(
 }
 
 /** Wraps a GET of `/api/clusters/[cluster]/…`, which only reads. */
-export function clusterGet<Reply extends z.ZodType, Query extends z.ZodType = z.ZodUndefined>(
-  options: Omit<RouteOptions<Query, z.ZodUndefined, Reply>, 'body'> &
-    RequiredPermission<RouteInput<Parsed<Query>, undefined>>,
-  handle: ClusterHandler<Query, z.ZodUndefined, Reply>,
-): RouteHandler<Contract<Query, z.ZodUndefined, Reply>> {
-  return clusterRoute<Reply, Query>({ ...options, act: 'read' }, handle);
+export function clusterGet<
+  Reply extends z.ZodType,
+  Query extends z.ZodType = z.ZodUndefined,
+  Param extends string = never,
+>(
+  options: Omit<RouteOptions<Query, z.ZodUndefined, Reply, Param>, 'body'> &
+    RequiredPermission<RouteInput<Query, z.ZodUndefined, Param>>,
+  handle: ClusterHandler<Query, z.ZodUndefined, Reply, Param>,
+): RouteHandler<Contract<Query, z.ZodUndefined, Reply, Param>> {
+  return clusterRoute<Reply, Query, z.ZodUndefined, Param>({ ...options, act: 'read' }, handle);
 }
 
 /** Wraps any method of `/api/clusters/[cluster]/…`. Looks up the cluster and checks that `act` is allowed. */
@@ -339,15 +330,16 @@ export function clusterRoute<
   Reply extends z.ZodType,
   Query extends z.ZodType = z.ZodUndefined,
   Body extends z.ZodType = z.ZodUndefined,
+  Param extends string = never,
 >(
-  options: RouteOptions<Query, Body, Reply> &
-    RequiredPermission<RouteInput<Parsed<Query>, Parsed<Body>>> & {
+  options: RouteOptions<Query, Body, Reply, Param> &
+    RequiredPermission<RouteInput<Query, Body, Param>> & {
       /** A function if the action depends on the body. */
       readonly act: ClusterAction | ((body: Parsed<Body>) => ClusterAction);
     },
-  handle: ClusterHandler<Query, Body, Reply>,
-): RouteHandler<Contract<Query, Body, Reply>> {
-  return route<Reply, Query, Body>({ ...options, auth: 'people' }, async (input) => {
+  handle: ClusterHandler<Query, Body, Reply, Param>,
+): RouteHandler<Contract<Query, Body, Reply, Param>> {
+  return route<Reply, Query, Body, Param>({ ...options, auth: 'people' }, async (input) => {
     const cluster = clusterOf(input.params);
     const auditContext = currentAuditContext();
     authorize(cluster, options, input, pathsIn(input.query, input.body));
@@ -381,18 +373,20 @@ export function rawRoute<
   Query extends z.ZodType = z.ZodUndefined,
   Body extends z.ZodType = z.ZodUndefined,
   Reply extends z.ZodType = z.ZodUndefined,
+  Param extends string = never,
 >(
   auth: RouteAuth,
-  handle: (request: Request, params: Readonly<Record<string, string>>) => Promise<Response> | Response,
+  handle: (request: Request, params: Params<Param>) => Promise<Response> | Response,
   described: Described<Query, Body> &
+    DeclaredParams<Param> &
     Pick<RouteSpec, 'permission'> & {
       /** The reply's schema, if the query can ask for JSON. */
       readonly json?: Reply;
     } = {},
-): RouteHandler<Contract<Query, Body, Reply>> {
+): RouteHandler<Contract<Query, Body, Reply, Param>> {
   const handler = (request: Request, context: Context): Promise<Response> =>
     handleRequest(request, auth, async () => {
-      const response = await handle(request, await context.params);
+      const response = await handle(request, (await context.params) as Params<Param>);
       noteDownload(currentAuditContext(), response);
       return response;
     });
@@ -406,7 +400,7 @@ export function rawRoute<
 export function visitRoute<Query extends z.ZodType = z.ZodUndefined>(
   handle: (request: Request) => Promise<Response> | Response,
   { query }: Described<Query> = {},
-): RouteHandler<Contract<Query, z.ZodUndefined, z.ZodUndefined>> {
+): RouteHandler<Contract<Query, z.ZodUndefined, z.ZodUndefined, never>> {
   const handler = async (request: Request): Promise<Response> => {
     try {
       if (request.headers.get('sec-fetch-mode') !== 'navigate') requireSameOrigin(request);
@@ -421,15 +415,11 @@ export function visitRoute<Query extends z.ZodType = z.ZodUndefined>(
 }
 
 /** Like `rawRoute`, for `/api/clusters/[cluster]/…`. */
-export function rawClusterRoute<Query extends z.ZodType = z.ZodUndefined>(
-  needs: RequiredPermission<Request> & Described<Query>,
-  handle: (
-    cluster: ClusterSettings,
-    request: Request,
-    params: Readonly<Record<string, string>>,
-  ) => Promise<Response> | Response,
-): RouteHandler<Contract<Query, z.ZodUndefined, z.ZodUndefined>> {
-  const handler = (request: Request, params: Readonly<Record<string, string>>) => {
+export function rawClusterRoute<Query extends z.ZodType = z.ZodUndefined, Param extends string = never>(
+  needs: RequiredPermission<Request> & Described<Query> & DeclaredParams<Param>,
+  handle: (cluster: ClusterSettings, request: Request, params: Params<Param>) => Promise<Response> | Response,
+): RouteHandler<Contract<Query, z.ZodUndefined, z.ZodUndefined, Param>> {
+  const handler = (request: Request, params: Params<Param>) => {
     const cluster = clusterOf(params);
     authorize(cluster, needs, request, new URL(request.url).searchParams.getAll('path'));
     requireAllowed(cluster, 'read');

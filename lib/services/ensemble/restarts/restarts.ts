@@ -132,7 +132,7 @@ export async function startRestart(cluster: ClusterSettings, asked: RestartOptio
   return launch(cluster, draft, snapshot, targets);
 }
 
-export function findRestart(cluster: ClusterSettings, id = ''): Plan {
+export function findRestart(cluster: ClusterSettings, id: string): Plan {
   const plan = clusterRestarts(cluster).plans.find((one) => one.id === id);
   if (plan !== undefined) return plan;
   throw new ApiError(
@@ -141,7 +141,7 @@ export function findRestart(cluster: ClusterSettings, id = ''): Plan {
   );
 }
 
-function stoppedPlan(cluster: ClusterSettings, id: string | undefined): Plan {
+function stoppedPlan(cluster: ClusterSettings, id: string): Plan {
   const plan = findRestart(cluster, id);
   if (plan.state === 'stopped' && !plan.isClosed && plan === clusterRestarts(cluster).plans[0]) return plan;
   throw new ApiError(
@@ -152,7 +152,7 @@ function stoppedPlan(cluster: ClusterSettings, id: string | undefined): Plan {
 
 export async function continueRestart(
   cluster: ClusterSettings,
-  id: string | undefined,
+  id: string,
   asked: RestartOptions,
 ): Promise<Plan> {
   stoppedPlan(cluster, id);
@@ -171,7 +171,7 @@ export async function continueRestart(
 }
 
 /** Does nothing if the plan is not running. */
-export function stopRestart(cluster: ClusterSettings, id: string | undefined): Plan {
+export function stopRestart(cluster: ClusterSettings, id: string): Plan {
   const plan = findRestart(cluster, id);
   if (plan.state !== 'running') return plan;
   clusterRestarts(cluster).stop(
@@ -182,7 +182,7 @@ export function stopRestart(cluster: ClusterSettings, id: string | undefined): P
 }
 
 /** Abandons a stopped plan, unless a member has not returned. */
-export async function closeRestart(cluster: ClusterSettings, id: string | undefined): Promise<Plan> {
+export async function closeRestart(cluster: ClusterSettings, id: string): Promise<Plan> {
   stoppedPlan(cluster, id);
   const snapshot = await takeEnsembleSnapshot(cluster);
   const plan = stoppedPlan(cluster, id);

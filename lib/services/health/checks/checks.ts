@@ -79,7 +79,7 @@ export async function previewCheck(
   }
 }
 
-function editableCheck(cluster: ClusterSettings, id = ''): KnownCheck {
+function editableCheck(cluster: ClusterSettings, id: string): KnownCheck {
   const known = visibleChecks(cluster).find((one) => one.id === id);
   if (known === undefined)
     throw new ApiError('UNKNOWN_CHECK', `The cluster ${cluster.id} has no such check.`);
@@ -126,7 +126,7 @@ export async function saveCheck(
   return viewOf(cluster, known, locale);
 }
 
-export function removeCheck(cluster: ClusterSettings, id: string | undefined, locale: string): CheckView {
+export function removeCheck(cluster: ClusterSettings, id: string, locale: string): CheckView {
   const known = editableCheck(cluster, id);
   journalFirst(() => dropCheck(cluster.id, known.id));
   const all = clusterChecks(cluster);

@@ -29,14 +29,14 @@ export function addNote(cluster: ClusterSettings, input: NoteInput): { note: Not
   return { note: notes.add(cluster.id, input, currentActor()) };
 }
 
-export function changeNote(cluster: ClusterSettings, id: string | undefined, input: NoteInput) {
+export function changeNote(cluster: ClusterSettings, id: string, input: NoteInput) {
   return found(store().change(cluster.id, idOf(id), input, clock.now()), cluster);
 }
 
-export function removeNote(cluster: ClusterSettings, id: string | undefined) {
+export function removeNote(cluster: ClusterSettings, id: string) {
   return found(store().mark(cluster.id, idOf(id), clock.now()), cluster);
 }
 
-export function restoreNote(cluster: ClusterSettings, id: string | undefined) {
+export function restoreNote(cluster: ClusterSettings, id: string) {
   return found(store().mark(cluster.id, idOf(id), null), cluster);
 }

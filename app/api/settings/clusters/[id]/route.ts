@@ -4,11 +4,17 @@ import { editCluster, removeCluster } from '@/lib/services/entry/managed-cluster
 import { requireManageOn } from '@/lib/services/entry/managed-clusters/hosts';
 
 export const PUT = settingsRoute(
-  { act: 'clusterEdit', requires: requireManageOn, body: clusterRequest, reply: managedCluster },
-  ({ params, body }) => editCluster(params.id ?? '', body),
+  {
+    params: ['id'],
+    act: 'clusterEdit',
+    requires: requireManageOn,
+    body: clusterRequest,
+    reply: managedCluster,
+  },
+  ({ params, body }) => editCluster(params.id, body),
 );
 
 export const DELETE = settingsRoute(
-  { act: 'clusterRemove', requires: requireManageOn, reply: managedClustersResponse },
-  ({ params }) => removeCluster(params.id ?? ''),
+  { params: ['id'], act: 'clusterRemove', requires: requireManageOn, reply: managedClustersResponse },
+  ({ params }) => removeCluster(params.id),
 );

@@ -3,10 +3,11 @@ import { usersResponse, userUpdateRequest } from '@/lib/api/users';
 import { removeUser, updateUser } from '@/lib/services/entry/users/users';
 
 export const PUT = settingsRoute(
-  { act: 'userEdit', body: userUpdateRequest, reply: usersResponse },
-  ({ request, params, body }) => updateUser(request, params.name ?? '', body),
+  { params: ['name'], act: 'userEdit', body: userUpdateRequest, reply: usersResponse },
+  ({ request, params, body }) => updateUser(request, params.name, body),
 );
 
-export const DELETE = settingsRoute({ act: 'userRemove', reply: usersResponse }, ({ params }) =>
-  removeUser(params.name ?? ''),
+export const DELETE = settingsRoute(
+  { params: ['name'], act: 'userRemove', reply: usersResponse },
+  ({ params }) => removeUser(params.name),
 );

@@ -6,9 +6,16 @@ import { changeSchedule, findSchedule, removeSchedule } from '@/lib/services/bul
 import { backupsOf } from '@/lib/services/bulk/backups/views';
 
 export const PUT = clusterRoute(
-  { permission: 'backups', where: 'somewhere', act: 'arrange', body: backupSettings, reply: backupsResponse },
+  {
+    params: ['id'],
+    permission: 'backups',
+    where: 'somewhere',
+    act: 'arrange',
+    body: backupSettings,
+    reply: backupsResponse,
+  },
   (cluster, { params, body }) => {
-    changeSchedule(cluster, params.id ?? '', body);
+    changeSchedule(cluster, params.id, body);
     return backupsOf(cluster);
   },
 );
@@ -16,6 +23,7 @@ export const PUT = clusterRoute(
 /** Starts a backup now, or after the cluster's running backup has finished. */
 export const POST = clusterRoute(
   {
+    params: ['id'],
     permission: 'backups',
     where: 'somewhere',
     act: 'arrange',
@@ -23,15 +31,15 @@ export const POST = clusterRoute(
     reply: backupsResponse,
   },
   (cluster, { params }) => {
-    backupScheduler().request(findSchedule(cluster, params.id ?? ''));
+    backupScheduler().request(findSchedule(cluster, params.id));
     return backupsOf(cluster);
   },
 );
 
 export const DELETE = clusterRoute(
-  { permission: 'backups', where: 'somewhere', act: 'arrange', reply: backupsResponse },
+  { params: ['id'], permission: 'backups', where: 'somewhere', act: 'arrange', reply: backupsResponse },
   (cluster, { params }) => {
-    removeSchedule(cluster, params.id ?? '');
+    removeSchedule(cluster, params.id);
     return backupsOf(cluster);
   },
 );

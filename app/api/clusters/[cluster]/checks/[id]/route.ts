@@ -5,15 +5,16 @@ import { languageOf } from '@/lib/i18n/request-locale';
 
 export const PUT = clusterRoute(
   {
+    params: ['id'],
     permission: 'edit',
     where: ({ body }) => checkScopeOf(body),
     act: 'arrange',
     body: check,
     reply: checkView,
   },
-  (cluster, { body, params, request }) => saveCheck(cluster, params['id'], body, languageOf(request)),
+  (cluster, { body, params, request }) => saveCheck(cluster, params.id, body, languageOf(request)),
 );
 export const DELETE = clusterRoute(
-  { permission: 'edit', where: 'somewhere', act: 'arrange', reply: checkView },
-  (cluster, { params, request }) => removeCheck(cluster, params['id'], languageOf(request)),
+  { params: ['id'], permission: 'edit', where: 'somewhere', act: 'arrange', reply: checkView },
+  (cluster, { params, request }) => removeCheck(cluster, params.id, languageOf(request)),
 );

@@ -3,16 +3,23 @@ import { comparisonRules, comparisonView } from '@/lib/api/comparisons';
 import { changeRules, readComparison, stopComparison } from '@/lib/services/bulk/compare/comparisons';
 
 export const GET = clusterGet(
-  { permission: 'read', where: 'somewhere', reply: comparisonView },
-  (cluster, { params }) => readComparison(cluster, params.id ?? ''),
+  { params: ['id'], permission: 'read', where: 'somewhere', reply: comparisonView },
+  (cluster, { params }) => readComparison(cluster, params.id),
 );
 
 export const PUT = clusterRoute(
-  { permission: 'read', where: 'somewhere', act: 'read', body: comparisonRules, reply: comparisonView },
-  (cluster, { params, body }) => changeRules(cluster, params.id ?? '', body),
+  {
+    params: ['id'],
+    permission: 'read',
+    where: 'somewhere',
+    act: 'read',
+    body: comparisonRules,
+    reply: comparisonView,
+  },
+  (cluster, { params, body }) => changeRules(cluster, params.id, body),
 );
 
 export const DELETE = clusterRoute(
-  { permission: 'read', where: 'somewhere', act: 'read', reply: comparisonView },
-  (cluster, { params }) => stopComparison(cluster, params.id ?? ''),
+  { params: ['id'], permission: 'read', where: 'somewhere', act: 'read', reply: comparisonView },
+  (cluster, { params }) => stopComparison(cluster, params.id),
 );

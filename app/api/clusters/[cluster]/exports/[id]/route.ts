@@ -3,14 +3,14 @@ import { exportView } from '@/lib/api/transfer';
 import { findExport } from '@/lib/services/bulk/transfer/exports';
 
 export const GET = clusterGet(
-  { permission: 'read', where: 'somewhere', reply: exportView },
-  (cluster, { params }) => findExport(cluster, params.id ?? '').view,
+  { params: ['id'], permission: 'read', where: 'somewhere', reply: exportView },
+  (cluster, { params }) => findExport(cluster, params.id).view,
 );
 
 export const DELETE = clusterRoute(
-  { permission: 'read', where: 'somewhere', act: 'read', reply: exportView },
+  { params: ['id'], permission: 'read', where: 'somewhere', act: 'read', reply: exportView },
   (cluster, { params }) => {
-    const run = findExport(cluster, params.id ?? '');
+    const run = findExport(cluster, params.id);
     run.stop();
     return run.view;
   },

@@ -4,16 +4,23 @@ import { runJob, stopJob } from '@/lib/services/bulk/jobs/jobs';
 import { readSettledJob } from '@/lib/services/bulk/jobs/read-jobs';
 
 export const GET = clusterGet(
-  { permission: 'read', where: 'somewhere', reply: jobView },
-  (cluster, { params }) => readSettledJob(cluster, params.id ?? ''),
+  { params: ['id'], permission: 'read', where: 'somewhere', reply: jobView },
+  (cluster, { params }) => readSettledJob(cluster, params.id),
 );
 
 export const POST = clusterRoute(
-  { permission: 'read', where: 'somewhere', act: 'change', body: jobRunRequest, reply: jobView },
-  (cluster, { params, body }) => runJob(cluster, params.id ?? '', body),
+  {
+    params: ['id'],
+    permission: 'read',
+    where: 'somewhere',
+    act: 'change',
+    body: jobRunRequest,
+    reply: jobView,
+  },
+  (cluster, { params, body }) => runJob(cluster, params.id, body),
 );
 
 export const DELETE = clusterRoute(
-  { permission: 'read', where: 'somewhere', act: 'prepare', reply: jobView },
-  (cluster, { params }) => stopJob(cluster, params.id ?? ''),
+  { params: ['id'], permission: 'read', where: 'somewhere', act: 'prepare', reply: jobView },
+  (cluster, { params }) => stopJob(cluster, params.id),
 );

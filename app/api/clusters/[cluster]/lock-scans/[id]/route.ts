@@ -3,11 +3,11 @@ import { scanView } from '@/lib/api/locks';
 import { cancelLockScan, readLockScan } from '@/lib/services/ensemble/locks/lock-scans';
 
 export const GET = clusterGet(
-  { permission: 'clients', where: 'somewhere', reply: scanView },
-  (cluster, { params }) => readLockScan(cluster, params.id ?? ''),
+  { params: ['id'], permission: 'clients', where: 'somewhere', reply: scanView },
+  (cluster, { params }) => readLockScan(cluster, params.id),
 );
 
 export const DELETE = clusterRoute(
-  { permission: 'clients', where: 'somewhere', act: 'read', reply: scanView },
-  (cluster, { params }) => cancelLockScan(cluster, params.id ?? ''),
+  { params: ['id'], permission: 'clients', where: 'somewhere', act: 'read', reply: scanView },
+  (cluster, { params }) => cancelLockScan(cluster, params.id),
 );

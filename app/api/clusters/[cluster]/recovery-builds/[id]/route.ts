@@ -2,10 +2,10 @@ import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { recoveryBuild } from '@/lib/api/recovery-builds';
 import { buildView, removeBuild } from '@/lib/services/history/restore/builds';
 
-const options = { permission: 'backups', where: 'everywhere', reply: recoveryBuild } as const;
+const options = { params: ['id'], permission: 'backups', where: 'everywhere', reply: recoveryBuild } as const;
 
-export const GET = clusterGet(options, (cluster, { params }) => buildView(cluster, params.id ?? ''));
+export const GET = clusterGet(options, (cluster, { params }) => buildView(cluster, params.id));
 
 export const DELETE = clusterRoute({ ...options, act: 'read' }, (cluster, { params }) =>
-  removeBuild(cluster, params.id ?? ''),
+  removeBuild(cluster, params.id),
 );

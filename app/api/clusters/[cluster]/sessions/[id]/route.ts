@@ -3,6 +3,6 @@ import { sessionResponse } from '@/lib/api/sessions';
 import { readSession } from '@/lib/services/ensemble/sessions/sessions';
 
 export const GET = clusterGet(
-  { permission: 'clients', where: 'somewhere', reply: sessionResponse },
-  (cluster, { params }) => readSession(cluster, params.id ?? ''),
+  { params: ['id'], permission: 'clients', where: 'somewhere', reply: sessionResponse },
+  (cluster, { params }) => readSession(cluster, params.id),
 );

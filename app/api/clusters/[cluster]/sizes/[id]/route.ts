@@ -4,11 +4,11 @@ import { measurements } from '@/lib/services/bulk/usage/measurements';
 import { sizesResponse } from '@/lib/services/bulk/usage/sizes';
 
 export const GET = clusterGet(
-  { permission: 'read', where: 'somewhere', reply: sizesView },
-  (cluster, { params }) => sizesResponse(measurements.find(cluster, params.id ?? '')),
+  { params: ['id'], permission: 'read', where: 'somewhere', reply: sizesView },
+  (cluster, { params }) => sizesResponse(measurements.find(cluster, params.id)),
 );
 
 export const DELETE = clusterRoute(
-  { permission: 'read', where: 'somewhere', act: 'read', reply: sizesView },
-  (cluster, { params }) => sizesResponse(measurements.stop(cluster, params.id ?? '')),
+  { params: ['id'], permission: 'read', where: 'somewhere', act: 'read', reply: sizesView },
+  (cluster, { params }) => sizesResponse(measurements.stop(cluster, params.id)),
 );

@@ -3,19 +3,25 @@ import { requireBytes } from '@/lib/services/core/http/request-body';
 import { uploadQuery, uploadView } from '@/lib/api/transfer';
 import { dropUpload, readUpload, writePart } from '@/lib/services/bulk/transfer/uploads';
 
-const options = { permission: 'jobs', where: 'somewhere', act: 'prepare', reply: uploadView } as const;
+const options = {
+  params: ['id'],
+  permission: 'jobs',
+  where: 'somewhere',
+  act: 'prepare',
+  reply: uploadView,
+} as const;
 
 export const GET = clusterGet(
-  { permission: 'jobs', where: 'somewhere', reply: uploadView },
-  (cluster, { params }) => readUpload(cluster, params.id ?? ''),
+  { params: ['id'], permission: 'jobs', where: 'somewhere', reply: uploadView },
+  (cluster, { params }) => readUpload(cluster, params.id),
 );
 
 export const PUT = clusterRoute({ ...options, query: uploadQuery }, (cluster, { params, query, request }) =>
-  writePart(cluster, requireBytes(request), { id: params.id ?? '', at: query.at }),
+  writePart(cluster, requireBytes(request), { id: params.id, at: query.at }),
 );
 
 export const DELETE = clusterRoute(options, async (cluster, { params }) => {
-  const id = params.id ?? '';
+  const id = params.id;
   const view = readUpload(cluster, id);
   await dropUpload(cluster, id);
   return view;

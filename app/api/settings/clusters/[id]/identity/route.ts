@@ -3,6 +3,6 @@ import { identityAnswer, managedClustersResponse } from '@/lib/api/managed-clust
 import { answerIdentity } from '@/lib/services/entry/managed-clusters/identity-answers';
 
 export const PUT = settingsRoute(
-  { act: 'clusterIdentify', body: identityAnswer, reply: managedClustersResponse },
-  ({ params, body }) => answerIdentity(params.id ?? '', body),
+  { params: ['id'], act: 'clusterIdentify', body: identityAnswer, reply: managedClustersResponse },
+  ({ params, body }) => answerIdentity(params.id, body),
 );

@@ -4,6 +4,6 @@ import { sendTestAlert } from '@/lib/services/health/alerts/target-views';
 
 /** Changes nothing in the cluster, so read-only clusters allow it. */
 export const POST = clusterRoute(
-  { permission: 'members', where: 'everywhere', act: 'arrange', reply: alertTestResponse },
-  (cluster, { params }) => sendTestAlert(cluster, params['id'] ?? ''),
+  { params: ['id'], permission: 'members', where: 'everywhere', act: 'arrange', reply: alertTestResponse },
+  (cluster, { params }) => sendTestAlert(cluster, params.id),
 );

@@ -6,9 +6,9 @@ import { backupsOf } from '@/lib/services/bulk/backups/views';
 
 /** The other console's backups may cover any subtree. */
 export const POST = clusterRoute(
-  { permission: 'backups', where: 'everywhere', act: 'arrange', reply: backupsResponse },
+  { params: ['id'], permission: 'backups', where: 'everywhere', act: 'arrange', reply: backupsResponse },
   (cluster, { params }) => {
-    confirmRetention(findSchedule(cluster, params.id ?? ''));
+    confirmRetention(findSchedule(cluster, params.id));
     return backupsOf(cluster);
   },
 );

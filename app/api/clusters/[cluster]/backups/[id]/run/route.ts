@@ -6,9 +6,9 @@ import { backupsOf } from '@/lib/services/bulk/backups/views';
 
 /** Stops the schedule's running or queued backup, if it has one. */
 export const DELETE = clusterRoute(
-  { permission: 'backups', where: 'somewhere', act: 'arrange', reply: backupsResponse },
+  { params: ['id'], permission: 'backups', where: 'somewhere', act: 'arrange', reply: backupsResponse },
   (cluster, { params }) => {
-    backupScheduler().cancel(findSchedule(cluster, params.id ?? ''));
+    backupScheduler().cancel(findSchedule(cluster, params.id));
     return backupsOf(cluster);
   },
 );

@@ -3,6 +3,12 @@ import { differencesQuery, differencesResponse } from '@/lib/api/comparisons';
 import { listDifferences } from '@/lib/services/bulk/compare/difference';
 
 export const GET = clusterGet(
-  { permission: 'read', where: 'somewhere', query: differencesQuery, reply: differencesResponse },
-  (cluster, { params, query }) => listDifferences(cluster, params.id ?? '', query),
+  {
+    params: ['id'],
+    permission: 'read',
+    where: 'somewhere',
+    query: differencesQuery,
+    reply: differencesResponse,
+  },
+  (cluster, { params, query }) => listDifferences(cluster, params.id, query),
 );

@@ -4,7 +4,6 @@ import { languageOf } from '@/lib/i18n/request-locale';
 import { adviseOnPlan } from '@/lib/services/entry/advice/advice';
 
 export const GET = clusterGet(
-  { permission: 'read', where: 'somewhere', reply: advice },
-  (cluster, { params, request }) =>
-    adviseOnPlan(cluster, params.id ?? '', languageOf(request), request.signal),
+  { params: ['id'], permission: 'read', where: 'somewhere', reply: advice },
+  (cluster, { params, request }) => adviseOnPlan(cluster, params.id, languageOf(request), request.signal),
 );

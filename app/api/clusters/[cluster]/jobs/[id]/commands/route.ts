@@ -3,6 +3,6 @@ import { commandList } from '@/lib/api/commands';
 import { readPlanCommands } from '@/lib/services/bulk/jobs/plan-commands';
 
 export const GET = clusterGet(
-  { permission: 'read', where: 'somewhere', reply: commandList },
-  (cluster, { params }) => readPlanCommands(cluster, params.id ?? ''),
+  { params: ['id'], permission: 'read', where: 'somewhere', reply: commandList },
+  (cluster, { params }) => readPlanCommands(cluster, params.id),
 );

@@ -4,6 +4,13 @@ import { readEffects } from '@/lib/services/bulk/jobs/effects';
 
 /** Changes nothing. It queries the members for watches and sessions, so it runs only on request. */
 export const POST = clusterRoute(
-  { permission: 'clients', where: 'somewhere', act: 'read', query: jobEffectsQuery, reply: jobEffects },
-  (cluster, { params, query }) => readEffects(cluster, params.id ?? '', query.ifCheap === 'true'),
+  {
+    params: ['id'],
+    permission: 'clients',
+    where: 'somewhere',
+    act: 'read',
+    query: jobEffectsQuery,
+    reply: jobEffects,
+  },
+  (cluster, { params, query }) => readEffects(cluster, params.id, query.ifCheap === 'true'),
 );

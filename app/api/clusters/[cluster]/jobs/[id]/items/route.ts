@@ -3,6 +3,6 @@ import { jobItemsQuery, jobItemsResponse } from '@/lib/api/jobs';
 import { listItems } from '@/lib/services/bulk/jobs/read-jobs';
 
 export const GET = clusterGet(
-  { permission: 'read', where: 'somewhere', query: jobItemsQuery, reply: jobItemsResponse },
-  (cluster, { params, query }) => listItems(cluster, params.id ?? '', query),
+  { params: ['id'], permission: 'read', where: 'somewhere', query: jobItemsQuery, reply: jobItemsResponse },
+  (cluster, { params, query }) => listItems(cluster, params.id, query),
 );

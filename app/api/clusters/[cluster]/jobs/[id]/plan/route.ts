@@ -5,7 +5,7 @@ import { planText } from '@/lib/services/bulk/jobs/plan-file';
 
 /** Downloads a plan that has not run yet, as a file that can be imported. */
 export const GET = rawClusterRoute(
-  { permission: 'read', where: 'somewhere', query: downloadQuery },
+  { params: ['id'], permission: 'read', where: 'somewhere', query: downloadQuery },
   async (cluster, request, { id = '' }) => {
     const text = await planText(cluster, id);
     if (isDownloadCheck(request)) return new Response(null, { status: 204 });

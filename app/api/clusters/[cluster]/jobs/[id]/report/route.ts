@@ -7,7 +7,7 @@ import { reportOf } from '@/lib/services/bulk/jobs/read-jobs';
 
 /** Downloads the result for each znode of a job, as CSV. */
 export const GET = rawClusterRoute(
-  { permission: 'read', where: 'somewhere', query: jobReportQuery },
+  { params: ['id'], permission: 'read', where: 'somewhere', query: jobReportQuery },
   async (cluster, request, { id = '' }) => {
     const { steps } = parsed(jobReportQuery, Object.fromEntries(new URL(request.url).searchParams), 'query');
     const rows = await reportOf(cluster, id);

@@ -3,6 +3,12 @@ import { downloadQuery } from '@/lib/api/download';
 import { downloadBuild } from '@/lib/services/history/restore/builds';
 
 export const GET = rawClusterRoute(
-  { permission: 'backups', where: 'everywhere', query: downloadQuery, type: 'application/zip' },
-  (cluster, request, params) => downloadBuild(cluster, params.id ?? '', request),
+  {
+    params: ['id'],
+    permission: 'backups',
+    where: 'everywhere',
+    query: downloadQuery,
+    type: 'application/zip',
+  },
+  (cluster, request, params) => downloadBuild(cluster, params.id, request),
 );

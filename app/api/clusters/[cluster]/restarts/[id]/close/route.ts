@@ -5,7 +5,7 @@ import { closeRestart } from '@/lib/services/ensemble/restarts/restarts';
 import { viewOfRestart } from '@/lib/services/ensemble/restarts/views';
 
 export const POST = clusterRoute(
-  { permission: 'members', where: 'everywhere', act: 'arrange', reply: restartView },
+  { params: ['id'], permission: 'members', where: 'everywhere', act: 'arrange', reply: restartView },
   async (cluster, { params, request }) =>
-    viewOfRestart(await closeRestart(cluster, params['id']), languageOf(request)),
+    viewOfRestart(await closeRestart(cluster, params.id), languageOf(request)),
 );

@@ -10,29 +10,42 @@ import { isDownloadCheck } from '@/lib/services/core/http/download';
 import { uploadBackup } from '@/lib/services/bulk/transfer/uploads';
 
 export const GET = rawClusterRoute(
-  { permission: 'backups', where: 'somewhere', query: downloadQuery },
+  { params: ['id', 'name'], permission: 'backups', where: 'somewhere', query: downloadQuery },
   async (cluster, request, params) => {
-    const set = findBackupSet(cluster, params.id ?? '');
-    if (!isDownloadCheck(request)) return downloadFile(set, params.name ?? '');
-    await allowedFile(set, params.name ?? '');
+    const set = findBackupSet(cluster, params.id);
+    if (!isDownloadCheck(request)) return downloadFile(set, params.name);
+    await allowedFile(set, params.name);
     return new Response(null, { status: 204 });
   },
 );
 
 /** Makes the file available for import, like an upload. It is copied, because its schedule may delete the original. */
 export const POST = clusterRoute(
-  { permission: 'backups', where: 'somewhere', act: 'prepare', body: z.strictObject({}), reply: uploadView },
+  {
+    params: ['id', 'name'],
+    permission: 'backups',
+    where: 'somewhere',
+    act: 'prepare',
+    body: z.strictObject({}),
+    reply: uploadView,
+  },
   async (cluster, { params }) => {
-    const set = findBackupSet(cluster, params.id ?? '');
-    const { file, stream } = await openFile(set, params.name ?? '');
+    const set = findBackupSet(cluster, params.id);
+    const { file, stream } = await openFile(set, params.name);
     return uploadBackup(cluster, stream, file.at);
   },
 );
 
 export const DELETE = clusterRoute(
-  { permission: 'backups', where: 'somewhere', act: 'arrange', reply: backupsResponse },
+  {
+    params: ['id', 'name'],
+    permission: 'backups',
+    where: 'somewhere',
+    act: 'arrange',
+    reply: backupsResponse,
+  },
   async (cluster, { params }) => {
-    await removeFile(findBackupSet(cluster, params.id ?? ''), params.name ?? '');
+    await removeFile(findBackupSet(cluster, params.id), params.name);
     return backupsOf(cluster);
   },
 );

@@ -3,6 +3,6 @@ import { jobItemResponse } from '@/lib/api/jobs';
 import { readItem } from '@/lib/services/bulk/jobs/item-detail';
 
 export const GET = clusterGet(
-  { permission: 'read', where: 'somewhere', reply: jobItemResponse },
-  (cluster, { params }) => readItem(cluster, params.id ?? '', Number(params.seq)),
+  { params: ['id', 'seq'], permission: 'read', where: 'somewhere', reply: jobItemResponse },
+  (cluster, { params }) => readItem(cluster, params.id, Number(params.seq)),
 );
