@@ -2,6 +2,8 @@
 import { createVitest } from 'vitest/node';
 import { readCommandLine, refuse } from './runner/command-line.mjs';
 
+/** @import { TestCase } from 'vitest/node' */
+
 const { filters } = readCommandLine(`Usage: npm run test:alone -- [PART OF A PATH...]
 
 Runs each unit test alone. Of a table of tests, it runs the last row.`);
@@ -16,6 +18,10 @@ const { testModules } = await vitest.collect(filters, { staticParse: false });
 if (testModules.length === 0) refuse(`No unit test matches ${filters.join(' ')}.`, 2);
 
 let [passed, failed] = [0, 0];
+/**
+ * @param {string} name
+ * @param {readonly { message: string }[]} errors
+ */
 function fail(name, errors) {
   failed += 1;
   console.log(`Failed: ${name}\n    ${errors.map(({ message }) => message.split('\n')[0]).join('\n    ')}`);
@@ -31,15 +37,15 @@ const files = testModules.map((module) => {
 
 // A round runs one test of each file, so that the files share the workers.
 for (let round = 0; files.some(({ ids }) => round < ids.length); round += 1) {
-  const chosen = files.filter(({ ids }) => round < ids.length);
+  const chosen = files.flatMap(({ module, ids }) =>
+    ids.slice(round, round + 1).map((id) => ({ module, id })),
+  );
   console.log(`== round ${round + 1}, files: ${chosen.length}`);
   await vitest.runTestSpecifications(
-    chosen.map(({ module, ids }) =>
-      module.project.createSpecification(module.moduleId, { testIds: [ids[round]] }),
-    ),
+    chosen.map(({ module, id }) => module.project.createSpecification(module.moduleId, { testIds: [id] })),
   );
-  for (const { module, ids } of chosen) {
-    const test = vitest.state.getReportedEntityById(ids[round]);
+  for (const { module, id } of chosen) {
+    const test = /** @type {TestCase} */ (vitest.state.getReportedEntityById(id));
     const { state, errors = [] } = test.result();
     if (state === 'passed' && test.module.ok()) passed += 1;
     else fail(`${module.relativeModuleId} > ${test.fullName}`, [...errors, ...test.module.errors()]);

@@ -4,7 +4,9 @@ import { install, missingFor, needs } from './runner/needs.mjs';
 import { Report } from './runner/report.mjs';
 import { checks, currentShare, select, shareCount, subjects } from './runner/selection.mjs';
 import { runCommands, runFiles, runOnImageNode } from './runner/steps.mjs';
-import { suites } from './suites.mjs';
+import { suiteNamed, suites } from './suites.mjs';
+
+/** @import { Selection, TestFile } from './runner/selection.mjs' */
 
 const suiteLines = Object.entries(suites).map(
   ([name, { about, share }]) => `    ${name.padEnd(13)}${(share ? `share-${share}` : '').padEnd(9)}${about}`,
@@ -39,14 +41,25 @@ function choose() {
   }
 }
 
-/** The suite for whose sake a file runs. */
+/**
+ * The suite for whose sake a file runs.
+ * @param {TestFile} testFile
+ */
 const suiteFor = ({ suite, tags }) => (tags === 'extended' ? 'extended' : suite);
-const suitesUsedBy = (chosen) => [...new Set([...chosen.suites, ...chosen.files.map(suiteFor)])];
-const isSystem = (suite) => !suites[suite].isNodeOnly;
+/** @param {Selection} chosen */
+const suitesUsedBy = (chosen) => [
+  ...new Set([...chosen.suites, ...chosen.files.flatMap((one) => suiteFor(one) ?? [])]),
+];
+/** @param {string | undefined} suite */
+const isSystem = (suite) => suite !== undefined && !suiteNamed(suite).isNodeOnly;
 
-/** What the end of a run says about the tests that did not run. */
+/**
+ * What the end of a run says about the tests that did not run.
+ * @type {string[]}
+ */
 const notes = [];
 
+/** @param {Selection} chosen */
 function noteOtherShares(chosen) {
   if (filters.includes('share')) notes.push(`This checkout has ${currentShare()}.`);
   const others = subjects.filter((name) => !chosen.suites.includes(name));
@@ -54,7 +67,10 @@ function noteOtherShares(chosen) {
     notes.push(`Left out, because they are in other shares: ${others.join(', ')}.`);
 }
 
-/** Leaves out the suites that cannot run here. Ends the process if one of them must run, or if nothing is left. */
+/**
+ * Leaves out the suites that cannot run here. Ends the process if one of them must run, or if nothing is left.
+ * @param {Selection} chosen
+ */
 function available(chosen) {
   const unmet = suitesUsedBy(chosen).filter((name) => missingFor(name).length > 0);
   for (const name of unmet) console.log(`For ${name}, this machine lacks: ${missingFor(name).join(', ')}.`);
@@ -67,7 +83,7 @@ function available(chosen) {
   const rest = {
     checks: chosen.checks,
     suites: chosen.suites.filter((name) => !leftOut.includes(name)),
-    files: chosen.files.filter((one) => !leftOut.includes(suiteFor(one))),
+    files: chosen.files.filter((one) => leftOut.every((name) => name !== suiteFor(one))),
   };
   if (Object.values(rest).flat().length === 0) refuse('\nNo test is left to run.');
   // A file that was chosen by its path is tried anyway, because it may need less than its suite.
@@ -78,6 +94,7 @@ function available(chosen) {
   return rest;
 }
 
+/** @param {Selection} chosen */
 function list(chosen) {
   for (const name of chosen.checks) console.log(name);
   for (const one of chosen.files) console.log(`${one.file}: ${suiteFor(one)}`);
@@ -86,6 +103,10 @@ function list(chosen) {
   for (const note of notes) console.log(note);
 }
 
+/**
+ * @param {Selection} wanted
+ * @param {Report} report
+ */
 async function run(wanted, report) {
   const needsBuild =
     suitesUsedBy(wanted).some(isSystem) || wanted.files.some(({ file }) => file.startsWith('tests/api/'));

@@ -4,7 +4,16 @@
 // names match a file, the longest wins. `needs` has keys of tests/runner/needs.mjs; every system test may also use its `basics`.
 import { slowFiles } from './slow-files.mjs';
 
-/** @type {Record<string, import('./suites.d.mts').Suite>} */
+/**
+ * @typedef {object} Suite
+ * @property {string} about
+ * @property {Record<string, string>} [files]
+ * @property {boolean} [isNodeOnly]
+ * @property {(keyof typeof import('./runner/needs.mjs').needs)[]} [needs]
+ * @property {number} [share] only a subject has one
+ */
+
+/** @type {Record<string, Suite>} */
 export const suites = {
   fast: {
     about: 'The cheap tests that need only Node',
@@ -262,3 +271,10 @@ export const suites = {
     needs: ['node24', 'ssh', 'root'],
   },
 };
+
+/** @param {string} name */
+export function suiteNamed(name) {
+  const suite = suites[name];
+  if (suite === undefined) throw new RangeError(`The suite ${name} is not in tests/suites.mjs.`);
+  return suite;
+}

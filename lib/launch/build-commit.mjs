@@ -3,9 +3,15 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 
+/** @import { BuildCommit } from '@/lib/config/host' */
+
 const commitId = '([0-9a-f]{40}|[0-9a-f]{64})';
 
-/** Returns the commit of a git work tree. Changed and untracked files mark it as modified. */
+/**
+ * Returns the commit of a git work tree. Changed and untracked files mark it as modified.
+ * @param {string} root
+ * @returns {BuildCommit | null}
+ */
 export function workTreeCommit(root, env = process.env) {
   // For unpacked sources inside another repository, git would report the commit of that repository.
   if (!existsSync(path.join(root, '.git'))) return null;
@@ -15,6 +21,7 @@ export function workTreeCommit(root, env = process.env) {
     // A git hook sets variables that point to its own repository.
     env: {
       ...Object.fromEntries(Object.entries(env).filter(([name]) => !/^GIT_(?!CONFIG)/.test(name))),
+      NODE_ENV: env.NODE_ENV,
       GIT_CEILING_DIRECTORIES: path.dirname(path.resolve(root)),
     },
     encoding: 'utf8',
@@ -28,6 +35,8 @@ export function workTreeCommit(root, env = process.env) {
 /**
  * Returns the commit of the git URL that npm is preparing, from npm's list of such URLs. Its folder cannot answer: npm
  * downloads from some hosts without git, and may rewrite the lock file before the build.
+ * @param {string} urls
+ * @returns {BuildCommit | null}
  */
 export function gitUrlCommit(urls) {
   const id = new RegExp(`#${commitId}$`).exec(urls)?.[1];

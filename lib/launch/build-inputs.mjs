@@ -2,20 +2,33 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
+/** @typedef {{ sources?: string[], sections?: { map: SourceMap }[] }} SourceMap */
+
+/**
+ * @param {SourceMap} map
+ * @returns {string[]}
+ */
 function sourcesOf({ sources = [], sections = [] }) {
   return [...sources, ...sections.flatMap(({ map }) => sourcesOf(map))];
 }
 
-/** Browser maps name a source by a URL, and server maps by a path that first climbs to the project's root. */
+/**
+ * Browser maps name a source by a URL, and server maps by a path that first climbs to the project's root.
+ * @param {string} source
+ */
 function projectPath(source) {
   return decodeURIComponent(source).replace(/^turbopack:\/\/\/(\[project\]\/)?|^(\.\.\/)+/, '');
 }
 
-/** Returns the sources of the chunks in `.next`, relative to `root`. Removes the maps, which nothing else uses. */
+/**
+ * Returns the sources of the chunks in `.next`, relative to `root`. Removes the maps, which nothing else uses.
+ * @param {string} root
+ * @returns {string[]}
+ */
 export function takeConsoleInputs(root) {
   const inputs = new Set();
   for (const folder of ['server', 'static'].map((name) => path.join(root, '.next', name))) {
-    for (const name of readdirSync(folder, { recursive: true })) {
+    for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
       const file = path.join(folder, name);
       if (name.endsWith('.map')) {
         for (const source of sourcesOf(JSON.parse(readFileSync(file, 'utf8'))))

@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
+/** @param {string} file */
 function readOrEmpty(file) {
   try {
     return readFileSync(file, 'utf8');
@@ -13,6 +14,7 @@ function readOrEmpty(file) {
 /**
  * Identifies a process by its pid and, on Linux, its start time. A pid alone is ambiguous, because a container that was
  * killed during a build reuses the same pids.
+ * @param {number} pid
  */
 function identityOf(pid) {
   const stat = readOrEmpty(`/proc/${pid}/stat`);
@@ -20,15 +22,21 @@ function identityOf(pid) {
   return `${pid} ${stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19] ?? ''}`;
 }
 
+/** @param {number} pid */
 function isAlive(pid) {
   try {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    return error.code === 'EPERM';
+    return /** @type {NodeJS.ErrnoException} */ (error).code === 'EPERM';
   }
 }
 
+/**
+ * @template Result
+ * @param {string} folder
+ * @param {() => Promise<Result>} work
+ */
 export async function alone(folder, work) {
   mkdirSync(folder, { recursive: true });
   const lock = path.join(folder, 'build.lock');
@@ -38,7 +46,7 @@ export async function alone(folder, work) {
       writeFileSync(lock, identityOf(process.pid), { flag: 'wx' });
       break;
     } catch (error) {
-      if (error.code !== 'EEXIST') throw error;
+      if (/** @type {NodeJS.ErrnoException} */ (error).code !== 'EEXIST') throw error;
     }
     const holder = readOrEmpty(lock);
     const pid = parseInt(holder, 10);

@@ -12,6 +12,8 @@ import { alone } from './build-lock.mjs';
 import { keepConstants } from './keep-constants.mjs';
 import { nodeFault } from './node-version.mjs';
 
+/** @import { BuildFailure, BuildOptions, Metafile } from 'esbuild' */
+
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 /** The folder that Next runs in. In a checkout, this is the project root. */
 export const consoleRoot = path.resolve(root);
@@ -54,6 +56,7 @@ const lateBundles = {
 /**
  * Bundles include their dependencies, so an installed Zoodeck needs only libsql, which has native code. The banner
  * defines `require` for CommonJS packages.
+ * @type {BuildOptions}
  */
 const bundling = {
   bundle: true,
@@ -66,7 +69,6 @@ const bundling = {
   banner: {
     js: "import { createRequire as requireFor } from 'node:module'; const require = requireFor(import.meta.url);",
   },
-  metafile: true,
   logLevel: 'silent',
 };
 const bundleSources = ['lib', 'server', 'package.json', 'package-lock.json', 'tsconfig.json'];
@@ -100,10 +102,12 @@ const consoleOutputs = [
 
 /** An expected failure, which is shown without a stack trace. */
 class BuildError extends Error {
+  /** @override */
   name = 'BuildError';
   expected = true;
 }
 
+/** @param {string} name */
 function filesBelow(name) {
   const full = path.join(root, name);
   if (!existsSync(full)) return [];
@@ -111,7 +115,10 @@ function filesBelow(name) {
   return entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
 }
 
-/** Hashes the sources' names and contents. Omits the Node version, because a build runs on all supported ones. */
+/**
+ * Hashes the sources' names and contents. Omits the Node version, because a build runs on all supported ones.
+ * @param {readonly string[]} sources
+ */
 function fingerprint(sources) {
   const hash = createHash('sha256');
   for (const source of sources) {
@@ -123,10 +130,16 @@ function fingerprint(sources) {
   return hash.digest('hex');
 }
 
+/** @param {string} name */
 function stampFile(name) {
   return path.join(dist, `${name}.fingerprint`);
 }
 
+/**
+ * @param {string} name
+ * @param {string} print
+ * @param {readonly string[]} outputs
+ */
 function isFresh(name, print, outputs) {
   return (
     outputs.every((output) => existsSync(output)) &&
@@ -135,17 +148,30 @@ function isFresh(name, print, outputs) {
   );
 }
 
-/** Called before building, so that an interrupted build is not mistaken for a complete one. */
+/**
+ * Called before building, so that an interrupted build is not mistaken for a complete one.
+ * @param {string} name
+ */
 function unstamp(name) {
   rmSync(stampFile(name), { force: true });
 }
 
+/**
+ * @param {string} name
+ * @param {string} print
+ */
 function stamp(name, print) {
   mkdirSync(dist, { recursive: true });
   writeFileSync(stampFile(name), print);
 }
 
-/** Runs `work` unless its outputs exist and its sources are unchanged. */
+/**
+ * Runs `work` unless its outputs exist and its sources are unchanged.
+ * @param {string} name
+ * @param {readonly string[]} sources
+ * @param {readonly string[]} outputs
+ * @param {() => Promise<void>} work
+ */
 export async function whenStale(name, sources, outputs, work) {
   const print = fingerprint(sources);
   if (isFresh(name, print, outputs)) return;
@@ -192,7 +218,11 @@ export async function buildBundles() {
   );
 }
 
-/** Bundles each source below dist/ under its key. Returns the files that have code in each output. */
+/**
+ * Bundles each source below dist/ under its key. Returns the files that have code in each output.
+ * @param {Record<string, string>} sources
+ * @param {BuildOptions} options
+ */
 export async function bundle(sources, options = {}) {
   const result = await build({
     absWorkingDir: root,
@@ -200,9 +230,11 @@ export async function bundle(sources, options = {}) {
     outdir: 'dist',
     ...bundling,
     ...options,
-  }).catch((error) => error);
+    metafile: true,
+  }).catch((/** @type {BuildFailure} */ error) => error);
   if (!(result instanceof Error)) {
-    const used = (inputs) => Object.keys(inputs).filter((file) => inputs[file].bytesInOutput > 0);
+    /** @param {Metafile['outputs'][string]['inputs']} inputs */
+    const used = (inputs) => Object.keys(inputs).filter((file) => inputs[file]?.bytesInOutput !== 0);
     const outputs = Object.entries(result.metafile.outputs);
     return Object.fromEntries(outputs.map(([file, { inputs }]) => [file, used(inputs)]));
   }
@@ -212,7 +244,11 @@ export async function bundle(sources, options = {}) {
   throw new BuildError(`The build failed.\n${lines.join('\n') || result.message}`);
 }
 
-/** Shows the elapsed time: in place on a terminal, and otherwise as one line every ten seconds. */
+/**
+ * Shows the elapsed time: in place on a terminal, and otherwise as one line every ten seconds.
+ * @param {string} label
+ * @returns {(ending: string) => void}
+ */
 function showProgress(label) {
   const startedAt = Date.now();
   const seconds = () => Math.round((Date.now() - startedAt) / 1000);
@@ -232,12 +268,18 @@ export function isConsoleBuilt() {
   return isFresh('console', fingerprint(consoleSources), consoleOutputs);
 }
 
-/** Builds the console with Next, when stale. `stop` aborts it. */
+/**
+ * Builds the console with Next, when stale. `stop` aborts it.
+ * @param {AbortSignal} [stop]
+ */
 export async function buildConsole(stop) {
   await whenStale('console', consoleSources, consoleOutputs, () => buildWithNext(stop));
 }
 
-/** Also lists the build's inputs, which takes too long for a start. A build without the list is stale if `isRequired`. */
+/**
+ * Also lists the build's inputs, which takes too long for a start. A build without the list is stale if `isRequired`.
+ * @param {{ isRequired: boolean }} options
+ */
 export async function buildConsoleWithInputs({ isRequired }) {
   const outputs = isRequired ? [...consoleOutputs, consoleInputsFile] : consoleOutputs;
   await whenStale('console', consoleSources, outputs, async () => {
@@ -246,6 +288,10 @@ export async function buildConsoleWithInputs({ isRequired }) {
   });
 }
 
+/**
+ * @param {AbortSignal | undefined} stop
+ * @param {Record<string, string>} env
+ */
 async function buildWithNext(stop, env = {}) {
   const done = showProgress('Building the console (first start, or after an update) …');
   const next = path.join(root, 'node_modules', 'next', 'dist', 'bin', 'next');
@@ -274,7 +320,9 @@ if (process.argv[1] && path.resolve(process.argv[1]) === fileURLToPath(import.me
     await buildBundles();
     await buildConsoleWithInputs({ isRequired: false });
   } catch (error) {
-    process.stderr.write(`${error.expected === true ? error.message : error.stack}\n`);
+    process.stderr.write(
+      `${error instanceof BuildError ? error.message : /** @type {Error} */ (error).stack}\n`,
+    );
     process.exitCode = 1;
   }
 }

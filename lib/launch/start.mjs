@@ -4,12 +4,21 @@
 import { existsSync } from 'fs';
 import { nodeFault } from './node-version.mjs';
 
+/** @import { Builder } from './main' */
+
+/**
+ * @param {string} message
+ * @returns {never}
+ */
 function fail(message) {
   process.stderr.write(message + '\n');
   process.exit(1);
 }
 
-/** An installed package is prebuilt, and has no build.mjs. */
+/**
+ * An installed package is prebuilt, and has no build.mjs.
+ * @returns {Promise<Builder & { launcherUrl: string, buildBundles(): Promise<void> }>}
+ */
 function installation() {
   return existsSync(new URL('./build.mjs', import.meta.url)) ? import('./build.mjs') : import('./built.mjs');
 }

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { createVitest } from 'vitest/node';
-import { needs } from '../runner/needs.mjs';
+import { type Need, needs } from '../runner/needs.mjs';
 import {
   hasExtendedTests,
   inNoSuite,
@@ -119,8 +119,8 @@ test('a suite declares each need whose program its files name', () => {
   const missing = testFiles.flatMap(({ file, suite }) => {
     if (suites[suite!]!.isNodeOnly) return [];
     const text = [...withImports(file).values()].join('\n');
-    return Object.entries(needs)
-      .filter(([name]) => name !== 'basics' && suites[suite!]!.needs?.includes(name) !== true)
+    return Object.entries<Need>(needs)
+      .filter(([name]) => name !== 'basics' && suites[suite!]!.needs?.some((one) => one === name) !== true)
       .filter(([, { debian, conda }]) =>
         Object.values({ ...debian, ...conda }).some((one) =>
           text.includes(one.split('/').slice(-2).join('/')),

@@ -4,12 +4,21 @@ import { parseArgs } from 'node:util';
 import { nodeFault } from '../../lib/launch/node-version.mjs';
 import { root } from '../support/project-files.mjs';
 
+/**
+ * @param {string} message
+ * @returns {never}
+ */
 export function refuse(message, code = 1) {
   console.error(message);
   process.exit(code);
 }
 
-/** Returns the flags that are set, and the filters. */
+/**
+ * Returns the flags that are set, and the filters.
+ * @param {string} usage
+ * @param {readonly string[]} flags
+ * @returns {{ flags: Record<string, unknown>, filters: string[] }}
+ */
 export function readCommandLine(usage, flags = []) {
   const fault = nodeFault(process.versions.node);
   if (fault !== null) refuse(fault);
@@ -22,7 +31,7 @@ export function readCommandLine(usage, flags = []) {
     });
   } catch (error) {
     const vitest = "For Vitest's own options, run: npx vitest run FILE -t NAME";
-    refuse(`${error.message.split('. ')[0]}. See --help. ${vitest}`, 2);
+    refuse(`${/** @type {Error} */ (error).message.split('. ')[0]}. See --help. ${vitest}`, 2);
   }
   if (parsed.values.help) {
     console.log(usage);

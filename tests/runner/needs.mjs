@@ -2,17 +2,29 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { fetchSystems, hasSystems } from '../lenses/long/archives.mjs';
-import { suites } from '../suites.mjs';
+import { suiteNamed } from '../suites.mjs';
 import { fieldCases } from '../support/field-cases.mjs';
 import { hasNode, imageNode, nodeOfVersion } from '../support/node-versions.mjs';
 import { cacheFolder, fetchReleases, hasReleases } from '../support/releases.mjs';
 import { execute } from './steps.mjs';
 
+/** @import { Command } from './steps.mjs' */
+
+/**
+ * @typedef {object} Need
+ * @property {Record<string, string>} [debian] maps a package to a file that shows that it is installed
+ * @property {Record<string, string>} [conda] the same for conda-forge. Each package gets the folder above the file's `bin`
+ * @property {{ name: string, isDone(): boolean, run(): Promise<unknown> }} [download]
+ * @property {{ name: string, isMet(): boolean }} [condition] something that cannot be installed
+ */
+
+/** @param {string} name */
 const python = (name) => `/usr/lib/python3/dist-packages/${name}/__init__.py`;
+/** @param {string} file */
 const cached = (file) => path.join(cacheFolder, file);
 const isRoot = () => process.getuid?.() === 0;
 
-/** @type {Record<string, import('./needs.d.mts').Need>} */
+/** @satisfies {Record<string, Need>} */
 export const needs = {
   basics: {
     debian: {
@@ -105,25 +117,41 @@ export const needs = {
   samples: { condition: { name: `the sample files in ${fieldCases}`, isMet: () => existsSync(fieldCases) } },
 };
 
+/**
+ * @param {string} suite
+ * @returns {Need[]}
+ */
 const needsFor = (suite) =>
-  suites[suite].isNodeOnly ? [] : ['basics', ...(suites[suite].needs ?? [])].map((name) => needs[name]);
-const absent = (packages = {}) => Object.keys(packages).filter((name) => !existsSync(packages[name]));
+  suiteNamed(suite).isNodeOnly
+    ? []
+    : [needs.basics, ...(suiteNamed(suite).needs ?? []).map((name) => needs[name])];
+/** @param {Record<string, string>} packages */
+const absent = (packages = {}) => Object.entries(packages).filter(([, file]) => !existsSync(file));
 
-/** What this machine lacks for a suite, in words. */
+/**
+ * What this machine lacks for a suite, in words.
+ * @param {string} suite
+ */
 export const missingFor = (suite) =>
   needsFor(suite).flatMap(({ debian, conda, download, condition }) => [
-    ...absent(debian),
-    ...absent(conda).map((name) => `${name} (conda-forge)`),
+    ...absent(debian).map(([name]) => name),
+    ...absent(conda).map(([name]) => `${name} (conda-forge)`),
     ...(download?.isDone() === false ? [download.name] : []),
     ...(condition?.isMet() === false ? [condition.name] : []),
   ]);
 
+/**
+ * @param {readonly Need[]} wanted
+ * @returns {Command[]}
+ */
 function installCommands(wanted) {
-  const debian = wanted.flatMap((need) => absent(need.debian));
+  const debian = wanted.flatMap((need) => absent(need.debian).map(([name]) => name));
+  /** @type {Command} */
   const apt = ['apt-get', '-qq', '-o', 'Dpkg::Use-Pty=0'];
+  /** @type {Command[]} */
   const conda = wanted.flatMap((need) =>
-    absent(need.conda).map((name) => {
-      const folder = path.resolve(need.conda[name], '../..');
+    absent(need.conda).map(([name, file]) => {
+      const folder = path.resolve(file, '../..');
       return ['micromamba', 'create', '-y', '-p', folder, '-c', 'conda-forge', name];
     }),
   );
@@ -131,7 +159,10 @@ function installCommands(wanted) {
   return [[...apt, 'update'], [...apt, 'install', '-y', '--no-install-recommends', ...debian], ...conda];
 }
 
-/** Installs what these suites need, and prints each failure. Packages need root, and downloads do not. */
+/**
+ * Installs what these suites need, and prints each failure. Packages need root, and downloads do not.
+ * @param {readonly string[]} names
+ */
 export async function install(names) {
   const wanted = [...new Set(names.flatMap(needsFor))];
   // RUNLEVEL 1: services that come with a package are not started.
@@ -141,7 +172,8 @@ export async function install(names) {
     const { code, output } = await execute(command, { env });
     if (code !== 0) console.log(output);
   }
-  for (const { download } of wanted.filter((need) => need.download?.isDone() === false)) {
+  for (const { download } of wanted) {
+    if (download === undefined || download.isDone()) continue;
     console.log(`Downloading ${download.name}`);
     await download.run().catch((error) => console.log(error.message));
   }

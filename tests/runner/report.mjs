@@ -3,12 +3,18 @@ import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { root } from '../support/project-files.mjs';
 
+/** @import { TestError } from 'vitest' */
+/** @import { Reporter, TestModule } from 'vitest/node' */
+
 const firstMax = 4;
 const lastMax = 6;
 const charsMax = 300;
 const slowestShown = 10;
 
-/** The first lines of a text, and its last where it is long: a program that was run says there what went wrong. */
+/**
+ * The first lines of a text, and its last where it is long: a program that was run says there what went wrong.
+ * @param {string} text
+ */
 export function excerpt(text) {
   const lines = stripVTControlCharacters(text)
     .split('\n')
@@ -18,7 +24,9 @@ export function excerpt(text) {
   return [...lines.slice(0, firstMax), '…', ...lines.slice(-lastMax)];
 }
 
+/** @param {TestError} error */
 const summarize = ({ name, message }) => `${name}: ${message}`;
+/** @param {TestError} error */
 const detail = (error) =>
   `${(error.stack ?? error.message).replace(/\n +at .*node_modules\/@?vitest.*/g, '')}\n${error.diff ?? ''}`;
 
@@ -26,31 +34,51 @@ export class Report {
   passed = 0;
   /** @type {{ name: string, lines: string[] }[]} */
   failures = [];
+  /** @type {{ name: string, ms: number }[]} */
   #times = [];
 
+  /** @param {(text: string) => void} print */
   constructor(print = console.log) {
     this.print = print;
   }
 
+  /**
+   * @param {string} name
+   * @param {boolean} isPassed
+   * @param {number} ms
+   */
   printResult(name, isPassed, ms, progress = '') {
     this.#times.push({ name, ms });
     this.print(`${isPassed ? 'ok    ' : 'FAILED'} ${progress}${name} (${(ms / 1000).toFixed(1)} s)`);
   }
 
+  /**
+   * @param {string} name
+   * @param {string} summary
+   */
   fail(name, summary, details = summary) {
     this.print(`\n${name}\n${details}`);
     this.failures.push({ name, lines: excerpt(summary) });
   }
 
+  /**
+   * @param {string} name
+   * @param {readonly TestError[]} errors
+   */
   #failWith(name, errors) {
     this.fail(name, errors.map(summarize).join('\n'), errors.map(detail).join('\n'));
   }
 
-  /** A skipped test counts as failed, unless the file's filter of tags left it out. */
+  /**
+   * A skipped test counts as failed, unless the file's filter of tags left it out.
+   * @param {string} file
+   * @param {TestModule} module
+   * @param {string | undefined} tags
+   */
   #count(file, module, tags) {
     for (const suite of [module, ...module.children.allSuites()])
       if (suite.errors().length > 0)
-        this.#failWith(suite === module ? file : `${file} > ${suite.fullName}`, suite.errors());
+        this.#failWith(suite.type === 'module' ? file : `${file} > ${suite.fullName}`, suite.errors());
     for (const test of module.children.allTests()) {
       if (tags !== undefined && test.tags.includes('extended') !== (tags === 'extended')) continue;
       const { state, errors } = test.result();
@@ -61,7 +89,11 @@ export class Report {
     }
   }
 
-  /** A reporter for Vitest. `tagFilters` has the path of each file of the run, with its filter of tags. */
+  /**
+   * A reporter for Vitest. `tagFilters` has the path of each file of the run, with its filter of tags.
+   * @param {ReadonlyMap<string, string | undefined>} tagFilters
+   * @returns {Reporter}
+   */
   reporter(tagFilters) {
     const waiting = new Set(tagFilters.keys());
     return {
@@ -83,7 +115,10 @@ export class Report {
     };
   }
 
-  /** Prints the slowest files, each failure again, the notes, and `N passed, N failed` as the last line. */
+  /**
+   * Prints the slowest files, each failure again, the notes, and `N passed, N failed` as the last line.
+   * @param {readonly string[]} notes
+   */
   finish(notes) {
     const slowest = this.#times.toSorted((one, other) => other.ms - one.ms);
     if (slowest.length > slowestShown) {

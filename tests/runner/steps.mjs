@@ -7,6 +7,10 @@ import path from 'node:path';
 import { imageNode, nodeOfVersion } from '../support/node-versions.mjs';
 import { root } from '../support/project-files.mjs';
 
+/** @import { Report } from './report.mjs' */
+/** @import { TestFile } from './selection.mjs' */
+/** @typedef {[program: string, ...args: string[]]} Command */
+
 /** Vitest changes `process.env`. */
 const startEnv = { ...process.env };
 
@@ -15,17 +19,25 @@ const runFolder = path.join(root, `tests/.tmp/run-${process.pid}`);
 process.env.TEST_RUN_FOLDER = runFolder;
 process.on('exit', () => rmSync(runFolder, { recursive: true, force: true }));
 
+/**
+ * @param {string} name
+ * @returns {Command}
+ */
 const npmScript = (name) => ['npm', 'run', '--silent', name];
+/**
+ * The steps that are not the npm script of the same name.
+ * @type {Record<string, Command>}
+ */
 const commands = {
-  build: npmScript('build'),
-  typecheck: npmScript('typecheck'),
-  lint: npmScript('lint'),
   format: npmScript('format:check'),
-  deadcode: npmScript('deadcode'),
   'class archives': [process.execPath, 'tests/support/class-archives.mjs'],
 };
 
-/** @returns {Promise<{ code: number, output: string }>} */
+/**
+ * @param {Command} command
+ * @param {{ env?: NodeJS.ProcessEnv }} options
+ * @returns {Promise<{ code: number, output: string }>}
+ */
 export function execute([command, ...args], options = {}) {
   return new Promise((resolve) => {
     const child = spawn(command, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], ...options });
@@ -38,12 +50,16 @@ export function execute([command, ...args], options = {}) {
   });
 }
 
-/** Each command counts as one test, and prints its output only if it fails. Resolves with whether all passed. */
+/**
+ * Each command counts as one test, and prints its output only if it fails. Resolves with whether all passed.
+ * @param {readonly string[]} names
+ * @param {Report} report
+ */
 export async function runCommands(names, report) {
   let isPassed = true;
   for (const name of names) {
     const startedAt = performance.now();
-    const { code, output } = await execute(commands[name]);
+    const { code, output } = await execute(commands[name] ?? npmScript(name));
     report.printResult(name, code === 0, performance.now() - startedAt);
     if (code === 0) report.passed += 1;
     else report.fail(name, output);
@@ -52,7 +68,10 @@ export async function runCommands(names, report) {
   return isPassed;
 }
 
-/** @param {readonly import('./selection.d.mts').TestFile[]} files */
+/**
+ * @param {readonly TestFile[]} files
+ * @param {Report} report
+ */
 export async function runFiles(files, report) {
   const { createVitest } = await import('vitest/node');
   mkdirSync(runFolder, { recursive: true });
@@ -75,7 +94,10 @@ export async function runFiles(files, report) {
   await vitest.close();
 }
 
-/** Runs the core again in a runner on the image's Node, which the consoles and members of its tests inherit. */
+/**
+ * Runs the core again in a runner on the image's Node, which the consoles and members of its tests inherit.
+ * @param {Report} report
+ */
 export async function runOnImageNode(report) {
   // Some tests run Node as another user, who cannot read this user's cache.
   const folder = mkdtempSync(path.join(tmpdir(), 'zoodeck-node-'));
@@ -88,7 +110,7 @@ export async function runOnImageNode(report) {
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
   let results = { passed: 0, failures: [{ name: 'the runner', lines: ['It ended without a report.'] }] };
-  child.once('message', (message) => (results = message));
+  child.once('message', (message) => (results = /** @type {typeof results} */ (message)));
   await once(child, 'close');
   report.passed += results.passed;
   for (const { name, lines } of results.failures)

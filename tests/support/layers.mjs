@@ -9,7 +9,10 @@ import { readFileSync } from 'node:fs';
  */
 export const layers = JSON.parse(readFileSync(new URL('../rules/layers.json', import.meta.url), 'utf8'));
 
-/** The key of the rule that covers a file, or null if none does (tests may import anything). */
+/**
+ * The key of the rule that covers a file, or null if none does (tests may import anything).
+ * @param {string} file
+ */
 export function layerOf(file) {
   const matches = Object.keys(layers).filter((key) => {
     const folder = key.endsWith('/*') ? key.slice(0, -1) : `${key}/`;
@@ -18,7 +21,10 @@ export function layerOf(file) {
   return matches.sort((a, b) => b.length - a.length)[0] ?? null;
 }
 
-/** The folder that counts as a unit for import cycles, such as `components/tree` or `lib/services/bulk/jobs`. */
+/**
+ * The folder that counts as a unit for import cycles, such as `components/tree` or `lib/services/bulk/jobs`.
+ * @param {string} file
+ */
 export function homeOf(file) {
   const key = layerOf(file);
   if (key === null) return null;
@@ -26,25 +32,38 @@ export function homeOf(file) {
   return Array.isArray(layers[key]) ? key : leadingPart(file, 4);
 }
 
+/**
+ * @param {string} file
+ * @param {number} depth
+ */
 function leadingPart(file, depth) {
   const names = file.split('/').filter(Boolean).slice(0, depth);
   return names.join('/').replace(/\.tsx?$/, '');
 }
 
-/** A permitted folder does not include its subfolders with rules of their own: `lib/access` runs in browsers, its `accounts` do not. */
+/**
+ * A permitted folder does not include its subfolders with rules of their own: `lib/access` runs in browsers, its `accounts` do not.
+ * @param {string} folder
+ * @param {string} target
+ */
 function covers(folder, target) {
   if (target !== folder && !target.startsWith(`${folder}/`)) return false;
   const own = layerOf(`${target}/`) ?? '';
   return !folder.includes('/') || !own.startsWith(`${folder}/`);
 }
 
-/** Whether `file` may import `target` (both relative to the root). */
+/**
+ * Whether `file` may import `target` (both relative to the root).
+ * @param {string} file
+ * @param {string} target
+ */
 export function mayImport(file, target) {
   const key = layerOf(file);
   if (key === null || `${target}/`.startsWith(`${homeOf(file)}/`)) return true;
-  const rule = layers[key];
+  const rule = layers[key] ?? [];
   if (Array.isArray(rule)) return rule.some((folder) => covers(folder, target));
   if (!covers(key, target)) return rule.may.some((folder) => covers(folder, target));
+  /** @param {string} name */
   const rank = (name) => rule.order.findIndex((group) => `${key}/${group}` === leadingPart(name, 3));
   return rank(target) >= 0 && rank(target) <= rank(file);
 }

@@ -11,11 +11,16 @@ export const newestNode = '26';
 export const imageNode = '24';
 
 const name = `node-${process.platform}-${process.arch}`;
+/** @param {string} version */
 const folderFor = (version) => path.join(cacheFolder, `${name}-${version}`);
 
+/** @param {string} version */
 export const hasNode = (version) => existsSync(folderFor(version));
 
-/** The folder with the binary. */
+/**
+ * The folder with the binary.
+ * @param {string} version
+ */
 export async function nodeOfVersion(version) {
   const folder = folderFor(version);
   if (!hasNode(version)) {

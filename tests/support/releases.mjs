@@ -6,6 +6,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
+/** @typedef {'3.9' | '3.8' | '3.7' | '3.6' | '3.5' | '3.4.14' | '3.4'} Line */
+
 const run = promisify(execFile);
 
 /**
@@ -31,7 +33,10 @@ const nettyParts = [
   ...['transport-classes-epoll', 'transport-native-unix-common'],
 ];
 
-/** Jute has had its own archive since 3.5. */
+/**
+ * Jute has had its own archive since 3.5.
+ * @param {string} version
+ */
 const server = (version) =>
   ['zookeeper', ...(version.startsWith('3.4.') ? [] : ['zookeeper-jute'])].map(
     (name) => `org.apache.zookeeper:${name}:${version}`,
@@ -57,11 +62,13 @@ const home = path.join(cacheFolder, [...Object.values(releases), netty].join('_'
 
 export const hasReleases = () => existsSync(home);
 
+/** @param {`zookeeper-${Line}` | 'curator' | 'netty' | 'kazoo'} name */
 export function releaseFolder(name) {
   if (hasReleases()) return path.join(home, name);
   throw new Error('The releases that the tests run are not here. Add --install to npm run test:all.');
 }
 
+/** @param {string} folder */
 function project(folder) {
   const items = Object.entries(archives).flatMap(([name, list]) =>
     list.map((one) => {
@@ -102,7 +109,8 @@ export async function fetchReleases() {
     if (!hasReleases()) renameSync(own, home);
   } catch (error) {
     // Maven prints its errors to standard output.
-    throw new Error(`${error.message}${error.stdout ?? ''}`, { cause: error });
+    const { message, stdout = '' } = /** @type {Error & { stdout?: string }} */ (error);
+    throw new Error(`${message}${stdout}`, { cause: error });
   } finally {
     rmSync(own, { recursive: true, force: true });
   }

@@ -2,10 +2,15 @@
 // because the services talk to real members meanwhile. Plain JavaScript, so that a console's process can load it
 // (test-clock-server.mjs).
 
+/** @import { Clock } from '@/lib/config/clock' */
+/** @typedef {{ due: number, run: () => unknown, handle?: NodeJS.Timeout }} Timer */
+
 const key = Symbol.for('zoodeck.clock');
 
-class TestClock {
+/** @implements {Clock} */
+export class TestClock {
   #aheadMs = 0;
+  /** @type {Set<Timer>} */
   #timers = new Set();
   #running = new Set();
 
@@ -13,6 +18,10 @@ class TestClock {
     return Date.now() + this.#aheadMs;
   }
 
+  /**
+   * @param {number} delayMs
+   * @param {Timer['run']} run
+   */
   after(delayMs, run) {
     const timer = { due: this.now() + delayMs, run, handle: undefined };
     this.#timers.add(timer);
@@ -20,7 +29,10 @@ class TestClock {
     return () => this.#cancel(timer);
   }
 
-  /** Jumps from one timer to the next, and waits for each timer's work before it continues. */
+  /**
+   * Jumps from one timer to the next, and waits for each timer's work before it continues.
+   * @param {number} ms
+   */
   async advance(ms) {
     const end = this.now() + ms;
     for (;;) {
@@ -33,16 +45,19 @@ class TestClock {
     for (const timer of this.#timers) this.#arm(timer);
   }
 
+  /** @param {Timer} timer */
   #arm(timer) {
     clearTimeout(timer.handle);
     timer.handle = setTimeout(() => this.#fire(timer), Math.max(0, timer.due - this.now())).unref();
   }
 
+  /** @param {Timer} timer */
   #cancel(timer) {
     clearTimeout(timer.handle);
     this.#timers.delete(timer);
   }
 
+  /** @param {Timer} timer */
   #fire(timer) {
     this.#cancel(timer);
     const work = Promise.resolve(timer.run()).finally(() => this.#running.delete(work));
@@ -52,5 +67,7 @@ class TestClock {
 
 /** From now on the services of this process use a new test clock. */
 export function installTestClock() {
-  return (globalThis[key] = new TestClock());
+  const clock = new TestClock();
+  Reflect.set(globalThis, key, clock);
+  return clock;
 }

@@ -4,7 +4,10 @@ import path from 'node:path';
 import { compileFunction } from 'node:vm';
 import { transform } from 'esbuild';
 
-/** Node prints the whole line of an uncaught error, so lines stay short. */
+/**
+ * Node prints the whole line of an uncaught error, so lines stay short.
+ * @type {import('esbuild').TransformOptions}
+ */
 const withoutWhitespace = {
   minifyWhitespace: true,
   lineLimit: 500,
@@ -15,6 +18,7 @@ const chunkStart = 'module.exports = [';
 /** All smaller chunks together are about as large as one of the large ones, and load as quickly. */
 const smallChunkChars = 16_000;
 
+/** @param {string} folder */
 function scriptsBelow(folder) {
   const entries = readdirSync(folder, { withFileTypes: true, recursive: true });
   return entries
@@ -26,6 +30,7 @@ function scriptsBelow(folder) {
 /**
  * Turbopack writes the same modules again for each group of routes, in over a thousand chunks. This keeps one copy of
  * equal chunks, joins the small ones, and renames their references. `build` is the folder `.next`.
+ * @param {string} build
  */
 export async function compactChunks(build) {
   const renamed = new Map();
@@ -42,9 +47,13 @@ export async function compactChunks(build) {
   await Promise.all(work);
 }
 
-/** Returns each module of a chunk as source text. A chunk is a list in which each module's function follows its ids. */
+/**
+ * Returns each module of a chunk as source text. A chunk is a list in which each module's function follows its ids.
+ * @param {string} code
+ */
 function modulesOf(code) {
-  const module = {};
+  /** @type {{ exports: unknown[] }} */
+  const module = { exports: [] };
   compileFunction(code, ['module'])(module);
   const modules = [''];
   for (const item of module.exports) {
@@ -54,6 +63,11 @@ function modulesOf(code) {
   return modules.slice(0, -1);
 }
 
+/**
+ * @param {string} build
+ * @param {string} folder
+ * @param {Map<string, string>} renamed
+ */
 function joinChunks(build, folder, renamed) {
   const joined = { name: `${folder}/small-chunks.js`, modules: new Set() };
   const firsts = new Map();
@@ -72,7 +86,10 @@ function joinChunks(build, folder, renamed) {
   writeFileSync(path.join(build, joined.name), `${chunkStart}\n${[...joined.modules].join('')}];\n`);
 }
 
-/** Removes the comments and indentation of other packages' scripts. Licence comments and all names stay. */
+/**
+ * Removes the comments and indentation of other packages' scripts. Licence comments and all names stay.
+ * @param {string} folder
+ */
 export async function compactPackages(folder) {
   const work = scriptsBelow(folder).map(async (file) => {
     const code = readFileSync(file, 'utf8');

@@ -33,20 +33,28 @@ const unused = [
   ...['@mswjs', 'conf', 'tar', 'watchpack'].map((name) => `next/dist/compiled/${name}`),
 ];
 
-/** Each route has a list of traced files, and a folder of manifests that the build has merged. */
+/**
+ * Each route has a list of traced files, and a folder of manifests that the build has merged.
+ * @param {string} file
+ */
 function isOnlyForBuild(file) {
-  const [folder, name] = file.split(path.sep).slice(-2);
+  const [folder, name] = [path.basename(path.dirname(file)), path.basename(file)];
   if (name.endsWith('.nft.json') || name.endsWith('.map')) return true;
   if (name === 'route') return existsSync(`${file}.js`);
   return folder === 'page' && name.endsWith('-manifest.json') && name !== 'react-loadable-manifest.json';
 }
 
-/** Returns the copied files of other packages, by their paths in the checkout. */
+/**
+ * Returns the copied files of other packages, by their paths in the checkout.
+ * @param {string} root
+ * @param {string} target
+ */
 export async function copyConsole(root, target) {
   const standalone = path.join(root, '.next', 'standalone');
   const modules = path.join(standalone, 'node_modules');
   const links = path.join(standalone, '.next', 'node_modules');
   const without = new Set([links, ...[...installedByNpm, ...unused].map((name) => path.join(modules, name))]);
+  /** @param {string} file */
   const filter = (file) => !without.has(file) && !isOnlyForBuild(file);
   rmSync(target, { recursive: true, force: true });
   for (const name of ['.next', 'node_modules'])
@@ -66,7 +74,11 @@ export async function copyConsole(root, target) {
   return copied;
 }
 
-/** Next references each unbundled package through a link whose name ends in a hash. */
+/**
+ * Next references each unbundled package through a link whose name ends in a hash.
+ * @param {string} links
+ * @param {string} target
+ */
 function replaceLinks(links, target) {
   for (const name of existsSync(links) ? readdirSync(links) : []) {
     const original = name.replace(/-[0-9a-f]{16}$/, '');
@@ -82,6 +94,10 @@ function replaceLinks(links, target) {
   }
 }
 
+/**
+ * @param {string} root
+ * @param {string} file
+ */
 function forgetFolder(root, file) {
   const folder = root.replace(/[/\\]$/, '');
   const { config } = JSON.parse(readFileSync(file, 'utf8'), (_, value) =>

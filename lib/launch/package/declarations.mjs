@@ -6,7 +6,12 @@ import ts from 'typescript';
 /** Declares packages that have no types of their own. */
 const untyped = 'lib/client/node-zookeeper-client.d.ts';
 
-/** Writes the declarations of the entries and their imports to `target`. */
+/**
+ * Writes the declarations of the entries and their imports to `target`.
+ * @param {string} root
+ * @param {readonly string[]} entries
+ * @param {string} target
+ */
 export function writeDeclarations(root, entries, target) {
   rmSync(target, { recursive: true, force: true });
   const file = path.join(root, 'tsconfig.json');
@@ -24,6 +29,10 @@ export function writeDeclarations(root, entries, target) {
     },
   );
   const packages = declaredPackages(readFileSync(path.join(root, untyped), 'utf8'));
+  /**
+   * @param {string} name
+   * @param {string} text
+   */
   const write = (name, text) => {
     mkdirSync(path.dirname(name), { recursive: true });
     writeFileSync(name, withFiles(text, name, target, packages));
@@ -32,23 +41,38 @@ export function writeDeclarations(root, entries, target) {
   for (const [name, text] of packages) write(packageFile(target, name), text);
 }
 
-/** Turns each `declare module` into a module of its own. Global declarations could conflict with an importer's types. */
+/**
+ * Turns each `declare module` into a module of its own. Global declarations could conflict with an importer's types.
+ * @param {string} text
+ */
 function declaredPackages(text) {
   const source = ts.createSourceFile('untyped.d.ts', text, ts.ScriptTarget.Latest, true);
   const modules = source.statements.filter((statement) => ts.isModuleDeclaration(statement));
   return new Map(
     modules.map(({ name, body }) => {
-      const statements = body.statements.map((statement) => statement.getFullText());
+      const statements = /** @type {ts.ModuleBlock} */ (body).statements.map((statement) =>
+        statement.getFullText(),
+      );
       return [name.text, statements.join('').replace(/^( *)const /gm, '$1declare const ')];
     }),
   );
 }
 
+/**
+ * @param {string} target
+ * @param {string} name
+ */
 function packageFile(target, name) {
   return path.join(target, 'packages', `${name.replace(/\.js$/, '')}.d.ts`);
 }
 
-/** Rewrites imports to relative file paths, which work in every module resolution mode. */
+/**
+ * Rewrites imports to relative file paths, which work in every module resolution mode.
+ * @param {string} text
+ * @param {string} from
+ * @param {string} target
+ * @param {ReadonlyMap<string, string>} packages
+ */
 function withFiles(text, from, target, packages) {
   const { importedFiles } = ts.preProcessFile(text, true, false);
   let result = text;
@@ -62,6 +86,12 @@ function withFiles(text, from, target, packages) {
   return result;
 }
 
+/**
+ * @param {string} name
+ * @param {string} from
+ * @param {string} target
+ * @param {ReadonlyMap<string, string>} packages
+ */
 function fileOf(name, from, target, packages) {
   if (name.startsWith('@/')) return path.join(target, `${name.slice(2)}.d.ts`);
   if (packages.has(name)) return packageFile(target, name);

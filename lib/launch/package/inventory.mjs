@@ -20,18 +20,53 @@ import { embeddedInNext, vendoredByNext } from './next-vendors.mjs';
  * @property {string} [copyright] for a component without a folder
  */
 
-/** Returns the folder of the innermost package that has this file, or undefined for the project's own files. */
+/**
+ * @typedef {Component & { license: string }} LicensedComponent
+ * @typedef {Component & { folder: string }} LockedComponent
+ * @typedef {Partial<Record<'dependencies' | 'optionalDependencies', Record<string, string>>>} Dependencies
+ * @typedef {Partial<Record<'name' | 'version' | 'license' | 'integrity', string>> & Dependencies} LockEntry
+ * @typedef {{ packages: Record<string, LockEntry> }} LockFile
+ */
+
+/**
+ * Returns the folder of the innermost package that has this file, or undefined for the project's own files.
+ * @param {string} file
+ */
 function packageFolder(file) {
   return /^(?:\/?node_modules\/(?:@[^/]+\/)?[^/]+)+/.exec(file)?.[0];
 }
 
-function locked(lock, folder, delivery) {
+/**
+ * @param {LockFile} lock
+ * @param {string} folder
+ */
+function lockEntry(lock, folder) {
   const entry = lock.packages[folder];
   if (entry === undefined) throw new Error(`${folder} is not in package-lock.json. Run npm ci.`);
-  const { name = folder.replace(/^.*node_modules\//, ''), version, license, integrity } = entry;
+  return entry;
+}
+
+/**
+ * @param {LockFile} lock
+ * @param {string} folder
+ * @param {Component['delivery']} delivery
+ * @returns {LockedComponent}
+ */
+function locked(lock, folder, delivery) {
+  const {
+    name = folder.replace(/^.*node_modules\//, ''),
+    version,
+    license,
+    integrity,
+  } = lockEntry(lock, folder);
   return { ref: `${name}@${version}`, name, version, license, integrity, folder, delivery };
 }
 
+/**
+ * @param {string} root
+ * @param {LockFile} lock
+ * @param {string} folder
+ */
 function bundled(root, lock, folder) {
   const component = locked(lock, folder, 'bundled');
   const { version } = JSON.parse(readFileSync(path.join(root, folder, 'package.json'), 'utf8'));
@@ -39,9 +74,15 @@ function bundled(root, lock, folder) {
   throw new Error(`${folder} is ${version}, but package-lock.json has ${component.version}. Run npm ci.`);
 }
 
-/** Lists the dependencies that npm installs with the package, for all platforms. */
+/**
+ * Lists the dependencies that npm installs with the package, for all platforms.
+ * @param {LockFile} lock
+ * @param {string} folder
+ * @param {Component} [parent]
+ * @returns {Component[]}
+ */
 function installed(lock, folder, parent) {
-  const { dependencies = {}, optionalDependencies = {} } = lock.packages[folder];
+  const { dependencies = {}, optionalDependencies = {} } = lockEntry(lock, folder);
   return Object.keys({ ...dependencies, ...optionalDependencies }).flatMap((name) => {
     const nested = `${folder}/node_modules/${name}`;
     const own = lock.packages[nested] === undefined ? `node_modules/${name}` : nested;
@@ -52,6 +93,11 @@ function installed(lock, folder, parent) {
   });
 }
 
+/**
+ * @param {Component} libsql
+ * @param {string} version
+ * @returns {Component}
+ */
 function sqliteIn(libsql, version) {
   return {
     ref: `${libsql.ref}/sqlite`,
@@ -65,7 +111,11 @@ function sqliteIn(libsql, version) {
   };
 }
 
-/** Tailwind compiles the packages that a style sheet imports into it, so the bundler never sees them. */
+/**
+ * Tailwind compiles the packages that a style sheet imports into it, so the bundler never sees them.
+ * @param {string} root
+ * @param {readonly string[]} files
+ */
 function importedStyles(root, files) {
   return files
     .filter((file) => file.endsWith('.css'))
@@ -85,19 +135,16 @@ export function inventory(root, inputs, sqliteVersion) {
   const lock = JSON.parse(readFileSync(path.join(root, 'package-lock.json'), 'utf8'));
   const files = [...new Set([...inputs, ...importedStyles(root, inputs)])];
   const folders = [...new Set(files.flatMap((file) => packageFolder(file) ?? []))].sort();
+  /** @param {string} folder */
   const filesIn = (folder) => files.filter((file) => file.startsWith(`${folder}/`));
   const next = bundled(root, lock, 'node_modules/next');
-  const dependencies = installed(lock, '');
   const all = [
     ...folders.map((folder) => ({ ...bundled(root, lock, folder), files: filesIn(folder) })),
-    ...dependencies,
-    sqliteIn(
-      dependencies.find(({ name }) => name === 'libsql'),
-      sqliteVersion,
-    ),
+    ...installed(lock, ''),
+    sqliteIn(locked(lock, 'node_modules/libsql', 'installed'), sqliteVersion),
     ...vendoredByNext(root, next, files),
     ...embeddedInNext(root, next),
   ];
   const byRef = new Map(all.map((component) => [component.ref, component]));
-  return [...byRef.keys()].sort().map((ref) => byRef.get(ref));
+  return [...byRef.keys()].sort().flatMap((ref) => byRef.get(ref) ?? []);
 }

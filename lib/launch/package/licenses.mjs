@@ -2,14 +2,24 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
+/** @import { Component, LicensedComponent } from './inventory.mjs' */
+
 const mitGrant = 'Permission is hereby granted, free of charge';
 
-/** Licences that need no text, because they waive the copyright. */
+/**
+ * Licences that need no text, because they waive the copyright.
+ * @type {Record<string, string>}
+ */
 const waivers = {
   blessing: 'It is in the public domain.',
   'CC0-1.0': 'It is dedicated to the public domain.',
 };
 
+/**
+ * @param {string} root
+ * @param {string | undefined} folder
+ * @param {RegExp} pattern
+ */
 function filesIn(root, folder, pattern) {
   if (folder === undefined) return [];
   const entries = readdirSync(path.join(root, folder), { withFileTypes: true });
@@ -24,11 +34,20 @@ function filesIn(root, folder, pattern) {
     );
 }
 
+/**
+ * @param {string} root
+ * @param {string | undefined} folder
+ * @returns {{ licenses?: { type: string }[], author?: string | { name: string } }}
+ */
 function manifestOf(root, folder) {
   return JSON.parse(filesIn(root, folder, /^package\.json$/)[0] ?? '{}');
 }
 
-/** Returns the package's licence and notice files, or else the licence in its README. */
+/**
+ * Returns the package's licence and notice files, or else the licence in its README.
+ * @param {string} root
+ * @param {string | undefined} folder
+ */
 function ownText(root, folder) {
   const files = filesIn(root, folder, /^(licen[cs]e|copying|notice|third.?party)/i);
   if (files.length > 0) return files.join('\n\n');
@@ -36,7 +55,11 @@ function ownText(root, folder) {
   return section?.includes(mitGrant) ? section : undefined;
 }
 
-/** Adds the licence of a component whose lock entry or manifest has none, or an outdated form of it. */
+/**
+ * Adds the licence of a component whose lock entry or manifest has none, or an outdated form of it.
+ * @param {string} root
+ * @param {Component} component
+ */
 export function withLicense(root, component) {
   const { ref, folder } = component;
   const license =
@@ -49,6 +72,11 @@ export function withLicense(root, component) {
   return { ...component, license };
 }
 
+/**
+ * @param {string} root
+ * @param {Component} component
+ * @param {string} license
+ */
 function standardTerms(root, { ref }, license) {
   if (license in waivers) return waivers[license];
   const file = path.join(
@@ -57,10 +85,16 @@ function standardTerms(root, { ref }, license) {
   );
   if (!existsSync(file))
     throw new Error(`${ref} has no licence file. Add the terms of ${license} as ${file}.`);
-  return readFileSync(file, 'utf8').split('APPENDIX')[0].trim();
+  return readFileSync(file, 'utf8')
+    .replace(/APPENDIX[^]*/, '')
+    .trim();
 }
 
-/** Returns the copyright lines in the comments of the component's shipped files, or else its author. */
+/**
+ * Returns the copyright lines in the comments of the component's shipped files, or else its author.
+ * @param {string} root
+ * @param {Component} component
+ */
 function holdersOf(root, { folder, files = [], copyright }) {
   if (copyright !== undefined) return [copyright];
   const lines = files
@@ -70,9 +104,13 @@ function holdersOf(root, { folder, files = [], copyright }) {
     );
   if (lines.length > 0) return [...new Set(lines)].sort();
   const { author } = manifestOf(root, folder);
-  return author ? [`Author: ${author.name ?? author}`] : [];
+  return author ? [`Author: ${typeof author === 'string' ? author : author.name}`] : [];
 }
 
+/**
+ * @param {string} root
+ * @param {LicensedComponent} component
+ */
 function noticeOf(root, component) {
   const { folder, license } = component;
   const own = ownText(root, folder);
@@ -82,11 +120,16 @@ function noticeOf(root, component) {
   return [head.join('\n'), ...terms.map((name) => standardTerms(root, component, name))].join('\n\n');
 }
 
+/** @param {Component} component */
 function titleOf({ name, version, parent, delivery }) {
   return [name, version ?? [], delivery === 'vendored' ? `(in ${parent})` : []].flat().join(' ');
 }
 
-/** Returns each notice once, below the components that it applies to. */
+/**
+ * Returns each notice once, below the components that it applies to.
+ * @param {string} root
+ * @param {readonly LicensedComponent[]} components
+ */
 export function licenseNotices(root, components) {
   const titles = new Map();
   for (const component of components) {

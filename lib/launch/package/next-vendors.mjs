@@ -2,22 +2,38 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
+/** @import { Component, LockedComponent } from './inventory.mjs' */
+
 const compiled = 'node_modules/next/dist/compiled/';
-/** Folders that hold a part of another package. */
+/**
+ * Folders that hold a part of another package.
+ * @type {Record<string, string>}
+ */
 const partOf = { 'image-detector': 'image-size' };
 
+/** @param {...string} names */
 const readJson = (...names) => JSON.parse(readFileSync(path.join(...names), 'utf8'));
 
-/** Next's own runtimes in `next-server` are bundles too. Their source maps name the copies in them. */
+/**
+ * Next's own runtimes in `next-server` are bundles too. Their source maps name the copies in them.
+ * @param {string} root
+ * @param {string} file
+ */
 function withRuntimeSources(root, file) {
   if (!file.startsWith(`${compiled}next-server/`)) return [file];
+  /** @type {{ sources: string[] }} */
   const { sources } = readJson(root, `${file}.map`);
   return sources
     .flatMap((source) => source.match(/dist\/compiled\/.*/) ?? [])
     .map((name) => `node_modules/next/${name}`);
 }
 
-/** Returns the folder with the copy's manifest. For a part of a package, it can be below the package's folder. */
+/**
+ * Returns the folder with the copy's manifest. For a part of a package, it can be below the package's folder.
+ * @param {string} root
+ * @param {string} name
+ * @param {string} file
+ */
 function manifestFolder(root, name, file) {
   const folder = [compiled + name, path.posix.dirname(file)].find((one) =>
     existsSync(path.join(root, one, 'package.json')),
@@ -26,17 +42,29 @@ function manifestFolder(root, name, file) {
   return folder;
 }
 
+/**
+ * @param {Component} next
+ * @param {string} name
+ * @param {Partial<Component>} facts
+ * @returns {Component}
+ */
 function copyOf(next, name, facts) {
   return { ref: `${next.ref}/${name}`, name, delivery: 'vendored', parent: next.ref, ...facts };
 }
 
+/**
+ * @param {string} root
+ * @param {Component} next
+ * @param {readonly string[]} files
+ */
 export function vendoredByNext(root, next, files) {
   // React's packages are released together, and only this manifest states their version.
   const react = readJson(root, compiled, 'react-server-dom-turbopack/package.json').peerDependencies.react;
+  /** @type {[folderName: string, file: string][]} */
   const copies = files
     .flatMap((file) => withRuntimeSources(root, file))
     .filter((file) => file.startsWith(compiled) && !file.startsWith(`${compiled}next-`))
-    .map((file) => [/^(@[^/]+\/)?[^/]+/.exec(file.slice(compiled.length))[0], file]);
+    .map((file) => [file.slice(compiled.length).replace(/^((?:@[^/]+\/)?[^/]+).*/, '$1'), file]);
   return [...new Map(copies.sort())].map(([folderName, file]) => {
     const name = partOf[folderName] ?? folderName;
     const folder = manifestFolder(root, name, file);
@@ -46,7 +74,11 @@ export function vendoredByNext(root, next, files) {
   });
 }
 
-/** Next copies one finished script for old browsers into every build. It consists mostly of core-js. */
+/**
+ * Next copies one finished script for old browsers into every build. It consists mostly of core-js.
+ * @param {string} root
+ * @param {LockedComponent} next
+ */
 export function embeddedInNext(root, next) {
   const script = readFileSync(
     path.join(root, next.folder, 'dist/build/polyfills/polyfill-nomodule.js'),

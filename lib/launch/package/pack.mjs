@@ -12,17 +12,20 @@ import { inventory } from './inventory.mjs';
 import { licenseNotices, withLicense } from './licenses.mjs';
 import { sbom } from './sbom.mjs';
 
+/** @import { BuildCommit } from '@/lib/config/host' */
+
 const { root } = build;
 const dist = path.join(root, 'dist');
 const library = { 'client/index': 'lib/client/index.ts', 'recipes/index': 'lib/recipes/index.ts' };
 const packageInputsFile = path.join(dist, 'package-inputs.json');
 
+/** @param {string} file */
 const readJson = (file) => JSON.parse(readFileSync(file, 'utf8'));
 
 async function buildContents() {
   const copied = await copyConsole(root, path.join(dist, 'console'));
   // Earlier builds in this checkout left a source map beside each bundle.
-  for (const name of readdirSync(dist, { recursive: true }))
+  for (const name of readdirSync(dist, { recursive: true, encoding: 'utf8' }))
     if (name.endsWith('.js.map') && name !== path.join('server', 'main.js.map'))
       rmSync(path.join(dist, name));
   rmSync(path.join(dist, 'client'), { recursive: true, force: true });
@@ -43,7 +46,10 @@ async function sqliteVersion() {
   return version;
 }
 
-/** These are quick to write, and change with every commit. */
+/**
+ * These are quick to write, and change with every commit.
+ * @param {BuildCommit | null} commit
+ */
 async function describePackage(commit) {
   const inputs = [...readJson(packageInputsFile), ...Object.values(readJson(build.bundleInputsFile)).flat()];
   const components = inventory(root, inputs, await sqliteVersion()).map((component) =>
@@ -55,6 +61,7 @@ async function describePackage(commit) {
   writeFileSync(path.join(dist, 'LICENSES.txt'), licenseNotices(root, components));
 }
 
+/** @param {BuildCommit | null} commit */
 async function buildPackage(commit) {
   await build.buildBundles();
   await build.buildConsoleWithInputs({ isRequired: true });

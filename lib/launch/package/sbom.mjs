@@ -1,24 +1,32 @@
 // Describes the package in CycloneDX. The document has no date and no random part, so the same sources give the same bytes.
 import { createHash } from 'node:crypto';
 
+/** @import { BuildCommit } from '@/lib/config/host' */
+/** @import { Component, LicensedComponent } from './inventory.mjs' */
+
+/** @param {Component} component */
 function purlOf({ name, version }) {
   return `pkg:npm/${name.replace('@', '%40')}${version === undefined ? '' : `@${encodeURIComponent(version)}`}`;
 }
 
+/** @param {string} integrity */
 function hashesOf(integrity) {
   return integrity.split(' ').map((hash) => {
-    const [, bits, digest] = /^sha(\d+)-(.*)$/.exec(hash);
+    const [, bits, digest] = /^sha(\d+)-(.*)$/.exec(hash) ?? [];
+    if (digest === undefined) throw new Error(`${hash} in package-lock.json is not a valid SHA hash.`);
     return { alg: `SHA-${bits}`, content: Buffer.from(digest, 'base64').toString('hex') };
   });
 }
 
+/** @param {string} license */
 function licensesOf(license) {
   return [license.includes(' ') ? { expression: license } : { license: { id: license } }];
 }
 
+/** @param {LicensedComponent} component */
 function componentOf(component) {
   const { ref, name, version, license, integrity, delivery, isOptional, cpe } = component;
-  const [, group, ownName] = /^(?:(@[^/]+)\/)?(.*)$/.exec(name);
+  const [, group, ownName] = /^(?:(@[^/]+)\/)?(.*)$/.exec(name) ?? [];
   return {
     type: 'library',
     'bom-ref': ref,
@@ -34,15 +42,24 @@ function componentOf(component) {
   };
 }
 
-/** A UUID of version 8, which leaves its content to the application. */
+/**
+ * A UUID of version 8, which leaves its content to the application.
+ * @param {object} content
+ */
 function serialNumberOf(content) {
   const hex = createHash('sha256').update(JSON.stringify(content)).digest('hex');
   return `urn:uuid:${hex.slice(0, 30).replace(/^(.{8})(.{4})(.{3})(.{3})/, '$1-$2-8$3-8$4-')}`;
 }
 
-/** Returns the document's text. `commit` is null if it is unknown. */
+/**
+ * Returns the document's text. `commit` is null if it is unknown.
+ * @param {Record<'name' | 'version' | 'description' | 'license', string>} manifest
+ * @param {BuildCommit | null} commit
+ * @param {readonly LicensedComponent[]} components
+ */
 export function sbom({ name, version, description, license }, commit, components) {
   const ref = `${name}@${version}`;
+  /** @param {string} parent */
   const children = (parent) =>
     components.filter((one) => (one.parent ?? ref) === parent).map((one) => one.ref);
   const parents = [...new Set(components.map(({ parent = ref }) => parent))].sort();

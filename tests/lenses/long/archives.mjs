@@ -10,6 +10,7 @@ import { cacheFolder } from '../../support/releases.mjs';
 // a release if Maven would omit it or choose too old a version.
 
 const logger = 'org.slf4j:slf4j-simple:1.7.36';
+/** @type {Record<string, string[]>} */
 export const releases = {
   kafka: ['org.apache.kafka:kafka_2.13:3.9.1', 'org.apache.kafka:kafka-tools:3.9.1'],
   curator: ['org.apache.curator:curator-x-discovery:5.9.0'],
@@ -30,7 +31,10 @@ export const releases = {
   nifi: ['org.apache.nifi:nifi-framework-core:1.28.1', 'org.apache.nifi:nifi-nar-utils:1.28.1', logger],
 };
 
-/** Some libraries refer to repositories other than Maven Central. An empty folder replaces those repositories. */
+/**
+ * Some libraries refer to repositories other than Maven Central. An empty folder replaces those repositories.
+ * @param {string} folder
+ */
 const onlyCentral = (folder) =>
   `<settings><mirrors><mirror><id>none</id><mirrorOf>*,!central</mirrorOf><url>file://${folder}</url></mirror></mirrors></settings>`;
 
@@ -38,8 +42,16 @@ const onlyCentral = (folder) =>
 const withoutGrpc =
   '<exclusions><exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion></exclusions>';
 
+/** @param {string} release */
+function artifactsOf(release) {
+  const artifacts = releases[release];
+  if (artifacts === undefined) throw new Error(`The release ${release} is unknown.`);
+  return artifacts;
+}
+
+/** @param {string} release */
 function projectOf(release) {
-  const dependencies = releases[release].map((one) => {
+  const dependencies = artifactsOf(release).map((one) => {
     const [group, artifact, version] = one.split(':');
     return `<dependency><groupId>${group}</groupId><artifactId>${artifact}</artifactId><version>${version}</version>${release === 'pulsar' ? withoutGrpc : ''}</dependency>`;
   });
@@ -51,11 +63,13 @@ function projectOf(release) {
 </project>`;
 }
 
+/** @param {string} release */
 function folderFor(release) {
   const hash = createHash('sha256').update(projectOf(release)).digest('hex').slice(0, 8);
   return path.join(cacheFolder, 'systems', `${release}-${hash}`);
 }
 
+/** @param {string} release */
 export async function classPathOf(release) {
   const folder = folderFor(release);
   const list = path.join(folder, 'class-path');
@@ -66,7 +80,9 @@ export async function classPathOf(release) {
     const goal = ['-gs', 'settings.xml', 'dependency:build-classpath', `-Dmdep.outputFile=${list}`];
     await promisify(execFile)('mvn', ['-B', '-q', ...goal], { cwd: folder }).catch((error) => {
       const { stdout = '' } = error;
-      throw new Error(`Maven could not fetch ${releases[release].join(', ')}\n${stdout}`, { cause: error });
+      throw new Error(`Maven could not fetch ${artifactsOf(release).join(', ')}\n${stdout}`, {
+        cause: error,
+      });
     });
   }
   return readFile(list, 'utf8');

@@ -1,1 +1,0 @@
-export function alone<T>(folder: string, work: () => Promise<T>): Promise<T>;

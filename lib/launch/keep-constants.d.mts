@@ -1,1 +1,0 @@
-export function keepConstants(code: string): Promise<string>;

@@ -1,2 +1,0 @@
-export const oldestNode: readonly [number, number];
-export function nodeFault(version: string): string | null;

@@ -1,1 +1,0 @@
-export function classPathOf(release: string): Promise<string>;
