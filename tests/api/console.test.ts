@@ -1,4 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { CommandResponse } from '@/lib/api/commands';
+import type { JobView } from '@/lib/api/jobs';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { pageNames, pageUrl } from '../e2e/pages';
@@ -34,10 +36,10 @@ test('the overview has the role of each member, and four-letter words agree', as
   const { members, quorum } = await overview();
   expect(members.map(({ role }) => role).sort()).toEqual(['follower', 'follower', 'leader', 'observer']);
   expect(quorum).toMatchObject({ voters: 3, votersUp: 3, canLose: 1 });
-  for (const { name, role } of members)
-    expect((await ask('POST', 'commands', { member: name, word: 'srvr' })).body.raw).toContain(
-      `Mode: ${role}`,
-    );
+  for (const { name, role } of members) {
+    const command = await ask('POST', 'commands', { member: name, word: 'srvr' });
+    expect((command.body as CommandResponse).raw).toContain(`Mode: ${role}`);
+  }
 });
 
 test.each(pageNames)('the page %s is rendered, and its scripts and styles are served', async (name) => {
@@ -93,11 +95,11 @@ test('rejects a write with a stale version, and deletes a subtree with a job', a
   for (const path of ['/old', '/old/a', '/old/a/b']) await writer.create(path);
   await writer.set('/old', 'theirs');
   const late = await ask('PUT', 'data', { path: '/old', data: btoa('mine'), version: 0 });
-  expect([late.status, late.body.error.code]).toEqual([409, 'VERSION_CONFLICT']);
+  expect([late.status, late.body.error!.code]).toEqual([409, 'VERSION_CONFLICT']);
   expect((await writer.data('/old')).text).toBe('theirs');
-  const { body } = await ask('POST', 'jobs', { kind: 'deleteTree', paths: ['/old'] });
-  await jobEnded(ask, body.id, 'planning');
-  expect(await runJob(ask, body.id, 'old')).toMatchObject({ state: 'done' });
+  const { id } = (await ask('POST', 'jobs', { kind: 'deleteTree', paths: ['/old'] })).body as JobView;
+  await jobEnded(ask, id, 'planning');
+  expect(await runJob(ask, id, 'old')).toMatchObject({ state: 'done' });
   await expect.poll(() => writer.exists('/old')).toBe(false);
 });
 
@@ -107,7 +109,9 @@ test('a watch reports the changes of other clients as server-sent events', async
   const { stream } = await events.next('hello');
   await ask('GET', 'node?path=/watched&sync=1');
   const watches = [{ path: '/watched', mode: 'node' }];
-  expect((await ask('PUT', `events/${stream}`, { watches })).body.watches).toMatchObject([{ active: true }]);
+  expect((await ask('PUT', `events/${stream}`, { watches })).body).toMatchObject({
+    watches: [{ active: true }],
+  });
   await writer.set('/watched', 'new');
   await expect
     .poll(() => events.next('znode'))

@@ -14,8 +14,8 @@ import * as reconfig from '@/app/api/clusters/[cluster]/reconfig/route';
 import * as sessions from '@/app/api/clusters/[cluster]/sessions/route';
 import * as stats from '@/app/api/clusters/[cluster]/stats/route';
 import * as watches from '@/app/api/clusters/[cluster]/watches/route';
+import type { FourLetterWord } from '@/lib/api/four-letter-words';
 import type { WatchEvent } from '@/lib/client/session-client';
-import type { RouteHandler } from '@/lib/services/http';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { UpstreamWatches } from '@/lib/services/tree/live/upstream-watches';
 import {
@@ -24,6 +24,7 @@ import {
   cluster,
   type ServicesHost,
   startServices,
+  type Handler,
 } from '../support/console-host';
 import { exported, plan, run } from '../support/import-jobs';
 import { type Keeper, startKeeper } from '../support/keeper/server';
@@ -50,15 +51,18 @@ afterAll(async () => {
   for (const keeper of keepers.values()) await keeper.stop();
 });
 
-const open = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] }];
+const open = [
+  { scheme: 'world', id: 'anyone', permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] },
+] as const;
 const value = Buffer.from('v').toString('base64');
 
 describe.each(releases)('%s ClickHouse Keeper', (id) => {
-  const ask = async (handler: RouteHandler, method: string, options: CallOptions = {}) => {
-    const { status, body } = await callRoute(handler, method, id, options);
-    return status === 200 ? body : { status, code: body.error.code, message: body.error.message };
-  };
-  const at = (path: string): CallOptions => ({ query: { path } });
+  const ask = async <Route extends Handler>(
+    handler: Route,
+    method: string,
+    options: CallOptions<Route> = {},
+  ) => (await callRoute(handler, method, id, options)).body;
+  const at = (path: string) => ({ query: { path } });
   const create = (path: string, more: object = {}) =>
     ask(node.POST, 'POST', { body: { path, data: value, mode: 'persistent', acl: null, ...more } });
 
@@ -81,8 +85,8 @@ describe.each(releases)('%s ClickHouse Keeper', (id) => {
     expect(members).toMatchObject([
       { role: 'standalone', product: null, productName: 'ClickHouse Keeper', source: 'mntr', blindSpots: [] },
     ]);
-    expect(members[0].version).toMatch(/^v2\d\.\d+\.\d+\.\d+-lts$/);
-    expect(members[0].zxid).toMatch(/^0x[0-9a-f]+$/);
+    expect(members[0]!.version).toMatch(/^v2\d\.\d+\.\d+\.\d+-lts$/);
+    expect(members[0]!.zxid).toMatch(/^0x[0-9a-f]+$/);
   });
 
   test('znodes are created, changed, planned and deleted', async () => {
@@ -91,7 +95,7 @@ describe.each(releases)('%s ClickHouse Keeper', (id) => {
     expect(await create('/deep/a/b', { parents: true })).toMatchObject({ path: '/deep/a/b' });
     const body = { path: '/clickhouse/x', data: value, version: 0 };
     expect(await ask(data.PUT, 'PUT', { body })).toMatchObject({ stat: { version: 1 } });
-    const readOnly = [{ ...open[0], permissions: ['READ', 'ADMIN'] }];
+    const readOnly = [{ ...open[0], permissions: ['READ', 'ADMIN'] }] as const;
     const asked = { path: '/clickhouse/x', acl: readOnly, aversion: 0 };
     expect(await ask(acl.PUT, 'PUT', { body: asked })).toMatchObject({ acl: readOnly });
     const planned = await plan({ kind: 'deleteTree', paths: ['/deep'] }, id);
@@ -133,23 +137,24 @@ describe.each(releases)('%s ClickHouse Keeper', (id) => {
       ask(quota.GET, 'GET', at('/clickhouse')),
       ask(reconfig.GET, 'GET'),
     ];
-    for (const answer of await Promise.all(missing)) expect(answer).toMatchObject({ code: 'UNSUPPORTED' });
+    for (const answer of await Promise.all(missing))
+      expect(answer.error).toMatchObject({ code: 'UNSUPPORTED' });
   });
 
   test('parses its sessions, watches, members, locks and four-letter words', async () => {
     const { reading } = await ask(sessions.POST, 'POST');
-    expect(reading.sessions[0]).toMatchObject({ lastOp: 'Get', timeoutMs: 30_000 });
-    expect(reading.sources.map(({ asked }: { asked: string }) => asked)).toEqual(['cons', 'dump']);
-    expect(reading.sources[1].enableWith).toContain('four_letter_word_allow_list');
+    expect(reading!.sessions[0]).toMatchObject({ lastOp: 'Get', timeoutMs: 30_000 });
+    expect(reading!.sources.map(({ asked }: { asked: string }) => asked)).toEqual(['cons', 'dump']);
+    expect(reading!.sources[1]!.enableWith).toContain('four_letter_word_allow_list');
     expect(await ask(watches.POST, 'POST')).toMatchObject({ counts: { watches: 1 } });
-    expect((await ask(ensemble.POST, 'POST')).reading.members).toHaveLength(1);
+    expect((await ask(ensemble.POST, 'POST')).reading!.members).toHaveLength(1);
     expect(await ask(locks.GET, 'GET', at('/clickhouse'))).toMatchObject({ queues: [] });
     expect(await ask(children.GET, 'GET', at('/'))).toMatchObject({ path: '/' });
     const member = `127.0.0.1:${keepers.get(id)!.port}`;
-    const word = (name: string) => ask(commands.POST, 'POST', { body: { member, word: name } });
-    for (const name of ['srvr', 'mntr', 'conf', 'envi', 'dirs', 'wchs'])
-      expect((await word(name)).table.rows.length, name).toBeGreaterThan(1);
-    expect(await word('hash')).toMatchObject({
+    const word = (name: FourLetterWord) => ask(commands.POST, 'POST', { body: { member, word: name } });
+    for (const name of ['srvr', 'mntr', 'conf', 'envi', 'dirs', 'wchs'] as const)
+      expect((await word(name)).table!.rows.length, name).toBeGreaterThan(1);
+    expect((await word('hash')).error).toMatchObject({
       code: 'WORD_REFUSED',
       message: `${member} is ClickHouse Keeper, which has no hash.`,
     });
@@ -158,7 +163,7 @@ describe.each(releases)('%s ClickHouse Keeper', (id) => {
 
 describe('ClickHouse Keeper', () => {
   test('without a leader is reported as such by the overview and the tree', async () => {
-    const ask = (handler: RouteHandler, options: CallOptions) =>
+    const ask = <Route extends Handler>(handler: Route, options: CallOptions<Route>) =>
       callRoute(handler, 'GET', 'leaderless', options);
     expect((await ask(overview.GET, {})).body.members).toMatchObject([{ up: true, role: 'looking' }]);
     const tree = await ask(children.GET, { query: { path: '/' } });

@@ -105,7 +105,7 @@ function expectApplied(change: Change, before: ZnodeState, after: ZnodeState, is
 async function expectSummary(world: AclWorld): Promise<void> {
   const [client, path] = [world.as(logins.console), world.root];
   if (await isAllowed(client.exists(path))) return void (await world.expectSummary('c'));
-  expect((await callRoute(scans.POST, 'POST', 'c', { body: { path } })).body.error.code).toBe('NO_AUTH');
+  expect((await callRoute(scans.POST, 'POST', 'c', { body: { path } })).body.error!.code).toBe('NO_AUTH');
 }
 
 async function expectChangeAndUndo(world: AclWorld, change: Change): Promise<number> {
@@ -258,7 +258,7 @@ test('a plan from the recorder’s copy equals that from the members, and names 
   const session = formatSessionId(writer.status.sessionId!);
   const clients = await until('the write is recorded', async () => {
     const { body } = await callRoute(effects.POST, 'POST', 'c', { params: { id: copied.id } });
-    return body.clients.hasHistory ? body.clients : undefined;
+    return body.clients!.hasHistory ? body.clients : undefined;
   });
   expect(clients).toMatchObject({ unidentified: 1, listed: [{ session, user: null, writes: 1 }] });
 });

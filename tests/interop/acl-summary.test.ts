@@ -23,7 +23,7 @@ async function plant(port: number, seed: number, hasRanges = true): Promise<AclW
   return world;
 }
 
-const checked = async (id: string, path: string, everyoneCan: string) =>
+const checked = async (id: string, path: string, everyoneCan: 'read' | 'nothing') =>
   (await callRoute(preview, 'POST', id, { body: { name: 'x', path, expect: { everyoneCan } } })).body;
 
 /** An anonymous client takes over every ACL that it can, and then writes and deletes all that it can. */

@@ -12,18 +12,25 @@ import * as size from '@/app/api/clusters/[cluster]/sizes/[id]/route';
 import * as sizes from '@/app/api/clusters/[cluster]/sizes/route';
 import * as usage from '@/app/api/clusters/[cluster]/usage/route';
 import type { BackupSchedule } from '@/lib/api/backups';
-import type { JobRequest, JobView } from '@/lib/api/jobs';
+import type { JobView } from '@/lib/api/jobs';
 import type { RecorderView } from '@/lib/api/recorder';
 import { ZooKeeperClient } from '@/lib/client/client';
 import { isPresent, roundTrip } from '@/lib/client/presence';
 import { defaultHistorySettings } from '@/lib/config/history-schema';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { ensurePath } from '@/lib/recipes/waiting';
-import type { RouteHandler } from '@/lib/services/http';
 import { startChild } from '../support/child';
 import { connectTo } from '../support/connect';
-import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
-import { exported, plan, run } from '../support/import-jobs';
+import {
+  callRoute,
+  cluster,
+  startServices,
+  type ServicesHost,
+  type BodyOf,
+  type RunRoute,
+  type CallOptions,
+} from '../support/console-host';
+import { exported, plan, run, type JobBody } from '../support/import-jobs';
 import { exampleTree } from '../support/lens-trees/examples';
 import { Browser } from '../support/live-browser';
 import { root, startMember, type Member } from '../support/member';
@@ -72,13 +79,17 @@ describe.each(kinds)('a closed root on %s', (kind) => {
 
   describe.each(['plain', 'chroot'])('the cluster "%s"', (id) => {
     const seen = (full: string): string => (id === 'chroot' ? full.slice('/corp'.length) : full);
-    async function done(request: Partial<JobRequest>, confirm?: string): Promise<JobView> {
+    async function done(request: JobBody, confirm?: string): Promise<JobView> {
       const job = await run(await plan(request, id), confirm);
       expect(job).toMatchObject({ state: 'done', faults: [] });
       return job;
     }
-    async function ended(start: RouteHandler, read: RouteHandler, body: object) {
-      const params = { id: (await callRoute(start, 'POST', id, { body })).body.id };
+    async function ended<Start extends RunRoute, Read extends RunRoute>(
+      start: Start,
+      read: Read,
+      body: BodyOf<Start>,
+    ) {
+      const params: CallOptions['params'] = { id: (await callRoute(start, 'POST', id, { body })).body.id };
       return until('the end of the walk', async () => {
         const view = (await callRoute(read, 'GET', id, { params })).body;
         return view.state === 'running' ? undefined : view;
@@ -137,7 +148,7 @@ describe.each(kinds)('a closed root on %s', (kind) => {
         { path: '/', mode: 'node' },
         { path: at, mode: 'node' },
       ]);
-      const body = { path: `${at}/c/d`, data: null, mode: 'persistent', acl: null, parents: true };
+      const body = { path: `${at}/c/d`, data: null, mode: 'persistent', acl: null, parents: true } as const;
       expect((await callRoute(node.POST, 'POST', id, { body })).status).toBe(200);
       expect((await browser.first('znode', (event) => event.path === at)).data.kind).toBe('childrenChanged');
       browser.close();
@@ -153,7 +164,7 @@ describe.each(kinds)('a closed root on %s', (kind) => {
       if (at !== '/kafka')
         await admin.create(at.replace(/^\/kafka\//, '/'), Buffer.from(data), openAcl, 'persistent');
     const found = async () =>
-      (await callRoute(lenses.GET, 'GET', 'plain', { query: { scan: 1 } })).body.lenses;
+      (await callRoute(lenses.GET, 'GET', 'plain', { query: { scan: '1' } })).body.lenses;
     await expect.poll(found).toMatchObject([
       {
         system: 'kafka',
@@ -169,7 +180,8 @@ describe.each(kinds)('a closed root on %s', (kind) => {
       const view: RecorderView = (await callRoute(recorder.GET, 'GET', id)).body;
       return isReady(view) ? view : undefined;
     });
-  const turn = (id: string, body: object) => callRoute(recorder.PUT, 'PUT', id, { body });
+  const turn = (id: string, body: BodyOf<typeof recorder.PUT>) =>
+    callRoute(recorder.PUT, 'PUT', id, { body });
 
   test('the recorder reports a blocked quorum port', async () => {
     await turn('blocked', { on: true });
@@ -188,7 +200,7 @@ describe.each(kinds)('a closed root on %s', (kind) => {
       await admin.setData(`${top}/b`, Buffer.from('new'), -1);
       const rows = await until('the change', async () => {
         const { body } = await callRoute(changes.GET, 'GET', 'plain', {
-          query: { by: 'all', path: top, below: 1 },
+          query: { by: 'all', path: top, below: '1' },
         });
         return body.changes.length > 0 ? body.changes : undefined;
       });

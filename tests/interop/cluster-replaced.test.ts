@@ -10,8 +10,15 @@ import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as overview from '@/app/api/clusters/[cluster]/overview/route';
 import type { ChangeRow } from '@/lib/api/changes';
 import { openAcl } from '@/lib/protocol/data';
-import type { RouteHandler } from '@/lib/services/http';
-import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
+import {
+  callRoute,
+  cluster,
+  startServices,
+  type ServicesHost,
+  type BodyOf,
+  type Handler,
+  type QueryOf,
+} from '../support/console-host';
 import { memberKinds, startMember, type Member, type MemberKind } from '../support/member';
 import { otherClient } from '../support/other-client';
 import { until } from '../support/wait';
@@ -36,10 +43,10 @@ afterAll(async () => {
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
 describe.each(memberKinds)('against %s', (kind) => {
-  const get = (route: RouteHandler, query: Record<string, string | number> = {}) =>
+  const get = <Route extends Handler>(route: Route, query?: QueryOf<Route>) =>
     callRoute(route, 'GET', kind, { query });
   const newest = async (path: string) => (await get(changes.GET, { path })).body.changes[0] as ChangeRow;
-  async function planned(body: object): Promise<string> {
+  async function planned(body: BodyOf<typeof jobs.POST>): Promise<string> {
     const { id } = (await callRoute(jobs.POST, 'POST', kind, { body })).body;
     await until('it is planned', async () => {
       const { state } = (await callRoute(job.GET, 'GET', kind, { params: { id } })).body;

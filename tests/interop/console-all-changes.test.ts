@@ -9,7 +9,7 @@ import * as sample from '@/app/api/clusters/[cluster]/sample/route';
 import type { ChangeRow } from '@/lib/api/changes';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import { callRoute } from '../support/console-host';
+import { callRoute, type BodyOf } from '../support/console-host';
 import { memberKinds } from '../support/member';
 import { recordedConsole } from '../support/recorded-console';
 import { until } from '../support/wait';
@@ -32,7 +32,7 @@ describe.each(memberKinds)('changes on %s', (kind) => {
     callRoute(node.POST, 'POST', kind, {
       body: { path, data: base64('1'), mode: 'persistent', acl: null, ...more },
     });
-  const ran = async (request: object, confirm: string): Promise<void> => {
+  const ran = async (request: BodyOf<typeof jobs.POST>, confirm: string): Promise<void> => {
     const { id } = (await callRoute(jobs.POST, 'POST', kind, { body: request })).body;
     const state = (wanted: string) =>
       until(`the job is ${wanted}`, async () => {
@@ -92,7 +92,7 @@ describe.each(memberKinds)('changes on %s', (kind) => {
   });
 
   test('lists the changes that create the sample tree, each once', async () => {
-    await callRoute(sample.POST, 'POST', kind, { body: {} });
+    await callRoute(sample.POST, 'POST', kind);
     const rows = await list({ path: '/zoodeck-sample', below: 1, limit: 200 });
     expect(rows.length).toBeGreaterThan(3);
     expect(new Set(told(rows)).size).toBe(rows.length);

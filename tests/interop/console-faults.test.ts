@@ -224,7 +224,7 @@ describe('the routes', () => {
   test('after a lost reply, checks and reports that the create was applied', async () => {
     await callRoute(node.GET, 'GET', 'p', { query: { path: '/' } });
     proxy.cutAtReplyTo(ops.create2.code);
-    const body = { path: '/made', data: null, mode: 'persistent', acl: null };
+    const body = { path: '/made', data: null, mode: 'persistent', acl: null } as const;
     const reply = await callRoute(node.POST, 'POST', 'p', { body });
     expect(reply.body.error).toMatchObject({
       code: 'OUTCOME_UNKNOWN',
@@ -237,7 +237,7 @@ describe('the routes', () => {
     expect(first).toMatchObject({ status: 503, body: { error: { code: 'DISCONNECTED' } } });
     const second = await callRoute(node.GET, 'GET', 'dead', { query: { path: '/' } });
     expect(second.body.error).toMatchObject({ code: 'DISCONNECTED', details: { state: 'disconnected' } });
-    expect(second.body.error.message).toContain('ECONNREFUSED');
+    expect(second.body.error!.message).toContain('ECONNREFUSED');
   });
 
   test('explains a child list that breaks the connection, and does not request it again', async () => {

@@ -42,7 +42,7 @@ describe.each(memberKinds)('the forms on %s with everything enabled', (kind) => 
     expect(body.modes).toHaveLength(7);
     for (const mode of body.modes) expect(mode).toMatchObject({ supported: true, enableWith: null });
     // Probing the supported modes left no znode behind.
-    expect((await callRoute(node.GET, 'GET', kind, { query: { path: '/' } })).body.stat.numChildren).toBe(1);
+    expect((await callRoute(node.GET, 'GET', kind, { query: { path: '/' } })).body.stat!.numChildren).toBe(1);
     const longest = await create('/ttl', { mode: 'persistentWithTtl', ttlMs: 2 ** 40 - 1 });
     expect(longest).toMatchObject({ status: 200, body: { path: '/ttl' } });
     const short = await create('/ttl-', { mode: 'persistentSequentialWithTtl', ttlMs: 1 });
@@ -72,7 +72,7 @@ describe.each(memberKinds)('the forms on %s with everything enabled', (kind) => 
   const changesOf = async (path: string) =>
     (await callRoute(changes.GET, 'GET', kind, { query: { path } })).body.changes;
   const undoLast = async (path: string) => {
-    const [{ id }] = await changesOf(path);
+    const { id } = (await changesOf(path))[0]!;
     return callRoute(undo.POST, 'POST', kind, { params: { id: String(id) } });
   };
 

@@ -19,8 +19,15 @@ import { JuteReader } from '@/lib/jute/reader';
 import { openAcl } from '@/lib/protocol/data';
 import { readMultiRequest } from '@/lib/protocol/multi';
 import { opName, ops } from '@/lib/protocol/ops';
-import type { RouteHandler } from '@/lib/services/http';
-import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
+import {
+  callRoute,
+  cluster,
+  startServices,
+  type ServicesHost,
+  type BodyOf,
+  type Handler,
+  invalid,
+} from '../support/console-host';
 import { fourLetter } from '../support/four-letter';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { createChildren, otherClient } from '../support/other-client';
@@ -75,7 +82,7 @@ describe.each(memberKinds)('the console on %s', (kind) => {
       return body.state === moving ? undefined : (body as JobView);
     });
   }
-  async function plan(body: object, id: string = kind): Promise<JobView> {
+  async function plan(body: BodyOf<typeof jobs.POST>, id: string = kind): Promise<JobView> {
     const reply = await callRoute(jobs.POST, 'POST', id, { body });
     expect(reply).toMatchObject({ status: 200 });
     return follow(reply.body, 'planning', id);
@@ -94,11 +101,11 @@ describe.each(memberKinds)('the console on %s', (kind) => {
     // A JavaScript number holds a current session id exactly only if its lowest four bits are zero.
     expect(ids.filter((id) => BigInt(Number(id)) !== id).length).toBeGreaterThanOrEqual(3);
     const { reading } = (await callRoute(sessions.POST, 'POST', kind)).body;
-    expect(reading.sources.every((source: { fault: unknown }) => source.fault === null)).toBe(true);
-    const told = new Set(reading.sessions.map((session: { id: string }) => session.id));
+    expect(reading!.sources.every((source: { fault: unknown }) => source.fault === null)).toBe(true);
+    const told = new Set(reading!.sessions.map((session: { id: string }) => session.id));
     for (const [index, id] of ids.entries()) {
       const hex = `0x${id.toString(16)}`;
-      expect((await get(`/d1-${index}`)).body.stat.ephemeralOwner).toBe(hex);
+      expect((await get(`/d1-${index}`)).body.stat!.ephemeralOwner).toBe(hex);
       expect(told).toContain(hex);
       const found = await callRoute(oneSession.GET, 'GET', kind, { params: { id: id.toString() } });
       expect(found.body).toMatchObject({ id: hex, decimal: id.toString(), ephemerals: { total: 1 } });
@@ -153,7 +160,7 @@ describe.each(memberKinds)('the console on %s', (kind) => {
 
   test('D4: a subtree ACL change is previewed, checks versions, and reports each znode that failed', async () => {
     for (const path of ['/d4', '/d4/a', '/d4/b', '/d4/b/c']) await make(path);
-    const entries = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }];
+    const entries = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }] as const;
     const planned = await plan({ kind: 'aclTree', paths: ['/d4'], acl: entries });
     expect(planned).toMatchObject({ items: 4, ops: { acl: 4 }, state: 'planned' });
     const aclOf = async (path: string) => (await other.getACL(path)).value.acl[0]!.perms;
@@ -182,20 +189,20 @@ describe.each(memberKinds)('the console on %s', (kind) => {
       // Closing the session is a write without a body.
       else if (op !== null && ops[op].write) take(op, (ops[op].request?.read(reader) ?? {}) as object);
     });
-    const post = (route: RouteHandler, method: string, body: object) =>
+    const post = <Route extends Handler>(route: Route, method: string, body: BodyOf<Route>) =>
       callRoute(route, method, id, { body });
     await post(node.POST, 'POST', { path: '/d5', data: base64('a=b'), mode: 'persistent', acl: null });
     expect(created).toEqual(['/d5']);
     await post(data.PUT, 'PUT', { path: '/d5', data: base64('c'), version: 0 });
     const entries = [
       { scheme: 'world', id: 'anyone', permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] },
-    ];
+    ] as const;
     await post(acl.PUT, 'PUT', { path: '/d5', acl: entries, aversion: 0 });
     for (const version of [-1, -2])
       expect(await post(data.PUT, 'PUT', { path: '/d5', data: '', version })).toMatchObject({ status: 400 });
     const blindAcl = await post(acl.PUT, 'PUT', { path: '/d5', acl: entries, aversion: -1 });
     expect(blindAcl).toMatchObject({ status: 400 });
-    const importing = (path: string, text: string) => ({
+    const importing = (path: string, text: string): BodyOf<typeof jobs.POST> => ({
       ...{ kind: 'import', path, file: base64(text), overwrite: true, prune: path !== '/' },
     });
     await run(await plan(importing('/', '/d5=key=value\n'), id), {}, id);
@@ -222,14 +229,17 @@ describe.each(memberKinds)('the console on %s', (kind) => {
     await new Promise<void>((resolve) => stranger.listen(0, '127.0.0.1', resolve));
     const address = `127.0.0.1:${(stranger.address() as AddressInfo).port}`;
     const asked = await callRoute(commands.POST, 'POST', kind, { body: { member: address, word: 'srvr' } });
-    expect(asked.body.error.code).toBe('UNKNOWN_MEMBER');
+    expect(asked.body.error!.code).toBe('UNKNOWN_MEMBER');
     for (const name of [address, `${address}/x`, `zk://${address}`])
-      expect((await get('/', name)).body.error.code).toBe('UNKNOWN_CLUSTER');
-    const from = { cluster: address, path: '/a' };
+      expect((await get('/', name)).body.error!.code).toBe('UNKNOWN_CLUSTER');
+    const from = { cluster: address, paths: ['/a'] };
     const copied = await callRoute(jobs.POST, 'POST', kind, { body: { kind: 'copyTree', from, to: '/b' } });
-    expect(['UNKNOWN_CLUSTER', 'BAD_REQUEST']).toContain(copied.body.error.code);
+    expect(copied.body.error!.code).toBe('UNKNOWN_CLUSTER');
     const connection = { 'x-zookeeper': address, 'zoo-authorization': address, 'x-forwarded-host': address };
-    await callRoute(node.GET, 'GET', kind, { query: { path: '/', connect: address }, headers: connection });
+    await callRoute(node.GET, 'GET', kind, {
+      query: invalid({ path: '/', connect: address }),
+      headers: connection,
+    });
     expect(dialled).toBe(0);
     await new Promise((resolve) => stranger.close(resolve));
   });
@@ -255,9 +265,9 @@ describe.each(memberKinds)('the console on %s', (kind) => {
       note('node of another', get('/')),
     ]);
     expect(done[0]).toBe('node of another');
-    expect((await word).body.error.message).toContain(address);
+    expect((await word).body.error!.message).toContain(address);
     const { body } = await callRoute(overview.GET, 'GET', id);
-    expect(body.members[0].fault).toContain(`${address} accepted the connection but did not answer within`);
+    expect(body.members[0]!.fault).toContain(`${address} accepted the connection but did not answer within`);
     // A second overview uses the last probe, which is already available.
     const again = [note('word again', ask()), note('overview again', callRoute(overview.GET, 'GET', id))];
     await Promise.race(again);
@@ -269,7 +279,7 @@ describe.each(memberKinds)('the console on %s', (kind) => {
 
   test('the settings on which CVEs depend are read from the AdminServer', async () => {
     const { body } = await callRoute(ensemble.POST, 'POST', kind);
-    expect(body.reading.members[0].security).toEqual({
+    expect(body.reading!.members[0]!.security).toEqual({
       file: { 'quorum.auth.enableSasl': 'false' },
       properties: { 'zookeeper.fips-mode': 'false' },
     });

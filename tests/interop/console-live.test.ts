@@ -187,7 +187,7 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('live events from %s', (k
     await create('/acl-live');
     const one = await browser();
     await one.watch([{ path: '/acl-live', mode: 'node' }]);
-    const entries = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }];
+    const entries = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }] as const;
     await callRoute(acl.PUT, 'PUT', kind, { body: { path: '/acl-live', acl: entries, aversion: 0 } });
     const event = await one.first('znode', (data) => data.kind === 'aclChanged');
     expect(event.data).toMatchObject({ path: '/acl-live', stat: { aversion: 1 } });
@@ -224,7 +224,7 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('live events from %s', (k
     // Detecting the old version drops the connection once.
     await until('the node is watched', async () => {
       const { body } = await one.watch([{ path: '/old', mode: 'node' }]);
-      return body.watches[0].active ? true : undefined;
+      return body.watches[0]!.active ? true : undefined;
     });
     for (let version = 0; version < 5; version += 1) {
       await other.setData('/old', Buffer.from('x'), version);
@@ -233,7 +233,7 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('live events from %s', (k
     await create('/old/child');
     await one.first('znode', (data) => data.kind === 'childrenChanged');
     const subtree = await one.watch([{ path: '/old', mode: 'subtree' }]);
-    expect(subtree.body.watches[0].reason).toContain('3.6');
+    expect(subtree.body.watches[0]!.reason).toContain('3.6');
   });
 
   test('rejects watch updates from another origin, and returns 404 for an unknown stream', async () => {

@@ -3,8 +3,7 @@ import * as children from '@/app/api/clusters/[cluster]/children/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as stats from '@/app/api/clusters/[cluster]/stats/route';
 import { openAcl } from '@/lib/protocol/data';
-import type { RouteHandler } from '@/lib/services/http';
-import { callRoute } from '../support/console-host';
+import { callRoute, type Handler, type QueryOf } from '../support/console-host';
 import { memberKinds } from '../support/member';
 import { recordedConsole } from '../support/recorded-console';
 
@@ -26,8 +25,12 @@ describe.each(memberKinds)('a point in time on %s', (kind) => {
     while (Date.now() <= at) await new Promise((resolve) => setImmediate(resolve));
     return at;
   };
-  const at = (route: RouteHandler, path: string, when: number, more: object = {}) =>
-    callRoute(route, 'GET', kind, { query: { path, at: when, ...more } });
+  const at = <Route extends Handler>(
+    route: Route,
+    path: string,
+    when: number,
+    more?: Partial<QueryOf<Route>>,
+  ) => callRoute(route, 'GET', kind, { query: { path, at: when, ...more } });
 
   test('returns past values, children and Stats, also for deleted znodes', async () => {
     for (const path of ['/top', '/top/app', '/top/app/db', '/top/app/db/a', '/top/app/db/b'])
@@ -48,7 +51,7 @@ describe.each(memberKinds)('a point in time on %s', (kind) => {
     expect((await at(node.GET, '/app/db/a', between)).body.data).toBe(base64('new'));
     const parent = (await at(node.GET, '/app/db', before)).body;
     expect(parent.stat).toMatchObject({ numChildren: 2, cversion: kept.cversion, version: 0 });
-    expect(BigInt(parent.stat.pzxid)).toBe(kept.pzxid);
+    expect(BigInt(parent.stat!.pzxid)).toBe(kept.pzxid);
     expect((await at(children.GET, '/app/db', before)).body).toMatchObject({ names: ['a', 'b'], total: 2 });
     expect((await at(children.GET, '/app/db', between, { filter: 'C' })).body).toMatchObject({
       ...{ names: ['c'], total: 3, matching: 1, stat: { numChildren: 3 } },
@@ -67,7 +70,7 @@ describe.each(memberKinds)('a point in time on %s', (kind) => {
   test('rejects a time before the start of the history, and returns the oldest available time', async () => {
     const answer = await at(node.GET, '/', 1_000_000);
     expect(answer).toMatchObject({ status: 410, body: { error: { code: 'MOMENT_UNKNOWN' } } });
-    const { oldest } = answer.body.error.details;
+    const { oldest } = answer.body.error!.details as { oldest: number };
     expect((await at(node.GET, '/', oldest + 1)).status).not.toBe(410);
   });
 });

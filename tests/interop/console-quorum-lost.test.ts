@@ -124,7 +124,7 @@ describe.each(memberKinds)('on three members of %s', (kind) => {
     await until(
       'the console may write again',
       async () => {
-        const probe = { path: '/probe', data: null, mode: 'persistentSequential', acl: null };
+        const probe = { path: '/probe', data: null, mode: 'persistentSequential', acl: null } as const;
         return (await callRoute(node.POST, 'POST', kind, { body: probe })).status === 200 ? true : undefined;
       },
       90_000,

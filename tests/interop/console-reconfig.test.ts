@@ -5,7 +5,7 @@ import * as changes from '@/app/api/clusters/[cluster]/changes/route';
 import * as reconfig from '@/app/api/clusters/[cluster]/reconfig/route';
 import { reconfigCommands } from '@/lib/shell/changes';
 import { terminalLines } from '@/lib/shell/lines';
-import { callRoute, cluster, startServices } from '../support/console-host';
+import { callRoute, cluster, startServices, type BodyOf } from '../support/console-host';
 import type { MixedEnsemble } from '../support/ensemble-members';
 import { memberKinds, startMember } from '../support/member';
 import { typeInto } from '../support/terminal';
@@ -25,8 +25,11 @@ function services(ports: readonly number[]): { readonly root: string; readonly n
   return ids;
 }
 
-const read = async (id: string) => (await callRoute(reconfig.GET, 'GET', id)).body;
-const ask = (id: string, body: object) =>
+async function read(id: string) {
+  const { body } = await callRoute(reconfig.GET, 'GET', id);
+  return body as typeof body & { version: string };
+}
+const ask = (id: string, body: Partial<BodyOf<typeof reconfig.POST>> & { version: string }) =>
   callRoute(reconfig.POST, 'POST', id, { body: { joining: [], leaving: [], ...body } });
 
 function lineOf(ensemble: MixedEnsemble, id: number, role: 'participant' | 'observer' = 'participant') {
@@ -44,11 +47,7 @@ test.each(memberKinds)('members are listed, join, change their role and leave (%
     ...{ version: '100000000', grouped: false, enabled: 'on', permitted: true },
     members: [1, 2, 3].map((id) => ({ ...lineOf(ensemble, id), state: { up: true } })),
   });
-  expect(first.members.map(({ state }: { state: { role: string } }) => state.role).sort()).toEqual([
-    'follower',
-    'follower',
-    'leader',
-  ]);
+  expect(first.members.map(({ state }) => state!.role).sort()).toEqual(['follower', 'follower', 'leader']);
   expect((await read(nobody)).permitted).toBe(false);
 
   // The new voters are not running yet.
@@ -86,9 +85,9 @@ test.each(memberKinds)('members are listed, join, change their role and leave (%
     ['reconfig', 'done'],
     ['reconfig', 'failed'],
   ]);
-  const params = { id: String(rows[1].id) };
+  const params = { id: String(rows[1]!.id) };
   const { body } = await callRoute(change.GET, 'GET', root, { params });
-  const text = (image: { data: string }) => Buffer.from(image.data, 'base64').toString();
+  const text = (image: typeof body.before) => Buffer.from(image!.data!, 'base64').toString();
   expect(text(body.before)).toContain(`${lines[3]}\n`);
   expect(text(body.after)).toContain(lines[3]!.replace('participant', 'observer'));
   expect(body.undo).toMatchObject({ does: null, block: 'noWay' });

@@ -9,7 +9,7 @@ import type { RestartMethodSettings } from '@/lib/config/restart-schema';
 import { Secret } from '@/lib/config/secret';
 import { conditionsOf } from '@/lib/services/health/alerts/conditions';
 import { findCluster } from '@/lib/services/core/clusters/find';
-import { callRoute, cluster, type ServicesHost, startServices } from '../support/console-host';
+import { callRoute, cluster, type ServicesHost, startServices, invalid } from '../support/console-host';
 import { type EnsembleMember, MixedEnsemble } from '../support/ensemble-members';
 import { freePort } from '../support/ports';
 import { restartWebhook } from '../support/restart-webhook';
@@ -79,7 +79,7 @@ async function begin(id: string, body = {}) {
     close: () => callRoute(close, 'POST', id, { params }),
   };
 }
-const refusal = async (id: string) => (await callRoute(start, 'POST', id, { body: {} })).body.error.message;
+const refusal = async (id: string) => (await callRoute(start, 'POST', id, { body: {} })).body.error!.message;
 const problem = (id: string) => conditionsOf(findCluster(id)).find(({ kind }) => kind === 'restartStopped');
 
 test.each([
@@ -100,7 +100,7 @@ test.each([
 });
 
 test('rejects a request that contains a command, and a cluster that does not list all voters', async () => {
-  expect((await callRoute(start, 'POST', 'person', { body: { run: ['true'] } })).status).toBe(400);
+  expect((await callRoute(start, 'POST', 'person', { body: invalid({ run: ['true'] }) })).status).toBe(400);
   expect(await refusal('part')).toContain('does not list all voters');
 });
 

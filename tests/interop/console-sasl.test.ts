@@ -61,11 +61,15 @@ describe.each(memberKinds)('on %s', (kind) => {
   const viewOf = async (id: string): Promise<ClusterView> => {
     const { body } = await callRoute(clusters.GET, 'GET', '');
     expect(JSON.stringify(body)).not.toMatch(/se\\*"cret|another/);
-    return body.clusters.find((view: ClusterView) => view.id === `${kind}-${id}`);
+    return body.clusters.find((view: ClusterView) => view.id === `${kind}-${id}`)!;
   };
 
   test('the console authenticates as the configured user, and browsers see only the name', async () => {
-    const entry = { scheme: 'auth', id: '', permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] };
+    const entry = {
+      scheme: 'auth',
+      id: '',
+      permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'],
+    } as const;
     const created = await callRoute(node.POST, 'POST', `${kind}-bob`, {
       body: { path: '/of-bob', data: null, mode: 'persistent', acl: [entry] },
     });
@@ -97,9 +101,9 @@ describe.each(memberKinds)('on %s', (kind) => {
   ])('%s: reports %s with its cause, and backs off before retrying', async (id, _what, words) => {
     const refused = await read(id, '/');
     expect(refused).toMatchObject({ status: 503, body: { error: { code: 'DISCONNECTED' } } });
-    expect(refused.body.error.message).toMatch(/^The members refuse the console's credentials/);
-    expect(refused.body.error.message).toMatch(words);
-    expect(refused.body.error.message).not.toContain('another');
+    expect(refused.body.error!.message).toMatch(/^The members refuse the console's credentials/);
+    expect(refused.body.error!.message).toMatch(words);
+    expect(refused.body.error!.message).not.toContain('another');
     const session = await until('it is shown', async () => {
       const view = await viewOf(id);
       return view.session.state === 'authFailed' ? view.session : undefined;

@@ -70,7 +70,7 @@ describe.each(memberKinds)('to %s', (kind) => {
     const tls = { ca, cert, key: new Secret(key), servername: null };
     const host = startServices([cluster(kind, [securePort], { tls })]);
     try {
-      const entry = { scheme: 'auth', id: '', permissions: ['READ', 'ADMIN'] };
+      const entry = { scheme: 'auth', id: '', permissions: ['READ', 'ADMIN'] } as const;
       const created = await callRoute(node.POST, 'POST', kind, {
         body: { path: '/secured', data: null, mode: 'persistent', acl: [entry] },
       });

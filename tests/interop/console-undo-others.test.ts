@@ -12,7 +12,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { digestId } from '@/lib/services/core/acls/digest';
-import { callRoute } from '../support/console-host';
+import { callRoute, type BodyOf } from '../support/console-host';
 import { memberKinds } from '../support/member';
 import { recordedConsole, type RecordedConsole } from '../support/recorded-console';
 import { until } from '../support/wait';
@@ -29,7 +29,7 @@ function undoing(kind: string, scene: RecordedConsole) {
   const newest = async (path: string): Promise<ChangeRow> => {
     await scene.level();
     return (await callRoute(changes.GET, 'GET', kind, { query: { by: 'all', path, limit: 1 } })).body
-      .changes[0];
+      .changes[0]!;
   };
   const read = async (id: number) =>
     (await callRoute(change.GET, 'GET', kind, { params: { id: String(id) } })).body;
@@ -40,7 +40,7 @@ function undoing(kind: string, scene: RecordedConsole) {
       if (body.state === 'failed') throw new Error(JSON.stringify(body));
       return body.state === wanted ? body : undefined;
     });
-  const plan = async (request: object): Promise<JobView> => {
+  const plan = async (request: BodyOf<typeof jobs.POST>): Promise<JobView> => {
     await scene.level();
     const { status, body } = await callRoute(jobs.POST, 'POST', kind, { body: request });
     expect(status, JSON.stringify(body)).toBe(200);
@@ -158,7 +158,7 @@ describe.each(memberKinds)('undo on %s', (kind) => {
     });
     const at = await callRoute(node.GET, 'GET', kind, { query: { path: '/closed', at: deleted.at } });
     expect(at.body).toMatchObject({ data: null, dataOmitted: 'noAuth', acl: null });
-    const planned = await plan({ kind: 'undoChanges', path: '/closed', zxid: deleted.zxid });
+    const planned = await plan({ kind: 'undoChanges', path: '/closed', zxid: deleted.zxid! });
     const one = await callRoute(item.GET, 'GET', kind, { params: { id: planned.id, seq: '0' } });
     expect(one.body.after).toMatchObject({ data: null, dataOmitted: 'noAuth' });
     await run(planned);
@@ -168,7 +168,7 @@ describe.each(memberKinds)('undo on %s', (kind) => {
     ann.close();
     // The console's own history does not show the restored value either.
     const own = (await callRoute(changes.GET, 'GET', kind, { query: { path: '/closed' } })).body.changes[0];
-    expect((await read(own.id)).after).toMatchObject({ data: null, dataOmitted: 'noAuth' });
+    expect((await read(own!.id)).after).toMatchObject({ data: null, dataOmitted: 'noAuth' });
   });
 });
 

@@ -80,7 +80,7 @@ describe.each(memberKinds)('a standalone server of %s', (kind) => {
   });
 
   test('the console’s own changes are listed once', async () => {
-    const body = { path: '/mine', data: null, mode: 'persistent', acl: null };
+    const body = { path: '/mine', data: null, mode: 'persistent', acl: null } as const;
     await callRoute(node.POST, 'POST', kind, { body });
     await other.create('/theirs', null, openAcl, 'persistent');
     await untilRows('/theirs', ['create']);

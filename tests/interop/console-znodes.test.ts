@@ -10,16 +10,18 @@ import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as sample from '@/app/api/clusters/[cluster]/sample/route';
 import * as stats from '@/app/api/clusters/[cluster]/stats/route';
 import * as clusters from '@/app/api/clusters/route';
+import type { AclEntry } from '@/lib/api/common';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
-import type { RouteHandler } from '@/lib/services/http';
 import { connectTo } from '../support/connect';
 import {
   callRoute,
   cluster,
   startServices,
-  type CallOptions,
   type ServicesHost,
+  type BodyOf,
+  type Handler,
+  type QueryOf,
 } from '../support/console-host';
 import { holdTransaction } from '../support/held-work';
 import { describeMatrix, extended } from '../support/extended';
@@ -27,7 +29,7 @@ import { memberKinds, startMember, type Member } from '../support/member';
 import { until } from '../support/wait';
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
-const world = (permissions: string[]) => ({ scheme: 'world', id: 'anyone', permissions });
+const world = (permissions: AclEntry['permissions']) => ({ scheme: 'world', id: 'anyone', permissions });
 
 describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kind) => {
   let member: Member;
@@ -49,8 +51,12 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kin
     await member?.stop();
   });
 
-  const get = (route: RouteHandler, path: string, query: CallOptions['query'] = {}, id: string = kind) =>
-    callRoute(route, 'GET', id, { query: { path, ...query } });
+  const get = <Route extends Handler>(
+    route: Route,
+    path: string,
+    query?: Partial<QueryOf<Route>>,
+    id: string = kind,
+  ) => callRoute(route, 'GET', id, { query: { path, ...query } });
   const create = (path: string, value: string | null = '', more: object = {}, id: string = kind) =>
     callRoute(node.POST, 'POST', id, {
       body: { path, data: value === null ? null : base64(value), mode: 'persistent', acl: null, ...more },
@@ -68,13 +74,13 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kin
       authSchemes: ['digest'],
       session: { state: 'connected' },
     });
-    expect(body.clusters[0].session.sessionId).toMatch(/^0x1[0-9a-f]{14}$/);
+    expect(body.clusters[0]!.session.sessionId).toMatch(/^0x1[0-9a-f]{14}$/);
     expect(JSON.stringify(body)).not.toContain('secret');
   });
 
   test('creates, reads and updates a znode, and keeps its exact bytes', async () => {
     expect(await create('/crud', 'one')).toMatchObject({ status: 200, body: { path: '/crud' } });
-    const read = await get(node.GET, '/crud', { sync: 1 });
+    const read = await get(node.GET, '/crud', { sync: '1' });
     expect(read.body).toMatchObject({
       data: base64('one'),
       dataOmitted: null,
@@ -138,7 +144,7 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kin
     );
   }
   const ended = (id: string) => follow(id, 'running');
-  async function plannedJob(body: object) {
+  async function plannedJob(body: BodyOf<typeof jobs.POST>) {
     const reply = await callRoute(jobs.POST, 'POST', kind, { body });
     return follow(reply.body.id, 'planning');
   }
@@ -161,13 +167,13 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kin
       { path: '/guarded', acl: [world(['READ'])], aversion: 0 },
       { kind: 'deleteTree', paths: ['/guarded'] },
       {},
-    ];
+    ] as const;
     for (const [index, route] of mutations.entries()) {
       const reply = await callRoute(route, 'POST', `${kind}-ro`, {
         body: bodies[index],
         params: { id: 'x' },
       });
-      expect(reply.body.error.code).toBe('READ_ONLY_CLUSTER');
+      expect(reply.body.error!.code).toBe('READ_ONLY_CLUSTER');
     }
     expect((await get(node.GET, '/guarded', {}, `${kind}-ro`)).body.data).toBe(base64('safe'));
   });
@@ -188,8 +194,8 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kin
     const sequential = await create('/modes/id-', 'x', { mode: 'persistentSequential' });
     expect(sequential.body.path).toBe('/modes/id-0000000000');
     const ephemeral = await create('/modes/e', 'x', { mode: 'ephemeral' });
-    const session = (await callRoute(clusters.GET, 'GET', '')).body.clusters[0].session;
-    expect(ephemeral.body.stat.ephemeralOwner).toBe(session.sessionId);
+    const session = (await callRoute(clusters.GET, 'GET', '')).body.clusters[0]!.session;
+    expect(ephemeral.body.stat!.ephemeralOwner).toBe(session.sessionId);
     expect(await create('/modes/e/child')).toMatchObject({
       body: { error: { code: 'NO_CHILDREN_FOR_EPHEMERALS' } },
     });
@@ -205,7 +211,7 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kin
 
   test('an ACL change checks the version, and is rejected if it would lock the console out', async () => {
     await create('/acl', 'x');
-    const put = (entries: object[], aversion: number, more: object = {}) =>
+    const put = (entries: BodyOf<typeof acl.PUT>['acl'], aversion: number, more: object = {}) =>
       callRoute(acl.PUT, 'PUT', kind, { body: { path: '/acl', acl: entries, aversion, ...more } });
     expect(await put([world(['READ'])], 0)).toMatchObject({
       status: 409,
@@ -213,7 +219,7 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kin
     });
     const { id } = (await callRoute(digest.POST, 'POST', kind, { body: { user: 'ops', password: 'secret' } }))
       .body;
-    const mine = { scheme: 'digest', id, permissions: ['READ', 'ADMIN'] };
+    const mine: AclEntry = { scheme: 'digest', id, permissions: ['READ', 'ADMIN'] };
     expect(await put([mine], 0)).toMatchObject({ status: 200, body: { stat: { aversion: 1 }, acl: [mine] } });
     expect(await put([mine], 0)).toMatchObject({
       status: 409,
@@ -231,7 +237,7 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kin
       status: 422,
       body: { error: { code: 'INVALID_ACL' } },
     });
-    const nobody = { scheme: 'digest', id: `nobody:${'A'.repeat(27)}=`, permissions: ['READ'] };
+    const nobody = { scheme: 'digest', id: `nobody:${'A'.repeat(27)}=`, permissions: ['READ'] } as const;
     expect(await put([nobody], 3, { allowLockout: true })).toMatchObject({ status: 200 });
     const locked = await get(node.GET, '/acl');
     // Apache 3.8.0 still returns the Stat to everybody.
@@ -250,7 +256,7 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kin
   test('returns a large value only on request', async () => {
     await create('/large', 'y'.repeat(300_000));
     expect((await get(node.GET, '/large')).body).toMatchObject({ data: null, dataOmitted: 'tooLarge' });
-    expect((await get(node.GET, '/large', { full: 1 })).body.data).toHaveLength(400_000);
+    expect((await get(node.GET, '/large', { full: '1' })).body.data).toHaveLength(400_000);
   });
 
   test('sorts children by their numeric suffix, filters and pages them, and reports errors per row', async () => {
@@ -321,7 +327,7 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kin
     );
     expect(faults).toEqual({ '/tree/b': 'CHANGED', '/tree/c': 'NOTEMPTY', '/tree': 'DEPENDS' });
     expect((await get(children.GET, '/tree')).body.names).toEqual(['b', 'c']);
-    const body = { kind: 'deleteTree', paths: ['/zookeeper'] };
+    const body = { kind: 'deleteTree', paths: ['/zookeeper'] } as const;
     expect(await callRoute(jobs.POST, 'POST', kind, { body })).toMatchObject({ status: 400 });
   });
 

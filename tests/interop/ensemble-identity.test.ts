@@ -133,14 +133,14 @@ async function stateOf(id: string): Promise<{ schedules: number; changes: string
 const followed = { schedules: 1, changes: ['/app/made'], asks: [] };
 const empty = { schedules: 0, changes: [], asks: [] };
 
-const answer = (id: string, given: string, ensemble = identityQuestions(id)[0]!.ensemble) =>
+const answer = (id: string, given: 'same' | 'different', ensemble = identityQuestions(id)[0]!.ensemble) =>
   callRoute(identity.PUT, 'PUT', '', { headers, params: { id }, body: { ensemble, answer: given } });
 
 /** Returns whether the mask and the approval rule apply. */
 async function guardsOf(id: string, app = '/app'): Promise<[boolean, boolean]> {
   const { body } = await callRoute(node.GET, 'GET', id, { headers, query: { path: `${app}/secret` } });
   return [
-    body.masked && body.data === null,
+    body.masked! && body.data === null,
     codeOf(await create(id, `${app}/locked/${id}`)) === 'APPROVAL_REQUIRED',
   ];
 }
@@ -217,27 +217,30 @@ describe('another address', () => {
   test.each([
     ['same', { ...followed, changes: ['/app/later', '/app/made'] }],
     ['different', { ...empty, changes: ['/app/later'] }],
-  ])('a restored copy asks, and the answer "%s" is audited and survives a restart', async (given, after) => {
-    const own = await member();
-    await fill(own);
-    await start([cluster('main', [own.port])], guarding('main'));
-    await setUp('main');
-    const moved = [cluster('main', [(await copyOf(own)).port])];
-    await reload({ clusters: moved });
-    await recognized('main');
-    await create('main', '/app/later');
-    await restart(moved);
-    expect(await stateOf('main')).toEqual({ schedules: 0, changes: ['/app/later'], asks: ['mayBeCopy'] });
-    expect(codeOf(await answer('main', given, 'unknown'))).toBe('UNKNOWN_QUESTION');
-    expect((await answer('main', given)).body.questions).toEqual([]);
-    expect(auditLines().at(-1)).toMatchObject({
-      act: 'clusterIdentify',
-      cluster: 'main',
-      details: { answer: given },
-    });
-    await restart(moved);
-    expect(await stateOf('main')).toEqual(after);
-  });
+  ] as const)(
+    'a restored copy asks, and the answer "%s" is audited and survives a restart',
+    async (given, after) => {
+      const own = await member();
+      await fill(own);
+      await start([cluster('main', [own.port])], guarding('main'));
+      await setUp('main');
+      const moved = [cluster('main', [(await copyOf(own)).port])];
+      await reload({ clusters: moved });
+      await recognized('main');
+      await create('main', '/app/later');
+      await restart(moved);
+      expect(await stateOf('main')).toEqual({ schedules: 0, changes: ['/app/later'], asks: ['mayBeCopy'] });
+      expect(codeOf(await answer('main', given, 'unknown'))).toBe('UNKNOWN_QUESTION');
+      expect((await answer('main', given)).body.questions).toEqual([]);
+      expect(auditLines().at(-1)).toMatchObject({
+        act: 'clusterIdentify',
+        cluster: 'main',
+        details: { answer: given },
+      });
+      await restart(moved);
+      expect(await stateOf('main')).toEqual(after);
+    },
+  );
 
   test('a job can be undone under another id, after its first id has gone to another ensemble', async () => {
     const [own, other] = await Promise.all([member(), member()]);
@@ -377,7 +380,8 @@ describe('masks and approval rules', () => {
       );
       if (who === 'its members') proxy.refuse(false);
       else
-        for (const given of ['same', 'different']) expect(codeOf(await answer('orders', given))).toBe('OK');
+        for (const given of ['same', 'different'] as const)
+          expect(codeOf(await answer('orders', given))).toBe('OK');
       await until('no question is open', () => identityQuestions().length === 0 || undefined);
       await reload({});
       expect([await guardsOf('second', ''), await guardsOf('other')].flat()).toEqual([
@@ -430,6 +434,6 @@ describe('masks and approval rules', () => {
     proxy.refuse(false);
     clusterSession(inUse('shop')!).use();
     await until('it is disabled', () => inUse('shop') === undefined || undefined);
-    expect((await form.list()).body.clusters[1].inactive).toBe('duplicate');
+    expect((await form.list()).body.clusters[1]!.inactive).toBe('duplicate');
   });
 });

@@ -80,12 +80,12 @@ describe.each(memberKinds)('against %s', (kind) => {
     const kerberos = { principal: 'ann@EXAMPLE.COM', login: keytabLogin('ann'), naming };
     const host = startServices([cluster(`kerberos-${kind}`, [members[kind]!.port], { kerberos })]);
     try {
-      const entry = { scheme: 'auth', id: '', permissions: ['READ', 'DELETE'] };
-      const body = { path: '/of-ann', data: null, mode: 'persistent', acl: [entry] };
+      const entry = { scheme: 'auth', id: '', permissions: ['READ', 'DELETE'] } as const;
+      const body = { path: '/of-ann', data: null, mode: 'persistent', acl: [entry] } as const;
       expect((await callRoute(node.POST, 'POST', `kerberos-${kind}`, { body })).status).toBe(200);
       const read = await callRoute(node.GET, 'GET', `kerberos-${kind}`, { query: { path: '/of-ann' } });
       expect(read.body.acl).toEqual([{ ...entry, scheme: 'sasl', id: 'ann' }]);
-      const { body: test } = await callRoute(kerberosRoute.POST, 'POST', `kerberos-${kind}`, { body: {} });
+      const { body: test } = await callRoute(kerberosRoute.POST, 'POST', `kerberos-${kind}`);
       expect(test.steps).toHaveLength(6);
       expect(test.steps.at(-1)).toMatchObject({ kind: 'login', isPassed: true });
     } finally {

@@ -48,7 +48,7 @@ describe.each(memberKinds)('the living sample on %s', (kind) => {
   test('is available only on the bundled ensemble', async () => {
     for (const method of ['GET', 'POST', 'DELETE'] as const) {
       const { status, body } = await callRoute(living[method], method, 'foreign');
-      expect([status, body.error.code]).toEqual([501, 'UNSUPPORTED']);
+      expect([status, body.error!.code]).toEqual([501, 'UNSUPPORTED']);
     }
     expect(await children('/')).toEqual(['zookeeper']);
   });

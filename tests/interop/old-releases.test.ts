@@ -142,14 +142,14 @@ describe.each(['apache 3.4', 'apache 3.4.14'] as const)('%s', (kind) => {
     const { members } = (await callRoute(overview.GET, 'GET', 'c')).body;
     expect(members).toMatchObject([{ version, productName: 'Apache ZooKeeper' }]);
     const create = async (path: string) => {
-      const body = { path, data: btoa('x'), mode: 'persistent', acl: null, parents: true };
+      const body = { path, data: btoa('x'), mode: 'persistent', acl: null, parents: true } as const;
       return (await callRoute(node.POST, 'POST', 'c', { body })).body;
     };
     expect(await create('/own/b/c/d')).toMatchObject({ path: '/own/b/c/d' });
     expect(await create('/own/a')).toMatchObject({ path: '/own/a', stat: { dataLength: 1 } });
     const { modes } = (await callRoute(createModes.GET, 'GET', 'c', { query: { path: '/own/a' } })).body;
     expect(modes.filter(({ supported }: { supported: boolean }) => supported)).toHaveLength(4);
-    expect((await callRoute(reconfig.GET, 'GET', 'c')).body.error.code).toBe('UNSUPPORTED');
+    expect((await callRoute(reconfig.GET, 'GET', 'c')).body.error!.code).toBe('UNSUPPORTED');
 
     const events: WatchEvent[] = [];
     const session = clusterSession(cluster('c', [port]));

@@ -329,7 +329,7 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of kind %s', (kind)
       ['ne+dle', 'regex', ['/search/open/3', '/search/open/20']],
       ['absent', 'text', []],
     ] as const) {
-      const body = { path: '/search', text, syntax, places: ['value'] };
+      const body = { path: '/search', text, syntax, places: ['value'] } as const;
       const view = await until('a search of the copy ends', async () => {
         const { id } = (await callRoute(searches.POST, 'POST', of, { body })).body;
         const ended = await until('the search ends', async () => {
@@ -347,7 +347,7 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of kind %s', (kind)
         skipped: { masked: ['/search/closed/7', '/search/open/7'], unreadable: ['/search/closed/29'] },
         results: found.map((path) => ({ path })),
       });
-      expect(BigInt(view.zxid)).toBeGreaterThanOrEqual(zxid);
+      expect(BigInt(view.zxid!)).toBeGreaterThanOrEqual(zxid);
     }
   });
 

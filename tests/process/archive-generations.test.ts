@@ -60,7 +60,7 @@ test('a replaced console stays read-only without the location, and keeps the oth
   expect(sentenceOf(consoleProblems()[0]!)).toContain(`the console on ${hostname()}:0 has taken over`);
   fs.renameSync(folder, at('unmounted'));
   await boot('old');
-  expect((await callRoute(takeover.POST, 'POST', '')).body.error.message).toContain('mount its disk');
+  expect((await callRoute(takeover.POST, 'POST', '')).body.error!.message).toContain('mount its disk');
   fs.renameSync(at('unmounted'), folder);
   await succession().check();
   expect([await refusal(), names()]).toEqual(['READ_ONLY_CONSOLE', stored]);

@@ -131,7 +131,7 @@ test('a failed backup alerts the targets of its cluster, is hidden without the p
   });
   expect(await metrics()).toContain('zoodeck_task_failing{task="backups"} 1');
   expect([await kindsFor('admin'), await kindsFor('reader')]).toEqual([['backupFailing'], []]);
-  const body = { kind: 'backupFailing', member: 'hourly', until: clock.now() + 1 };
+  const body = { kind: 'backupFailing', member: 'hourly', until: clock.now() + 1 } as const;
   expect((await callRoute(postSilence, 'POST', 'prod', { ...as('reader'), body })).status).toBe(404);
   mkdirSync(folder);
   await notice('resolved', 'backupFailing');

@@ -5,6 +5,7 @@ import * as changes from '@/app/api/clusters/[cluster]/changes/route';
 import * as commands from '@/app/api/clusters/[cluster]/jobs/[id]/commands/route';
 import * as items from '@/app/api/clusters/[cluster]/jobs/[id]/items/route';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
+import type { JobRequest } from '@/lib/api/jobs';
 import type { ChangeRow } from '@/lib/api/changes';
 import { fastestPace } from '@/lib/data/subtree/pace-control';
 import { openAcl, permissions } from '@/lib/protocol/data';
@@ -144,5 +145,7 @@ test('the undo of one deletion needs a plan if a recreated parent is far behind'
   await client.create('/behind', null, openAcl, 'persistent');
   expect((await callRoute(change.GET, 'GET', 'c', { params })).body.undo.needsPlan).toBe(true);
   const { error } = (await callRoute(undo.POST, 'POST', 'c', { params })).body;
-  expect(await plan(error.details.plan)).toMatchObject({ counterGaps: [{ path: '/behind', why: 'limit' }] });
+  expect(await plan(error!.details!.plan as JobRequest)).toMatchObject({
+    counterGaps: [{ path: '/behind', why: 'limit' }],
+  });
 });

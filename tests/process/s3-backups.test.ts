@@ -333,5 +333,5 @@ test('if the server is killed during an upload, the backup fails and its file ca
   const restore = (name: string) => callRoute(file.POST, 'POST', 'c', { params: { id, name }, body: {} });
   expect((await restore(files[0]!.name)).body).toMatchObject({ root: '/large', bytes: files[0]!.bytes });
   await s3.child.exited;
-  expect((await restore(files[1]!.name)).body.error.code).toBe('STORAGE_FAILED');
+  expect((await restore(files[1]!.name)).body.error!.code).toBe('STORAGE_FAILED');
 });

@@ -1,4 +1,4 @@
-import type { ChangeRow } from '@/lib/api/changes';
+import type { ChangeRow, ChangesResponse } from '@/lib/api/changes';
 import type { JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { OpName } from '@/lib/protocol/ops';
@@ -60,14 +60,15 @@ export async function takeBack(ask: Ask, change: ChangeRow): Promise<void> {
     return;
   }
   const { body } = await ask('POST', 'jobs', { kind: 'restore', job: change.job });
-  await jobEnded(ask, body.id as string, 'planning');
-  await runJob(ask, body.id as string);
+  const { id } = body as JobView;
+  await jobEnded(ask, id, 'planning');
+  await runJob(ask, id);
 }
 
 /** The newest change below a path in the change history. */
 export async function lastChange(ask: Ask, root: string): Promise<ChangeRow | undefined> {
   const { body } = await ask('GET', `changes?below=1&path=${encodeURIComponent(root)}`);
-  return (body.changes as ChangeRow[] | undefined)?.[0];
+  return (body as Partial<ChangesResponse>).changes?.[0];
 }
 
 /** Everything below a path that a change may alter, as text. */

@@ -9,7 +9,7 @@ import type {
   DifferenceResponse,
   DifferenceRow,
 } from '@/lib/api/comparisons';
-import { callRoute } from './console-host';
+import { callRoute, type BodyOf } from './console-host';
 import { until } from './wait';
 
 /** Runs comparisons through the console's routes, and polls each until it finishes. */
@@ -33,12 +33,12 @@ async function over(id: string, cluster: string, headers: Headers): Promise<Comp
 
 /** Throws if the request is rejected. */
 export async function compare(
-  body: Partial<ComparisonRequest>,
+  body: BodyOf<typeof comparisons.POST>,
   headers: Headers = {},
   cluster = 'a',
 ): Promise<ComparisonView> {
   const reply = await callRoute(comparisons.POST, 'POST', cluster, { body, headers });
-  if (reply.status !== 200) throw new Error(`${reply.body.error.code}: ${reply.body.error.message}`);
+  if (reply.status !== 200) throw new Error(`${reply.body.error!.code}: ${reply.body.error!.message}`);
   return over(reply.body.id as string, cluster, headers);
 }
 

@@ -2,6 +2,7 @@ import { mkdtempSync, renameSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import type { ApiErrorBody } from '@/lib/api/errors';
 import { consoleHost, installHost } from '@/lib/config/host';
 import type { Log } from '@/lib/config/log';
 import type { AccessSettings } from '@/lib/config/access-settings';
@@ -158,18 +159,42 @@ export function startServices(
   };
 }
 
-export interface RouteReply {
+/** A route's contract (lib/api/contract.ts). Without type arguments, the types below fit every route. */
+export interface RouteTypes {
+  readonly param: string;
+  readonly query: object | undefined;
+  readonly body: unknown;
+  readonly reply: unknown;
+}
+export type Handler = RouteHandler<RouteTypes>;
+type TypesOf<Route extends Handler> = NonNullable<Route['contract']>;
+export type QueryOf<Route extends Handler> = TypesOf<Route>['query'];
+export type BodyOf<Route extends Handler> = TypesOf<Route>['body'];
+export type ReplyOf<Route extends Handler> = Variants<TypesOf<Route>['reply']>;
+/** A route that starts or reads work in the background, such as a search. */
+export type RunRoute = RouteHandler<RouteTypes & { readonly reply: { id: string; state: string } }>;
+
+type FieldsOf<Union> = Union extends unknown ? keyof Union : never;
+/** If a reply has several shapes, a test may read the fields of any of them. */
+type Variants<Reply, All = Reply> = Reply extends object
+  ? Reply & { readonly [Field in Exclude<FieldsOf<All>, keyof Reply>]?: undefined }
+  : unknown;
+
+export interface RouteReply<Route extends Handler = Handler> {
   readonly status: number;
-  // oxlint-disable-next-line typescript/no-explicit-any -- each test knows the shape it asked for
-  readonly body: any;
+  /** If the request failed, the body has only `error`. Some replies have their own, which can be null. */
+  readonly body: ReplyOf<Route> & { readonly error?: ApiErrorBody['error'] | null };
 }
 
-export interface CallOptions {
-  readonly params?: Readonly<Record<string, string>>;
-  readonly query?: Readonly<Record<string, string | number>>;
-  readonly body?: unknown;
+export interface CallOptions<Route extends Handler = Handler> {
+  readonly params?: Readonly<Record<TypesOf<Route>['param'], string>>;
+  readonly query?: QueryOf<Route>;
+  readonly body?: BodyOf<Route>;
   readonly headers?: Readonly<Record<string, string>>;
 }
+
+/** Marks input that breaks the contract on purpose, so that it compiles. */
+export const invalid = (input: unknown) => input as never;
 
 function requestOf(method: string, options: CallOptions): Request {
   const url = new URL('http://127.0.0.1:3000/api');
@@ -187,12 +212,12 @@ function requestOf(method: string, options: CallOptions): Request {
 }
 
 /** Calls a route handler as Next would. */
-export async function callRoute(
-  handler: RouteHandler,
+export async function callRoute<Route extends Handler>(
+  handler: Route,
   method: string,
   clusterId: string,
-  options: CallOptions = {},
-): Promise<RouteReply> {
+  options: CallOptions<Route> = {},
+): Promise<RouteReply<Route>> {
   const params = Promise.resolve({ cluster: clusterId, ...options.params });
   const response = await handler(requestOf(method, options), { params });
   return { status: response.status, body: await response.json() };

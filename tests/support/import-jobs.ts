@@ -2,12 +2,14 @@ import * as exportRoute from '@/app/api/clusters/[cluster]/export/route';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import * as uploads from '@/app/api/clusters/[cluster]/uploads/route';
-import type { JobRequest, JobView } from '@/lib/api/jobs';
+import type { JobView } from '@/lib/api/jobs';
 import type { UploadView } from '@/lib/api/transfer';
-import { callRoute } from './console-host';
+import { callRoute, type BodyOf } from './console-host';
 import { until } from './wait';
 
 /** Runs jobs on a cluster (`c` by default) through the console's routes, and polls each until it finishes. */
+
+export type JobBody = BodyOf<typeof jobs.POST>;
 
 /** A job with many znodes takes a long time. */
 const waitMs = 150_000;
@@ -20,10 +22,10 @@ async function over(id: string, moving: string, cluster: string): Promise<JobVie
   return until(`no longer ${moving}`, ended, waitMs);
 }
 
-export async function plan(body: Partial<JobRequest>, cluster = 'c'): Promise<JobView> {
+export async function plan(body: JobBody, cluster = 'c'): Promise<JobView> {
   const reply = await callRoute(jobs.POST, 'POST', cluster, { body });
-  if (reply.status !== 200) throw new Error((reply.body as { error: { message: string } }).error.message);
-  return over((reply.body as JobView).id, 'planning', cluster);
+  if (reply.status !== 200) throw new Error(reply.body.error!.message);
+  return over(reply.body.id, 'planning', cluster);
 }
 
 export async function run(

@@ -2,14 +2,14 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
 import * as planRoute from '@/app/api/clusters/[cluster]/jobs/[id]/plan/route';
-import type { JobRequest, JobView } from '@/lib/api/jobs';
+import type { JobView } from '@/lib/api/jobs';
 import { nodeName } from '@/lib/protocol/path';
 import { parseCredential } from '@/server/tools/data/cluster-client';
 import { LineOutput } from '@/server/tools/data/output';
 import { runApply } from '@/server/tools/data/plan-commands';
 import { runRestore, type RestoreOptions } from '@/server/tools/data/restore-cluster';
 import { compare, tree } from './comparisons';
-import { exported, plan, run } from './import-jobs';
+import { exported, plan, run, type JobBody } from './import-jobs';
 
 /** Every method of recreating a subtree, in the console and with zkData. */
 
@@ -46,7 +46,7 @@ export async function zkDataWrites(
 }
 
 /** Plans a job and runs it. Neither may report a problem. */
-export async function completed(request: Partial<JobRequest>, cluster: string): Promise<JobView> {
+export async function completed(request: JobBody, cluster: string): Promise<JobView> {
   const planned = await plan(request, cluster);
   expect(planned).toMatchObject({ state: 'planned', refused: [], counters: [] });
   const ended = await run(planned, nodeName(planned.path));
@@ -54,7 +54,7 @@ export async function completed(request: Partial<JobRequest>, cluster: string): 
   return ended;
 }
 
-export const importOf = (to: string, file: Buffer): Partial<JobRequest> => ({
+export const importOf = (to: string, file: Buffer): Extract<JobBody, { kind: 'import' }> => ({
   kind: 'import',
   overwrite: false,
   prune: false,

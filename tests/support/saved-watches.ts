@@ -11,7 +11,7 @@ import type {
   WatchedChange,
 } from '@/lib/api/saved-watches';
 import type { RouteHandler } from '@/lib/services/http';
-import { callRoute, type CallOptions } from './console-host';
+import { callRoute, type CallOptions, type Handler, type QueryOf, type RouteReply } from './console-host';
 import { until } from './wait';
 
 /** A row in short: `set /a 1 → 2`, with `?` for an unknown value and `+3` for merged changes. */
@@ -55,9 +55,9 @@ async function openStream(
 
 /** The routes of one user's watches, on the services in this process. */
 export function watchesOf(cluster: string, headers: Record<string, string> = {}) {
-  const call = (handler: RouteHandler, method: string, options: CallOptions = {}) =>
+  const call = <Route extends Handler>(handler: Route, method: string, options: CallOptions<Route> = {}) =>
     callRoute(handler, method, cluster, { ...options, headers });
-  const ok = async (reply: ReturnType<typeof call>) => {
+  const ok = async <Route extends Handler>(reply: Promise<RouteReply<Route>>) => {
     const { status, body } = await reply;
     expect(status, JSON.stringify(body)).toBe(200);
     return body;
@@ -65,7 +65,7 @@ export function watchesOf(cluster: string, headers: Record<string, string> = {})
   const list = (): Promise<SavedWatchesResponse> => ok(call(watches.GET, 'GET'));
   const put = (...wanted: SavedWatchesRequest['watches']) =>
     call(watches.PUT, 'PUT', { body: { watches: wanted } });
-  const page = (query: CallOptions['query'] = {}) => ok(call(changes.GET, 'GET', { query }));
+  const page = (query: QueryOf<typeof changes.GET> = {}) => ok(call(changes.GET, 'GET', { query }));
   const untilState = (path: string, state: SavedWatch['state']): Promise<SavedWatch> =>
     until(`${path} is ${state}`, async () =>
       (await list()).watches.find((one) => one.path === path && one.state === state),

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import type { JobRequest, JobView } from '@/lib/api/jobs';
+import type { JobView } from '@/lib/api/jobs';
 import { nodeName } from '@/lib/protocol/path';
-import { plan, run } from '../../support/import-jobs';
+import { plan, run, type JobBody } from '../../support/import-jobs';
 import { apiOf } from '../../support/terminal';
 import type { Scene } from './scene';
 
@@ -10,7 +10,7 @@ export const api = apiOf('c');
 
 export type Task = (scene: Scene) => Promise<void>;
 
-export async function completeJob(request: Partial<JobRequest>): Promise<JobView> {
+export async function completeJob(request: JobBody): Promise<JobView> {
   const planned = await plan(request);
   const job = await run(planned, nodeName(planned.path));
   expect(job).toMatchObject({ state: 'done', faults: [] });

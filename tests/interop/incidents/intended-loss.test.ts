@@ -59,7 +59,7 @@ test('an acknowledged loss is a note, also after a restart, until that is undone
   onTestFinished(() => host.stop());
   const alerted = () => allConditions(settings).filter(({ kind }) => kind === 'dataLost');
   await until('the console has a session', async () => (await view()).cost.sessions > 0 || undefined);
-  expect((await acknowledge(1)).body.error.code).toBe('UNKNOWN_LOSS');
+  expect((await acknowledge(1)).body.error!.code).toBe('UNKNOWN_LOSS');
 
   await wipe();
   const first = await lossWhen('it is reported', () => true);

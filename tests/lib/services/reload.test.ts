@@ -85,7 +85,7 @@ test('a running job never continues on another ensemble that takes over its clus
   onTestFinished(() => gate.stop());
   const first = cluster('busy', [gate.port], { sessionTimeoutMs: 40_000 });
   await configure(first);
-  const body = { kind: 'deleteTree', paths: ['/bulk'] };
+  const body = { kind: 'deleteTree', paths: ['/bulk'] } as const;
   const params = { id: (await callRoute(jobs.POST, 'POST', 'busy', { body })).body.id };
   const read = async () => (await callRoute(job.GET, 'GET', 'busy', { params })).body;
   await expect.poll(read, { timeout: 60_000 }).toMatchObject({ state: 'planned' });
@@ -96,7 +96,7 @@ test('a running job never continues on another ensemble that takes over its clus
   const moved = configure(cluster('busy', [servers[1]!.port]));
   release();
   await moved;
-  expect((await read()).error.code).toBe('UNKNOWN_JOB');
+  expect((await read()).error!.code).toBe('UNKNOWN_JOB');
   await configure(first);
   expect(await read()).toMatchObject({ state: 'interrupted', resumable: true });
   expect((await clients[1]!.exists('/bulk')).value!.numChildren).toBe(500);

@@ -269,7 +269,7 @@ test('no tool shows a masked value or anything outside a token’s paths', async
 test('a proposal changes nothing until a person runs it, and the audit log records both', async () => {
   await put('/plain', 'old');
   const { data } = await propose({ action: 'set', path: '/plain', value: 'new' });
-  expect((await run(data.url, {}, '')).body.error.code).toBe('REASON_REQUIRED');
+  expect((await run(data.url, {}, '')).body.error!.code).toBe('REASON_REQUIRED');
   expect(await valueOf('/plain')).toBe('old');
   expect((await run(data.url)).body.proposal).toMatchObject({ name: 'all', note: 'asked for' });
   await expect.poll(() => valueOf('/plain')).toBe('new');
@@ -291,7 +291,7 @@ test('a proposal needs approval, a confirmed deletion and a confirmed lockout li
     [{ action: 'delete', path: '/copy' }, 'BAD_REQUEST'],
     [{ action: 'setAcl', path: '/copy', acl }, 'LOCKOUT'],
   ] as const)
-    expect((await run((await propose(input)).data.url)).body.error.code).toBe(code);
+    expect((await run((await propose(input)).data.url)).body.error!.code).toBe(code);
 });
 
 test('errors say what to do next, and the audit log records denied requests', async () => {

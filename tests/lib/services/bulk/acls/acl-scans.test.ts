@@ -68,7 +68,7 @@ test('a role limits the counts, and hides the ACL of a parent and the scans of o
   const whole = await scanAcls('owner', { path: '/app/open' }, ops);
   expect(whole.findings.openBelowProtected.paths).toEqual(['/app/open']);
   const read = await callRoute(oneScan.GET, 'GET', 'owner', { headers: team, params: { id: whole.id } });
-  expect(read.body.error.code).toBe('UNKNOWN_JOB');
+  expect(read.body.error!.code).toBe('UNKNOWN_JOB');
 });
 
 test('hashes that members hide from the console stay hidden', async () => {

@@ -92,7 +92,7 @@ test('a configured schedule makes a complete first backup at once, even of a rea
   expect(statSync(stored).mode & 0o777).toBe(0o600);
   expect(new Date(schedule.nextAt!).toISOString()).toContain(`T${farTime}:00`);
   const refused = await callRoute(one.DELETE, 'DELETE', 'prod', { params: { id: schedule.id } });
-  expect(refused.body.error.message).toContain("is set in the console's configuration file");
+  expect(refused.body.error!.message).toContain("is set in the console's configuration file");
 });
 
 test('a good backup is no problem in the moment before its folder is listed again', async () => {

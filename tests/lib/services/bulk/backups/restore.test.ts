@@ -21,7 +21,7 @@ const settings = { name: 'app', paths: ['/app'], when: 'every 6 hours', timeZone
 async function createSchedule(): Promise<BackupSchedule> {
   const { folders } = (await callRoute(all.GET, 'GET', 'c')).body as { folders: string[] };
   const made = await callRoute(all.POST, 'POST', 'c', { body: { ...settings, folder: folders[0] } });
-  expect([made.status, made.body.schedules[0].name]).toEqual([200, 'app']);
+  expect([made.status, made.body.schedules[0]!.name]).toEqual([200, 'app']);
   return until('the first backup', async () => {
     const [found] = await schedules();
     return found?.files.length === 1 && found.last !== null ? found : undefined;
@@ -58,18 +58,18 @@ test('rejects other folders, other files and duplicate names, and a recreated sc
   const refused = await callRoute(all.POST, 'POST', 'c', {
     body: { ...settings, name: 'etc', folder: '/etc' },
   });
-  expect([refused.status, refused.body.error.message]).toEqual([
+  expect([refused.status, refused.body.error!.message]).toEqual([
     400,
     expect.stringContaining('Backups may not be written to /etc. Add it to backupFolders'),
   ]);
   const stranger = { params: { id, name: '../console/changes.db' } };
   expect((await callRoute(file.DELETE, 'DELETE', 'c', stranger)).status).toBe(404);
   const twice = await callRoute(all.POST, 'POST', 'c', { body: { ...settings, folder } });
-  expect(twice.body.error.message).toContain('There is already a schedule "app"');
+  expect(twice.body.error!.message).toContain('There is already a schedule "app"');
 
   expect((await callRoute(one.DELETE, 'DELETE', 'c', { params: { id } })).body.schedules).toEqual([]);
   const again = await callRoute(all.POST, 'POST', 'c', { body: { ...settings, folder } });
-  expect(again.body.schedules[0].files).toEqual(files);
+  expect(again.body.schedules[0]!.files).toEqual(files);
   const params = { id, name: files[0]!.name };
   expect((await callRoute(file.DELETE, 'DELETE', 'c', { params })).body.schedules[0]).toMatchObject({
     ...{ files: [], problem: { kind: 'gone' } },

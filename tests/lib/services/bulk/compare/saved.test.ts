@@ -7,7 +7,13 @@ import { openAcl } from '@/lib/protocol/data';
 import { conditionsOf } from '@/lib/services/health/alerts/conditions';
 import { compare, linesOf, listed, shown, tree } from '../../../../support/comparisons';
 import { connectTo } from '../../../../support/connect';
-import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import {
+  callRoute,
+  cluster,
+  startServices,
+  type ServicesHost,
+  type BodyOf,
+} from '../../../../support/console-host';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
 import { asUser as as, rulesWith } from '../../../../support/people';
 import { removeDir, tempDir } from '../../../../support/temp';
@@ -85,7 +91,8 @@ test('does not compare masked values or reveal znodes that the user may not read
 });
 
 test('a saved comparison runs at once and on request, and alerts on drift and failure', async () => {
-  const save = (body: object, who = 'ann') => callRoute(all.POST, 'POST', 'a', { body, headers: as(who) });
+  const save = (body: BodyOf<typeof all.POST>, who = 'ann') =>
+    callRoute(all.POST, 'POST', 'a', { body, headers: as(who) });
   const list = async (who = 'ann') =>
     (await callRoute(all.GET, 'GET', 'a', { headers: as(who) })).body.comparisons as SavedView[];
   const settings = { name: 'drift', left: tree('a', '/l/open'), right: tree('a', '/r/open') };
@@ -96,7 +103,7 @@ test('a saved comparison runs at once and on request, and alerts on drift and fa
     driftedSince: null,
     last: { fault: null, counts: { equal: 2, different: 0 } },
   });
-  expect((await save(settings)).body.error.message).toContain('already a comparison "drift"');
+  expect((await save(settings)).body.error!.message).toContain('already a comparison "drift"');
   expect((await save({ ...settings, name: 'x', when: 'sometimes' })).status).toBe(400);
 
   await client.setData('/r/open/x', Buffer.from('2'), -1);

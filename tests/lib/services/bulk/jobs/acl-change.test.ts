@@ -227,7 +227,7 @@ test('a lockout needs consent, and its writes run last, children first', async (
   const params = { id: planned.id };
   const listed = (await callRoute(items.GET, 'GET', 'c', { params, query: { op: 'acl' } })).body.items;
   expect(listed).toMatchObject(['/l/kept', '/l/a/b', '/l/a', '/l'].map((path) => ({ path })));
-  expect((await callRoute(job.POST, 'POST', 'c', { params, body: {} })).body.error.code).toBe('LOCKOUT');
+  expect((await callRoute(job.POST, 'POST', 'c', { params, body: {} })).body.error!.code).toBe('LOCKOUT');
   expect(await run(planned, undefined, true)).toMatchObject({ state: 'done', done: 4 });
 });
 
@@ -306,10 +306,10 @@ test.each<[object, string]>([
   [{ revoke: [app()], sameAs: { scheme: 'sasl', id: 'a' } }, '"sameAs" needs'],
   [{ grant: [app()], sameas: { scheme: 'sasl', id: 'a' } }, 'sameas'],
 ])('%j is refused', async (fields, message) => {
-  const body = { kind: 'aclChange', paths: ['/'], ...fields };
+  const body = { kind: 'aclChange', paths: ['/'], ...fields } as const;
   const reply = await callRoute(jobs.POST, 'POST', 'c', { body });
   expect([400, 422]).toContain(reply.status);
-  expect(reply.body.error.message).toContain(message);
+  expect(reply.body.error!.message).toContain(message);
 });
 
 describe('the editor', () => {

@@ -102,7 +102,7 @@ test('rejects a direct set, ACL change or create that needs approval', async () 
       body: { path: '/live/x/y', data: null, acl: null, mode: 'persistent', parents: true },
     }),
   ];
-  expect(answers.map(({ body }) => body.error.code)).toEqual(answers.map(() => 'APPROVAL_REQUIRED'));
+  expect(answers.map(({ body }) => body.error!.code)).toEqual(answers.map(() => 'APPROVAL_REQUIRED'));
   expect(await value()).toBe('old');
 });
 
@@ -110,7 +110,7 @@ test('a grant waits for approval, and neither its view nor the audit log has a d
   const hash = 'zCF1zTmRqJrTnjnoHKyrTWIPGbI=';
   const grant = [{ scheme: 'digest', id: `alice:${hash}`, permissions: ['READ' as const] }];
   const plan = await planned('ann', { kind: 'aclChange', paths: ['/live'], grant });
-  expect((await run('ann', plan.id, {})).body.error.code).toBe('APPROVAL_REQUIRED');
+  expect((await run('ann', plan.id, {})).body.error!.code).toBe('APPROVAL_REQUIRED');
   expect((await run('ann', plan.id, { without: 'ask' })).body.state).toBe('waiting');
   await decide('bob', plan.id, 'approve');
   const done = await settled('rita', plan.id, ['running']);
@@ -144,7 +144,7 @@ test('a cleanup skips a child that was used while it waited for approval', async
 test('a plan waits for approval, raises an alert, and runs when another user approves it', async () => {
   const plan = await planned('ann', await setTo('new'));
   expect(plan).toMatchObject({ items: 1, needsApproval: true });
-  expect((await run('ann', plan.id, {})).body.error.code).toBe('APPROVAL_REQUIRED');
+  expect((await run('ann', plan.id, {})).body.error!.code).toBe('APPROVAL_REQUIRED');
   expect((await run('ann', plan.id, { without: 'ask' }, 'ticket 7')).body).toMatchObject({
     state: 'waiting',
     mayDecide: false,
@@ -218,7 +218,7 @@ test('an approved plan does not overwrite a znode that changed after planning', 
 
 test('an emergency needs a reason, runs at once and alerts the others', async () => {
   const plan = await planned('eve', await setTo('urgent'));
-  expect((await run('eve', plan.id, { without: 'emergency' }, ' ')).body.error.code).toBe('REASON_REQUIRED');
+  expect((await run('eve', plan.id, { without: 'emergency' }, ' ')).body.error!.code).toBe('REASON_REQUIRED');
   await run('eve', plan.id, { without: 'emergency' }, 'all is down');
   const ended = await settled('eve', plan.id, ['running']);
   expect(ended).toMatchObject({ state: 'done', by: { reason: 'Emergency: all is down' } });
@@ -338,7 +338,7 @@ test('a rule that a reload adds also covers the plans that were made before', as
   await setConfiguredSettings({ ...settings, access: { ...settings.access, approval: rules } });
   for (const { id, needsApproval } of plans) {
     expect(needsApproval).toBe(false);
-    expect((await run('ann', id, { confirm: 'later' })).body.error.code).toBe('APPROVAL_REQUIRED');
+    expect((await run('ann', id, { confirm: 'later' })).body.error!.code).toBe('APPROVAL_REQUIRED');
     expect(await settled('ann', id, [])).toMatchObject({ state: 'planned', needsApproval: true });
   }
 });

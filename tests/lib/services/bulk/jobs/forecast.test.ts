@@ -8,7 +8,7 @@ import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { callRoute, cluster } from '../../../../support/console-host';
+import { callRoute, cluster, type BodyOf } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
@@ -22,7 +22,7 @@ const make = (path: string, acl: readonly Acl[] = openAcl) =>
   scene.client.create(path, Buffer.from('x'), acl, 'persistent');
 const lock = (path: string) => scene.client.setACL(path, readOnly, -1);
 
-async function plan(body: object): Promise<JobView> {
+async function plan(body: BodyOf<typeof jobs.POST>): Promise<JobView> {
   const reply = await callRoute(jobs.POST, 'POST', 'c', { body });
   expect(reply.status).toBe(200);
   return until('it is planned', async () => {
@@ -55,8 +55,8 @@ test('a copy plan predicts creates denied by the target’s ACL, and sets a copi
 
 test('a copy creates missing parents only on request, with the ACL of the copy', async () => {
   await make('/seed', readOnly);
-  const body = { kind: 'copyTree', from: { cluster: 'c', paths: ['/seed'] }, to: '/new/deep/seed' };
-  expect((await callRoute(jobs.POST, 'POST', 'c', { body })).body.error.code).toBe('NO_NODE');
+  const body = { kind: 'copyTree', from: { cluster: 'c', paths: ['/seed'] }, to: '/new/deep/seed' } as const;
+  expect((await callRoute(jobs.POST, 'POST', 'c', { body })).body.error!.code).toBe('NO_NODE');
   const view = await plan({ ...body, parents: true });
   expect(view).toMatchObject({ newParents: ['/new', '/new/deep'], ops: { create: 3 } });
   expect(await refusedBy(view)).toEqual([]);
@@ -106,7 +106,7 @@ test('reports on request the watches and ephemeral owners that a deletion affect
   );
   const owner = formatSessionId((await scene.client.exists('/watched/mine')).value!.ephemeralOwner);
   expect(body.owners).toMatchObject([{ id: owner, ephemerals: 1, member: `127.0.0.1:${scene.server.port}` }]);
-  expect(body.owners[0].address).toMatch(/^127\.0\.0\.1:\d+$/);
+  expect(body.owners[0]!.address).toMatch(/^127\.0\.0\.1:\d+$/);
 });
 
 test('a plan reports only the hard quota limits that it exceeds at its peak', async () => {

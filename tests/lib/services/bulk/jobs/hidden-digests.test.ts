@@ -47,10 +47,10 @@ test('undoing a deletion skips znodes with hidden digests, in bulk and individua
   expect(restore).toMatchObject({ items: 2, left: [{ path: '/old/hers', why: 'aclHidden' }] });
   await run(restore);
   const listed = await callRoute(changes.GET, 'GET', 'c', { query: { path: '/old/hers' } });
-  const [{ id }] = listed.body.changes as [{ id: number }];
+  const { id } = listed.body.changes[0]!;
   const params = { id: String(id) };
   expect((await callRoute(changeRoute.GET, 'GET', 'c', { params })).body.undo.block).toBe('aclHidden');
-  expect((await callRoute(undo.POST, 'POST', 'c', { params, body: {} })).body.error).toMatchObject({
+  expect((await callRoute(undo.POST, 'POST', 'c', { params })).body.error).toMatchObject({
     code: 'CANNOT_UNDO',
     message: expect.stringContaining('members hid the digests of its ACL'),
   });
@@ -58,8 +58,8 @@ test('undoing a deletion skips znodes with hidden digests, in bulk and individua
 });
 
 test('rejects creating a znode whose ACL has a hidden digest', async () => {
-  const acl = [{ scheme: 'digest', id: 'alice:x', permissions: ['READ'] }];
-  const body = { path: '/form', data: null, acl, mode: 'persistent' };
+  const acl = [{ scheme: 'digest', id: 'alice:x', permissions: ['READ'] }] as const;
+  const body = { path: '/form', data: null, acl, mode: 'persistent' } as const;
   expect((await callRoute(node.POST, 'POST', 'c', { body })).body.error).toMatchObject({
     code: 'INVALID_ACL',
     message: expect.stringContaining('/form has alice:x'),

@@ -106,12 +106,12 @@ test('an interrupted job can be cancelled, and the journal records its progress'
   const underWay = async () =>
     (await callRoute(clusters.GET, 'GET', '')).body.clusters.find(
       ({ id: of }: { id: string }) => of === 'turning',
-    ).jobs;
+    )!.jobs;
   expect(await underWay()).toEqual({ running: 0, interrupted: 1, waiting: 0 });
   expect((await stop('turning', id)).body.state).toBe('cancelled');
   expect(await underWay()).toEqual({ running: 0, interrupted: 0, waiting: 0 });
   expect(await left('/give')).toBe(children - stopped.done);
-  const { body } = await callRoute(changes.GET, 'GET', 'turning', { query: { path: '/give', below: 1 } });
+  const { body } = await callRoute(changes.GET, 'GET', 'turning', { query: { path: '/give', below: '1' } });
   expect(body.changes).toMatchObject([
     {
       outcome: 'failed',
@@ -154,6 +154,6 @@ test('continues on a new session after expiry, without losing or repeating opera
     ...{ state: 'done', done: children + 1, faultCount: 0 },
   });
   expect(await left('/expire')).toBeNull();
-  const { body } = await callRoute(changes.GET, 'GET', 'lossy', { query: { path: '/expire', below: 1 } });
+  const { body } = await callRoute(changes.GET, 'GET', 'lossy', { query: { path: '/expire', below: '1' } });
   expect(body.changes).toMatchObject([{ outcome: 'done', items: children + 1 }]);
 });

@@ -9,7 +9,14 @@ import type { JobView } from '@/lib/api/jobs';
 import { openAcl } from '@/lib/protocol/data';
 import { ops } from '@/lib/protocol/ops';
 import { connectTo } from '../../../../support/connect';
-import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import {
+  callRoute,
+  cluster,
+  startServices,
+  type ServicesHost,
+  type BodyOf,
+  invalid,
+} from '../../../../support/console-host';
 import { holdTransaction } from '../../../../support/held-work';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
 import { startTcpProxy, type TcpProxy } from '../../../../support/tcp-proxy';
@@ -60,7 +67,7 @@ async function follow(id: string, moving: string, of = 'a'): Promise<JobView> {
     return body.state === moving ? undefined : (body as JobView);
   });
 }
-async function plan(body: object, of = 'a'): Promise<JobView> {
+async function plan(body: BodyOf<typeof jobs.POST>, of = 'a'): Promise<JobView> {
   const reply = await callRoute(jobs.POST, 'POST', of, { body });
   expect(reply).toMatchObject({ status: 200 });
   return follow(reply.body.id, 'planning', of);
@@ -70,7 +77,7 @@ async function run(view: JobView, body: object = {}, of = 'a'): Promise<JobView>
   expect(reply).toMatchObject({ status: 200 });
   return follow(view.id, 'running', of);
 }
-const refused = async (body: object, of = 'a') => {
+const refused = async (body: BodyOf<typeof jobs.POST>, of = 'a') => {
   const reply = await callRoute(jobs.POST, 'POST', of, { body });
   return [reply.status, reply.body.error?.code];
 };
@@ -85,7 +92,7 @@ test('deletes a subtree, journals each znode, and undoes it as one job', async (
   expect(await run(planned, { confirm: 't' })).toMatchObject({ state: 'done', done: 4 });
   expect(await there('/t')).toBe(false);
 
-  const list = await callRoute(changes.GET, 'GET', 'a', { query: { path: '/t', below: 1 } });
+  const list = await callRoute(changes.GET, 'GET', 'a', { query: { path: '/t', below: '1' } });
   expect(list.body.changes).toMatchObject([{ kind: 'deleteTree', outcome: 'done', items: 4 }]);
   const items = await callRoute(changes.GET, 'GET', 'a', { query: { job: planned.id } });
   expect(items.body.changes).toHaveLength(4);
@@ -100,7 +107,7 @@ test('deletes a subtree, journals each znode, and undoes it as one job', async (
 
 test('applies an ACL recursively, except to znodes that changed after planning', async () => {
   for (const path of ['/acl', '/acl/a', '/acl/b']) await make(path);
-  const acl = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }];
+  const acl = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }] as const;
   const planned = await plan({ kind: 'aclTree', paths: ['/acl'], acl });
   expect(planned).toMatchObject({ items: 3, unchanged: 0, lockout: [] });
   await client.setACL('/acl/b', [{ scheme: 'world', id: 'anyone', perms: 17 | 4 }], 0);
@@ -112,7 +119,7 @@ test('applies an ACL recursively, except to znodes that changed after planning',
 
 test('an ACL that locks the console out requires allowLockout', async () => {
   await make('/lock');
-  const acl = [{ scheme: 'world', id: 'anyone', permissions: ['READ'] }];
+  const acl = [{ scheme: 'world', id: 'anyone', permissions: ['READ'] }] as const;
   const planned = await plan({ kind: 'aclTree', paths: ['/lock'], acl });
   expect(planned.lockout).toEqual(['ADMIN']);
   const reply = await callRoute(job.POST, 'POST', 'a', { params: { id: planned.id }, body: {} });
@@ -128,7 +135,7 @@ test('a subtree is copied within a cluster and moved to another one', async () =
   expect(await run(copy)).toMatchObject({ state: 'done', done: 3 });
   expect([await textOf('/copy/a'), await textOf('/copy/a/b')]).toEqual(['one', null]);
 
-  const moveBody = { kind: 'moveTree', from: { cluster: 'a', paths: ['/from'] }, to: '/moved' };
+  const moveBody = { kind: 'moveTree', from: { cluster: 'a', paths: ['/from'] }, to: '/moved' } as const;
   const move = await plan(moveBody, 'b');
   expect(move.ops).toMatchObject({ create: 3, delete: 3 });
   expect(await run(move, { confirm: 'from' }, 'b')).toMatchObject({ state: 'done', done: 6 });
@@ -178,7 +185,7 @@ test('copies or moves several subtrees into one parent, each under its own name'
 
 test('rejects invalid job requests before planning', async () => {
   await make('/ok');
-  const copy = (from: string, to: string) => ({
+  const copy = (from: string, to: string): BodyOf<typeof jobs.POST> => ({
     kind: 'copyTree',
     from: { cluster: 'a', paths: [from] },
     to,
@@ -188,12 +195,12 @@ test('rejects invalid job requests before planning', async () => {
   expect(await refused({ kind: 'deleteTree', paths: ['/ok//x'] })).toEqual([400, 'BAD_PATH']);
   expect(await refused({ kind: 'deleteTree', paths: ['/absent'] })).toEqual([404, 'NO_NODE']);
   expect(await refused({ kind: 'deleteTree', paths: [] })).toEqual([400, 'BAD_REQUEST']);
-  expect(await refused({ kind: 'format', paths: ['/ok'] })).toEqual([400, 'BAD_REQUEST']);
+  expect(await refused(invalid({ kind: 'format', paths: ['/ok'] }))).toEqual([400, 'BAD_REQUEST']);
   expect(await refused(copy('/ok', '/ok/inside'))).toEqual([400, 'BAD_REQUEST']);
   expect(await refused(copy('/ok', '/no/parent'))).toEqual([404, 'NO_NODE']);
   expect(await refused(copy('/ok', '/ok2/../x'))).toEqual([400, 'BAD_PATH']);
   expect(await refused(copy('/absent', '/new'))).toEqual([404, 'NO_NODE']);
-  const foreign = { kind: 'moveTree', from: { cluster: 'b-ro', paths: ['/zookeeper'] }, to: '/new' };
+  const foreign = { kind: 'moveTree', from: { cluster: 'b-ro', paths: ['/zookeeper'] }, to: '/new' } as const;
   expect(await refused(foreign)).toEqual([400, 'BAD_PATH']);
   expect(await refused({ ...foreign, from: { cluster: 'b-ro', paths: ['/x'] } })).toEqual([
     403,
@@ -256,7 +263,9 @@ test('a discarded plan does not run, and a stopped job keeps its reason and can 
   expect(await there('/halved')).toBe(false);
 });
 
-const readable = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'CREATE', 'DELETE', 'ADMIN'] }];
+const readable = [
+  { scheme: 'world', id: 'anyone', permissions: ['READ', 'CREATE', 'DELETE', 'ADMIN'] },
+] as const;
 const fleet = 300;
 
 test.each([
@@ -271,12 +280,12 @@ test.each([
     ...{ kind: 'copyTree', cutAt: ops.multi.code, confirm: false },
     of: (at: string) => ({ from: { cluster: 'lossy', paths: [at] }, to: `${at}-copy` }),
   },
-] as const)('a $kind job whose response is lost is still fully journalled and undoable', async (row) => {
+])('a $kind job whose response is lost is still fully journalled and undoable', async (row) => {
   const root = `/lossy-${row.kind}`;
   const name = root.slice(1);
   await make(root, 'root');
   await Promise.all(Array.from({ length: fleet }, (_, at) => make(`${root}/${at}`, `value ${at}`)));
-  const planned = await plan({ kind: row.kind, ...row.of(root) }, 'lossy');
+  const planned = await plan({ kind: row.kind, ...row.of(root) } as BodyOf<typeof jobs.POST>, 'lossy');
   expect(planned).toMatchObject({ state: 'planned', items: fleet + 1 });
   proxy.cutAtReplyTo(row.cutAt);
   const done = await run(planned, row.confirm ? { confirm: name } : {}, 'lossy');
@@ -312,7 +321,7 @@ async function exported(path: string | readonly string[], format = 'jsonl'): Pro
   const request = new Request(url, { headers: { host: '127.0.0.1:3000' } });
   return (await exporting.GET(request, { params: Promise.resolve({ cluster: 'a' }) })).text();
 }
-const importing = (path: string, text: string, more: object = {}) => ({
+const importing = (path: string, text: string, more: object = {}): BodyOf<typeof jobs.POST> => ({
   ...{ kind: 'import', path, file: Buffer.from(text).toString('base64'), overwrite: true, prune: false },
   ...more,
 });

@@ -33,7 +33,7 @@ async function looksOf<T>(work: () => T | Promise<T>): Promise<{ looks: number; 
 }
 
 async function planMove(path: string): Promise<JobView> {
-  const body = { kind: 'moveTree', from: { cluster: 'c', paths: [path] }, to: `${path}-new` };
+  const body = { kind: 'moveTree', from: { cluster: 'c', paths: [path] }, to: `${path}-new` } as const;
   const reply = await callRoute(jobs.POST, 'POST', 'c', { body });
   return until('it is planned', async () => {
     const view = (await callRoute(job.GET, 'GET', 'c', { params: { id: reply.body.id } })).body as JobView;

@@ -52,7 +52,7 @@ test('a deletion lists the znodes that cannot be restored, and undo restores the
   const deleted = await run(planned, 'app');
   expect(deleted).toMatchObject({ state: 'done', lostCount: 3 });
   const [row] = (await callRoute(changes.GET, 'GET', 'c', { query: { path: '/app/closed' } })).body.changes;
-  const change = await callRoute(changeRoute.GET, 'GET', 'c', { params: { id: String(row.id) } });
+  const change = await callRoute(changeRoute.GET, 'GET', 'c', { params: { id: String(row!.id) } });
   expect(change.body.undo.block).toBe('valueNotKept');
   const restore = await plan({ kind: 'restore', job: deleted.id });
   expect(restore).toMatchObject({ items: 2, leftCount: 3, lostCount: 0 });

@@ -120,7 +120,7 @@ test('a move and its undo do not run at the same time', async () => {
   const refusals: string[] = [];
   world.onWrite = async () => {
     world.onWrite = null;
-    refusals.push((await world.call('POST', undo, {})).body.error.message);
+    refusals.push((await world.call('POST', undo, {})).body.error!.message);
     refusals.push(await world.planUndo(plan).then(String, String));
   };
   expect(await world.run(stopped)).toMatchObject({ state: 'done' });

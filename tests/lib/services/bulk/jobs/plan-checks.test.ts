@@ -32,7 +32,7 @@ test('a restore and an undo that lock the console out need a confirmation', asyn
   expect(await world.planUndo(granted)).toMatchObject({ lockout: ['READ'], lost: [] });
   const restore = await world.plan({ kind: 'import', path: '/app', file, overwrite: true, prune: false });
   expect([restore.lockout, lost(restore)]).toEqual([['ADMIN'], ['/app lockout']]);
-  expect((await world.call('POST', restore, {})).body.error.code).toBe('LOCKOUT');
+  expect((await world.call('POST', restore, {})).body.error!.code).toBe('LOCKOUT');
 });
 
 test.each(['before', 'after'])(

@@ -57,7 +57,7 @@ const reached = (id: string, state: JobView['state']) =>
 
 beforeAll(async () => {
   await scene.client.create('/gone', null, openAcl, 'persistent');
-  const body = { kind: 'deleteTree', paths: ['/gone'] };
+  const body = { kind: 'deleteTree', paths: ['/gone'] } as const;
   const { id } = (await callRoute(jobs.POST, 'POST', 'c', { headers: operator, body })).body as JobView;
   await reached(id, 'planned');
   await callRoute(job.POST, 'POST', 'c', { headers: operator, params: { id }, body: { confirm: 'gone' } });
@@ -70,7 +70,7 @@ const neededBy = (kind: JobKind) =>
 
 test.each(jobKinds)('a user who may only read cannot request %s', async (kind) => {
   const reply = await callRoute(jobs.POST, 'POST', 'c', { headers: asUser('rita'), body: requestOf(kind) });
-  expect([reply.status, reply.body.error.code]).toEqual([403, 'FORBIDDEN']);
+  expect([reply.status, reply.body.error!.code]).toEqual([403, 'FORBIDDEN']);
 });
 
 test.each(jobKinds)('a request for %s needs the permission that running it needs', (kind) => {

@@ -27,7 +27,7 @@ async function itemsOf(job: JobView, query: Record<string, string | number> = {}
   const { body } = await callRoute(items.GET, 'GET', 'c', { params: { id: job.id }, query });
   return [
     ...body.items,
-    ...(body.more ? await itemsOf(job, { ...query, after: body.items.at(-1).seq }) : []),
+    ...(body.more ? await itemsOf(job, { ...query, after: body.items.at(-1)!.seq }) : []),
   ];
 }
 

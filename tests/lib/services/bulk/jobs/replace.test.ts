@@ -9,7 +9,7 @@ import type { JobView } from '@/lib/api/jobs';
 import type { SearchView } from '@/lib/api/searches';
 import { expandReplacement, type SearchPattern } from '@/lib/base/search-pattern';
 import { openAcl } from '@/lib/protocol/data';
-import { callRoute, cluster } from '../../../../support/console-host';
+import { callRoute, cluster, type BodyOf } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
@@ -31,7 +31,7 @@ async function create(root: string, values: Readonly<Record<string, Buffer | str
 }
 
 async function search(path: string, pattern: SearchPattern): Promise<SearchView> {
-  const body = { path, ...pattern, places: ['value'], previews: true };
+  const body = { path, ...pattern, places: ['value'], previews: true } as const;
   const params = { id: (await callRoute(searches.POST, 'POST', 'c', { headers, body })).body.id };
   return until('the search ends', async () => {
     const view = (await callRoute(one.GET, 'GET', 'c', { headers, params })).body as SearchView;
@@ -44,7 +44,7 @@ const settled = (id: string): Promise<JobView> =>
     const view = (await callRoute(job.GET, 'GET', 'c', { headers, params: { id } })).body as JobView;
     return ['planning', 'running'].includes(view.state) ? undefined : view;
   });
-const plan = async (body: object) =>
+const plan = async (body: BodyOf<typeof jobs.POST>) =>
   settled((await callRoute(jobs.POST, 'POST', 'c', { headers, body })).body.id);
 async function run({ id }: JobView): Promise<JobView> {
   await callRoute(job.POST, 'POST', 'c', { headers, params: { id }, body: {} });

@@ -7,7 +7,13 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { connectTo } from '../../../../support/connect';
-import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import {
+  callRoute,
+  cluster,
+  startServices,
+  type ServicesHost,
+  type BodyOf,
+} from '../../../../support/console-host';
 import { holdTransaction } from '../../../../support/held-work';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
 import { asUser, loginWith } from '../../../../support/people';
@@ -49,7 +55,8 @@ afterEach(async () => {
   await removeDir(dir);
 });
 
-const ask = (headers: Who, body: object) => callRoute(jobs.POST, 'POST', 'a', { headers, body });
+const ask = (headers: Who, body: BodyOf<typeof jobs.POST>) =>
+  callRoute(jobs.POST, 'POST', 'a', { headers, body });
 const read = (headers: Who, id: string) => callRoute(job.GET, 'GET', 'a', { headers, params: { id } });
 const run = (headers: Who, id: string, confirm?: string) =>
   callRoute(job.POST, 'POST', 'a', { headers, params: { id }, body: { confirm } });
@@ -73,7 +80,7 @@ test('rejects a job before planning unless the user has permission for every sub
     copy('copyTree', '/orders/old', '/payroll/put'),
     copy('moveTree', '/shared/base', '/orders/taken'),
     { kind: 'import', path: '/payroll', file: '', overwrite: false, prune: false },
-  ];
+  ] as const;
   for (const body of refused) {
     const { status } = await ask(everybody.ann, body);
     expect([400, 403], JSON.stringify(body)).toContain(status);
@@ -83,7 +90,7 @@ test('rejects a job before planning unless the user has permission for every sub
     await ask(everybody.ann, refused[3]!),
     await ask(everybody.ann, copy('copyTree', '/none', '/orders/x')),
   ];
-  expect(there.body.error.message.replace('/payroll', '/none')).toBe(absent.body.error.message);
+  expect(there.body.error!.message.replace('/payroll', '/none')).toBe(absent.body.error!.message);
 });
 
 test('a copy needs only read permission on its source, and its job is hidden from other users', async () => {
@@ -92,7 +99,7 @@ test('a copy needs only read permission on its source, and its job is hidden fro
   for (const handler of [job.GET, items.GET]) {
     const theirs = await callRoute(handler, 'GET', 'a', { headers: everybody.ben, params: { id: body.id } });
     const unknown = await callRoute(handler, 'GET', 'a', { headers: everybody.ben, params: { id: 'none' } });
-    expect([theirs.status, theirs.body.error.message]).toEqual([404, unknown.body.error.message]);
+    expect([theirs.status, theirs.body.error!.message]).toEqual([404, unknown.body.error!.message]);
   }
   expect((await run(everybody.ben, body.id)).status).toBe(404);
   expect((await callRoute(jobs.GET, 'GET', 'a', { headers: everybody.ben })).body.jobs).toEqual([]);
@@ -104,8 +111,8 @@ test('a copy needs only read permission on its source, and its job is hidden fro
 test('undoing a job requires permission for each of its changes', async () => {
   const acl = [
     { scheme: 'world', id: 'anyone', permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] },
-  ];
-  const closed = [{ ...acl[0], permissions: ['READ', 'ADMIN'] }];
+  ] as const;
+  const closed = [{ ...acl[0], permissions: ['READ', 'ADMIN'] }] as const;
   const { body } = await ask(everybody.operator, { kind: 'aclTree', paths: ['/orders/old'], acl: closed });
   await settled(everybody.operator, body.id);
   await run(everybody.operator, body.id);

@@ -8,7 +8,13 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { journal } from '@/lib/services/core/journal/journal';
 import { Random } from '../../../../sim/random';
 import { connectTo } from '../../../../support/connect';
-import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import {
+  callRoute,
+  cluster,
+  startServices,
+  type ServicesHost,
+  type BodyOf,
+} from '../../../../support/console-host';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
 import { startInterceptor, type Fate, type Interceptor } from '../../../../support/intercept';
 import { asUser, loginWith } from '../../../../support/people';
@@ -42,7 +48,7 @@ afterAll(async () => {
   await removeDir(dir);
 });
 
-const request = (body: object) => callRoute(jobs.POST, 'POST', 'c', { headers, body });
+const request = (body: BodyOf<typeof jobs.POST>) => callRoute(jobs.POST, 'POST', 'c', { headers, body });
 const settled = ({ id }: JobView) =>
   until(
     'the job is neither planning nor running',
@@ -53,7 +59,7 @@ const settled = ({ id }: JobView) =>
     undefined,
     2,
   );
-const plan = async (body: object) => settled((await request(body)).body);
+const plan = async (body: BodyOf<typeof jobs.POST>) => settled((await request(body)).body);
 const run = async ({ id }: JobView) =>
   settled((await callRoute(job.POST, 'POST', 'c', { headers, params: { id }, body: {} })).body);
 
@@ -64,7 +70,7 @@ async function setValues(values: Values) {
     const { version, czxid } = (await client.exists(path)).value!;
     return { path, data: text && Buffer.from(text).toString('base64'), version, czxid: formatZxid(czxid) };
   });
-  return { kind: 'setValues', values: await Promise.all(entries) };
+  return { kind: 'setValues' as const, values: await Promise.all(entries) };
 }
 
 /** Omits the znodes that do not exist. */
@@ -177,6 +183,6 @@ test('fills a transaction to the last byte, refuses one more, and still restores
 
 test('refuses a znode that is listed twice', async () => {
   const value = { path: '/twice', data: null, version: 0 };
-  const { body } = await request({ kind: 'setValues', values: [value, value] });
-  expect(body.error.message).toBe('/twice is listed more than once.');
+  const { body } = await request({ kind: 'setValues' as const, values: [value, value] });
+  expect(body.error!.message).toBe('/twice is listed more than once.');
 });

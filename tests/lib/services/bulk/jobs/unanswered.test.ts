@@ -1,11 +1,12 @@
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import * as itemsRoute from '@/app/api/clusters/[cluster]/jobs/[id]/items/route';
-import type { JobRequest, JobView } from '@/lib/api/jobs';
+import type { JobView } from '@/lib/api/jobs';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { allowances } from '@/lib/services/core/disk/allowances';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { openDatabase } from '@/lib/store/sqlite/open';
+import type { JobBody } from '@/tests/support/import-jobs';
 import { callRoute } from '../../../../support/console-host';
 import { plant } from '../../../../support/plant';
 import { World } from './model/world';
@@ -19,13 +20,13 @@ beforeEach(async () => {
 afterEach(() => world.stop());
 
 const paths = Array.from({ length: 150 }, (_, at) => `/app/n${at}`);
-const replace: Partial<JobRequest> = {
+const replace: JobBody = {
   ...{ kind: 'replaceText', text: 'good', replacement: 'typo' },
   znodes: paths.map((at) => ({ path: at, version: 0 })),
 };
 const made = (): number => world.changes.filter(({ by }) => by === 'console').length;
 
-async function crashed(request: Partial<JobRequest>, prepare?: (dataDir: string) => void): Promise<JobView> {
+async function crashed(request: JobBody, prepare?: (dataDir: string) => void): Promise<JobView> {
   const plan = await world.plan(request);
   world.onWrite = async (write) => {
     world.onWrite = null;

@@ -75,7 +75,7 @@ test('an export of many long paths is fetched by its id alone, with the name of 
 
 test('reports a missing znode when the export is created, before the download', async () => {
   const { status, body } = await callRoute(exportsRoute.POST, 'POST', 'c', { body: { paths: ['/none'] } });
-  expect([status, body.error.code]).toEqual([404, 'NO_NODE']);
+  expect([status, body.error!.code]).toEqual([404, 'NO_NODE']);
 });
 
 test('stopping an export aborts its download and writes the reason in the last line', async () => {

@@ -166,7 +166,7 @@ test('the list of backups has the zxid of each file, and a running backup can be
   };
   const written = await write('/app/a', 'saved');
   const params = {
-    id: (await callRoute(backupsRoute.POST, 'POST', 'c', { body })).body.schedules[0].id as string,
+    id: (await callRoute(backupsRoute.POST, 'POST', 'c', { body })).body.schedules[0]!.id as string,
   };
   const ended = (isNew: (schedule: BackupSchedule) => boolean) =>
     until('the backup ends', async () => {

@@ -20,7 +20,7 @@ beforeAll(async () => {
     ['/app/c', ''],
     ['/application', 'not below'],
   ] as const) {
-    const body = { path, data: Buffer.from(data).toString('base64'), mode: 'persistent', acl: null };
+    const body = { path, data: Buffer.from(data).toString('base64'), mode: 'persistent', acl: null } as const;
     await callRoute(node.POST, 'POST', 'c', { body });
   }
 });

@@ -9,7 +9,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { measurements } from '@/lib/services/bulk/usage/measurements';
 import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { treeTools } from '@/lib/services/entry/assistants/tree-tools';
-import { callRoute, cluster } from '../../../../support/console-host';
+import { callRoute, cluster, type BodyOf } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 import { serviceScenePerTest } from '../../../../support/service-scene';
 import { installTestClock } from '../../../../support/test-clock.mjs';
@@ -35,7 +35,7 @@ beforeEach(async () => {
   await create('/hidden/large', 5_000);
 });
 
-async function measure(user: string, body: object, id = 'c'): Promise<SizesView> {
+async function measure(user: string, body: BodyOf<typeof sizes.POST>, id = 'c'): Promise<SizesView> {
   const headers = asUser(user);
   const params = { id: (await callRoute(sizes.POST, 'POST', id, { body, headers })).body.id };
   return until('the measurement ends', async () => {

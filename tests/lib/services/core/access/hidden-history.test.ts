@@ -9,8 +9,7 @@ import * as stats from '@/app/api/clusters/[cluster]/stats/route';
 import type { ChangeRow } from '@/lib/api/changes';
 import { openAcl } from '@/lib/protocol/data';
 import { noteClients } from '@/lib/services/history/recorder/session-clients';
-import type { RouteHandler } from '@/lib/services/http';
-import { callRoute, cluster } from '../../../../support/console-host';
+import { callRoute, cluster, type Handler, type QueryOf } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
 import { imageWith, writeHistory } from '../../../../support/recorded-history';
 import { serviceScenePerTest } from '../../../../support/service-scene';
@@ -48,7 +47,7 @@ beforeEach(async () => {
   noteClients('main', [{ session: '0x7', address: '192.0.2.9', user: 'deployer' }]);
 });
 
-const get = (route: RouteHandler, who: Record<string, string>, query: object) =>
+const get = <Route extends Handler>(route: Route, who: Record<string, string>, query: QueryOf<Route>) =>
   callRoute(route, 'GET', 'main', { query: { ...query }, headers: who });
 const list = async (who: Record<string, string>, query: object = {}): Promise<ChangeRow[]> =>
   (await get(changes.GET, who, { by: 'all', ...query })).body.changes;
@@ -114,7 +113,7 @@ test('only users with the clients permission see which session made a change', a
 });
 
 test('an undo plan requires permission for everything that it may change', async () => {
-  const plan = async (name: string, request: object) =>
+  const plan = async (name: string, request: { path: string; session: string }) =>
     (
       await callRoute(jobs.POST, 'POST', 'main', {
         body: { kind: 'undoChanges', ...request },
@@ -133,7 +132,7 @@ test('a masked value is not shown but can be restored by undo', async () => {
   const read = await callRoute(change.GET, 'GET', 'main', { params, headers: who });
   const then = await get(node.GET, who, { path, at: times.then });
   expect(JSON.stringify([read.body, then.body])).not.toContain(Buffer.from('pa55word').toString('base64'));
-  expect([read.body.before.dataOmitted, then.body.dataOmitted]).toEqual(['masked', 'masked']);
+  expect([read.body.before!.dataOmitted, then.body.dataOmitted]).toEqual(['masked', 'masked']);
   const undone = await callRoute(undo.POST, 'POST', 'main', { params, headers: who });
   expect([undone.status, undone.body.error]).toEqual([200, undefined]);
   expect((await scene.client.getData(path)).value.data?.toString()).toBe('pa55word');

@@ -79,10 +79,10 @@ test('no response contains a masked value: znode, conflict, history or search', 
   const conflict = await write(0);
   expect(conflict.body.error).toMatchObject({ code: 'VERSION_CONFLICT', details: { data: null } });
   const list = await callRoute(changes.GET, 'GET', 'a', { headers: as('ann') });
-  const id = String(list.body.changes[0].id);
+  const id = String(list.body.changes[0]!.id);
   const kept = await callRoute(change.GET, 'GET', 'a', { params: { id }, headers: as('ann') });
   expect(kept.body).toMatchObject({ before: { dataOmitted: 'masked', dataHash: null } });
-  const body = { path: '/', text: mark, places: ['value', 'name'], matchCase: false };
+  const body = { path: '/', text: mark, places: ['value', 'name'], matchCase: false } as const;
   const begun = await callRoute(searches.POST, 'POST', 'a', { body, headers: as('ann') });
   const found = await until('the search ended', async () => {
     const params = { id: begun.body.id as string };
@@ -110,7 +110,12 @@ test.each(['csv', 'backup', 'jsonl', 'zip'])(
 );
 
 test('copying a masked value requires the reveal permission', async () => {
-  const body = { kind: 'copyTree', from: { cluster: 'a', paths: [secret] }, to: '/app/copy', into: false };
+  const body = {
+    kind: 'copyTree',
+    from: { cluster: 'a', paths: [secret] },
+    to: '/app/copy',
+    into: false,
+  } as const;
   const plan = async (who: string) => {
     const begun = await callRoute(jobs.POST, 'POST', 'a', { body, headers: as(who) });
     return until('the plan is made', async () => {
@@ -139,7 +144,7 @@ test.each([false, true])(
         name: 'guess.json',
         overwrite,
         prune: false,
-      };
+      } as const;
       const begun = await callRoute(jobs.POST, 'POST', 'a', { body, headers: as(who) });
       const params = { id: begun.body.id as string };
       return until('the plan is made', async () => {
@@ -156,10 +161,10 @@ test.each([false, true])(
 
 test('revealing a value requires the reveal permission and is recorded in the audit log', async () => {
   const reveal = (who: string) =>
-    callRoute(node.GET, 'GET', 'a', { query: { path: secret, reveal: 1 }, headers: as(who) });
+    callRoute(node.GET, 'GET', 'a', { query: { path: secret, reveal: '1' }, headers: as(who) });
   expect((await reveal('ann')).body.error).toMatchObject({ code: 'FORBIDDEN', details: { right: 'reveal' } });
   const { body } = await reveal('bob');
-  expect(Buffer.from(body.data, 'base64').toString()).toBe(secretValue);
+  expect(Buffer.from(body.data!, 'base64').toString()).toBe(secretValue);
   const lines = openAccounts(host.dataDir).prepare("SELECT who, path FROM audit WHERE act = 'reveal'").all();
   expect(lines).toEqual([{ who: 'user:bob', path: secret }]);
 });

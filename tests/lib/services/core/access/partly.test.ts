@@ -19,8 +19,15 @@ import * as sizeOne from '@/app/api/clusters/[cluster]/sizes/[id]/route';
 import * as sizes from '@/app/api/clusters/[cluster]/sizes/route';
 import * as stats from '@/app/api/clusters/[cluster]/stats/route';
 import { journal } from '@/lib/services/core/journal/journal';
-import type { RouteHandler } from '@/lib/services/http';
-import { callRoute, cluster, type CallOptions, type RouteReply } from '../../../../support/console-host';
+import {
+  callRoute,
+  cluster,
+  type CallOptions,
+  type BodyOf,
+  type Handler,
+  type QueryOf,
+  type RunRoute,
+} from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 import { serviceScenePerTest } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
@@ -40,8 +47,8 @@ const roles = [
 const scene = serviceScenePerTest('partly', (port) => [cluster('c', [port])], loginWith(roles));
 const world = [
   { scheme: 'world', id: 'anyone', permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] },
-];
-const secretAcl = [...world, { scheme: 'digest', id: 'xmark:hash', permissions: ['READ'] }];
+] as const;
+const secretAcl = [...world, { scheme: 'digest', id: 'xmark:hash', permissions: ['READ'] }] as const;
 
 beforeEach(async () => {
   for (const [path, value, acl] of [
@@ -54,30 +61,30 @@ beforeEach(async () => {
     ['/app/xmark/config', 'xmark', secretAcl],
     ['/xmark', 'xmark', secretAcl],
   ] as const) {
-    const body = { path, data: Buffer.from(value).toString('base64'), mode: 'persistent', acl };
+    const body = { path, data: Buffer.from(value).toString('base64'), mode: 'persistent', acl } as const;
     expect(await ask('boss', node.POST, 'POST', { body })).toMatchObject({ status: 200 });
   }
 });
 
-const ask = (
+const ask = <Route extends Handler>(
   user: string,
-  handler: RouteHandler,
+  handler: Route,
   method: string,
-  options: CallOptions = {},
-): Promise<RouteReply> => callRoute(handler, method, 'c', { ...options, headers: asUser(user) });
-const get = (user: string, handler: RouteHandler, query: Record<string, string>): Promise<RouteReply> =>
+  options: CallOptions<Route> = {},
+) => callRoute(handler, method, 'c', { ...options, headers: asUser(user) });
+const get = <Route extends Handler>(user: string, handler: Route, query: QueryOf<Route>) =>
   ask(user, handler, 'GET', { query });
 const list = async (user: string, path: string) => (await get(user, children.GET, { path })).body;
 
-async function run(
+async function run<Start extends RunRoute, Read extends RunRoute>(
   user: string,
-  start: RouteHandler,
-  one: RouteHandler,
-  body: object,
-): Promise<RouteReply['body']> {
-  const { id } = (await ask(user, start, 'POST', { body })).body;
+  start: Start,
+  one: Read,
+  body: BodyOf<Start>,
+) {
+  const params: CallOptions['params'] = { id: (await ask(user, start, 'POST', { body })).body.id };
   return until('it ends', async () => {
-    const { body: view } = await ask(user, one, 'GET', { params: { id } });
+    const { body: view } = await ask(user, one, 'GET', { params });
     return view.state === 'running' ? undefined : view;
   });
 }
@@ -115,7 +122,11 @@ test('ancestors show only their names, and siblings are hidden', async () => {
 });
 
 test('the response is the same whether or not a hidden znode exists', async () => {
-  const both = async (handler: RouteHandler, how: (path: string) => CallOptions, method = 'GET') => {
+  const both = async <Route extends Handler>(
+    handler: Route,
+    how: (path: string) => CallOptions<Route>,
+    method = 'GET',
+  ) => {
     const [there, absent] = await Promise.all(
       ['/app/xmark', '/app/absnt'].map((path) => ask('ann', handler, method, how(path))),
     );
@@ -126,7 +137,7 @@ test('the response is the same whether or not a hidden znode exists', async () =
     await both(handler, (path) => ({ query: { path } }));
   await both(stats.POST, (path) => ({ body: { path, names: ['x'] } }), 'POST');
   await both(data.PUT, (path) => ({ body: { path, data: null, version: 0 } }), 'PUT');
-  await both(searches.POST, (path) => ({ body: { path, text: 'x', places: ['name'] } }), 'POST');
+  await both(searches.POST, (path) => ({ body: { path, text: 'x', places: ['name' as const] } }), 'POST');
   await both(sizes.POST, (path) => ({ body: { path } }), 'POST');
   await both(exports.POST, (path) => ({ body: { paths: [path] } }), 'POST');
 });
@@ -150,7 +161,7 @@ test('searches, sizes and exports from the root cover only the user’s subtree'
 });
 
 test('a user cannot read another user’s search or export by its ID', async () => {
-  const body = { path: '/app/orders', text: 'o', places: ['name'] };
+  const body = { path: '/app/orders', text: 'o', places: ['name'] } as const;
   const { id } = (await ask('boss', searches.POST, 'POST', { body })).body;
   expect((await ask('ann', searchOne.GET, 'GET', { params: { id } })).status).toBe(404);
   expect((await ask('boss', searchOne.GET, 'GET', { params: { id } })).status).toBe(200);
@@ -162,7 +173,7 @@ test('a user cannot read another user’s search or export by its ID', async () 
 test('a role for one znode hides the counts and versions of its children', async () => {
   const seen = { numChildren: 0, cversion: 0 };
   const { body } = await get('one', node.GET, { path: '/app' });
-  expect(body.stat).toMatchObject({ ...seen, pzxid: body.stat.czxid });
+  expect(body.stat).toMatchObject({ ...seen, pzxid: body.stat!.czxid });
   expect(await list('one', '/app')).toMatchObject({ isWay: false, total: 0, names: [], stat: seen });
   const rows = await ask('one', stats.POST, 'POST', { body: { path: '/', names: ['app', 'xmark'] } });
   expect(rows.body.children).toMatchObject([{ stat: seen }, { stat: null }]);
@@ -189,7 +200,7 @@ test('a wildcard reveals the names that it matches, but nothing else about those
 
 test('a create is checked against its final path, including a sequential suffix', async () => {
   const create = async (path: string, more: object = {}) => {
-    const body = { path, data: null, mode: 'persistent', acl: null, ...more };
+    const body = { path, data: null, mode: 'persistent', acl: null, ...more } as const;
     return (await ask('ann', node.POST, 'POST', { body })).status;
   };
   expect(await create('/app/orders', { mode: 'persistentSequential' })).toBe(403);
@@ -231,8 +242,8 @@ test('the history shows only the user’s entries, also for jobs that include hi
     { ...entry, path: 'srst 127.0.0.1:1', kind: 'command', job: null },
     { ...entry, path: '/app/orders/in', kind: 'create', job: '3', items: null, isJobHead: false },
   ]);
-  const read = async (user: string, query: Record<string, string> = {}) =>
-    (await get(user, changes.GET, { limit: '200', ...query })).body;
+  const read = async (user: string, query: QueryOf<typeof changes.GET> = {}) =>
+    (await get(user, changes.GET, { limit: 200, ...query })).body;
   const lines = async (query?: Record<string, string>) =>
     (await read('ann', query)).changes.map(
       ({ kind, path }: { kind: string; path: string }) => `${kind} ${path}`,
@@ -248,37 +259,37 @@ test('the history shows only the user’s entries, also for jobs that include hi
   expect(JSON.stringify([await read('ann'), await read('ann', { job: '3' })])).not.toContain('xmark');
   const all = await read('boss');
   expect((await read('ann')).kept).toBe(null);
-  expect(all.kept.entries).toBeGreaterThan(8);
-  const pages: string[] = [];
-  for (let before: string | undefined; ;) {
-    const page = await read('ann', { limit: '2', ...(before && { before }) });
+  expect(all.kept!.entries).toBeGreaterThan(8);
+  const pages: number[] = [];
+  for (let before: number | undefined; ;) {
+    const page = await read('ann', { limit: 2, ...(before !== undefined && { before }) });
     pages.push(...page.changes.map(({ id }: { id: number }) => id));
     if (!page.more) break;
-    before = String(page.changes.at(-1).id);
+    before = page.changes.at(-1)!.id;
   }
   expect(pages).toEqual((await read('ann')).changes.map(({ id }: { id: number }) => id));
   const hidden = all.changes.find(({ path }: { path: string }) => path === '/app/xmark');
-  const [theirs, absent] = [hidden.id, 999_999].map((id) =>
+  const [theirs, absent] = [hidden!.id, 999_999].map((id) =>
     ask('ann', change.GET, 'GET', { params: { id: String(id) } }),
   );
-  expect(JSON.stringify(await theirs).replaceAll(String(hidden.id), '999999')).toBe(
+  expect(JSON.stringify(await theirs).replaceAll(String(hidden!.id), '999999')).toBe(
     JSON.stringify(await absent),
   );
-  expect((await ask('ann', undo.POST, 'POST', { params: { id: String(hidden.id) } })).status).toBe(404);
+  expect((await ask('ann', undo.POST, 'POST', { params: { id: String(hidden!.id) } })).status).toBe(404);
   expect((await ask('ann', change.GET, 'GET', { params: { id: String(item) } })).body.change.message).toBe(
     null,
   );
 });
 
 test('an undo requires permission for the operation that it performs', async () => {
-  const create = { path: '/app/orders/new', data: null, mode: 'persistent', acl: null };
+  const create = { path: '/app/orders/new', data: null, mode: 'persistent', acl: null } as const;
   await ask('ann', node.POST, 'POST', { body: create });
-  const newest = async () => (await get('ann', changes.GET, { path: '/app/orders/new' })).body.changes[0];
+  const newest = async () => (await get('ann', changes.GET, { path: '/app/orders/new' })).body.changes[0]!;
   const { id } = await newest();
   const params = { id: String(id) };
   const { body } = await ask('ann', change.GET, 'GET', { params });
   expect(body.undo).toMatchObject({ does: 'delete', block: 'notGranted' });
-  expect((await ask('ann', undo.POST, 'POST', { params })).body.error.code).toBe('CANNOT_UNDO');
+  expect((await ask('ann', undo.POST, 'POST', { params })).body.error!.code).toBe('CANNOT_UNDO');
   await ask('boss', acl.PUT, 'PUT', {
     body: { path: '/app/orders/new', acl: world.slice(0, 1), aversion: 0 },
   });

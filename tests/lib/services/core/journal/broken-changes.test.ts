@@ -6,9 +6,9 @@ import * as data from '@/app/api/clusters/[cluster]/data/route';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
+import type { JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
-import type { RouteHandler } from '@/lib/services/http';
 import {
   changeKinds,
   jobEnded,
@@ -20,7 +20,13 @@ import {
   type ChangeKind,
 } from '../../../../support/change-kinds';
 import { connectTo } from '../../../../support/connect';
-import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import {
+  callRoute,
+  cluster,
+  startServices,
+  type ServicesHost,
+  type Handler,
+} from '../../../../support/console-host';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
 import { startTcpProxy, type TcpProxy } from '../../../../support/tcp-proxy';
 import { removeDir, tempDir } from '../../../../support/temp';
@@ -39,7 +45,7 @@ const askerOf =
     const { pathname, searchParams } = new URL(resource, 'http://console/');
     const [name, id, verb] = pathname.slice(1).split('/') as [string, string?, string?];
     const route = id === undefined ? routes[name]! : verb === undefined ? job : undo;
-    const handler = (route as Record<string, RouteHandler>)[method]!;
+    const handler = (route as Record<string, Handler>)[method]!;
     const query = Object.fromEntries(searchParams);
     return callRoute(handler, method, of, { body, query, params: id === undefined ? {} : { id } });
   };
@@ -59,7 +65,8 @@ const kinds: Readonly<Record<string, ChangeKind>> = {
     make: async (ask, root) => {
       const { body } = await ask('POST', 'jobs', { kind: 'deleteTree', paths: [`${root}/value`] });
       if (body.error !== undefined) return;
-      if ((await jobEnded(ask, body.id, 'planning')).state === 'planned') await runJob(ask, body.id, 'value');
+      const { id } = body as JobView;
+      if ((await jobEnded(ask, id, 'planning')).state === 'planned') await runJob(ask, id, 'value');
     },
   },
 };

@@ -14,11 +14,10 @@ import { consoleHost } from '@/lib/config/host';
 import { openAcl } from '@/lib/protocol/data';
 import { settleUnknownOutcomes } from '@/lib/services/core/journal/unsettled';
 import { changeKinds, treeOf, type Ask } from '../../../../support/change-kinds';
-import { callRoute, cluster, type RouteReply } from '../../../../support/console-host';
+import { callRoute, cluster, type RouteReply, type Handler } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
-import type { RouteHandler } from '@/lib/services/http';
 import { jobs as registry } from '@/lib/services/bulk/jobs/registry';
 import { journal } from '@/lib/services/core/journal/journal';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
@@ -51,7 +50,7 @@ test('rejects a change whose old value cannot be journalled, and allows it once 
   await callRoute(changes.GET, 'GET', 'c', {});
   fillDisk();
   const refused = await write();
-  expect([refused.status, refused.body.error.code, await valueOf('/big')]).toEqual([
+  expect([refused.status, refused.body.error!.code, await valueOf('/big')]).toEqual([
     507,
     'NOT_KEPT',
     200_000,
@@ -63,7 +62,7 @@ test('rejects a change whose old value cannot be journalled, and allows it once 
 test('rejects every kind of change when the journal is full', async () => {
   const ask: Ask = (method, resource, body) => {
     const routes: Readonly<Record<string, object>> = { acl, data, node };
-    const handler = (routes[resource] as Record<string, RouteHandler>)[method]!;
+    const handler = (routes[resource] as Record<string, Handler>)[method]!;
     return callRoute(handler, method, 'c', { body });
   };
   await callRoute(changes.GET, 'GET', 'c', {});
@@ -94,7 +93,7 @@ test('an outcome that could not be stored on a full disk is resolved later', asy
   await settleUnknownOutcomes('c', scene.client);
   const { id, outcome } = await last();
   expect(outcome).toBe('done');
-  const undone = await callRoute(undo.POST, 'POST', 'c', { params: { id: String(id) }, body: {} });
+  const undone = await callRoute(undo.POST, 'POST', 'c', { params: { id: String(id) } });
   expect([undone.status, await valueOf('/later')]).toEqual([200, 3]);
 });
 

@@ -21,8 +21,7 @@ import { journal } from '@/lib/services/core/journal/journal';
 import { settleUnknownOutcomes } from '@/lib/services/core/journal/unsettled';
 import { readCreateContext } from '@/lib/services/core/journal/observe';
 import { isAsIntended, outcomeOf } from '@/lib/services/core/journal/outcome-of';
-import type { RouteHandler } from '@/lib/services/http';
-import { callRoute, cluster } from '../../../../support/console-host';
+import { callRoute, cluster, type BodyOf, type Handler } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
@@ -40,11 +39,11 @@ const valueOf = async (path: string) =>
     : ((await scene.client.getData(path)).value.data?.toString() ?? '');
 
 /** Sends a change whose response is lost. Returns its history entry and the outcome check from the error response. */
-async function losing(
+async function losing<Route extends Handler>(
   op: OpName,
-  route: RouteHandler,
+  route: Route,
   method: string,
-  body: object,
+  body: BodyOf<Route>,
 ): Promise<ChangeRow & { readonly check: OutcomeCheck }> {
   // Open the session first, so that the proxy cuts at the write and not earlier.
   await callRoute(node.GET, 'GET', 'c', { query: { path: '/' } });
@@ -55,8 +54,8 @@ async function losing(
   return { ...change!, check: outcomeCheckOf(errorOf(answer.status, JSON.stringify(answer.body)))! };
 }
 const takeBack = async ({ id }: ChangeRow) =>
-  (await callRoute(undo.POST, 'POST', 'c', { params: { id: String(id) }, body: {} })).status;
-const creation = (path: string, value: string, more = {}) => ({
+  (await callRoute(undo.POST, 'POST', 'c', { params: { id: String(id) } })).status;
+const creation = (path: string, value: string, more = {}): BodyOf<typeof node.POST> => ({
   ...{ path, data: text(value), acl: null, mode: 'persistent', ttlMs: null },
   ...more,
 });
@@ -66,7 +65,7 @@ test('a value or ACL write with a lost response can be undone', async () => {
   const set = await losing('setData', data.PUT, 'PUT', { path: '/value', data: text('new'), version: 0 });
   expect([set.outcome, await valueOf('/value')]).toEqual(['done', 'new']);
   expect([await takeBack(set), await valueOf('/value')]).toEqual([200, 'old']);
-  const entries = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }];
+  const entries = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }] as const;
   const body = { path: '/value', acl: entries, aversion: 0, allowLockout: true };
   const change = await losing('setACL', acl.PUT, 'PUT', body);
   expect([change.outcome, await takeBack(change)]).toEqual(['done', 200]);
@@ -100,7 +99,7 @@ test('a create with parents and a lost response can be undone, including the par
       const view = (await callRoute(job.GET, 'GET', 'c', { params: { id } })).body as JobView;
       return view.state === moving ? undefined : view;
     });
-  const { body } = await callRoute(jobs.POST, 'POST', 'c', { body: { kind: 'restore', job: made.job } });
+  const { body } = await callRoute(jobs.POST, 'POST', 'c', { body: { kind: 'restore', job: made.job! } });
   expect(await look(body.id, 'planning')).toMatchObject({ items: 3, leftCount: 0 });
   await callRoute(job.POST, 'POST', 'c', { params: { id: body.id }, body: {} });
   expect(await look(body.id, 'running')).toMatchObject({ state: 'done' });

@@ -7,10 +7,15 @@ import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import * as search from '@/app/api/clusters/[cluster]/searches/[id]/route';
 import * as searches from '@/app/api/clusters/[cluster]/searches/route';
 import { consoleHost, installHost } from '@/lib/config/host';
-import type { RouteHandler } from '@/lib/services/http';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import { compare, linesOf, listed, tree } from '../../../../support/comparisons';
-import { callRoute, cluster } from '../../../../support/console-host';
+import {
+  callRoute,
+  cluster,
+  type BodyOf,
+  type RunRoute,
+  type CallOptions,
+} from '../../../../support/console-host';
 import { plant } from '../../../../support/plant';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
@@ -42,10 +47,14 @@ beforeAll(async () => {
 });
 afterEach(() => void vi.useRealTimers());
 
-async function finished(start: RouteHandler, read: RouteHandler, body: object) {
-  const { id } = (await callRoute(start, 'POST', 'a', { body })).body;
+async function finished<Start extends RunRoute, Read extends RunRoute>(
+  start: Start,
+  read: Read,
+  body: BodyOf<Start>,
+) {
+  const params: CallOptions['params'] = { id: (await callRoute(start, 'POST', 'a', { body })).body.id };
   return until('the work ends', async () => {
-    const { body: view } = await callRoute(read, 'GET', 'a', { params: { id } });
+    const { body: view } = await callRoute(read, 'GET', 'a', { params });
     return ['running', 'planning'].includes(view.state) ? undefined : view;
   });
 }
@@ -53,7 +62,7 @@ async function finished(start: RouteHandler, read: RouteHandler, body: object) {
 test('a value that exhausts the parser counts as different and is skipped by a sync', async () => {
   const view = await compare({ left: tree('a', '/left'), right: tree('a', '/right'), ignore: ['#$.a'] });
   expect(linesOf(await listed(view))).toEqual(['different /huge: value', 'different /z: value']);
-  const sync = { kind: 'bringOver', path: '/right', comparison: view.id, lists: ['different'] };
+  const sync = { kind: 'bringOver', path: '/right', comparison: view.id, lists: ['different'] } as const;
   const planned = JSON.stringify(await finished(jobs.POST, job.GET, sync));
   expect(planned).toContain('{"path":"/right/huge","why":"parserLimit"}');
   expect(planned).toContain('{"op":"set","path":"/right/z"}');
@@ -90,8 +99,15 @@ test('a search counts a value that exhausts the parser as unreadable, but matche
 
 test('rejects an import that exhausts the parser and names the file', async () => {
   const file = Buffer.from(lists(2_000_000)).toString('base64');
-  const body = { kind: 'import', path: '/new', file, name: 'big.json', overwrite: false, prune: false };
-  expect((await callRoute(jobs.POST, 'POST', 'a', { body })).body.error.message).toMatch(
+  const body = {
+    kind: 'import',
+    path: '/new',
+    file,
+    name: 'big.json',
+    overwrite: false,
+    prune: false,
+  } as const;
+  expect((await callRoute(jobs.POST, 'POST', 'a', { body })).body.error!.message).toMatch(
     /big\.json cannot be imported: parsing it needs more than \d+ MiB of memory/,
   );
 });

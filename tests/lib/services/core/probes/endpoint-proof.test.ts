@@ -98,14 +98,14 @@ test('the connection test asks the AdminServer, and says if it is another server
   const tested = (adminServer: string | false) =>
     form.test({ connect: `127.0.0.1:${ports[0]}`, adminServer, metricsProvider: false });
   const words = async (adminServer: string | false) =>
-    ((await tested(adminServer)).body.members[0].steps as { status: string; message: { en: string } }[])
+    ((await tested(adminServer)).body.members[0]!.steps as { status: string; message: { en: string } }[])
       .slice(-2)
       .map(({ status, message }) => `${status}: ${message.en}`);
   expect(await words(urlOf(0))).toEqual(Array(2).fill(expect.stringMatching(/^ok: .*its AdminServer/)));
   expect((await words(urlOf(1)))[0]).toMatch(/^warning: .*belongs to another server/);
   expect((await words(false))[0]).toMatch(/^warning: .*most metrics will be missing/);
   const refused = await tested(urlOf(0, 1));
-  expect([codeOf(refused), refused.body.error.message]).toEqual([
+  expect([codeOf(refused), refused.body.error!.message]).toEqual([
     'BAD_REQUEST',
     'The URL must have one port, or one for each address in connect (1), but has 2.',
   ]);

@@ -60,7 +60,7 @@ test('with a raised limit, large values can be saved, undone, copied, deleted an
   expect((await save('/shop/list', large('b'), 0)).status).toBe(200);
   expect(await isAt('/shop/list', large('b'))).toBe(true);
   const [change] = (await callRoute(changes.GET, 'GET', 'c', { query: { path: '/shop/list' } })).body.changes;
-  await callRoute(undo.POST, 'POST', 'c', { params: { id: String(change.id) }, body: {} });
+  await callRoute(undo.POST, 'POST', 'c', { params: { id: String(change!.id) } });
   expect(await isAt('/shop/list', large('a'))).toBe(true);
   const file = await exported('/shop', 'backup');
   const from = { cluster: 'c', paths: ['/shop'] };
@@ -84,7 +84,7 @@ test('enforces a lowered limit without losing the session', async () => {
   const refused = await save('/small', Buffer.alloc(70_000), 1, 'l');
   expect(refused.body.error).toMatchObject({ code: 'TOO_LARGE', details: { limit: loweredBytes } });
   const name = `127.0.0.1:${servers[1]!.port}`;
-  expect(refused.body.error.message).toContain(`at most ${loweredBytes} (jute.maxbuffer of ${name}`);
+  expect(refused.body.error!.message).toContain(`at most ${loweredBytes} (jute.maxbuffer of ${name}`);
   expect(clusterSession(cluster('l', [])).view()).toMatchObject({ since: before.since, state: 'connected' });
 });
 
@@ -92,7 +92,7 @@ test('assumes the default limit if members report none, unless juteMaxBuffer is 
   await raised.create('/large', large('a'), openAcl, 'persistent');
   const refused = await save('/large', large('c'), 0, 'silent');
   expect(refused.body.error).toMatchObject({ code: 'TOO_LARGE', details: { limit: 1_048_575 } });
-  expect(refused.body.error.message).toContain('set juteMaxBuffer in zoodeck.yaml');
+  expect(refused.body.error!.message).toContain('set juteMaxBuffer in zoodeck.yaml');
   expect((await save('/large', large('c'), 0, 'told')).status).toBe(200);
 });
 

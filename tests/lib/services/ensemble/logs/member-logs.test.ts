@@ -73,7 +73,7 @@ test('uses only the end of a command’s output, and hides paths that the user m
     messages: [{ kind: 'diskFull' }, { kind: 'quota' }],
   });
   expect(JSON.stringify(await read('command', 'max'))).not.toContain('/hidden');
-  expect((await read('command', 'rita')).error.code).toBe('FORBIDDEN');
+  expect((await read('command', 'rita')).error!.code).toBe('FORBIDDEN');
 });
 
 test.each([
@@ -93,7 +93,7 @@ test('a pasted log is evidence until it is discarded', async () => {
   const paste = (text: string) =>
     callRoute(logs.POST, 'POST', 'plain', { body: { member, text }, headers: asUser('max') });
   expect(await read('plain')).toEqual({ read: null, pasted: null });
-  expect((await paste(log())).body.pasted.messages).toMatchObject([{ kind: 'diskFull' }]);
+  expect((await paste(log())).body.pasted!.messages).toMatchObject([{ kind: 'diskFull' }]);
   expect((await until('the cause', async () => (await causesOf('plain'))[0])).cause).toBe('diskFull');
   await paste('');
   expect(await causesOf('plain')).toEqual([]);

@@ -6,9 +6,8 @@ import * as sessions from '@/app/api/clusters/[cluster]/sessions/route';
 import * as watchers from '@/app/api/clusters/[cluster]/watchers/route';
 import * as watches from '@/app/api/clusters/[cluster]/watches/route';
 import { openAcl } from '@/lib/protocol/data';
-import type { RouteHandler } from '@/lib/services/http';
 import { connectTo } from '../../../../support/connect';
-import { callRoute, cluster, type CallOptions } from '../../../../support/console-host';
+import { callRoute, cluster, type CallOptions, type Handler } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 import { serviceScene } from '../../../../support/service-scene';
 
@@ -21,8 +20,12 @@ const scene = serviceScene(
     { name: 'operators', who: ['user:olga'], can: ['all'] },
   ]),
 );
-const as = async (who: string, handler: RouteHandler, method = 'GET', options: CallOptions = {}) =>
-  (await callRoute(handler, method, 'a', { ...options, headers: asUser(who) })).body;
+const as = async <Route extends Handler>(
+  who: string,
+  handler: Route,
+  method = 'GET',
+  options: CallOptions<Route> = {},
+) => (await callRoute(handler, method, 'a', { ...options, headers: asUser(who) })).body;
 
 test('a user sees only the clients, ephemerals, watches and locks within their paths', async () => {
   const [both, other] = [connectTo(scene.server.port), connectTo(scene.server.port)];
@@ -39,12 +42,12 @@ test('a user sees only the clients, ephemerals, watches and locks within their p
 
     await as('olga', watches.POST, 'POST');
     const all = (await as('olga', sessions.POST, 'POST')).reading;
-    expect(all.total).toBeGreaterThan(2);
+    expect(all!.total).toBeGreaterThan(2);
     const { reading } = await as('ann', sessions.GET);
-    expect(reading.sessions).toMatchObject([{ ephemerals: 1, watches: 1 }]);
-    expect(reading.total).toBe(1);
+    expect(reading!.sessions).toMatchObject([{ ephemerals: 1, watches: 1 }]);
+    expect(reading!.total).toBe(1);
 
-    const [{ id }] = reading.sessions;
+    const { id } = reading!.sessions[0]!;
     const found = await as('ann', session.GET, 'GET', { params: { id } });
     expect(found.ephemerals).toEqual({
       total: 1,
@@ -52,11 +55,9 @@ test('a user sees only the clients, ephemerals, watches and locks within their p
       outside: 0,
       paths: ['/orders/lock/lock-0000000000'],
     });
-    expect(found.watches.paths).toEqual(['/orders']);
-    const hidden = all.sessions.find(
-      (one: { id: string; ephemerals: number }) => one.id !== id && one.ephemerals > 0,
-    );
-    expect(await as('ann', session.GET, 'GET', { params: { id: hidden.id } })).toMatchObject({
+    expect(found.watches!.paths).toEqual(['/orders']);
+    const hidden = all!.sessions.find((one) => one.id !== id && one.ephemerals! > 0);
+    expect(await as('ann', session.GET, 'GET', { params: { id: hidden!.id } })).toMatchObject({
       ...{ session: null, ephemerals: { total: 0 }, watches: { total: 0 } },
     });
 
@@ -72,7 +73,7 @@ test('a user sees only the clients, ephemerals, watches and locks within their p
     expect(await as('ann', lockList.GET)).toMatchObject({ total: 1, locks: [{ path: '/orders/lock' }] });
     expect((await as('ann', locks.GET, 'GET', { query: { path: '/orders/lock' } })).queues).toHaveLength(1);
     for (const handler of [locks.GET, watchers.GET])
-      expect((await as('ann', handler, 'GET', { query: { path: '/payroll/lock' } })).error.code).toBe(
+      expect((await as('ann', handler, 'GET', { query: { path: '/payroll/lock' } })).error!.code).toBe(
         'FORBIDDEN',
       );
   } finally {

@@ -36,7 +36,13 @@ afterAll(async () => {
 
 const password = 'correct-horse';
 const whole = () => ({
-  ...{ id: 'shop', label: 'Shop: "EU"', connect: `${connect}/shop`, color: 'pink', production: true },
+  ...{
+    id: 'shop',
+    label: 'Shop: "EU"',
+    connect: `${connect}/shop`,
+    color: 'pink' as const,
+    production: true,
+  },
   labels: { team: 'no', tier: '1' },
   tls: { ca: caPem, cert: clientPem, key: clientKey },
   auth: [{ scheme: 'digest', secret: `app:${password}` }],
@@ -230,7 +236,7 @@ test('the form rejects commands, variables, file names and additional hosts', as
   ];
   for (const [keys, message] of attempts) {
     const { status, body } = await form.test({ connect, ...keys });
-    expect([status, body.error.message]).toEqual([400, expect.stringContaining(message)]);
+    expect([status, body.error!.message]).toEqual([400, expect.stringContaining(message)]);
     const added = await form.add({ connect, ...keys });
     expect(added.status).toBe(400);
     expect(JSON.stringify([body, added.body])).not.toContain(password);
@@ -263,12 +269,12 @@ test('the exported YAML produces the same cluster in the configuration file', as
   const { dataDir } = await startConsole();
   const { yaml } = (await form.add(whole())).body;
   const env = { ZOODECK_SHOP_AUTH: `app:${password}`, ZOODECK_SHOP_SASL: `${password}-sasl` };
-  const [fromFile] = resolveText(yaml, dataDir, env).clusters;
+  const [fromFile] = resolveText(yaml!, dataDir, env).clusters;
   expect({ ...fromFile, source: 'form' }).toEqual(inUse('shop'));
   expect(isSameSetting({ ...fromFile, source: 'form' }, inUse('shop'))).toBe(true);
   const ssh = { jump: `ops@${connect}`, secret: 'p', hostKey: 'ssh-ed25519 AAAAC3Nz' };
   const jumping = (await form.add({ id: 'far', connect, ssh, tls: true })).body.yaml;
-  expect(parseConfigFile('a', jumping).clusters).toMatchObject([
+  expect(parseConfigFile('a', jumping!).clusters).toMatchObject([
     { tls: true, ssh: { keyFile: 'far-ssh-key' } },
   ]);
 });

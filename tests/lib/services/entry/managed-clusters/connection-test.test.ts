@@ -55,10 +55,11 @@ afterAll(async () => {
   await removeDir(dir);
 });
 
-const run = async (body: object): Promise<ConnectionTestResponse> => (await form.test(body)).body;
+type FormBody = Parameters<typeof form.test>[0];
+const run = async (body: FormBody): Promise<ConnectionTestResponse> => (await form.test(body)).body;
 
 /** Describes the first failed or warning step of the first member. Ignores `conf`, which this server always rejects. */
-async function finding(body: object): Promise<string> {
+async function finding(body: FormBody): Promise<string> {
   const { members } = await run(body);
   const { step, status, message } = members[0]!.steps.find((one) =>
     ['failed', 'warning'].includes(one.status),

@@ -14,7 +14,7 @@ import { HostRules } from '@/lib/services/core/clusters/allowed-hosts';
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { adminReply, adminTarget } from '@/lib/services/core/probes/admin-server';
-import { callRoute, cluster } from '../../../../support/console-host';
+import { callRoute, cluster, type RouteReply } from '../../../../support/console-host';
 import { asUser, loginWith, rulesWith } from '../../../../support/people';
 import {
   auditLines,
@@ -32,7 +32,7 @@ import {
 const admins = { name: 'admins', who: ['user:admin'], can: ['all'] };
 const admin = formAs(asUser('admin'));
 const timeout = 60_000;
-const noHttp = { adminServer: false, metricsProvider: false };
+const noHttp = { adminServer: false, metricsProvider: false } as const;
 
 test.each<[string, Partial<ConsoleSettings>, string | null]>([
   ['a personal console', {}, null],
@@ -213,7 +213,7 @@ test('a second entry for the same members cannot bypass the rules of a configure
   await admin.add({ id: 'copy', connect: address });
   await reload({ clusters: [{ ...prod, readOnly: true }] });
   await expect.poll(() => inUse('copy'), { timeout }).toBeUndefined();
-  expect((await admin.list()).body.clusters[1].inactive).toBe('duplicate');
+  expect((await admin.list()).body.clusters[1]!.inactive).toBe('duplicate');
   expect((await admin.edit('copy', { connect: address, readOnly: true })).body.inactive).toBeNull();
 });
 
@@ -239,7 +239,7 @@ test.each([
   const session = clusterSession(inUse('a')!);
   await expect.poll(() => session.use().status.fault, { timeout }).not.toBeNull();
   expect(session.view().fault!.replace(address, '')).not.toMatch(/\d{4}/);
-  const replies = [
+  const replies: RouteReply[] = [
     ...tests,
     await callRoute(getOverview, 'GET', 'a'),
     await callRoute(getEnsemble, 'GET', 'a'),

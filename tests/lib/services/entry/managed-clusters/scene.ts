@@ -11,7 +11,13 @@ import type { ClusterSettings, ConsoleSettings } from '@/lib/config/settings';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { followConnectionSettings } from '@/lib/services/core/clusters/follow-settings';
 import { activateFormClusters, loadFormClusters } from '@/lib/services/entry/managed-clusters/activation';
-import { callRoute, type ServicesHost, startServices } from '../../../../support/console-host';
+import {
+  callRoute,
+  type ServicesHost,
+  startServices,
+  type BodyOf,
+  type RouteReply,
+} from '../../../../support/console-host';
 import { dropSingleton } from '../../../../support/singletons';
 
 /** An in-process console, the routes of the cluster form, and loopback servers that are not ZooKeeper. */
@@ -43,10 +49,11 @@ export function readAgain(): Promise<unknown> {
 
 export const formAs = (headers: Readonly<Record<string, string>> = {}) => ({
   list: () => callRoute(GET, 'GET', '', { headers }),
-  add: (body: object) => callRoute(POST, 'POST', '', { headers, body }),
-  edit: (id: string, body: object) => callRoute(PUT, 'PUT', '', { headers, body, params: { id } }),
+  add: (body: BodyOf<typeof POST>) => callRoute(POST, 'POST', '', { headers, body }),
+  edit: (id: string, body: BodyOf<typeof PUT>) =>
+    callRoute(PUT, 'PUT', '', { headers, body, params: { id } }),
   remove: (id: string) => callRoute(DELETE, 'DELETE', '', { headers, params: { id } }),
-  test: (body: object) => callRoute(TEST, 'POST', '', { headers, body }),
+  test: (body: BodyOf<typeof TEST>) => callRoute(TEST, 'POST', '', { headers, body }),
 });
 export const form = formAs();
 
@@ -54,7 +61,7 @@ export const listed = async (): Promise<ManagedCluster[]> => (await form.list())
 export const inUse = (id: string): ClusterSettings | undefined =>
   consoleHost().settings.clusters.find((one) => one.id === id);
 export const auditLines = () => accounts().audit.between(0, 1_000_000, {});
-export const codeOf = ({ body }: { body: { error?: { code: string } } }): string => body.error?.code ?? 'OK';
+export const codeOf = ({ body }: RouteReply): string => body.error?.code ?? 'OK';
 
 export interface Listener {
   readonly port: number;

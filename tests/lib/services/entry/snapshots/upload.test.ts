@@ -97,18 +97,18 @@ test('an invalid file keeps the open snapshot, and a damaged one opens without l
   );
   expect((await put(file, { size: snapshotUploadBytesMax + 1 })).error.code).toBe('TOO_LARGE');
   expect((await put(file, { size: 10 })).error.code).toBe('TOO_LARGE');
-  expect([(await viewFor('ann')).label, folders().length]).toEqual(['prod.bin', 1]);
+  expect([(await viewFor('ann'))!.label, folders().length]).toEqual(['prod.bin', 1]);
   await put(file.subarray(0, file.indexOf('/last')), { name: 'cut' });
-  expect((await read('/last')).error.code).toBe('NO_NODE');
-  expect((await viewFor('ann')).snapshot.facts.notes[0].text.en).toContain('It ends at /hidden');
+  expect((await read('/last')).error!.code).toBe('NO_NODE');
+  expect((await viewFor('ann'))!.snapshot!.facts!.notes[0]!.text.en).toContain('It ends at /hidden');
   const partial = await viewFor('bob');
-  expect(partial.snapshot).toMatchObject({ isDamaged: true, facts: null });
+  expect(partial!.snapshot).toMatchObject({ isDamaged: true, facts: null });
   expect([JSON.stringify(partial).includes('/hidden'), folders().length]).toEqual([false, 1]);
 });
 
 test('closing removes the cluster and its files', async () => {
   await openSnapshot();
-  expect([(await viewFor('ann')).label, folders().length]).toEqual(['prod.bin', 1]);
+  expect([(await viewFor('ann'))!.label, folders().length]).toEqual(['prod.bin', 1]);
   expect((await callRoute(DELETE, 'DELETE', '', { headers: asUser('ann') })).status).toBe(200);
   expect([await viewFor('ann'), folders()]).toEqual([undefined, []]);
 });

@@ -5,7 +5,13 @@ import { GET as listTokens, POST as makeToken } from '@/app/api/tokens/route';
 import type { TokensResponse } from '@/lib/api/tokens';
 import { remoteAddressHeader } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
-import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import {
+  callRoute,
+  cluster,
+  startServices,
+  type ServicesHost,
+  type BodyOf,
+} from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 
 let host: ServicesHost;
@@ -22,7 +28,7 @@ beforeEach(() => {
 afterEach(() => host.stop());
 
 const ann = asUser('ann', 'orders');
-const make = (body: object, headers: Record<string, string>) =>
+const make = (body: BodyOf<typeof makeToken>, headers: Record<string, string>) =>
   callRoute(makeToken, 'POST', '', { body, headers });
 const list = async (headers: Record<string, string>): Promise<TokensResponse> =>
   (await callRoute(listTokens, 'GET', '', { headers })).body as TokensResponse;
@@ -43,15 +49,15 @@ test('a token is shown once, works, and records the address that used it', async
   const { tokens } = await list(ann);
   expect(JSON.stringify(tokens)).not.toContain(text);
   expect(tokens).toMatchObject([{ name: 'deploy', usedFrom: '10.0.0.9' }]);
-  expect((await make({ name: 'deploy' }, ann)).body.error.code).toBe('TOKEN_EXISTS');
+  expect((await make({ name: 'deploy' }, ann)).body.error!.code).toBe('TOKEN_EXISTS');
   expect((await make({ name: 'deploy' }, asUser('bob', 'orders'))).status).toBe(200);
 });
 
 test('a token has at most its owner’s permissions, and loses those that its owner loses', async () => {
   const refused = await make({ name: 'x', can: ['read', 'members'] }, ann);
-  expect(refused.body.error.message).toContain(`You don't have the "members" permission`);
+  expect(refused.body.error!.message).toContain(`You don't have the "members" permission`);
   expect((await make({ name: 'x', clusters: ['two'] }, ann)).status).toBe(400);
-  expect((await make({ name: 'x', paths: ['app'] }, ann)).body.error.code).toBe('BAD_PATH');
+  expect((await make({ name: 'x', paths: ['app'] }, ann)).body.error!.code).toBe('BAD_PATH');
   const sue = await make({ name: 'all' }, asUser('sue', 'sre'));
   expect(await clustersOf(sue.body.text)).toEqual(['one', 'two']);
   // She logs in again with different groups.
@@ -85,7 +91,7 @@ test('only a user with all permissions can list and revoke other users’ tokens
   const remove = (headers: Record<string, string>) =>
     callRoute(removeToken, 'DELETE', '', { params: { id: token.id }, headers });
   expect((await list(asUser('bob', 'orders'))).tokens.every(({ owner }) => owner === 'bob')).toBe(true);
-  expect((await remove(asUser('bob', 'orders'))).body.error.code).toBe('UNKNOWN_TOKEN');
+  expect((await remove(asUser('bob', 'orders'))).body.error!.code).toBe('UNKNOWN_TOKEN');
   const sue = asUser('sue', 'sre');
   expect((await list(sue)).tokens.map(({ owner }) => owner)).toContain('ann');
   expect((await remove(sue)).status).toBe(200);

@@ -88,7 +88,7 @@ const sendTest = (user: string, id: string) =>
 const taken = (from: Webhook) =>
   from.take().map(({ status, cluster, kind }) => `${status} ${cluster} ${kind}`);
 const ofConsole = (from: Webhook) => from.take().filter(({ cluster }) => cluster === '');
-const kinds = ({ problems }: Pick<AlertsResponse, 'problems'>) => problems.map(({ kind }) => kind);
+const kinds = ({ problems }: { problems: { kind: string }[] }) => problems.map(({ kind }) => kind);
 async function metrics(user: string): Promise<string> {
   const request = new Request('http://127.0.0.1:3000/api/metrics', as(user));
   return (await getMetrics(request, { params: Promise.resolve({}) })).text();
@@ -154,7 +154,7 @@ test('a dead member whose proxy starts to accept connections is neither resolved
   await rounds(90);
   expect(good.take()).toMatchObject([{ status: 'firing', kind: 'outOfReach', event: 'changed' }]);
   const list = await callRoute(getClusters, 'GET', '', as('admin'));
-  expect(list.body.clusters[0].health.down).toHaveLength(1);
+  expect(list.body.clusters[0]!.health!.down).toHaveLength(1);
 });
 
 test('an alert has the cause from the log although no page is open, and none of its lines', async () => {

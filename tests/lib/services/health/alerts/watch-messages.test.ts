@@ -131,8 +131,8 @@ test('a local user who leaves the group of a role stops sending', async () => {
 
 test('it needs the permission settings, when it is set and when it sends', async () => {
   const rita = watchesOf('main', asUser('rita'));
-  expect((await rita.put({ path: '/config', target: 'ops' })).body.error.code).toBe('FORBIDDEN');
-  expect((await me.put({ path: '/config', target: 'other' })).body.error.code).toBe('UNKNOWN_TARGET');
+  expect((await rita.put({ path: '/config', target: 'ops' })).body.error!.code).toBe('FORBIDDEN');
+  expect((await me.put({ path: '/config', target: 'other' })).body.error!.code).toBe('UNKNOWN_TARGET');
   await change('/config/n', '1');
   await reload([reader]);
   expect([await messages(), await faultNow()]).toEqual([[], 'forbidden']);

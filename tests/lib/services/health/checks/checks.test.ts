@@ -86,7 +86,7 @@ const run = async (path: string, expected: string, who = headers, clusterId = 'm
 
 test('the first check after startup does not reveal a system’s credential', async () => {
   const { findings } = await run('/kafka/config/users/ann', 'value: x', headers, 'unvisited');
-  expect(findings[0].text).toContain('its value is masked');
+  expect(findings[0]!.text).toContain('its value is masked');
 });
 
 test.each([
@@ -158,7 +158,7 @@ test('a check of ACLs alerts when a client creates or opens a znode, and reads a
     wrong: 2,
     findings: [{ text: 'Anyone can read /guarded/a' }, { text: 'Anyone can read /guarded/a/b' }],
   });
-  const body = { name: 'guarded', path: '/guarded', expect: { everyoneCan: 'read' } };
+  const body = { name: 'guarded', path: '/guarded', expect: { everyoneCan: 'read' } } as const;
   const { id, result } = (await callRoute(all.POST, 'POST', 'unvisited', { headers, body })).body;
   onTestFinished(
     async () => void (await callRoute(one.DELETE, 'DELETE', 'unvisited', { headers, params: { id } })),
@@ -225,9 +225,9 @@ test('each failing check has its own problem, alert and period, visible only wit
     const text = JSON.stringify((await callRoute(route, 'GET', 'main', { headers: team })).body);
     expect([text.includes('/conf/flag'), /leaders|\/app/.test(text)]).toEqual([true, false]);
   }
-  expect((await run('/conf', "sameAs: 'main:/app'", team)).error.code).toBe('FORBIDDEN');
-  expect((await run('/conf', "sameAs: 'staging:/conf'", team)).error.code).toBe('UNKNOWN_CLUSTER');
-  expect((await callRoute(all.POST, 'POST', 'main', { headers, body })).body.error.message).toContain(
+  expect((await run('/conf', "sameAs: 'main:/app'", team)).error!.code).toBe('FORBIDDEN');
+  expect((await run('/conf', "sameAs: 'staging:/conf'", team)).error!.code).toBe('UNKNOWN_CLUSTER');
+  expect((await callRoute(all.POST, 'POST', 'main', { headers, body })).body.error!.message).toContain(
     'named "flag"',
   );
   await callRoute(one.DELETE, 'DELETE', 'main', { headers: team, params: { id } });
@@ -236,7 +236,7 @@ test('each failing check has its own problem, alert and period, visible only wit
 
 test('a check from the file cannot be removed, and passes again once the znodes are fixed', async () => {
   const first = async (): Promise<CheckView> =>
-    (await callRoute(all.GET, 'GET', 'main', { headers })).body.checks[0];
+    (await callRoute(all.GET, 'GET', 'main', { headers })).body.checks[0]!;
   expect(
     (await callRoute(one.DELETE, 'DELETE', 'main', { headers, params: { id: (await first()).id } })).status,
   ).toBe(400);

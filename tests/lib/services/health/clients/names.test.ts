@@ -16,9 +16,8 @@ import { rememberClients } from '@/lib/services/health/clients/remember';
 import { pruneClients } from '@/lib/services/health/clients/seen-store';
 import { clusterLenses } from '@/lib/services/health/lenses/rounds';
 import { noteClients } from '@/lib/services/history/recorder/session-clients';
-import type { RouteHandler } from '@/lib/services/http';
 import { connectTo } from '../../../../support/connect';
-import { callRoute, cluster, type CallOptions } from '../../../../support/console-host';
+import { callRoute, cluster, type CallOptions, type Handler } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 import { serviceScenePerTest } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
@@ -36,8 +35,12 @@ const scene = serviceScenePerTest(
   ]),
 );
 const settings = () => consoleHost().settings.clusters[0]!;
-const as = async (who: string, handler: RouteHandler, method: string, options: CallOptions = {}) =>
-  (await callRoute(handler, method, 'a', { ...options, headers: asUser(who) })).body;
+const as = async <Route extends Handler>(
+  who: string,
+  handler: Route,
+  method: string,
+  options: CallOptions<Route> = {},
+) => (await callRoute(handler, method, 'a', { ...options, headers: asUser(who) })).body;
 const label = (range: string, text: string | null, who = 'olga') =>
   as(who, labels.PUT, 'PUT', { body: { range, label: text } });
 const clientOf = (who: string, query: Record<string, string>) => as(who, client.GET, 'GET', { query });
@@ -121,18 +124,18 @@ test('names a session by its application and its user, without a request to the 
   });
   expect(requests()).toEqual(before);
   const found = await as('vera', watches.GET, 'GET', { query: { q: 'BROKER 3' } });
-  expect(found.reading.bySession).toMatchObject([{ id: ids.broker }]);
+  expect(found.reading!.bySession).toMatchObject([{ id: ids.broker }]);
 });
 
 test('labels need edit and clients, match by the narrowest range, and are audited', async () => {
   for (const who of ['ann', 'vera', 'eddie'])
-    expect((await label('10.0.0.0/8', 'x', who)).error.code).toBe('FORBIDDEN');
+    expect((await label('10.0.0.0/8', 'x', who)).error!.code).toBe('FORBIDDEN');
   for (const [range, text] of [
     ['example.org', 'x'],
     ['10.0.0.1', ' '],
     ['10.0.0.1', 'x'.repeat(81)],
   ] as const)
-    expect((await label(range, text)).error.code).toBe('BAD_REQUEST');
+    expect((await label(range, text)).error!.code).toBe('BAD_REQUEST');
   await label('192.0.2.77/24', 'Office');
   await label('::ffff:192.0.2.9', 'Build host');
   await label('2001:db8::/32', 'Lab');
@@ -164,7 +167,7 @@ test('a user with part of the tree learns nothing about other clients or paths',
     ),
   ).toEqual([['label: Laptop'], [], [], []]);
   expect(Object.keys((await as('ann', names.GET, 'GET')).sessions)).toEqual([ids.broker]);
-  expect((await as('ann', watches.GET, 'GET', { query: { q: 'kafka' } })).reading.bySession).toEqual([]);
+  expect((await as('ann', watches.GET, 'GET', { query: { q: 'kafka' } })).reading!.bySession).toEqual([]);
   const host = await clientOf('ann', { address: '127.0.0.1' });
   expect(host).toMatchObject({ total: 1, locksTotal: 1, ephemerals: { total: 1 } });
   expect(JSON.stringify(host)).not.toMatch(/kafka|payroll/i);
@@ -202,7 +205,7 @@ test('a client keeps its name and address after it has left, until it is pruned'
   broker.close();
   await until('the session is reported as ended', async () => {
     await readSessions();
-    return (await clientOf('vera', { session: ids.broker })).sessions[0].state === 'ended' || undefined;
+    return (await clientOf('vera', { session: ids.broker })).sessions[0]!.state === 'ended' || undefined;
   });
   dropSingleton('clientMemory');
   expect(await namesOf('vera', { session: ids.broker })).toEqual([

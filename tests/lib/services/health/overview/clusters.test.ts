@@ -120,7 +120,7 @@ test('the Console page reports its own cluster and a few others', async () => {
   const report = async (query = {}) =>
     (await callRoute(consoleReport, 'GET', '', { headers: ops, query })).body;
   const { clusters, omitsClusters } = await report({ cluster: 'c15' });
-  expect([clusters[0].id, clusters.length, omitsClusters]).toEqual(['c15', 10, true]);
+  expect([clusters[0]!.id, clusters.length, omitsClusters]).toEqual(['c15', 10, true]);
   expect((await report()).clusters).toHaveLength(ids.length);
 });
 

@@ -10,7 +10,7 @@ import * as node from '@/app/api/clusters/[cluster]/node/route';
 import { allPermissions } from '@/lib/api/acl-rules';
 import type { ChangePreview, ChangeRow } from '@/lib/api/changes';
 import { openAcl, permissions } from '@/lib/protocol/data';
-import { callRoute, cluster } from '../../../../support/console-host';
+import { callRoute, cluster, type BodyOf } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
 import { imageWith, writeHistory, type Told } from '../../../../support/recorded-history';
 import { serviceScenePerTest } from '../../../../support/service-scene';
@@ -47,7 +47,7 @@ async function previewOf(path: string, headers = sam): Promise<Omit<ChangePrevie
   return preview;
 }
 
-async function runJob(body: object): Promise<void> {
+async function runJob(body: BodyOf<typeof jobs.POST>): Promise<void> {
   const params = { id: (await callRoute(jobs.POST, 'POST', 'main', { body, headers: sam })).body.id };
   const reaches = (state: string) =>
     until(state, async () => {
@@ -167,7 +167,7 @@ test('limits the number of previews per request and skips unknown ids', async ()
 
 test('a list can hide subtrees and ephemerals, including those that the console created', async () => {
   await writeOwn('blue', 0);
-  const body = { path: '/mine', data: null, mode: 'ephemeral', acl: null };
+  const body = { path: '/mine', data: null, mode: 'ephemeral', acl: null } as const;
   await callRoute(node.POST, 'POST', 'main', { body, headers: sam });
   const paths = async (query: object) => [...new Set((await list(query)).map(({ path }) => path))].sort();
   expect(await paths({ hide: '/orders\n/own\n/acl' })).toEqual(['/guarded', '/mine', '/ordersx']);
@@ -177,7 +177,7 @@ test('a list can hide subtrees and ephemerals, including those that the console 
 });
 
 test('an undone change records who undid it', async () => {
-  const body = { path: '/single', data: null, mode: 'persistent', acl: null };
+  const body = { path: '/single', data: null, mode: 'persistent', acl: null } as const;
   await callRoute(node.POST, 'POST', 'main', { body, headers: sam });
   const params = { id: String((await list({ path: '/single' }))[0]!.id) };
   await callRoute(undo.POST, 'POST', 'main', { params, headers: sam });

@@ -9,7 +9,7 @@ import type { ChangeRow } from '@/lib/api/changes';
 import { openAcl } from '@/lib/protocol/data';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
-import { callRoute, cluster } from '../../../../support/console-host';
+import { callRoute, cluster, type BodyOf } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
 import { imageWith, writeHistory, type Told } from '../../../../support/recorded-history';
 import { serviceScene } from '../../../../support/service-scene';
@@ -29,7 +29,7 @@ let lost: ChangeRow;
 
 const list = async (query: object): Promise<ChangeRow[]> =>
   (await callRoute(changes.GET, 'GET', 'main', { query: { by: 'all', ...query }, headers })).body.changes;
-const planned = async (request: object) => {
+const planned = async (request: BodyOf<typeof jobs.POST>) => {
   const { body } = await callRoute(jobs.POST, 'POST', 'main', { body: request, headers });
   return until('the plan is made', async () => {
     const view = (await callRoute(job.GET, 'GET', 'main', { params: { id: body.id }, headers })).body;
@@ -39,9 +39,9 @@ const planned = async (request: object) => {
 
 beforeAll(async () => {
   for (const path of ['/guarded', '/busy']) await scene.client.create(path, null, openAcl, 'persistent');
-  const body = { path: '/lost', data: null, mode: 'persistent', acl: null };
+  const body = { path: '/lost', data: null, mode: 'persistent', acl: null } as const;
   await callRoute(node.POST, 'POST', 'main', { body, headers });
-  [lost] = (await callRoute(changes.GET, 'GET', 'main', { headers })).body.changes;
+  lost = (await callRoute(changes.GET, 'GET', 'main', { headers })).body.changes[0]!;
   const own = { session: clusterSession(cluster('main', [])).use().status.sessionId! };
   journalDatabase().prepare('UPDATE changes SET session = NULL, zxid = NULL').run();
   const stats = [(await scene.client.getData('/busy')).value.stat];
@@ -75,7 +75,7 @@ test('lists a change whose response was lost once, with the zxid of its transact
 });
 
 test('lists a console change once if it was also detected after a gap', async () => {
-  const body = { path: '/behind', data: null, mode: 'persistent', acl: null };
+  const body = { path: '/behind', data: null, mode: 'persistent', acl: null } as const;
   await callRoute(node.POST, 'POST', 'main', { body, headers });
   const { stat } = (await scene.client.getData('/behind')).value;
   const after = imageWith(null, stat);
@@ -96,7 +96,7 @@ test('shows a gap in every list that it may affect, and rejects reads from befor
   expect((await list({ path: '/guarded', below: 1, kinds: 'delete' })).map(({ path }) => path)).toEqual([
     '/guarded/db',
   ]);
-  const query = { by: 'all', kinds: 'delete' };
+  const query = { by: 'all', kinds: 'delete' } as const;
   expect((await callRoute(changes.GET, 'GET', 'main', { query, headers })).body.certainty).toEqual({
     level: 'approximate',
     reasons: ['gap'],
@@ -108,7 +108,7 @@ test('shows a gap in every list that it may affect, and rejects reads from befor
       query: { path: '/busy', at },
       headers,
     });
-    expect([status, body.error.code, body.error.details.oldest]).toEqual([
+    expect([status, body.error!.code, body.error!.details!.oldest]).toEqual([
       410,
       'MOMENT_UNKNOWN',
       times.level + 1,
@@ -130,7 +130,7 @@ test('an undo that needs approval becomes a plan that does not expose the value'
   const params = { id: String(deleted!.id) };
   const refused = await callRoute(undo.POST, 'POST', 'main', { params, headers });
   expect(refused).toMatchObject({ status: 409, body: { error: { code: 'APPROVAL_REQUIRED' } } });
-  const { plan } = refused.body.error.details;
+  const plan = refused.body.error!.details!.plan as BodyOf<typeof jobs.POST>;
   expect(plan).toEqual({ kind: 'change', change: { op: 'undo', path: '/guarded/db', id: deleted!.id } });
   expect(await planned(plan)).toMatchObject({ ops: { create: 1 }, needsApproval: true });
 });

@@ -26,7 +26,7 @@ const create = (path: string, text: string, id = 'c', extra: Record<string, stri
 const set = (path: string, text: string, version: number, extra: Record<string, string> = {}) =>
   callRoute(data.PUT, 'PUT', 'c', { body: { path, data: base64(text), version }, headers: extra });
 const newest = async (path: string): Promise<ChangeRow> =>
-  (await callRoute(changes.GET, 'GET', 'c', { query: { path } })).body.changes[0];
+  (await callRoute(changes.GET, 'GET', 'c', { query: { path } })).body.changes[0]!;
 const takeBack = (id: number) => callRoute(undo.POST, 'POST', 'c', { params: { id: String(id) } });
 
 test('records the user, address, reason, and old and new state of a change', async () => {
@@ -67,11 +67,11 @@ test('undoes a value change, an ACL change, a create and a delete, and rejects a
     body: { error: { code: 'CANNOT_UNDO', details: { block: 'alreadyUndone' } } },
   });
 
-  const readable = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }];
+  const readable = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }] as const;
   await callRoute(acl.PUT, 'PUT', 'c', { body: { path: '/back', acl: readable, aversion: 0 } });
   expect((await takeBack((await newest('/back')).id)).status).toBe(200);
   const again = await callRoute(node.GET, 'GET', 'c', { query: { path: '/back' } });
-  expect(again.body.acl[0].permissions).toHaveLength(5);
+  expect(again.body.acl![0]!.permissions).toHaveLength(5);
 
   await create('/back/child', 'c');
   const made = await newest('/back/child');

@@ -34,5 +34,5 @@ test('marks results as uncertain where unreadable znodes were created or deleted
   expect((await ask.compare('/keys', then, undefined))!.view.left.certainty!.reasons).toEqual(reasons);
   const plan = await ask.run({ kind: 'undoChanges', path: '/keys', from: then });
   expect(plan!.certainty!.reasons).toEqual(reasons);
-  expect((await ask.node('/calm', then)).body.certainty.level).toBe('exact');
+  expect((await ask.node('/calm', then)).body.certainty!.level).toBe('exact');
 });

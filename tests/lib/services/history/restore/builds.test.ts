@@ -19,7 +19,13 @@ import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
 import { findSource } from '@/server/source/find';
 import { loadSource } from '@/server/source/load';
 import { SpanScene, treeOf, type State } from '../../../../server/recorder/span-scene';
-import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import {
+  callRoute,
+  cluster,
+  startServices,
+  type ServicesHost,
+  type BodyOf,
+} from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 import { until } from '../../../../support/wait';
 
@@ -70,7 +76,7 @@ beforeEach(() => {
 });
 afterEach(() => host?.stop());
 
-const start = (body: object, user = 'op', id = 'main') =>
+const start = (body: Partial<BodyOf<typeof POST>> & { at: string | number }, user = 'op', id = 'main') =>
   callRoute(POST, 'POST', id, { body: { ids: ['1'], ...body }, headers: asUser(user) });
 
 const ended = (id: string): Promise<RecoveryBuild> =>
@@ -101,7 +107,7 @@ test('lists spans while all members are down, and sets the retention unless the 
     callRoute(PUT, 'PUT', id, { headers, body: { hours, bytes: 2 ** 26 } });
   expect((await set('main', 72)).body.retention).toEqual({ hours: 72, bytes: 2 ** 26, isConfigured: false });
   expect((await set('main', 0)).status).toBe(400);
-  expect((await set('rooted', 72)).body.error.message).toContain('history.restore');
+  expect((await set('rooted', 72)).body.error!.message).toContain('history.restore');
 });
 
 test('a build requires both permissions on the whole cluster, no chroot, and a time within a span', async () => {
@@ -123,7 +129,7 @@ test('a build requires both permissions on the whole cluster, no chroot, and a t
 
 test('the archive has a folder per member with the tree at that time, and is in the audit log', async () => {
   const { id } = (await start({ at: states[0]!.atMs + 500, ids: ['1', '2', '5'] })).body;
-  expect((await start({ at: empty.atMs }, 'other')).body.error.code).toBe('TOO_MANY');
+  expect((await start({ at: empty.atMs }, 'other')).body.error!.code).toBe('TOO_MANY');
   const { plan, laterSpans, file, failure } = await ended(id);
   expect([failure, laterSpans]).toEqual([null, 1]);
   expect(plan).toMatchObject({
@@ -193,7 +199,7 @@ test('a folder from an earlier release has a span before its recorder starts', a
   for (const name of ['span.json', 'span-end.json']) rmSync(path.join(current, name));
   const { spans } = (await callRoute(getSpan, 'GET', 'main', { headers })).body;
   expect(spans).toMatchObject([{ to: { zxid: formatZxid(empty.zxid) } }]);
-  const { plan, state } = await ended((await start({ at: spans[0].to.zxid })).body.id);
+  const { plan, state } = await ended((await start({ at: spans[0]!.to.zxid })).body.id);
   expect([state, plan?.zxid]).toEqual(['ready', formatZxid(empty.zxid)]);
   expect(existsSync(path.join(current, 'span.json'))).toBe(false);
 });

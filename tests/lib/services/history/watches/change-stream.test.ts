@@ -4,7 +4,7 @@ import { hourMs } from '@/lib/base/duration';
 import { openAcl } from '@/lib/protocol/data';
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
 import { clusterWatches } from '@/lib/services/history/watches/cluster-watches';
-import { callRoute, cluster } from '../../../../support/console-host';
+import { callRoute, cluster, invalid } from '../../../../support/console-host';
 import { plant } from '../../../../support/plant';
 import { watchesOf } from '../../../../support/saved-watches';
 import { serviceScenePerTest } from '../../../../support/service-scene';
@@ -86,6 +86,6 @@ test.each([
   [{ path: '/a', mode: 'all' }, /one of value, children, node, subtree; it is "all"/],
   [{ path: '/a', lastEventId: 'x:1' }, /Last-Event-ID.*"x:1"/],
 ])('refuses %j', async (query, message) => {
-  const { status, body } = await callRoute(stream.GET, 'GET', 'main', { query });
-  expect([status, body.error.message]).toEqual([400, expect.stringMatching(message)]);
+  const { status, body } = await callRoute(stream.GET, 'GET', 'main', { query: invalid(query) });
+  expect([status, body.error!.message]).toEqual([400, expect.stringMatching(message)]);
 });

@@ -153,7 +153,7 @@ test('a flood becomes a gap of its own watch, with the net changes', async () =>
   await set('/other', 'y');
   // On a busy machine, the comparison of these znodes takes about as long as the default limit.
   await expect
-    .poll(async () => (await me.page({ watch: '/config', limit: 1 })).changes[0]?.recorded.compared, {
+    .poll(async () => (await me.page({ watch: '/config', limit: 1 })).changes[0]?.recorded!.compared, {
       timeout: 300_000,
     })
     .toBe(true);
@@ -202,7 +202,7 @@ test('the console’s own changes have their author, also a new ACL, which no wa
     body: { path: '/config/a', data: 'Mg==', version: 0 },
   });
   await me.untilLine('set /config/a 1 → 2');
-  const entry = { scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] };
+  const entry = { scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] } as const;
   await callRoute(acl.PUT, 'PUT', 'main', {
     headers,
     body: { path: '/config/a', acl: [entry], aversion: 0 },
@@ -291,7 +291,7 @@ test('bad input names the limit and the value, and changes nothing', async () =>
     mode: 'value' as const,
   }));
   expect((await me.put(...many)).status).toBe(200);
-  const messageOf = async (...wanted: { path: string }[]) => (await me.put(...wanted)).body.error.message;
+  const messageOf = async (...wanted: { path: string }[]) => (await me.put(...wanted)).body.error!.message;
   expect(await messageOf({ path: '/w0' }, { path: '/more' })).toMatch(
     /at most 100 watches on main; this would be 101/,
   );

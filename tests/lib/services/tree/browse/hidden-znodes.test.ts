@@ -25,7 +25,7 @@ test('shows and changes the ACL of a znode with ADMIN but no READ permission', a
   const body = { path: '/', names: ['administered'] };
   const { children } = (await callRoute(stats.POST, 'POST', 'c', { body })).body;
   expect(children).toMatchObject([{ stat: { dataLength: 6 } }]);
-  const wanted = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }];
+  const wanted = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }] as const;
   const change = { path, acl: wanted, aversion: 0 };
   expect((await callRoute(acl.PUT, 'PUT', 'c', { body: change })).body).toMatchObject({ acl: wanted });
   expect(await ask()).toMatchObject({ data: Buffer.from('secret').toString('base64') });
@@ -35,7 +35,7 @@ test('creates children of a znode with CREATE but no READ permission', async () 
   await scene.client.create('/inbox', null, only(permissions.CREATE), 'persistent');
   const reply = await callRoute(createModes.GET, 'GET', 'c', { query: { path: '/inbox' } });
   expect(reply.body.modes[0]).toEqual({ mode: 'persistent', supported: true, enableWith: null });
-  const body = { path: '/inbox/a', data: null, mode: 'persistent', acl: null, parents: true };
+  const body = { path: '/inbox/a', data: null, mode: 'persistent', acl: null, parents: true } as const;
   expect((await callRoute(node.POST, 'POST', 'c', { body })).status).toBe(200);
 });
 
@@ -50,11 +50,11 @@ test('an unreadable lock entry keeps its position in the queue, and the others a
       'ephemeralSequential',
     );
   const { body } = await callRoute(locks.GET, 'GET', 'c', { query: { path: '/lock' } });
-  const { entries } = body.queues[0];
-  expect(entries.map(({ hidden, holds }: Record<string, boolean>) => [hidden, holds])).toEqual([
+  const { entries } = body.queues[0]!;
+  expect(entries.map(({ hidden, holds }) => [hidden, holds])).toEqual([
     [false, true],
     [true, false],
     [false, false],
   ]);
-  expect(entries[2].waitsFor).toBe(entries[1].name);
+  expect(entries[2]!.waitsFor).toBe(entries[1]!.name);
 });

@@ -28,7 +28,7 @@ afterAll(async () => {
 
 test('a user sees only the approval paths within the subtree that they can read', async () => {
   const pathsOf = async (name: string) =>
-    (await callRoute(clusters.GET, 'GET', 'a', { headers: asUser(name) })).body.clusters[0].approvalPaths;
+    (await callRoute(clusters.GET, 'GET', 'a', { headers: asUser(name) })).body.clusters[0]!.approvalPaths;
   expect(await pathsOf('sam')).toEqual(['/app/*/live/**', '/payroll/**']);
   expect(await pathsOf('ann')).toEqual(['/app/orders/live/**']);
 });

@@ -17,7 +17,7 @@ const missing = async (path: string) => {
   const { body } = await callRoute(missingParents.GET, 'GET', 'a', { query: { path } });
   return body.missing as string[];
 };
-const readOnly = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'CREATE', 'DELETE'] }];
+const readOnly = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'CREATE', 'DELETE'] }] as const;
 const create = (path: string, more: object = {}) =>
   callRoute(node.POST, 'POST', 'a', {
     body: { path, data: 'bGVhZg==', mode: 'persistent', acl: readOnly, parents: true, ...more },
@@ -36,10 +36,10 @@ test('reports missing parents, creates them in one transaction with one ACL, and
   expect(above!.value.stat.czxid).toBe(leaf!.value.stat.czxid);
   expect((await scene.client.getACL('/there/x')).value.acl[0]?.perms).toBe(13);
 
-  const { body } = await callRoute(changes.GET, 'GET', 'a', { query: { limit: '10' } });
+  const { body } = await callRoute(changes.GET, 'GET', 'a', { query: { limit: 10 } });
   const head = body.changes[0];
   expect(head).toMatchObject({ kind: 'createPath', path: '/there/x/y/leaf', items: 3, outcome: 'done' });
-  const planned = await callRoute(jobs.POST, 'POST', 'a', { body: { kind: 'restore', job: head.job } });
+  const planned = await callRoute(jobs.POST, 'POST', 'a', { body: { kind: 'restore', job: head!.job! } });
   const at = (state: string) =>
     until(state, async () => {
       const reply = await callRoute(job.GET, 'GET', 'a', { params: { id: planned.body.id } });
@@ -59,17 +59,17 @@ test('a sequential znode gets its parents and its number', async () => {
 test('creates nothing if one of the creates fails, and records the failure in the journal', async () => {
   await scene.client.create('/eph', null, openAcl, 'ephemeral');
   const reply = await create('/eph/a/b');
-  expect(reply.body.error.code).toBe('NO_CHILDREN_FOR_EPHEMERALS');
-  const { body } = await callRoute(changes.GET, 'GET', 'a', { query: { limit: '1' } });
+  expect(reply.body.error!.code).toBe('NO_CHILDREN_FOR_EPHEMERALS');
+  const { body } = await callRoute(changes.GET, 'GET', 'a', { query: { limit: 1 } });
   expect(body.changes[0]).toMatchObject({ kind: 'createPath', outcome: 'failed' });
   expect(await there('/eph/a')).toBe(false);
   await scene.client.create('/taken', null, openAcl, 'persistent');
-  expect((await create('/taken')).body.error.code).toBe('NODE_EXISTS');
+  expect((await create('/taken')).body.error!.code).toBe('NODE_EXISTS');
 });
 
 test('rejects a path with more than 50 missing parents', async () => {
   const deep = '/d'.repeat(52);
   const reply = await callRoute(missingParents.GET, 'GET', 'a', { query: { path: deep } });
-  expect([reply.status, reply.body.error.code]).toEqual([429, 'TOO_MANY']);
+  expect([reply.status, reply.body.error!.code]).toEqual([429, 'TOO_MANY']);
   expect(await missing('/d'.repeat(51))).toHaveLength(50);
 });

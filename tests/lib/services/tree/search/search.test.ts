@@ -5,7 +5,7 @@ import * as one from '@/app/api/clusters/[cluster]/searches/[id]/route';
 import * as searches from '@/app/api/clusters/[cluster]/searches/route';
 import type { SearchView } from '@/lib/api/searches';
 import { Matcher, type SearchCriteria } from '@/lib/data/parser-process/match';
-import { callRoute, cluster } from '../../../../support/console-host';
+import { callRoute, cluster, type BodyOf } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
@@ -17,13 +17,14 @@ beforeAll(async () => {
     ['/app/db/password', 'x'],
     ['/other', 'jdbc:mysql'],
   ] as const) {
-    const body = { path, data: Buffer.from(data).toString('base64'), mode: 'persistent', acl: null };
+    const body = { path, data: Buffer.from(data).toString('base64'), mode: 'persistent', acl: null } as const;
     await callRoute(node.POST, 'POST', 'c', { body });
   }
 });
 
-const start = (body: object, of = 'c') => callRoute(searches.POST, 'POST', of, { body });
-async function search(body: object, of = 'c'): Promise<SearchView> {
+type SearchBody = BodyOf<typeof searches.POST>;
+const start = (body: SearchBody, of = 'c') => callRoute(searches.POST, 'POST', of, { body });
+async function search(body: SearchBody, of = 'c'): Promise<SearchView> {
   const { id } = (await start(body, of)).body;
   return until('the search ends', async () => {
     const reply = await callRoute(one.GET, 'GET', of, { params: { id } });
@@ -54,9 +55,9 @@ test('searches names, paths or values as requested, and only below the given pat
 
 test('searches a read-only cluster, and rejects invalid search requests', async () => {
   expect(pathsOf(await search({ path: '/app', text: 'db', places: ['name'] }, 'ro'))).toEqual(['/app/db']);
-  const refused = async (body: object) => {
+  const refused = async (body: SearchBody) => {
     const reply = await start(body);
-    return [reply.status, reply.body.error.code];
+    return [reply.status, reply.body.error!.code];
   };
   expect(await refused({ path: '/app', text: '', places: ['name'] })).toEqual([400, 'BAD_REQUEST']);
   expect(await refused({ path: '/app', text: 'x', places: [] })).toEqual([400, 'BAD_REQUEST']);
@@ -67,7 +68,7 @@ test('searches a read-only cluster, and rejects invalid search requests', async 
 });
 
 test('a glob matches a whole name or a part of a line, and a regular expression has groups', async () => {
-  const find = async (syntax: string, text: string, place: string) =>
+  const find = async (syntax: SearchBody['syntax'], text: string, place: SearchBody['places'][number]) =>
     (await search({ path: '/app', text, syntax, places: [place], previews: true })).results;
   expect(await find('glob', 'p?ss*', 'name')).toMatchObject([{ path: '/app/db/password' }]);
   expect(await find('glob', 'p?ss', 'name')).toEqual([]);
@@ -78,7 +79,7 @@ test('a glob matches a whole name or a part of a line, and a regular expression 
     { preview: { version: 0, kept: null, matches: [{ line: 1, groups: ['mysql:/', 'mysql'] }] } },
   ]);
   const invalid = await start({ path: '/', text: '(a', syntax: 'regex', places: ['name'] });
-  expect(invalid.body.error.message).toBe('"(a" is not a valid pattern: Unterminated group.');
+  expect(invalid.body.error!.message).toBe('"(a" is not a valid pattern: Unterminated group.');
 });
 
 test('a search with a bound reads nothing of a larger tree, and only a part of a subtree', async () => {

@@ -1,12 +1,11 @@
 import type { JobKind } from '@/lib/api/job-kinds';
-import type { JobRequest } from '@/lib/api/jobs';
 import { aclView } from '@/lib/protocol/acl';
 import { permissions, type Acl } from '@/lib/protocol/data';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
 import type { Random } from '../../../../../sim/random';
 import { compare, tree } from '../../../../../support/comparisons';
-import { exported } from '../../../../../support/import-jobs';
+import { exported, type JobBody } from '../../../../../support/import-jobs';
 import { until } from '../../../../../support/wait';
 import type { OtherClient } from './other-client';
 import { ownAcl, type Side, type World } from './world';
@@ -56,9 +55,7 @@ const copyOf =
     ...random.pick([{ to: target }, { to: target }, { to: `${target}/deep/er`, parents: true }]),
   });
 
-export const requests: Readonly<
-  Record<Exclude<JobKind, 'restore'>, (scene: Scene) => Promise<Partial<JobRequest>>>
-> = {
+export const requests: Readonly<Record<Exclude<JobKind, 'restore'>, (scene: Scene) => Promise<JobBody>>> = {
   moveTree: copyOf('moveTree'),
   copyTree: copyOf('copyTree'),
   deleteTree: async () => ({ kind: 'deleteTree', paths: [source] }),

@@ -1,8 +1,9 @@
 import { keptJobBytesMax } from '@/lib/api/changes';
-import type { JobRequest, JobView } from '@/lib/api/jobs';
+import type { JobView } from '@/lib/api/jobs';
 import { openAcl } from '@/lib/protocol/data';
 import { allowances } from '@/lib/services/core/disk/allowances';
 import { journal } from '@/lib/services/core/journal/journal';
+import type { JobBody } from '@/tests/support/import-jobs';
 import { Random } from '../../../../../sim/random';
 import { Judge } from './judge';
 import { allActs, OtherClient } from './other-client';
@@ -53,7 +54,7 @@ class Round implements Outcome {
     this.isBusy = theme.acts.length > 0;
   }
 
-  async play(request: Partial<JobRequest>): Promise<void> {
+  async play(request: JobBody): Promise<void> {
     const { world, random, to } = this.scene;
     let judge = new Judge(world, null);
     const plan = await world.plan(

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { vi } from 'vitest';
 import * as jobRoute from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import * as jobsRoute from '@/app/api/clusters/[cluster]/jobs/route';
-import type { JobRequest, JobView } from '@/lib/api/jobs';
+import type { JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { confirmOf } from '@/lib/api/job-risk';
 import { permissions, type Acl } from '@/lib/protocol/data';
@@ -16,6 +16,7 @@ import {
   startServices,
   type HostOptions,
   type ServicesHost,
+  type BodyOf,
 } from '../../../../../support/console-host';
 import { startInProcess, type InProcessServer } from '../../../../../support/in-process';
 import type { Relay } from '../../../../../support/relay';
@@ -166,10 +167,10 @@ export class World {
   }
 
   /** Throws if the request is refused. */
-  async plan(body: Partial<JobRequest>, at = 'main'): Promise<JobView> {
+  async plan(body: BodyOf<typeof jobsRoute.POST>, at = 'main'): Promise<JobView> {
     await this.restarting;
     const reply = await callRoute(jobsRoute.POST, 'POST', at, { body });
-    if (reply.status !== 200) throw new Error(`${reply.body.error.code}: ${reply.body.error.message}`);
+    if (reply.status !== 200) throw new Error(`${reply.body.error!.code}: ${reply.body.error!.message}`);
     return this.ended(reply.body);
   }
 
@@ -179,7 +180,7 @@ export class World {
       confirm: confirmOf(job),
       allowLockout: job.lockout.length > 0,
     });
-    if (reply.status !== 200) throw new Error(`${reply.body.error.code}: ${reply.body.error.message}`);
+    if (reply.status !== 200) throw new Error(`${reply.body.error!.code}: ${reply.body.error!.message}`);
     return this.ended(job);
   }
 

@@ -2,7 +2,6 @@ import type { Certainty } from '@/lib/api/certainty';
 import type { ChangeRow } from '@/lib/api/changes';
 import { joinPath } from '@/lib/protocol/path';
 import type { Random } from '../../../../../sim/random';
-import type { RouteReply } from '../../../../../support/console-host';
 import type { Asker } from './asker';
 import { root } from './clients';
 import type { Findings } from './findings';
@@ -24,10 +23,13 @@ const isAclAlone = ({ reasons }: Certainty): boolean => reasons.every((reason) =
  * Returns the body of a reply that claims to be exact except for the ACL; null for "no such znode"; undefined if it is
  * uncertain.
  */
-function claimed({ status, body }: RouteReply, findings: Findings) {
+function claimed<Body extends { certainty?: Certainty }>(
+  { status, body }: { status: number; body: Body },
+  findings: Findings,
+) {
   if (status === 404) return null;
   if (status !== 200 && status !== 410) throw new Error(JSON.stringify(body));
-  if (status === 200 && isAclAlone(body.certainty)) return body;
+  if (status === 200 && isAclAlone(body.certainty!)) return body;
   findings.unsure += 1;
   return undefined;
 }
@@ -41,13 +43,13 @@ async function checkZnode(
   const [was, names] = [tree.get(path), childrenIn(tree, path)];
   const node = claimed(await ask.node(path, atMs), findings);
   if (node !== undefined) {
-    const told = node && [textOf(node.data), node.stat.version, node.stat.numChildren];
+    const told = node && [textOf(node.data!), node.stat!.version, node.stat!.numChildren];
     findings.hold(`read of ${path}`, told, was ? [was.value, was.version, names.length] : null);
   }
-  if (node?.certainty.level === 'exact')
+  if (node?.certainty!.level === 'exact')
     findings.hold(
       `read of the ACL of ${path}`,
-      [aclText(node.acl), node.stat.aversion],
+      [aclText(node.acl!), node.stat!.aversion],
       [was?.acl, was?.aversion],
     );
   const list = claimed(await ask.children(path, atMs), findings);
@@ -64,7 +66,7 @@ export async function checkMoments(checking: Checking): Promise<void> {
     const { body } = await ask.stats(root, ['a', 'b', 'c', 'hot1'], atMs);
     for (const { name, stat, certainty } of body.children ?? []) {
       const was = tree.get(joinPath(root, name));
-      if (certainty.level === 'exact') findings.hold(`read of the row ${name}`, stat?.version, was?.version);
+      if (certainty!.level === 'exact') findings.hold(`read of the row ${name}`, stat?.version, was?.version);
     }
   }
 }

@@ -100,7 +100,7 @@ export async function checkSingleUndos(undoing: Undoing): Promise<void> {
     }
     const isBeforeGap = rows.some(({ kind, id }) => kind === 'gap' && id > row.id);
     // A watch can merge writes, and thinning then drops the row's `since`. Its undo returns to the version that the row shows.
-    const merged = row.kind === 'set' && shown && after ? after.version - shown.version - 1 : 0;
+    const merged = row.kind === 'set' && shown && after ? after.version! - shown.version! - 1 : 0;
     const writes = own.slice(0, index + 1).filter(({ kind }) => kind === row.kind);
     const first = writes.at(-1 - Math.min(merged, row.recorded?.thinned ?? 0));
     const part = row.kind === 'set' || row.kind === 'acl' ? aspects[row.kind] : content;
