@@ -19,7 +19,7 @@ export interface AccessFormProps {
 export function AccessForm({ question, mayAskOthers, onAsk }: AccessFormProps) {
   const t = useTranslations('account.rights');
   const clusters = useClusters().data?.clusters ?? [];
-  const [right, setRight] = useState<RolePermission>(
+  const [permission, setPermission] = useState<RolePermission>(
     rolePermissions.find((name) => name === question.right) ?? 'edit',
   );
   const [chosen, setCluster] = useState(question.cluster ?? null);
@@ -28,7 +28,7 @@ export function AccessForm({ question, mayAskOthers, onAsk }: AccessFormProps) {
     event.preventDefault();
     const fields = new FormData(event.currentTarget);
     const text = (name: string): string => String(fields.get(name) ?? '').trim();
-    onAsk({ user: text('user'), groups: text('groups'), cluster, right, path: text('path') });
+    onAsk({ user: text('user'), groups: text('groups'), cluster, right: permission, path: text('path') });
   };
   return (
     <form onSubmit={submit} className="grid items-start gap-3 sm:grid-cols-2">
@@ -44,8 +44,8 @@ export function AccessForm({ question, mayAskOthers, onAsk }: AccessFormProps) {
       )}
       <Field label={t('right')}>
         <Select
-          value={right}
-          onChange={setRight}
+          value={permission}
+          onChange={setPermission}
           options={rolePermissions.map((value) => ({ value, label: t(`names.${value}`) }))}
         />
       </Field>

@@ -31,7 +31,7 @@ export function PermissionsPage() {
       </Page>
     );
   const { person } = data;
-  const implyingRead = [...permissionsImplyingRead].map((right) => t(`names.${right}`)).join(' · ');
+  const implyingRead = [...permissionsImplyingRead].map((permission) => t(`names.${permission}`)).join(' · ');
   return (
     <Page>
       <PageHeader title={isOther ? t('of', { name: person.name }) : t('title')} />

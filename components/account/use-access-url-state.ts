@@ -16,13 +16,13 @@ const orNull = (text: string | undefined): string | null => text || null;
 /** Keeps the query in the URL, so that a permission error can link to it and users can share it. */
 export function useAccessUrlState() {
   const [query, setQuery] = useQueryStates(fields, { history: 'push' });
-  const { user, groups, cluster, right, path } = query;
+  const { user, groups, cluster, right: permission, path } = query;
   const question: AccessParams = {
     user: user ?? undefined,
     groups: groups ?? undefined,
     cluster: cluster ?? undefined,
     // The server rejects an unknown permission, and the page shows that error.
-    right: (right ?? undefined) as AccessParams['right'],
+    right: (permission ?? undefined) as AccessParams['right'],
     path: path ?? undefined,
   };
   return {

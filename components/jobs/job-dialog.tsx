@@ -67,13 +67,13 @@ export function JobDialog(props: JobDialogProps) {
     // The dialog stays open, because it names the skipped children.
     if ((done.skipped?.children ?? 0) === 0) onDone(done);
   });
-  const isUnderWay = view?.state === 'running' || (step.isPending && step.variables.step === 'run');
+  const isInProgress = view?.state === 'running' || (step.isPending && step.variables.step === 'run');
   const isClosed = useRef(false);
   useUnmount(() => {
     const created = job.latest();
     if (view?.state === 'running') toasts.adopt(Promise.resolve(view), null);
     else if (isClosed.current || created === null || view?.state === 'done') return;
-    else if (isQuiet && (early.isWaiting || isUnderWay)) toasts.adopt(created, scope);
+    else if (isQuiet && (early.isWaiting || isInProgress)) toasts.adopt(created, scope);
   });
   const leave = (then: () => void) => () => {
     isClosed.current = true;

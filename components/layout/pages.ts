@@ -47,7 +47,7 @@ export type PageName =
 export interface Destination<Name extends string> {
   readonly name: Name;
   /** It is hidden from users who do not have this permission anywhere in the cluster. */
-  readonly right?: Grant['can'][number];
+  readonly permission?: Grant['can'][number];
   /** It exists only on a console with a login (true), or only on one without (false). */
   readonly login?: boolean;
   /** The rail's entry that the page is a part of, if it has none of its own. */
@@ -91,13 +91,13 @@ export const pageGroups: readonly {
     name: 'cluster',
     pages: [
       { name: 'members', icon: Server, key: 'e', href: pagePaths.members },
-      { name: 'sessions', right: 'clients', icon: Users, key: 's', href: pagePaths.sessions },
+      { name: 'sessions', permission: 'clients', icon: Users, key: 's', href: pagePaths.sessions },
     ],
   },
   {
     name: 'operate',
     pages: [
-      { name: 'backups', right: 'backups', icon: DatabaseBackup, key: 'b', href: pagePaths.backups },
+      { name: 'backups', permission: 'backups', icon: DatabaseBackup, key: 'b', href: pagePaths.backups },
       { name: 'commands', icon: SquareTerminal, key: 'c', href: pagePaths.commands },
     ],
   },
@@ -108,12 +108,12 @@ const innerPages: readonly PageEntry[] = [
   { name: 'search', within: 'tree', icon: TextSearch, key: 'f', href: pagePaths.search },
   { name: 'jobs', within: 'changes', icon: ListTodo, key: 'j', href: pagePaths.jobs },
   { name: 'checks', within: 'alerts', icon: ListChecks, key: 'x', href: pagePaths.checks },
-  { name: 'locks', within: 'sessions', right: 'clients', icon: Lock, key: 'k', href: pagePaths.locks },
+  { name: 'locks', within: 'sessions', permission: 'clients', icon: Lock, key: 'k', href: pagePaths.locks },
 ];
 
 const consolePages: readonly PageEntry[] = [
   { name: 'console', icon: Gauge, key: 'd', href: pagePaths.console },
-  { name: 'audit', right: 'audit', icon: ScrollText, key: 'a', href: pagePaths.audit },
+  { name: 'audit', permission: 'audit', icon: ScrollText, key: 'a', href: pagePaths.audit },
 ];
 
 /** The pages whose addresses name a cluster. */
@@ -124,10 +124,10 @@ export const pages: readonly PageEntry[] = [
 ];
 
 const administration: readonly Destination<'clusters' | 'access' | 'users' | 'roles'>[] = [
-  { name: 'clusters', right: 'settings', href: pagePaths.clusterSettings },
+  { name: 'clusters', permission: 'settings', href: pagePaths.clusterSettings },
   { name: 'access', login: false, href: pagePaths.access },
-  { name: 'users', right: 'settings', login: true, href: pagePaths.users },
-  { name: 'roles', right: 'settings', login: true, href: pagePaths.roles },
+  { name: 'users', permission: 'settings', login: true, href: pagePaths.users },
+  { name: 'roles', permission: 'settings', login: true, href: pagePaths.roles },
 ];
 
 const personal: readonly Destination<'rights' | 'tokens' | 'api'>[] = [

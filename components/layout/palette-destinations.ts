@@ -34,10 +34,10 @@ const parts: readonly (Destination<
 > & {
   readonly icon: LucideIcon;
 })[] = [
-  { name: 'clients', right: 'clients', icon: Users, href: pagePaths.sessions },
+  { name: 'clients', permission: 'clients', icon: Users, href: pagePaths.sessions },
   {
     name: 'clientWatches',
-    right: 'clients',
+    permission: 'clients',
     icon: Eye,
     href: (cluster) => pagePaths.sessions(cluster, { view: 'watches' }),
   },
@@ -46,11 +46,11 @@ const parts: readonly (Destination<
     icon: CalendarClock,
     href: (cluster) => pagePaths.metrics(cluster, { view: 'timeline' }),
   },
-  { name: 'restart', right: 'members', icon: RotateCw, href: pagePaths.members },
+  { name: 'restart', permission: 'members', icon: RotateCw, href: pagePaths.members },
   { name: 'recovery', icon: LifeBuoy, href: pagePaths.recovery },
   { name: 'approvals', icon: Stamp, href: pagePaths.jobs },
   { name: 'fleet', icon: LayoutList, href: pagePaths.fleet },
-  { name: 'addCluster', right: 'settings', icon: Plus, href: pagePaths.addCluster },
+  { name: 'addCluster', permission: 'settings', icon: Plus, href: pagePaths.addCluster },
   { name: 'password', icon: Lock, href: pagePaths.password },
 ];
 

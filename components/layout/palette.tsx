@@ -184,7 +184,7 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
     ),
     pages: destinations
       .filter(({ name, login = needsLogin }) => login === needsLogin && !needsLiveCluster(name, view))
-      .filter(({ name, right = 'read' }) => may.has(right) && (name !== 'password' || hasPassword))
+      .filter(({ name, permission = 'read' }) => may.has(permission) && (name !== 'password' || hasPassword))
       .map(({ name }) => ({
         page: name,
         title: t(`pages.${name}`),

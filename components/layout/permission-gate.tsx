@@ -20,13 +20,13 @@ export function PermissionGate({ cluster, children }: PermissionGateProps) {
   const path = usePathname();
   const may = usePermissions(cluster);
   const t = useTranslations('snapshot');
-  const { name, right } = pageAt(cluster, path) ?? {};
+  const { name, permission } = pageAt(cluster, path) ?? {};
   if (needsLiveCluster(name, useCluster(cluster)))
     return (
       <EmptyState heading="h1" title={t('notLive')}>
         {t('notLiveNext')}
       </EmptyState>
     );
-  if (right === undefined || may.has(right)) return children;
-  return <ErrorState error={new ApiError('FORBIDDEN', '', { right, cluster })} />;
+  if (permission === undefined || may.has(permission)) return children;
+  return <ErrorState error={new ApiError('FORBIDDEN', '', { right: permission, cluster })} />;
 }

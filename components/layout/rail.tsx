@@ -31,8 +31,8 @@ export function RailLinks({ cluster, ...link }: RailLinksProps) {
   const view = useCluster(cluster);
   const current = pageAt(cluster, usePathname());
   const hasApplications = (view?.applications ?? 0) > 0 || current?.name === 'systems';
-  const isShown = ({ name, right = 'read' }: PageEntry) =>
-    may.has(right) && !needsLiveCluster(name, view) && (name !== 'systems' || hasApplications);
+  const isShown = ({ name, permission = 'read' }: PageEntry) =>
+    may.has(permission) && !needsLiveCluster(name, view) && (name !== 'systems' || hasApplications);
   const groups = pageGroups
     .map(({ name, pages }) => ({ name, pages: pages.filter(isShown) }))
     .filter(({ pages }) => pages.length > 0);

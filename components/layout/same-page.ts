@@ -19,8 +19,9 @@ export function samePageIn(
   if (!path.startsWith('/c/')) return null;
   const name = pageAt(current, path)?.name;
   const page = pages.find((one) => one.name === name);
-  const right = page?.right;
-  const isAllowed = right === undefined || (target.grants?.some(({ can }) => can.includes(right)) ?? true);
+  const permission = page?.permission;
+  const isAllowed =
+    permission === undefined || (target.grants?.some(({ can }) => can.includes(permission)) ?? true);
   if (page === undefined || !isAllowed) return pagePaths.overview(target.id);
   const tab = targetOf({ page: page.name, query: search });
   const remembered = findAddress(target.id, tab);

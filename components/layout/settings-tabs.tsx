@@ -14,7 +14,7 @@ export function SettingsTabs({ cluster }: { readonly cluster: string }) {
   return (
     <Tabs
       cluster={cluster}
-      tabs={settingsPages.filter(({ right }) => right === undefined || may.has(right))}
+      tabs={settingsPages.filter(({ permission }) => permission === undefined || may.has(permission))}
     />
   );
 }
@@ -23,7 +23,10 @@ export function SettingsTabs({ cluster }: { readonly cluster: string }) {
 export function AccountTabs() {
   const { mayChangeSettings } = useVisitor();
   return (
-    <Tabs cluster="" tabs={accountPages.filter(({ right }) => right === undefined || mayChangeSettings)} />
+    <Tabs
+      cluster=""
+      tabs={accountPages.filter(({ permission }) => permission === undefined || mayChangeSettings)}
+    />
   );
 }
 

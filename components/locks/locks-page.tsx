@@ -127,8 +127,8 @@ function AllLocks({ cluster, head, onOpen, onRelease }: AllLocksProps) {
     <>
       <ReadingNotes sources={head.sources} coverage={head.coverage} />
       {data.at === null ? (
-        <EmptyState icon={Lock} title={t('untold')}>
-          {t('untoldNext')}
+        <EmptyState icon={Lock} title={t('notLoaded')}>
+          {t('notLoadedNext')}
         </EmptyState>
       ) : (
         <LockList cluster={cluster} list={data} onOpen={onOpen} onRelease={onRelease} />

@@ -14,7 +14,11 @@ const writes: readonly Permission[] = ['edit', 'delete', 'acl', 'jobs'];
  * Returns why the user cannot use a permission on a znode (`at`), on its subtree (`below`) or on any child (`child`),
  * or null if they can. Menus show the reason beside the disabled item.
  */
-export type Refusal = (right: Permission, scope: 'at' | 'below' | 'child', path: string) => string | null;
+export type Refusal = (
+  permission: Permission,
+  scope: 'at' | 'below' | 'child',
+  path: string,
+) => string | null;
 
 export function useRefusal(
   { id, refusesChanges }: Pick<ClusterView, 'id' | 'refusesChanges'>,
@@ -25,11 +29,12 @@ export function useRefusal(
   const t = useTranslations('node.actions');
   const isPast = usePointInTime() !== null && !ignoresPointInTime;
   return useCallback(
-    (right, scope, path) => {
-      if (isPast && writes.includes(right)) return t('past');
-      if (refusesChanges !== null && writes.includes(right)) return t(refusesChanges);
-      const isGranted = scope === 'child' ? may.children(right, path)?.size !== 0 : may[scope](right, path);
-      return isGranted ? null : t('notGranted', { right });
+    (permission, scope, path) => {
+      if (isPast && writes.includes(permission)) return t('past');
+      if (refusesChanges !== null && writes.includes(permission)) return t(refusesChanges);
+      const isGranted =
+        scope === 'child' ? may.children(permission, path)?.size !== 0 : may[scope](permission, path);
+      return isGranted ? null : t('notGranted', { right: permission });
     },
     [may, t, refusesChanges, isPast],
   );

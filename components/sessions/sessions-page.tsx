@@ -165,8 +165,8 @@ function NoSessions(props: {
   const t = useTranslations('sessions');
   if (props.total === 0) {
     return (
-      <EmptyState icon={Users} title={props.answered ? t('none') : t('untold')}>
-        {!props.answered ? t('untoldNext') : t(props.isPartial ? 'nonePart' : 'noneNext')}
+      <EmptyState icon={Users} title={props.answered ? t('none') : t('notLoaded')}>
+        {!props.answered ? t('notLoadedNext') : t(props.isPartial ? 'nonePart' : 'noneNext')}
       </EmptyState>
     );
   }

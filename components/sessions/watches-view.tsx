@@ -69,8 +69,8 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
       {read.error !== null && <ErrorNote error={read.error} />}
       <ReadingNotes sources={(reading ?? counts).sources} coverage={(reading ?? counts).coverage} />
       {reading?.coverage === 'none' ? (
-        <EmptyState icon={Eye} title={t('untold')}>
-          {t('untoldNext')}
+        <EmptyState icon={Eye} title={t('notLoaded')}>
+          {t('notLoadedNext')}
         </EmptyState>
       ) : reading !== null ? (
         <WatchTables cluster={cluster} reading={reading} filter={filter} address={address} />

@@ -62,7 +62,7 @@ export function NewTokenDialog({ offered, onClose, onCreated }: NewTokenDialogPr
       { onSuccess: onCreated },
     );
   };
-  const rights = permissionNames.filter((right) => offered.rights.includes(right));
+  const permissions = permissionNames.filter((permission) => offered.rights.includes(permission));
   return (
     <Dialog
       open
@@ -97,8 +97,8 @@ export function NewTokenDialog({ offered, onClose, onCreated }: NewTokenDialogPr
         </Field>
         <CheckboxGroup
           label={t('can')}
-          all={t('allRights')}
-          options={rights.map((right) => ({ value: right, label: t(`rights.${right}`) }))}
+          all={t('allPermissions')}
+          options={permissions.map((permission) => ({ value: permission, label: t(`rights.${permission}`) }))}
           selected={can}
           onChange={setCan}
         />

@@ -79,9 +79,9 @@ export function ErrorState({ error, subject, onRetry, actions, className }: Erro
 function WhyLink({ error }: { readonly error: unknown }) {
   const t = useTranslations('account.rights');
   if (!(error instanceof ApiError) || error.code !== 'FORBIDDEN') return null;
-  const { cluster, right, path } = error.details as Readonly<Record<string, string | undefined>>;
+  const { cluster, right: permission, path } = error.details as Readonly<Record<string, string | undefined>>;
   return (
-    <Link href={pagePaths.rights({ cluster, right, path })} className={buttonClass()}>
+    <Link href={pagePaths.rights({ cluster, right: permission, path })} className={buttonClass()}>
       {t('why')}
     </Link>
   );

@@ -39,7 +39,7 @@ export function grantedPermissions(names: readonly GrantedPermission[]): Readonl
   const granted = new Set<RolePermission>(
     names.flatMap((name) => (name === 'all' ? [...clusterPermissions, 'settings' as const] : [name])),
   );
-  if ([...granted].some((right) => permissionsImplyingRead.has(right))) granted.add('read');
+  if ([...granted].some((permission) => permissionsImplyingRead.has(permission))) granted.add('read');
   return granted;
 }
 

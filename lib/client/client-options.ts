@@ -4,7 +4,7 @@ import type { Login } from '@/lib/sasl/digest-md5';
 import type { KerberosClient } from '@/lib/sasl/kerberos-client';
 import type { VersionOf } from './capabilities';
 import type { FaultReport } from './listeners';
-import type { Dialling } from './ways';
+import type { Dialling } from './transports';
 
 export interface ClientOptions extends Dialling {
   readonly connection: ConnectionString;

@@ -5,7 +5,7 @@ import { runAfter } from './run-after';
 import { type ConnectionTls, secured } from './tls';
 
 /**
- * Callers open connections through a `Dialer`, and need to know neither the transport nor the TLS settings. A `Way` is
+ * Callers open connections through a `Dialer`, and need to know neither the transport nor the TLS settings. A `Transport` is
  * a transport to an address, direct or tunnelled. `dialerOver` adds TLS, the timeout and a common error type to it.
  */
 
@@ -31,7 +31,7 @@ export interface Dialer {
 }
 
 /** Opens a stream to an address. When `signal` is aborted, it must reject at once and leave nothing open. */
-export type Way = (
+export type Transport = (
   target: Member,
   how: Pick<Connecting, 'withinMs' | 'onAddresses'> & { readonly signal: AbortSignal },
 ) => Promise<Duplex>;
@@ -45,7 +45,10 @@ export interface DialerOptions {
   readonly onOpen?: (target: Member, stream: Duplex) => void;
 }
 
-export function dialerOver(way: Way, { tls, isSecured = () => false, onOpen }: DialerOptions): Dialer {
+export function dialerOver(
+  transport: Transport,
+  { tls, isSecured = () => false, onOpen }: DialerOptions,
+): Dialer {
   return {
     async connect(target, { withinMs, signal, onAddresses, timer = runAfter, ...how }) {
       const controller = new AbortController();
@@ -55,7 +58,7 @@ export function dialerOver(way: Way, { tls, isSecured = () => false, onOpen }: D
       signal?.addEventListener('abort', end);
       let opened: Duplex | null = null;
       try {
-        opened = await way(target, { withinMs, onAddresses, signal: controller.signal });
+        opened = await transport(target, { withinMs, onAddresses, signal: controller.signal });
         const needsTls = (how.tls ?? tls !== null) && !isSecured(opened);
         const stream = needsTls ? await secured(opened, tls, target.host, controller.signal) : opened;
         onOpen?.(target, stream);

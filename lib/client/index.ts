@@ -26,4 +26,4 @@ export type { Answered, WatchEvent } from './session-client';
 export type { SessionState, SessionStatus } from './session-status';
 export type { Connecting, Dialer } from './dialer';
 export type { ConnectionTls } from './tls';
-export type { Dial } from './ways';
+export type { Dial } from './transports';

@@ -10,7 +10,7 @@ import * as proto from '@/lib/protocol/proto';
 import { Capabilities, type Knowledge } from './capabilities';
 import type { ClientOptions } from './client-options';
 import { Connection } from './connection';
-import { dialerOf } from './ways';
+import { dialerOf } from './transports';
 import { ConnectionFault } from './faults';
 import { callSafely, warnOf, type FaultReport } from './listeners';
 import { frameBytesOf, ProtocolRequest, type RawReply } from './protocol-request';

@@ -42,7 +42,7 @@ class Reading {
       const reply = (message: object, ...parts: Uint8Array[]): void =>
         void socket.write(copyFrame({ id, ...message }, ...parts));
       const answered = this.queue
-        .then(() => this.giveWay())
+        .then(() => this.yieldTurn())
         .then(() => this.answer(request, reply))
         .catch((error: Error) => reply({ failure: error.message }));
       if (request.type !== 'count') this.queue = answered;
@@ -58,7 +58,7 @@ class Reading {
     socket.setTimeout(idleMs, () => socket.destroy());
   }
 
-  private async giveWay(): Promise<void> {
+  private async yieldTurn(): Promise<void> {
     const untilMs = performance.now() + busyMsMax;
     do await nextTurn();
     while (this.frozen !== null && this.served.isBusy?.() === true && performance.now() < untilMs);
@@ -105,7 +105,7 @@ class Reading {
       for (let slot = top; slot !== noSlot; slot = isDeep ? frozen.after(slot, top) : noSlot) {
         count += 1;
         if (count % countedPerSlice !== 0) continue;
-        await this.giveWay();
+        await this.yieldTurn();
         this.readable();
       }
     }

@@ -14,7 +14,7 @@ import {
   type Ask,
 } from '../support/change-kinds';
 import { connectTo } from '../support/connect';
-import { askerOf, startConsole, type RunningConsole } from '../support/console';
+import { apiCallerOf, startConsole, type RunningConsole } from '../support/console';
 import { openEvents } from '../support/event-stream';
 import { Writer } from '../support/writer';
 
@@ -25,7 +25,7 @@ let ask: Ask;
 let writer: Writer;
 beforeAll(async () => {
   running = await startConsole({ ensemble: true });
-  ask = askerOf(running, 'local');
+  ask = apiCallerOf(running, 'local');
   writer = new Writer(running.serverPort);
 });
 afterAll(() => running?.stop());

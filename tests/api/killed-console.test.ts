@@ -3,7 +3,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { opName } from '@/lib/protocol/ops';
 import { changeKinds, lastChange, takeBack, treeOf } from '../support/change-kinds';
 import { connectTo } from '../support/connect';
-import { askerOf, startConsole } from '../support/console';
+import { apiCallerOf, startConsole } from '../support/console';
 import { startMember } from '../support/member';
 import { startTcpProxy } from '../support/tcp-proxy';
 import { until } from '../support/wait';
@@ -25,7 +25,7 @@ test('after a kill, the history shows the outcome of each change, and undo resto
   const running = await startConsole({ config: `clusters:\n${clusters.join('\n')}\n` });
   const isOpen = (id: string, root: string) =>
     until(`${id} is open`, async () =>
-      (await askerOf(running, id)('GET', `node?path=${root}`)).status === 200 ? true : undefined,
+      (await apiCallerOf(running, id)('GET', `node?path=${root}`)).status === 200 ? true : undefined,
     );
 
   const before = new Map<string, string[]>();
@@ -43,7 +43,7 @@ test('after a kill, the history shows the outcome of each change, and undo resto
       waiting.delete(id);
     });
     // This request never gets a reply.
-    kind.make(askerOf(running, id), root).catch(() => undefined);
+    kind.make(apiCallerOf(running, id), root).catch(() => undefined);
   }
   await until('all changes are sent', () => (waiting.size === 0 ? true : undefined));
   await until('those that arrive are made', async () => {
@@ -60,7 +60,7 @@ test('after a kill, the history shows the outcome of each change, and undo resto
     proxy.cut();
     proxy.hang(false);
     proxy.swallowReplies(false);
-    const ask = askerOf(running, id);
+    const ask = apiCallerOf(running, id);
     await isOpen(id, root);
     const change = await until(`${id} is settled`, async () => {
       const last = await lastChange(ask, root);

@@ -35,17 +35,21 @@ const guarded = loginWith([
 ]);
 const groups = Array.from({ length: groupsCount }, (_, index) => `company-group-${index}`);
 
-interface Asker {
+interface ApiCaller {
   readonly access: AccessSettings;
   readonly headers: Readonly<Record<string, string>>;
 }
 
 /** Returns each caller's 10th percentile latency, because other programs slow down the rest. The callers take turns. */
-async function inTurns(handler: RouteHandler, path: string, askers: readonly Asker[]): Promise<number[]> {
+async function inTurns(
+  handler: RouteHandler,
+  path: string,
+  callers: readonly ApiCaller[],
+): Promise<number[]> {
   const settings = consoleHost().settings as { access: AccessSettings };
-  const took: number[][] = askers.map(() => []);
+  const took: number[][] = callers.map(() => []);
   for (let round = 0; round < warmRounds + rounds; round += 1)
-    for (const [index, { access, headers }] of askers.entries()) {
+    for (const [index, { access, headers }] of callers.entries()) {
       settings.access = access;
       const request = new Request(`http://127.0.0.1:3000/api?path=${path}`, {
         headers: { host: '127.0.0.1:3000', ...headers },
@@ -68,7 +72,7 @@ export async function benchAccess(): Promise<Line[]> {
   const host = startServices([cluster('main', [member.port])], undefined, guarded);
   try {
     const token = accounts().tokens.add({ name: 't', owner: 'whole', groups, limits: null, ends: null });
-    const askers: Asker[] = [
+    const callers: ApiCaller[] = [
       { access: openAccess, headers: {} },
       { access: guarded, headers: asUser('whole', ...groups) },
       { access: guarded, headers: { authorization: `Bearer ${token}` } },
@@ -79,7 +83,7 @@ export async function benchAccess(): Promise<Line[]> {
       ['a value', nodeRoute.GET, '/many/n1'],
       [`${children.toLocaleString('en')} children`, childrenRoute.GET, '/many'],
     ] as const) {
-      const all = await inTurns(handler, path, askers);
+      const all = await inTurns(handler, path, callers);
       const [without, ...others] = all as [number, ...number[]];
       lines.push({
         what: `reading ${what}: without login → by a proxy with ${groupsCount} groups → by a token → seen in part`,

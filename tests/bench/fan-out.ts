@@ -82,20 +82,20 @@ export async function fanOut({ ports, pids }: Target, measureMs: number): Promis
   for (const endMs = performance.now() + measureMs; performance.now() < endMs;) {
     await Promise.all(sessions.map((connection) => ask(connection, watch)));
     const sentMs = performance.now();
-    const told = sessions.map(async (connection) => {
+    const reported = sessions.map(async (connection) => {
       if ((await answer(connection)) !== eventXid) throw new Error('a reply in place of a notification');
     });
-    await Promise.all([ask(writer, write), ...told]);
+    await Promise.all([ask(writer, write), ...reported]);
     samples.push(performance.now() - sentMs);
   }
   const cpu = cpuMs(pid) - cpuBefore;
-  const told = samples.length * watchers;
+  const reported = samples.length * watchers;
   const elapsedMs = performance.now() - startMs;
   for (const connection of [writer, ...sessions]) connection.destroy();
   return {
     p50Ms: percentile(samples, 0.5),
     p99Ms: percentile(samples, 0.99),
-    notificationsPerSecond: (told * 1000) / elapsedMs,
-    serverCpuUs: (cpu * 1000) / told,
+    notificationsPerSecond: (reported * 1000) / elapsedMs,
+    serverCpuUs: (cpu * 1000) / reported,
   };
 }

@@ -25,10 +25,12 @@ const valueBytes = 1024;
 /** Our event loop's longest stall since the last call, in ms. Null for Apache's server, which has no event loop. */
 async function takeStallMs(member: Member): Promise<number | null> {
   if (member.kind !== 'zoodeck') return null;
-  const told = (): RegExpMatchArray[] => [...member.child.output().matchAll(/longest stall: (-?[\d.]+) ms/g)];
-  const before = told().length;
+  const reported = (): RegExpMatchArray[] => [
+    ...member.child.output().matchAll(/longest stall: (-?[\d.]+) ms/g),
+  ];
+  const before = reported().length;
   process.kill(member.child.pid, 'SIGUSR2');
-  return Number(await until('a stall is reported', () => told().at(before)?.[1]));
+  return Number(await until('a stall is reported', () => reported().at(before)?.[1]));
 }
 
 const snapshotsTaken = async (member: Member): Promise<number> =>

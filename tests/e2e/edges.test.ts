@@ -122,9 +122,9 @@ describe('wrong, unreachable or restricted members', () => {
       const address = strangers.get(name)!;
       await inPage(async (page) => {
         await go(page, pagePaths.members(name));
-        const told = blind(page).getByText(words[name]!).first();
-        await told.waitFor();
-        expect(await told.innerText()).toContain(address);
+        const reported = blind(page).getByText(words[name]!).first();
+        await reported.waitFor();
+        expect(await reported.innerText()).toContain(address);
         await page.getByText(members.get('apache')!.address).first().waitFor();
         await go(page, pagePaths.tree(name, '/'));
         await page
@@ -151,9 +151,9 @@ describe('wrong, unreachable or restricted members', () => {
     await inPage(
       async (page) => {
         await go(page, pagePaths.tree(name, '/'));
-        const told = page.getByText(reason).first();
-        await told.waitFor();
-        expect(await told.innerText()).toContain(strangers.get(name.slice('only-'.length)));
+        const reported = page.getByText(reason).first();
+        await reported.waitFor();
+        expect(await reported.innerText()).toContain(strangers.get(name.slice('only-'.length)));
       },
       { expected: [/50[34]/] },
     );
@@ -195,10 +195,10 @@ describe('wrong, unreachable or restricted members', () => {
   test('reports members of two ensembles in one connection string', async () => {
     await inPage(async (page) => {
       await go(page, pagePaths.overview('mixed'));
-      const told = problemsOn(page).filter({ hasText: 'These members do not belong to one ensemble' });
-      await told.getByRole('button').first().click();
-      await told.getByText(members.get('apache')!.address).first().waitFor();
-      const detail = await told.innerText();
+      const reported = problemsOn(page).filter({ hasText: 'These members do not belong to one ensemble' });
+      await reported.getByRole('button').first().click();
+      await reported.getByText(members.get('apache')!.address).first().waitFor();
+      const detail = await reported.innerText();
       for (const name of ['apache', 'zoodeck']) expect(detail).toContain(members.get(name)!.address);
     });
   });

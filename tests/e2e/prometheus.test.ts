@@ -122,15 +122,15 @@ async function inPage(
 
 async function znodes(kind: MemberKind, range: MetricRange): Promise<readonly (number | null)[]> {
   const reply = await fetch(`${console.url}/api/clusters/${kind}/metrics?range=${range}`);
-  const { source, members: told } = (await reply.json()) as MetricsResponse;
+  const { source, members: reported } = (await reply.json()) as MetricsResponse;
   expect(source).toBe('prometheus');
-  return told[0]!.series.znodes ?? [];
+  return reported[0]!.series.znodes ?? [];
 }
 
 describe.each(memberKinds)('for %s', (kind) => {
   test('draws the weeks before the console started, and names Prometheus as their source', async () => {
-    const told = await znodes(kind, '30d');
-    expect(told.filter((value) => value === weeksBefore[kind]).length).toBeGreaterThan(300);
+    const reported = await znodes(kind, '30d');
+    expect(reported.filter((value) => value === weeksBefore[kind]).length).toBeGreaterThan(300);
     const work = async (page: Page) => {
       await page.getByText('Loaded from Prometheus').waitFor();
       const chart = page

@@ -8,7 +8,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { runToEnd } from '../support/child';
-import { askerOf, startConsole, type RunningConsole } from '../support/console';
+import { apiCallerOf, startConsole, type RunningConsole } from '../support/console';
 import { MixedEnsemble, type EnsembleMember } from '../support/ensemble-members';
 import { root } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
@@ -48,7 +48,7 @@ afterAll(async () => {
 });
 
 const read = async <Reply>(resource: string) =>
-  (await askerOf(running, 'main')('GET', resource)).body as Reply;
+  (await apiCallerOf(running, 'main')('GET', resource)).body as Reply;
 const problemKinds = async () => (await read<OverviewResponse>('overview')).problems.map(({ kind }) => kind);
 
 const reaches = (page: Page, step: string, state: string) =>

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { RecorderView } from '@/lib/api/recorder';
 import { openAcl } from '@/lib/protocol/data';
-import { askerOf } from '../support/console';
+import { apiCallerOf } from '../support/console';
 import { createChildren, otherClient } from '../support/other-client';
 import { startMember, type Member } from '../support/member';
 import { axeFaultsLightAndDark } from './axe';
@@ -72,7 +72,7 @@ test('a note is added, removed and restored, and the timeline is copied as Markd
 });
 
 test('a subtree that another client deletes is one row, which links to the change', async () => {
-  const ask = askerOf(stage.console, 'main');
+  const ask = apiCallerOf(stage.console, 'main');
   const client = otherClient(member.port, 30_000);
   onTestFinished(() => client.close());
   const names = Array.from({ length: 12 }, (_, index) => `n${index}`);

@@ -20,7 +20,7 @@ import {
   faultNames,
   inflict,
   isFreshAfter,
-  mend,
+  repair,
   type FaultName,
   type Scene,
 } from './nemesis';
@@ -238,7 +238,7 @@ export class FaultRun {
       await this.afflict(scene, loadMs, planned, done);
     } finally {
       stopped = true;
-      await mend(scene);
+      await repair(scene);
     }
     await within(
       working,
@@ -298,10 +298,10 @@ export class FaultRun {
     const broken: string[] = [];
     const digests = new Map<string, string>();
     for (const member of this.members) {
-      const told = (await member.word('hash')).split('\n').filter(Boolean);
+      const reported = (await member.word('hash')).split('\n').filter(Boolean);
       // While it replays the log over a snapshot taken under load, Apache's server records digests of intermediate
       // states.
-      for (const line of member.kind === 'apache' ? told.slice(-1) : told) {
+      for (const line of member.kind === 'apache' ? reported.slice(-1) : reported) {
         const [zxid, digest] = line.split(': ') as [string, string];
         const known = digests.get(zxid) ?? digest;
         if (known !== digest)

@@ -310,7 +310,7 @@ export function expectRunning({ members }: MixedEnsemble): void {
 }
 
 /** Undoes any fault, even one that failed halfway: restores the network, and makes sure that every member runs. */
-export async function mend({ ensemble, network }: Pick<Scene, 'ensemble' | 'network'>): Promise<void> {
+export async function repair({ ensemble, network }: Pick<Scene, 'ensemble' | 'network'>): Promise<void> {
   network.heal();
   for (const member of ensemble.members) {
     member.resume();

@@ -161,7 +161,7 @@ test('name-dubbo-provider: shows, filters and finds decoded addresses', async ()
     for (const host of ['10.0.0.21', '10.0.0.22']) {
       const row = page.getByRole('treeitem').filter({ hasText: host });
       await row.waitFor();
-      expect(await inSight(row, host)).toBe(true);
+      expect(await isVisible(row, host)).toBe(true);
       await row.getByTitle(`dubbo://${host}:20880/com.example.OrderService`).waitFor();
     }
     await page.getByLabel('Find a name or /path').fill('10.0.0.22:20880');
@@ -171,7 +171,7 @@ test('name-dubbo-provider: shows, filters and finds decoded addresses', async ()
 });
 
 /** Whether the text is fully visible, and not clipped by its container. */
-function inSight(row: ReturnType<Page['getByRole']>, text: string): Promise<boolean> {
+function isVisible(row: ReturnType<Page['getByRole']>, text: string): Promise<boolean> {
   return row.evaluate((element, wanted) => {
     const texts = document.createTreeWalker(element, 4);
     for (let node = texts.nextNode(); node !== null; node = texts.nextNode()) {

@@ -185,9 +185,9 @@ async function query(kind: MemberKind, size: number): Promise<Replies> {
     }),
   });
   const everybody = async (of: readonly number[]): Promise<Map<number, Answers>> => {
-    const told = new Map<number, Answers>();
-    for (const id of of) told.set(id, await askAll(ensemble.member(id), adminPorts[id - 1]!));
-    return told;
+    const reported = new Map<number, Answers>();
+    for (const id of of) reported.set(id, await askAll(ensemble.member(id), adminPorts[id - 1]!));
+    return reported;
   };
   try {
     await exercise(ensemble, ids);

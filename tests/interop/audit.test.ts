@@ -101,7 +101,7 @@ async function audited(
   play: (s: Stage) => Promise<void>,
   secure: ConnectionOptions | null = null,
 ): Promise<Record<MemberKind, string[]>> {
-  const told = async (kind: MemberKind): Promise<string[]> => {
+  const reported = async (kind: MemberKind): Promise<string[]> => {
     const from = eventsIn(files[kind]).length;
     const stage = new Stage(members[kind].port, secure);
     try {
@@ -127,7 +127,7 @@ async function audited(
       stage.leave();
     }
   };
-  const [apache, zoodeck] = await Promise.all([told('apache'), told('zoodeck')]);
+  const [apache, zoodeck] = await Promise.all([reported('apache'), reported('zoodeck')]);
   return { apache, zoodeck };
 }
 
@@ -243,10 +243,10 @@ const conversations: Readonly<Record<string, Conversation>> = {
 
 describe('both servers log the same events', () => {
   test.each(Object.keys(conversations))('%s', async (name) => {
-    const { tells, secure, play } = conversations[name]!;
+    const { tells: reports, secure, play } = conversations[name]!;
     const { apache, zoodeck } = await audited(play, secure);
     expect(zoodeck).toEqual(apache);
-    expect(zoodeck).toHaveLength(tells);
+    expect(zoodeck).toHaveLength(reports);
   });
 });
 
@@ -316,12 +316,14 @@ test('the client’s member logs its writes, and every member logs ephemeral del
       client.close();
     }
     for (const id of [1, 2, 3]) {
-      const told = await until('all ephemerals are gone', () => {
+      const reported = await until('all ephemerals are gone', () => {
         const events = eventsIn(fileOf(id)).filter((event) => event.includes('znode='));
-        const told = events.map((event) => event.replace(/^.*operation=(\w+)\tznode=([^\t]+).*$/, '$1 $2'));
-        return told.filter((event) => event.startsWith('eph')).length === 3 ? told : undefined;
+        const reported = events.map((event) =>
+          event.replace(/^.*operation=(\w+)\tznode=([^\t]+).*$/, '$1 $2'),
+        );
+        return reported.filter((event) => event.startsWith('eph')).length === 3 ? reported : undefined;
       });
-      expect(told.sort(), `of server.${id}`).toEqual([
+      expect(reported.sort(), `of server.${id}`).toEqual([
         `create /e${id}`,
         ...[1, 2, 3].map((gone) => `ephemeralZNodeDeletionOnSessionCloseOrExpire /e${gone}`),
       ]);

@@ -3,7 +3,7 @@ import type { JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { cleanupOf, contentsOf, table } from '../support/cleanups';
 import { connectTo } from '../support/connect';
-import { askerOf, startConsole, type RunningConsole } from '../support/console';
+import { apiCallerOf, startConsole, type RunningConsole } from '../support/console';
 import { startInterceptor, type Interceptor } from '../support/intercept';
 import { startMember, type Member } from '../support/member';
 import { plant } from '../support/plant';
@@ -32,7 +32,7 @@ afterAll(async () => {
 });
 
 const ask = async (method: 'GET' | 'POST' | 'DELETE', resource: string, body?: object) =>
-  (await askerOf(deck, 'c')(method, resource, body)).body as JobView;
+  (await apiCallerOf(deck, 'c')(method, resource, body)).body as JobView;
 
 const settled = (id: string) =>
   until(

@@ -92,7 +92,7 @@ const x509 = (id: string): Acl => ({ perms: ALL, scheme: 'x509', id });
 test.each(['securePort', 'port'] as const)(
   'a client certificate becomes an x509 identity (%s)',
   async (where) => {
-    const told = await expectSame(where, async (stageOf) => {
+    const reported = await expectSame(where, async (stageOf) => {
       const [own, nobody, superUser] = [stageOf(memberStore), stageOf(null), stageOf(elsewhereStore)];
       const of = (name: string): string => `/${where}-${name}`;
       await own.open('own');
@@ -116,13 +116,13 @@ test.each(['securePort', 'port'] as const)(
       await superUser.call('root', 'getData', { path: of('other'), watch: false });
       await superUser.call('root', 'setACL', { path: of('other'), acl: openAcl, version: 0 });
     });
-    expect(told).not.toContain('broken off');
-    expect(told).toContain('{authScheme="x509" user="CN=member"}');
+    expect(reported).not.toContain('broken off');
+    expect(reported).toContain('{authScheme="x509" user="CN=member"}');
   },
 );
 
 test('an x509 auth packet uses the client certificate, and is rejected without one', async () => {
-  const told = await expectSame('securePort', async (stageOf) => {
+  const reported = await expectSame('securePort', async (stageOf) => {
     const [own, nobody] = [stageOf(memberStore), stageOf(null)];
     await own.open('own');
     await own.call('own', 'auth', { type: 0, scheme: 'x509', auth: Buffer.from('CN=else') }, -4);
@@ -131,7 +131,7 @@ test('an x509 auth packet uses the client certificate, and is rejected without o
     await nobody.call('nobody', 'auth', { type: 0, scheme: 'x509', auth: null }, -4);
     await nobody.expectClosed('nobody');
   });
-  expect(told).not.toContain('broken off');
+  expect(reported).not.toContain('broken off');
 });
 
 test('rejects a client with an untrusted certificate', async () => {
@@ -148,8 +148,9 @@ test('rejects a client with an untrusted certificate', async () => {
     'closed',
     'closed',
   ]);
-  const told = /A connection from 127\.0\.0\.1:\d+ to port \d+ is closed: its certificate \(CN=stranger\)/;
-  expect(members[1]!.child.output()).toMatch(told);
+  const reported =
+    /A connection from 127\.0\.0\.1:\d+ to port \d+ is closed: its certificate \(CN=stranger\)/;
+  expect(members[1]!.child.output()).toMatch(reported);
 });
 
 test('with ssl.clientHostnameVerification, a certificate must name the client’s host', async () => {
@@ -219,10 +220,10 @@ test('the AdminServer lists secure connections separately', async () => {
     const stages = [new Stage(securePort, keys(memberStore)), new Stage(port, keys(null))];
     for (const stage of stages) await stage.open('a', { timeOut: 30_000 });
     const answer = await fetch(`http://127.0.0.1:${adminPort}/commands/connections`);
-    const told = (await answer.json()) as Record<string, Record<string, unknown>[]>;
-    expect(told.secure_connections).toHaveLength(1);
-    expect(told.connections).toHaveLength(1);
-    expect(told.secure_connections![0]).toHaveProperty('session_timeout', 30_000);
+    const reported = (await answer.json()) as Record<string, Record<string, unknown>[]>;
+    expect(reported.secure_connections).toHaveLength(1);
+    expect(reported.connections).toHaveLength(1);
+    expect(reported.secure_connections![0]).toHaveProperty('session_timeout', 30_000);
     for (const stage of stages) stage.leave();
   }
 });

@@ -88,8 +88,8 @@ describe.each(memberKinds)('against %s', (kind) => {
     const other = otherClient(latter.port);
     await other.create('/app', Buffer.from('two'), openAcl, 'persistent');
     await other.setData('/app', Buffer.from('two'), 0);
-    const told = await until('it is noticed', async () => (await setBack()) ?? undefined, 60_000, 200);
-    expect(BigInt(told.to)).toBeLessThan(BigInt(told.from));
+    const reported = await until('it is noticed', async () => (await setBack()) ?? undefined, 60_000, 200);
+    expect(BigInt(reported.to)).toBeLessThan(BigInt(reported.from));
     const { events } = (await get(overview.GET)).body;
     expect(events.map((event: { kind: string }) => event.kind)).toContain('setBack');
     expect(host.warnings).toContain('clusterSetBack');

@@ -27,7 +27,7 @@ describe.each(memberKinds)('changes on %s', (kind) => {
     expect([status, body.error]).toEqual([200, undefined]);
     return body.changes;
   };
-  const told = (rows: readonly ChangeRow[]) => rows.map((row) => `${row.kind} ${row.path}`);
+  const reported = (rows: readonly ChangeRow[]) => rows.map((row) => `${row.kind} ${row.path}`);
   const create = (path: string, more: object = {}) =>
     callRoute(node.POST, 'POST', kind, {
       body: { path, data: base64('1'), mode: 'persistent', acl: null, ...more },
@@ -64,29 +64,34 @@ describe.each(memberKinds)('changes on %s', (kind) => {
     await callRoute(quota.PUT, 'PUT', kind, { body: { path: '/a', limits, version: null } });
 
     const rows = await list({ path: '/a', below: 1 });
-    expect(told(rows)).toEqual([
+    expect(reported(rows)).toEqual([
       ...['quota /a', 'deleteTree /a/x', 'create /a/m2', 'create /a/m1', 'createPath /a/x/y/z', 'set /a/own'],
       ...['set /a/own', 'create /a/own', 'create /a'],
     ]);
     expect(rows.map(({ id }) => id)).toEqual(rows.map(({ id }) => id).sort((a, b) => b - a));
     const theirs = formatSessionId(client.status.sessionId!);
-    expect(told(rows.filter(({ session }) => session === theirs))).toHaveLength(4);
+    expect(reported(rows.filter(({ session }) => session === theirs))).toHaveLength(4);
     expect(rows.every((row) => row.session !== null && row.zxid !== null)).toBe(true);
     // The same without a path filter: the console's own changes are not listed twice.
     const all = (await list({ limit: 200 })).filter(({ path }) => path === '/a' || path.startsWith('/a/'));
-    expect(told(all)).toEqual(told(rows));
+    expect(reported(all)).toEqual(reported(rows));
 
-    expect(told(await list({ zxid: `0x${zxid.toString(16)}` }))).toEqual(['create /a/m2', 'create /a/m1']);
-    expect(told(await list({ path: '/a', below: 1, session: theirs, kinds: 'set' }))).toEqual(['set /a/own']);
+    expect(reported(await list({ zxid: `0x${zxid.toString(16)}` }))).toEqual([
+      'create /a/m2',
+      'create /a/m1',
+    ]);
+    expect(reported(await list({ path: '/a', below: 1, session: theirs, kinds: 'set' }))).toEqual([
+      'set /a/own',
+    ]);
     // A job's individual changes are listed if the filter excludes the job itself.
-    expect(told(await list({ path: '/a/x/y', below: 1, kinds: 'delete' }))).toEqual([
+    expect(reported(await list({ path: '/a/x/y', below: 1, kinds: 'delete' }))).toEqual([
       ...['delete /a/x/y', 'delete /a/x/y/z'],
     ]);
-    expect(told(await list({ path: '/a', below: 1, by: 'others' }))).toHaveLength(4);
+    expect(reported(await list({ path: '/a', below: 1, by: 'others' }))).toHaveLength(4);
     const [, second] = rows;
     const next = await list({ path: '/a', below: 1, before: second!.id, limit: 2 });
-    expect(told(next)).toEqual(['create /a/m2', 'create /a/m1']);
-    expect(told(await list({ path: '/a', below: 1, from: rows[5]!.at, to: rows[3]!.at }))).not.toContain(
+    expect(reported(next)).toEqual(['create /a/m2', 'create /a/m1']);
+    expect(reported(await list({ path: '/a', below: 1, from: rows[5]!.at, to: rows[3]!.at }))).not.toContain(
       'create /a',
     );
   });
@@ -95,7 +100,7 @@ describe.each(memberKinds)('changes on %s', (kind) => {
     await callRoute(sample.POST, 'POST', kind);
     const rows = await list({ path: '/zoodeck-sample', below: 1, limit: 200 });
     expect(rows.length).toBeGreaterThan(3);
-    expect(new Set(told(rows)).size).toBe(rows.length);
+    expect(new Set(reported(rows)).size).toBe(rows.length);
   });
 
   test('a closed session’s ephemerals are listed as deletions, one row each', async () => {

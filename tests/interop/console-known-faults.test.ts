@@ -102,11 +102,11 @@ describe.each(memberKinds)('the console on %s', (kind) => {
     expect(ids.filter((id) => BigInt(Number(id)) !== id).length).toBeGreaterThanOrEqual(3);
     const { reading } = (await callRoute(sessions.POST, 'POST', kind)).body;
     expect(reading!.sources.every((source: { fault: unknown }) => source.fault === null)).toBe(true);
-    const told = new Set(reading!.sessions.map((session: { id: string }) => session.id));
+    const reported = new Set(reading!.sessions.map((session: { id: string }) => session.id));
     for (const [index, id] of ids.entries()) {
       const hex = `0x${id.toString(16)}`;
       expect((await get(`/d1-${index}`)).body.stat!.ephemeralOwner).toBe(hex);
-      expect(told).toContain(hex);
+      expect(reported).toContain(hex);
       const found = await callRoute(oneSession.GET, 'GET', kind, { params: { id: id.toString() } });
       expect(found.body).toMatchObject({ id: hex, decimal: id.toString(), ephemerals: { total: 1 } });
     }

@@ -109,10 +109,10 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('live events from %s', (k
     await mine.multi(paths.map((path) => ({ op: 'delete', path, version: -1 }) as const));
     for (const path of paths)
       await one.first('znode', (data) => data.kind === 'deleted' && data.path === path);
-    const told = one.messages.filter(({ name }) => name === 'znode').map(({ data }) => data);
-    const wrong = told.filter(({ path, own }) => own !== (path !== '/whose/theirs'));
+    const reported = one.messages.filter(({ name }) => name === 'znode').map(({ data }) => data);
+    const wrong = reported.filter(({ path, own }) => own !== (path !== '/whose/theirs'));
     expect(wrong).toEqual([]);
-    expect(told.length).toBeGreaterThanOrEqual(10);
+    expect(reported.length).toBeGreaterThanOrEqual(10);
   });
 
   test('a znode with both a node and a subtree watch still reports child changes', async () => {
@@ -156,8 +156,8 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('live events from %s', (k
     const seen = () => one.messages.filter((message) => message.name === 'znode');
     // Changes that arrive while the last Stat is being read are sent one window later, with the same Stat.
     await until('all 500 are reported', () => {
-      const told = seen().reduce((sum, message) => sum + 1 + (message.data.folded as number), 0);
-      return told === 500 ? true : undefined;
+      const reported = seen().reduce((sum, message) => sum + 1 + (message.data.folded as number), 0);
+      return reported === 500 ? true : undefined;
     });
     expect(seen().at(-1)!.data.stat.version).toBe(500);
     expect(seen().length).toBeLessThan(20);

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { dialerOf } from '@/lib/client/ways';
+import { dialerOf } from '@/lib/client/transports';
 import { openAcl } from '@/lib/protocol/data';
 import { connectRequest } from '@/lib/protocol/proto';
 import { adminTarget } from '@/lib/services/core/probes/admin-server';
@@ -62,9 +62,9 @@ test('a hung member is down, and is up again after it resumes', async () => {
 
 test('a member at maxClientCnxns is up, and the probe reports why it cannot be read', async () => {
   while (sessions.length < 3) await until('a session holds a connection', holdConnection);
-  const told = await probe();
-  expect(told).toMatchObject({ up: true, role: 'unknown', source: 'client' });
-  expect(told.fault).toContain('maxClientCnxns');
+  const reported = await probe();
+  expect(reported).toMatchObject({ up: true, role: 'unknown', source: 'client' });
+  expect(reported.fault).toContain('maxClientCnxns');
 });
 
 test('reads roles, metrics, connections and watches from members of three releases', async () => {

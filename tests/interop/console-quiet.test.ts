@@ -7,7 +7,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { providerHosts, providerPath } from '../e2e/everyday-data';
 import { companyTree } from '../support/company-tree';
 import { connectTo } from '../support/connect';
-import { askerOf, startConsole } from '../support/console';
+import { apiCallerOf, startConsole } from '../support/console';
 import { fourLetter } from '../support/four-letter';
 import { startMember, type ServerKind } from '../support/member';
 import { plant } from '../support/plant';
@@ -38,7 +38,7 @@ async function startScene(kind: ServerKind) {
     config: JSON.stringify({ alerts: [{ type: 'webhook', url: hook.url }], clusters }),
   });
   onTestFinished(() => running.stop());
-  const ask = askerOf(running, 'main');
+  const ask = apiCallerOf(running, 'main');
   const received = async () => Number(/^Received: (\d+)/m.exec(await fourLetter(member.port, 'srvr'))![1]);
   /** Includes the few requests of the test itself. */
   const perSecond = async (seconds: number, step?: () => Promise<unknown>): Promise<number> => {

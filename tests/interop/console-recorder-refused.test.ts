@@ -66,11 +66,11 @@ test.each([
 test('falls back to a watch if the quorum port is closed', async () => {
   await turn('closed', true);
   await until('the fault', async () => ((await view('closed')).fault === 'closed' ? true : undefined));
-  const told = await until('a watch records', async () => {
+  const reported = await until('a watch records', async () => {
     const one = await view('closed');
     return one.source === 'watch' && one.state === 'level' ? one : undefined;
   });
-  expect(told).toMatchObject({ fault: 'closed', addresses: [expect.stringMatching(/^127/)] });
+  expect(reported).toMatchObject({ fault: 'closed', addresses: [expect.stringMatching(/^127/)] });
 });
 
 test('the page cannot override a recorder setting from the configuration file', async () => {

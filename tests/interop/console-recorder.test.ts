@@ -27,16 +27,16 @@ describe.each(memberKinds)('with a recorder that follows %s', (kind) => {
     until(`the recorder is ${state}`, async () => ((await view()).state === state ? true : undefined));
   const turn = (on: boolean) => callRoute(recorder.PUT, 'PUT', kind, { body: { on } });
   const watchesAtMembers = async (): Promise<number> => {
-    const told = await Promise.all(recorded.ensemble.members.map((member) => member.word('wchs')));
-    return told.reduce((sum, text) => sum + Number(/Total watches:(\d+)/.exec(text)![1]), 0);
+    const reported = await Promise.all(recorded.ensemble.members.map((member) => member.word('wchs')));
+    return reported.reduce((sum, text) => sum + Number(/Total watches:(\d+)/.exec(text)![1]), 0);
   };
 
   test('the recorder’s status reports its source, addresses and retention', async () => {
     await untilState('level');
-    const told = await view();
-    expect(told).toMatchObject({ source: 'leader', fault: null, isConfigured: false });
-    expect(told.addresses).toHaveLength(3);
-    expect(told.kept).toMatchObject({ days: 30, bytesMax: 2 ** 31 });
+    const reported = await view();
+    expect(reported).toMatchObject({ source: 'leader', fault: null, isConfigured: false });
+    expect(reported.addresses).toHaveLength(3);
+    expect(reported.kept).toMatchObject({ days: 30, bytesMax: 2 ** 31 });
   });
 
   test('30 browsers with 20 watches each get every change while the recorder stops and restarts', async () => {
@@ -64,7 +64,7 @@ describe.each(memberKinds)('with a recorder that follows %s', (kind) => {
     };
     const isOf = (path: string, data: { path: string; kind: string }) =>
       data.path === path && data.kind === 'dataChanged';
-    const toldAll = (version: number) =>
+    const allReported = (version: number) =>
       Promise.all(
         all.flatMap((browser, person) =>
           pathsOf(person).map((path) =>
@@ -75,22 +75,22 @@ describe.each(memberKinds)('with a recorder that follows %s', (kind) => {
       );
     expect(await watchesAtMembers()).toBe(0);
     await changeAll();
-    await toldAll(1);
+    await allReported(1);
 
     // Changes made while the recorder stops are reported by either the recorder or a watch.
     await Promise.all([turn(false), changeAll()]);
-    await toldAll(2);
+    await allReported(2);
     await until('watches took over', async () => ((await watchesAtMembers()) > 0 ? true : undefined));
     await changeAll();
-    await toldAll(3);
+    await allReported(3);
     // Every znode is watched by now. The single watches are removed only after the recursive one that replaces them is set.
     await expect.poll(watchesAtMembers).toBeLessThanOrEqual(500);
 
     await Promise.all([turn(true), changeAll()]);
-    await toldAll(4);
+    await allReported(4);
     await until('the recorder took over', async () => ((await watchesAtMembers()) === 0 ? true : undefined));
     await changeAll();
-    await toldAll(5);
+    await allReported(5);
   });
 
   test('remembers a client’s address after the client disconnects', async () => {
@@ -117,12 +117,12 @@ describe.each(memberKinds)('with a recorder that follows %s', (kind) => {
     // Its member may not have applied the change yet. It would then read the old value, and lose its watch afterwards.
     await quick.sync(path);
     expect((await quick.getData(path, true)).value.data?.toString()).toBe('new');
-    const told = await until('the watches are read again', async () => {
+    const reported = await until('the watches are read again', async () => {
       const { body } = await ask(at);
       return body.after === null ? undefined : body;
     });
     const stateOf = (id: bigint) =>
-      told.readers.find(({ session }: { session: string }) => session === formatSessionId(id));
+      reported.readers.find(({ session }: { session: string }) => session === formatSessionId(id));
     expect(stateOf(quick.status.sessionId!)).toMatchObject({ state: 'again', client: '127.0.0.1' });
     expect(stateOf(slow.status.sessionId!)).toMatchObject({ state: 'notified', client: '127.0.0.1' });
   });

@@ -62,8 +62,8 @@ describe.each(memberKinds)('to %s', (kind) => {
   test('opens a session over TLS and is identified by its certificate', async () => {
     const client = open({});
     expect((await client.exists('/')).value).not.toBeNull();
-    const told = (await client.whoAmI()).value;
-    expect(told).toContainEqual({ scheme: 'x509', id: 'CN=client' });
+    const reported = (await client.whoAmI()).value;
+    expect(reported).toContainEqual({ scheme: 'x509', id: 'CN=client' });
   });
 
   test('pages read and write over TLS, and members are probed over it too', async () => {

@@ -30,13 +30,13 @@ test('accepts the same texts as distinguished names that Java does', () => {
     (_, index) => [index % 2 === 0 ? 'CN=' : '', ...many(10, () => one(pieces))].join(''),
     // Java miscounts the escapes when two backslashes come before a separator.
   ).filter((text) => !text.includes('\\\\'));
-  const told = java(
+  const reported = java(
     'text',
     texts.map((text) => Buffer.from(text)),
   );
-  const differing = texts.filter((text, index) => String(isDistinguishedName(text)) !== told[index]);
+  const differing = texts.filter((text, index) => String(isDistinguishedName(text)) !== reported[index]);
   expect(differing).toEqual([]);
-  expect(told.filter((word) => word === 'true').length).toBeGreaterThan(2_000);
+  expect(reported.filter((word) => word === 'true').length).toBeGreaterThan(2_000);
 });
 
 function der(tag: number, ...content: Buffer[]): Buffer {
@@ -95,6 +95,6 @@ test('formats a certificate’s subject as Java does', () => {
   const names = Array.from({ length: 5_000 }, () =>
     der(0x30, ...many(3, () => der(0x31, attribute(), ...(random.chance(0.2) ? [attribute()] : [])))),
   );
-  const told = java('der', names).map((line) => Buffer.from(line, 'base64').toString());
-  expect(names.map((name) => subjectName(certificate(name)))).toEqual(told);
+  const reported = java('der', names).map((line) => Buffer.from(line, 'base64').toString());
+  expect(names.map((name) => subjectName(certificate(name)))).toEqual(reported);
 });

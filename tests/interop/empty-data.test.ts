@@ -61,7 +61,7 @@ async function begins(kind: MemberKind, config: Config, prepare: Prepare): Promi
     const served = all();
     const srvr = await fourLetter(member.port, 'srvr');
     await write(member, '/first');
-    return { served, told: srvr.match(/^(Zxid|Node count): .*$/gm), written: all() };
+    return { served, reported: srvr.match(/^(Zxid|Node count): .*$/gm), written: all() };
   } finally {
     await member.stop();
   }
@@ -82,7 +82,7 @@ describe('both servers handle an empty data folder in the same way', () => {
     expect(ours).toEqual(apache);
     expect(ours).toMatchObject({
       served: [['version-2'], ['snapshot.0']],
-      told: ['Zxid: 0x0', 'Node count: 5'],
+      reported: ['Zxid: 0x0', 'Node count: 5'],
       written: [['version-2'], ['log.1', 'snapshot.0']],
     });
   });

@@ -270,11 +270,11 @@ async function fill(
 function expectSyncMode(ensemble: MixedEnsemble, id: number, mode: 'DIFF' | 'TRUNC' | 'SNAP'): void {
   const learner = ensemble.member(id);
   const others = ensemble.members.filter((member) => member !== learner);
-  const told = new RegExp(`server ${id} at \\S+ is synchronized by \\w+`, 'g');
+  const reported = new RegExp(`server ${id} at \\S+ is synchronized by \\w+`, 'g');
   const said =
     learner.kind === 'zoodeck'
       ? learner.output().match(/synchronized by (\w+)/g)
-      : others.flatMap((member) => member.output().match(told) ?? []);
+      : others.flatMap((member) => member.output().match(reported) ?? []);
   expect(said?.at(-1)).toMatch(new RegExp(`synchronized by ${mode}$`));
 }
 

@@ -178,15 +178,15 @@ async function syncs(kind: MemberKind): Promise<string[]> {
   const ensemble = await MixedEnsemble.start({ kinds: [kind, kind, kind] });
   tidy.push(() => ensemble.stop());
   const leader = ensemble.member(3);
-  const told: string[] = [];
+  const reported: string[] = [];
   let before = { snaps: 0, diffs: 0 };
-  const tell = async (): Promise<void> => {
+  const report = async (): Promise<void> => {
     const values = await mntr(leader.port);
     const now = { snaps: Number(values.get('snap_count')), diffs: Number(values.get('diff_count')) };
-    told.push(`${now.snaps - before.snaps} snapshots, ${now.diffs - before.diffs} differences`);
+    reported.push(`${now.snaps - before.snaps} snapshots, ${now.diffs - before.diffs} differences`);
     before = now;
   };
-  await tell();
+  await report();
   const client = ensemble.client([3], 30_000);
   // More than a third of the current snapshot's size, so that sending a snapshot is cheaper than sending the log.
   for (let count = 0; count < 20; count += 1)
@@ -202,10 +202,10 @@ async function syncs(kind: MemberKind): Promise<string[]> {
     await member.start();
     await member.serving();
     await ensemble.settled();
-    await tell();
+    await report();
   }
   for (const id of [1, 2]) expect((await mntr(ensemble.member(id).port)).get('snap_count')).toBe('0');
-  return told;
+  return reported;
 }
 
 test('the leader increments snap_count or diff_count once for each member that it syncs', async () => {

@@ -56,7 +56,7 @@ describe.each(mixtures)('ensemble: %s', (_name, kinds) => {
     await recorder.reached(zxid);
   };
   /** Kind and path, oldest first. */
-  const told = (path: string): string[] =>
+  const reported = (path: string): string[] =>
     recorder
       .changes({ path, scope: 'below' })
       .map(({ kind, path: of }) => `${kind} ${of}`)
@@ -98,7 +98,7 @@ describe.each(mixtures)('ensemble: %s', (_name, kinds) => {
     isOver = true;
     const count = await writing;
     await level();
-    expect(told('/k')).toEqual(['create /k', ...numbers(count).map((index) => `create /k/${index}`)]);
+    expect(reported('/k')).toEqual(['create /k', ...numbers(count).map((index) => `create /k/${index}`)]);
   });
 
   test('records the differences and a gap when it is so far behind that it gets a snapshot', async () => {
@@ -142,7 +142,7 @@ describe.each(mixtures)('ensemble: %s', (_name, kinds) => {
     const { zxid } = await ensemble.client().create('/l/2', null, openAcl, 'persistent');
     await recorder.reached(zxid);
     expect(await epochOf()).toBe(before + 2n);
-    expect(told('/l')).toEqual(['create /l', 'create /l/1', 'create /l/2']);
+    expect(reported('/l')).toEqual(['create /l', 'create /l/1', 'create /l/2']);
     expect(recorder.changes({ kinds: ['gap'] }).length).toBeLessThan(2);
   });
 });

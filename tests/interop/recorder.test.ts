@@ -34,7 +34,7 @@ describe.each(memberKinds)('with three %s members', (kind) => {
     const { zxid } = await client.create('/mark-', null, openAcl, 'persistentSequential');
     await recorder.reached(zxid);
   };
-  const told = (path: string) =>
+  const reported = (path: string) =>
     recorder.changes({ path, scope: 'below' }).map(({ kind: what, path: of, images }) => {
       const { before, after } = images();
       return [what, of, before?.data?.toString() ?? null, after?.data?.toString() ?? null];
@@ -45,7 +45,7 @@ describe.each(memberKinds)('with three %s members', (kind) => {
     await client.setData('/app', bytes('b'), -1);
     await client.delete('/app', -1);
     await level();
-    expect(told('/app')).toEqual([
+    expect(reported('/app')).toEqual([
       ['delete', '/app', 'b', null],
       ['set', '/app', 'a', 'b'],
       ['create', '/app', null, 'a'],
@@ -64,7 +64,7 @@ describe.each(memberKinds)('with three %s members', (kind) => {
       recorder.follow(await ensemble.leader());
       await level();
     }
-    expect(told('/away')).toEqual([
+    expect(reported('/away')).toEqual([
       ['set', '/away', 'ended', 'SIGKILL'],
       ['set', '/away', '0', 'ended'],
       ['create', '/away', null, '0'],

@@ -90,7 +90,7 @@ function optionsOf(random: Random, paths: readonly string[]): TreeWalkOptions {
     data: random.chance(0.6),
     acl: random.chance(0.5),
     withoutSystem: random.chance(0.3),
-    ...(random.chance(0.4) && { sight: visibilityOf(permissionsOfRoles([role])) }),
+    ...(random.chance(0.4) && { visibility: visibilityOf(permissionsOfRoles([role])) }),
     ...(random.chance(0.3) && { depth: random.int(0, 2) }),
     ...(random.chance(0.3) && { skip: (path: string) => path.endsWith(skipped) }),
     ...(random.chance(0.4) && {

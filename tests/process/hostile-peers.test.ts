@@ -76,7 +76,7 @@ function warnings(member: EnsembleMember): string[] {
 }
 
 /** Waits for a member to log a line, and marks the line as expected. */
-async function told(member: EnsembleMember, line: string): Promise<void> {
+async function reported(member: EnsembleMember, line: string): Promise<void> {
   expected.get(member.id)!.add(line);
   await until(`server ${member.id} logs: ${line}`, () => warnings(member).includes(line) || undefined);
 }
@@ -85,7 +85,7 @@ async function told(member: EnsembleMember, line: string): Promise<void> {
 async function refused(member: EnsembleMember, port: number, bytes: Uint8Array, line: string): Promise<void> {
   const stranger = (await Stranger.open(port)).say(bytes);
   await stranger.closed();
-  await told(member, line);
+  await reported(member, line);
 }
 
 const hello = (serverId: number): Buffer =>
@@ -145,7 +145,7 @@ test('rejects an oversized length field without waiting for the data', async () 
   );
   const stranger = (await Stranger.open(electionPort)).say(hello(9), intBytes(0x7fff_ffff));
   await stranger.closed();
-  await told(
+  await reported(
     follower,
     'Server 9 at STRANGER sent a message of N bytes (allowed: 1 to N); the connection is closed.',
   );
@@ -188,7 +188,7 @@ test('rejects replayed follower packets and an out-of-range epoch', async () => 
   const late = await Stranger.open(leader.peerPorts.quorum);
   late.say(packetBytes(FOLLOWERINFO, makeZxid(2n ** 31n - 1n, 0n), learnerInfoBytes(77, 0n)));
   await late.closed();
-  await told(
+  await reported(
     leader,
     'The connection of a peer at STRANGER is closed: it reports the accepted epoch N, but the valid range is -1 (none) to N.',
   );
@@ -222,7 +222,7 @@ test('disconnects a learner that violates the protocol after a valid handshake',
   for (let count = 0; count < 100; count += 1) stranger.say(packetBytes(REQUEST, -1n, request));
   stranger.say(packetBytes(NEWLEADER, newEpoch));
   await stranger.closed();
-  await told(
+  await reported(
     leader,
     'The connection of observer 77 at STRANGER is closed: NEWLEADER 0xN is not a valid packet from a learner.',
   );
@@ -242,7 +242,7 @@ test('disconnects a peer that sends its handshake too slowly', async () => {
       await stranger.closed();
       clearInterval(timer);
       expect(performance.now() - startedMs).toBeGreaterThan(helloMs * 0.9);
-      await told(member, line('it did not identify itself within N ms'));
+      await reported(member, line('it did not identify itself within N ms'));
     }),
   );
 });
@@ -251,7 +251,7 @@ test('a connection flood evicts only its own connections', async () => {
   const strangers: Stranger[] = [];
   const flood = async (member: EnsembleMember, port: number, line: string): Promise<void> => {
     for (let count = 0; count < 400; count += 1) strangers.push(await Stranger.open(port));
-    await told(member, line);
+    await reported(member, line);
   };
   const reason = '64 connections are waiting to identify themselves, most of them from 127.0.0.1';
   await flood(follower, follower.peerPorts.election, election(reason));
@@ -269,7 +269,7 @@ test('limits the number of connected servers without an id', async () => {
   const strangers: Stranger[] = [];
   for (let count = 0; count < 150; count += 1)
     strangers.push((await Stranger.open(electionPort)).say(anonymous));
-  await told(follower, election('100 servers without an id are connected'));
+  await reported(follower, election('100 servers without an id are connected'));
   for (const one of strangers) one.leave();
 });
 

@@ -7,7 +7,7 @@ import { Audit, type AuditEntry } from '@/lib/access/accounts/audit';
 import { accountMigrations } from '@/lib/access/accounts/database';
 import type { DialFault } from '@/lib/client/dial-fault';
 import { dialerOver } from '@/lib/client/dialer';
-import { directly } from '@/lib/client/ways';
+import { directly } from '@/lib/client/transports';
 import { lockDataFolder } from '@/lib/launch/data-folder';
 import { syslogTo } from '@/lib/services/core/audit/syslog';
 import { openDatabase } from '@/lib/store/sqlite/open';

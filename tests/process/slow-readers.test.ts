@@ -109,7 +109,7 @@ function setsOf(path: string, times: number): Buffer {
  * after.
  */
 const letGo = async (): Promise<number> => Number((await mntr(member.port)).get('connection_drop_count'));
-const told = (reason: string): number =>
+const reported = (reason: string): number =>
   member.child.output().match(new RegExp(`A connection was closed: it ${reason}`, 'g'))?.length ?? 0;
 
 test('a client that never reads its responses uses bounded memory, and others are still served', async () => {
@@ -135,7 +135,7 @@ test('disconnects a watcher that never reads at the limit, and still serves othe
   // The paths of these events alone exceed the 32 MiB limit plus the socket buffers.
   await ask(1_000, ops.setData.code, () => setOf(path, null));
   expect(await letGo()).toBe(1);
-  expect(told('does not read its events, and they exceed unreadEventsLimitInKb=32768')).toBe(1);
+  expect(reported('does not read its events, and they exceed unreadEventsLimitInKb=32768')).toBe(1);
   expect(peakMiB() - before).toBeLessThan(160);
 });
 
@@ -149,7 +149,7 @@ test('small unread events, one per transaction, use little more memory than thei
   // About 20 MiB of events in 22,500 rounds, twice what the socket buffers can hold.
   await ask(45_000, ops.setData.code, () => setOf(path, null), 2);
   expect(await letGo()).toBe(1);
-  expect(told('does not read its events, and they exceed unreadEventsLimitInKb=4096')).toBe(1);
+  expect(reported('does not read its events, and they exceed unreadEventsLimitInKb=4096')).toBe(1);
   expect(peakMiB() - before).toBeLessThan(32);
 });
 
@@ -171,7 +171,7 @@ test('limits the total unread data by disconnecting the clients with the most', 
   expect(await letGo()).toBeGreaterThan(8);
   // One log line covers all clients that are dropped within seconds of each other.
   const line = 'has \\d+ bytes unread, the most of any client, and the total exceeds unreadLimitInKb=16384';
-  expect(told(line)).toBeGreaterThan(0);
+  expect(reported(line)).toBeGreaterThan(0);
   expect(peakMiB() - before).toBeLessThan(96);
 });
 
@@ -181,10 +181,10 @@ test('a dropped client reads only intact events, then resumes its session and ge
   const slow = await deafWatcher();
   const zxid = proto.replyHeader.decode(await lastReply()).zxid;
   const sets = 3_000;
-  for (let count = 0; count < 100 && told('') === 0; count += 1)
+  for (let count = 0; count < 100 && reported('') === 0; count += 1)
     await ask(1, ops.multi.code, () => setsOf(`/v`, sets), 1);
   expect(await letGo()).toBe(1);
-  expect(told('does not read its events')).toBe(1);
+  expect(reported('does not read its events')).toBe(1);
   slow.connection.socket.resume();
   for (let frame = await slow.connection.next(); frame !== null; frame = await slow.connection.next()) {
     const reader = new JuteReader(frame);

@@ -19,11 +19,11 @@ import { Writer } from '../support/writer';
  */
 
 let data: string;
-let told: string[];
+let reported: string[];
 let running: BundledServers | null;
 beforeEach(async () => {
   data = await tempDir('supervisor');
-  told = [];
+  reported = [];
   running = null;
 });
 afterEach(async () => {
@@ -44,7 +44,7 @@ async function start(
   const members = ensembleMembers({ kind: 'ensemble', serverPort, peerPort: serverPort + 7 });
   running = await startBundledEnsemble({
     ...{ root, dataDir: data, members, command },
-    printLine: (line) => told.push(line),
+    printLine: (line) => reported.push(line),
     signal: new AbortController().signal,
   });
   return members;
@@ -72,14 +72,14 @@ describe.each(kinds)('an ensemble of %s', (kind) => {
     const modes = await Promise.all(members.map(modeOf));
     expect(modes.toSorted()).toEqual(['follower', 'follower', 'leader', 'observer']);
     expect(modes[3]).toBe('observer');
-    expect(told).toHaveLength(5);
+    expect(reported).toHaveLength(5);
     const leader = members[modes.indexOf('leader')]!;
     await new Writer(members[3]!.clientPort).create('/before', 'x');
     process.kill(await pidOf(leader), 'SIGKILL');
     await until(
       'it is reported',
       () =>
-        told.some((line) =>
+        reported.some((line) =>
           line.startsWith(`Member ${leader.name} stopped (signal SIGKILL) and is started again in 1 s`),
         ) || undefined,
     );
@@ -105,7 +105,7 @@ describe.each(kinds)('an ensemble of %s', (kind) => {
     process.kill(pid, 'SIGTERM');
     await until(
       'it is reported',
-      () => told.some((line) => line.startsWith('Member zk2 was stopped externally')) || undefined,
+      () => reported.some((line) => line.startsWith('Member zk2 was stopped externally')) || undefined,
     );
     expect(existsSync(pidFile)).toBe(false);
     await running!.stop();
@@ -131,12 +131,14 @@ describe.each(kinds)('an ensemble of %s', (kind) => {
     const starting = start(kind, held);
     await until(
       'the others serve',
-      () => told.filter((line) => / serves on /.test(line)).length === 3 || undefined,
+      () => reported.filter((line) => / serves on /.test(line)).length === 3 || undefined,
       60_000,
     );
     await writeFile(late, '');
     const members = await starting;
-    expect(told).toContainEqual(expect.stringContaining("The single server's data is now the ensemble's"));
+    expect(reported).toContainEqual(
+      expect.stringContaining("The single server's data is now the ensemble's"),
+    );
     for (const member of members) {
       const reader = new Writer(member.clientPort);
       expect(await reader.data('/kept-19')).toMatchObject({ text: '19' });
@@ -157,10 +159,10 @@ describe('a member that cannot start', () => {
 
   test('is reported and retried while the majority serves', async () => {
     await start('apache', failing(['zk2']));
-    expect(told).toContain('Member zk2 stopped (code 3) and is started again in 1 s: the disk is gone');
+    expect(reported).toContain('Member zk2 stopped (code 3) and is started again in 1 s: the disk is gone');
     await until(
       'it is tried again',
-      () => told.some((line) => line.includes('is started again in 2 s')) || undefined,
+      () => reported.some((line) => line.includes('is started again in 2 s')) || undefined,
     );
   });
 

@@ -309,7 +309,7 @@ export class Checker {
       this.world.fail(`${client.name} read ${path} with error ${err}`);
     const isAgreed = !client.isReadOnly || zxid <= (this.truth.at(-1)?.zxid ?? 0n);
     const expected = this.expected(op, path, zxid);
-    const got = err === errorCodes.NONODE ? null : told(op, body);
+    const got = err === errorCodes.NONODE ? null : reported(op, body);
     if (isAgreed && got !== expected)
       this.world.fail(
         `${client.name} had "${got}" for ${op} ${path} at ${zxid.toString(16)}, where it was "${expected}"`,
@@ -346,14 +346,14 @@ export class Checker {
   }
 
   /** Sessions that were reported to their clients as expired. */
-  readonly toldOver = new Set<bigint>();
+  readonly reportedOver = new Set<bigint>();
 
   /**
    * Like Apache's, a leader reports a session as expired before the closeSession is committed, and it may lose
    * leadership in between. Such a session must still be gone at the end of the run.
    */
   expired(sessionId: bigint): void {
-    if (sessionId !== 0n) this.toldOver.add(sessionId);
+    if (sessionId !== 0n) this.reportedOver.add(sessionId);
   }
 
   /** At the end, the active config must be the same in memory, on disk and in `/zookeeper/config`. */
@@ -411,7 +411,7 @@ function summary({ database }: SimMember): string {
 }
 
 /** Formats a read response for comparison with `Checker.expected`. */
-function told(op: OpName, body: Buffer): string {
+function reported(op: OpName, body: Buffer): string {
   const reader = new JuteReader(body);
   if (op === 'exists') return proto.existsResponse.read(reader).stat.mzxid.toString(16);
   if (op === 'getChildren')

@@ -385,12 +385,12 @@ class Scenario {
 
   private isLevel(): boolean {
     const last = this.checker.truth.at(-1)?.zxid ?? 0n;
-    const told = [...this.checker.toldOver];
+    const reported = [...this.checker.reportedOver];
     return this.members.every((member) => {
       if (!this.isNeeded(member)) return true;
       const { database, peer } = member;
       return (
-        told.every((sessionId) => database?.sessions.get(sessionId) === undefined) &&
+        reported.every((sessionId) => database?.sessions.get(sessionId) === undefined) &&
         this.isServing(member) &&
         database?.lastApplied === last &&
         (peer?.leader?.outstanding ?? 0) === 0

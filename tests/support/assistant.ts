@@ -3,7 +3,7 @@ import type { Transport } from '@modelcontextprotocol/sdk/shared/transport.js';
 
 /** The official MCP client, acting as an assistant. */
 
-export interface Told {
+export interface Reported {
   readonly text: string;
   readonly isError: boolean;
   readonly next?: string;
@@ -13,7 +13,7 @@ export interface Told {
 
 export interface Assistant {
   readonly client: Client;
-  call(tool: string, input?: Record<string, unknown>): Promise<Told>;
+  call(tool: string, input?: Record<string, unknown>): Promise<Reported>;
 }
 
 export async function assistantOn(transport: Transport): Promise<Assistant> {

@@ -67,10 +67,10 @@ export async function runZkData(
   heapMb: number,
   keepsOutput = true,
 ): Promise<ToolRun> {
-  const tell = 'process.on("exit",()=>process.stderr.write("\\npeak "+process.resourceUsage().maxRSS))';
+  const report = 'process.on("exit",()=>process.stderr.write("\\npeak "+process.resourceUsage().maxRSS))';
   const options = [
     `--max-old-space-size=${heapMb}`,
-    `--import=data:text/javascript,${encodeURIComponent(tell)}`,
+    `--import=data:text/javascript,${encodeURIComponent(report)}`,
   ];
   const startedMs = performance.now();
   const shell = `exec "$0" "$@"${keepsOutput ? '' : ' >/dev/null'}`;

@@ -117,7 +117,7 @@ async function answers(child: Child): Promise<void> {
 }
 
 /** Sends requests to the routes of one cluster, as a page of the console does. */
-export function askerOf({ url }: RunningConsole, cluster: string): Ask {
+export function apiCallerOf({ url }: RunningConsole, cluster: string): Ask {
   return async (method, resource, body) => {
     const answer = await fetch(`${url}/api/clusters/${cluster}/${resource}`, {
       method,

@@ -1,6 +1,6 @@
 // Rejects APIs that a supported browser lacks (newer-apis.mjs). Globals and their members are detected reliably. A
 // method of an arbitrary object is detected by name, if no older API has the same name.
-import { newerApis, tellingNames } from './newer-apis.mjs';
+import { newerApis, distinctiveNames } from './newer-apis.mjs';
 
 const byName = new Map(
   newerApis.map((api) => [api.owner === null ? api.name : `${api.owner}.${api.name}`, api]),
@@ -33,7 +33,7 @@ export const supportedBrowsers = {
         }
       },
       'CallExpression > MemberExpression.callee[computed=false]'({ object, property }) {
-        const api = tellingNames.get(property.name);
+        const api = distinctiveNames.get(property.name);
         if (api === undefined || object.name === api.owner) return;
         report(property, `${api.owner}.${api.name}`, api);
       },

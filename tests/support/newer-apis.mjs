@@ -72,7 +72,7 @@ const everydayOwners = new Set(
   ),
 );
 /** Methods that their name alone identifies: no API that all browsers support has the same name. */
-export const tellingNames = new Map(
+export const distinctiveNames = new Map(
   newerApis
     .filter(({ owner, name }) => everydayOwners.has(owner) && !common.has(name))
     .map((api) => [api.name, api]),

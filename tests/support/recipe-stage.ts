@@ -14,10 +14,10 @@ export interface StagedClient {
   readonly client: ZooKeeperClient;
   /** Breaks the connection. The session survives, and the client has reconnected when this resolves. */
   cut(): Promise<void>;
-  /** Makes the server unreachable until `mend` is called. */
+  /** Makes the server unreachable until `repair` is called. */
   isolate(): void;
-  mend(): void;
-  /** Closes the session on the server, and makes the server unreachable until `mend` is called. */
+  repair(): void;
+  /** Closes the session on the server, and makes the server unreachable until `repair` is called. */
   lose(): Promise<void>;
   /** Disconnects the client until the server has closed its session. */
   expire(): Promise<void>;
@@ -56,7 +56,7 @@ export async function openStage(properties: Readonly<Record<string, string>> = {
       proxy.refuse(true);
       proxy.cut();
     };
-    const mend = (): void => proxy.refuse(false);
+    const repair = (): void => proxy.refuse(false);
     const lose = async (): Promise<void> => {
       isolate();
       await endSession(port, client);
@@ -72,11 +72,11 @@ export async function openStage(properties: Readonly<Record<string, string>> = {
           proxy.cut();
         }),
       isolate,
-      mend,
+      repair,
       lose,
       async expire() {
         await lose();
-        mend();
+        repair();
       },
     };
   };

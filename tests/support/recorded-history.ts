@@ -24,13 +24,13 @@ export function imageWith(
   return { data, acl, stat: { ...noStat, dataLength: data?.length ?? 0, ...stat } };
 }
 
-export type Told = Pick<ChangeDraft, 'kind' | 'path' | 'atMs'> & Partial<ChangeDraft>;
+export type Reported = Pick<ChangeDraft, 'kind' | 'path' | 'atMs'> & Partial<ChangeDraft>;
 
 /**
  * `changes` are oldest first, all in one transaction that is older than the cluster's own. The history begins at
  * `beganMs`.
  */
-export function writeHistory(id: string, beganMs: number, changes: readonly Told[]): void {
+export function writeHistory(id: string, beganMs: number, changes: readonly Reported[]): void {
   let nowMs = beganMs;
   const folder = path.join(recorderFolder(cluster(id, [])), 'changes');
   const writer = new HistoryWriter(folder, { days: 30, bytes: 1e9 }, () => nowMs);

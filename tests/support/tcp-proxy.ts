@@ -58,7 +58,7 @@ export async function startTcpProxy(targetPort: number, host?: string): Promise<
   let burstMax: number | null = null;
   let cutOp: number | null = null;
   let next: { left: number; readonly lost: 'request' | 'answer'; readonly onCut?: () => void } | null = null;
-  let tell: ((frame: Buffer) => void) | null = null;
+  let report: ((frame: Buffer) => void) | null = null;
   const relay = await startRelay(
     targetPort,
     (client, open) => {
@@ -85,7 +85,7 @@ export async function startTcpProxy(targetPort: number, host?: string): Promise<
           if (lost === 'request') return relay.cut();
           cutsAtReply = true;
         }
-        if (tell !== null) frames.push(chunk, ({ bytes }) => tell?.(bytes));
+        if (report !== null) frames.push(chunk, ({ bytes }) => report?.(bytes));
         if (!state.hang) member.write(chunk);
       });
       member.on('data', (chunk) => {
@@ -123,6 +123,6 @@ export async function startTcpProxy(targetPort: number, host?: string): Promise<
     cutAboveBytes: (bytes) => void (burstMax = bytes),
     cutsAbove: () => state.cutsAbove,
     refuseOps: (codes) => void (refused = codes),
-    onFrame: (listener) => void (tell = listener),
+    onFrame: (listener) => void (report = listener),
   };
 }

@@ -113,7 +113,7 @@ export function assessVersions(
     return verdict === undefined ? [] : [{ id, verdict, findings }];
   });
   const recommended = targetFor(apache.map(({ version }) => version));
-  const isOnTheWay = (id: TrapId): boolean =>
+  const appliesToUpgrade = (id: TrapId): boolean =>
     recommended !== null &&
     hasChange(recommended, traps[id]) &&
     apache.some(({ version }) => !hasChange(version, traps[id]));
@@ -127,6 +127,6 @@ export function assessVersions(
     unchecked: members.filter((member) => kindOf(member) === null).map(({ name }) => name),
     cves: statuses.sort((a, b) => verdicts.indexOf(a.verdict) - verdicts.indexOf(b.verdict)),
     recommended,
-    traps: (Object.keys(traps) as TrapId[]).filter(isOnTheWay),
+    traps: (Object.keys(traps) as TrapId[]).filter(appliesToUpgrade),
   };
 }

@@ -83,7 +83,7 @@ function Omitted({ cluster, node, onLoadFull, onReveal, loadingFull }: ValueTabP
           )
         }
       >
-        {t(onReveal === null ? 'maskedNoRight' : 'maskedNext')}
+        {t(onReveal === null ? 'maskedNoPermission' : 'maskedNext')}
       </EmptyState>
     );
   }

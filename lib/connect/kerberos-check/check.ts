@@ -1,6 +1,6 @@
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { ZooKeeperClient } from '@/lib/client/client';
-import type { Dialling } from '@/lib/client/ways';
+import type { Dialling } from '@/lib/client/transports';
 import { cacheFileOf } from '@/lib/sasl/kerberos/cache-names';
 import { typeName } from '@/lib/sasl/kerberos/encryption';
 import { KerberosError, formatKerberosSpan, formatKerberosTime } from '@/lib/sasl/kerberos/error';

@@ -1,13 +1,13 @@
 import type { Socket } from 'node:net';
 import { memberName } from '@/lib/base/connection-string';
-import type { Way } from '@/lib/client/dialer';
-import { directly } from '@/lib/client/ways';
+import type { Transport } from '@/lib/client/dialer';
+import { directly } from '@/lib/client/transports';
 import type { SocksSettings } from '@/lib/config/tunnel-schema';
 import { abortable } from './abortable';
 import { hopError, type NamedHop, toHopError, targetError } from './hop-error';
 
 /** Connects through a SOCKS5 proxy, which also resolves the members' names. */
-export function throughSocks({ proxy, login }: SocksSettings): Way {
+export function throughSocks({ proxy, login }: SocksSettings): Transport {
   const hop: NamedHop = { kind: 'proxy', label: memberName(proxy) };
   const direct = directly();
   return async (target, { withinMs, signal }) => {

@@ -1,4 +1,4 @@
-import type { Way } from '@/lib/client/dialer';
+import type { Transport } from '@/lib/client/dialer';
 import { runAfter } from '@/lib/client/run-after';
 import { abortable } from './abortable';
 import type { Hop } from './hop';
@@ -22,14 +22,14 @@ export class SshTunnel {
     readonly hops: readonly Hop[],
     private readonly passphrase: string | undefined,
     /** The transport to the first jump host. */
-    private readonly first: Way,
+    private readonly first: Transport,
   ) {}
 
   get channels(): number {
     return this.jumps.at(-1)?.channels.size ?? 0;
   }
 
-  readonly transport: Way = async (target, { withinMs, signal }) => {
+  readonly transport: Transport = async (target, { withinMs, signal }) => {
     let cancelTimer = (): void => {};
     try {
       const last = await abortable(this.open(), signal);

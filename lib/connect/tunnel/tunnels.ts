@@ -2,8 +2,8 @@ import net from 'node:net';
 import { LRUCache } from 'lru-cache';
 import { memberName } from '@/lib/base/connection-string';
 import type { SshTarget } from '@/lib/base/ssh-target';
-import type { Way } from '@/lib/client/dialer';
-import { directly, through } from '@/lib/client/ways';
+import type { Transport } from '@/lib/client/dialer';
+import { directly, through } from '@/lib/client/transports';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { defaultSshSettings, type SshSettings } from '@/lib/config/tunnel-schema';
 import { abortable } from './abortable';
@@ -18,19 +18,19 @@ import { SshTunnel } from './ssh-tunnel';
 const routeTtlMs = 10_000;
 
 export class Tunnels {
-  private readonly first: Way;
+  private readonly first: Transport;
   private readonly routes = new LRUCache<string, Route>({ max: 1_000, ttl: routeTtlMs });
   private readonly open = new Map<string, SshTunnel>();
 
   constructor(
     private readonly cluster: Pick<ClusterSettings, 'members' | 'ssh' | 'socks5'>,
-    direct: Way = directly(),
+    direct: Transport = directly(),
   ) {
     this.first = cluster.socks5 === null ? direct : throughSocks(cluster.socks5);
   }
 
   /** Connects to a member, at its `HostName`. */
-  readonly transport: Way = async (target, how) => {
+  readonly transport: Transport = async (target, how) => {
     const { ssh } = this.cluster;
     if (ssh === null) return this.first(target, how);
     const routing = this.routeOf(ssh, { user: null, host: target.host, port: null });
@@ -39,18 +39,18 @@ export class Tunnels {
   };
 
   /** Returns how to log in at a member's host. Without `ssh` settings, the user's SSH configuration still applies. */
-  async shellOf(target: SshTarget): Promise<{ readonly hop: Hop; readonly way: Way }> {
+  async shellOf(target: SshTarget): Promise<{ readonly hop: Hop; readonly way: Transport }> {
     const ssh = this.cluster.ssh ?? defaultSshSettings;
     const [{ jumps }, hop] = await Promise.all([this.routeOf(ssh, target), lastHop(ssh, target)]);
     return { hop, way: jumps.length === 0 ? this.firstTo(hop) : this.over(jumps) };
   }
 
-  private firstTo({ socket }: Hop): Way {
+  private firstTo({ socket }: Hop): Transport {
     if (socket === null || this.cluster.socks5 !== null) return this.first;
     return through(({ host, port }) => net.connect({ host, port, ...socket }));
   }
 
-  private over(hops: readonly Hop[]): Way {
+  private over(hops: readonly Hop[]): Transport {
     if (hops[0] === undefined) return this.first;
     const key = JSON.stringify(hops);
     const tunnel =

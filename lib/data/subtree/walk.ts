@@ -63,7 +63,7 @@ export interface TreeWalkOptions {
   /** Skips the members' system znodes, unless they are roots of the walk. */
   readonly withoutSystem?: boolean;
   /** The user's visibility. Hidden znodes are left out, even from counts. */
-  readonly sight?: Visibility;
+  readonly visibility?: Visibility;
   /** The values of masked znodes are not read, as if their ACLs forbade it. */
   readonly isMasked?: (path: string) => Promise<boolean>;
   /** Called with the number of children before they are listed. Throws if there are too many. */
@@ -104,14 +104,14 @@ function isAtDepth(place: WalkPosition, { depth }: TreeWalkOptions): boolean {
 
 /** The Stat of a partly visible znode counts its visible children, so these are listed at any depth. */
 const needsList = (place: WalkPosition, options: TreeWalkOptions): boolean =>
-  !isAtDepth(place, options) || options.sight?.seesBelow(place.path) === false;
+  !isAtDepth(place, options) || options.visibility?.seesBelow(place.path) === false;
 
 const isSameAcl = (one: Stat | null, other: Stat | null): boolean =>
   one?.czxid === other?.czxid && one?.aversion === other?.aversion;
 
 function foundOf(place: WalkPosition, read: ZnodeRead, options: TreeWalkOptions): Found {
   const { path, stat, acl, data } = read;
-  const part = options.sight?.seesBelow(path) === false ? options.sight : null;
+  const part = options.visibility?.seesBelow(path) === false ? options.visibility : null;
   const isListed = !needsList(place, options) || (stat !== null && typeof read.children !== 'string');
   const names = typeof read.children === 'string' ? [] : read.children;
   const children = part?.visibleChildren(path, names) ?? names;
@@ -199,10 +199,11 @@ class MembersWalk {
 
   private async read(client: ZooKeeperClient, all: readonly WalkPosition[]) {
     const { batches, options } = this;
-    const { sight, isMasked, acl = false, data = false } = options;
+    const { visibility, isMasked, acl = false, data = false } = options;
     const isSystem = ({ path, parent }: WalkPosition) => parent !== null && client.isSystem(path);
     const wanted = options.withoutSystem === true ? all.filter((place) => !isSystem(place)) : all;
-    const isPassed = ({ path }: WalkPosition) => sight?.seesBelow(path) === false && !sight.sees(path);
+    const isPassed = ({ path }: WalkPosition) =>
+      visibility?.seesBelow(path) === false && !visibility.sees(path);
     const places = wanted.filter((place) => !isPassed(place));
     const candidates = places.map(({ path }) => unreadZnode(path));
     // The caller chose these znodes, so their values are no surprise, and one request each is enough.
@@ -221,7 +222,7 @@ class MembersWalk {
         known.filter((_, at) => masked[at] !== true),
       );
     }
-    const isPart = ({ path }: ZnodeRead) => sight?.seesBelow(path) === false;
+    const isPart = ({ path }: ZnodeRead) => visibility?.seesBelow(path) === false;
     if (options.expect !== undefined)
       for (const read of reads)
         if (read.stat !== null && !isPart(read)) options.expect(read.path, read.stat.numChildren);
@@ -235,7 +236,7 @@ class MembersWalk {
     if (outdated.length > 0) await batches.readStats(client, outdated, 'getACL');
     const passed = wanted
       .filter((place) => isPassed(place) && !isAtDepth(place, options))
-      .map((place) => passThrough(client, place, sight!));
+      .map((place) => passThrough(client, place, visibility!));
     const found = reads.flatMap((read, at) => (read.isMissing ? [] : foundOf(places[at]!, read, options)));
     return { found: found.concat(await Promise.all(passed)), postponed: places.slice(count) };
   }

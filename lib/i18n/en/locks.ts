@@ -17,8 +17,8 @@ export const locks = {
   noLocks: 'No locks or elections',
   noLocksNext:
     'No session owns a lock znode. The console recognises the locks and elections of Curator, kazoo, Hadoop, Kafka and HBase, and plain ephemeral sequential znodes.',
-  untold: 'Locks could not be listed',
-  untoldNext:
+  notLoaded: 'Locks could not be listed',
+  notLoadedNext:
     'No member answers dump, which lists the ephemeral znodes. Allow that command, or search a subtree instead.',
   listCut: 'Showing {shown} of {total}. Search a subtree to find the others.',
   nobodyWaits: 'Nobody',

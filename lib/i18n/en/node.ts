@@ -244,7 +244,7 @@ export const node = {
     load: 'Load {size}',
     maskedTitle: 'This value is masked ({size})',
     maskedNext: 'The audit log records who reveals a value.',
-    maskedNoRight: 'Viewing it requires the “reveal” permission.',
+    maskedNoPermission: 'Viewing it requires the “reveal” permission.',
     reveal: 'Reveal value',
     format: 'Format',
     formatHint: 'Changes only white space, and keeps every digit',

@@ -35,7 +35,7 @@ export const tokens = {
     days365: '1 year',
     daysNever: 'Never',
     can: 'Permissions',
-    allRights: 'All my permissions',
+    allPermissions: 'All my permissions',
     clusters: 'Clusters',
     allClusters: 'All clusters',
     paths: 'Paths',

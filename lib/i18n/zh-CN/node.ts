@@ -245,7 +245,7 @@ export const node: Translation<typeof source> = {
     load: '加载 {size}',
     maskedTitle: '此值已脱敏（{size}）',
     maskedNext: '查看明文的操作会记入审计日志。',
-    maskedNoRight: '查看需要 reveal 权限。',
+    maskedNoPermission: '查看需要 reveal 权限。',
     reveal: '查看明文',
     format: '格式化',
     formatHint: '只调整空白，数字保持不变',

@@ -28,7 +28,7 @@ export const tokens = {
     days365: '1 年',
     daysNever: '永不到期',
     can: '权限',
-    allRights: '我的全部权限',
+    allPermissions: '我的全部权限',
     clusters: '集群',
     allClusters: '全部集群',
     paths: '路径',

@@ -64,7 +64,7 @@ function encoded(op: OpName, body: Record<string, unknown>): Buffer {
 const greeting = Buffer.concat([Buffer.alloc(12), Buffer.from('7fffffff', 'hex'), Buffer.alloc(48)]);
 
 /** Opens a new connection for an action that may close it. */
-async function anew(s: Stage, name: string, say: string, act: () => Promise<void>): Promise<void> {
+async function again(s: Stage, name: string, say: string, act: () => Promise<void>): Promise<void> {
   s.say(say);
   await s.open(name);
   await act();
@@ -84,7 +84,7 @@ const codes = [
 export const frameScenarios = [
   scenario('a request too short for its header closes the connection', async (s) => {
     for (let length = 0; length < 8; length += 1)
-      await anew(s, `c${length}`, `${length} bytes`, async () => {
+      await again(s, `c${length}`, `${length} bytes`, async () => {
         s.write(`c${length}`, frame(Buffer.alloc(length, 1)));
         await s.expectClosed(`c${length}`);
       });

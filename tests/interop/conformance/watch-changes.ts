@@ -20,8 +20,8 @@ const ways = {
   recursive: (s: Stage, who: string, path: string) =>
     s.call(who, 'addWatch', { path, mode: watchModes.persistentRecursive }),
 } as const;
-type Way = keyof typeof ways;
-const allWays = Object.keys(ways) as Way[];
+type Transport = keyof typeof ways;
+const allMethods = Object.keys(ways) as Transport[];
 
 /** The changes to `/…/mid`, which has a child `low` and an ephemeral `eph` of session "owner", but no child `new`. */
 const changes: Readonly<Record<string, (s: Stage, mid: string) => Promise<unknown>>> = {
@@ -66,7 +66,7 @@ export const watchChangeScenarios = [
       await furnish(s, top);
       const places = ['', '/mid', '/mid/low', '/mid/eph', '/mid/new'].map((below) => `${top}${below}`);
       const watchers: string[] = [];
-      for (const way of allWays)
+      for (const way of allMethods)
         for (const place of places) {
           const who = `${way}-${place}`;
           await s.open(who);
@@ -82,11 +82,11 @@ export const watchChangeScenarios = [
       for (const who of watchers) await s.settle(who);
     }),
   ),
-  ...allWays.map((first) =>
+  ...allMethods.map((first) =>
     scenario(`removing one type from two watches, ${first} and another`, async (s) => {
       const top = `/wt-${first}`;
       await furnish(s, top);
-      for (const second of allWays)
+      for (const second of allMethods)
         for (const type of [1, 2, 3]) {
           const path = `${top}/mid`;
           const who = `${second}-${type}`;

@@ -40,7 +40,7 @@ const lineOf = async (kind: Problem['kind']): Promise<Line | undefined> =>
   (await linesOf('shop')).find(({ problem }) => problem.kind === kind);
 
 /** Advances the console's clock while waiting, so that a new condition seems to have lasted for minutes. */
-const untilTold = (kind: Problem['kind'], words: RegExp): Promise<Line> =>
+const untilReported = (kind: Problem['kind'], words: RegExp): Promise<Line> =>
   until(
     `${kind} is reported`,
     async () => {
@@ -81,7 +81,7 @@ test('reports stuck and ownerless locks with their holders, but not an election'
   const persists = (await client!.create(left, null, openAcl, 'persistentSequential')).value.path;
   new Lock(client!, '/stock/reorder', { names: 'kazoo' }).acquire().catch(() => undefined);
 
-  const stuck = await untilTold('stuckLock', /^ledger-0 at .+ 5 clients/);
+  const stuck = await untilReported('stuckLock', /^ledger-0 at .+ 5 clients/);
   expect(stuck.english).toMatch(
     /^ledger-0 at 127\.0\.0\.1 holds \/ledger\/close-of-day, and 5 clients are waiting for it\. Check what the holder is doing/,
   );
@@ -96,7 +96,7 @@ test('reports stuck and ownerless locks with their holders, but not an election'
   const { queues } = (await callRoute(lockRoute.GET, 'GET', 'shop', { query })).body as LocksResponse;
   expect(queues).toMatchObject([{ longWait: stuck.problem.since }]);
 
-  const blocked = await untilTold('ownerlessLock', /1 client is waiting/);
+  const blocked = await untilReported('ownerlessLock', /1 client is waiting/);
   const name = nodeName(persists);
   expect(blocked.english).toContain(
     `No client can acquire /stock/reorder: the persistent znode ${name} is first in line, and 1 client is waiting. No session owns this znode`,
@@ -119,7 +119,7 @@ test('reports a deadlock between two clients until one releases its lock', async
   await right.acquire();
   new Lock(one!, '/accounts/b').acquire().catch(() => undefined);
   new Lock(other!, '/accounts/a').acquire().catch(() => undefined);
-  const deadlock = await untilTold('deadlock', /accounts/);
+  const deadlock = await untilReported('deadlock', /accounts/);
   expect(deadlock.english).toMatch(
     /^Deadlock: 2 clients \(.+, .+\) are waiting for each other at \/accounts\/., \/accounts\/.\. The deadlock will not resolve/,
   );
@@ -141,11 +141,11 @@ test('reports a growing queue that has no consumer, and its producer', async () 
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
   })();
-  const told = await untilTold('stuckQueue', /writes there/);
-  expect(told.english).toMatch(
+  const reported = await untilReported('stuckQueue', /writes there/);
+  expect(reported.english).toMatch(
     /^No client is consuming \/jobs\/render: \d+ entries are waiting, and [\d,]+ more arrive each minute\. 127\.0\.0\.1:\d+ (probably )?writes there\./,
   );
-  expect(told.chinese).toContain('没有客户端消费 /jobs/render：');
+  expect(reported.chinese).toContain('没有客户端消费 /jobs/render：');
   await worker!.delete(first, -1);
   await untilOver('stuckQueue');
   isOver = true;

@@ -16,10 +16,10 @@ const reach = (...paths: readonly string[]) =>
       can: grantedPermissions(['read']),
     },
   ]);
-const sight = (...paths: readonly string[]) => visibilityOf(reach(...paths));
+const visibility = (...paths: readonly string[]) => visibilityOf(reach(...paths));
 
 test('shows the ancestors of a readable subtree and hides their siblings', () => {
-  const orders = sight('/app/orders/**');
+  const orders = visibility('/app/orders/**');
   expect(['/', '/app', '/app/orders', '/app/orders/x'].map(orders.showsName)).toEqual([
     true,
     true,
@@ -36,23 +36,23 @@ test('shows the ancestors of a readable subtree and hides their siblings', () =>
 });
 
 test('a role for one znode shows none of its children', () => {
-  const one = sight('/app');
+  const one = visibility('/app');
   expect([one.sees('/app'), one.seesBelow('/app'), one.showsName('/app/x')]).toEqual([true, false, false]);
   expect(one.visibleChildren('/app', ['x'])).toEqual([]);
 });
 
 test('shows every name that a wildcard matches', () => {
-  const configs = sight('/app/*/config/**');
+  const configs = visibility('/app/*/config/**');
   expect(configs.children('/app')).toBe(null);
   expect(configs.sees('/app/billing')).toBe(false);
   expect(configs.visibleChildren('/app/billing', ['config', 'keys'])).toEqual(['config']);
 });
 
 test('the home path is the common ancestor of the visible subtrees', () => {
-  expect(homePathOf(sight('/app/orders/**'))).toBe('/app/orders');
-  expect(homePathOf(sight('/app/orders/**', '/app/billing/**'))).toBe('/app');
-  expect(homePathOf(sight('/app/*/config'))).toBe('/app');
-  expect(homePathOf(sight('/app/**', '/other'))).toBe(null);
+  expect(homePathOf(visibility('/app/orders/**'))).toBe('/app/orders');
+  expect(homePathOf(visibility('/app/orders/**', '/app/billing/**'))).toBe('/app');
+  expect(homePathOf(visibility('/app/*/config'))).toBe('/app');
+  expect(homePathOf(visibility('/app/**', '/other'))).toBe(null);
   expect([homePathOf(visibilityOf(fullAccess)), homePathOf(visibilityOf(noAccess))]).toEqual([null, null]);
 });
 
@@ -68,7 +68,7 @@ const patterns = fc.array(pattern, { minLength: 1, maxLength: 4 });
 test('visible znodes are reachable from the root, and only they and their ancestors are listed', () => {
   fc.assert(
     fc.property(patterns, path, (granted, at) => {
-      const seen = sight(...granted);
+      const seen = visibility(...granted);
       const parts = at === '/' ? [] : at.slice(1).split('/');
       const isFound = parts.every((name, index) => {
         const parent = parts.slice(0, index).reduce(joinPath, '/');
@@ -86,7 +86,7 @@ test('a token shows no more than either its owner or its own paths', () => {
     fc.property(patterns, patterns, path, (owner, limits, at) => {
       const both = visibilityOf(intersectPermissions(reach(...owner), reach(...limits)));
       if (both.showsName(at))
-        expect(sight(...owner).showsName(at) && sight(...limits).showsName(at)).toBe(true);
+        expect(visibility(...owner).showsName(at) && visibility(...limits).showsName(at)).toBe(true);
       if (both.sees(at)) expect(both.showsName(at)).toBe(true);
     }),
   );

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { DialFault } from '@/lib/client/dial-fault';
 import { type Connecting, dialerOver } from '@/lib/client/dialer';
 import { Link } from '@/lib/client/link';
-import { dialerOf, directly } from '@/lib/client/ways';
+import { dialerOf, directly } from '@/lib/client/transports';
 import { freePort } from '../../support/ports';
 import { caPem, memberKey, memberPem, otherCaPem } from '../../support/tls-certificates';
 
@@ -89,13 +89,13 @@ test('reports a name that does not resolve as a DNS error', async () => {
 test('a cancelled connection emits close once, and closes a socket that opens late', async () => {
   let open = (_stream: net.Socket): void => undefined;
   const opening = new Promise<net.Socket>((done) => (open = done));
-  const told: string[] = [];
-  const note = (what: string) => () => void told.push(what);
+  const reported: string[] = [];
+  const note = (what: string) => () => void reported.push(what);
   const ended = new Promise<void>((done) => {
     const link = new Link(() => opening, {
       ...{ opened: note('opened'), data: note('data'), drain: note('drain'), error: note('error') },
       close: () => {
-        told.push('close');
+        reported.push('close');
         done();
       },
     });
@@ -106,5 +106,5 @@ test('a cancelled connection emits close once, and closes a socket that opens la
   const closed = new Promise((done) => late.once('close', done));
   open(late);
   await closed;
-  expect(told).toEqual(['close']);
+  expect(reported).toEqual(['close']);
 });

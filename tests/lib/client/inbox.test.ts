@@ -3,13 +3,13 @@ import type { Frame } from '@/lib/client/framing';
 import { Inbox } from '@/lib/client/inbox';
 
 /** Each frame is one letter here. Upper-case letters are responses, and lower-case letters are events. */
-function inboxOf(told: string[]) {
+function inboxOf(reported: string[]) {
   const letterOf = ({ bytes }: Frame): string => bytes.toString();
   const isEvent = (frame: Frame): boolean => /[a-z]/.test(letterOf(frame));
   const inbox = new Inbox(isEvent, (frame) => {
-    told.push(letterOf(frame));
+    reported.push(letterOf(frame));
     // The promise that a response resolves runs its callbacks later than the next frame.
-    if (!isEvent(frame)) void Promise.resolve().then(() => told.push(`(${letterOf(frame)})`));
+    if (!isEvent(frame)) void Promise.resolve().then(() => reported.push(`(${letterOf(frame)})`));
     return !isEvent(frame);
   });
   const arrive = (letters: string): void => {
@@ -22,26 +22,26 @@ function inboxOf(told: string[]) {
 const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 test('delivers an event only after callers have received all earlier responses', async () => {
-  const told: string[] = [];
-  const { arrive } = inboxOf(told);
+  const reported: string[] = [];
+  const { arrive } = inboxOf(reported);
   arrive('aBCdE');
-  expect(told.join('')).toBe('aBC');
+  expect(reported.join('')).toBe('aBC');
   arrive('f');
   await nextTurn();
   await nextTurn();
-  expect(told.join('')).toBe('aBC(B)(C)dE(E)f');
+  expect(reported.join('')).toBe('aBC(B)(C)dE(E)f');
 });
 
 test('delivers queued frames before the close, and discards them when the inbox is cleared', async () => {
-  const told: string[] = [];
-  const { inbox, arrive } = inboxOf(told);
-  inbox.afterAll(() => told.push('!'));
+  const reported: string[] = [];
+  const { inbox, arrive } = inboxOf(reported);
+  inbox.afterAll(() => reported.push('!'));
   arrive('Ab');
-  inbox.afterAll(() => told.push('!'));
+  inbox.afterAll(() => reported.push('!'));
   await nextTurn();
-  expect(told.join('')).toBe('!A(A)b!');
+  expect(reported.join('')).toBe('!A(A)b!');
   arrive('Cd');
   inbox.clear();
   await nextTurn();
-  expect(told.join('')).toBe('!A(A)b!C(C)');
+  expect(reported.join('')).toBe('!A(A)b!C(C)');
 });

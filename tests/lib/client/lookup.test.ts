@@ -10,15 +10,15 @@ test('concurrent lookups of the same name share one DNS query', () => {
     answers.push(() => callback(null, '10.0.0.1', 4));
   };
   const lookup = sharedLookup(resolve);
-  const told: unknown[] = [];
+  const reported: unknown[] = [];
   for (let attempt = 0; attempt < 50; attempt += 1) {
-    lookup('slow.example', {}, (error, address) => told.push(error ?? address));
+    lookup('slow.example', {}, (error, address) => reported.push(error ?? address));
   }
-  lookup('other.example', {}, (error, address) => told.push(error ?? address));
-  lookup('slow.example', { all: true }, (error, address) => told.push(error ?? address));
+  lookup('other.example', {}, (error, address) => reported.push(error ?? address));
+  lookup('slow.example', { all: true }, (error, address) => reported.push(error ?? address));
   expect(asked).toEqual(['slow.example', 'other.example', 'slow.example']);
   for (const answer of answers.splice(0)) answer();
-  expect(told).toHaveLength(52);
+  expect(reported).toHaveLength(52);
   lookup('slow.example', {}, () => undefined);
   expect(asked).toHaveLength(4);
 });

@@ -232,15 +232,15 @@ clusters:
 
 describe('configuration errors', () => {
   test('reports invalid or overlapping ports only if the bundled ensemble would start', () => {
-    const told = (options: object) => faultsOf(() => resolveConfig(inputs({ options })));
-    expect(told({ serverPort: '65000' })).toEqual([
+    const reported = (options: object) => faultsOf(() => resolveConfig(inputs({ options })));
+    expect(reported({ serverPort: '65000' })).toEqual([
       "--server-port: the ensemble's ports end at 66010, but the highest port is 65535; choose lower ones",
     ]);
-    expect(told({ peerPort: '2183' })).toEqual([
+    expect(reported({ peerPort: '2183' })).toEqual([
       '--server-port: the client ports 2181–2184 overlap the quorum or election ports (--peer-port 2183)',
     ]);
-    expect(told({ serverPort: '65000', single: true })).toEqual([]);
-    expect(told({ serverPort: '65000', connect: 'zk1' })).toEqual([]);
+    expect(reported({ serverPort: '65000', single: true })).toEqual([]);
+    expect(reported({ serverPort: '65000', connect: 'zk1' })).toEqual([]);
     expect(faultsOf(() => resolveConfig(inputs({ env: { ZOODECK_SINGLE: 'yes' } })))).toEqual([
       'ZOODECK_SINGLE: must be one of 0, 1, true, false (it is "yes")',
     ]);

@@ -65,10 +65,10 @@ describe("a member's zoo.cfg", () => {
 
 describe("a standalone server's data", () => {
   let data: string;
-  let told: string[];
+  let reported: string[];
   beforeEach(async () => {
     data = await tempDir('upgrade');
-    told = [];
+    reported = [];
   });
   afterEach(() => removeDir(data));
 
@@ -82,7 +82,7 @@ describe("a standalone server's data", () => {
     write(path.join(single(), 'log.1'), 'transactions');
     write(path.join(single(), 'zoodeck.lock'), '{}');
   }
-  const carry = () => migrateStandaloneData(data, members, (line) => told.push(line));
+  const carry = () => migrateStandaloneData(data, members, (line) => reported.push(line));
   function expectCarried(): void {
     for (const { name } of members) {
       expect(readFileSync(inside(name, 'version-2', 'log.1'), 'utf8')).toBe('transactions');
@@ -99,9 +99,9 @@ describe("a standalone server's data", () => {
     giveSingleData();
     await carry();
     expectCarried();
-    expect(told).toEqual([expect.stringContaining('data.before-ensemble')]);
+    expect(reported).toEqual([expect.stringContaining('data.before-ensemble')]);
     await carry();
-    expect(told).toHaveLength(1);
+    expect(reported).toHaveLength(1);
   });
 
   test('is migrated after an interruption: partial copies are redone, complete ones finished', async () => {
@@ -118,7 +118,7 @@ describe("a standalone server's data", () => {
 
   test('needs no migration in a new folder', async () => {
     await carry();
-    expect(told).toEqual([]);
+    expect(reported).toEqual([]);
     expect(existsSync(inside('zk1'))).toBe(false);
   });
 

@@ -17,30 +17,30 @@ test('a cache mirrors the tree and reports each change once', async () => {
   const cache = new Cache(reader.client, '/t');
   const story: string[] = [];
   cache.onChange(({ kind, node }) => story.push(`${kind} ${node.path} ${node.data.toString()}`));
-  const told = async (what: string) => {
+  const reported = async (what: string) => {
     await until(what, () => story.includes(what) || undefined);
     await cache.settled();
   };
   await cache.settled();
   expect(cache.get('/t')).toBeNull();
   for (const path of ['/t', '/t/a', '/t/a/b', '/t/c']) await make(client, path, 'x');
-  await told('added /t/a/b x');
-  await told('added /t/c x');
+  await reported('added /t/a/b x');
+  await reported('added /t/c x');
   expect(cache.childrenOf('/t').map(({ path }) => path)).toEqual(['/t/a', '/t/c']);
   await client.setData('/t/a/b', Buffer.from('y'), -1);
-  await told('changed /t/a/b y');
+  await reported('changed /t/a/b y');
   // Changes made during a disconnection are reported after the reconnect.
   reader.isolate();
   await client.delete('/t/c', -1);
   await make(client, '/t/d', 'x');
-  reader.mend();
-  await told('removed /t/c x');
-  await told('added /t/d x');
+  reader.repair();
+  await reported('removed /t/c x');
+  await reported('added /t/d x');
   // The same applies after the session expires.
   await reader.lose();
   await client.setData('/t/d', Buffer.from('y'), -1);
-  reader.mend();
-  await told('changed /t/d y');
+  reader.repair();
+  await reported('changed /t/d y');
   expect([...story].sort()).toEqual([
     'added /t x',
     'added /t/a x',

@@ -74,7 +74,7 @@ test('a lock that is released while members reject the login goes to the next cl
   const held = await new Lock(holder.client, '/l').acquire();
   await client.create('/key', Buffer.from('7'), openAcl, 'persistent');
   holder.isolate();
-  holder.mend();
+  holder.repair();
   await expect.poll(() => holder.client.status.state, { timeout: 60_000 }).toBe('authFailed');
   await Promise.all([held.release(), new Lock(client, '/l').acquire()]);
 });

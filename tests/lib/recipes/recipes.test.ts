@@ -104,7 +104,7 @@ describe('lock', () => {
     expect(held.lost.reason).toBeInstanceOf(SessionLost);
     expect(other.fence > held.fence).toBe(true);
     // A late release does not affect the new holder.
-    a.mend();
+    a.repair();
     await held.release();
     expect((await b.client.getChildren('/l')).value.children).toHaveLength(1);
   });
@@ -162,19 +162,20 @@ test('group: tracks members that join, leave and return with a new session', asy
   const subscription = group.follow(
     (members) => (seen = members.map(({ id, data }) => `${id}=${data.toString()}`)),
   );
-  const told = (what: string) => until(`the group is ${what}`, () => seen.join(' ') === what || undefined);
+  const reported = (what: string) =>
+    until(`the group is ${what}`, () => seen.join(' ') === what || undefined);
   await new Group(a.client, '/group').join('a', text('1'));
   const joined = await new Group(b.client, '/group').join('b', text('2'));
-  await told('a=1 b=2');
+  await reported('a=1 b=2');
   await joined.leave();
-  await told('a=1');
+  await reported('a=1');
   await a.lose();
-  await told('');
-  a.mend();
-  await told('a=1');
+  await reported('');
+  a.repair();
+  await reported('a=1');
   await watcher.cut();
   await new Group(b.client, '/group').join('c', text('3'));
-  await told('a=1 c=3');
+  await reported('a=1 c=3');
   subscription.end();
 });
 
@@ -232,19 +233,19 @@ test('configuration: checks versions and notifies subscribers, also after sessio
     (published: Published | null) =>
       seen.push(published === null ? null : `${published.version}:${published.data.toString()}`),
   );
-  const told = (what: string | null) => until(`it says ${what}`, () => seen.at(-1) === what || undefined);
-  await told(null);
+  const reported = (what: string | null) => until(`it says ${what}`, () => seen.at(-1) === what || undefined);
+  await reported(null);
   expect(await own.read()).toBeNull();
   await own.publish(text('one'), null);
-  await told('0:one');
+  await reported('0:one');
   const before = await own.read();
   await own.publish(text('two'), before);
-  await told('1:two');
+  await reported('1:two');
   await expect(own.publish(text('late'), before)).rejects.toThrow('BADVERSION');
   const expired = reader.expire();
   await own.publish(text('three'), await own.read());
   await expired;
-  await told('2:three');
+  await reported('2:three');
   subscription.end();
 });
 

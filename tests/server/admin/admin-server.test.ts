@@ -4,7 +4,7 @@ import https from 'node:https';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { dialerOf } from '@/lib/client/ways';
+import { dialerOf } from '@/lib/client/transports';
 import { probeMember } from '@/lib/services/core/probes/probe-member';
 import { ServerFailure } from '@/server/node/node';
 import { startInProcess, type InProcessServer } from '@/tests/support/in-process';
@@ -287,7 +287,7 @@ test('the console reads a member through the AdminServer if four-letter words ar
   const member = { host: '127.0.0.1', port: server!.port };
   const target = { member, dialer: dialerOf({}), metricsProvider: null, holdsSession: false };
   const adminServer = `http://${member.host}:${adminPort}/commands`;
-  const told = await probeMember({ ...target, adminServer });
-  expect(told).toMatchObject({ up: true, source: 'adminServer', role: 'standalone', znodes: 5 });
+  const reported = await probeMember({ ...target, adminServer });
+  expect(reported).toMatchObject({ up: true, source: 'adminServer', role: 'standalone', znodes: 5 });
   expect((await probeMember({ ...target, adminServer: null })).source).toBe('srvr');
 });

@@ -53,11 +53,11 @@ test.each([
   ['digest.enabled', 'yes', { digestEnabled: false }, ['counts as false', 'write true']],
   ['enforceQuota', 'True', { enforceQuota: true }, []],
   ['audit.enable', 'yes', { audit: null }, ['counts as false', 'write true']],
-])('interprets %s=%s as Apache’s server does', (key, value, expected, told) => {
+])('interprets %s=%s as Apache’s server does', (key, value, expected, reported) => {
   const { config, warnings } = parse(`${least}${key}=${value}\n`);
   expect(config).toMatchObject(expected);
-  expect(warnings).toHaveLength(told.length === 0 ? 0 : 1);
-  for (const words of told) expect(warnings[0]).toContain(words);
+  expect(warnings).toHaveLength(reported.length === 0 ? 0 : 1);
+  for (const words of reported) expect(warnings[0]).toContain(words);
 });
 
 test.each([

@@ -125,15 +125,15 @@ test('closes plaintext, garbage and idle connections on the TLS port, logging ea
       await closed(socket);
     }
   }
-  const told = warnings();
+  const reported = warnings();
   expect(
-    told.filter((line) => line.includes('it does not speak TLS, which secureClientPort asks')),
+    reported.filter((line) => line.includes('it does not speak TLS, which secureClientPort asks')),
   ).toHaveLength(1);
-  expect(told.filter((line) => line.includes('the TLS handshake failed: '))).toHaveLength(1);
-  expect(told.filter((line) => line.includes('it did not finish the handshake within 300 ms'))).toHaveLength(
-    1,
-  );
-  expect(told).toHaveLength(3);
+  expect(reported.filter((line) => line.includes('the TLS handshake failed: '))).toHaveLength(1);
+  expect(
+    reported.filter((line) => line.includes('it did not finish the handshake within 300 ms')),
+  ).toHaveLength(1);
+  expect(reported).toHaveLength(3);
   expect(server!.view.metrics.counters.unsuccessful_handshake.value).toBe(20);
   expect(server!.view.stats.authFailed.value).toBe(20);
   expect(await ask(memberStore)).toBe('imok');

@@ -23,9 +23,9 @@ test('writes audit log lines with time and level, and flushes all of them on clo
   await client.delete('/none', -1).catch(() => {});
   client.close();
   await server.close();
-  const told = lines(path.join(logDir, 'zookeeper_audit.log'));
-  for (const line of told) expect(line).toMatch(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z (INFO|ERROR) /);
-  expect(told.map((line) => line.replace(/^.*operation=/, ''))).toEqual([
+  const reported = lines(path.join(logDir, 'zookeeper_audit.log'));
+  for (const line of reported) expect(line).toMatch(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z (INFO|ERROR) /);
+  expect(reported.map((line) => line.replace(/^.*operation=/, ''))).toEqual([
     'serverStart\tresult=success',
     'create\tznode=/a\tznode_type=persistent\tresult=success',
     'delete\tznode=/none\tresult=failure',

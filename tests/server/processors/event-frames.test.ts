@@ -6,7 +6,7 @@ const { NodeCreated, NodeDataChanged } = eventTypes;
 
 const change = { zxidHigh: 2, zxidLow: -5 };
 
-function told(frame: Buffer): readonly [type: number, path: string | null, zxid: bigint] {
+function reported(frame: Buffer): readonly [type: number, path: string | null, zxid: bigint] {
   expect(frame.readInt32BE(0)).toBe(frame.length - 4);
   const { xid, zxid, err } = replyHeader.decode(frame.subarray(4));
   expect([xid, err]).toEqual([-1, 0]);
@@ -26,7 +26,7 @@ test('builds an event frame once for all watchers, and never modifies a built fr
     frames.of(NodeCreated, '/ä', change),
     frames.of(NodeDataChanged, '/a'.repeat(500), change),
   ];
-  expect([first, ...others].map(told)).toEqual([
+  expect([first, ...others].map(reported)).toEqual([
     [NodeDataChanged, '/a', 0x2_ffff_fffbn],
     [NodeDataChanged, '/a', 0x2_0000_0001n],
     [NodeDataChanged, '/a', -1n],

@@ -21,15 +21,15 @@ const change = (kind: ChangeDraft['kind'], path: string, zxid: bigint, isOpen = 
   return { kind, path, zxid, atMs: 0, session: 1n, sinceMs: null, before: now, after: isGone ? null : now };
 };
 
-async function toldOf(changes: readonly ChangeDraft[], nodes: string[], subtrees: string[]) {
+async function reportsOf(changes: readonly ChangeDraft[], nodes: string[], subtrees: string[]) {
   const heard: FromRecorder[] = [];
-  const told = new ChangeReporter(
+  const reported = new ChangeReporter(
     () => image(99n),
     (message) => void heard.push(message),
   );
-  told.watch({ type: 'watch', id: 1, nodes, subtrees, ended: { nodes: [], subtrees: [] } }, 7n, true);
+  reported.watch({ type: 'watch', id: 1, nodes, subtrees, ended: { nodes: [], subtrees: [] } }, 7n, true);
   expect(heard).toMatchObject([{ type: 'watched', id: 1, zxid: '0x7' }]);
-  for (const one of changes) told.add(one);
+  for (const one of changes) reported.add(one);
   return until('changes are reported', () => {
     const last = heard.at(-1)!;
     return last.type === 'changed' ? last : undefined;
@@ -37,7 +37,7 @@ async function toldOf(changes: readonly ChangeDraft[], nodes: string[], subtrees
 }
 
 test('reports znode, child and subtree changes once per kind, with all zxids and the last Stat', async () => {
-  const { changes } = await toldOf(
+  const { changes } = await reportsOf(
     [
       change('set', '/a', 1n),
       change('set', '/other', 2n),
@@ -56,11 +56,11 @@ test('reports znode, child and subtree changes once per kind, with all zxids and
 });
 
 test('includes the ACL if the znode is not world-readable', async () => {
-  const { changes } = await toldOf([change('set', '/a', 1n, false)], [], ['/']);
+  const { changes } = await reportsOf([change('set', '/a', 1n, false)], [], ['/']);
   expect(changes[0]!.acl).toEqual([{ perms: 31, scheme: 'digest', id: 'bob:x' }]);
 });
 
 test('reports changes as missed if there are too many to list', async () => {
   const many = Array.from({ length: 3_000 }, (_, index) => change('create', `/n${index}`, BigInt(index)));
-  expect(await toldOf(many, [], ['/'])).toEqual({ type: 'changed', changes: [], isMissed: true });
+  expect(await reportsOf(many, [], ['/'])).toEqual({ type: 'changed', changes: [], isMissed: true });
 });

@@ -10,7 +10,18 @@ import { TxnApplier } from '@/server/recorder/txn-applier';
 import { OldTree } from '@/server/recorder/old-tree';
 import { SpanKeeper } from '@/server/recorder/span-keeper';
 import { removeDir, tempDir } from '../../support/temp';
-import { create, multi, newDatabase, payload, remove, set, startMs, told, txn, type TxnFacts } from './stage';
+import {
+  create,
+  multi,
+  newDatabase,
+  payload,
+  remove,
+  set,
+  startMs,
+  reported,
+  txn,
+  type TxnFacts,
+} from './stage';
 
 /**
  * The leader sends a full snapshot to a recorder that already had a tree. The recorder finds the missed changes by
@@ -124,7 +135,7 @@ describe('a gap', () => {
     await stage.takeTree(ensemble);
     await stage.level();
     const found = stage.changes().slice(3);
-    expect(found.map(told).sort()).toEqual(['create /d  d', 'delete /b b ', 'gap /  ', 'set /a a a2']);
+    expect(found.map(reported).sort()).toEqual(['create /d  d', 'delete /b b ', 'gap /  ', 'set /a a a2']);
     const setIt = found.find(({ kind }) => kind === 'set')!;
     expect([setIt.session, setIt.zxid, setIt.atMs]).toEqual([0n, 4n, startMs + 4]);
     const gap = found.at(-1)!;
@@ -145,7 +156,7 @@ describe('a gap', () => {
     await stage.takeTree(earlier);
     await stage.level();
     const found = stage.changes().slice(5);
-    expect(found.map(told)).toEqual(['set /a a2 a', 'create /b  b', 'gap /  ']);
+    expect(found.map(reported)).toEqual(['set /a a2 a', 'create /b  b', 'gap /  ']);
     const { sinceMs, atMs } = found.at(-1)!;
     expect(sinceMs).toBeLessThan(atMs);
     for (const change of found) expect(change).toMatchObject({ sinceMs, atMs });
@@ -167,7 +178,7 @@ describe('a gap', () => {
     await stage.level();
     const found = stage.changes().slice(3);
     const [known, unknown] = [true, false].map((is) =>
-      found.filter(({ session }) => (session === 5n) === is).map(told),
+      found.filter(({ session }) => (session === 5n) === is).map(reported),
     );
     expect(known).toEqual(['set /a a a3', 'set /b b b2', 'delete /d ? ', 'delete /c c ']);
     expect(unknown).toEqual(['gap /  ']);
@@ -195,7 +206,7 @@ describe('a gap', () => {
     await stage.takeTree(other);
     await stage.level();
     const found = stage.changes().slice(203);
-    expect(found.map(told)).toEqual(['gap / ? ']);
+    expect(found.map(reported)).toEqual(['gap / ? ']);
     expect(stage.database.tree.digest.value).toBe(other.database.tree.digest.value);
   });
 
@@ -210,7 +221,7 @@ describe('a gap', () => {
     next.notes.recovered();
     next.notes.push(ensemble.apply(set('/a', 'a3', 2)));
     await next.level();
-    expect(next.changes().slice(3).map(told)).toEqual(['set /a a a2', 'gap /  ', 'set /a a2 a3']);
+    expect(next.changes().slice(3).map(reported)).toEqual(['set /a a a2', 'gap /  ', 'set /a a2 a3']);
   });
 });
 
@@ -232,5 +243,5 @@ test('does not record a transaction with a digest mismatch, and requests a full 
   expect(stage.notes.hasTree).toBe(false);
   await stage.takeTree(ensemble);
   await stage.level();
-  expect(stage.changes().slice(3).map(told)).toEqual(['create /next  n', 'create /missed  ', 'gap /  ']);
+  expect(stage.changes().slice(3).map(reported)).toEqual(['create /next  n', 'create /missed  ', 'gap /  ']);
 });

@@ -65,5 +65,5 @@ export function payload(one: Txn): Buffer {
 }
 
 /** Kind, path, and the values before and after: null for no znode, ? where it is not known. */
-export const told = ({ kind, path, before, after }: ChangeFacts & Images): string =>
+export const reported = ({ kind, path, before, after }: ChangeFacts & Images): string =>
   [kind, path, before === undefined ? '?' : (before?.data ?? null), after?.data ?? null].join(' ');

@@ -17,7 +17,7 @@ import {
   remove,
   set,
   startMs,
-  told,
+  reported,
   txn,
   type TxnFacts,
 } from './stage';
@@ -36,13 +36,13 @@ class Stage {
 
 test('each change has the state before and after, its session and its zxid', () => {
   const stage = new Stage();
-  expect(stage.apply(create('/a', 'one')).map(told)).toEqual(['create /a  one']);
-  expect(stage.apply(set('/a', 'two')).map(told)).toEqual(['set /a one two']);
+  expect(stage.apply(create('/a', 'one')).map(reported)).toEqual(['create /a  one']);
+  expect(stage.apply(set('/a', 'two')).map(reported)).toEqual(['set /a one two']);
   const acl = [{ perms: 1, scheme: 'world', id: 'anyone' }];
   const [closed] = stage.apply({ type: ops.setACL.code, path: '/a', acl, version: 1 });
   expect([closed!.kind, closed!.before!.acl[0]!.perms, closed!.after!.acl]).toEqual(['acl', 31, acl]);
   const [gone] = stage.apply(remove('/a'));
-  expect(told(gone!)).toBe('delete /a two ');
+  expect(reported(gone!)).toBe('delete /a two ');
   expect([gone!.session, gone!.zxid, gone!.sinceMs]).toEqual([5n, 4n, null]);
 });
 
@@ -51,7 +51,7 @@ describe('a multi', () => {
     const stage = new Stage();
     stage.apply(create('/old', 'x'));
     const parts = [create('/n', '1'), set('/n', '2', 1), create('/n/c', 'c'), remove('/old')];
-    expect(stage.apply(multi(...parts)).map(told)).toEqual([
+    expect(stage.apply(multi(...parts)).map(reported)).toEqual([
       'create /n  2',
       'create /n/c  c',
       'delete /old x ',
@@ -62,11 +62,11 @@ describe('a multi', () => {
     const stage = new Stage();
     stage.apply(create('/a', 'old'));
     expect(stage.apply(multi(create('/t', 't'), remove('/t')))).toEqual([]);
-    expect(stage.apply(multi(remove('/a'), create('/a', 'new'))).map(told)).toEqual([
+    expect(stage.apply(multi(remove('/a'), create('/a', 'new'))).map(reported)).toEqual([
       'delete /a old ',
       'create /a  new',
     ]);
-    expect(stage.apply(multi(remove('/a'), create('/a', 'x'), remove('/a'))).map(told)).toEqual([
+    expect(stage.apply(multi(remove('/a'), create('/a', 'x'), remove('/a'))).map(reported)).toEqual([
       'delete /a new ',
     ]);
   });
@@ -80,7 +80,7 @@ test('a session that ends deletes its ephemerals, whether the transaction lists 
   expect(
     stage
       .apply(endSession(9n, ['/b']))
-      .map(told)
+      .map(reported)
       .sort(),
   ).toEqual(['sessionEnd /a a ', 'sessionEnd /b b ', 'sessionEnd /c c ']);
   expect(stage.apply(endSession(9n))).toEqual([]);

@@ -187,9 +187,9 @@ test('replays transactions that an Apache follower logged twice only once, and t
   // 1 to 10, again 1 to 10, then 11 to 20.
   const twice = [bytes.subarray(0, tenth), bytes.subarray(from, tenth), bytes.subarray(tenth, behind)];
   fs.writeFileSync(logOf(dataDir), Buffer.concat(twice));
-  const told = await restart(dataDir);
-  expect(told).toMatchObject({ zxid: 20n, zxids: range(1, 20) });
-  expect(told.warnings).toEqual([expect.stringContaining('log.1 holds 10 transactions twice')]);
+  const reported = await restart(dataDir);
+  expect(reported).toMatchObject({ zxid: 20n, zxids: range(1, 20) });
+  expect(reported.warnings).toEqual([expect.stringContaining('log.1 holds 10 transactions twice')]);
   const folders = { snapDir: path.join(dataDir, 'version-2'), logDir: path.join(dataDir, 'version-2') };
   expect(readLoggedAfter(folders.logDir, 3n, 20n, 1 << 20)?.map(({ zxid }) => zxid)).toEqual(range(4, 20));
   truncateAfter(folders, 12n);

@@ -41,8 +41,8 @@ async function compared(left: string, right: string): Promise<string[]> {
   const out = new Lines(1);
   const rules = compareRules(['/host'], ['dev-db=prod-db']);
   const options = { isJson: false, hasAll: false, rules, credentials: [], upTo: (1n << 63n) - 1n };
-  const told = await compareContents([left, right], { ...options, complain: () => undefined }, out);
-  expect(told).toEqual({ differences: 3, isPartial: false });
+  const reported = await compareContents([left, right], { ...options, complain: () => undefined }, out);
+  expect(reported).toEqual({ differences: 3, isPartial: false });
   return out.all;
 }
 

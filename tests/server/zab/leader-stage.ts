@@ -111,7 +111,7 @@ export class LeaderStage implements LeaderHost {
   readonly log = new MemoryLog();
   nowMs = 0;
   /** The leader's callbacks to its host member, in order. */
-  readonly told: string[] = [];
+  readonly reported: string[] = [];
   private zxid = makeZxid(1n, 0n);
   private readonly epochs = { accepted: 0, current: 0 };
 
@@ -199,20 +199,20 @@ export class LeaderStage implements LeaderHost {
   }
 
   /** The callbacks since the last call. */
-  takeTold(): string[] {
-    return this.told.splice(0);
+  takeSent(): string[] {
+    return this.reported.splice(0);
   }
 
   inherited(txn: { readonly zxid: bigint }): void {
-    this.told.push(`inherited ${txn.zxid & 0xffff_ffffn}`);
+    this.reported.push(`inherited ${txn.zxid & 0xffff_ffffn}`);
   }
 
   established(epoch: number): void {
-    this.told.push(`established ${epoch}`);
+    this.reported.push(`established ${epoch}`);
   }
 
   commit(zxid: bigint): void {
-    this.told.push(`commit ${zxid & 0xffff_ffffn}`);
+    this.reported.push(`commit ${zxid & 0xffff_ffffn}`);
   }
 
   forwarded(): void {}
@@ -224,18 +224,18 @@ export class LeaderStage implements LeaderHost {
   touched(): void {}
 
   syncDone(tag: unknown): void {
-    this.told.push(`sync ${String(tag)}`);
+    this.reported.push(`sync ${String(tag)}`);
   }
 
   configProposed(config: QuorumConfig): void {
-    this.told.push(`proposed ${[...config.servers.keys()].join(' ')}`);
+    this.reported.push(`proposed ${[...config.servers.keys()].join(' ')}`);
   }
 
   configCommitted(config: QuorumConfig, designatedLeader: ServerId): void {
-    this.told.push(`committed ${[...config.servers.keys()].join(' ')}, led by ${designatedLeader}`);
+    this.reported.push(`committed ${[...config.servers.keys()].join(' ')}, led by ${designatedLeader}`);
   }
 
   ended(reason: string): void {
-    this.told.push(`ended: ${reason}`);
+    this.reported.push(`ended: ${reason}`);
   }
 }

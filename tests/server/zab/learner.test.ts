@@ -29,7 +29,7 @@ class Follower implements PeerLink {
   readonly queuedBytes = 0;
   readonly warnings: string[] = [];
   /** The counters of the applied transactions, and when the role started serving or ended. */
-  readonly told: (number | string)[] = [];
+  readonly reported: (number | string)[] = [];
   private readonly log = new MemoryLog();
   private readonly packets = new PacketReader(1 << 20);
   private readonly learner: Learner;
@@ -62,9 +62,9 @@ class Follower implements PeerLink {
       beginRestore: () => ({ session() {}, acl() {}, node() {}, finish() {} }),
     };
     const host: LearnerHost = {
-      serving: () => void this.told.push('serves'),
-      commit: (zxid) => void this.told.push(Number(zxidCounter(zxid))),
-      ended: () => void this.told.push('ended'),
+      serving: () => void this.reported.push('serves'),
+      commit: (zxid) => void this.reported.push(Number(zxidCounter(zxid))),
+      ended: () => void this.reported.push('ended'),
       syncDone() {},
       revalidated() {},
       takeTouched: () => [],
@@ -141,7 +141,7 @@ test('a follower continues if its leader skips a zxid, and acknowledges only wha
   follower.sync();
   expect(follower.sent(ACK)).toEqual([at(1), at(2), at(5), at(6)]);
   for (const counter of [1, 2, 5, 6]) follower.hear(COMMIT, at(counter));
-  expect(follower.told).toEqual(['serves', 1, 2, 5, 6]);
+  expect(follower.reported).toEqual(['serves', 1, 2, 5, 6]);
   expect(follower.warnings).toEqual([
     'The leader skipped the zxids between 0x100000002 and 0x100000005. No transaction is missing.',
   ]);
@@ -160,7 +160,7 @@ test('skips transactions that the snapshot already contains', () => {
   follower.hear(NEWLEADER, at(0));
   follower.hear(UPTODATE, at(0));
   follower.hear(COMMIT, at(6));
-  expect(follower.told).toEqual(['serves', 6]);
+  expect(follower.reported).toEqual(['serves', 6]);
   expect(follower.sent(ACK)).toEqual([at(0), at(6), at(0)]);
 });
 
@@ -178,7 +178,7 @@ test('accepts a history with a skipped zxid once a reload shows that nothing is 
   follower.hear(COMMIT, at(6));
   follower.propose(at(7));
   follower.hear(COMMIT, at(7));
-  expect(follower.told).toEqual(['serves', 7]);
+  expect(follower.reported).toEqual(['serves', 7]);
 });
 
 test('discards a history with a lost transaction, and requests a full snapshot', () => {
@@ -188,7 +188,7 @@ test('discards a history with a lost transaction, and requests a full snapshot',
   first.hear(DIFF, at(5));
   first.propose(at(5));
   first.hear(NEWLEADER, at(0));
-  expect([first.told, first.sent(ACK)]).toEqual([['ended'], []]);
+  expect([first.reported, first.sent(ACK)]).toEqual([['ended'], []]);
   expect(new Follower(at(2), first.history).meet().sent(ACKEPOCH)).toEqual([zxidNone]);
 });
 
@@ -200,5 +200,5 @@ test('a follower accepts a closeSession whose ephemeral paths together exceed ju
   );
   follower.sync();
   follower.hear(COMMIT, at(1));
-  expect(follower.told).toEqual(['serves', 1]);
+  expect(follower.reported).toEqual(['serves', 1]);
 });

@@ -22,18 +22,18 @@ function established(members = '1 2 3', lastSeen: QuorumConfig | null = null) {
   }
   two.heard();
   three.heard();
-  stage.takeTold();
+  stage.takeSent();
   return { stage, two, three };
 }
 
 test('the first leader assigns a version to an unversioned config, and sends it with NEWLEADER', () => {
   const stage = new LeaderStage(configOf('1 2 3'));
   const two = stage.learner(2, { answers: false });
-  expect(stage.takeTold()).toEqual(['proposed 1 2 3']);
+  expect(stage.takeSent()).toEqual(['proposed 1 2 3']);
   two.ack(version);
   const [, , newLeader] = two.read();
   expect(newLeader!.data!.toString()).toBe(configOf('1 2 3', version).toText());
-  expect(stage.takeTold()).toEqual(['established 1', 'committed 1 2 3, led by 1']);
+  expect(stage.takeSent()).toEqual(['established 1', 'committed 1 2 3, led by 1']);
   expect(stage.leader.config.version).toBe(version);
 });
 
@@ -43,17 +43,17 @@ test('a reconfig and later proposals wait for quorums of both configs', () => {
   stage.propose();
   stage.propose(configOf('1 4 5'));
   stage.propose();
-  expect(stage.takeTold()).toEqual(['proposed 1 4 5']);
+  expect(stage.takeSent()).toEqual(['proposed 1 4 5']);
   stage.sync();
   two.ack(at(3));
-  expect(stage.takeTold()).toEqual(['commit 1']);
+  expect(stage.takeSent()).toEqual(['commit 1']);
   four.ack(at(2));
-  expect(stage.takeTold()).toEqual(['commit 2', 'committed 1 4 5, led by 1']);
+  expect(stage.takeSent()).toEqual(['commit 2', 'committed 1 4 5, led by 1']);
   // From here on only the new config counts: 1 and 2 are not a quorum of it.
   three.ack(at(3));
-  expect(stage.takeTold()).toEqual([]);
+  expect(stage.takeSent()).toEqual([]);
   five.ack(at(3));
-  expect(stage.takeTold()).toEqual(['commit 3']);
+  expect(stage.takeSent()).toEqual(['commit 3']);
   expect(four.heard().slice(-3)).toEqual(['COMMIT 1', 'COMMITANDACTIVATE 2', 'COMMIT 3']);
 });
 
@@ -91,16 +91,16 @@ test('a removed leader hands over to the most up-to-date voter, and commits noth
   stage.propose();
   stage.sync();
   two.ack(at(1));
-  expect(stage.takeTold()).toEqual(['proposed 2 3']);
+  expect(stage.takeSent()).toEqual(['proposed 2 3']);
   three.ack(at(3));
-  expect(stage.takeTold()).toEqual(['commit 1', 'committed 2 3, led by 3']);
+  expect(stage.takeSent()).toEqual(['commit 1', 'committed 2 3, led by 3']);
   two.ack(at(3));
   stage.propose();
   stage.sync();
-  expect(stage.takeTold()).toEqual([]);
+  expect(stage.takeSent()).toEqual([]);
   expect(two.heard().filter((packet) => packet.startsWith('COMMIT'))).toEqual(['COMMITANDACTIVATE 1']);
   stage.tick();
-  expect(stage.takeTold()).toEqual(['ended: server 3 leads the new ensemble']);
+  expect(stage.takeSent()).toEqual(['ended: server 3 leads the new ensemble']);
   expect([two.closed, three.closed]).toEqual(Array(2).fill('server 3 leads the new ensemble'));
 });
 
@@ -113,9 +113,9 @@ test.each([
   stage.sync();
   two.ack(at(1));
   three.ack(at(1));
-  expect(stage.takeTold().at(-1)).toMatch(/, led by 2$/);
+  expect(stage.takeSent().at(-1)).toMatch(/, led by 2$/);
   stage.tick();
-  expect(stage.takeTold()).toEqual(['ended: server 2 leads the new ensemble']);
+  expect(stage.takeSent()).toEqual(['ended: server 2 leads the new ensemble']);
 });
 
 test('a learner that joins during a reconfig gets the committed config, then the reconfig', () => {
@@ -146,13 +146,13 @@ test('a new leader completes a pending config with quorums of both configs', () 
   two.ack(version);
   expect(stage.leader.phase).toBe('SYNCHRONIZATION');
   four.ack(version);
-  expect(stage.takeTold()).toEqual(['established 1', 'committed 1 4 5, led by 1']);
+  expect(stage.takeSent()).toEqual(['established 1', 'committed 1 4 5, led by 1']);
 });
 
 test('a leader that is not in the config that it completes hands over at once', () => {
   const { stage } = established('1 2 3', configOf('2 3', 2n));
   stage.tick();
-  expect(stage.takeTold()).toEqual(['ended: server 2 leads the new ensemble']);
+  expect(stage.takeSent()).toEqual(['ended: server 2 leads the new ensemble']);
 });
 
 test('a leader steps down when it loses the quorum of the pending config', () => {
@@ -161,11 +161,11 @@ test('a leader steps down when it loses the quorum of the pending config', () =>
   const all = [two, three, four, five];
   stage.propose(configOf('1 4 5'));
   stage.tick(all, 4);
-  expect(stage.takeTold()).toEqual(['proposed 1 4 5']);
+  expect(stage.takeSent()).toEqual(['proposed 1 4 5']);
   two.ack(at(1));
   three.ack(at(1));
   stage.tick([two, three], 16);
-  expect(stage.takeTold()).toEqual(['ended: only servers 1, 2, 3 are left, which is not a quorum']);
+  expect(stage.takeSent()).toEqual(['ended: only servers 1, 2, 3 are left, which is not a quorum']);
 });
 
 test.each<[string, Record<number, number>, number | null]>([

@@ -59,7 +59,7 @@ export class Line {
 type Piece = Buffer | 'end';
 
 /** One direction of a connection. Pieces arrive in order, each with a delay. */
-class Way {
+class Transport {
   private pieces: Piece[] = [];
   private isMoving = false;
 
@@ -94,8 +94,8 @@ class Way {
 /** The client's end of a connection, which replaces Node's socket. */
 export class SimSocket extends EventEmitter {
   readonly localAddress = '127.0.0.1';
-  private readonly up: Way;
-  private readonly down: Way;
+  private readonly up: Transport;
+  private readonly down: Transport;
   private connection: MemberConnection | null = null;
   private isClosed = false;
 
@@ -105,8 +105,8 @@ export class SimSocket extends EventEmitter {
   ) {
     super();
     const { ensemble } = line;
-    this.up = new Way(line, (pieces) => this.toMember(pieces));
-    this.down = new Way(line, (pieces) => line.process.handle(() => this.toClient(pieces)));
+    this.up = new Transport(line, (pieces) => this.toMember(pieces));
+    this.down = new Transport(line, (pieces) => line.process.handle(() => this.toClient(pieces)));
     const connected = (): void => {
       if (line.isSilent) return void line.process.world.after(100, connected);
       if (ensemble.isDown) return this.fail('ECONNREFUSED');

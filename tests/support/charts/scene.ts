@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import { metricsResponse, type MetricsResponse } from '@/lib/api/metrics';
 import { overviewResponse, type OverviewResponse } from '@/lib/api/overview';
-import { askerOf, startConsole, type RunningConsole } from '../console';
+import { apiCallerOf, startConsole, type RunningConsole } from '../console';
 import { MixedEnsemble } from '../ensemble-members';
 import type { ServerKind } from '../member';
 import { createSlowDisk, type SlowDisk } from '../slow-disk';
@@ -118,7 +118,7 @@ async function assemble(options: SceneOptions, stops: Stops): Promise<Omit<Chart
   };
   stops.push(() => setLoad(null));
   const ask: ChartScene['ask'] = async (method, route, reply, body) => {
-    const answer = await askerOf(console, 'main')(method, route, body);
+    const answer = await apiCallerOf(console, 'main')(method, route, body);
     if (answer.status !== 200) throw new Error(`${method} ${route}: ${JSON.stringify(answer)}`);
     return reply.parse(answer.body);
   };

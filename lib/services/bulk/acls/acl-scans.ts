@@ -50,7 +50,9 @@ class AclScan extends Run {
   ) {
     super(cluster, path);
     const { seen, identity, above } = setup;
-    const seesBelow = seen.sight.seesBelow(path) ? () => true : (at: string) => seen.sight.seesBelow(at);
+    const seesBelow = seen.visibility.seesBelow(path)
+      ? () => true
+      : (at: string) => seen.visibility.seesBelow(at);
     this.fold = new AclFold({ chroot: cluster.chroot, identity, seesBelow, above });
   }
 
@@ -88,7 +90,7 @@ class AclScan extends Run {
   async scan(tree: TreeSource): Promise<void> {
     const { cluster, fold } = this;
     const { seen, limit } = this.setup;
-    const cancelled = (): boolean => this.stopAsked;
+    const cancelled = (): boolean => this.isStopRequested;
     const [slice, gate, test] = [new TimeSlice(), new ValueGate(cluster), new EnforcementTest(cluster)];
     const expect = (path: string, children: number): void => {
       if (this.stopAbove(children))
@@ -96,15 +98,15 @@ class AclScan extends Run {
     };
     try {
       // The members' counts include hidden znodes, and cost more than a scan with a limit.
-      if (limit === Infinity && seen.sight.seesBelow(this.path))
+      if (limit === Infinity && seen.visibility.seesBelow(this.path))
         this.expected = await expectedZnodes(cluster, this.path, tree);
-      const options = { acl: true, sight: seen.sight, ...(limit < Infinity && { expect }) };
+      const options = { acl: true, visibility: seen.visibility, ...(limit < Infinity && { expect }) };
       for await (const nodes of tree.walk(seen.roots, options)) {
         test.add(nodes);
         for (const path of fold.add(nodes))
           if (await withReconnectRetry(cluster, cancelled, () => gate.isCredential(path)))
             fold.addCredential(path);
-        if (this.stopAsked || this.stopAbove(fold.znodes)) return;
+        if (this.isStopRequested || this.stopAbove(fold.znodes)) return;
         await slice.yieldIfDue();
       }
     } finally {
@@ -121,8 +123,8 @@ export const aclScans = new Runner<AclScan>(
 );
 
 /** The ACL of the parent decides who can delete the subtree's root. Returns null if the user may not see it. */
-async function aclAbove(tree: TreeSource, path: string, { sight }: VisibleSubtrees) {
-  if (path === '/' || !sight.sees(path) || !sight.sees(parentPath(path))) return null;
+async function aclAbove(tree: TreeSource, path: string, { visibility }: VisibleSubtrees) {
+  if (path === '/' || !visibility.sees(path) || !visibility.sees(parentPath(path))) return null;
   const [parent] = await readZnodes(tree, [parentPath(path)], { acl: true });
   return parent?.acl ?? null;
 }
@@ -131,12 +133,12 @@ export async function startAclScan(cluster: ClusterSettings, request: AclScanReq
   const { path, identity = null } = request;
   const seen = await visibleSubtrees(cluster, [path]);
   let started: AclScan | null = null;
-  const tree = await openTree(cluster, () => started?.stopAsked === true);
+  const tree = await openTree(cluster, () => started?.isStopRequested === true);
   try {
     const { origin } = tree;
     const limit = origin.source === 'members' && !isFrozen(cluster) ? (request.limit ?? Infinity) : Infinity;
     const above = await withApiErrors(clusterSession(cluster), path, () => aclAbove(tree, path, seen));
-    const running = aclScans.running(cluster).filter(({ stopAsked }) => !stopAsked);
+    const running = aclScans.running(cluster).filter(({ isStopRequested }) => !isStopRequested);
     if (running.length >= runningPerClusterMax) {
       const message = `The console is already reading the ACLs of ${running.length} subtrees of this cluster; wait for one, or stop it.`;
       throw new ApiError('TOO_MANY', message);

@@ -99,7 +99,7 @@ export class Comparison extends Run {
     try {
       for (const { cluster, state } of Object.values(this.sides)) {
         if (cluster === null) continue;
-        const open = () => openTree(cluster, () => this.stopAsked);
+        const open = () => openTree(cluster, () => this.isStopRequested);
         const tree = this.trees.get(cluster.id) ?? (await withApiErrors(clusterSession(cluster), '/', open));
         this.trees.set(cluster.id, tree);
         state.source = tree.origin.source;
@@ -123,7 +123,7 @@ export class Comparison extends Run {
     const releases = others.map((one) => clusterSession(one!).hold());
     try {
       await this.readSides();
-      this.isRead = !this.stopAsked;
+      this.isRead = !this.isStopRequested;
     } catch (error) {
       throw readableErrorOf(error);
     } finally {
@@ -137,7 +137,7 @@ export class Comparison extends Run {
   private writerFor(name: SideName): SideWriter {
     const { cluster, state } = this.sides[name];
     const tree = cluster && this.trees.get(cluster.id)!;
-    return new SideWriter(this.pairs[name], state, tree, () => this.stopAsked);
+    return new SideWriter(this.pairs[name], state, tree, () => this.isStopRequested);
   }
 
   private async readSides(): Promise<void> {
@@ -147,7 +147,7 @@ export class Comparison extends Run {
     else
       for (const result of await Promise.allSettled([this.read('left'), this.read('right')]))
         if (result.status === 'rejected') throw result.reason;
-    if (this.stopAsked) return;
+    if (this.isStopRequested) return;
     await this.pairs.left.finish();
     await this.pairs.right.finish();
   }
@@ -158,7 +158,7 @@ export class Comparison extends Run {
     } catch (error) {
       // Keep the first failure, and stop reading the other side.
       this.failureOf(readableErrorOf(error));
-      this.stopAsked = true;
+      this.isStopRequested = true;
       throw error;
     }
   }
@@ -176,12 +176,12 @@ export class Comparison extends Run {
 
   private async classify(): Promise<void> {
     const { left, right } = this.sides;
-    for (let used: ComparisonRules | null = null; used !== this.rules && !this.stopAsked;) {
+    for (let used: ComparisonRules | null = null; used !== this.rules && !this.isStopRequested;) {
       const own: ComparisonRules = this.rules;
       used = own;
       this.counts = null;
       const tally = (this.tally = new Tally());
-      const cancelled = (): boolean => this.stopAsked || this.rules !== own;
+      const cancelled = (): boolean => this.isStopRequested || this.rules !== own;
       const sees = { left: left.sees, right: right.sees };
       await classifyPairs(this.pairs, tally, { rules: own, cancelled, sees }).catch((error: unknown) => {
         throw readableErrorOf(error);

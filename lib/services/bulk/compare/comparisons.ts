@@ -97,7 +97,7 @@ export function changeRules(cluster: ClusterSettings, id: string, rules: Compari
   const run = find(cluster, id);
   if (run.isRunning) run.setRules(rules);
   else if (run.wasRead) {
-    run.stopAsked = false;
+    run.isStopRequested = false;
     run.execute(() => run.reclassify(rules)).catch(() => undefined);
   } else throw new ApiError('BAD_REQUEST', 'This comparison did not read both sides; compare again.');
   return run.view;

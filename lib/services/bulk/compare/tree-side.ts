@@ -54,8 +54,8 @@ function sideNode(node: WalkedZnode, root: string, isSystem: boolean, isMasked: 
 /** The root may have been deleted since that time, so it only has to be visible, not to exist. */
 async function rootsAt(cluster: ClusterSettings, path: string): Promise<VisibleSubtrees> {
   requirePath(path);
-  const sight = requireVisible(cluster, path);
-  return { paths: [path], roots: visibleRoots(sight, path), sight };
+  const visibility = requireVisible(cluster, path);
+  return { paths: [path], roots: visibleRoots(visibility, path), visibility };
 }
 
 /** Yields the znodes of a side, and how many of them changed since the walk began. */
@@ -70,7 +70,11 @@ async function* walkSide(
   const began = tree.origin.source === 'members' ? client.lastZxid : null;
   const slice = new TimeSlice();
   const gate = new ValueGate(cluster);
-  for await (const batch of tree.walk(roots, { ...wants, sight: seen.sight, isMasked: gate.hides })) {
+  for await (const batch of tree.walk(roots, {
+    ...wants,
+    visibility: seen.visibility,
+    isMasked: gate.hides,
+  })) {
     await slice.yieldIfDue();
     if (into.cancelled()) return;
     const nodes: SideNode[] = [];
@@ -92,7 +96,7 @@ function pastTree(root: TreeRoot, into: SideWriter): PastTree {
   return {
     cluster,
     path,
-    sees: (one) => seen.sight.sees(one),
+    sees: (one) => seen.visibility.sees(one),
     settledZxid: copyZxid ?? clusterSession(cluster).use().lastZxid,
     isCopy: copyZxid !== null,
     async read(one) {
@@ -108,7 +112,7 @@ async function expectedOf({ cluster, seen }: TreeRoot, into: SideWriter): Promis
   const tree = into.tree!;
   if (tree.count === undefined) return countOf(cluster, seen.roots);
   // The count would include hidden znodes.
-  if (!seen.roots.every((root) => seen.sight.seesBelow(root))) return null;
+  if (!seen.roots.every((root) => seen.visibility.seesBelow(root))) return null;
   let count = 0;
   for (const root of seen.roots) count += await tree.count(root);
   return count;
@@ -143,7 +147,7 @@ export async function openTreeSide(side: ComparedSide & { kind: 'tree' }): Promi
   }
   const state = newSideState(side);
   const root = { cluster, path, seen };
-  const sees = (one: string): boolean => seen.sight.sees(one);
+  const sees = (one: string): boolean => seen.visibility.sees(one);
   return {
     state,
     cluster,

@@ -60,7 +60,7 @@ function requireFreeSlot(): void {
 function admitJob(): ActiveJob {
   requireFreeSlot();
   requireDiskRoom();
-  return { stopAsked: false };
+  return { isStopRequested: false };
 }
 
 /** Starts planning a job. This changes no znodes. */
@@ -91,7 +91,7 @@ export async function planJob(
       reserve: (parents) => store.parentsOf(id).save(parents),
       permits: (item) => permitsItem(item, actor, ruleKind),
     },
-    () => active.stopAsked,
+    () => active.isStopRequested,
     pathNeedsApproval,
   );
   if ('parentAcl' in request) plan.exposure = new Exposure(request.parentAcl);
@@ -121,7 +121,7 @@ export async function planJob(
     .finally(() => plan.close())
     .then(async () => {
       await plan.finish();
-      saveJob(store, { ...job, facts: plan.facts, state: active.stopAsked ? 'cancelled' : 'planned' });
+      saveJob(store, { ...job, facts: plan.facts, state: active.isStopRequested ? 'cancelled' : 'planned' });
     })
     .catch((error: unknown) =>
       saveJob(store, { ...job, facts: plan.facts, state: 'failed', error: jobErrorOf(cluster, job, error) }),
@@ -265,11 +265,11 @@ export async function stopJob(cluster: ClusterSettings, id: string): Promise<Job
   if (!busy.has(id)) await trySettlingJob(id);
   const job = findJob(cluster, id);
   const active = busy.get(id);
-  if (active !== undefined) active.stopAsked = true;
+  if (active !== undefined) active.isStopRequested = true;
   else if (job.state === 'interrupted' && store.cleanupOf(id).progress.partial !== null) {
     requireChanges(job, currentActor());
     begin(cluster, job, currentActor());
-    busy.get(id)!.stopAsked = true;
+    busy.get(id)!.isStopRequested = true;
   } else if (job.state === 'planned' || job.state === 'interrupted' || job.state === 'waiting') {
     const cancelled = discard(store, job);
     if (job.state === 'waiting') noteApproval('withdrawApproval', cancelled);

@@ -11,14 +11,14 @@ export async function readBackupExtras(
   cluster: ClusterSettings,
   tree: TreeSource,
   root: string,
-  sight?: Visibility,
+  visibility?: Visibility,
 ): Promise<BackupExtras> {
   // An opened backup lacks what its file lacks.
   const notes = openedSnapshot(cluster)?.facts.notes.map(({ kind }) => kind) ?? [];
   const hasKinds = tree.origin.source === 'recorder' && !notes.includes('noKinds');
   // The console does not read outside of a chroot, where the quotas are.
   const quotas = cluster.chroot === '' && !notes.includes('noQuotas') ? await readQuotas(tree, root) : null;
-  if (quotas === null || sight === undefined) return { hasKinds, quotas };
+  if (quotas === null || visibility === undefined) return { hasKinds, quotas };
   // As on the tree page, a quota is shown only to users who may read its whole subtree.
-  return { hasKinds, quotas: new Map([...quotas].filter(([path]) => sight.seesBelow(path))) };
+  return { hasKinds, quotas: new Map([...quotas].filter(([path]) => visibility.seesBelow(path))) };
 }

@@ -118,7 +118,7 @@ export class ExportRun extends Run {
       const content: ExportContent = {
         cluster: this.cluster.id,
         root: this.path,
-        zxid: this.seen.sight.isWhole ? tree.origin.zxid : null,
+        zxid: this.seen.visibility.isWhole ? tree.origin.zxid : null,
         nodes: (wants) => this.nodes(tree, wants),
         extras: () => this.extras(tree),
         describeFailure: (error) => this.failureOf(error).message,
@@ -153,7 +153,7 @@ export class ExportRun extends Run {
 
   /** Never rejects: the file has no first line yet, and the walk that follows reports a lost connection. */
   private async extras(tree: TreeSource): Promise<BackupExtras> {
-    const extras = await readBackupExtras(this.cluster, tree, this.path, this.seen.sight).catch(() => ({
+    const extras = await readBackupExtras(this.cluster, tree, this.path, this.seen.visibility).catch(() => ({
       hasKinds: false,
       quotas: null,
     }));
@@ -173,7 +173,7 @@ export class ExportRun extends Run {
       ...wants,
       kinds: true,
       withoutSystem: true,
-      sight: this.seen.sight,
+      visibility: this.seen.visibility,
       isMasked: gate.hides,
     };
     const slice = new TimeSlice();

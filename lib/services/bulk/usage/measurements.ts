@@ -67,7 +67,7 @@ export class Measurement extends Run {
 
   /** Whether it counts all znodes, not only those that one user may see. */
   get isWhole(): boolean {
-    return this.seen.sight.seesBelow(this.path);
+    return this.seen.visibility.seesBelow(this.path);
   }
 
   /** The totals so far. */
@@ -83,7 +83,7 @@ export class Measurement extends Run {
   }
 
   async measure(tree: TreeSource): Promise<void> {
-    const { roots, sight } = this.seen;
+    const { roots, visibility } = this.seen;
     const slice = new TimeSlice();
     const expect = (path: string, children: number): void => {
       if (this.stopAbove(children))
@@ -93,9 +93,9 @@ export class Measurement extends Run {
       // The members' counts include hidden znodes.
       if (this.isWhole) this.expected = await expectedZnodes(this.cluster, this.path, tree);
       if (this.stopAbove(this.expected ?? 0)) return;
-      for await (const nodes of tree.walk(roots, { sight, ...(this.limit < Infinity && { expect }) })) {
+      for await (const nodes of tree.walk(roots, { visibility, ...(this.limit < Infinity && { expect }) })) {
         this.fold.add(nodes);
-        if (this.stopAsked || this.stopAbove(this.fold.znodes)) return;
+        if (this.isStopRequested || this.stopAbove(this.fold.znodes)) return;
         await slice.yieldIfDue();
       }
     } finally {
@@ -104,7 +104,7 @@ export class Measurement extends Run {
       this.tookMs = clock.now() - this.startedAt;
       dropOlder(this);
     }
-    if (this.stopAsked || !this.isWhole) return;
+    if (this.isStopRequested || !this.isWhole) return;
     if (this.fold.znodes > 1) storeSummary(this.cluster, this.startedAt, this.origin, this.result);
   }
 }
@@ -132,10 +132,10 @@ export async function startMeasurement(
 ): Promise<Measurement> {
   const seen = await visibleSubtrees(cluster, [path]);
   let started: Measurement | null = null;
-  const tree = await openTree(cluster, () => started?.stopAsked === true);
-  const running = measurements.running(cluster).filter(({ stopAsked }) => !stopAsked);
+  const tree = await openTree(cluster, () => started?.isStopRequested === true);
+  const running = measurements.running(cluster).filter(({ isStopRequested }) => !isStopRequested);
   const same = running.find(
-    (one) => one.path === path && (one.isVisibleToCaller || (one.isWhole && seen.sight.seesBelow(path))),
+    (one) => one.path === path && (one.isVisibleToCaller || (one.isWhole && seen.visibility.seesBelow(path))),
   );
   if (same !== undefined) {
     tree.close();

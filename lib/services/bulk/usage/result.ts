@@ -41,7 +41,7 @@ export interface Measured {
 
 export interface ResultContext extends UsageQuery {
   readonly cluster: ClusterSettings;
-  readonly sight: Visibility;
+  readonly visibility: Visibility;
   /** Those that cover the path. */
   readonly summaries: readonly SummaryHead[];
   readonly snapshotAt: number | null;
@@ -66,11 +66,12 @@ function restOf(parent: Subtree, listed: readonly Size[]): UsageResult['rest'] {
 }
 
 function idleOf(
-  { cluster, path, sight, idleDays, snapshotAt }: ResultContext,
+  { cluster, path, visibility, idleDays, snapshotAt }: ResultContext,
   { usage, subtree, at }: Measured,
 ) {
   // The Stat of a partly visible znode does not show the deletions of its children.
-  const isCandidate = (one: string): boolean => sight.seesBelow(one) && !isSystem(fromChroot(cluster, one));
+  const isCandidate = (one: string): boolean =>
+    visibility.seesBelow(one) && !isSystem(fromChroot(cluster, one));
   return idleSubtrees(usage, { path, subtree }, (snapshotAt ?? at) - idleDays * dayMs, isCandidate)
     .sort(({ subtree: left }, { subtree: right }) => right.znodes - left.znodes || right.bytes - left.bytes)
     .slice(0, idleMax)
@@ -78,13 +79,13 @@ function idleOf(
 }
 
 export function usageResult(context: ResultContext, measured: Measured): UsageResult {
-  const { path, sight } = context;
+  const { path, visibility } = context;
   const { usage, subtree, at, origin, isComplete, isStored, isStale } = measured;
   const [day, week] = (['day', 'week'] as const).map((span) =>
     isComplete ? baselineOf(context, span, at) : null,
   );
   const rowOf = (one: Subtree, kind: keyof Growth): UsageSubtree => {
-    const isVisible = sight.seesBelow(kind === 'total' ? path : joinPath(path, one.name));
+    const isVisible = visibility.seesBelow(kind === 'total' ? path : joinPath(path, one.name));
     const since = (baseline: typeof day) => (isVisible ? (baseline?.growth[kind](one) ?? null) : null);
     const { name, childCount: children, unreadable, modifiedAt } = one;
     return {

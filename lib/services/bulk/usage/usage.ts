@@ -35,13 +35,13 @@ function measuredBy(one: Measurement): Omit<Measured, 'subtree'> {
 
 /** Returns the newest complete figures. `runs` are newest first. */
 function newestComplete(
-  { cluster, path, sight, summaries }: ResultContext,
+  { cluster, path, visibility, summaries }: ResultContext,
   runs: readonly Measurement[],
 ): Measured | null {
   const stored = summaries
     .filter(
       (head, index) =>
-        sight.seesBelow(head.path) && summaries.findIndex((one) => one.path === head.path) === index,
+        visibility.seesBelow(head.path) && summaries.findIndex((one) => one.path === head.path) === index,
     )
     .slice(0, triedSummaries)
     .map((head) => ({
@@ -75,13 +75,14 @@ function partial(run: Measurement | undefined, path: string): Measured | null {
 }
 
 function costOf(
-  { cluster, path, sight }: ResultContext,
+  { cluster, path, visibility }: ResultContext,
   measured: Measured | null,
   run?: Measurement,
 ): UsageView['cost'] {
   const source = hasTreeCopy(cluster) ? 'recorder' : 'members';
   const own = run?.path === path ? run : undefined;
-  const reported = path === '/' && cluster.chroot === '' && sight.isWhole ? reportedZnodes(cluster) : null;
+  const reported =
+    path === '/' && cluster.chroot === '' && visibility.isWhole ? reportedZnodes(cluster) : null;
   const znodes =
     reported ?? own?.expected ?? (measured?.isComplete === true ? measured.subtree.znodes : null);
   const isLarge = (znodes ?? measured?.subtree.znodes ?? 0) > automaticZnodesMax;
@@ -109,14 +110,14 @@ function runView(run: Measurement | undefined): UsageView['run'] {
 export function readUsage(cluster: ClusterSettings, query: UsageQuery): UsageView {
   const { path } = query;
   requirePath(path);
-  const sight = requireVisible(cluster, path);
+  const visibility = requireVisible(cluster, path);
   const summaries = listSummaries(cluster).filter((head) => isWithin(path, head.path));
   const snapshotAt = isFrozen(cluster) ? (cluster.snapshot?.at ?? 0) : null;
-  const context = { ...query, cluster, sight, summaries, snapshotAt };
+  const context = { ...query, cluster, visibility, summaries, snapshotAt };
   const runs = measurements
     .retained()
     .filter((one) => one.cluster.id === cluster.id && !hasEnded(one.cluster) && isWithin(path, one.path))
-    .filter((one) => one.isVisibleToCaller || (one.isWhole && sight.seesBelow(one.path)))
+    .filter((one) => one.isVisibleToCaller || (one.isWhole && visibility.seesBelow(one.path)))
     .reverse();
   const complete = newestComplete(context, runs);
   const isNewer = (one: Measurement): boolean => one.state !== 'done' && one.startedAt >= (complete?.at ?? 0);

@@ -62,7 +62,7 @@ export async function mostWritten(
   { path, range }: WritesQuery,
 ): Promise<WritesView> {
   requirePath(path);
-  const sight = requireVisible(cluster, path);
+  const visibility = requireVisible(cluster, path);
   const permissions = currentPermissions(cluster.id);
   const history = recordedHistoryOf(cluster);
   const { sinceMs } = history;
@@ -78,7 +78,7 @@ export async function mostWritten(
     isIncomplete ||= batch.isDamaged;
     for (const change of batch) {
       const changed = change.kind === 'gap' ? null : belowChroot(cluster, change.path);
-      if (changed === null || !sight.sees(changed)) continue;
+      if (changed === null || !visibility.sees(changed)) continue;
       const isOwn = change.kind === 'set' || change.kind === 'acl';
       if (!isOwn && changed === path) continue;
       const at = isOwn ? changed : parentPath(changed);

@@ -72,48 +72,48 @@ export function currentPermissions(cluster: string, actor: Actor = currentActor(
 export function knowsCluster(cluster: string, actor: Actor = currentActor()): boolean {
   if (!needsLogin()) return true;
   const permissions = currentPermissions(cluster, actor);
-  return clusterPermissions.some((right) => permissions.has(right));
+  return clusterPermissions.some((permission) => permissions.has(permission));
 }
 
 /** Returns the path with which the permissions page prefills its query. */
 function firstPath(
   permissions: ClusterPermissions,
-  right: RolePermission,
+  permission: RolePermission,
   where: PermissionScope,
 ): string | undefined {
   if (typeof where === 'string') return undefined;
-  if ('at' in where) return where.at.find((path) => !permissions.at(right, path));
-  const path = where.below.find((one) => !permissions.below(right, one));
+  if ('at' in where) return where.at.find((path) => !permissions.at(permission, path));
+  const path = where.below.find((one) => !permissions.below(permission, one));
   return path === undefined ? undefined : joinPath(path, '**');
 }
 
 function missingAt(
   permissions: ClusterPermissions,
-  right: RolePermission,
+  permission: RolePermission,
   where: PermissionScope,
 ): string | null {
-  if (where === 'everywhere') return permissions.hasAll(right) ? null : 'the whole cluster';
-  if (where === 'somewhere') return permissions.has(right) ? null : 'any part of the cluster';
-  if ('at' in where) return where.at.find((path) => !permissions.at(right, path)) ?? null;
-  const missing = where.below.find((path) => !permissions.below(right, path));
+  if (where === 'everywhere') return permissions.hasAll(permission) ? null : 'the whole cluster';
+  if (where === 'somewhere') return permissions.has(permission) ? null : 'any part of the cluster';
+  if ('at' in where) return where.at.find((path) => !permissions.at(permission, path)) ?? null;
+  const missing = where.below.find((path) => !permissions.below(permission, path));
   return missing === undefined ? null : `${missing} and its descendants`;
 }
 
 /** Checks before anything is read, so the result does not reveal whether the znode exists. */
 export function requirePermission(
   cluster: ClusterSettings,
-  right: RolePermission,
+  permission: RolePermission,
   where: PermissionScope,
   actor: Actor = currentActor(),
 ): void {
   if (!needsLogin()) return;
   const permissions = currentPermissions(cluster.id, actor);
-  const missing = missingAt(permissions, right, where);
+  const missing = missingAt(permissions, permission, where);
   if (missing === null) return;
-  throw new ApiError('FORBIDDEN', `You don't have the "${right}" permission for ${missing}.`, {
-    right,
+  throw new ApiError('FORBIDDEN', `You don't have the "${permission}" permission for ${missing}.`, {
+    right: permission,
     cluster: cluster.id,
-    path: firstPath(permissions, right, where),
+    path: firstPath(permissions, permission, where),
   });
 }
 

@@ -46,7 +46,7 @@ export const needsLogin = (): boolean => consoleHost().settings.access.login !==
 /** A token that is limited to clusters or paths never has `settings`, which applies to the whole console. */
 export function permissionsWithin({ can, clusters, paths }: TokenLimits): ReadonlySet<RolePermission> {
   const isScoped = clusters !== null || paths !== null;
-  return grantedPermissions(isScoped ? can.filter((right) => right !== 'settings') : can);
+  return grantedPermissions(isScoped ? can.filter((permission) => permission !== 'settings') : can);
 }
 
 export function mayChangeSettings(person: Person | 'console' | null): boolean {

@@ -13,7 +13,7 @@ export interface AuditContext {
   isLogged: boolean;
 }
 
-const storage = singleton('asked', () => new AsyncLocalStorage<AuditContext>());
+const storage = singleton('auditContext', () => new AsyncLocalStorage<AuditContext>());
 
 export const newAuditContext = (): AuditContext => ({
   act: 'request',

@@ -2,9 +2,9 @@ import 'server-only';
 import type { LookupAddress } from 'node:dns';
 import { BlockList, isIP, type LookupFunction, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { Way } from '@/lib/client/dialer';
+import type { Transport } from '@/lib/client/dialer';
 import { lookup } from '@/lib/client/lookup';
-import { directly } from '@/lib/client/ways';
+import { directly } from '@/lib/client/transports';
 import { consoleHost } from '@/lib/config/host';
 import { manageHosts } from '@/lib/config/manage';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -92,13 +92,17 @@ function allowedLookup(cluster: Source): LookupFunction {
 /** The open connections of clusters from the form, each with the check of whether it is still allowed. */
 const openStreams = singleton('formClusterStreams', () => new Map<Duplex, () => boolean>());
 
-function guarded(cluster: Source, way: Way, mayOpen: (rules: HostRules, host: string) => boolean): Way {
+function guarded(
+  cluster: Source,
+  transport: Transport,
+  mayOpen: (rules: HostRules, host: string) => boolean,
+): Transport {
   return async (target, how) => {
-    if (cluster.source !== 'form') return way(target, how);
+    if (cluster.source !== 'form') return transport(target, how);
     const { host } = target;
     const rules = hostRules();
     if (rules !== null && !mayOpen(rules, host)) throw notAllowed(host);
-    const stream = await way(target, how);
+    const stream = await transport(target, how);
     const names = [host, (stream instanceof Socket && stream.remoteAddress) || host];
     const isAllowed = (): boolean => names.some((name) => rulesOf(cluster)?.allows(name) !== false);
     if (!isAllowed()) {
@@ -111,11 +115,11 @@ function guarded(cluster: Source, way: Way, mayOpen: (rules: HostRules, host: st
 }
 
 /** Connects directly, to a member or to a jump host. */
-export const allowedDirectly = (cluster: Source): Way =>
+export const allowedDirectly = (cluster: Source): Transport =>
   guarded(cluster, directly(allowedLookup(cluster)), (rules, host) => rules.mayAllow(host));
 
 /** A jump host resolves names itself, so the target must be allowed as it is written. */
-export const allowedThrough = (cluster: Source, tunnel: Way): Way =>
+export const allowedThrough = (cluster: Source, tunnel: Transport): Transport =>
   guarded(cluster, tunnel, (rules, host) => rules.allows(host));
 
 /** Closes the connections that a narrowed `manage.hosts` no longer allows. */

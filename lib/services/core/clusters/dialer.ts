@@ -1,9 +1,9 @@
 import 'server-only';
 import { memberName } from '@/lib/base/connection-string';
 import { systemAuthorities } from '@/lib/client/authorities';
-import { type Dialer, dialerOver, type Way } from '@/lib/client/dialer';
+import { type Dialer, dialerOver, type Transport } from '@/lib/client/dialer';
 import type { ConnectionTls } from '@/lib/client/tls';
-import { directly } from '@/lib/client/ways';
+import { directly } from '@/lib/client/transports';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { Tunnels } from '@/lib/connect/tunnel/tunnels';
@@ -32,7 +32,7 @@ export const clusterTunnels = perCluster(
 
 export const hasTunnel = ({ ssh, socks5 }: ClusterSettings): boolean => ssh !== null || socks5 !== null;
 
-function transportOf(cluster: ClusterSettings): Way {
+function transportOf(cluster: ClusterSettings): Transport {
   if (hasTunnel(cluster)) return allowedThrough(cluster, clusterTunnels(cluster).transport);
   const token = cluster.snapshot?.token ?? null;
   return token === null

@@ -12,7 +12,7 @@ export interface JournaledWrite {
   zxid: bigint | null;
 }
 
-const storage = singleton('toldWrites', () => new AsyncLocalStorage<JournaledWrite>());
+const storage = singleton('journaledWrite', () => new AsyncLocalStorage<JournaledWrite>());
 
 export function asJournaled<T>(write: JournaledWrite, work: () => T): T {
   return storage().run(write, work);

@@ -20,7 +20,7 @@ export async function requireReadable(cluster: ClusterSettings, path: string): P
 export interface VisibleSubtrees {
   readonly paths: readonly string[];
   readonly roots: readonly string[];
-  readonly sight: Visibility;
+  readonly visibility: Visibility;
 }
 
 /** Returns the visible parts of these subtrees, for `walk`. Throws if a path is hidden or missing. */
@@ -28,11 +28,11 @@ export async function visibleSubtrees(
   cluster: ClusterSettings,
   paths: readonly string[],
 ): Promise<VisibleSubtrees> {
-  const sight = currentVisibility(cluster.id);
+  const visibility = currentVisibility(cluster.id);
   for (const path of paths) {
     requirePath(path);
     requireVisible(cluster, path);
-    if (sight.sees(path)) await requireReadable(cluster, path);
+    if (visibility.sees(path)) await requireReadable(cluster, path);
   }
-  return { paths, roots: paths.flatMap((path) => visibleRoots(sight, path)), sight };
+  return { paths, roots: paths.flatMap((path) => visibleRoots(visibility, path)), visibility };
 }

@@ -1,13 +1,13 @@
 import 'server-only';
 import { once } from 'node:events';
 import { memberName } from '@/lib/base/connection-string';
-import type { Way } from '@/lib/client/dialer';
+import type { Transport } from '@/lib/client/dialer';
 import type { Secret } from '@/lib/config/secret';
 import type { ClusterSettings } from '@/lib/config/settings';
 
 /** Connects to the process of a read-only snapshot, and never to the members that its data names. */
 export const snapshotTransport =
-  ({ members }: ClusterSettings, token: Secret, direct: Way): Way =>
+  ({ members }: ClusterSettings, token: Secret, direct: Transport): Transport =>
   async (target, how) => {
     if (memberName(target) !== memberName(members[0]!)) throw new Error('a snapshot has no other members');
     const stream = await direct(target, how);

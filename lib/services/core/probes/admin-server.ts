@@ -7,7 +7,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { withDefaultNames } from '../command-output/monitor-keys';
 import { clusterDialer } from '../clusters/dialer';
 import { countWord } from '../meter/meter';
-import { srvrAsker } from './ask-srvr';
+import { srvrReader } from './ask-srvr';
 import { EndpointProof } from './endpoint-proof';
 import { parseJsonExactly } from './json';
 import { readUrl, type UrlLimits } from './read-url';
@@ -50,7 +50,7 @@ async function isOwn(target: AdminTarget, url: string): Promise<boolean> {
   if (proof.isCurrent) return true;
   // Most members have no AdminServer within reach, and are spared the words of a proof.
   if (proof.isRejected || (await unprovenMonitor(target)) === null) return false;
-  const askSrvr = srvrAsker(target.member, target.dialer);
+  const askSrvr = srvrReader(target.member, target.dialer);
   const read = async () => ({ result: await unprovenMonitor(target) });
   return typeof (await proof.read({ url, read, askSrvr }, await askSrvr())) !== 'string';
 }

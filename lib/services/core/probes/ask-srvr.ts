@@ -11,7 +11,7 @@ const bytesMax = 16_384;
 /** One of a name's addresses may be unreachable, and the reading waits for the series. */
 const seriesTimeoutMs = 1_000;
 
-export function srvrAsker(member: Member, dialer: Dialer, timeoutMs = 2_000): AskSrvr {
+export function srvrReader(member: Member, dialer: Dialer, timeoutMs = 2_000): AskSrvr {
   return async () => {
     const reply = await sendFourLetterWord(member, 'srvr', { dialer, timeoutMs, bytesMax }).catch(() => null);
     const answer = parseSrvr(reply?.text ?? '');
@@ -20,9 +20,9 @@ export function srvrAsker(member: Member, dialer: Dialer, timeoutMs = 2_000): As
 }
 
 /** Like `srvrAsker`, but takes the addresses of a name in turn, as sessions do. Words otherwise keep to one. */
-export function seriesAsker(member: Member, dialer: Dialer): AskSrvr {
+export function seriesReader(member: Member, dialer: Dialer): AskSrvr {
   const inTurn: Dialer = {
     connect: (target, how) => dialer.connect(target, { ...how, onAddresses: () => undefined }),
   };
-  return srvrAsker(member, inTurn, seriesTimeoutMs);
+  return srvrReader(member, inTurn, seriesTimeoutMs);
 }

@@ -12,7 +12,7 @@ import { mntrReader, parseSrvr, type SrvrAnswer } from '../command-output/state'
 import { keeperRefusal, replyKind, whitelistLine } from '../command-output/refusals';
 import type { AddressWatch } from './address-watch';
 import { type AdminTarget, proofOf, unprovenMonitor } from './admin-server';
-import { seriesAsker, srvrAsker } from './ask-srvr';
+import { seriesReader, srvrReader } from './ask-srvr';
 import type { Rejection } from './endpoint-proof';
 import type { Monitor } from './monitors';
 import { unprovenMetrics } from './prometheus';
@@ -94,7 +94,7 @@ function isAnswer(result: WordResult): result is WordReply & { kind: 'answer' } 
 }
 
 /** A question to the member, with the console's traffic at that time. */
-interface Asked<Result> {
+interface TimedReply<Result> {
   readonly result: Result;
   readonly startedAt: number;
   readonly ms: number;
@@ -105,7 +105,7 @@ async function asked<Result>(
   { own }: ProbeTarget,
   connections: 0 | 1,
   question: () => Promise<Result>,
-): Promise<Asked<Result>> {
+): Promise<TimedReply<Result>> {
   const startedAt = clock.now();
   const counted = own?.traffic.watch(connections);
   const result = await question();
@@ -117,7 +117,9 @@ async function asked<Result>(
   };
 }
 
-async function askBoth(target: ProbeTarget): Promise<[mntr: Asked<WordResult>, srvr: Asked<WordResult>]> {
+async function askBoth(
+  target: ProbeTarget,
+): Promise<[mntr: TimedReply<WordResult>, srvr: TimedReply<WordResult>]> {
   const srvr = asked(target, 1, () => ask(target, 'srvr'));
   await waitAtMost(staggerMs(target.lastMs), srvr);
   return Promise.all([asked(target, 1, () => ask(target, 'mntr')), srvr]);
@@ -130,7 +132,11 @@ async function askBoth(target: ProbeTarget): Promise<[mntr: Asked<WordResult>, s
 const unattributable = { zxid: null, syncedFollowers: null, syncedObservers: null, learners: null } as const;
 
 /** A reading's content. `from` is the question that its figures answer, if that was not a word. */
-type Interpreted = readonly [parts: ReadingParts, measured?: typeof nothingMeasured, from?: Asked<unknown>];
+type Interpreted = readonly [
+  parts: ReadingParts,
+  measured?: typeof nothingMeasured,
+  from?: TimedReply<unknown>,
+];
 
 /**
  * Takes at most three times `probeTimeoutMs`, twice more for the HTTP endpoints, and sometimes a few seconds to establish
@@ -153,7 +159,7 @@ export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
   Object.assign(reading, { wordMs, countedAt: Math.round(startedAt + ms / 2) });
   if (target.address !== undefined && reading.inconclusive === undefined) {
     const sighting = lines && { reading, srvr: lines, open };
-    const askAgain = seriesAsker(target.member, target.dialer);
+    const askAgain = seriesReader(target.member, target.dialer);
     Object.assign(reading, await target.address.attribute(at, sighting, askAgain));
   }
   // The console's sessions may be on any of the members, so its share is not subtracted.
@@ -171,7 +177,7 @@ const otherMemberTries = 6;
 async function otherServingMember(target: ProbeTarget, parts: ReadingParts): Promise<SrvrAnswer | null> {
   const { address, member, dialer } = target;
   if (address?.isShared !== true || !['down', 'looking', 'unknown'].includes(parts.role)) return null;
-  const [ask, startedAt] = [seriesAsker(member, dialer), performance.now()];
+  const [ask, startedAt] = [seriesReader(member, dialer), performance.now()];
   for (
     let tries = 0;
     tries < otherMemberTries && performance.now() - startedAt < probeTimeoutMs;
@@ -271,7 +277,7 @@ function mntrBlindSpot(name: string, mntr: WordResult, productName: string | nul
   return { what: 'mntr', message, enableWith: whitelistLine() };
 }
 
-type EndpointReply = Asked<Map<string, string> | null>;
+type EndpointReply = TimedReply<Map<string, string> | null>;
 
 /** Reads an HTTP endpoint, if it is the member's own. Returns null if the console does not look for it. */
 async function fromEndpoint(
@@ -282,7 +288,7 @@ async function fromEndpoint(
 ): Promise<EndpointReply | Rejection | null> {
   if (url === null || target.address?.isShared === true) return null;
   const read = () => asked(target, 0, () => fetch(url));
-  return proofOf(target, url).read({ url, read, askSrvr: srvrAsker(target.member, target.dialer) }, srvr);
+  return proofOf(target, url).read({ url, read, askSrvr: srvrReader(target.member, target.dialer) }, srvr);
 }
 
 function adminBlindSpots(

@@ -18,7 +18,7 @@ export abstract class Run {
   readonly startedAt = clock.now();
   state: 'running' | 'done' | 'stopped' | 'failed' = 'running';
   error: PartError | null = null;
-  stopAsked = false;
+  isStopRequested = false;
   private readonly callers = new Set([callerKey()]);
 
   constructor(
@@ -52,7 +52,7 @@ export abstract class Run {
 
   /** The work checks `stopAsked` between batches. Its results so far are kept. */
   stop(): void {
-    this.stopAsked = true;
+    this.isStopRequested = true;
   }
 
   /** Called when the run is evicted, to delete its files. */
@@ -67,7 +67,7 @@ export abstract class Run {
       await work();
       // Clear the error, even if the run was stopped after its last batch.
       this.error = null;
-      this.state = this.stopAsked ? 'stopped' : 'done';
+      this.state = this.isStopRequested ? 'stopped' : 'done';
     } catch (error) {
       this.failureOf(error);
       throw error;
@@ -79,7 +79,7 @@ export abstract class Run {
   /** Records and returns the error that ended the run. The first one wins. */
   failureOf(error: unknown): PartError {
     if (this.error !== null) return this.error;
-    const state = this.stopAsked ? 'stopped' : 'failed';
+    const state = this.isStopRequested ? 'stopped' : 'failed';
     const known = asApiError(error, clusterSession(this.cluster), this.path);
     if (isApiError(known)) return this.end(state, { code: known.code, message: known.message });
     const { event, message } = this.failed;

@@ -27,7 +27,7 @@ export class Runner<One extends Run> {
         this.all.drop();
         // Not `stop()`, because a download gets a grace period to finish (lib/launch/console-server.ts).
         for (const run of all.values()) {
-          run.stopAsked = true;
+          run.isStopRequested = true;
           run.dropped();
         }
       });

@@ -94,8 +94,8 @@ class CopyWalk {
     if (options.skip?.(path) === true) return;
     if (options.withoutSystem === true && above !== null && isSystem(reading.cluster.chroot + path)) return;
     const place = { path, parent: above === null ? null : above.place };
-    const sight = above === null ? (options.sight ?? null) : above.part;
-    const part = sight === null || sight.seesBelow(path) ? null : sight;
+    const visibility = above === null ? (options.visibility ?? null) : above.part;
+    const part = visibility === null || visibility.seesBelow(path) ? null : visibility;
     const granted = this.granted[rows.aclIndex];
     const isMasked = options.data === true && part === null ? options.isMasked?.(path) : undefined;
     const isConfig = name === 'config' || depth === 0 ? reading.cluster.chroot + path === configPath : false;
@@ -194,9 +194,9 @@ class CopyWalk {
 }
 
 /** Leaves can be counted without their paths only if no rule of the walk depends on those. */
-function filterOf(roots: readonly string[], { filter, sight, skip, withoutSystem }: SourceWalkOptions) {
+function filterOf(roots: readonly string[], { filter, visibility, skip, withoutSystem }: SourceWalkOptions) {
   if (filter === undefined || skip !== undefined || withoutSystem === true) return undefined;
-  if (sight !== undefined && !roots.every((root) => sight.seesBelow(root))) return undefined;
+  if (visibility !== undefined && !roots.every((root) => visibility.seesBelow(root))) return undefined;
   return { ...filter, kept: [...filter.kept, `^${configPath}$`] };
 }
 

@@ -19,7 +19,11 @@ import { deadlocksView } from './owners';
 
 class Scan extends Run {
   protected readonly failed = { event: 'scanFailed', message: 'lock search failed' };
-  private readonly scan = new LockScan(clusterSession(this.cluster).use(), this.path, () => this.stopAsked);
+  private readonly scan = new LockScan(
+    clusterSession(this.cluster).use(),
+    this.path,
+    () => this.isStopRequested,
+  );
   /** Cached deadlocks, recomputed only when new locks are found, because many viewers may poll. */
   private deadlocks: { readonly found: number; readonly steps: ReturnType<typeof deadlocksOf> } = {
     found: 0,
@@ -61,7 +65,7 @@ class Scan extends Run {
     for (const { path, queue } of this.scan.progress.found)
       if (queue.entries.some(({ holds }) => !holds)) followLock(this.cluster, path);
     // The user will want the holders next. If a member does not answer, the reading itself records that.
-    if (!this.stopAsked) await clusterSessions(this.cluster).fresh(clock.now());
+    if (!this.isStopRequested) await clusterSessions(this.cluster).fresh(clock.now());
   }
 }
 

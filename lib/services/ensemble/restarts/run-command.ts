@@ -2,7 +2,7 @@ import 'server-only';
 import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import type { SshTarget } from '@/lib/base/ssh-target';
-import type { Way } from '@/lib/client/dialer';
+import type { Transport } from '@/lib/client/dialer';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { abortable } from '@/lib/connect/tunnel/abortable';
 import type { Hop } from '@/lib/connect/tunnel/hop';
@@ -66,7 +66,7 @@ export async function runLocally(
 
 interface Host {
   readonly hop: Hop;
-  readonly way: Way;
+  readonly way: Transport;
   readonly passphrase: string | undefined;
 }
 

@@ -14,7 +14,7 @@ import { ConcurrencyLimiter } from '@/lib/base/concurrency-limiter';
 
 const waitingMax = 50;
 
-const throttle = singleton('guesses', () => new LoginThrottle());
+const throttle = singleton('loginThrottle', () => new LoginThrottle());
 const limiters = singleton('loginLimiters', () => new Map<string, ConcurrencyLimiter>());
 
 /** Each method has its own limit, so local users can still log in while a directory is slow. */

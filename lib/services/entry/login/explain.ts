@@ -62,24 +62,29 @@ function self(): AccessQuery {
   };
 }
 
-function questionOf({ cluster, right, path }: Query): PermissionQuery | null {
-  if (cluster === undefined || right === undefined) return null;
+function questionOf({ cluster, right: permission, path }: Query): PermissionQuery | null {
+  if (cluster === undefined || permission === undefined) return null;
   const { id } = findCluster(cluster);
-  if (path === undefined || path === '') return { cluster: id, right, path: null, isDeep: true };
+  if (path === undefined || path === '') return { cluster: id, right: permission, path: null, isDeep: true };
   const fault = pathPatternError(path);
   if (fault !== null)
     throw new ApiError('BAD_PATH', `"${path.slice(0, 200)}" is not a valid path: ${fault}.`);
   const { isDeep } = pathPattern(path);
-  return { cluster: id, right, path: isDeep ? path.slice(0, -'/**'.length) || '/' : path, isDeep };
+  return {
+    cluster: id,
+    right: permission,
+    path: isDeep ? path.slice(0, -'/**'.length) || '/' : path,
+    isDeep,
+  };
 }
 
 function allows(
   access: ClusterPermissions,
-  right: RolePermission,
+  permission: RolePermission,
   { path, isDeep }: PermissionQuery,
 ): boolean {
-  if (path === null) return access.hasAll(right);
-  return isDeep ? access.below(right, path) : access.at(right, path);
+  if (path === null) return access.hasAll(permission);
+  return isDeep ? access.below(permission, path) : access.at(permission, path);
 }
 
 function roleView(

@@ -3,7 +3,7 @@ import type { Member } from '@/lib/base/connection-string';
 import { memberUrlOf } from '@/lib/base/member-url';
 import { localize } from '@/lib/i18n/localize';
 import { unprovenMonitor } from '@/lib/services/core/probes/admin-server';
-import { srvrAsker } from '@/lib/services/core/probes/ask-srvr';
+import { srvrReader } from '@/lib/services/core/probes/ask-srvr';
 import { EndpointProof, type Rejection } from '@/lib/services/core/probes/endpoint-proof';
 import { unprovenMetrics } from '@/lib/services/core/probes/prometheus';
 import type { Outcome, TestContext } from './session-test';
@@ -24,7 +24,7 @@ async function stateOf(
       ? unprovenMonitor({ member, dialer, adminServer: url })
       : unprovenMetrics(url, dialer)),
   });
-  const askSrvr = srvrAsker(member, dialer);
+  const askSrvr = srvrReader(member, dialer);
   const reply = await new EndpointProof().read({ url, read, askSrvr }, await askSrvr());
   return typeof reply === 'string' ? reply : 'own';
 }

@@ -10,7 +10,7 @@ import { keeperRefusal, replyKind, whitelistLine } from '@/lib/services/core/com
 import { parseSrvr } from '@/lib/services/core/command-output/state';
 import { isClientCertificateError, WordError } from '@/lib/services/core/four-letter/send';
 import { sendVerifiedWord } from '@/lib/services/core/four-letter/verified';
-import { seriesAsker } from '@/lib/services/core/probes/ask-srvr';
+import { seriesReader } from '@/lib/services/core/probes/ask-srvr';
 import { answerersAt, seriesLength } from '@/lib/services/core/probes/turns';
 import { withEndpoints } from './endpoint-test';
 import { addressesOf } from '@/lib/services/core/clusters/addresses';
@@ -74,7 +74,7 @@ class MemberTester {
     if (tested.session === null && srvr instanceof WordError) return;
     const words = await Promise.all([this.testWord('mntr'), this.testWord('conf')]);
     if (this.srvr !== null && this.srvr.mode !== null) {
-      const ask = seriesAsker(member, context.dialer);
+      const ask = seriesReader(member, context.dialer);
       this.isShared = (await answerersAt(this.srvr, ask, seriesLength.thorough)) === 'several';
     }
     [outcomes.mntr, outcomes.conf] = this.isShared ? words : await withEndpoints(context, member, words);

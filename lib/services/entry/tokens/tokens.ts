@@ -24,17 +24,20 @@ function currentPerson(): Person | null {
 }
 
 const ownPermissions = (): RolePermission[] =>
-  rolePermissions.filter((right) => {
-    if (right === 'settings') return mayChangeSettings(currentActor().person);
-    const scope = right === 'metrics' ? 'hasAll' : 'has';
-    return consoleHost().settings.clusters.some(({ id }) => currentPermissions(id)[scope](right));
+  rolePermissions.filter((permission) => {
+    if (permission === 'settings') return mayChangeSettings(currentActor().person);
+    const scope = permission === 'metrics' ? 'hasAll' : 'has';
+    return consoleHost().settings.clusters.some(({ id }) => currentPermissions(id)[scope](permission));
   });
 
 /** A user with every permission in every cluster manages all users' tokens. */
 function seesAll(): boolean {
   const known = listedClusters(consoleHost().settings).filter(({ id }) => knowsCluster(id));
   const all = known.map(({ id }) => currentPermissions(id));
-  return all.length > 0 && clusterPermissions.every((right) => all.every((access) => access.hasAll(right)));
+  return (
+    all.length > 0 &&
+    clusterPermissions.every((permission) => all.every((access) => access.hasAll(permission)))
+  );
 }
 
 const copyOf = (texts: readonly string[] | null | undefined): string[] | null => (texts ? [...texts] : null);
@@ -91,7 +94,7 @@ function requirePerson(): Person & { readonly claims: { readonly user: string } 
 
 function requireOwn(request: z.output<typeof newTokenRequest>): RolePermission[] | null {
   const own = ownPermissions();
-  const foreign = request.can?.find((right) => !own.some((one) => one === right));
+  const foreign = request.can?.find((permission) => !own.some((one) => one === permission));
   if (foreign !== undefined)
     throw new ApiError(
       'BAD_REQUEST',
@@ -109,7 +112,7 @@ function requireOwn(request: z.output<typeof newTokenRequest>): RolePermission[]
     if (fault !== null)
       throw new ApiError('BAD_PATH', `${path} is not a path such as /app/orders/**: ${fault}.`, { path });
   }
-  return request.can === null ? null : own.filter((right) => request.can?.includes(right));
+  return request.can === null ? null : own.filter((permission) => request.can?.includes(permission));
 }
 
 export function makeToken(request: z.output<typeof newTokenRequest>): NewTokenResponse {

@@ -95,11 +95,11 @@ export function activeTargets(): readonly ActiveTarget[] {
  */
 export function hasTargetPermission(
   { clusters }: AlertTarget,
-  right: 'read' | 'members',
+  permission: 'read' | 'members',
   viewed: string,
 ): boolean {
   const ids = clusters === null || clusters.length === 0 ? [viewed] : clusters;
-  return ids.some((id) => currentPermissions(id).hasAll(right));
+  return ids.some((id) => currentPermissions(id).hasAll(permission));
 }
 
 export const seesTarget = (target: AlertTarget, viewed: string): boolean =>

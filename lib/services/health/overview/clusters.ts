@@ -21,7 +21,7 @@ import { changeRefusal, currentPermissions } from '@/lib/services/core/access/de
 import { currentGrants } from '@/lib/services/core/access/grants';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { healthOf } from '../diagnosis/diagnosis';
-import { jobsUnderWay } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
+import { activeJobs } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
 import { availabilityFigureOf } from '@/lib/services/core/probes/harm/harm-watch';
 import { clusterLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { roleOf } from '@/lib/services/core/probes/member-row';
@@ -115,7 +115,7 @@ const changing = ['edit', 'delete', 'acl', 'jobs', 'members', 'clients'] as cons
 
 function mayChange(cluster: string): boolean {
   const access = currentPermissions(cluster);
-  return changing.some((right) => access.has(right));
+  return changing.some((permission) => access.has(permission));
 }
 
 /** Hides the latest zxid from a user who sees only part of the tree, because it reveals when others write. */
@@ -157,7 +157,7 @@ export function clusterView(settings: ClusterSettings, viewer = currentViewer(se
     health: clusterHealth(settings, viewer, restart),
     restart,
     applications: applicationCount(settings),
-    jobs: jobsUnderWay(settings),
+    jobs: activeJobs(settings),
     ...(settings.snapshot && { snapshot: snapshotView(settings) }),
   };
 }

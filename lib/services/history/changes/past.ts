@@ -63,19 +63,19 @@ function shownPast(past: Past<PastZnode>, path: string, atMs: number) {
 
 /** For a user who sees only part of the tree, children are counted by name. */
 const namesFor =
-  (sight: Visibility) =>
+  (visibility: Visibility) =>
   (path: string): boolean =>
-    !sight.isWhole && sight.showsName(path);
+    !visibility.isWhole && visibility.showsName(path);
 
 async function visibleStat(
   session: ClusterSession,
-  sight: Visibility,
+  visibility: Visibility,
   view: PointInTimeView,
   path: string,
   stat: Stat,
 ): Promise<StatView> {
-  if (sight.seesBelow(path)) return statView(stat);
-  const now = await namedChildren(session.use(), sight, path);
+  if (visibility.seesBelow(path)) return statView(stat);
+  const now = await namedChildren(session.use(), visibility, path);
   return statView(partStat(stat, now === null ? stat.numChildren : view.names(path, now).length));
 }
 
@@ -108,18 +108,18 @@ export function nodeAt(
 ): Promise<NodeResponse | AncestorOnlyResponse> {
   const { path, reveal } = options;
   requirePath(path);
-  const sight = requireVisible(cluster, path);
-  if (!sight.sees(path)) return Promise.resolve({ path, isWay: true });
+  const visibility = requireVisible(cluster, path);
+  if (!visibility.sees(path)) return Promise.resolve({ path, isWay: true });
   if (reveal) requirePermission(cluster, 'reveal', { at: [path] });
   const session = clusterSession(cluster);
   return withApiErrors(session, path, async () => {
     for (;;) {
-      const view = await PointInTimeView.of(cluster, atMs, { paths: [path], isNamed: namesFor(sight) });
+      const view = await PointInTimeView.of(cluster, atMs, { paths: [path], isNamed: namesFor(visibility) });
       const { stat: was, change, hasChangedChildren, certainty } = shownPast(view.at(path), path, atMs);
       if (was === null) throw new KeeperError('NONODE', { path });
       const stat = hasChangedChildren ? lastChildren(cluster, path, was, atMs) : was;
       const facts = {
-        stat: await visibleStat(session, sight, view, path, stat),
+        stat: await visibleStat(session, visibility, view, path, stat),
         provenance: provenanceAt(atMs, was),
         certainty,
       };
@@ -179,19 +179,19 @@ const lists = singleton(
 
 async function listAt(
   cluster: ClusterSettings,
-  sight: Visibility,
+  visibility: Visibility,
   path: string,
   atMs: number,
 ): Promise<PastList> {
-  const isWhole = sight.seesBelow(path);
+  const isWhole = visibility.seesBelow(path);
   const key = `${clusterCacheKey(cluster.id)} ${lineageOf(cluster.id).setBack?.at ?? 0} ${atMs} ${path}`;
   const cached = isWhole ? lists().get(key) : undefined;
   if (cached !== undefined) return cached;
   await syncFor(cluster, atMs);
   const settledZxid = clusterSession(cluster).use().lastZxid;
   // Read this first, so that the history has every change that the list is missing.
-  const now = await visibleChildNames(clusterSession(cluster), sight, path);
-  const isNamed = (child: string): boolean => sight.showsName(child);
+  const now = await visibleChildNames(clusterSession(cluster), visibility, path);
+  const isNamed = (child: string): boolean => visibility.showsName(child);
   const view = await PointInTimeView.of(cluster, atMs, { paths: [path], isNamed, settledZxid });
   const names = await sortChildren(view.names(path, now));
   if (view.isWay(path)) return { names, stat: null, change: null, certainty: certaintyOf(['notWatched']) };
@@ -217,14 +217,14 @@ export function childrenAt(
   atMs: number,
 ): Promise<ChildrenResponse> {
   requirePath(path);
-  const sight = requireVisible(cluster, path);
+  const visibility = requireVisible(cluster, path);
   return withApiErrors(clusterSession(cluster), path, async () => {
-    const { names, stat, change, certainty } = await listAt(cluster, sight, path, atMs);
-    const isWay = !sight.sees(path) || certainty.reasons.includes('notWatched');
+    const { names, stat, change, certainty } = await listAt(cluster, visibility, path, atMs);
+    const isWay = !visibility.sees(path) || certainty.reasons.includes('notWatched');
     if (stat === null && !isWay) throw new KeeperError('NONODE', { path });
     if (change !== null && stat !== null) await requireReadable(cluster, path, change);
     const matching = matchingNames(names, filter);
-    const seen = isWay || stat === null || sight.seesBelow(path) ? stat : partStat(stat, names.length);
+    const seen = isWay || stat === null || visibility.seesBelow(path) ? stat : partStat(stat, names.length);
     return {
       path,
       stat: isWay || seen === null ? null : statView(seen),
@@ -248,13 +248,13 @@ export function statsAt(
   atMs: number,
 ): Promise<StatsResponse> {
   requirePath(path);
-  const sight = requireVisible(cluster, path);
+  const visibility = requireVisible(cluster, path);
   const session = clusterSession(cluster);
   return withApiErrors(session, path, async () => {
     const paths = names.map((name) => joinPath(path, name));
     paths.forEach(requirePath);
-    const seen = paths.filter((one) => sight.sees(one));
-    const view = await PointInTimeView.of(cluster, atMs, { paths: seen, isNamed: namesFor(sight) });
+    const seen = paths.filter((one) => visibility.sees(one));
+    const view = await PointInTimeView.of(cluster, atMs, { paths: seen, isNamed: namesFor(visibility) });
     const gate = new ValueGate(cluster);
     const children = await pMap(
       names,
@@ -262,8 +262,8 @@ export function statsAt(
         const child = joinPath(path, name);
         const system = session.use().isSystem(child);
         const noNode = { code: 'NO_NODE', message: `There was no node ${child}.` };
-        if (!sight.sees(child))
-          return { name, stat: null, fault: sight.showsName(child) ? null : noNode, system };
+        if (!visibility.sees(child))
+          return { name, stat: null, fault: visibility.showsName(child) ? null : noNode, system };
         const past = view.at(child);
         if (past.level === 'unknown' || (past.level !== 'exact' && past.state.stat === null)) {
           const { code, message } = unknownPastError(child, atMs, past.reasons);
@@ -281,7 +281,7 @@ export function statsAt(
         if (was === null) return { ...row, stat: null, fault: noNode };
         const noAuth = { code: 'NO_AUTH', message: `READ is missing on ${child}.` };
         if (was === 'hidden') return { ...row, stat: null, fault: noAuth };
-        const stat = await visibleStat(session, sight, view, child, was);
+        const stat = await visibleStat(session, visibility, view, child, was);
         if (change === null) return { ...row, stat, fault: await readAccessError(session.use(), child) };
         const image = change.images().before;
         const shown = image && (await gate.image(child, imageOf(image), { isRecorded: true, acls: [] }));

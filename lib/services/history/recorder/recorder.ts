@@ -211,7 +211,7 @@ export class ClusterRecorder {
   }
 
   private follow(addresses: readonly Member[]): void {
-    if (this.watcher !== null || this.users.isInTheWay) {
+    if (this.watcher !== null || this.users.blocksRecorder) {
       this.endSources();
       return this.scheduleCheck(0);
     }
@@ -334,7 +334,7 @@ export class ClusterRecorder {
     const subtrees = chosenSubtrees(cluster);
     const { znodes } = costOf(cluster);
     const isTooLarge = subtrees.length === 0 && (znodes ?? 0) > watchedMax;
-    if (this.process !== null || (this.users.isInTheWay && !isTooLarge)) {
+    if (this.process !== null || (this.users.blocksRecorder && !isTooLarge)) {
       this.endSources();
       return this.scheduleCheck(0);
     }

@@ -21,7 +21,7 @@ class TooWide extends Error {}
 
 export function readIdentities(cluster: ClusterSettings, path: string): Promise<AclIdentity[]> {
   requirePath(path);
-  const sight = requireVisible(cluster, path);
+  const visibility = requireVisible(cluster, path);
   const reader = treeReader(cluster, () => false);
   const found = new Map<string, { identity: AclIdentity; count: number }>();
   const expect = (_: string, children: number): void => {
@@ -30,7 +30,7 @@ export function readIdentities(cluster: ClusterSettings, path: string): Promise<
   const sample = async (root: string, depth: number): Promise<void> => {
     let taken = 0;
     const skip = (): boolean => ++taken > sampleZnodes;
-    const options = { acl: true, withoutSystem: true, sight, depth, skip, expect };
+    const options = { acl: true, withoutSystem: true, visibility, depth, skip, expect };
     for await (const nodes of walkTree(reader, [root], options)) {
       for (const { scheme, id } of nodes.flatMap(({ acl }) => acl ?? [])) {
         if (scheme === 'world' || hiddenDigest([{ scheme, id }]) !== null) continue;

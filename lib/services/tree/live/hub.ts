@@ -165,7 +165,8 @@ export class LiveHub {
   /** Notifies the streams of a user that see what happened to the user's saved watches. */
   publishWatched(user: string, isVisible: (visibility: Visibility) => boolean): void {
     for (const stream of this.streams.values())
-      if (stream.reader.user === user && isVisible(stream.reader.sight)) stream.offerWatched(clock.now());
+      if (stream.reader.user === user && isVisible(stream.reader.visibility))
+        stream.offerWatched(clock.now());
   }
 
   get isRecorded(): boolean {
@@ -211,7 +212,7 @@ export class LiveHub {
       randomUUID(),
       this.ring,
       () => this.audience.waitingFrom(stream.targets),
-      { key: readerKey(id), sight: currentVisibility(id), user: userKey() },
+      { key: readerKey(id), visibility: currentVisibility(id), user: userKey() },
     );
     this.streams.set(stream.id, stream);
     return stream;

@@ -68,12 +68,12 @@ function jsonOf(event: ZnodeEvent): string {
 /** The owner of a stream. Another user, or the same one with other permissions, gets a separate stream. */
 export interface StreamOwner {
   readonly key: string;
-  readonly sight: Visibility;
+  readonly visibility: Visibility;
   /** The owner of the saved watches that the stream reports. */
   readonly user: string;
 }
 
-const everybody: StreamOwner = { key: '', sight: fullVisibility, user: '' };
+const everybody: StreamOwner = { key: '', visibility: fullVisibility, user: '' };
 
 export class LiveStream implements Listener {
   private wanted: ReadonlyMap<string, WatchTarget> = new Map();
@@ -106,7 +106,7 @@ export class LiveStream implements Listener {
     private readonly heldFrom: () => number = () => Infinity,
     readonly reader: StreamOwner = everybody,
   ) {
-    this.eventIds = reader.sight.isWhole ? plainEventIds : encryptedEventIds();
+    this.eventIds = reader.visibility.isWhole ? plainEventIds : encryptedEventIds();
   }
 
   get targets(): readonly WatchTarget[] {
@@ -130,7 +130,7 @@ export class LiveStream implements Listener {
 
   /** The newest zxid would reveal to a user with partial access when others write. */
   private visibleSession(session: SessionView): SessionView {
-    return this.reader.sight.isWhole ? session : { ...session, zxid: '0x0' };
+    return this.reader.visibility.isWhole ? session : { ...session, zxid: '0x0' };
   }
 
   /**
@@ -171,7 +171,7 @@ export class LiveStream implements Listener {
   }
 
   private queueIfVisible({ seq, event }: RingEntry): void {
-    const seen = visibleEvent(this.reader.sight, event);
+    const seen = visibleEvent(this.reader.visibility, event);
     if (seen !== null) this.queue.push({ seq, event: seen });
   }
 
@@ -202,12 +202,14 @@ export class LiveStream implements Listener {
     const asked = new Map(targets.map((target) => [targetKey(target), target]));
     this.asked = [...asked.values()].map((target) => ({
       target,
-      parts: visibleTargets(this.reader.sight, target),
+      parts: visibleTargets(this.reader.visibility, target),
     }));
     const all = this.asked.flatMap(({ parts }) => parts);
     const after = new Map(all.map((target) => [targetKey(target), target]));
     this.wanted = after;
-    this.isAllVisible = all.every(({ mode, path }) => mode === 'node' || this.reader.sight.seesBelow(path));
+    this.isAllVisible = all.every(
+      ({ mode, path }) => mode === 'node' || this.reader.visibility.seesBelow(path),
+    );
     return {
       // Targets that were rejected earlier because of the limit are retried.
       added: [...after].filter(([key]) => !this.counted.has(key)).map(([, target]) => target),

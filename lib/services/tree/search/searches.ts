@@ -90,7 +90,7 @@ class Search extends Run {
   }
 
   async open(): Promise<TreeSource> {
-    const tree = await openTree(this.cluster, () => this.stopAsked);
+    const tree = await openTree(this.cluster, () => this.isStopRequested);
     this.origin = tree.origin;
     return tree;
   }
@@ -142,7 +142,7 @@ class Search extends Run {
 
   async search(tree: TreeSource, wanted: BoundedCriteria, seen: VisibleSubtrees): Promise<void> {
     // The total would reveal the size of what the user cannot see.
-    const counted = seen.sight.isWhole ? this.count(tree).catch(() => undefined) : null;
+    const counted = seen.visibility.isWhole ? this.count(tree).catch(() => undefined) : null;
     // Reading a copy costs the members nothing.
     const readMax = tree.origin.source === 'members' ? (wanted.readMax ?? Infinity) : Infinity;
     if (readMax < Infinity) await counted;
@@ -159,7 +159,7 @@ class Search extends Run {
   private async walk(
     tree: TreeSource,
     wanted: SearchCriteria,
-    { roots, sight }: VisibleSubtrees,
+    { roots, visibility }: VisibleSubtrees,
     readMax: number,
   ): Promise<void> {
     const { set, messageAt, hints } = await schemasByPath(this.cluster);
@@ -178,7 +178,7 @@ class Search extends Run {
     const gate = new ValueGate(this.cluster);
     // The recorder runs no patterns of users.
     const options = {
-      sight,
+      visibility,
       isMasked: gate.hides,
       data,
       ...((wanted.syntax ?? 'text') === 'text' && { filter }),
@@ -199,9 +199,9 @@ class Search extends Run {
       for await (const { node, match, isUnparsed } of matcher.matchesOf(nodes)) {
         if (isUnparsed === true && node.readable) this.skip('unreadable', node.path, 1);
         this.add(node, match);
-        if (this.stopAsked || this.full) break;
+        if (this.isStopRequested || this.full) break;
       }
-      if (this.stopAsked || this.full) break;
+      if (this.isStopRequested || this.full) break;
     }
   }
 }

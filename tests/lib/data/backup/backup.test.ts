@@ -22,7 +22,7 @@ async function* one<T>(item: T) {
 }
 
 async function written(nodes: WalkedZnode[], more: Partial<BackupSource> = {}) {
-  const told = { nodes: 0, unread: 0, bytes: 0 };
+  const reported = { nodes: 0, unread: 0, bytes: 0 };
   const source = {
     cluster: 'prod',
     root: '/kafka',
@@ -32,7 +32,7 @@ async function written(nodes: WalkedZnode[], more: Partial<BackupSource> = {}) {
     ...more,
   };
   const parts: string[] = [];
-  for await (const part of backupText(source, told)) parts.push(part);
+  for await (const part of backupText(source, reported)) parts.push(part);
   return parts.join('');
 }
 

@@ -49,15 +49,18 @@ test('a restricted walk returns each visible znode once and counts only visible 
   await fc.assert(
     fc.asyncProperty(fc.array(pattern, { minLength: 1, maxLength: 4 }), async (paths) => {
       const role = { name: '', who: [], clusters: null, paths, can: new Set(['read'] as const) };
-      const sight = visibilityOf(permissionsOfRoles([role]));
+      const visibility = visibilityOf(permissionsOfRoles([role]));
       const asked = new Set<string>();
       const found = [];
-      for await (const nodes of walkTree(readerOf(asked), visibleRoots(sight, '/'), { data: true, sight }))
+      for await (const nodes of walkTree(readerOf(asked), visibleRoots(visibility, '/'), {
+        data: true,
+        visibility,
+      }))
         found.push(...nodes);
-      expect(found.map(({ path }) => path).sort()).toEqual(all.filter(sight.sees).sort());
-      expect([...asked].filter((path) => !sight.sees(path))).toEqual([]);
+      expect(found.map(({ path }) => path).sort()).toEqual(all.filter(visibility.sees).sort());
+      expect([...asked].filter((path) => !visibility.sees(path))).toEqual([]);
       for (const { path, stat } of found)
-        expect(stat?.numChildren).toBe(sight.visibleChildren(path, childrenOf(path)).length);
+        expect(stat?.numChildren).toBe(visibility.visibleChildren(path, childrenOf(path)).length);
     }),
   );
 });

@@ -245,7 +245,7 @@ test('a value with a prompt injection stays escaped and marked as data', async (
   }
 });
 
-async function everythingTold(assistant: Assistant): Promise<string> {
+async function allReplies(assistant: Assistant): Promise<string> {
   const texts = [(await assistant.call('clusters')).text];
   const ask = async (tool: string, input: object = {}) =>
     texts.push((await assistant.call(tool, { cluster: 'main', ...input })).text);
@@ -259,7 +259,7 @@ async function everythingTold(assistant: Assistant): Promise<string> {
 }
 
 test('no tool shows a masked value or anything outside a token’s paths', async () => {
-  const [whole, partly] = [await everythingTold(all), await everythingTold(part)];
+  const [whole, partly] = [await allReplies(all), await allReplies(part)];
   expect(whole).toContain('quincunx');
   expect(whole).not.toMatch(/hunter2|aHVudGVyMg|INTERNAL/);
   expect(partly).toContain('"omitted":"masked"');

@@ -41,7 +41,7 @@ export function endJob(store: JobStore, ran: JobRecord, sent?: JournaledWrite): 
   settleHead(store, ended, sent);
   if (undoneEntryOf(ended) === null) return;
   // An interrupted job needs no attention after its undo, unless it still has a partly deleted child.
-  for (const job of store.listUnderWay(ended.cluster))
+  for (const job of store.listActive(ended.cluster))
     if (job.state === 'interrupted' && isUndone(job) && store.cleanupOf(job.id).progress.partial === null)
       discard(store, job);
 }

@@ -73,8 +73,8 @@ async function runToEnd(
     const state = await run(context);
     return { ...context.job, state };
   } catch (error) {
-    const isSettled = active.stopAsked && (await settleAfterStop(context, active));
-    const state = active.stopAsked ? 'cancelled' : 'interrupted';
+    const isSettled = active.isStopRequested && (await settleAfterStop(context, active));
+    const state = active.isStopRequested ? 'cancelled' : 'interrupted';
     return { ...context.job, state, error: isSettled ? null : jobErrorOf(cluster, context.job, error) };
   }
 }
@@ -94,7 +94,7 @@ export async function work(
     const current = findCluster(id);
     return known.get(id) ?? current;
   };
-  const context = { job, store, clusterOf, cancelled: () => active.stopAsked };
+  const context = { job, store, clusterOf, cancelled: () => active.isStopRequested };
   let ended = await asJournaled(sent, () => runToEnd(cluster, context, active));
   try {
     // A partly deleted child needs attention, unless its cluster is gone.

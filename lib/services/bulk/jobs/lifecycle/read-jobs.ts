@@ -37,14 +37,14 @@ export async function readSettledJob(cluster: ClusterSettings, id: string): Prom
 }
 
 /** Counts the jobs that need attention. This must be cheap, because every browser polls it with the cluster list. */
-export function jobsUnderWay(cluster: ClusterSettings): {
+export function activeJobs(cluster: ClusterSettings): {
   running: number;
   interrupted: number;
   waiting: number;
 } {
   const { store } = jobs();
   if (currentPermissions(cluster.id).hasAll('read')) return store.underWay(cluster.id);
-  const seen = store.listUnderWay(cluster.id).filter(seesJob);
+  const seen = store.listActive(cluster.id).filter(seesJob);
   const count = (wanted: JobState) => seen.filter(({ state }) => state === wanted).length;
   return { running: count('running'), interrupted: count('interrupted'), waiting: count('waiting') };
 }

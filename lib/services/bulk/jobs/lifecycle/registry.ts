@@ -21,7 +21,7 @@ import { futureFrom } from '@/lib/config/retention-clock';
 /** The job state of this process: the store, and the jobs that are planning or running. */
 
 export interface ActiveJob {
-  stopAsked: boolean;
+  isStopRequested: boolean;
   /** The stop comes from the console's shutdown, and not from a user. */
   isInterrupted?: true;
 }
@@ -36,8 +36,8 @@ export const jobs = singleton<Jobs>('jobs', () => {
   // Ask jobs to stop between chunks. `unfinishedWork` waits for them.
   onStop('work', () => {
     for (const one of busy.values()) {
-      if (!one.stopAsked) one.isInterrupted = true;
-      one.stopAsked = true;
+      if (!one.isStopRequested) one.isInterrupted = true;
+      one.isStopRequested = true;
     }
   });
   onStop('databases', jobs.drop);

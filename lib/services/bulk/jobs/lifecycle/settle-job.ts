@@ -70,6 +70,6 @@ export async function trySettlingJob(id: string): Promise<void> {
 /** So that the history and the audit log are right after a crash, even if nobody opens the job. */
 export function settleJobsOnEachSession(): void {
   sessionAttachHooks().set('unansweredJobs', async (cluster) => {
-    for (const { id } of jobs().store.listUnderWay(cluster)) await trySettlingJob(id);
+    for (const { id } of jobs().store.listActive(cluster)) await trySettlingJob(id);
   });
 }

@@ -90,8 +90,8 @@ async function* planRows(found: FoundList, rules: ComparisonRules, rows: readonl
     hasRules ? sidesAt(found, one) : null,
   )) {
     const sides = outcome === null ? sidesAt(found, row) : null;
-    if (sides !== null) yield { row, brought: planZnodeSync(sides.left, sides.right, sides.parts, noRules) };
-    else yield { row, brought: outcome !== null && 'value' in outcome ? outcome.value : null };
+    if (sides !== null) yield { row, syncPlan: planZnodeSync(sides.left, sides.right, sides.parts, noRules) };
+    else yield { row, syncPlan: outcome !== null && 'value' in outcome ? outcome.value : null };
   }
 }
 
@@ -131,33 +131,33 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
   for await (const rows of rowsOf(found, 'different')) {
     await slice.yieldIfDue();
     if (plan.cancelled()) return;
-    for await (const { brought } of planRows(
+    for await (const { syncPlan } of planRows(
       found,
       rules,
       rows.filter((one) => one.in.includes('acl') && wanted.has(one)),
     ))
-      for (const line of brought?.lines ?? []) parents.expectAcl(itemOf(cluster, request.path, line));
+      for (const line of syncPlan?.lines ?? []) parents.expectAcl(itemOf(cluster, request.path, line));
   }
   for (const is of ['left', 'different', 'right'] as const)
     for await (const rows of rowsOf(found, is)) {
       await slice.yieldIfDue();
       if (plan.cancelled()) return;
       let page = { items: [] as NewItem[], substitutions: 0, bytes: 0 };
-      for await (const { row, brought } of planRows(
+      for await (const { row, syncPlan } of planRows(
         found,
         rules,
         rows.filter((one) => wanted.has(one)),
       )) {
         if (plan.cancelled()) return;
         plan.facts.read += 1;
-        const skipReason = brought === null ? 'parserLimit' : brought.stays;
+        const skipReason = syncPlan === null ? 'parserLimit' : syncPlan.stays;
         if (skipReason !== null) plan.skip(absolutePath(request.path, row.path), skipReason);
-        if (brought === null) continue;
+        if (syncPlan === null) continue;
         page.items.push(
-          ...brought.lines.map((line) => withNotes(itemOf(cluster, request.path, line), brought)),
+          ...syncPlan.lines.map((line) => withNotes(itemOf(cluster, request.path, line), syncPlan)),
         );
-        page.substitutions += brought.substitutions?.length ?? 0;
-        page.bytes += brought.lines[0]?.data?.byteLength ?? 0;
+        page.substitutions += syncPlan.substitutions?.length ?? 0;
+        page.bytes += syncPlan.lines[0]?.data?.byteLength ?? 0;
         if (page.substitutions < pageSubstitutions && page.bytes < pageBytes) continue;
         await add(page.items);
         page = { items: [], substitutions: 0, bytes: 0 };

@@ -31,7 +31,7 @@ export const underWay: readonly JobState[] = ['planning', 'running', 'interrupte
 export const itemsKeptMax = 3_000_000;
 /** Small jobs do not count towards that limit, so that a huge one cannot displace those of other clusters. It is the condition of an index. */
 const isLarge = 'items > 100';
-const isUnderWay = `state IN (${underWay.map((state) => `'${state}'`).join(', ')})`;
+const isInProgress = `state IN (${underWay.map((state) => `'${state}'`).join(', ')})`;
 /** Only the job knows that a restore made its undo partial, so it stays as long as its entry in the history. */
 const warnsOfUndo = `(instr(facts, '"archivedAt":') > 0 AND EXISTS (SELECT 1 FROM changes WHERE changes.id = jobs.head))`;
 
@@ -184,8 +184,8 @@ export class JobStore {
     return rows.map((row) => this.recordOf(row));
   }
 
-  listUnderWay(cluster: string): JobRecord[] {
-    const select = this.db.prepare(`SELECT ${jobColumns} FROM jobs WHERE cluster = ? AND ${isUnderWay}`);
+  listActive(cluster: string): JobRecord[] {
+    const select = this.db.prepare(`SELECT ${jobColumns} FROM jobs WHERE cluster = ? AND ${isInProgress}`);
     return (select.all(cluster) as StoredJob[]).map((row) => this.recordOf(row));
   }
 
@@ -248,7 +248,7 @@ export class JobStore {
     // Jobs from a clock that was ahead count as the oldest. Otherwise they would displace every new one.
     const newestFirst = 'ORDER BY coalesce(ended, at) > ?2, coalesce(ended, at) DESC, at DESC';
     const surplus = (which: string, keptMax: number): string =>
-      `SELECT id FROM jobs WHERE cluster = ?1 AND ${which} AND NOT ${isUnderWay} ${newestFirst} LIMIT -1 OFFSET ${keptMax}`;
+      `SELECT id FROM jobs WHERE cluster = ?1 AND ${which} AND NOT ${isInProgress} ${newestFirst} LIMIT -1 OFFSET ${keptMax}`;
     const dropped = this.db
       .prepare(
         `DELETE FROM jobs WHERE id IN (
@@ -256,7 +256,7 @@ export class JobStore {
            UNION ALL SELECT id FROM (${surplus('head IS NULL', plansKeptMax)})
            UNION ALL SELECT id FROM (
              SELECT id, items, sum(items) OVER (${newestFirst}, id) AS total FROM jobs INDEXED BY largeJobs
-             WHERE ${isLarge} AND NOT ${isUnderWay}) WHERE total > ${itemsKeptMax} AND total > items)
+             WHERE ${isLarge} AND NOT ${isInProgress}) WHERE total > ${itemsKeptMax} AND total > items)
            AND NOT ${warnsOfUndo}
          RETURNING id`,
       )

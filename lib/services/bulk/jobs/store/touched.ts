@@ -65,11 +65,11 @@ export function otherSourceOf({ cluster, kind, facts: { copy, pairs } }: JobReco
   return isMove && copy !== null && copy.from.cluster !== cluster ? copy.from.cluster : null;
 }
 
-export const hasJobPermission = (job: Job, right: RolePermission): boolean =>
+export const hasJobPermission = (job: Job, required: RolePermission): boolean =>
   touchedBy(job).every(({ cluster, paths }) => {
     const access = currentPermissions(cluster);
     const has = isSingle(ruleKindOf(job.kind, job.facts)) ? access.at : access.below;
-    return access.hasAll(right) || paths.every((path) => has(right, path));
+    return access.hasAll(required) || paths.every((path) => has(required, path));
   });
 
 /** Whether the caller may read everything that the job touches. It is hidden from other users. */
@@ -87,7 +87,7 @@ export function mayUndoJob(job: JobRecord): boolean {
     ...(job.kind === 'setValues' ? [] : ['jobs' as const]),
     ...inverses.map(([, op]) => permissionFor[op]),
   ];
-  return !needsLogin() || needed.every((right) => hasJobPermission(scope, right));
+  return !needsLogin() || needed.every((required) => hasJobPermission(scope, required));
 }
 
 /** Throws unless the caller may run or stop the job in every subtree that it changes. */
@@ -129,10 +129,10 @@ export function requireItems(items: readonly ItemAccess[], actor: Actor | null, 
     known.set(cluster, access);
     return access;
   };
-  const requireAt = (cluster: string, right: RolePermission, path: string): void => {
-    if (permissionsIn(cluster).at(right, path)) return;
-    const message = `You don't have the "${right}" permission for ${path}.`;
-    throw new ApiError('FORBIDDEN', message, { right, cluster });
+  const requireAt = (cluster: string, required: RolePermission, path: string): void => {
+    if (permissionsIn(cluster).at(required, path)) return;
+    const message = `You don't have the "${required}" permission for ${path}.`;
+    throw new ApiError('FORBIDDEN', message, { right: required, cluster });
   };
   const kindAccess = jobKindOf(kind).access;
   for (const { cluster, op, path, args } of items) {

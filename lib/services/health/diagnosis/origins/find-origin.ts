@@ -341,16 +341,16 @@ export const originFinders = {
   load: loadOrigin,
 } satisfies Readonly<Record<string, OriginFinder>>;
 
-const standsOut = (one: LoadRate): boolean => one.share >= 0.6 && one.perSecond >= 25;
+const isOutlier = (one: LoadRate): boolean => one.share >= 0.6 && one.perSecond >= 25;
 
 /** Names the client and the top-level znode with most of the requests, from the summaries of the load. */
 async function loadOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
   const to = clock.now();
   const { client, path } = await topLoadOf(cluster, { from: to - minuteMs / 2, to });
   return {
-    place: path && standsOut(path) ? { path: path.path, count: path.perSecond, watches: null } : null,
+    place: path && isOutlier(path) ? { path: path.path, count: path.perSecond, watches: null } : null,
     client:
-      client && standsOut(client)
+      client && isOutlier(client)
         ? { address: client.address, session: null, count: client.perSecond, isCertain: true }
         : null,
   };

@@ -56,7 +56,7 @@ export class UserWatches {
     await this.free;
   }
 
-  get isInTheWay(): boolean {
+  get blocksRecorder(): boolean {
     return this.isAllowed;
   }
 

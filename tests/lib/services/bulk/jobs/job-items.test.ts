@@ -76,9 +76,9 @@ test('an item reports CHANGED if another client changed its znode after planning
   const view = await plan({ kind: 'deleteTree', paths: ['/raced'] });
   await scene.client.setData('/raced', Buffer.from('theirs'), 0);
   const [only] = (await pageOf(view.id, {})).items;
-  const told = await detail(view.id, only!.seq);
-  expect(told).toMatchObject({ fault: { code: 'CHANGED' }, after: null });
-  expect(textOf(told.before)).toBe('theirs');
+  const reported = await detail(view.id, only!.seq);
+  expect(reported).toMatchObject({ fault: { code: 'CHANGED' }, after: null });
+  expect(textOf(reported.before)).toBe('theirs');
 });
 
 test('a copy records its source and destination in the plan and in the history', async () => {

@@ -29,7 +29,7 @@ test('a shutdown stores a running job as interrupted, with exactly the changes t
   const active = registry().busy.get(params.id)!;
 
   const stopping = consoleHost().stopHooks.run();
-  await until('the job is asked to stop', () => active.stopAsked || undefined);
+  await until('the job is asked to stop', () => active.isStopRequested || undefined);
   release();
   expect(await stopping).toEqual([]);
 

@@ -49,7 +49,7 @@ test('sums znodes and bytes for a path and for each child, and counts new ones s
 });
 
 test('beyond 200,000 children, the largest are listed and the rest is summed up', async () => {
-  const seen = { paths: ['/wide'], roots: ['/wide'], sight: fullVisibility };
+  const seen = { paths: ['/wide'], roots: ['/wide'], visibility: fullVisibility };
   const measurement = new Measurement(
     findCluster('c'),
     '/wide',

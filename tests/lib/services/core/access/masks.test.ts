@@ -57,7 +57,7 @@ afterAll(async () => {
 });
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
-const tells = (answer: unknown): boolean => {
+const reports = (answer: unknown): boolean => {
   const text = JSON.stringify(answer);
   const packed = text.match(/[A-Za-z0-9+/=]{12,}/g) ?? [];
   return [text, ...packed.map((one) => Buffer.from(one, 'base64').toString('latin1'))].some((one) =>
@@ -91,7 +91,7 @@ test('no response contains a masked value: znode, conflict, history or search', 
   });
   expect(found.body).toMatchObject({ state: 'done', results: [] });
   expect(found.body.skipped.masked).toContain(secret);
-  expect([read, conflict, list, kept, found].filter(tells)).toEqual([]);
+  expect([read, conflict, list, kept, found].filter(reports)).toEqual([]);
 });
 
 test.each(['csv', 'backup', 'jsonl', 'zip'])(

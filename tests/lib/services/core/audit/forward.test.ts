@@ -71,9 +71,9 @@ test('sends missed entries after a syslog outage, and logs the outage once', asy
   const audit = newAudit();
   audit.note({ ...entry, act: 'before' });
   const first = await startSyslog();
-  const told = log();
+  const reported = log();
   const to = { way: 'tcp', host: '127.0.0.1', port: first.port } as const;
-  const forwarder = new Forwarder(audit, 'tcp', syslogTo(to), told);
+  const forwarder = new Forwarder(audit, 'tcp', syslogTo(to), reported);
   audit.note(entry);
   await forwarder.run();
   await until('the first line', () => first.text().includes('"path":"/应用"') || undefined);
@@ -83,13 +83,13 @@ test('sends missed entries after a syslog outage, and logs the outage once', asy
   await until('the end of the connection', async () => {
     audit.note({ ...entry, act: 'missed', result: 'refused' });
     await forwarder.run();
-    return told.events.length > 0 || undefined;
+    return reported.events.length > 0 || undefined;
   });
   await forwarder.run();
-  expect(told.events).toEqual(['auditTargetDown']);
+  expect(reported.events).toEqual(['auditTargetDown']);
   const second = await startSyslog(first.port);
   // A new forwarder, as in another process, resumes where this one stopped.
-  await new Forwarder(audit, 'tcp', syslogTo(to), told).run();
+  await new Forwarder(audit, 'tcp', syslogTo(to), reported).run();
   await until('the missed line', () => second.text().includes('"act":"missed"') || undefined);
   expect(second.text()).toMatch(/^\d+ <108>1 /);
   expect(second.text()).not.toContain('"act":"set"');

@@ -16,12 +16,12 @@ const origin = (port: number, config: string | null = null, all = 'zk:1,zk:2'): 
 });
 
 function lineageIn(db = openDatabase(':memory:', journalMigrations)) {
-  const told: ZxidRegression[] = [];
-  return { db, told, lineage: new Lineage(db, 'c', (setBack) => told.push(setBack)) };
+  const reported: ZxidRegression[] = [];
+  return { db, reported, lineage: new Lineage(db, 'c', (setBack) => reported.push(setBack)) };
 }
 
 test('a lower zxid means a replaced cluster and is reported once', () => {
-  const { lineage, told } = lineageIn();
+  const { lineage, reported } = lineageIn();
   lineage.checkZxid(0x10n, 1_000, origin(1));
   lineage.observe(0x2_0000_0005n);
   lineage.observe(0x2_0000_0004n);
@@ -29,7 +29,7 @@ test('a lower zxid means a replaced cluster and is reported once', () => {
   expect(lineage.setBack).toBe(null);
   lineage.checkZxid(0x7n, 3_000, origin(1));
   lineage.checkZxid(0x8n, 4_000, origin(1));
-  expect(told).toEqual([{ at: 3_000, from: '0x200000005', to: '0x7' }]);
+  expect(reported).toEqual([{ at: 3_000, from: '0x200000005', to: '0x7' }]);
   expect(() => lineage.requireSame(2_999, 'The plan')).toThrow(
     /The plan dates from before .* from 0x200000005 to 0x7/,
   );
@@ -42,10 +42,10 @@ test('the newest zxid and a detected regression survive a restart of the console
   lineage.keep();
   const second = lineageIn(db);
   second.lineage.checkZxid(0x7fff_ffff_ffff_ffefn, 2_000, origin(1));
-  expect(second.told).toHaveLength(1);
+  expect(second.reported).toHaveLength(1);
   const third = lineageIn(db);
   expect(third.lineage.setBack).toEqual({ at: 2_000, from: '0x7ffffffffffffff0', to: '0x7fffffffffffffef' });
-  expect(third.told).toEqual([]);
+  expect(third.reported).toEqual([]);
 });
 
 const [orders, billing] = ['a', 'b'].map(
@@ -93,12 +93,12 @@ test('a lower zxid counts as data loss on the same server, but not after moving 
     await removeDir(dir);
   });
   const listed = servers.map(({ port }) => ({ host: '127.0.0.1', port }));
-  const { lineage, told } = lineageIn();
+  const { lineage, reported } = lineageIn();
   await lineage.check(clients[0]!, listed);
   for (const isLoss of [false, true]) {
     lineage.observe(0x1000n);
     await lineage.check(clients[1]!, listed);
     expect(lineage.lossIn(listed) !== null).toBe(isLoss);
   }
-  expect(told).toHaveLength(2);
+  expect(reported).toHaveLength(2);
 });

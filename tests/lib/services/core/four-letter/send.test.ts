@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { dialerOf } from '@/lib/client/ways';
+import { dialerOf } from '@/lib/client/transports';
 import { WordError, sendFourLetterWord } from '@/lib/services/core/four-letter/send';
 import { type FakeMember, startFakeMember } from '../../../../support/fake-member';
 import { freePort } from '../../../../support/ports';
@@ -65,7 +65,7 @@ test('reports a refused connection as unreachable and an empty response as silen
 
 test('recognises errors from a dialer in another copy of the module, as in a bundle', async () => {
   vi.resetModules();
-  const { dialerOf: another } = await import('@/lib/client/ways');
+  const { dialerOf: another } = await import('@/lib/client/transports');
   const member = { host: '127.0.0.1', port: await freePort() };
   const error = await fault(sendFourLetterWord(member, 'ruok', { ...options, dialer: another({}) }));
   expect(error.message).toBe(`127.0.0.1:${member.port} refuses connections.`);

@@ -39,7 +39,7 @@ import { until } from '../../../../support/wait';
 
 const routes: Readonly<Record<string, object>> = { acl, data, jobs, node, changes };
 
-const askerOf =
+const apiCallerOf =
   (of: string): Ask =>
   (method, resource, body) => {
     const { pathname, searchParams } = new URL(resource, 'http://console/');
@@ -94,7 +94,7 @@ afterAll(async () => {
 
 /** Returns false once the change completes before the connection is cut. */
 async function breakAt(of: string, step: number, lost: 'request' | 'answer'): Promise<boolean> {
-  const ask = askerOf(of);
+  const ask = apiCallerOf(of);
   const root = `/${of}-${lost}-${step}`;
   await client.create(root, null, openAcl, 'persistent');
   await client.create(`${root}/value`, Buffer.from('old'), openAcl, 'persistent');

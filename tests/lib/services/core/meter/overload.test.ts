@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { dialerOver, type Dialer } from '@/lib/client/dialer';
-import { dialerOf } from '@/lib/client/ways';
+import { dialerOf } from '@/lib/client/transports';
 import { sendFourLetterWord } from '@/lib/services/core/four-letter/send';
 import { OverloadDetector } from '@/lib/services/core/meter/overload';
 import { probeMember } from '@/lib/services/core/probes/probe-member';

@@ -26,7 +26,7 @@ function store(): TermStore {
   });
 }
 /** Formats each term as `leader epoch from–to gap`, newest first. */
-function told(terms: readonly LeaderTerm[]): string[] {
+function reported(terms: readonly LeaderTerm[]): string[] {
   return terms.map(({ leader, epoch, from, fromExact, to, withoutLeaderMs, withoutExact }) => {
     const gap = withoutLeaderMs === null ? 'unknown' : `${withoutExact ? '' : '≤'}${withoutLeaderMs}`;
     return `${leader} ${epoch} ${fromExact ? '' : '~'}${from}–${to ?? ''} ${gap}`;
@@ -39,11 +39,11 @@ describe('leaders', () => {
     history.add('a', leading(1_000, 1));
     history.add('b', reading(1_000, 'follower'));
     history.add('a', leading(6_000, 1));
-    expect(told(history.terms(9))).toEqual(['a 1 ~1000– unknown']);
+    expect(reported(history.terms(9))).toEqual(['a 1 ~1000– unknown']);
     history.add('a', reading(8_000, 'down'));
-    expect(told(history.terms(9))).toEqual(['a 1 ~1000–6000 unknown']);
+    expect(reported(history.terms(9))).toEqual(['a 1 ~1000–6000 unknown']);
     history.add('b', leading(9_000, 2));
-    expect(told(history.terms(9))).toEqual(['b 2 ~9000– ≤3000', 'a 1 ~1000–6000 unknown']);
+    expect(reported(history.terms(9))).toEqual(['b 2 ~9000– ≤3000', 'a 1 ~1000–6000 unknown']);
   });
 
   test('uses the uptime and leaderless time that a leader reports', () => {
@@ -57,7 +57,7 @@ describe('leaders', () => {
       'b',
       leading(70_000, 5, { leaderUptimeMs: 4_000, leaderlessCount: 3, leaderlessSumMs: 1_250, elections: 6 }),
     );
-    expect(told(history.terms(9))).toEqual(['b 5 66000– 350', 'a 4 10000–65650 unknown']);
+    expect(reported(history.terms(9))).toEqual(['b 5 66000– 350', 'a 4 10000–65650 unknown']);
   });
 
   test('does not count a member’s startup time as time without a leader', () => {
@@ -65,7 +65,7 @@ describe('leaders', () => {
     history.add('a', leading(1_000, 1));
     history.add('a', reading(2_000, 'down'));
     history.add('b', leading(5_000, 2, { leaderlessCount: 1, leaderlessSumMs: 90_000, elections: 1 }));
-    expect(told(history.terms(1))).toEqual(['b 2 ~5000– ≤4000']);
+    expect(reported(history.terms(1))).toEqual(['b 2 ~5000– ≤4000']);
   });
 
   test('neither a missed probe nor a stale leader starts a new term', () => {
@@ -75,8 +75,8 @@ describe('leaders', () => {
     history.add('a', leading(3_000, 1));
     history.add('b', leading(4_000, 2));
     history.add('a', leading(4_100, 1));
-    expect(told(history.terms(9)).map((term) => term.slice(0, 3))).toEqual(['b 2', 'a 1']);
-    expect(told(history.terms(1))).toEqual(['b 2 ~4000– ≤1000']);
+    expect(reported(history.terms(9)).map((term) => term.slice(0, 3))).toEqual(['b 2', 'a 1']);
+    expect(reported(history.terms(1))).toEqual(['b 2 ~4000– ≤1000']);
   });
 
   test('a member can lead two terms in a row, and skipped epochs make the gap unknown', () => {
@@ -84,7 +84,7 @@ describe('leaders', () => {
     history.add('a', leading(1_000, 1));
     history.add('a', leading(2_000, 2));
     history.add('b', leading(3_000, 7));
-    expect(told(history.terms(9))).toEqual([
+    expect(reported(history.terms(9))).toEqual([
       'b 7 ~3000– unknown',
       'a 2 ~2000–2000 ≤1000',
       'a 1 ~1000–1000 unknown',
@@ -97,7 +97,7 @@ describe('leaders', () => {
     history.add('a', lead(10_000, 5_000));
     history.add('a', lead(20_000, 14_990));
     history.add('a', lead(30_000, 2_000));
-    expect(told(history.terms(9)).map((term) => term.split(' ')[2])).toEqual(['28000–', '5000–20000']);
+    expect(reported(history.terms(9)).map((term) => term.split(' ')[2])).toEqual(['28000–', '5000–20000']);
   });
 
   test('a restarted console continues the current term and does not invent a gap', () => {
@@ -105,10 +105,10 @@ describe('leaders', () => {
     new EnsembleHistory('c', terms).add('a', leading(1_000, 1));
     const again = new EnsembleHistory('c', terms);
     again.add('a', leading(9_000_000, 1));
-    expect(told(again.terms(9))).toEqual(['a 1 ~1000– unknown']);
+    expect(reported(again.terms(9))).toEqual(['a 1 ~1000– unknown']);
     const later = new EnsembleHistory('c', terms);
     later.add('b', leading(90_000_000, 2));
-    expect(told(later.terms(1))).toEqual(['b 2 ~90000000– unknown']);
+    expect(reported(later.terms(1))).toEqual(['b 2 ~90000000– unknown']);
   });
 
   test('prunes terms by age and by count per cluster', () => {

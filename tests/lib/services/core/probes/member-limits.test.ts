@@ -33,8 +33,8 @@ beforeAll(async () => {
   const adminOf = (index: number) => ({ adminServer: `http://{host}:${adminPorts[index]}/commands` });
   const clusters = servers.map(({ port }, index) => cluster('cl'[index]!, [port], adminOf(index)));
   const silent = cluster('silent', [servers[0]!.port]);
-  const told = cluster('told', [servers[0]!.port], { juteMaxBuffer: raisedBytes });
-  host = startServices([...clusters, silent, told]);
+  const reported = cluster('told', [servers[0]!.port], { juteMaxBuffer: raisedBytes });
+  host = startServices([...clusters, silent, reported]);
   startLearningLimits();
   raised = connectTo(servers[0]!.port, { requestBytesMax: raisedBytes });
   lowered = connectTo(servers[1]!.port);

@@ -26,8 +26,14 @@ describe('a member over time', () => {
   test('does not report restarts or role changes for several members behind one address', () => {
     const leader = (at: number) => reading({ at, uptimeMs: at + 500_000, role: 'leader', sharedAt: at });
     const follower = (at: number) => reading({ at, uptimeMs: 900, role: 'follower', sharedAt: at });
-    const told = steps(follower(10_000), leader(20_000), follower(30_000), leader(40_000), follower(50_000));
-    expect(told.flatMap(({ events }) => events)).toEqual([]);
+    const reported = steps(
+      follower(10_000),
+      leader(20_000),
+      follower(30_000),
+      leader(40_000),
+      follower(50_000),
+    );
+    expect(reported.flatMap(({ events }) => events)).toEqual([]);
     const { row } = advanceMemberRow(firstRow('zk:2181', 0), leader(20_000));
     const { blindSpots } = memberView(row, 20_000, { serverId: null, lag: null });
     expect(blindSpots.map(({ what }) => what)).toEqual(['sharedAddress']);
@@ -44,13 +50,13 @@ describe('a member over time', () => {
   });
 
   test('reports going down and returning in another role once each', () => {
-    const told = steps(
+    const reported = steps(
       reading({ at: 1_000 }),
       reading({ at: 2_000, up: false, role: 'down' }),
       reading({ at: 3_000, up: false, role: 'down' }),
       reading({ at: 4_000, role: 'leader' }),
     );
-    expect(told).toEqual([
+    expect(reported).toEqual([
       { since: 1_000, events: [] },
       { since: 2_000, events: [['memberDown', 'follower', null]] },
       { since: 2_000, events: [] },

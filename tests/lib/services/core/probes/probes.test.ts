@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import tls from 'node:tls';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { Member } from '@/lib/base/connection-string';
-import { dialerOf } from '@/lib/client/ways';
+import { dialerOf } from '@/lib/client/transports';
 import { flatten, unprovenMonitor } from '@/lib/services/core/probes/admin-server';
 import { parseJsonExactly, quoteWideIntegers } from '@/lib/services/core/probes/json';
 import { monitorOf } from '@/lib/services/core/probes/prometheus';
@@ -189,9 +189,9 @@ describe('a member that misbehaves', () => {
     const fake = await fakeMember({});
     await fake.stop();
     stops.splice(0);
-    const told = await probe(fake.member);
-    expect(told).toMatchObject({ up: false, role: 'down' });
-    expect(told.fault).toContain('refuses connections');
+    const reported = await probe(fake.member);
+    expect(reported).toMatchObject({ up: false, role: 'down' });
+    expect(reported.fault).toContain('refuses connections');
   });
 
   test('does not report a member that resets connections, as at maxClientCnxns, as down', async () => {
@@ -200,17 +200,17 @@ describe('a member that misbehaves', () => {
       return null;
     });
     stops.push(fake.stop);
-    const told = await probe(fake.member);
-    expect(told).toMatchObject({ up: true, role: 'unknown', source: 'client' });
-    expect(told.fault).toContain('maxClientCnxns');
-    expect(told.blindSpots.map(({ what }) => what)).toEqual(['closes']);
+    const reported = await probe(fake.member);
+    expect(reported).toMatchObject({ up: true, role: 'unknown', source: 'client' });
+    expect(reported.fault).toContain('maxClientCnxns');
+    expect(reported.blindSpots.map(({ what }) => what)).toEqual(['closes']);
   });
 
   test('reports a hanging mntr as unanswered, not rejected, if srvr responds', async () => {
     const fake = await fakeMember({ mntr: null, srvr: captured('standalone-srvr.txt') });
-    const told = await probe(fake.member);
-    expect(told).toMatchObject({ up: true, source: 'srvr' });
-    expect(told.blindSpots).toEqual([
+    const reported = await probe(fake.member);
+    expect(reported).toMatchObject({ up: true, source: 'srvr' });
+    expect(reported.blindSpots).toEqual([
       {
         what: 'mntrUnanswered',
         message: expect.stringContaining('did not answer') as string,
@@ -233,9 +233,9 @@ describe('a member that misbehaves', () => {
   test('reports unusable TLS settings as a failed probe instead of throwing', async () => {
     const tls = { ca: 'no certificate', cert: 'none', key: null, servername: null };
     const { member } = await fakeMember({});
-    const told = await probe(member, null, false, dialerOf({ tls }));
-    expect(told).toMatchObject({ up: false, role: 'down' });
-    expect(told.fault).toContain('cannot be reached (ERR_OSSL_PEM_NO_START_LINE)');
+    const reported = await probe(member, null, false, dialerOf({ tls }));
+    expect(reported).toMatchObject({ up: false, role: 'down' });
+    expect(reported.fault).toContain('cannot be reached (ERR_OSSL_PEM_NO_START_LINE)');
   });
 });
 

@@ -3,7 +3,7 @@ import tls from 'node:tls';
 import { afterAll, expect, test } from 'vitest';
 import { dialerOver } from '@/lib/client/dialer';
 import type { ConnectionTls } from '@/lib/client/tls';
-import { directly } from '@/lib/client/ways';
+import { directly } from '@/lib/client/transports';
 import { probeMember } from '@/lib/services/core/probes/probe-member';
 import type { Silence } from '@/lib/services/core/probes/silence';
 import { freePort } from '../../../../support/ports';

@@ -71,7 +71,7 @@ test('stops and discards running work when the console stops', async () => {
   const { work, end } = held();
   const run = runner.start(new Sample(one, '/a'), work);
   await ending.stop();
-  expect(run.stopAsked).toBe(true);
+  expect(run.isStopRequested).toBe(true);
   expect(() => runner.find(one, run.id)).toThrow('Not known.');
   end();
   await expect.poll(() => run.state).toBe('stopped');

@@ -26,11 +26,11 @@ const conf = (id: number, tickTime: number, servers: readonly number[]) =>
     ].join('\n'),
   );
 
-const told = (facts: ReturnType<typeof conf> | null, version = '3.8.0') => ({ version, facts });
+const reported = (facts: ReturnType<typeof conf> | null, version = '3.8.0') => ({ version, facts });
 const row = (rows: ReturnType<typeof driftRows>, name: string) => rows.find((one) => one.name === name);
 
 test('flags a shared setting that differs, but not per-member ports, folders and IDs', () => {
-  const rows = driftRows([told(conf(1, 2000, [1, 2])), told(conf(2, 3000, [1, 2]))]);
+  const rows = driftRows([reported(conf(1, 2000, [1, 2])), reported(conf(2, 3000, [1, 2]))]);
   expect(row(rows, 'tickTime')).toEqual({
     group: 'config',
     name: 'tickTime',
@@ -47,7 +47,11 @@ test('flags a shared setting that differs, but not per-member ports, folders and
 });
 
 test('flags a server line that one member lacks, and ignores a member without data', () => {
-  const rows = driftRows([told(conf(1, 2000, [1, 2, 3])), told(conf(2, 2000, [1, 2])), told(null)]);
+  const rows = driftRows([
+    reported(conf(1, 2000, [1, 2, 3])),
+    reported(conf(2, 2000, [1, 2])),
+    reported(null),
+  ]);
   expect(row(rows, 'server.3')).toMatchObject({
     values: ['zk3:2888:3888:participant', '', null],
     differs: true,
@@ -57,7 +61,7 @@ test('flags a server line that one member lacks, and ignores a member without da
 });
 
 test('lists a version difference first', () => {
-  const rows = driftRows([told(conf(1, 2000, [])), told(conf(2, 2000, []), '3.9.2')]);
+  const rows = driftRows([reported(conf(1, 2000, [])), reported(conf(2, 2000, []), '3.9.2')]);
   expect(rows[0]).toMatchObject({ name: 'version', differs: true });
 });
 

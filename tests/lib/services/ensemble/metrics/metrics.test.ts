@@ -188,8 +188,8 @@ describe('storage and retention', () => {
   test('falls back to an in-memory database and logs it if the file cannot be opened', async () => {
     const folder = await tempDir('damaged');
     await mkdir(`${folder}/console/metrics.db`, { recursive: true });
-    const told: string[] = [];
-    const note = (fields: object) => void told.push((fields as { event: string }).event);
+    const reported: string[] = [];
+    const note = (fields: object) => void reported.push((fields as { event: string }).event);
     const log = { info: note, warn: note, error: note };
     const stopHooks = new StopHooks(log);
     const settings = {
@@ -223,7 +223,7 @@ describe('storage and retention', () => {
     store.add('main', [row(0, { znodes: 5 })]);
     expect(store.samples('main', start, start)).toHaveLength(1);
     // The journal is new too, so it looks in the same file for the ensembles that it may have lost.
-    expect(told).toEqual(['ensemblesNotRecovered', 'metricsNotKept']);
+    expect(reported).toEqual(['ensemblesNotRecovered', 'metricsNotKept']);
     expect(await stopHooks.run()).toEqual([]);
     await removeDir(folder);
   });
@@ -414,13 +414,13 @@ describe('probing', () => {
 
   test('a hung member does not delay the readings of other members', async () => {
     vi.useFakeTimers();
-    const told: number[] = [];
+    const reported: number[] = [];
     const prober = new Prober({
       cluster: 'main',
       members: [...cluster.members, { host: 'zk2', port: 2181 }],
       probe: ({ host }) => (host === 'zk2' ? new Promise(() => undefined) : Promise.resolve(reading({}))),
       onEvents: () => undefined,
-      onRead: (at) => told.push(at),
+      onRead: (at) => reported.push(at),
     });
     const startedAt = Date.now();
     const look = prober.listForViewer();
@@ -428,7 +428,7 @@ describe('probing', () => {
     const [answered, hung] = await look;
     expect(answered?.reading?.up).toBe(true);
     expect(hung?.reading).toBeNull();
-    expect(told).toEqual([startedAt + 100]);
+    expect(reported).toEqual([startedAt + 100]);
     prober.stop();
   });
 

@@ -133,9 +133,9 @@ describe('a range before the console’s own samples', () => {
     'falls back to the console’s samples and gives the reason: %s',
     async (name, status, body, words) => {
       const url = await prometheus((_, response) => response.writeHead(status).end(body));
-      const told = await ask(`fault-${name.replaceAll(' ', '-')}`, url);
-      expect(told).toMatchObject({ source: 'console', longHistory: true });
-      expect(told.sourceFault).toBe(`Prometheus at ${new URL(url).host} ${words}.`);
+      const reported = await ask(`fault-${name.replaceAll(' ', '-')}`, url);
+      expect(reported).toMatchObject({ source: 'console', longHistory: true });
+      expect(reported.sourceFault).toBe(`Prometheus at ${new URL(url).host} ${words}.`);
     },
   );
 
@@ -158,9 +158,9 @@ describe('a range before the console’s own samples', () => {
   });
 
   test('reports an unreachable Prometheus, and uses the console’s samples if none is configured', async () => {
-    const told = await ask('gone', 'http://127.0.0.1:1');
-    expect(told.sourceFault).toBe('Prometheus at 127.0.0.1:1 cannot be reached (ECONNREFUSED).');
-    expect(JSON.stringify(told)).not.toContain('hunter2');
+    const reported = await ask('gone', 'http://127.0.0.1:1');
+    expect(reported.sourceFault).toBe('Prometheus at 127.0.0.1:1 cannot be reached (ECONNREFUSED).');
+    expect(JSON.stringify(reported)).not.toContain('hunter2');
     const none = await ask('none', 'http://127.0.0.1:1', { prometheus: null });
     expect(none).toMatchObject({ source: 'console', sourceFault: null, longHistory: false });
   });

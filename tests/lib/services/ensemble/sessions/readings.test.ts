@@ -148,8 +148,8 @@ test('uses a short timeout for a hung member that is known to be down', async ()
     const { sources, total } = (await readSessions(made)).reading!;
     expect(total).toBe(4);
     const name = memberName(hung.member);
-    const told = sources.find((source) => source.member === name && source.asked === 'cons')!;
-    expect(told.fault).toContain(`${name} accepted the connection but did not answer within 2000 ms`);
+    const reported = sources.find((source) => source.member === name && source.asked === 'cons')!;
+    expect(reported.fault).toContain(`${name} accepted the connection but did not answer within 2000 ms`);
   } finally {
     await hung.stop();
   }

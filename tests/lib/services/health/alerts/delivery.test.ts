@@ -125,10 +125,12 @@ test('does not resend alerts from earlier versions, and deletes the rows of remo
   for (let start = 0; start < 2; start += 1) migrateSentAlerts(receivers);
   await started(0, [problem('noLeader')]);
   expect(taken).toEqual([]);
-  const told = db.prepare('SELECT target, json_extract(condition, ?) AS kind FROM alertsTold').all('$.kind');
+  const reported = db
+    .prepare('SELECT target, json_extract(condition, ?) AS kind FROM alertsTold')
+    .all('$.kind');
   const [hook, one, two] = receivers.map(({ key }) => key);
-  expect(told).toHaveLength(5);
-  expect(told).toEqual(
+  expect(reported).toHaveLength(5);
+  expect(reported).toEqual(
     expect.arrayContaining([
       { target: hook, kind: 'noLeader' },
       ...[one, two].flatMap((key) => ['noLeader', 'hangs'].map((kind) => ({ target: key, kind }))),

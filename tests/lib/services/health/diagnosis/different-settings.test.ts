@@ -24,7 +24,7 @@ const reading = (at: number, more: Partial<ProbeReading> = {}): ProbeReading => 
 const rowsOf = (texts: readonly (string | null)[]) =>
   driftRows(texts.map((text) => ({ version: null, facts: text === null ? null : factsFromConf(text) })));
 
-function told(texts: readonly (string | null)[], startedAt: readonly (number | null)[] = []) {
+function reported(texts: readonly (string | null)[], startedAt: readonly (number | null)[] = []) {
   const trails = names.map((name, index) => {
     const started = startedAt[index] ?? null;
     const before =
@@ -40,31 +40,33 @@ function told(texts: readonly (string | null)[], startedAt: readonly (number | n
 
 test('names the member that differs and the most important differing setting', () => {
   const three = [conf(2000, ['initLimit=10']), conf(500, ['initLimit=2']), conf(2000, ['initLimit=10'])];
-  expect(told(three)).toEqual([['settingsDiffer', 'zk2', 'value', 'tickTime', '500', '2000', 'initLimit']]);
-  expect(told([conf(2000), conf(500), null])).toEqual([
+  expect(reported(three)).toEqual([
+    ['settingsDiffer', 'zk2', 'value', 'tickTime', '500', '2000', 'initLimit'],
+  ]);
+  expect(reported([conf(2000), conf(500), null])).toEqual([
     ['settingsDiffer', null, 'all', 'tickTime', 'zk1 2000, zk2 500', '', ''],
   ]);
 });
 
 test('reports a missing server line or a different role, but not another name for a host', () => {
   const line = (...lines: string[]) => conf(2000, [], lines);
-  expect(told([conf(2000), conf(2000), line(servers[0]!)])).toMatchObject([
+  expect(reported([conf(2000), conf(2000), line(servers[0]!)])).toMatchObject([
     ['settingsDiffer', 'zk3', 'line', 'server.2', '', 'participant', ''],
   ]);
   const observer = line(servers[0]!, 'server.2=zk2:2888:3888:observer');
-  expect(told([observer, conf(2000), conf(2000)])).toEqual([
+  expect(reported([observer, conf(2000), conf(2000)])).toEqual([
     ['settingsDiffer', 'zk1', 'line', 'server.2', 'observer', 'participant', ''],
   ]);
-  expect(told([line('server.1=0.0.0.0:2888:3888:participant', servers[1]!), conf(2000), conf(2000)])).toEqual(
-    [],
-  );
+  expect(
+    reported([line('server.1=0.0.0.0:2888:3888:participant', servers[1]!), conf(2000), conf(2000)]),
+  ).toEqual([]);
 });
 
 test('reports nothing during a rolling settings change or if too few members report', () => {
   const mixed = [conf(3000), conf(2000), conf(2000)];
-  expect(told(mixed, [now - 60_000])).toEqual([]);
-  expect(told(mixed, [now - 130_000])).toHaveLength(1);
-  expect(told([null, conf(2000), null])).toEqual([]);
+  expect(reported(mixed, [now - 60_000])).toEqual([]);
+  expect(reported(mixed, [now - 130_000])).toHaveLength(1);
+  expect(reported([null, conf(2000), null])).toEqual([]);
 });
 
 test('reads settings from a new or restarted member, every ten minutes, and to confirm a difference', () => {

@@ -25,24 +25,26 @@ function trail(name: string, times: readonly number[], more: Partial<ProbeReadin
   return { name, readings };
 }
 
-const told = (trails: readonly MemberTrail[], host?: HostLoad) =>
+const reported = (trails: readonly MemberTrail[], host?: HostLoad) =>
   diagnose(factsWith({ now, trails, ...(host && { host }) }));
 const near = [trail('zk1', [1, 2, 3]), trail('zk2', [2, 1])];
 const busyHost = { load: 8, cores: 2, loopMs: 70 };
 
 describe('slow probe responses', () => {
   test('are blamed on the network if the delay is constant and the member itself is fast', () => {
-    expect(told([...near, trail('zk3', [203, 215, 201, 230])])).toMatchObject([
+    expect(reported([...near, trail('zk3', [203, 215, 201, 230])])).toMatchObject([
       { kind: 'slowNetwork', tone: 'warn', member: 'zk3', value: 215, against: 2 },
     ]);
-    expect(told([...near, trail('zk3', [203], { role: 'observer' })])).toMatchObject([{ tone: 'note' }]);
+    expect(reported([...near, trail('zk3', [203], { role: 'observer' })])).toMatchObject([{ tone: 'note' }]);
   });
 
   test('are blamed on the member if its own latency is high or some responses are fast', () => {
     const slow = trail('zk3', [403, 415], { latencyAvg: 380 });
-    expect(told([...near, slow])).toMatchObject([{ kind: 'hangs', member: 'zk3', words: { leads: 'no' } }]);
+    expect(reported([...near, slow])).toMatchObject([
+      { kind: 'hangs', member: 'zk3', words: { leads: 'no' } },
+    ]);
     const pauses = trail('zk3', [3, 900, 2], { role: 'leader' });
-    expect(told([...near, pauses])).toMatchObject([{ kind: 'hangs', words: { leads: 'yes' } }]);
+    expect(reported([...near, pauses])).toMatchObject([{ kind: 'hangs', words: { leads: 'yes' } }]);
   });
 
   test('stop being reported soon after the last one', () => {
@@ -51,7 +53,7 @@ describe('slow probe responses', () => {
       const quick = readings.map((reading) =>
         reading.at > now - seconds * 1_000 ? { ...reading, probeMs: 2 } : reading,
       );
-      return told([...near, { name, readings: quick }]).map(({ kind }) => kind);
+      return reported([...near, { name, readings: quick }]).map(({ kind }) => kind);
     };
     expect(until(5)).toEqual(['hangs']);
     expect(until(15)).toEqual([]);
@@ -59,10 +61,10 @@ describe('slow probe responses', () => {
 
   test('from all members at once are reported as one problem with the console’s load', () => {
     const all = [trail('zk1', [150, 400]), trail('zk2', [120, 260]), trail('zk3', [900, 130])];
-    expect(told(all, busyHost)).toMatchObject([
+    expect(reported(all, busyHost)).toMatchObject([
       { kind: 'slowConsole', tone: 'note', member: null, words: { busy: 'yes', load: '8', cores: '2' } },
     ]);
-    expect(told(all)).toMatchObject([{ kind: 'slowConsole', tone: 'warn', words: { busy: 'no' } }]);
+    expect(reported(all)).toMatchObject([{ kind: 'slowConsole', tone: 'warn', words: { busy: 'no' } }]);
   });
 
   test('are not blamed on a member if the console’s busy CPU can explain them', () => {
@@ -71,14 +73,14 @@ describe('slow probe responses', () => {
       trail('zk2', [12, 140, 60]),
       trail('zk3', [80, 30, 220, 9]),
     ];
-    expect(told(some, busyHost)).toEqual([]);
+    expect(reported(some, busyHost)).toEqual([]);
     const far = [...some.slice(0, 2), trail('zk3', [1_210, 1_340, 1_290])];
-    expect(told(far, busyHost)).toMatchObject([{ kind: 'slowNetwork', member: 'zk3' }]);
+    expect(reported(far, busyHost)).toMatchObject([{ kind: 'slowNetwork', member: 'zk3' }]);
     const hung = [...some.slice(0, 2), trail('zk3', [900, 20, 1_900])];
-    expect(told(hung, busyHost)).toMatchObject([{ kind: 'hangs', member: 'zk3' }]);
+    expect(reported(hung, busyHost)).toMatchObject([{ kind: 'hangs', member: 'zk3' }]);
   });
 
   test('exclude the time during which the console itself was stalled', () => {
-    expect(told([...near, trail('zk3', [900], { lateMs: 870 })])).toEqual([]);
+    expect(reported([...near, trail('zk3', [900], { lateMs: 870 })])).toEqual([]);
   });
 });

@@ -50,12 +50,12 @@ test('a watch storm comes from the znode whose changes reach the most watches', 
     ['/busy', 1],
     ['/anew', 900],
   ]);
-  const versions = (at: number, config: number, busy: number, anew: number) =>
+  const versions = (at: number, config: number, busy: number, again: number) =>
     new Map([
       ['/quiet', { at, version: 3 }],
       ['/config', { at, version: config }],
       ['/busy', { at, version: busy }],
-      ['/anew', { at, version: anew }],
+      ['/anew', { at, version: again }],
     ]);
   expect(stormSource(watches, versions(0, 10, 10, 40), versions(10_000, 110, 900, 2))).toEqual({
     ...{ path: '/config', changesPerSecond: 10, watches: 200 },

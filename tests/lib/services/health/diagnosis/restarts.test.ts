@@ -33,7 +33,7 @@ function trail(name: string, seconds: number, at: (second: number) => Part): Mem
 }
 
 /** Returns the problems after `seconds` seconds, with `zk1` as given while the other members serve. */
-function told(
+function reported(
   seconds: number,
   zk1: (second: number) => Part,
   others: (second: number) => Part = () => serves,
@@ -45,14 +45,14 @@ function told(
   ];
   return diagnose(factsWith({ now: seconds * 1_000, trails }));
 }
-const kinds = (...args: Parameters<typeof told>) => told(...args).map(({ kind }) => kind);
+const kinds = (...args: Parameters<typeof reported>) => reported(...args).map(({ kind }) => kind);
 
 /** Down for the first 10 s of every 30 s, from second 30 to second `until`. */
 const crashes = (until: number) => (second: number) =>
   second >= 30 && second < until && second % 30 < 10 ? down : serves;
 
 test('reports repeated restarts as one crash loop, whether or not the member is up now', () => {
-  const running = told(140, crashes(Infinity));
+  const running = reported(140, crashes(Infinity));
   expect(running).toMatchObject([
     { kind: 'crashLoop', member: 'zk1', since: 40_000, value: 4, against: 100_000, tone: 'warn' },
   ]);
@@ -82,7 +82,7 @@ test('reports a restarted member as not joined, even if it sometimes appears dow
   const restarted = (second: number) =>
     second < 20 ? serves : second < 30 ? down : answers[(second / 5) % answers.length]!;
   for (const seconds of [65, 70, 75, 80])
-    expect(told(seconds, restarted)).toMatchObject([
+    expect(reported(seconds, restarted)).toMatchObject([
       { kind: 'notJoined', member: 'zk1', since: 30_000, words: { after: 'start' } },
     ]);
   // Joining may take a while.
@@ -102,5 +102,5 @@ test('reports notServing only for a member that stopped serving without a restar
     'noLeader',
     'notServing',
   ]);
-  expect(told(80, () => looks)).toMatchObject([{ kind: 'notJoined', words: { after: 'unknown' } }]);
+  expect(reported(80, () => looks)).toMatchObject([{ kind: 'notJoined', words: { after: 'unknown' } }]);
 });

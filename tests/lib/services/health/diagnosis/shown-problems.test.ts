@@ -61,10 +61,10 @@ const at = (kind: Problem['kind'], path: string): Problem => ({
 });
 
 test.each(problemKindNames)('%s names no hidden znode and no hidden client', (kind) => {
-  const told = problemWithin(at(kind, '/payroll/secret'), ann);
+  const reported = problemWithin(at(kind, '/payroll/secret'), ann);
   // Any remaining text is a complete sentence with only member-level metrics.
-  if (told !== null) expect(sentenceOf(told)).not.toMatch(/secret|payroll/);
-  expect(JSON.stringify(told?.origin ?? null)).not.toMatch(/secret|payroll/);
+  if (reported !== null) expect(sentenceOf(reported)).not.toMatch(/secret|payroll/);
+  expect(JSON.stringify(reported?.origin ?? null)).not.toMatch(/secret|payroll/);
   expect(problemWithin(at(kind, '/orders/x'), ann)?.origin?.place?.path).toBe('/orders/x');
   const read = problemWithin(at(kind, '/payroll/x'), ron);
   if (read !== null) expect(sentenceOf(read)).not.toContain('secret');

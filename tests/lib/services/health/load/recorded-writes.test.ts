@@ -6,7 +6,7 @@ import { noteOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 import { freePort } from '../../../../support/ports';
-import { imageWith, writeHistory, type Told } from '../../../../support/recorded-history';
+import { imageWith, writeHistory, type Reported } from '../../../../support/recorded-history';
 
 const start = Math.floor((Date.now() - hourMs) / minuteMs) * minuteMs;
 let host: ServicesHost;
@@ -21,8 +21,8 @@ beforeEach(async () => {
   host = startServices([cluster('main', [port], { chroot: '/app' })], undefined, access);
   noteOwnSession('main', 9n);
   // The writer thins a batch of this size at once.
-  const changes = Array.from({ length: 60 }, (_, second): Told[] => [
-    ...Array<Told>(79).fill({ kind: 'set', path: '/app/offset', atMs: start + second * 1_000 }),
+  const changes = Array.from({ length: 60 }, (_, second): Reported[] => [
+    ...Array<Reported>(79).fill({ kind: 'set', path: '/app/offset', atMs: start + second * 1_000 }),
     { kind: 'create', path: `/app/queue/n-${second}`, atMs: start + second * 1_000 + 2 },
     { kind: 'create', path: `/outside/n-${second}`, atMs: start + second * 1_000 + 3 },
     { kind: 'create', path: `/app/own/n-${second}`, atMs: start + second * 1_000 + 4, session: 9n },

@@ -34,7 +34,7 @@ const event = (
 });
 
 describe('members', () => {
-  const told = (events: readonly ClusterEvent[]) =>
+  const reported = (events: readonly ClusterEvent[]) =>
     outageEntriesOf(events).map((entry) => {
       const what = entry.kind === 'member' ? entry.what : entry.kind;
       const until = entry.lasts ? '…' : entry.until === null ? '' : `–${(entry.until - now) / minute}`;
@@ -48,18 +48,18 @@ describe('members', () => {
       event(5, 'memberUp', { to: 'follower' }),
       event(6, 'memberRestarted'),
     ];
-    expect(told(events)).toEqual(['away 1–5', 'restarted 6', 'away 2…']);
+    expect(reported(events)).toEqual(['away 1–5', 'restarted 6', 'away 2…']);
   });
 
   test('omits role changes during an election and reports the others', () => {
     const role = (from: string, to: string) => event(1, 'roleChanged', { from, to });
-    expect(told([role('follower', 'looking'), role('looking', 'leader')])).toEqual([]);
-    expect(told([role('observer', 'follower')])).toEqual(['role 1']);
+    expect(reported([role('follower', 'looking'), role('looking', 'leader')])).toEqual([]);
+    expect(reported([role('observer', 'follower')])).toEqual(['role 1']);
   });
 
   test('the entry for a lost session lasts until a new session is established', () => {
     expect(
-      told([event(1, 'sessionLost', { member: null }), event(3, 'sessionBack', { member: null })]),
+      reported([event(1, 'sessionLost', { member: null }), event(3, 'sessionBack', { member: null })]),
     ).toEqual(['console 1–3']);
   });
 });

@@ -7,7 +7,7 @@ import type { ChangeRow } from '@/lib/api/changes';
 import { HistoryWriter } from '@/lib/data/history/writer';
 import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
 import { callRoute, cluster } from '../../../../support/console-host';
-import { imageWith, writeHistory, type Told } from '../../../../support/recorded-history';
+import { imageWith, writeHistory, type Reported } from '../../../../support/recorded-history';
 import { serviceScene } from '../../../../support/service-scene';
 
 /** If a row represents several changes, "before" the row means before the first of them. */
@@ -15,11 +15,11 @@ import { serviceScene } from '../../../../support/service-scene';
 serviceScene('group-start', (port) => [cluster('main', [port])]);
 const startMs = Date.now() - 3_600_000;
 const image = imageWith('1');
-const history: Told[] = [];
+const history: Reported[] = [];
 let atMs = startMs;
 
 /** Returns the point in time before the new change. */
-function add(kind: Told['kind'], znode: string, more: Partial<Told> = {}) {
+function add(kind: Reported['kind'], znode: string, more: Partial<Reported> = {}) {
   const zxid = BigInt(history.length + 100);
   atMs += 10;
   history.push({

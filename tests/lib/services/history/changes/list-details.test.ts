@@ -12,7 +12,7 @@ import type { ChangePreview, ChangeRow } from '@/lib/api/changes';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { callRoute, cluster, type BodyOf } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
-import { imageWith, writeHistory, type Told } from '../../../../support/recorded-history';
+import { imageWith, writeHistory, type Reported } from '../../../../support/recorded-history';
 import { serviceScenePerTest } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
@@ -61,7 +61,7 @@ async function runJob(body: BodyOf<typeof jobs.POST>): Promise<void> {
 
 beforeEach(async () => {
   for (const path of ['/orders', '/own']) await scene.client.create(path, null, openAcl, 'persistent');
-  const set = (path: string, before: string, after: string, acl = openAcl): Told => {
+  const set = (path: string, before: string, after: string, acl = openAcl): Reported => {
     return { kind: 'set', path, atMs, before: imageWith(before, {}, acl), after: imageWith(after, {}, acl) };
   };
   const [one, two] = [imageWith('1'), imageWith('2', { version: 1, mzxid: 2n })];

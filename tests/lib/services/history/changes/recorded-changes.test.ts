@@ -11,7 +11,7 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { callRoute, cluster, type BodyOf } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
-import { imageWith, writeHistory, type Told } from '../../../../support/recorded-history';
+import { imageWith, writeHistory, type Reported } from '../../../../support/recorded-history';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
@@ -47,7 +47,7 @@ beforeAll(async () => {
   const stats = [(await scene.client.getData('/busy')).value.stat];
   for (let version = 0; version < 12; version += 1)
     stats.push((await scene.client.setData('/busy', Buffer.from('x'), -1)).value);
-  const writes = Array.from({ length: 12 }, (_, version): Told => {
+  const writes = Array.from({ length: 12 }, (_, version): Reported => {
     const [before, after] = [version, version + 1].map((one) => imageWith(`${one}`, stats[one]));
     return { kind: 'set', path: '/busy', atMs: times.late + version, before, after };
   });

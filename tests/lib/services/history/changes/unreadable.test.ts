@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openAcl, permissions } from '@/lib/protocol/data';
-import { Asker } from './model/asker';
+import { ApiCaller } from './model/asker';
 import { World } from './model/world';
 
 /** The history is recorded with watches, and the console cannot read some znodes. */
@@ -23,7 +23,7 @@ test('marks results as uncertain where unreadable znodes were created or deleted
   await client.create('/later/new', null, closed, 'persistent');
   await world.pass(5_000);
 
-  const ask = new Asker(world.cluster.id);
+  const ask = new ApiCaller(world.cluster.id);
   const reasons = ['unreadable'];
   expect((await ask.node('/keys/old', then)).body.error).toMatchObject({
     code: 'MOMENT_UNKNOWN',

@@ -7,7 +7,7 @@ import type { ZnodeEvent, ZnodeEventKind } from '@/lib/api/live';
 import { encryptedEventIds } from '@/lib/services/tree/live/event-ids';
 import { visibleEvent, visibleTargets } from '@/lib/services/tree/live/visible-events';
 
-const sight = (...paths: readonly string[]) =>
+const visibility = (...paths: readonly string[]) =>
   visibilityOf(
     permissionsOfRoles([
       { name: '', who: [], clusters: null, paths: paths.map(pathPattern), can: new Set(['read']) },
@@ -18,23 +18,25 @@ const event = (kind: ZnodeEventKind, path: string): ZnodeEvent => ({
 });
 
 test('exposes only names for ancestors, and no events for a list with hidden children', () => {
-  const orders = sight('/app/orders/**');
+  const orders = visibility('/app/orders/**');
   const own = event('dataChanged', '/app/orders');
   expect(visibleEvent(orders, own)).toBe(own);
   expect(visibleEvent(orders, event('created', '/app'))).toMatchObject({ stat: null, zxid: null });
   for (const kind of ['dataChanged', 'aclChanged', 'childrenChanged'] as const)
     expect(visibleEvent(orders, event(kind, '/app'))).toBe(null);
   expect(visibleEvent(orders, event('created', '/app/other'))).toBe(null);
-  expect(visibleEvent(sight('/app'), event('childrenChanged', '/app'))).toBe(null);
-  expect(visibleEvent(sight('/app'), event('dataChanged', '/app'))).toMatchObject({
+  expect(visibleEvent(visibility('/app'), event('childrenChanged', '/app'))).toBe(null);
+  expect(visibleEvent(visibility('/app'), event('dataChanged', '/app'))).toMatchObject({
     stat: null,
     zxid: '0x7',
   });
-  expect(visibleEvent(sight('/app/*/x'), event('childrenChanged', '/app'))).toMatchObject({ zxid: null });
+  expect(visibleEvent(visibility('/app/*/x'), event('childrenChanged', '/app'))).toMatchObject({
+    zxid: null,
+  });
 });
 
 test('watches only the paths that the user’s roles name within a target', () => {
-  const two = sight('/app/orders/**', '/app/bills');
+  const two = visibility('/app/orders/**', '/app/bills');
   expect(visibleTargets(two, { path: '/app', mode: 'node' }).map(({ path }) => path)).toEqual([
     '/app',
     '/app/orders',

@@ -118,8 +118,8 @@ function onlySlowMember(judged: readonly ProbeSeries[], limitMs: number, { trail
     one.measurements.length >= syncs.compared &&
     countFrom(waitedMs, one) === 0 &&
     trails.some(({ name, readings }) => name === one.member && readings.at(-1)?.role === 'follower');
-  const standsOut = countFrom(limitMs, slow) >= syncs.slowMin && judged.some(isQuickFollower);
-  return standsOut || trails.some(hasQuickWrites) ? slow.member : null;
+  const isOutlier = countFrom(limitMs, slow) >= syncs.slowMin && judged.some(isQuickFollower);
+  return isOutlier || trails.some(hasQuickWrites) ? slow.member : null;
 }
 
 function probedWrites(facts: Facts): ProblemOf<Kind>[] {

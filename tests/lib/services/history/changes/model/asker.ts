@@ -24,7 +24,7 @@ import {
 import { until } from '../../../../../support/wait';
 
 /** Calls the console's routes. Null means that a request was rejected because the history lacks the data. */
-export class Asker {
+export class ApiCaller {
   constructor(private readonly cluster: string) {}
 
   node = (path: string, at: number) => callRoute(node.GET, 'GET', this.cluster, { query: { path, at } });

@@ -4,9 +4,9 @@ export class Findings {
   right = 0;
   unsure = 0;
 
-  /** Records a failure unless `told` equals `truth`. */
-  hold(what: string, told: unknown, truth: unknown): void {
-    const [one, other] = [told, truth].map((value) => JSON.stringify(value));
+  /** Records a failure unless `reported` equals `truth`. */
+  hold(what: string, reported: unknown, truth: unknown): void {
+    const [one, other] = [reported, truth].map((value) => JSON.stringify(value));
     if (one === other) this.right += 1;
     else this.faults.push(`${what}: ${one}, but true is ${other}`);
   }

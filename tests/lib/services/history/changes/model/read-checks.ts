@@ -2,7 +2,7 @@ import type { Certainty } from '@/lib/api/certainty';
 import type { ChangeRow } from '@/lib/api/changes';
 import { joinPath } from '@/lib/protocol/path';
 import type { Random } from '../../../../../sim/random';
-import type { Asker } from './asker';
+import type { ApiCaller } from './asker';
 import { root } from './clients';
 import type { Findings } from './findings';
 import { aclText, childrenIn, content, type Tree, type Truth } from './truth';
@@ -11,7 +11,7 @@ import { aclText, childrenIn, content, type Tree, type Truth } from './truth';
 
 export interface Checking {
   readonly truth: Truth;
-  readonly ask: Asker;
+  readonly ask: ApiCaller;
   readonly random: Random;
   readonly findings: Findings;
 }
@@ -43,8 +43,8 @@ async function checkZnode(
   const [was, names] = [tree.get(path), childrenIn(tree, path)];
   const node = claimed(await ask.node(path, atMs), findings);
   if (node !== undefined) {
-    const told = node && [textOf(node.data!), node.stat!.version, node.stat!.numChildren];
-    findings.hold(`read of ${path}`, told, was ? [was.value, was.version, names.length] : null);
+    const reported = node && [textOf(node.data!), node.stat!.version, node.stat!.numChildren];
+    findings.hold(`read of ${path}`, reported, was ? [was.value, was.version, names.length] : null);
   }
   if (node?.certainty!.level === 'exact')
     findings.hold(
@@ -79,17 +79,18 @@ export async function checkComparisons({ truth, ask, random, findings }: Checkin
     if (found === null) findings.unsure += 1;
     if (found === null) continue;
     const reasons = [found.view.left, found.view.right].flatMap(({ certainty }) => certainty?.reasons ?? []);
-    const told = new Map(found.rows.map(({ path, is }) => [path === '/' ? root : root + path, is]));
-    for (const path of new Set([...left!.tree.keys(), ...right.tree.keys(), ...told.keys()])) {
+    const reported = new Map(found.rows.map(({ path, is }) => [path === '/' ? root : root + path, is]));
+    for (const path of new Set([...left!.tree.keys(), ...right.tree.keys(), ...reported.keys()])) {
       const [one, two] = [left!.tree.get(path), right.tree.get(path)];
       const isSame = content(one) === content(two) && (one?.owner === null) === (two?.owner === null);
       const isAclOpen = reasons.includes('acl') && one !== undefined && one.value === two?.value;
-      const isOutside = reasons.includes('notWatched') && !told.has(path);
-      if (isAclOpen || isOutside || (reasons.length > 0 && told.get(path) === 'unread')) findings.unsure += 1;
+      const isOutside = reasons.includes('notWatched') && !reported.has(path);
+      if (isAclOpen || isOutside || (reasons.length > 0 && reported.get(path) === 'unread'))
+        findings.unsure += 1;
       else
         findings.hold(
           `comparison of ${path}`,
-          told.get(path) ?? 'equal',
+          reported.get(path) ?? 'equal',
           isSame ? 'equal' : two === undefined ? 'left' : one === undefined ? 'right' : 'different',
         );
     }

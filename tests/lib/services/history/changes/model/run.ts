@@ -1,10 +1,10 @@
 import { Random } from '../../../../../sim/random';
-import { Asker } from './asker';
+import { ApiCaller } from './asker';
 import { Clients, root } from './clients';
 import { Findings } from './findings';
 import { checkComparisons, checkLists, checkMoments } from './read-checks';
 import { readTree, Truth } from './truth';
-import { checkSessionUndo, checkSingleUndos, checkWayBack } from './undo-checks';
+import { checkSessionUndo, checkSingleUndos, checkReversal } from './undo-checks';
 import { World } from './world';
 
 /**
@@ -77,7 +77,7 @@ export async function runModel(
       await world.recorded();
       return before;
     };
-    const ask = new Asker(world.cluster.id);
+    const ask = new ApiCaller(world.cluster.id);
     const checking = { truth, ask, random, findings, follow };
     // Opens the console's session, which is also a transaction.
     await ask.node(root, world.nowMs);
@@ -87,7 +87,7 @@ export async function runModel(
       () => checkLists(checking, !has('gap') && !has('full') && watched === null),
       ...[checkMoments, checkComparisons],
       ...random.shuffled([checkSingleUndos, () => checkSessionUndo(checking, session)]),
-      ...[checkWayBack, checkWayBack],
+      ...[checkReversal, checkReversal],
     ];
     for (const check of checks) if (!isEnough(findings.faults)) await check(checking);
   } finally {

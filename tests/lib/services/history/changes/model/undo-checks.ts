@@ -62,7 +62,7 @@ export async function checkSessionUndo(undoing: Undoing, session: string): Promi
   await checkUndoOfJob(undoing, job, before);
 }
 
-export async function checkWayBack(undoing: Undoing): Promise<void> {
+export async function checkReversal(undoing: Undoing): Promise<void> {
   const { atMs, tree } = undoing.random.pick(undoing.truth.moments);
   const job = await undoing.ask.run({ kind: 'undoChanges', path: root, from: atMs });
   const before = await undoing.follow();

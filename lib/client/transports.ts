@@ -3,7 +3,7 @@ import net, { type LookupFunction } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { Member } from '@/lib/base/connection-string';
 import { dialFault } from './dial-fault';
-import { type Dialer, dialerOver, type Way } from './dialer';
+import { type Dialer, dialerOver, type Transport } from './dialer';
 import { AddressTurns, lookup, ReachedAddresses } from './lookup';
 import type { ConnectionTls } from './tls';
 import { untilOpen } from './until-open';
@@ -17,7 +17,7 @@ export type Dial = (member: Member) => net.Socket;
  * Connects directly. If all addresses of a name are tried, each but the last gets half of the timeout. Node's default
  * of 250 ms is too short for distant members.
  */
-export function directly(resolve: LookupFunction = lookup): Way {
+export function directly(resolve: LookupFunction = lookup): Transport {
   const reached = new ReachedAddresses(resolve);
   const turns = new AddressTurns(resolve);
   return async ({ host, port }, { withinMs, signal, onAddresses }) => {
@@ -56,7 +56,7 @@ const addressesOf = (answer: string | readonly LookupAddress[]): string =>
 
 /** Uses the sockets that the caller's `dial` function opens. */
 export const through =
-  (dial: Dial): Way =>
+  (dial: Dial): Transport =>
   (member, { signal }) =>
     untilOpen(dial(member).setNoDelay(true), 'connect', signal);
 

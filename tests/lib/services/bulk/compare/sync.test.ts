@@ -17,7 +17,7 @@ let server: InProcessServer;
 let host: ServicesHost;
 let client: ZooKeeperClient;
 beforeAll(async () => {
-  dir = await tempDir('bring-over');
+  dir = await tempDir('sync');
   server = await startInProcess(dir);
   host = startServices([cluster('a', [server.port])]);
   client = connectTo(server.port);
