@@ -31,7 +31,7 @@ function memberSyntaxError(text: string): string {
   const host = quorumPorts.exec(text)?.[1];
   if (host !== undefined)
     return `"${text}" has the ports that members use among themselves; write ${host} and the port for clients`;
-  if (/^[0-9a-f]*:[0-9a-f:.]*:[0-9a-f:.]*$/i.test(text))
+  if (/^[0-9a-f]*:[0-9a-f.]*:[0-9a-f:.]*$/i.test(text))
     return `"${text}" is not host:port; write an IPv6 address in brackets, as in [::1]:${defaultPort}`;
   return `"${text}" is not host:port`;
 }

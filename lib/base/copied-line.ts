@@ -24,7 +24,7 @@ const shellWord = /^(?:[,;]\s*(?=[\w.-]+:\d|\[)|,\s*|;(?=\S)|[^\s;"'|>])*/;
 const trailer =
   /[;,]?(?:\s(?:#|\/\/|\/\*|<!--|--?(?:[a-z]|\s)|[;!|&<>(←]|\d>|\\$|(?:ls|get|stat)\s)|（|[\r\n](?!\s*(?:[\w.-]+(?::\d|[,/\r\n]|$)|\[))).*/is;
 const list = /^\[(\s*["'].*)\]$/s;
-const listItem = /^\s*-\s+/gm;
+const listItem = /^[ \t]*-\s+/gm;
 
 function listed(text: string): string | null {
   const items = text.replace(/\s(?:#|\/\/).*/g, '').trim();

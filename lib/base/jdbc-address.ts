@@ -5,7 +5,7 @@ const drill = /^jdbc:drill:(?:[^;]*;)*?zk=([^;]*)/i;
 /** The port and the chroot are optional. A principal and its keytab can follow. */
 const phoenix =
   /^jdbc:phoenix(?:\+zk)?:(?!thin:)((?:[\w.-]+(?::\d+)?,)*[\w.-]+(?::\d+)?)(?::(\d*)(?=[:;]|$))?(?::?(\/[^:;]*))?/i;
-const hive = /^jdbc:hive2:\/\/([^/;]*).*;serviceDiscoveryMode=zooKeeper/i;
+const hive = /^jdbc:hive2:\/\/([^/;]*)(?=[/;]).*;serviceDiscoveryMode=zooKeeper/i;
 
 /** Returns `host:port,host:port/chroot`, or null for any other text. */
 export function jdbcConnection(text: string): string | null {

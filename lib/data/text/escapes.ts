@@ -20,8 +20,19 @@ export const escapeSources = {
 };
 
 const named: Readonly<Record<string, string>> = {
-  ...{ 0: '\0', a: '\x07', b: '\b', e: '\x1b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' },
-  ...{ N: '\x85', L: '\u2028', P: '\u2029', _: '\xa0' },
+  0: '\0',
+  a: '\x07',
+  b: '\b',
+  e: '\x1b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+  N: '\x85',
+  L: '\u2028',
+  P: '\u2029',
+  _: '\xa0',
 };
 
 export function decodeEscape(escape: string): string {
