@@ -23,9 +23,10 @@ export class Respeller {
     for (const { start, end, text: character } of inFields.escapes)
       if (source[start] === '\\' && character.search(optional) === 0)
         this.habits.set(character, source.slice(start, end));
-    if (syntax === 'properties' && (this.habits.has(':') || this.habits.has('=')))
-      for (const character of ':=#!') this.habits.set(character, `\\${character}`);
-    this.escapesLetters = inFields.escapes.some(isLetter) && !/\P{ASCII}/u.test(source);
+    // Java reads such a text as ISO-8859-1.
+    const isFromJava = syntax === 'properties' && (this.habits.has(':') || this.habits.has('='));
+    if (isFromJava) for (const character of ':=#!') this.habits.set(character, `\\${character}`);
+    this.escapesLetters = (isFromJava || inFields.escapes.some(isLetter)) && !/\P{ASCII}/u.test(source);
     this.isUpperCase = syntax !== null && /\\u\d{0,3}[A-F]/.test(source);
   }
 

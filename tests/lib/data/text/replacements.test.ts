@@ -25,6 +25,7 @@ test.each<[string, string | RegExp, string, string]>([
   ['a=old-db\\:3306', /([\w-]+):(\d+)/, '$2:$1', 'a=3306\\:old-db'],
   ['a=old-db\\:3306', /old.*/, 'new\\:1', 'a=new\\:1'],
   ['a=x,\\\n  old', 'x,old', 'x,new', 'a=x,\\\n  new'],
+  ['a=old\\:1', 'old', 'é', 'a=\\u00e9\\:1'],
   ['dir=C:\\temp\\old', 'temp', 'data', 'dir=C:\\data\\old'],
   ['{"u":"http:\\/\\/old?a\\u003d1"}', '//old?a=1', '//new/x?b=2', '{"u":"http:\\/\\/new\\/x?b\\u003d2"}'],
   ['{"a":"{\\"t\\":\\"\\u8ba2\\"}"}', '\\"订\\"', '\\"x\\"', '{"a":"{\\"t\\":\\"x\\"}"}'],
