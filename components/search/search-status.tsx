@@ -87,11 +87,11 @@ function Notes({
           {text}
         </p>
       );
-    const paths = view.skipped[note];
+    const paths = [...view.skipped[note]].sort();
     return (
       <details key={note} open={counts[note] === 1}>
         <summary className="cursor-pointer py-1 text-warn-text">{text}</summary>
-        <div className="max-h-36 overflow-y-auto">
+        <div className="max-h-39 overflow-y-auto">
           {paths.map((path) => (
             <button
               key={path}

@@ -92,6 +92,8 @@ const withSharedPort = (text: string): string =>
 const secretFault = 'set the user and password as credentials, not here';
 
 export function copiedConnection(given: string, isPasted = false): CopiedConnection {
+  if (isPasted && /--(?:bootstrap-server|broker-list)\b/.test(given) && !given.includes('--zookeeper'))
+    return { text: '', fault: 'this names Kafka brokers; use zookeeper.connect from their configuration' };
   const { value, isOpenEnded } = copiedValue(given, isPasted);
   const converted = inOwnForm(
     value.replace(/^[^/]*/, (hosts) => hosts.replace(/[：，、；]/g, (mark) => fullWidth[mark]!)),

@@ -45,6 +45,8 @@ export function copiedValue(given: string, isPasted: boolean): CopiedValue {
     .replace(/[\u200b-\u200d\u2060\ufeff]/g, '')
     .replace(/\\\r?\n[ \t]*/g, '')
     .trim()
+    .replace(/^<(?:value>([^<]*)<\/value>|[^>]*?\saddress=("[^"]*").*)$/s, '$1$2')
+    .replace(/(?<=^|[\s='"])\$\{[\w.-]+:-?([^{}]*)\}/, '$1')
     .replace(/^(?:#.*[\r\n]+\s*)+/, '');
   const named = addressOption.exec(line);
   const isAfterAddress =

@@ -6,13 +6,14 @@ import type { Field, Span } from './field';
 import { isMentioned, escapeRegExp, select } from './field-pattern';
 import type { FieldReplacement, Replacement, ValueRules } from './rules';
 import { structureOf } from './structure';
+import { withValueEscapes } from './value-escapes';
 import { withYamlQuotes, type WordEdit } from './yaml-quotes';
 
 /** Applies the substitution rules to a value of the left side, and reports each replacement. Pure. */
 
 export interface Substituted {
   readonly text: string;
-  /** Without the quotes that YAML needs. A value that has this text also follows the rules. */
+  /** Without the quotes and escapes that the format needs. A value that has this text also follows the rules. */
   readonly unquoted: string;
   readonly substitutions: readonly Substitution[];
 }
@@ -108,7 +109,7 @@ export function substituted(source: string, rules: ValueRules): Substituted | nu
   const words = merged(inFields, everywhere);
   if (words.reduce((sum, { span, text }) => sum + text.length - (span[1] - span[0]), 0) > growthMax)
     return null;
-  const edits = withYamlQuotes(source, words);
+  const edits = withValueEscapes(source, words) ?? withYamlQuotes(source, words);
   if (edits === null) return null;
   let growth = 0;
   const substitutions = edits.map(({ span, text: to }): Substitution => {

@@ -22,8 +22,17 @@ export interface SearchCriteria {
 export interface Match {
   readonly places: SearchField[];
   readonly excerpt: string | null;
+  /** The value is too large to unpack, or damaged. `places` can then be empty. */
+  readonly isUnparsed?: true;
   readonly preview?: Pick<ValuePreview, 'count' | 'matches'> & { readonly kept: 'binary' | 'escape' | null };
 }
+
+export const asUnparsed = (match: Match | null): Match => ({
+  places: [],
+  excerpt: null,
+  ...match,
+  isUnparsed: true,
+});
 
 const before = 30;
 const after = 90;
@@ -72,7 +81,8 @@ export class Matcher {
     const stored = Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('utf8');
     const asStored = this.excerptIn(stored);
     if (asStored !== null && schema === null) return this.withExcerpt(path, asStored);
-    const { text } = await readValue(data, { path, schema, bytesMax: unpackedBytesMax });
+    const { text, stuck } = await readValue(data, { path, schema, bytesMax: unpackedBytesMax });
+    if (text === null && stuck !== null) return asUnparsed(this.withExcerpt(path, asStored));
     return this.withExcerpt(
       path,
       (text === null ? null : (this.excerptIn(text) ?? this.excerptAsShown(text))) ?? asStored,

@@ -16,7 +16,14 @@ import { losesOldParsers } from '@/lib/data/text/yaml-scalars';
 import type { Schema } from '@/lib/data/values/decoded-value';
 import { readValue } from '@/lib/data/values/read';
 import { nodeName } from '@/lib/protocol/path';
-import { excerptOf, decodedPath, unpackedBytesMax, type Match, type SearchCriteria } from './match';
+import {
+  asUnparsed,
+  excerptOf,
+  decodedPath,
+  unpackedBytesMax,
+  type Match,
+  type SearchCriteria,
+} from './match';
 import { simpleTextOf } from './simple-text';
 
 /** Finds and replaces with users' patterns. A preview and the plan that follows it use the same matches. */
@@ -56,6 +63,7 @@ interface ValueTexts {
   readonly texts: readonly StoredText[];
   /** The value is stored as the UTF-8 text that it shows. */
   readonly isPlain: boolean;
+  readonly isUnparsed?: boolean;
 }
 
 const withoutBom = (text: string): string => (text.startsWith('\uFEFF') ? text.slice(1) : text);
@@ -65,8 +73,10 @@ async function textsOf({ path, data, schema }: SearchedZnode, isIndented: boolea
   if (data === null) return { texts: [], isPlain: true };
   const stored = new StoredText(withoutBom(bufferOf(data).toString('utf8')), isIndented);
   let text = schema === null ? simpleTextOf(bufferOf(data)) : undefined;
-  if (text === undefined) ({ text } = await readValue(data, { path, schema, bytesMax: unpackedBytesMax }));
-  if (text === null) return { texts: [stored], isPlain: false };
+  let stuck = null;
+  if (text === undefined)
+    ({ text, stuck } = await readValue(data, { path, schema, bytesMax: unpackedBytesMax }));
+  if (text === null) return { texts: [stored], isPlain: false, isUnparsed: stuck !== null };
   const decoded = withoutBom(text);
   if (decoded !== stored.source)
     return { texts: [new StoredText(decoded, isIndented), stored], isPlain: false };
@@ -119,7 +129,11 @@ export class PatternMatcher {
     for (const znode of znodes) values.push(await textsOf(znode, isIndented));
     let current = '';
     return withinLimit(
-      () => znodes.map(({ path }, index) => this.matchOf((current = path), values[index]!)),
+      () =>
+        znodes.map(({ path }, index) => {
+          const match = this.matchOf((current = path), values[index]!);
+          return values[index]!.isUnparsed === true ? asUnparsed(match) : match;
+        }),
       () => current,
     );
   }

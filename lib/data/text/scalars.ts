@@ -57,7 +57,7 @@ const patterns = {
 };
 
 /** `C:\temp` was not written for Java, so it has no tab. */
-const isWindowsPath = (text: string): boolean =>
+export const isWindowsPath = (text: string): boolean =>
   /\b[A-Z]:\\\w/.test(text) || /\\\w/.test(text.replace(property, ''));
 
 /** A folded block joins only the lines that are not indented further. */

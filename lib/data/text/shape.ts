@@ -49,9 +49,12 @@ export function looksLikeProperties(text: string): boolean {
         !isContinued(lines[index - 1] ?? '') && line.trim() !== '' && !/^\s*[#!]/.test(line),
     );
   if (contentLines.length === 0) return false;
-  const named = contentLines.filter((line) => /^\s*(?:[\w.\-/[\]]|\\[u :=])+\s*=/.test(line));
+  const named = contentLines.filter((line) => /^\s*(?:[\w.\-/[\]]|\\[u :=.])+\s*=/.test(line));
   return (
-    named.length === contentLines.length ||
+    // Java also accepts a colon.
+    named.length +
+      (named.length < 2 ? 0 : contentLines.filter((line) => /^[\w.-]+\s*:/.test(line)).length) ===
+      contentLines.length ||
     (contentLines.length >= 4 && named.length >= contentLines.length * 0.8)
   );
 }

@@ -37,6 +37,7 @@ class Table {
   private readonly more = new Map<string, Partial<ImportNode>>();
   private readonly unread: string[] = [];
   private hasEnd = false;
+  private isLastRowShort = false;
 
   constructor(
     private readonly columns: Columns,
@@ -53,6 +54,7 @@ class Table {
     // A comment or an empty row.
     if (cell(columns.path).trim() === '' && cell(columns.value).trim() === '') return;
     this.checkWidth(cells, line);
+    this.isLastRowShort = cells.length <= columns.bytes;
     const path = this.pathOf(cell(columns.path), line);
     const name = cell(columns.name).trim();
     if (name !== '' && path !== '' && name !== nodeName(path))
@@ -111,7 +113,9 @@ class Table {
     }
   }
 
-  parsed(): ParsedImport {
+  parsed(hasLineEnd: boolean): ParsedImport {
+    if (this.columns.isOwn && !this.hasEnd && this.isLastRowShort && !hasLineEnd)
+      throw importError('it ends within a row, so its last value may be cut off');
     const nodes: ImportNode[] = [];
     for (const [path, parts] of this.parts) {
       const numbers = [...parts.keys()].sort((left, right) => left - right);
@@ -164,5 +168,5 @@ export async function parseCsv(text: string, separator: string): Promise<ParsedI
     throw error instanceof CsvQuoteError ? importError(error.message, error.line) : error;
   }
   if (table === null) throw importError('it has no path and value columns');
-  return table.parsed();
+  return table.parsed(/[\r\n]/.test(text.slice(-1)));
 }

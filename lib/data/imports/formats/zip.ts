@@ -99,6 +99,6 @@ export async function parseZip(file: Buffer, keepTop: boolean): Promise<ParsedIm
     return await read(zip, keepTop);
   } catch (error) {
     if (!(error instanceof Error) || error.name === 'ApiError') throw error;
-    throw importError(`it is not a readable zip file: ${error.message}`);
+    throw importError(`it is not a readable zip file: ${error.message.replace(/\.$/, '')}`);
   }
 }

@@ -114,7 +114,7 @@ class Search extends Run {
   }
 
   private add(node: WalkedZnode, match: Match | null): void {
-    if (match === null || this.full) return;
+    if (match === null || match.places.length === 0 || this.full) return;
     const { path, stat } = node;
     const preview = this.previewOf(node, match);
     this.results.push({
@@ -197,7 +197,8 @@ class Search extends Run {
         this.skip(data && (await gate.isMasked(path)) ? 'masked' : 'unreadable', path, 1 + alike);
       }
       for await (const { node, match, isUnparsed } of matcher.matchesOf(nodes)) {
-        if (isUnparsed === true && node.readable) this.skip('unreadable', node.path, 1);
+        if ((isUnparsed ?? match?.isUnparsed) === true && node.readable)
+          this.skip('unreadable', node.path, 1);
         this.add(node, match);
         if (this.isStopRequested || this.full) break;
       }

@@ -94,6 +94,8 @@ test.each([
   [['/other#$.pool: 5=20'], '{"pool":5}', '{"pool":5}'],
   [['#$.pool: 5=20'], 'pool: &p 5\nn: *p', 'refused: substitution'],
   [['#$.pool: 5=20'], '[db]\npool=5', 'refused: substitution'],
+  [['old=D:\\é\\'], 'v=old\nw=1', 'v=D:\\\\\\u00e9\\\\\nw=1'],
+  [['old=C:\\new'], '{"v":"old"}', '{"v":"C:\\\\new"}'],
   [['se=no'], 'country: se # se', 'country: "no" # no'],
   [['auto=5', 'latest=1.10', 'true=off'], 'a: [auto, latest, true]', 'a: [5, "1.10", off]'],
   [['#$.a: db1=db?x'], 'a: [db1]\nb: db1', 'a: ["db?x"]\nb: db1'],

@@ -63,6 +63,7 @@ test.each([
   ['yaml', '!!org.apache.dubbo.admin.model.store.TagRoute\nenabled: true\nforce: false\n'],
   ['yaml', 'a: 1\n---\norg.shop.Orders:1.0: [\n  x\n]\n'],
   ['properties', '\\u8BA2\\u5355=1\nhost\\:port=a'],
+  ['properties', 'a=1\nb=2\nc: 3'],
   ['text', 'Note: see the runbook'],
   ['text', 'To be continued\n...'],
 ])('a value opens as %s: %j', (shape, text) => {

@@ -102,3 +102,8 @@ test.each([
 test('two colons in a value or in one name do not make a dump', async () => {
   expect(await read('/a=host=::1\n/a::b=c=d\n')).toEqual(['zkui', '/a/host ::1', '/a::b/c d']);
 });
+
+test('refuses an exported table that ends within a value', async () => {
+  const text = 'path,value,bytes,version,modified,note,root /x\n/x/c,cha';
+  expect(await faultOf(text, 'x.csv')).toContain('ends within a row');
+});

@@ -110,3 +110,11 @@ test('matches URL-decoded names and decompressed or decoded values', async () =>
   expect(await find('维护', 'value', '/x', gbk)).toMatchObject({ excerpt: '系统维护' });
   expect(await find('absent', 'value', '/x', packed)).toBeNull();
 });
+
+test.each([false, true])('names a value that is too large to unpack (previews: %s)', async (previews) => {
+  const path = `/packed-${previews}`;
+  const data = gzipSync(`needle ${'x '.repeat(2_600_000)}`).toString('base64');
+  await callRoute(node.POST, 'POST', 'c', { body: { path, data, mode: 'persistent', acl: null } });
+  const view = await search({ path, text: 'needle', places: ['value'], previews });
+  expect(view).toMatchObject({ results: [], unreadable: 1, skipped: { unreadable: [path] } });
+});
