@@ -46,7 +46,7 @@ export function copiedValue(given: string, isPasted: boolean): CopiedValue {
     .replace(/\\\r?\n[ \t]*/g, '')
     .trim()
     .replace(/^<(?:value>([^<]*)<\/value>|[^>]*?\saddress=("[^"]*").*)$/s, '$1$2')
-    .replace(/(?<=^|[\s='"])\$\{[\w.-]+:-?([^{}]*)\}/, '$1')
+    .replace(/(?<=^|[\s='"])\$\{[\w.-]+:-?([^{}]*)\}/, isPasted ? '$1' : '$&')
     .replace(/^(?:#.*[\r\n]+\s*)+/, '');
   const named = addressOption.exec(line);
   const isAfterAddress =
