@@ -123,7 +123,7 @@ test('YAML fields are added, removed and changed around comments', () =>
 test('properties with a duplicate key can be edited only as text', () =>
   withValue('/twice', 'a=1\na=2\n', async (page) => {
     await showFields(page);
-    await page.getByText('The key “a” appears twice.').waitFor();
+    await page.getByText('The key “a” is already in line 1. This last one wins').waitFor();
     await button(page, 'Edit as text').click();
     await page.getByLabel('Value of /twice').waitFor();
   }));
