@@ -23,6 +23,8 @@ export function pageScene(id: string, options?: HostOptions): PageScene {
   const scene = serviceScene(id, (port) => [cluster(id, [port], options)]);
   let routes: RouteServer;
   beforeAll(async () => {
+    // The first render can block this process, and so the server, for longer than a handshake may take.
+    await scene.client.getData('/');
     routes = await startRouteServer();
     const { fetch } = globalThis;
     vi.stubGlobal('fetch', (url: string, init?: RequestInit) => fetch(new URL(url, routes.url), init));
