@@ -382,7 +382,8 @@ export class Connection extends PackageConnection {
     else {
       this.rounds.stay();
       this.withdraw(trial);
-      this.setStatus({ fault: `${this.member} closes the connection for an unsupported operation` });
+      if (!trial.isRepeated)
+        this.setStatus({ fault: `${this.member} closes the connection for an unsupported operation` });
     }
     if (this.status.fault === null) {
       const fault = wasAttached

@@ -102,8 +102,10 @@ export abstract class PackageConnection extends ConnectionManager {
   }
 
   /** Removes the request that made the member close the connection from the requests in flight. */
-  protected withdraw({ withdrawn }: TrialEnd): void {
+  protected withdraw({ withdrawn, isRepeated }: TrialEnd): void {
     for (const packet of takeAll(this.pendingQueue)) if (packet !== withdrawn) this.pendingQueue.push(packet);
+    if (withdrawn !== null && isRepeated)
+      for (const packet of [withdrawn, ...takeAll(this.unsent)]) this.unsent.push(packet);
   }
 
   override queue(request: OutgoingRequest, callback: Packet['callback'] = () => undefined): void {

@@ -8,7 +8,7 @@ import { ProtocolRequest, type RawReply } from './protocol-request';
 /**
  * Tries operations that a member may not support. Such a member closes the connection, with or without a reply, which
  * fails all other requests in flight. So a trial is sent alone, and after a refusal nothing is sent until it is clear
- * whether the connection survived.
+ * whether the connection survived. A network fault also closes it without a reply, so such a trial is sent once more.
  */
 
 export interface TrialPorts {
@@ -19,8 +19,10 @@ export interface TrialPorts {
 
 /** The outcome when a member closes the connection because of an unknown operation. */
 export interface TrialEnd {
-  /** The request, if the member certainly did not execute it. `deliver` calls its callback. */
+  /** The request, unless it is a write. It must not fail with the connection. */
   readonly withdrawn: Packet | null;
+  /** It must be sent first on the next connection. Otherwise `deliver` calls its callback. */
+  readonly isRepeated?: true;
   /** Call this after the next connection attempt has started. */
   readonly deliver: () => void;
 }
@@ -29,6 +31,7 @@ const codeOf = ({ request }: Packet): number => request.header?.type ?? 0;
 
 export class Trials {
   private trial: Packet | null = null;
+  private repeated: Packet | null = null;
   /** Callbacks that deliver pending refusals. Several requests that were sent together may all be refused. */
   private refusals: (() => void)[] = [];
   private isHolding = false;
@@ -86,6 +89,10 @@ export class Trials {
       return { withdrawn: null, deliver: () => refusals.forEach((deliver) => deliver()) };
     if (trial === null || !byMember) return null;
     const code = codeOf(trial);
+    if (!isWrite(code) && trial !== this.repeated) {
+      this.repeated = trial;
+      return { withdrawn: trial, isRepeated: true, deliver: () => undefined };
+    }
     this.ports.learn(code, false);
     // The connection may have closed for another reason, after the write was applied.
     if (isWrite(code)) return { withdrawn: null, deliver: () => undefined };

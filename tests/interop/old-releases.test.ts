@@ -217,7 +217,8 @@ describe('apache 3.5', () => {
       expect(await asked).toBe('UNIMPLEMENTED');
       expect((await client.getData(path)).value.stat.version).toBe(40);
       expect(await outcomeOf(client.whoAmI())).toBe('UNIMPLEMENTED');
-      expect([seen.unknown, client.status.sessionId]).toEqual([[ops.whoAmI.code], sessionId]);
+      expect(seen.unknown).toEqual(Array(fate === 'is lost' ? 2 : 1).fill(ops.whoAmI.code));
+      expect(client.status.sessionId).toBe(sessionId);
     },
   );
 });
