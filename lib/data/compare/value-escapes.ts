@@ -1,5 +1,6 @@
 import { escapeNonAscii } from '@/lib/data/text/escapes';
 import { isWindowsPath, scalarsIn, syntaxOf } from '@/lib/data/text/scalars';
+import { looksLikeEnvFile } from '@/lib/data/text/shape';
 import { countWhile } from '@/lib/data/text/text-view';
 import type { Edit } from './edits';
 import type { WordEdit } from './yaml-quotes';
@@ -8,6 +9,7 @@ import type { WordEdit } from './yaml-quotes';
 export function withValueEscapes(source: string, edits: readonly WordEdit[]): Edit[] | null {
   const syntax = edits.some(({ typed = '' }) => /\\|\P{ASCII}/u.test(typed)) ? syntaxOf(source) : null;
   if (syntax !== 'properties' && !(syntax === 'json' && /^[\s[{]*["/]/.test(source))) return null;
+  if (syntax === 'properties' && looksLikeEnvFile(source)) return null;
   const values = scalarsIn(syntax, source).filter(
     ({ style, start, end }) =>
       style === 'string' || (style === 'value' && !isWindowsPath(source.slice(start, end))),

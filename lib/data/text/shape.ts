@@ -70,3 +70,8 @@ function looksLikeJsonLines(text: string): boolean {
   const lines = text.trim().split('\n');
   return lines.length > 1 && lines.every(isJson);
 }
+
+/** Whether properties are more likely a `.env` file, whose readers do not know Java's escapes. */
+export const looksLikeEnvFile = (text: string): boolean =>
+  !/\\(?:u[\da-f]{4}|[:=])/i.test(text) &&
+  text.split(/[\r\n]/).every((line) => /^\s*(?:$|#|(?:export )?[A-Z_][A-Z\d_]*=)/.test(line));

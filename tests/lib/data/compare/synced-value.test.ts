@@ -96,6 +96,8 @@ test.each([
   [['#$.pool: 5=20'], '[db]\npool=5', 'refused: substitution'],
   [['old=D:\\é\\'], 'v=old\nw=1', 'v=D:\\\\\\u00e9\\\\\nw=1'],
   [['old=C:\\new'], '{"v":"old"}', '{"v":"C:\\\\new"}'],
+  [['old=D:\\é'], '# app\r\nAPP_DIR=old\r\nPORT=1', '# app\r\nAPP_DIR=D:\\é\r\nPORT=1'],
+  [['old=é'], 'NAME=old\nURL=db\\:1', 'NAME=\\u00e9\nURL=db\\:1'],
   [['se=no'], 'country: se # se', 'country: "no" # no'],
   [['auto=5', 'latest=1.10', 'true=off'], 'a: [auto, latest, true]', 'a: [5, "1.10", off]'],
   [['#$.a: db1=db?x'], 'a: [db1]\nb: db1', 'a: ["db?x"]\nb: db1'],
