@@ -28,6 +28,8 @@ const fullWidth: Readonly<Record<string, string>> = { '：': ':', '，': ',', '�
 const scheme =
   /^(?:metadata-store:)?(?:zk|zookeeper|tcp)(?:\+[a-z]+)?:(?:\/\/|(?=(?:\[[^\]]+\]|[^:,;/\s]+):\d))/i;
 const otherScheme = /^(?:jdbc:[\w+]+:(?:\/\/)?|[a-z][\w+.-]*:\/\/)/i;
+/** Its hosts are not members, so they are not suggested. */
+const databaseScheme = /^jdbc:(?!hive2|solr|drill|phoenix)/i;
 /** Members followed by a chroot, which may contain an @. */
 const membersAndChroot =
   /^(?:\[[^\]]+\]|[\w.-]+)(?::\d{1,5})?(?:[\s,;]+(?:\[[^\]]+\]|[\w.-]+)(?::\d{1,5})?)*:?\//;
@@ -111,6 +113,8 @@ function inOwnForm(line: string): CopiedConnection {
     return { text: jdbc, fault: /password=/i.test(line) ? secretFault : null };
   const known = scheme.exec(line)?.[0] ?? '';
   const other = known === '' ? (otherScheme.exec(line)?.[0] ?? '') : '';
+  const otherFault = `${other} is not a ZooKeeper address`;
+  if (databaseScheme.test(other)) return { text: '', fault: otherFault };
   const after = line.slice(known.length + other.length);
   const rest = known === '' ? after : after.replace(repeatedScheme, '$1');
   const credential = credentialOf(rest);
@@ -120,7 +124,7 @@ function inOwnForm(line: string): CopiedConnection {
   if (isSecret) return { text: plain, fault: secretFault };
   if (other === '') return { text: plain, fault: null };
   // The rest is a database name or a page, not a chroot.
-  return { text: plain.replace(/[/?].*$/s, ''), fault: `${other} is not a ZooKeeper address` };
+  return { text: plain.replace(/[/?].*$/s, ''), fault: otherFault };
 }
 
 /** Returns a text that is safe to show in messages. */

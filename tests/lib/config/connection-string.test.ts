@@ -115,6 +115,7 @@ test.each([
   ['a Chinese keyboard', '“a：1，b：2、c：3”', 'a:1,b:2,c:3'],
   ['a page with zero-width spaces', 'a:1,\u200bb:2 /x', 'a:1,b:2/x'],
   ['Hive', 'jdbc:hive2://a:1,b:2/default;x=y', 'jdbc:hive2:// is not a ZooKeeper address; write a:1,b:2'],
+  ['MySQL', 'jdbc:mysql://db:3306/shop?password=x', 'jdbc:mysql:// is not a ZooKeeper address'],
   ['a page', 'http://a:8080/commands', 'http:// is not a ZooKeeper address; write a:8080'],
 ])('a connection string copied from %s: %j', (_, text, wanted) => {
   expect(written(text)).toBe(wanted);
@@ -203,3 +204,9 @@ test.each(['a:1/team #2', 'a:1/app (old)', 'a:1/x -z y', 'a:1/x\\:y', 'a:1/x;'])
   'a program or a file keeps the whole chroot of %j',
   (text) => expect(written(text)).toBe(text),
 );
+
+test('a pasted command with Kafka brokers is refused', () => {
+  expect(pasted('kafka-topics.sh --bootstrap-server a:9092 --list')).toBe(
+    'this names Kafka brokers; use zookeeper.connect from their configuration',
+  );
+});
