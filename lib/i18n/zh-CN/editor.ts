@@ -21,7 +21,7 @@ export const editor: Translation<typeof source> = {
     replacedOne: '已替换第 $ 行的匹配项',
     goToLine: '跳转到行',
     go: '跳转',
-    goToError: '跳转到错误',
+    goToError: '转到错误',
     fold: '折叠此行',
     unfoldLine: '展开此行',
     unfold: '展开',
