@@ -1,5 +1,7 @@
 import 'server-only';
+import { isApiError } from '@/lib/api/errors';
 import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { certificatesOf } from '@/lib/services/core/clusters/certificates';
@@ -45,7 +47,15 @@ const regular = perCluster('limits', (cluster: ClusterSettings) => {
   // A failure counts as a reading, so that it is not retried at once.
   const read = async (): Promise<Regular> => {
     await requestLimit(cluster);
-    const quotas = await readChanged().catch(() => []);
+    const quotas = await readChanged().catch((error: unknown) => {
+      // A failing member is reported elsewhere.
+      if (isApiError(error, 'TOO_MANY'))
+        consoleHost().log.warn(
+          { event: 'quotasUnchecked', cluster: cluster.id, ...error.details },
+          'there are too many quotas, so none of them can raise an alert',
+        );
+      return [];
+    });
     return { quotas, quotasAt: clock.now() };
   };
   return new SharedReading(() => asPurpose(cluster.id, 'checks', read), everyMs);
