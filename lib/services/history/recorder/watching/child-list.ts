@@ -20,6 +20,8 @@ export class ChildList {
   private readonly found: Map<string, bigint>;
   /** The new children that a list had, and that wait to be read. */
   private readonly announced = new Set<string>();
+  /** The children whose own watch has reported a creation since this list began. */
+  private readonly reported = new Set<string>();
 
   constructor(
     { czxid, cversion, pzxid }: Pick<Stat, 'czxid' | 'cversion' | 'pzxid'>,
@@ -57,9 +59,19 @@ export class ChildList {
     this.announced.add(name);
   }
 
+  onCreated(name: string): void {
+    this.reported.add(name);
+  }
+
+  /** Call this before `onRead` if the child came and went, and gets a row for that. */
+  onBrief(name: string): void {
+    if (this.reported.delete(name)) this.announced.add(name);
+  }
+
   /** `czxid` is null if the child does not exist. */
   onRead(name: string, czxid: bigint | 'hidden' | null): void {
     const [known, wasAnnounced] = [this.found.get(name), this.announced.delete(name)];
+    if (czxid !== null) this.reported.delete(name);
     if (czxid === null) {
       this.unexplained -= this.found.delete(name) ? 1 : 2 * Number(wasAnnounced);
     } else if (known === undefined || (czxid !== 'hidden' && czxid > known)) {

@@ -34,6 +34,8 @@ export interface ZnodeRead {
   /** A lower bound for the time of its creation or deletion, if the read found one. */
   readonly createdMs: number | null;
   readonly deletedMs: number | null;
+  /** It came and went since its last read. */
+  readonly isBrief: boolean;
   /** A gap already marks what the read cannot know. */
   readonly isInGap: boolean;
 }
@@ -132,9 +134,14 @@ export class OneTimeWatches {
     if (list !== undefined) list.changedMs ??= clock.now() - toleranceMs;
   }
 
+  onCreated(path: string): void {
+    if (path !== '/') this.lists.get(parentPath(path))?.onCreated(nodeName(path));
+  }
+
   /** Notes the read of a znode. Returns whether its children must be listed. */
-  onRead(path: string, { stat, createdMs, deletedMs, isInGap }: ZnodeRead): boolean {
+  onRead(path: string, { stat, createdMs, deletedMs, isBrief, isInGap }: ZnodeRead): boolean {
     const czxid = stat === null || stat === 'hidden' ? stat : stat.czxid;
+    if (isBrief && path !== '/') this.lists.get(parentPath(path))?.onBrief(nodeName(path));
     if (path !== '/') this.onChildRead(parentPath(path), nodeName(path), czxid, createdMs !== null);
     const early = this.early.get(path) ?? [];
     this.early.delete(path);

@@ -120,6 +120,7 @@ export class WatchReads {
       return this.oneTime.onChildrenChanged(event);
     }
     if (this.roots.covering(event.path).length === 0) return;
+    if (event.type === 'NodeCreated') this.oneTime.onCreated(event.path);
     this.waiting.add(event, clock.now());
     this.unreadable.onEvent(event);
   }
@@ -299,6 +300,7 @@ export class WatchReads {
       stat: after === 'hidden' ? after : (image?.stat ?? null),
       createdMs: sinceOf(changes.find(({ kind }) => kind === 'create')),
       deletedMs: sinceOf(changes.find((one) => one.kind === 'delete' && mayHaveChildren(one))),
+      isBrief: after === null && changes.some(({ before }) => before === null),
       isInGap,
     };
     if (this.oneTime.onRead(node, read)) this.stale.forceRead(node);

@@ -108,6 +108,22 @@ describe.each([
     await me.untilLine(refused.length === 0 ? `delete ${at} ? +1` : 'gap /config compared +2');
   });
 
+  test('a brief child with its own watch has a row, and does not count as missed too', async () => {
+    await me.add({ path: '/config', mode: 'children' });
+    await me.add({ path: '/config/watched', mode: 'value' });
+    await client.multi(
+      ['/config/watched', '/config/other'].flatMap((path) => [
+        { op: 'create' as const, path, data: null, acl: openAcl, flags: 0 },
+        { op: 'delete' as const, path, version: -1 },
+      ]),
+    );
+    await expect.poll(() => me.lines('/config')).toContainEqual(expect.stringMatching(/^gap .*\+/));
+    expect((await me.lines('/config')).filter((line) => line.includes('+'))).toEqual([
+      'delete /config/watched ? +1',
+      'gap /config compared +2',
+    ]);
+  });
+
   test('a busy znode is read a few times, and its rows account for every write', async () => {
     await me.add({ path: '/config' });
     let reads = 0;
