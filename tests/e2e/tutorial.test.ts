@@ -27,7 +27,7 @@ test.each([
     await mkdir(folder, { recursive: true });
     await page.mouse.move(0, 0);
     await sleep(pauseMs(file));
-    const clip = { x: 0, y: 0, width: 1280, height: file === 'watches.png' ? 400 : 800 };
+    const clip = { x: 0, y: 0, width: 1280, height: file === 'watches.png' ? 356 : 800 };
     await page.screenshot({ path: path.join(folder, file), clip });
   };
   const { url, serverPort } = running;
