@@ -27,17 +27,19 @@ function countOf(data: AlertsResponse | undefined, tab: Tab): number {
 export interface AlertsFrameProps {
   readonly cluster: string;
   readonly tab: Tab;
+  /** The controls in the header. */
+  readonly actions?: ReactNode;
   readonly children: ReactNode;
 }
 
 /** The header and the tabs of the Alerts page. */
-export function AlertsFrame({ cluster, tab, children }: AlertsFrameProps) {
+export function AlertsFrame({ cluster, tab, actions, children }: AlertsFrameProps) {
   const t = useTranslations('alerts');
   const { data } = useAlerts(cluster);
   const lacksTarget = data?.targets?.some(({ coversCluster }) => coversCluster) === false;
   return (
     <Page>
-      <PageHeader title={t('title')} />
+      <PageHeader title={t('title')}>{actions}</PageHeader>
       <LinkTabs label={t('tabs.label')}>
         {tabs.map((one) => (
           <LinkTab
