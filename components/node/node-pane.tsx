@@ -67,7 +67,7 @@ export function NodePane(props: NodePaneProps) {
   const { cluster, path } = props;
   useEffect(() => void import('./node-tabs').catch(() => undefined), []);
   const shown = useShownNode(cluster.id, path);
-  const { query, node, gone, sync, setSync } = shown;
+  const { query, node, readError, gone, sync, setSync } = shown;
   const refreshNode = useRefreshNode(cluster.id);
   const refresh = (): void => refreshNode(path);
   const refusal = useRefusal(cluster);
@@ -99,7 +99,7 @@ export function NodePane(props: NodePaneProps) {
     <section aria-label={readable(path)} className="flex h-full min-h-0 flex-col bg-surface">
       <PaneHeader
         {...props}
-        mayHaveChildren={present !== undefined || isAncestorOnlyError(query.error)}
+        mayHaveChildren={present !== undefined || isAncestorOnlyError(readError)}
         bookmark={bookmark}
       />
       {node === undefined && summary && <div className="h-6 px-3">{summary}</div>}
@@ -120,8 +120,8 @@ export function NodePane(props: NodePaneProps) {
           onReveal={refusal('reveal', 'at', path) === null ? shown.reveal : null}
           loadingFull={query.isFetching}
         />
-      ) : query.error !== null && !gone ? (
-        <ReadError {...props} error={query.error} onRetry={() => void query.refetch()} />
+      ) : readError !== null && !gone ? (
+        <ReadError {...props} error={readError} onRetry={() => void query.refetch()} />
       ) : (
         !gone && <ValueSkeleton />
       )}
@@ -170,7 +170,7 @@ interface NoticesProps extends NodePaneProps {
 
 function Notices(props: NoticesProps) {
   const { cluster, path, shown, bookmark, hasStatus } = props;
-  const { query, node, gone } = shown;
+  const { query, node, readError, gone } = shown;
   const refusal = useRefusal(cluster);
   const present = gone ? undefined : node;
   return (
@@ -192,8 +192,8 @@ function Notices(props: NoticesProps) {
           onGo={props.onGo}
         />
       )}
-      {!gone && query.error !== null && node !== undefined && (
-        <ErrorNote error={query.error} subject={path} onRetry={() => void query.refetch()} className="m-2" />
+      {!gone && readError !== null && node !== undefined && (
+        <ErrorNote error={readError} subject={path} onRetry={() => void query.refetch()} className="m-2" />
       )}
     </>
   );
@@ -201,7 +201,7 @@ function Notices(props: NoticesProps) {
 
 function DraftNotices({ cluster, path, shown, onCreate, onQuota }: NoticesProps) {
   if (shown.node === undefined)
-    return shown.query.error !== null && <StrandedDrafts cluster={cluster.id} path={path} />;
+    return shown.readError !== null && <StrandedDrafts cluster={cluster.id} path={path} />;
   return (
     <FormDrafts
       cluster={cluster.id}

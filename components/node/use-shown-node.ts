@@ -15,6 +15,7 @@ export interface ShownNode {
   readonly query: UseQueryResult<NodeResponse>;
   /** The last successful read. It stays on screen after a deletion or an error, unless the ACL now denies access. */
   readonly node: NodeResponse | undefined;
+  readonly readError: Error | null;
   readonly gone: boolean;
   readonly hasDrafts: boolean;
   readonly target: SaveTarget;
@@ -22,6 +23,17 @@ export interface ShownNode {
   readonly setSync: (sync: boolean) => void;
   readonly loadFull: () => void;
   readonly reveal: () => void;
+}
+
+const answers = ['FORBIDDEN', 'NO_AUTH', 'NO_NODE'] as const;
+
+/** A query without data drops its error during each refresh. An error that describes the znode must stay on screen. */
+function useReadError(path: string, { error, isPending, errorUpdateCount }: UseQueryResult): Error | null {
+  const [last, setLast] = useState({ path, error });
+  const isRefreshing = isPending && errorUpdateCount > 0 && last.path === path;
+  if (isRefreshing && answers.some((code) => isApiError(last.error, code))) return last.error;
+  if (last.path !== path || last.error !== error) setLast({ path, error });
+  return error;
 }
 
 /** Reads the znode of the pane, and keeps it up to date. */
@@ -34,13 +46,14 @@ export function useShownNode(cluster: string, path: string): ShownNode {
   const query = useNode(cluster, path, { full: full === path, sync, reveal: revealed === path });
   // Watches the znode itself, because its tree row may be off screen or removed before its delete event arrives.
   useLiveNode(path);
-  const gone = isApiError(query.error, 'NO_NODE');
+  const readError = useReadError(path, query);
+  const gone = isApiError(readError, 'NO_NODE');
   const keys = useClusterDrafts(cluster).filter((key) => key.path === path);
   const draft = keys.find(({ part }) => part === 'value');
   // A merge needs the current value, however large it is.
   if (draft !== undefined && full !== path && query.data?.dataOmitted === 'tooLarge') setFull(path);
   const [last, setLast] = useState(query.data);
-  const isDenied = isApiError(query.error, 'NO_AUTH');
+  const isDenied = isApiError(readError, 'NO_AUTH');
   const current = isDenied ? undefined : query.data;
   if (current !== undefined && current !== last) setLast(current);
   // The refusal proves that the ACL has changed. Only a draft keeps the editors open, and then without that ACL.
@@ -61,6 +74,7 @@ export function useShownNode(cluster: string, path: string): ShownNode {
   return {
     query,
     node,
+    readError,
     gone,
     hasDrafts: keys.length > 0,
     target: { current: gone ? null : (node ?? null), reread },
