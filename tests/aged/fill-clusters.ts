@@ -124,7 +124,7 @@ function fillOperations(db: Db, age: Age): void {
   const alert = { kind: 'slowDisk', tone: 'warn', member: null, since: age.now, text: 'The disk is slow.' };
   const oneEach = {
     acknowledgedLosses: { state: json({ lossAt: 1, until: 2, awaitsSession: false }) },
-    alertsSent: { target: "'removed'", condition: json(alert) },
+    alertsTold: { target: "'removed'", condition: json(alert) },
     landmarks: { path: "'/zookeeper'", made: "'0'" },
     lineages: { newest: "'0x0'" },
     protobufFiles: { name: "'a.proto'", bytes: "CAST('message A {}' AS BLOB)", at: age.now },
