@@ -60,6 +60,8 @@ export class LiveUpdates {
       if (shown.some(([, node]) => node !== undefined)) this.readNode(path);
       return;
     }
+    const reads = this.client.getQueryCache().findAll({ queryKey: nodeKey(this.cluster, path) });
+    if (reads.some((read) => read.isActive() && isApiError(read.state.error, 'NO_NODE'))) this.readNode(path);
     for (const [, node] of this.client.getQueriesData<NodeResponse>({
       queryKey: nodeKey(this.cluster, path),
     })) {
@@ -88,7 +90,7 @@ export class LiveUpdates {
     if (stat !== null) {
       this.rows().put(path, stat);
       this.reconcile(path, stat);
-      if (event.kind === 'aclChanged') this.readNode(path);
+      if (event.kind === 'aclChanged' || event.kind === 'created') this.readNode(path);
       return;
     }
     this.rows().expire([path]);

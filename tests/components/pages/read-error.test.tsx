@@ -18,14 +18,15 @@ function Pane({ onRender }: { readonly onRender: (shown: ShownNode) => void }) {
   );
 }
 
-test('a missing znode stays missing during a refresh, until it exists', async () => {
+test('a missing znode stays missing during a refresh, and opens when another client creates it', async () => {
   const renders: ShownNode[] = [];
   const user = open(pagePaths.tree('errors', '/later'), <Pane onRender={(one) => renders.push(one)} />);
   const refresh = await screen.findByRole<HTMLButtonElement>('button', { name: 'missing' });
   await waitFor(() => expect(refresh.disabled).toBe(false));
-  renders.length = 0;
-  await scene.client.create('/later', null, openAcl, 'persistent');
+  const reads = renders.splice(0).at(-1)!.query.errorUpdateCount;
   await user.click(refresh);
+  await waitFor(() => expect(renders.some(({ query }) => query.errorUpdateCount > reads)).toBe(true));
+  await scene.client.create('/later', null, openAcl, 'persistent');
   await screen.findByRole('button', { name: '/later' });
   expect(renders.filter(({ gone, node }) => !gone && node === undefined)).toHaveLength(0);
 });
