@@ -1,4 +1,5 @@
 import { entryOffsets, isContinued, propertyLines } from '@/lib/base/properties';
+import { looksLikeEnvFile } from '@/lib/data/text/shape';
 import { lineEndOf, noChildren, withUniqueNames, type Documents, type Field } from '../field';
 
 /** Java's .properties. They are recognized only with `=` after each key: with other separators, Java would accept any text. Pure. */
@@ -13,13 +14,19 @@ const hasEditableKey = (line: string): boolean =>
 /** Null unless each line is a comment, an assignment or its continuation. */
 export function readProperties(source: string): Documents | null {
   const first = source.split(/[\r\n]/).find((line) => !/^\s*([#!]|$)/.test(line));
-  return first === undefined || !isAssignment(first) ? null : readEntries(source, isAssignment);
+  return first === undefined || !isAssignment(first)
+    ? null
+    : readEntries(source, isAssignment, looksLikeEnvFile(source));
 }
 
 /** Accepts all of Java's separators, for a text that is known to be properties. */
 export const readKnownProperties = (source: string): Documents | null => readEntries(source, hasEditableKey);
 
-function readEntries(source: string, accepts: (firstLine: string) => boolean): Documents | null {
+function readEntries(
+  source: string,
+  accepts: (firstLine: string) => boolean,
+  isLiteral = false,
+): Documents | null {
   const lines = [...source.matchAll(/([^\r\n]*)(?:\r\n|\n|\r|$)/g)];
   const children: Field[] = [];
   for (const { key, value: text, line } of propertyLines(source)) {
@@ -35,7 +42,7 @@ function readEntries(source: string, accepts: (firstLine: string) => boolean): D
       kind: 'scalar',
       // Escapes count as they are written: only Java reads `C:\dir` as `C:dir`.
       meaning: source.slice(start, end).replace(/\\(?:\r\n|\n|\r)[ \t\f]*/g, ''),
-      text,
+      text: isLiteral ? source.slice(start, end) : text,
       children: noChildren,
       entry: [head.index + keyStart, end],
       keyEnd: head.index + keyEnd,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { compareRules } from '@/lib/data/compare/rules';
+import { structureOf } from '@/lib/data/compare/structure';
 import { syncedValue } from '@/lib/data/compare/synced-value';
 
 /** The exact text that a sync writes, and the values that it rejects. */
@@ -108,3 +109,10 @@ test.each([
 ])('applies or rejects substitutions (case %#)', (rules, left, result) =>
   expect(synced(left, null, rules)).toBe(result),
 );
+
+test.each([
+  ['DIR=C:\\new', 'C:\\new'],
+  ['dir=C:\\\\new', 'C:\\new'],
+])('the review shows %s as %s', (source, text) => {
+  expect(structureOf(source)?.root.children[0]?.children[0]?.text).toBe(text);
+});
