@@ -134,11 +134,13 @@ const listWatches: Task = async (scene) => {
   const { coverage, watchers } = await api('GET clusters/[cluster]/watchers', { query: { path: lockPath } });
   if (scene.has('noWatchList')) expect(coverage).toBe('none');
   else if (scene.has('someSessions')) expect(['unlisted', 'unverified']).toContain(coverage);
-  else
-    expect({ coverage, watchers }).toMatchObject({
-      coverage: 'complete',
-      watchers: [{ id: scene.holder.session }],
-    });
+  else {
+    // Before 3.6, the console watches the znodes that its search for applications has read.
+    const { sessions } = await readSessions(scene);
+    const own = /^3\.[45]\./.test(scene.version) ? sessions.find((one) => one.own)?.id : undefined;
+    const others = watchers.map(({ id }) => id).filter((id) => id !== own);
+    expect([coverage, others]).toEqual(['complete', [scene.holder.session]]);
+  }
 };
 
 const findHolder: Task = async (scene) => {
