@@ -48,7 +48,7 @@ export async function watchedRows(
   return rows.map((row) => ({ ...withUndoAndJob(cluster.id, row), preview: byId.get(row.id) ?? null }));
 }
 
-export async function listWatchedChanges(
+async function readPage(
   cluster: ClusterSettings,
   { watch, before = Infinity, after = 0, limit }: WatchedChangesQuery,
 ): Promise<WatchedChangesResponse> {
@@ -64,4 +64,17 @@ export async function listWatchedChanges(
   const oldest = Math.max(after, Math.min(...watches.map(({ added }) => added)));
   const expiredBefore = next === null && history.hasExpiredAfter(oldest) ? history.sinceMs : null;
   return { changes: await watchedRows(cluster, changes), next, position, expiredBefore };
+}
+
+/** The history can merge the writes of a busy znode before their values are loaded. The page is then read again. */
+export async function listWatchedChanges(
+  cluster: ClusterSettings,
+  query: WatchedChangesQuery,
+): Promise<WatchedChangesResponse> {
+  const page = await readPage(cluster, query);
+  const wasMerged = ({ id, kind, preview }: WatchedChange): boolean =>
+    kind === 'set' &&
+    (preview === null || preview.unknown === 'both') &&
+    recordedHistoryOf(cluster).get(id) === null;
+  return page.changes.some(wasMerged) ? readPage(cluster, query) : page;
 }
