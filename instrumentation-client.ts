@@ -1,4 +1,4 @@
-import { NavigationGuard } from '@/components/layout/navigation-guard';
+import { NavigationGuard, routerReadyEvent } from '@/components/layout/navigation-guard';
 import { hideCompositionKeys } from '@/components/ui/composition';
 import { basePath } from '@/lib/queries/paths';
 
@@ -12,6 +12,7 @@ function addressOf(url: string): string {
 hideCompositionKeys();
 
 const navigationGuard = new NavigationGuard(window.history, () => location.href, addressOf);
+window.addEventListener(routerReadyEvent, () => navigationGuard.install());
 for (const event of ['click', 'keydown'])
   window.addEventListener(event, () => navigationGuard.noteInteraction(), true);
 

@@ -3,7 +3,7 @@
 import { CSPProvider } from '@base-ui/react/csp-provider';
 import { QueryClientProvider } from '@tanstack/react-query';
 import { NuqsAdapter } from 'nuqs/adapters/next/app';
-import { useMemo, useState, useSyncExternalStore, type ReactNode } from 'react';
+import { useEffect, useMemo, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { IntlProvider } from 'use-intl';
 import { LoginAgain } from '@/components/account/login-again';
 import { VisitorProvider } from '@/components/account/visitor';
@@ -15,6 +15,7 @@ import { TooltipLayer } from '@/components/ui/tooltip';
 import type { Locale, Theme, ZoneChoice } from '@/lib/i18n/locale';
 import type { Messages } from '@/lib/i18n/messages';
 import { newQueryClient } from '@/lib/queries/client';
+import { routerReadyEvent } from './navigation-guard';
 import { PreferencesProvider } from './preferences';
 
 export interface ProvidersProps {
@@ -37,6 +38,8 @@ export function Providers(props: ProvidersProps) {
   const linkZone = useSyncExternalStore(subscribeToNothing, zoneFromLink, () => '');
   const zone = chosen ?? (linkZone || firstZone);
   const display = useMemo(() => ({ zone }), [zone]);
+  // The router's effects run after this one.
+  useEffect(() => queueMicrotask(() => window.dispatchEvent(new Event(routerReadyEvent))), []);
   return (
     <CSPProvider nonce={nonce}>
       <IntlProvider locale={locale} messages={messages} timeZone="UTC">

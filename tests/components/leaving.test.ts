@@ -11,7 +11,7 @@ function browser(first: string) {
     if ((state as { __NA?: boolean } | null)?.__NA !== true) heard.push(url);
   };
   const history = {
-    state: ofRouter,
+    state: { ...ofRouter },
     pushState(state: unknown, _title: string, url?: string | URL | null) {
       entries.push(String(url));
       listen(state, String(url));
@@ -80,4 +80,29 @@ test.each([
   history.replaceState(ofRouter, '', come);
   history.replaceState(null, '', `${come}?sort=port`);
   expect(heard).toEqual([`${come}?sort=port`]);
+});
+
+test.each(['pushState', 'replaceState'] as const)(
+  'a slow router does not undo the page’s newer %s',
+  (write) => {
+    const { entries, history, leaving } = browser('/tree');
+    leaving.install();
+    history[write](null, '', '/tree?syntax=regex');
+    history[write](null, '', '/tree?syntax=regex&case=true');
+    history.replaceState(ofRouter, '', '/tree?syntax=regex');
+    expect(entries.at(-1)).toBe('/tree?syntax=regex&case=true');
+  },
+);
+
+test('a hidden write, a redirect and a navigation still replace the page’s URL', () => {
+  const { entries, history, leaving } = browser('/tree');
+  leaving.install();
+  history.replaceState(null, '', '/tree?text=a');
+  history.replaceState(history.state, '', '/tree?text=ab');
+  expect(entries).toEqual(['/tree?text=ab']);
+  history.replaceState(ofRouter, '', '/login');
+  expect(entries).toEqual(['/login']);
+  leaving.start('/login?next=a');
+  history.replaceState(ofRouter, '', '/login?next=a');
+  expect(entries).toEqual(['/login?next=a']);
 });

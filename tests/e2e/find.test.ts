@@ -142,6 +142,19 @@ test('results are dated, and Refresh searches again', async () => {
   await status(page, /^2 found/);
 });
 
+test('an option stays chosen when the router writes an earlier address late', async () => {
+  const page = await open();
+  await page.goto(`${stage.running.url}${pagePaths.search('dev', '/config')}`);
+  await page.waitForURL(/in=/);
+  const earlier = page.url();
+  await button(page, 'Regular expression').click();
+  await page.waitForURL(/syntax=regex/);
+  await page.evaluate((url) => history.replaceState({ ...history.state }, '', url), earlier);
+  expect(page.url()).toContain('syntax=regex');
+  await searchField(page).fill('\\.url$');
+  await status(page, /^4 found/);
+});
+
 test('a large tree is searched only on request', async () => {
   await create({ '/staging/queue': '' }, stage.other);
   const add = (index: number) =>
