@@ -101,7 +101,11 @@ export const watchedChangesQuery = z.object({
 });
 export type WatchedChangesQuery = z.output<typeof watchedChangesQuery>;
 
-export const watchedChange = changeRow.extend({ preview: changePreview.nullable() });
+export const watchedChange = changeRow.extend({
+  preview: changePreview.nullable(),
+  /** The value's version after the change, if it is known. */
+  version: z.int().optional(),
+});
 export type WatchedChange = z.infer<typeof watchedChange>;
 
 export const watchedChangesResponse = z.object({

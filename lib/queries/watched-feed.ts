@@ -1,5 +1,5 @@
+import { joinPages, writeRowsMax } from '@/lib/api/merged-writes';
 import type { WatchedChange, WatchedChangesQuery, WatchedChangesResponse } from '@/lib/api/saved-watches';
-import { minuteMs } from '@/lib/base/duration';
 import { Store } from '@/lib/base/store';
 
 /** The loaded changes of a user's watches: an unbroken, bounded part of the history, newest first. */
@@ -8,8 +8,6 @@ export const feedPageSize = 100;
 export const feedRowsMax = 400;
 /** The console ends a slow search early. A read continues it this many times. */
 const shortPagesMax = 5;
-/** The rows of one znode's writes in a minute, as in the console's pages. */
-export const writesMax = 10;
 
 export interface WatchedRows {
   /** Null until the first page has arrived. */
@@ -107,7 +105,7 @@ export class WatchedFeed {
     const all =
       page.changes.length === 0
         ? known
-        : withMergedWrites([...page.changes, ...withUndone(known, page.changes)]);
+        : joinPages(page.changes, withUndone(known, page.changes), writeRowsMax);
     const kept = all.length > feedRowsMax && {
       changes: all.slice(0, feedRowsMax),
       next: all[feedRowsMax]!.id + 1,
@@ -120,7 +118,7 @@ export class WatchedFeed {
     const before = this.get().next;
     if (before === null) return this.update({ isLoadingOlder: false });
     const { changes, next, expiredBefore } = await this.read({ before });
-    const all = [...this.get().changes!, ...changes];
+    const all = joinPages(this.get().changes!, changes);
     this.update({
       changes: all.slice(-feedRowsMax),
       next,
@@ -139,7 +137,7 @@ export class WatchedFeed {
       const isEnough = range.after === undefined ? page.changes.length > 0 : limit <= 0;
       if (page.next === null || isEnough) break;
       const more = await this.request({ ...range, before: page.next, limit });
-      page = { ...more, position: page.position, changes: [...page.changes, ...more.changes] };
+      page = { ...more, position: page.position, changes: joinPages(page.changes, more.changes) };
     }
     return page;
   }
@@ -153,27 +151,4 @@ export class WatchedFeed {
 function withUndone(known: readonly WatchedChange[], added: readonly WatchedChange[]): WatchedChange[] {
   const undoneBy = new Map(added.map(({ id, undoes }) => [undoes, id]));
   return known.map((row) => (undoneBy.has(row.id) ? { ...row, undoneBy: undoneBy.get(row.id)! } : row));
-}
-
-/** Counts the older writes of a busy znode in a later one, so that they do not push all other rows out of the list. */
-function withMergedWrites(changes: readonly WatchedChange[]): WatchedChange[] {
-  const kept: WatchedChange[] = [];
-  const runs = new Map<string, { readonly minute: number; readonly count: number; readonly index: number }>();
-  for (const change of changes) {
-    const { kind, path, at, recorded } = change;
-    const minute = Math.floor(at / minuteMs);
-    const run = runs.get(path)?.minute === minute ? runs.get(path) : undefined;
-    if (kind === 'gap') runs.clear();
-    else if (kind !== 'set' || !recorded) runs.delete(path);
-    else if (run === undefined || run.count < writesMax)
-      runs.set(path, { minute, count: (run?.count ?? 0) + 1, index: kept.length });
-    else {
-      const later = kept[run.index]!;
-      const thinned = later.recorded!.thinned + recorded.thinned + 1;
-      kept[run.index] = { ...later, recorded: { ...later.recorded!, thinned } };
-      continue;
-    }
-    kept.push(change);
-  }
-  return kept;
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { feedPageSize, feedRowsMax, WatchedFeed, writesMax } from '@/lib/queries/watched-feed';
+import { writeRowsMax } from '@/lib/api/merged-writes';
+import { feedPageSize, feedRowsMax, WatchedFeed } from '@/lib/queries/watched-feed';
 import { watchedChange } from '../support/watch-samples';
 
 /** A feed on a history with the ids from 1 to `position`. A request looks at no more than `searchedMax` of them. */
@@ -53,7 +54,7 @@ test('counts the writes of a busy znode instead of letting them push out other r
   for (let round = 0; round < 20; round += 1) await add(50);
   const changes = feed.get().changes!;
   expect(changes.at(-1)!.path).toBe('/quiet');
-  expect(changes).toHaveLength(1 + Math.ceil(1_001 / 60) * writesMax);
+  expect(changes).toHaveLength(1 + Math.ceil(1_001 / 60) * writeRowsMax);
   expect(changes.reduce((sum, { recorded }) => sum + 1 + recorded!.thinned, 0)).toBe(1_001);
 });
 

@@ -181,6 +181,12 @@ export class HistoryReader {
     return change === undefined ? null : { ...change, images: () => this.images(id) };
   }
 
+  /** Takes a write that was found earlier. Returns whether a later write counts it now. */
+  wasThinned(id: number): boolean {
+    const found = [...this.find({ after: id - 1, before: id + 1 })];
+    return found.every((batch) => batch.length === 0 && !batch.isDamaged) && !this.hasExpiredAfter(id - 1);
+  }
+
   private images(id: number): Images {
     const block = this.blockWith(id);
     const change = block?.changes.find((one) => one.id === id);

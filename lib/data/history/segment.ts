@@ -74,6 +74,7 @@ export interface WholeBlock {
 
 interface FilterRow {
   readonly first: number;
+  readonly last: number;
   readonly open: number;
   readonly places: ArrayBuffer;
 }
@@ -231,13 +232,13 @@ export class Segment {
   private *findWithin({ from, to }: ChangeIdRange, query: BlockQuery): Generator<FoundInBlock> {
     const { after, fromMs, untilMs, kinds, places, isWanted } = query;
     const rows = this.db.prepare(
-      `SELECT first, open, places FROM blocks WHERE first IN (
+      `SELECT first, last, open, places FROM blocks WHERE first IN (
          SELECT first FROM blocks
          WHERE first < ? AND first >= max(?, coalesce((${startOfBlock}), 0))
            AND last > ? AND toMs >= ? AND fromMs < ? AND (kinds & ?) <> 0
          ORDER BY first DESC LIMIT ${blocksPerQuery}) ORDER BY first DESC`,
     );
-    const head = this.db.prepare('SELECT open, head FROM blocks WHERE first = ?');
+    const head = this.db.prepare('SELECT last, open, head FROM blocks WHERE first = ?');
     const fits = (row: FilterRow): boolean => {
       const filter = Buffer.from(row.places);
       return row.open === 1 || places.every((some) => some.some((key) => bloomFilterMayHave(filter, key)));
@@ -248,17 +249,18 @@ export class Segment {
       let isCurrent = true;
       for (const one of some) {
         if (this.isClosed) return;
-        const row = fits(one) ? (head.get(one.first) as HeadRow | undefined) : null;
-        isCurrent = row !== undefined;
-        if (row === undefined) break;
+        const row = fits(one) ? (head.get(one.first) as (HeadRow & { last: number }) | undefined) : null;
+        isCurrent = row === null || row?.last === one.last;
+        if (!isCurrent) break;
         const unread = below;
         below = one.first;
-        if (row === null) continue;
+        if (!row) continue;
         const read = unlessDamaged(() => readHead(row.head, row.open === 0, isWanted));
         const changes = (read ?? []).filter(({ id }) => id < unread);
         yield { from: one.first, changes, isDamaged: read === null };
       }
-      if (isCurrent && some.length < blocksPerQuery) return;
+      if (!isCurrent) continue;
+      if (some.length < blocksPerQuery) return;
       // The filters may have excluded all of them, and the caller needs a chance to pause.
       yield { from: below, changes: [], isDamaged: false };
     }

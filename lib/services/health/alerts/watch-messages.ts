@@ -1,5 +1,6 @@
 import 'server-only';
 import { ApiError, shortened } from '@/lib/api/errors';
+import { MergedWrites } from '@/lib/api/merged-writes';
 import { watchPage } from '@/lib/api/problem-page';
 import { minuteMs } from '@/lib/base/duration';
 import { parseStored } from '@/lib/base/stored-json';
@@ -8,7 +9,6 @@ import { consoleHost, onStop } from '@/lib/config/host';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isActive } from '@/lib/config/standby';
-import type { ReadChange } from '@/lib/data/history/reader';
 import { asActor, type Actor } from '@/lib/services/core/access/actor';
 import { mayChangeSettings } from '@/lib/services/core/access/person';
 import { presentActor } from '@/lib/services/core/access/still-valid';
@@ -17,7 +17,7 @@ import { currentVisibility } from '@/lib/services/core/access/visibility';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { every } from '@/lib/services/core/periodic/every';
 import { clusterWatches } from '@/lib/services/history/watches/cluster-watches';
-import { MergedWrites } from '@/lib/services/history/watches/matching';
+import { recordedWrites } from '@/lib/services/history/watches/matching';
 import type { WatchTargets } from '@/lib/services/history/watches/saved-watches';
 import { scanWatched, type IdRange } from '@/lib/services/history/watches/watch-scan';
 import type { StoredWatch } from '@/lib/services/history/watches/watch-store';
@@ -92,7 +92,7 @@ async function send(
   { delivery }: ActiveTarget,
   upTo: number,
 ): Promise<boolean> {
-  const merged = new MergedWrites<ReadChange>(1);
+  const merged = new MergedWrites(recordedWrites, 1);
   const totals = { changes: 0, unlisted: 0, hasGap: false };
   let since = clock.now();
   for await (const { changes } of scanWatched(cluster, [watch], { after: watch.sent, upTo }))

@@ -39,7 +39,10 @@ interface Found {
 }
 
 /** Finds changes in descending order of ids, and reads the head of each block once. */
-function finder(cluster: ClusterSettings): (id: number) => Found | null {
+function finder(
+  cluster: ClusterSettings,
+  known: ReadonlyMap<number, ReadChange>,
+): (id: number) => Found | null {
   let block: readonly ReadChange[] = [];
   return (id) => {
     if (makerOf(id) === 'console') {
@@ -48,9 +51,9 @@ function finder(cluster: ClusterSettings): (id: number) => Found | null {
       const row = soleChangeOf(listed) ?? listed;
       return { row, isLarge: hasLargeImage(row.id), load: () => journal().get(cluster.id, row.id) };
     }
-    if (!block.some((one) => one.id === id))
+    if (!known.has(id) && !block.some((one) => one.id === id))
       [block = []] = recordedHistoryOf(cluster).find({ before: id + 1 });
-    const change = block.find((one) => one.id === id);
+    const change = known.get(id) ?? block.find((one) => one.id === id);
     if (change === undefined) return null;
     const isLarge = [change.before, change.after].some(
       (side) => (side?.stat.dataLength ?? 0) > valueBytesMax,
@@ -140,10 +143,15 @@ async function gatedPreview(
   return previewOf(row, before, await gate.image(row.path, entry.after, origin));
 }
 
-export function readPreviews(cluster: ClusterSettings, ids: readonly number[]): Promise<PreviewsResponse> {
+/** `known` has the recorded changes that the caller has already found. */
+export function readPreviews(
+  cluster: ClusterSettings,
+  ids: readonly number[],
+  known: ReadonlyMap<number, ReadChange> = new Map(),
+): Promise<PreviewsResponse> {
   return withApiErrors(clusterSession(cluster), '/', async () => {
     const gate = new ValueGate(cluster);
-    const find = finder(cluster);
+    const find = finder(cluster, known);
     const slice = new TimeSlice();
     const all = new Map<number, Found | null>();
     for (const id of [...new Set(ids)].sort((one, other) => other - one)) {

@@ -18,6 +18,7 @@ import { Coverage } from '../recorder/coverage';
 import { clusterWatches, type ClusterWatches } from './cluster-watches';
 import { filterKey } from './matching';
 import { visibleStatus } from './own-watches';
+import { SentWrites } from './sent-writes';
 import { streamEvents } from './streamed-changes';
 import { restAfter } from './watch-notices';
 import { requireWatchPath } from './watch-path';
@@ -88,6 +89,7 @@ function register(cluster: ClusterSettings, watches: ClusterWatches, filters: re
 class ChangeStream {
   private readonly watches: ClusterWatches;
   private readonly keys: readonly string[];
+  private readonly sent = new SentWrites();
   private isOpen = true;
   private isBehind = true;
   private wake: () => void = () => undefined;
@@ -182,7 +184,12 @@ class ChangeStream {
       // The script was too slow for the history's limits.
       if (after < upTo && after !== lastId && history.hasExpiredAfter(after))
         yield message('gap', this.gapsAfter(after)[0], null);
-      for await (const { name, id, data } of streamEvents(this.cluster, scanned, { after, upTo })) {
+      for await (const { name, id, data } of streamEvents(
+        this.cluster,
+        scanned,
+        { after, upTo },
+        this.sent,
+      )) {
         if (!this.isOpen || !this.mayRead()) return;
         count += 1;
         yield message(name, data, id);

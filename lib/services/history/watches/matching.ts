@@ -1,10 +1,10 @@
+import type { WriteAccessors } from '@/lib/api/merged-writes';
 import { watchCovers, type WatchFilter } from '@/lib/api/watch-modes';
-import { minuteMs } from '@/lib/base/duration';
 import type { StoredChange } from '@/lib/data/history/changes';
-import type { HistoryRoot } from '@/lib/data/history/reader';
+import type { HistoryRoot, ReadChange } from '@/lib/data/history/reader';
 import { joinPath } from '@/lib/protocol/path';
 
-/** Which recorded changes a watch reports, and how those of a busy znode are merged. Pure. */
+/** Which recorded changes a watch reports. Pure. */
 
 const depths = { value: 0, children: 1, node: 1, subtree: Infinity } as const;
 
@@ -22,29 +22,13 @@ export function reports(watch: WatchFilter, { kind, thinned, before }: StoredCha
   );
 }
 
-/** Takes changes newest first. Of a znode's writes within a minute it keeps the newest, and counts the others. */
-export class MergedWrites<Change extends StoredChange> {
-  readonly kept: Change[] = [];
-  private readonly runs = new Map<string, { readonly minute: number; count: number; index: number }>();
-
-  constructor(private readonly writesMax: number) {}
-
-  /** Counts the change in a later one. Returns false if it needs a row of its own. */
-  merge({ kind, path, atMs, thinned }: Change): boolean {
-    const run = this.runs.get(path);
-    if (kind !== 'set' || run?.minute !== minuteOf(atMs) || run.count < this.writesMax) return false;
-    const later = this.kept[run.index]!;
-    this.kept[run.index] = { ...later, thinned: later.thinned + thinned + 1 };
-    return true;
-  }
-
-  keep(change: Change): void {
-    const { kind, path, atMs } = change;
-    const [run, minute, index] = [this.runs.get(path), minuteOf(atMs), this.kept.push(change) - 1];
-    if (kind === 'gap') this.runs.clear();
-    else if (kind !== 'set') this.runs.delete(path);
-    else this.runs.set(path, { minute, index, count: run?.minute === minute ? run.count + 1 : 1 });
-  }
-}
-
-const minuteOf = (atMs: number): number => Math.floor(atMs / minuteMs);
+export const recordedWrites: WriteAccessors<ReadChange> = {
+  factsOf: ({ kind, path, atMs, thinned, after }) => ({
+    kind,
+    path,
+    atMs,
+    merged: thinned,
+    version: after?.stat.version,
+  }),
+  withMerged: (change, thinned) => ({ ...change, thinned }),
+};

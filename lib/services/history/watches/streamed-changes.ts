@@ -1,16 +1,18 @@
 import 'server-only';
 import type { ChangeRow, NodeImage } from '@/lib/api/changes';
+import { MergedWrites } from '@/lib/api/merged-writes';
 import type { StreamedChange, StreamedGap, StreamedValue } from '@/lib/api/saved-watches';
 import { isReadable } from '@/lib/base/readable';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { ReadChange } from '@/lib/data/history/reader';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { imageOf } from '@/lib/services/core/journal/image';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { laterAclsOf } from '@/lib/services/core/redaction/recorded-acls';
 import { authoredRow } from '../changes/own-rows';
-import { MergedWrites } from './matching';
+import { recordedWrites } from './matching';
+import type { SentWrites } from './sent-writes';
 import { scanWatched, type IdRange, type ScannedWatch } from './watch-scan';
 
 /** Produces the events of a script's stream, oldest first and with whole values. */
@@ -28,11 +30,11 @@ const writesMax = 100;
 async function* oldestFirst(cluster: ClusterSettings, watches: readonly ScannedWatch[], range: IdRange) {
   const ranges = [range];
   for (let part = ranges.pop(); part !== undefined; part = ranges.pop()) {
-    let [merged, { upTo }] = [new MergedWrites<ReadChange>(writesMax), part];
+    let [merged, { upTo }] = [new MergedWrites(recordedWrites, writesMax), part];
     for await (const { changes } of scanWatched(cluster, watches, part)) {
       if (changes.length > 0 && merged.kept.length >= partChanges) {
         ranges.push({ after: changes[0]!.id, upTo });
-        [merged, upTo] = [new MergedWrites(writesMax), changes[0]!.id];
+        [merged, upTo] = [new MergedWrites(recordedWrites, writesMax), changes[0]!.id];
       }
       for (const change of changes) if (!merged.merge(change)) merged.keep(change);
     }
@@ -59,6 +61,7 @@ export async function* streamEvents(
   cluster: ClusterSettings,
   watches: readonly ScannedWatch[],
   range: IdRange,
+  sent: SentWrites,
 ): AsyncGenerator<StreamEvent, void> {
   const slice = new TimeSlice();
   for await (const changes of oldestFirst(cluster, watches, range)) {
@@ -72,7 +75,12 @@ export async function* streamEvents(
       const row = authoredRow(cluster, change);
       if (row === null) continue;
       const { id, at, path, zxid = null } = row;
-      const { sinceMs: since, thinned: merged } = change;
+      const [facts, images] = [recordedWrites.factsOf(change), change.images()];
+      if (change.kind === 'set' && images.after === undefined && recordedHistoryOf(cluster).wasThinned(id)) {
+        sent.skip(facts);
+        continue;
+      }
+      const [since, merged] = [change.sinceMs, sent.add(facts)];
       if (change.kind === 'gap') {
         yield {
           name: 'gap',
@@ -83,7 +91,6 @@ export async function* streamEvents(
       }
       const acls = later.get(path);
       const kind = change.kind === 'sessionEnd' ? 'delete' : change.kind;
-      const images = change.images();
       const sideOf = async (side: 'before' | 'after'): Promise<StreamedValue | null> => {
         if (kind === (side === 'before' ? 'create' : 'delete')) return null;
         const image = images[side];

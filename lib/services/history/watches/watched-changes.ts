@@ -1,4 +1,5 @@
 import 'server-only';
+import { MergedWrites, writeRowsMax } from '@/lib/api/merged-writes';
 import type { WatchedChange, WatchedChangesQuery, WatchedChangesResponse } from '@/lib/api/saved-watches';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { ReadChange } from '@/lib/data/history/reader';
@@ -6,7 +7,7 @@ import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history'
 import { authoredRow } from '../changes/own-rows';
 import { readPreviews } from '../changes/previews';
 import { withUndoAndJob } from '../changes/undone';
-import { MergedWrites } from './matching';
+import { recordedWrites } from './matching';
 import { chosenWatches } from './own-watches';
 import { scanWatched, type IdRange, type ScannedWatch } from './watch-scan';
 
@@ -14,17 +15,15 @@ import { scanWatched, type IdRange, type ScannedWatch } from './watch-scan';
 
 /** The time budget of one page. The next request continues from there. */
 const workMs = 1_000;
-/** As many as the history keeps whole. */
-const writesMax = 10;
 
 /** Returns up to `limit` changes, newest first, and the `before` of the next page. */
-export async function watchedPage(
+async function watchedPage(
   cluster: ClusterSettings,
   watches: readonly ScannedWatch[],
   range: IdRange,
   limit: number,
 ): Promise<{ readonly changes: readonly ReadChange[]; readonly next: number | null }> {
-  const merged = new MergedWrites<ReadChange>(writesMax);
+  const merged = new MergedWrites(recordedWrites, writeRowsMax);
   const endMs = performance.now() + workMs;
   for await (const { changes, from } of scanWatched(cluster, watches, range)) {
     for (const change of changes) {
@@ -43,9 +42,14 @@ export async function watchedRows(
 ): Promise<WatchedChange[]> {
   const rows = changes.flatMap((change) => authoredRow(cluster, change) ?? []);
   const ids = rows.flatMap(({ id, kind }) => (kind === 'gap' ? [] : id));
-  const { previews } = ids.length === 0 ? { previews: [] } : await readPreviews(cluster, ids);
+  const known = new Map(changes.map((change) => [change.id, change]));
+  const { previews } = ids.length === 0 ? { previews: [] } : await readPreviews(cluster, ids, known);
   const byId = new Map(previews.map((preview) => [preview.id, preview]));
-  return rows.map((row) => ({ ...withUndoAndJob(cluster.id, row), preview: byId.get(row.id) ?? null }));
+  return rows.map((row) => ({
+    ...withUndoAndJob(cluster.id, row),
+    preview: byId.get(row.id) ?? null,
+    version: known.get(row.id)?.after?.stat.version,
+  }));
 }
 
 async function readPage(
@@ -73,8 +77,6 @@ export async function listWatchedChanges(
 ): Promise<WatchedChangesResponse> {
   const page = await readPage(cluster, query);
   const wasMerged = ({ id, kind, preview }: WatchedChange): boolean =>
-    kind === 'set' &&
-    (preview === null || preview.unknown === 'both') &&
-    recordedHistoryOf(cluster).get(id) === null;
+    kind === 'set' && preview?.unknown === 'both' && recordedHistoryOf(cluster).wasThinned(id);
   return page.changes.some(wasMerged) ? readPage(cluster, query) : page;
 }

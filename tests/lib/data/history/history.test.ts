@@ -202,6 +202,26 @@ describe('retention', () => {
     }));
 });
 
+test('a reader sees every change when the writer splits the block that it reads next', () =>
+  withTempDir('history', async (folder) => {
+    const clock = new Clock();
+    const writer = new HistoryWriter(folder, ample, clock.now);
+    for (const changes of [rare(1_500), rare(1, 1_501)]) {
+      for (const change of changes) writer.add(change);
+      writer.flush(changes.at(-1)!.zxid);
+    }
+    const reader = new HistoryReader(folder);
+    let count = 0;
+    for (const changes of reader.find({})) {
+      count += changes.length;
+      clock.ms += 2 * minuteMs;
+      writer.tidy();
+    }
+    expect(count).toBe(1_501);
+    reader.close();
+    writer.close();
+  }));
+
 test('a reader sees every change once while the writer compacts and appends', () =>
   withTempDir('history', async (folder) => {
     const clock = new Clock();

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { MergedWrites } from '@/lib/api/merged-writes';
 import { watchCovers, watchScopes } from '@/lib/api/watch-modes';
 import { HistoryReader } from '@/lib/data/history/reader';
 import { HistoryWriter } from '@/lib/data/history/writer';
-import { MergedWrites, rootOf } from '@/lib/services/history/watches/matching';
+import { recordedWrites, rootOf } from '@/lib/services/history/watches/matching';
 import { Random } from '../../../../sim/random';
 import { below, someDrafts, withTempDir } from '../../../data/history/drafts';
 
@@ -53,15 +54,16 @@ test('merging keeps the number of changes of each znode, and every change that i
       thinned: index % 3,
       before: null,
       after: null,
+      images: () => ({ before: null, after: null }),
     }));
-    const merged = new MergedWrites<(typeof changes)[number]>(writesMax);
+    const merged = new MergedWrites(recordedWrites, writesMax);
     for (const change of changes) if (!merged.merge(change)) merged.keep(change);
-    const totals = (list: typeof changes) =>
+    const totals = (list: typeof merged.kept) =>
       list.reduce(
         (sums, { path, thinned }) => sums.set(path, (sums.get(path) ?? 0) + 1 + thinned),
         new Map<string, number>(),
       );
-    const others = (list: typeof changes) => list.filter(({ kind }) => kind !== 'set');
+    const others = (list: typeof merged.kept) => list.filter(({ kind }) => kind !== 'set');
     expect(totals(merged.kept)).toEqual(totals(changes));
     expect(others(merged.kept)).toEqual(others(changes));
     expect(merged.kept.length).toBeLessThan(changes.length - 50);

@@ -1,27 +1,96 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { WatchedChange } from '@/lib/api/saved-watches';
+import { HistoryReader } from '@/lib/data/history/reader';
 import { HistoryWriter } from '@/lib/data/history/writer';
-import * as previews from '@/lib/services/history/changes/previews';
+import { WatchedFeed } from '@/lib/queries/watched-feed';
+import * as recordedAcls from '@/lib/services/core/redaction/recorded-acls';
 import { me, set, start, useScene } from './scene';
+
+/** The history thins a busy znode while somebody reads it. */
 
 useScene();
 
-test('no row loses its values if the history merges writes while a page is read', async () => {
-  onTestFinished(() => void vi.restoreAllMocks());
+/** More than ten of them are in one minute. */
+const writes = 21;
+let writer: HistoryWriter;
+const thin = (): void => writer['compact']();
+
+beforeEach(async () => {
   const flush = vi.spyOn(HistoryWriter.prototype, 'flush');
   start();
   await me.add({ path: '/config' });
-  // More than ten of them are in one minute.
-  for (let count = 1; count <= 21; count += 1) {
-    await set('/config/a', `v${count}`);
-    await expect.poll(async () => (await me.rows()).at(-1)?.preview?.after).toBe(`v${count}`);
-  }
-  const { readPreviews } = previews;
-  const merge = vi.spyOn(previews, 'readPreviews').mockImplementationOnce((...args) => {
-    (flush.mock.contexts.at(-1) as HistoryWriter)['compact']();
-    return readPreviews(...args);
-  });
-  const rows = await me.rows();
+  for (let count = 1; count <= writes; count += 1) await write(count);
+  writer = flush.mock.contexts.at(-1) as HistoryWriter;
+});
+afterEach(() => void vi.restoreAllMocks());
+
+async function write(count: number): Promise<void> {
+  await set('/config/a', `v${count}`);
+  await expect.poll(async () => (await me.page({ limit: 1 })).changes[0]?.preview?.after).toBe(`v${count}`);
+}
+
+function expectRows(rows: readonly WatchedChange[], count: number): void {
   expect(rows.filter(({ preview }) => preview?.after === undefined)).toEqual([]);
-  expect(rows.reduce((sum, row) => sum + 1 + row.recorded!.thinned, 0)).toBe(21);
-  expect(merge).toHaveBeenCalledTimes(2);
+  expect(rows.reduce((sum, row) => sum + 1 + row.recorded!.thinned, 0)).toBe(count);
+}
+
+async function expectEvents(
+  stream: Awaited<ReturnType<typeof me.openChanges>>,
+  count: number,
+): Promise<void> {
+  await expect.poll(() => stream.all('change').at(-1)?.data.new.text).toBe(`v${count}`);
+  expect(stream.all('change').filter(({ data }) => data.new.text === undefined)).toEqual([]);
+  expect(stream.all('change').reduce((sum, { data }) => sum + 1 + data.merged, 0)).toBe(count);
+}
+
+const openStream = () => me.openChanges('path=/config&lastEventId=0');
+
+const { find } = HistoryReader.prototype;
+const { laterAclsOf } = recordedAcls;
+const moments = Object.entries({
+  'between two blocks': () =>
+    vi.spyOn(HistoryReader.prototype, 'find').mockImplementation(function* (this: HistoryReader, query) {
+      for (const batch of find.call(this, query)) {
+        yield batch;
+        if (query.roots !== undefined) thin();
+      }
+    }),
+  'before the values are loaded': () =>
+    vi.spyOn(recordedAcls, 'laterAclsOf').mockImplementation((...args) => {
+      thin();
+      return laterAclsOf(...args);
+    }),
+});
+
+test.each(moments)('a page counts each write once if they are thinned %s', async (_, arrange) => {
+  arrange();
+  expectRows(await me.rows(), writes);
+});
+
+test.each(moments)('a stream counts each write once if they are thinned %s', async (_, arrange) => {
+  arrange();
+  await expectEvents(await openStream(), writes);
+});
+
+test('older and newer pages and an open stream count each write once', async () => {
+  const feed = new WatchedFeed((range) => me.page({ ...range, limit: range.before === undefined ? 3 : 100 }));
+  feed.reload();
+  await expect.poll(() => feed.get().changes).toHaveLength(3);
+  const stream = await openStream();
+  await expectEvents(stream, writes);
+  vi.restoreAllMocks();
+  const flush = writer.flush.bind(writer);
+  vi.spyOn(writer, 'flush').mockImplementation((...args) => {
+    const { newestId } = writer;
+    flush(...args);
+    if (writer.newestId > newestId) thin();
+  });
+  await write(writes + 1);
+  feed.loadOlder();
+  await expect.poll(() => feed.get().next).toBeNull();
+  expectRows(feed.get().changes!, writes);
+  feed.loadNewer();
+  await expect.poll(() => feed.get().changes![0]!.preview?.after).toBe(`v${writes + 1}`);
+  expectRows(feed.get().changes!, writes + 1);
+  await expectEvents(stream, writes + 1);
 });
