@@ -79,7 +79,7 @@ test.each(['empty', 'old'] as const)(
     await load.stop();
     await ensemble.settled();
     const printed = own.output().slice(before);
-    expect(printed.match(/synchronized by \w+|no longer/g)).toEqual(['synchronized by SNAP']);
+    expect(printed.match(/synchronized by \w+|no longer.*/g)).toEqual(['synchronized by SNAP']);
     const acls = await aclsOf(3, `/${folder}`);
     expect(acls).toHaveLength(load.count);
     expect(await aclsOf(1, `/${folder}`)).toEqual(acls);
