@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import {
+  formatFor,
   readDocument,
   type Field,
   type FieldNode,
@@ -43,7 +44,7 @@ const filtered = (state: FieldsState, filter: string): FieldsState => ({
 });
 
 function opened(format: Format, text: string, filter: string): FieldsState | Unreadable {
-  const document = readDocument(format, text);
+  const document = readDocument(formatFor(format, text), text);
   if ('reason' in document) return document;
   return filtered(
     { form: formOf(document), rows: rowsOf(document), collapsed: new Set(), filter, matches: null },

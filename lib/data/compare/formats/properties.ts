@@ -20,7 +20,8 @@ export function readProperties(source: string): Documents | null {
 }
 
 /** Accepts all of Java's separators, for a text that is known to be properties. */
-export const readKnownProperties = (source: string): Documents | null => readEntries(source, hasEditableKey);
+export const readKnownProperties = (source: string, isLiteral = false): Documents | null =>
+  readEntries(source, hasEditableKey, isLiteral);
 
 function readEntries(
   source: string,

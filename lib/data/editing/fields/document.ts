@@ -1,5 +1,6 @@
 import { AmbiguousText, DuplicateKey, type Documents, type Field } from '@/lib/data/compare/field';
 import { jsonCharsMax, rootOf, slowCharsMax } from '@/lib/data/compare/root';
+import { looksLikeEnvFile } from '@/lib/data/text/shape';
 
 /** A text and the fields in it. Pure. */
 
@@ -8,7 +9,9 @@ export type FieldShape = 'json' | 'yaml' | 'properties';
 
 export interface Format {
   readonly shape: FieldShape;
-  readonly read: (text: string) => Documents | null;
+  readonly read: (text: string, isLiteral?: boolean) => Documents | null;
+  /** The values have no escapes, as in a `.env` file. */
+  readonly isLiteral?: boolean;
 }
 
 export interface FieldDocument {
@@ -42,6 +45,12 @@ export async function loadFormat(shape: FieldShape): Promise<Format> {
   return { shape, read: (await import('@/lib/data/compare/formats/properties')).readKnownProperties };
 }
 
+/** Chosen when a text is opened, so that an edit does not change how the other fields are read. */
+export const formatFor = (format: Format, text: string): Format =>
+  format.shape === 'properties' && /^\s*[^\s#]/m.test(text) && looksLikeEnvFile(text)
+    ? { ...format, isLiteral: true }
+    : format;
+
 /** Java may read properties as ISO-8859-1, so they stay ASCII if they are. */
 const escapesUnicode = (shape: FieldShape, text: string): boolean =>
   !/[\u0080-\uffff]/.test(text) && (shape === 'properties' || /\\u(?!00[0-7])[\da-f]{4}/i.test(text));
@@ -50,7 +59,7 @@ export function readDocument(format: Format, text: string): FieldDocument | Unre
   const limit = lengthsMax[format.shape];
   if (text.length > limit) return { reason: 'tooLarge', limit };
   try {
-    const found = format.read(text);
+    const found = format.read(text, format.isLiteral);
     if (found === null) return { reason: 'noFields' };
     const root = rootOf(found);
     if (root === null) return { reason: 'tooDeep' };

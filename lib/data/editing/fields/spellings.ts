@@ -1,3 +1,4 @@
+import { isContinued } from '@/lib/base/properties';
 import { lineEndOf } from '@/lib/data/compare/field';
 import { changeOf } from '@/lib/data/text/change';
 import { escapeNonAscii, escapeSpecial } from '@/lib/data/text/escapes';
@@ -105,7 +106,8 @@ export function spellingsOf(
   text: string,
   part: 'key' | 'value',
 ): string[] {
-  const { shape } = document.format;
+  const { shape, isLiteral = false } = document.format;
+  if (isLiteral && part === 'value') return isContinued(text) || /[\r\n]/.test(text) ? [] : [text];
   if (shape === 'properties') return property(document, old, text, part === 'key');
   const quoted = doubleQuoted(document, old, text);
   if (shape === 'json') return quoted;

@@ -1,6 +1,13 @@
 import { canonical } from '@/lib/data/compare/field';
 import { excerpts, type ValuePreview } from '@/lib/data/values/change-preview';
-import { isSameField, loadFormat, readDocument, type Field, type FieldShape } from '../fields/document';
+import {
+  formatFor,
+  isSameField,
+  loadFormat,
+  readDocument,
+  type Field,
+  type FieldShape,
+} from '../fields/document';
 import { childName } from '../fields/rows';
 import { boundedDiff } from './sequence-diff';
 
@@ -91,7 +98,7 @@ export async function fieldChanges(
   before: string,
   after: string,
 ): Promise<FieldChanges | null> {
-  const format = await loadFormat(shape);
+  const format = formatFor(await loadFormat(shape), before);
   const read = (text: string) => readDocument(format, text.replace(/^\uFEFF/, ''));
   const [one, other] = [read(before), read(after)];
   if ('reason' in one || 'reason' in other) return null;

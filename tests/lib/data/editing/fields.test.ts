@@ -1,5 +1,12 @@
+import { parseEnv } from 'node:util';
 import { expect, test } from 'vitest';
-import { loadFormat, readDocument, topOf, type FieldShape } from '@/lib/data/editing/fields/document';
+import {
+  formatFor,
+  loadFormat,
+  readDocument,
+  topOf,
+  type FieldShape,
+} from '@/lib/data/editing/fields/document';
 import { lockOf } from '@/lib/data/editing/fields/entry-edits';
 import {
   addTo,
@@ -15,7 +22,7 @@ import { matchesOf, rowsOf, visibleRows } from '@/lib/data/editing/fields/rows';
 import { makeCollection, removeField } from '@/lib/data/editing/fields/tree-edits';
 
 async function open(shape: FieldShape, text: string): Promise<FieldForm> {
-  const document = readDocument(await loadFormat(shape), text);
+  const document = readDocument(formatFor(await loadFormat(shape), text), text);
   if ('reason' in document) throw new Error(document.reason);
   return formOf(document);
 }
@@ -160,4 +167,13 @@ test('the filter finds names and values, and shows their ancestors', async () =>
   expect(found('a')).toEqual(['r', 'r[0]', 'r[0].to']);
   expect(found('r[1]')).toEqual(['r', 'r[1]', 'r[1].to']);
   expect(visibleRows(rows, new Set([rows[0]!.field]), undefined).map(({ name }) => name)).toEqual(['r', 'z']);
+});
+
+test('a .env file’s values are shown and written without Java’s escapes', async () => {
+  const form = await open('properties', 'DIR=C:\\data\nNAME=x\n');
+  expect(at(form, 'DIR').field.text).toBe('C:\\data');
+  for (const value of ['订单', 'D:\\temp', '=1', ''])
+    expect(parseEnv(setValue(form, at(form, 'DIR'), value).text)).toEqual({ DIR: value, NAME: 'x' });
+  for (const value of ['a\nB=1', ' a', 'D:\\'])
+    expect(refusedField(setValue(form, at(form, 'DIR'), value))?.name).toBe('DIR');
 });
