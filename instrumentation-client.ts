@@ -12,7 +12,7 @@ function addressOf(url: string): string {
 hideCompositionKeys();
 
 const navigationGuard = new NavigationGuard(window.history, () => location.href, addressOf);
-window.addEventListener(routerReadyEvent, () => navigationGuard.install());
+window.addEventListener(routerReadyEvent, () => navigationGuard.patchHistory());
 for (const event of ['click', 'keydown'])
   window.addEventListener(event, () => navigationGuard.noteInteraction(), true);
 

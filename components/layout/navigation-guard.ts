@@ -43,11 +43,11 @@ export class NavigationGuard {
       isInterrupted: false,
     };
     this.isUrlFromPage = false;
-    this.install();
+    this.patchHistory();
   }
 
   /** The router must have patched the history already. */
-  install(): void {
+  patchHistory(): void {
     if (this.isInstalled) return;
     this.isInstalled = true;
     const { history } = this;

@@ -86,7 +86,7 @@ test.each(['pushState', 'replaceState'] as const)(
   'a slow router does not undo the page’s newer %s',
   (write) => {
     const { entries, history, leaving } = browser('/tree');
-    leaving.install();
+    leaving.patchHistory();
     history[write](null, '', '/tree?syntax=regex');
     history[write](null, '', '/tree?syntax=regex&case=true');
     history.replaceState(ofRouter, '', '/tree?syntax=regex');
@@ -96,7 +96,7 @@ test.each(['pushState', 'replaceState'] as const)(
 
 test('a hidden write, a redirect and a navigation still replace the page’s URL', () => {
   const { entries, history, leaving } = browser('/tree');
-  leaving.install();
+  leaving.patchHistory();
   history.replaceState(null, '', '/tree?text=a');
   history.replaceState(history.state, '', '/tree?text=ab');
   expect(entries).toEqual(['/tree?text=ab']);
