@@ -13,6 +13,7 @@ import { methodsHelp } from './methods';
 import { benchRecorder, recorderFigures, type RecorderFigure } from './recorder';
 import { benchRecover } from './recover';
 import { benchResync } from './resync';
+import { benchSearch } from './search';
 import { benchServers, serverLoads, type ServerLoad } from './server';
 import { benchSnapshot } from './snapshot';
 import { benchSessions, benchWatches } from './standing';
@@ -44,6 +45,7 @@ const parts = [
   'jobs',
   'recorder',
   'trees',
+  'search',
   'pace',
   'recover',
   'storms',
@@ -115,7 +117,7 @@ const command = new Command('bench')
   .option('--only <server>', 'one of the servers: apache or zoodeck', kind)
   .option(
     '--nodes <number>',
-    'znodes of the parts memory, start, snapshot, resync, backups, console, jobs, trees and recover',
+    'znodes of the parts memory, start, snapshot, resync, backups, console, jobs, trees, search and recover',
     positive,
     1_000_000,
   )
@@ -160,7 +162,11 @@ const command = new Command('bench')
   .option('--pairs <number>', 'pairs of windows with and without the console, of its harm', positive, 30)
   .option('--browsers <number>', 'browsers on the console then', positive, 200)
   .option('--gigabytes <number>', 'length of the log of the part tools', positive, 2)
-  .option('--release <commit>', 'the earlier release that the part trees also measures', '92849a03')
+  .option(
+    '--release <commit>',
+    'the earlier release that the parts trees and search also measure',
+    '92849a03',
+  )
   .option('--no-peers', 'leave that release and zkCli out of the parts trees and jobs')
   .option(
     '--storm <name>',
@@ -226,6 +232,7 @@ const recorderTable = chosen.includes('recorder')
   ? await benchRecorder({ ...options, kinds, figures: options.recorded ?? recorderFigures })
   : null;
 const treesTable = chosen.includes('trees') ? await benchTrees(options) : null;
+const searchTable = chosen.includes('search') ? await benchSearch(options) : null;
 const paceTable = chosen.includes('pace') ? await benchPace(options) : null;
 const recoverTable = chosen.includes('recover') ? await benchRecover(options) : null;
 const stormsTable = chosen.includes('storms')
@@ -243,6 +250,7 @@ const ownTables: readonly Part[] = [
   'jobs',
   'recorder',
   'trees',
+  'search',
   'pace',
   'recover',
   'storms',
@@ -254,6 +262,7 @@ if (consoleTable !== null) console.log(`\n${consoleTable}`);
 if (jobsTable !== null) console.log(`\n${jobsTable}`);
 if (recorderTable !== null) console.log(`\n${recorderTable}`);
 if (treesTable !== null) console.log(`\n${treesTable}`);
+if (searchTable !== null) console.log(`\n${searchTable}`);
 if (paceTable !== null) console.log(`\n${paceTable}`);
 if (recoverTable !== null) console.log(`\n${recoverTable}`);
 if (stormsTable !== null) console.log(`\n${stormsTable}`);
