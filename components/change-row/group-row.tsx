@@ -57,7 +57,8 @@ export function GroupRow({ cluster, group, loaded, without, actions, ...row }: G
         {...(!subtree && count)}
         hidesSeconds={group.isConcurrent}
         change={item.change}
-        merged={mergedOf(group)}
+        // If the count includes the group's merged writes, only those of the shown change are named.
+        merged={count.repeats > group.items.length ? undefined : mergedOf(group)}
         ofGroup={subtree || (group.subject === item.change.path ? undefined : { subject })}
       />
     );

@@ -255,6 +255,7 @@ export function OldNew({ field, before, after, more = 0 }: OldNewProps) {
   const t = useTranslations('changeRow');
   const common = useTranslations('common');
   const values = [before, after].filter((text) => text !== undefined).join(' → ');
+  const isAllShort = field === undefined && [before, after].every(isShort);
   return (
     <span
       title={field === undefined ? values : `${field}: ${values}`}
@@ -269,7 +270,7 @@ export function OldNew({ field, before, after, more = 0 }: OldNewProps) {
         </span>
       )}
       {before !== undefined && (
-        <del className={cx(sideClass(before), 'bg-danger-soft text-danger-text')}>
+        <del className={cx(sideClass(before, isAllShort), 'bg-danger-soft text-danger-text')}>
           <VisibleText text={before} />
         </del>
       )}
@@ -279,7 +280,7 @@ export function OldNew({ field, before, after, more = 0 }: OldNewProps) {
         </span>
       )}
       {after !== undefined && (
-        <ins className={cx(sideClass(after), 'bg-good-soft text-good-text')}>
+        <ins className={cx(sideClass(after, isAllShort), 'bg-good-soft text-good-text')}>
           <VisibleText text={after} />
         </ins>
       )}
@@ -288,6 +289,11 @@ export function OldNew({ field, before, after, more = 0 }: OldNewProps) {
   );
 }
 
-/** A short value stays whole beside a long one. */
-const sideClass = (text: string): string =>
-  cx('min-w-0 truncate rounded-base px-1 no-underline', text.length <= 5 && 'shrink-0');
+const isShort = (text = ''): boolean => text.length <= 5;
+
+/** A short value stays whole beside a long one. On a phone, it is cut if nothing else can be. */
+const sideClass = (text: string, isAllShort: boolean): string =>
+  cx(
+    'min-w-0 truncate rounded-base px-1 no-underline',
+    isShort(text) && (isAllShort ? 'shrink-0 @max-[520px]:shrink' : 'shrink-0'),
+  );
