@@ -88,6 +88,8 @@ export const editor = {
     showText: 'Show text',
     emptyKey: 'Enter a key. Until then, the field is named “{key}”.',
     takenKey: 'Another field has this key, so this one is still named “{key}”.',
+    notLiteral:
+      'This edit was not applied. In a .env file, use the text for a line break, a leading space, a final backslash or \\u.',
     inexact: 'This edit was not applied, because it could change other parts of the value.',
     types: {
       text: 'Text',

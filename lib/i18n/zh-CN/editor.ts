@@ -90,6 +90,7 @@ export const editor: Translation<typeof source> = {
     showText: '显示文本',
     emptyKey: '请输入键。在此之前，字段名仍为“{key}”。',
     takenKey: '另一个字段已使用此键，因此本字段名仍为“{key}”。',
+    notLiteral: '此编辑未应用。在 .env 文件中，换行、开头的空格、末尾的反斜杠或 \\u 请以文本方式编辑。',
     inexact: '此编辑可能改变值的其他部分，因此未应用。',
     types: {
       text: '文本',

@@ -162,7 +162,8 @@ function Note({ document, row, input, noteId, onShowText }: CellProps) {
   const t = useTranslations('editor.fields');
   const { keyProblem, wanted, type } = input;
   const lock = isShared(row.parent) ? null : lockOf(document, row);
-  const problem = keyProblem ?? (input.isValueRefused === true ? 'inexact' : null);
+  const refusal = document.format.isLiteral === true ? 'notLiteral' : 'inexact';
+  const problem = keyProblem ?? (input.isValueRefused === true ? refusal : null);
   return (
     <p
       id={noteId}
@@ -181,7 +182,7 @@ function Note({ document, row, input, noteId, onShowText }: CellProps) {
           {t(`locks.${lock}`, { limit: inputLengthMax })}{' '}
         </span>
       )}
-      {(lock !== null || problem === 'inexact') && (
+      {(lock !== null || problem === 'inexact' || problem === 'notLiteral') && (
         <button type="button" onClick={onShowText} className="link min-h-6">
           {t('editText')}
         </button>

@@ -113,7 +113,11 @@ function actionsOf(update: (change: (state: FieldsState) => FieldsState) => void
     setFilter: (filter: string) => update((state) => filtered(state, filter)),
     focusValue: ({ field }: Row) => update((state) => ({ ...state, focus: { field, isValue: true } })),
     showRefused: () =>
-      update((state) => ({ ...filtered(state, ''), focus: { field: refusedField(state.form) } })),
+      update((state) => {
+        const field = refusedField(state.form);
+        const isValue = field !== undefined && state.form.inputs.get(field)?.keyProblem === undefined;
+        return { ...filtered(state, ''), focus: { field, isValue } };
+      }),
   };
 }
 
