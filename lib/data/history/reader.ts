@@ -183,6 +183,8 @@ export class HistoryReader {
 
   /** Takes a write that was found earlier. Returns whether a later write counts it now. */
   wasThinned(id: number): boolean {
+    // `get` is cached, but also returns null for a damaged block.
+    if (this.get(id) !== null) return false;
     const found = [...this.find({ after: id - 1, before: id + 1 })];
     return found.every((batch) => batch.length === 0 && !batch.isDamaged) && !this.hasExpiredAfter(id - 1);
   }

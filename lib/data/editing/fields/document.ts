@@ -47,7 +47,7 @@ export async function loadFormat(shape: FieldShape): Promise<Format> {
 
 /** Chosen when a text is opened, so that an edit does not change how the other fields are read. */
 export const formatFor = (format: Format, text: string): Format =>
-  format.shape === 'properties' && /^\s*[^\s#]/m.test(text) && looksLikeEnvFile(text)
+  format.shape === 'properties' && /^[ \t\ufeff]*[^\s#]/m.test(text) && looksLikeEnvFile(text)
     ? { ...format, isLiteral: true }
     : format;
 

@@ -177,3 +177,9 @@ test('a .env file’s values are shown and written without Java’s escapes', as
   for (const value of ['a\nB=1', ' a', 'D:\\'])
     expect(refusedField(setValue(form, at(form, 'DIR'), value))?.name).toBe('DIR');
 });
+
+test('a .env file is recognized by its entries, also after a million blank lines', async () => {
+  const format = await loadFormat('properties');
+  const texts = [`${'\n'.repeat(1_000_000)}#\nA=1`, '\ufeffA=1', '# A=1\n', 'a=1'];
+  expect(texts.map((text) => formatFor(format, text).isLiteral === true)).toEqual([true, true, false, false]);
+});
