@@ -1,5 +1,5 @@
-// `npm run screenshots -- FOLDER [PATTERN]`: captures every page, healthy and with problems, in light and dark mode, at
-// 390 px and in Chinese.
+// `npm run screenshots -- FOLDER [PATTERN]`: captures every page, with the sample and with a company's tree, in light and
+// dark mode, at 1920 and 390 px, and in Chinese.
 import { runBundled } from '../support/run-bundled.mjs';
 
 await runBundled('tests/e2e/screenshots.ts');
