@@ -27,7 +27,7 @@ export const suites = {
     files: {
       e2e: `
         tree editing bundled metrics watches acl-change acl-summary pages confirm create-parents fields
-        children-table find imports backups compare history approval terminal forms`,
+        children-table company-* find imports backups compare history approval terminal forms`,
       interop: 'console-znodes console-live cleanup conformance/conformance ensemble-mixed recovery',
       process: 'durability releases',
       install: 'installed',

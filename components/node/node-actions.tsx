@@ -8,7 +8,8 @@ import { selectionFor, useZnodeCommands } from '@/components/ui/znode-commands';
 import { WriteButton } from './write-button';
 
 export interface NodeActionsProps {
-  readonly onCreate: () => void;
+  /** Null for an ephemeral, which cannot have children. */
+  readonly onCreate: (() => void) | null;
   readonly canCreate: boolean;
   /** Why the user cannot create a child. */
   readonly refused: string | null;
@@ -24,14 +25,16 @@ export function NodeActions({ path, children, refused, canCreate, onCreate }: No
   return (
     <div className="col-start-3 row-start-1 ml-2 flex items-center gap-1 @xl:row-end-3">
       {children}
-      <WriteButton
-        icon={FilePlus2}
-        refused={refused}
-        aria-disabled={!canCreate || undefined}
-        onClick={() => canCreate && onCreate()}
-      >
-        <span className="@max-xl:sr-only">{t('create')}</span>
-      </WriteButton>
+      {onCreate !== null && (
+        <WriteButton
+          icon={FilePlus2}
+          refused={refused}
+          aria-disabled={!canCreate || undefined}
+          onClick={() => canCreate && onCreate()}
+        >
+          <span className="@max-xl:sr-only">{t('create')}</span>
+        </WriteButton>
+      )}
       <IconButton
         icon={Ellipsis}
         label={t('more')}

@@ -2,7 +2,7 @@
 
 import { ArrowLeft } from 'lucide-react';
 import dynamic from 'next/dynamic';
-import { useEffect, useState, type ReactNode } from 'react';
+import { useContext, useEffect, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useAclRefusal } from '@/components/editing/use-acl-refusal';
 import { IconButton } from '@/components/ui/button';
@@ -13,6 +13,7 @@ import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { isApiError } from '@/lib/api/errors';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { nextSequence } from '@/lib/base/sequence-numbers';
+import { isMoving, OwnMovesContext } from '@/lib/queries/own-moves';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { useRefreshNode } from '@/lib/queries/refresh-node';
 import { isAncestorOnlyError } from '@/lib/queries/znodes';
@@ -55,6 +56,8 @@ const StrandedDrafts = dynamic(() => import('./stranded-drafts').then((module) =
 
 export interface NodePaneProps extends TabsState {
   readonly path: string;
+  /** The keys have reached the znode, and may be on their way to another. */
+  readonly isPassing?: boolean;
   readonly watchButton: ReactNode;
   readonly onQuota: () => void;
   /** Phones show the tree and the znode as separate views, with a back button. */
@@ -73,7 +76,7 @@ export function NodePane(props: NodePaneProps) {
   const refusal = useRefusal(cluster);
   const [editingAt, setEditingAt] = useState<string | null>(null);
   const present = gone ? undefined : node;
-  const bookmark = useBookmark(cluster.id, path, present !== undefined);
+  const bookmark = useBookmark(cluster.id, path, present !== undefined, props.isPassing === true);
   const aclRefusal = useAclRefusal(cluster.id, present, 'WRITE');
   const valueRefusal = refusal('edit', 'at', path) ?? aclRefusal;
   usePaneActions({
@@ -100,6 +103,7 @@ export function NodePane(props: NodePaneProps) {
       <PaneHeader
         {...props}
         mayHaveChildren={present !== undefined || isAncestorOnlyError(readError)}
+        isEphemeral={node !== undefined && node.stat.ephemeralOwner !== '0x0'}
         bookmark={bookmark}
       />
       {node === undefined && summary && <div className="h-6 px-3">{summary}</div>}
@@ -132,6 +136,7 @@ export function NodePane(props: NodePaneProps) {
 interface PaneHeaderProps extends NodePaneProps {
   /** A user who sees only this znode's name may still need to create the granted paths below it. */
   readonly mayHaveChildren: boolean;
+  readonly isEphemeral: boolean;
   readonly bookmark: BookmarkState;
 }
 
@@ -153,7 +158,7 @@ function PaneHeader(props: PaneHeaderProps) {
           path={path}
           refused={refused}
           canCreate={refused === null && props.mayHaveChildren}
-          onCreate={() => props.onCreate(path)}
+          onCreate={props.isEphemeral ? null : () => props.onCreate(path)}
         >
           {watchButton}
         </NodeActions>
@@ -172,6 +177,7 @@ function Notices(props: NoticesProps) {
   const { cluster, path, shown, bookmark, hasStatus } = props;
   const { query, node, readError, gone } = shown;
   const refusal = useRefusal(cluster);
+  const moves = useContext(OwnMovesContext);
   const present = gone ? undefined : node;
   return (
     <>
@@ -180,7 +186,7 @@ function Notices(props: NoticesProps) {
       {present && present.stat.ephemeralOwner !== '0x0' && props.owner(present)}
       {present && <SequenceLimitNote used={nextSequence(present.stat)} className="border-b border-line" />}
       {shown.hasDrafts && <DraftNotices {...props} />}
-      {gone && (
+      {gone && !isMoving(moves, path) && (
         <GoneState
           key={path}
           cluster={cluster.id}

@@ -2,7 +2,7 @@
 
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Star } from 'lucide-react';
-import { useEffect, useRef, useState, type FocusEvent, type FormEvent } from 'react';
+import { useEffect, useMemo, useRef, useState, type FocusEvent, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
@@ -17,13 +17,10 @@ import type { BookmarkState } from './use-bookmark';
 /** The second row of the header's grid. In a narrow header, it also runs below the buttons. */
 const nameRow = 'col-span-full row-start-2 flex min-w-0 gap-1 @xl:col-[2]';
 
-interface CrumbsProps {
+export interface PathBarProps {
+  readonly cluster: string;
   readonly path: string;
   readonly onGo: (path: string) => void;
-}
-
-export interface PathBarProps extends CrumbsProps {
-  readonly cluster: string;
   readonly bookmark: BookmarkState;
 }
 
@@ -46,9 +43,11 @@ export function PathBar({ cluster, path, onGo, bookmark }: PathBarProps) {
     >
       {pathError(path) === null ? (
         <>
-          <Ancestors path={path} onGo={onGo} />
+          <Ancestors cluster={cluster} path={path} onGo={onGo} />
           <div className={cx(nameRow, 'items-center')}>
-            <Name cluster={cluster} path={path} />
+            <div aria-current="page" className="min-w-0 font-semibold @xl:*:!text-md">
+              <Name cluster={cluster} path={path} />
+            </div>
             <CopyButton text={path} what={t('what')} />
             <IconButton
               icon={Star}
@@ -80,19 +79,16 @@ export function PathBar({ cluster, path, onGo, bookmark }: PathBarProps) {
 function Name({ cluster, path }: Pick<PathBarProps, 'cluster' | 'path'>) {
   const name = nodeName(path) || '/';
   const siblings = childrenQuery(useQueryClient(), cluster, path === '/' ? path : parentPath(path));
-  const names = useQuery({ ...siblings, enabled: false }).data?.names ?? [];
-  return (
-    <div aria-current="page" className="min-w-0 font-semibold @xl:*:!text-md">
-      <SiblingName name={name} around={namesAround(names, names.indexOf(name))} />
-    </div>
-  );
+  const names = useQuery({ ...siblings, enabled: false }).data?.names;
+  const around = useMemo(() => namesAround(names ?? [], names?.indexOf(name) ?? -1), [names, name]);
+  return <SiblingName name={name} around={around} isAlone />;
 }
 
 /** A deeper path shows its last ancestors after an ellipsis. A narrow header shows two. */
 const ancestorsMax = 6;
 const crumb = 'h-6 min-w-6 rounded-base px-1 hover:bg-hover';
 
-function Ancestors({ path, onGo }: CrumbsProps) {
+function Ancestors({ cluster, path, onGo }: Omit<PathBarProps, 'bookmark'>) {
   const t = useTranslations('node.path');
   const names = pathNames(path).slice(0, -1);
   const first = Math.max(0, names.length - ancestorsMax);
@@ -110,21 +106,14 @@ function Ancestors({ path, onGo }: CrumbsProps) {
           …
         </li>
       )}
-      {names.slice(first).map((name, offset) => {
+      {names.slice(first).map((_name, offset) => {
         const depth = first + offset + 1;
+        const ancestor = `/${names.slice(0, depth).join('/')}`;
         return (
           <li key={depth} className={cx('flex items-center', depth < names.length - 1 && '@max-xl:hidden')}>
             {depth > 1 && <span aria-hidden>/</span>}
-            <button
-              type="button"
-              // Long names usually differ at their end.
-              dir="rtl"
-              className={cx(crumb, 'truncate')}
-              onClick={() => onGo(`/${names.slice(0, depth).join('/')}`)}
-            >
-              <bdi dir="ltr">
-                <ReadablePath path={name} />
-              </bdi>
+            <button type="button" className={crumb} onClick={() => onGo(ancestor)}>
+              <Name cluster={cluster} path={ancestor} />
             </button>
           </li>
         );
@@ -133,7 +122,7 @@ function Ancestors({ path, onGo }: CrumbsProps) {
   );
 }
 
-interface PathFormProps extends CrumbsProps {
+interface PathFormProps extends Pick<PathBarProps, 'path' | 'onGo'> {
   readonly onDone: () => void;
   /** The focus has moved elsewhere, and nothing was typed. */
   readonly onLeave: () => void;

@@ -12,15 +12,26 @@ export interface BookmarkState {
   readonly toggle: () => void;
 }
 
+/** A znode that the keys only pass would push the others out of the recent paths. */
+const passingMs = 3_000;
+
 /** Returns the znode's bookmark state and binds the bookmark shortcut. Records an existing znode as visited. */
-export function useBookmark(cluster: string, path: string, exists: boolean): BookmarkState {
+export function useBookmark(
+  cluster: string,
+  path: string,
+  exists: boolean,
+  isPassing: boolean,
+): BookmarkState {
   const t = useTranslations('places');
   const toast = useToast();
   const saved = useSavedPaths(cluster);
   const { visit } = saved;
   useEffect(() => {
-    if (exists) visit(path);
-  }, [exists, path, visit]);
+    if (!exists) return;
+    if (!isPassing) return visit(path);
+    const timer = setTimeout(() => visit(path), passingMs);
+    return () => clearTimeout(timer);
+  }, [exists, isPassing, path, visit]);
   const toggle = (): void => {
     if (saved.toggle(path)) return;
     toast({ tone: 'danger', title: t('full', { max: String(bookmarksMax) }), detail: t('fullNext') });

@@ -56,7 +56,7 @@ export function SidePane({ className, children }: SidePaneProps) {
     event.preventDefault();
     keep(clamp(shareAt() + step));
   };
-  const width = share === null ? `clamp(260px, ${shareDefault}%, 440px)` : `max(200px, ${share}%)`;
+  const width = share === null ? `clamp(260px, ${shareDefault}%, 560px)` : `max(200px, ${share}%)`;
   return (
     <div
       ref={pane}

@@ -1,4 +1,5 @@
 import { shortcutOf, type KeyPress } from '@/components/ui/shortcuts';
+import { classNameAt } from '@/lib/base/dotted-names';
 import type { NodeRow, TreeRow } from './tree-model';
 
 /** Maps the keys of the WAI-ARIA treeview pattern to commands, which the view performs. */
@@ -9,7 +10,7 @@ export type TreeCommand =
   | { readonly kind: 'move'; readonly index: number }
   | { readonly kind: 'expand'; readonly paths: readonly string[] }
   | { readonly kind: PathCommand; readonly path: string }
-  /** Marks the range from the anchor to this row, and focuses this row. */
+  /** Marks the range from the anchor to this row, and moves to this row. */
   | { readonly kind: 'markTo'; readonly index: number }
   | { readonly kind: 'unmark' };
 
@@ -93,7 +94,7 @@ export function parentIndex(rows: readonly TreeRow[], index: number): number | n
 }
 
 /**
- * Returns the next znode row whose name starts with the typed text, searching from the focused row and wrapping around.
+ * Returns the next znode row whose name or class name starts with the typed text, searching from the focused row and wrapping around.
  * Repeating one letter steps through the rows that start with it.
  */
 export function typeAhead(rows: readonly TreeRow[], index: number, typed: string): number | null {
@@ -104,7 +105,9 @@ export function typeAhead(rows: readonly TreeRow[], index: number, typed: string
   for (let step = start; step < rows.length + start; step += 1) {
     const at = (index + step) % rows.length;
     const row = rows[at];
-    if (row?.kind === 'node' && row.name.toLowerCase().startsWith(wanted)) return at;
+    if (row?.kind !== 'node') continue;
+    const starts = [row.name, row.name.slice(classNameAt(row.name))];
+    if (starts.some((text) => text.toLowerCase().startsWith(wanted))) return at;
   }
   return null;
 }

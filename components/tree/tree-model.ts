@@ -1,5 +1,5 @@
-import { dependsOnSiblings } from '@/lib/base/readable-names';
-import { ancestorPaths, isWithin, joinPath, nodeName } from '@/lib/protocol/path';
+import { dependsOnSiblings, neighboursOf } from '@/lib/base/neighbours';
+import { ancestorPaths, isWithin, joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import type { LingeringList } from '@/lib/queries/deleted-children';
 
 /**
@@ -151,16 +151,21 @@ export function nearestRow(rows: readonly TreeRow[], path: string): number {
   return best;
 }
 
-/** Siblings within this many rows are compared to find the distinctive part of a long name. */
+/** A row can be missing from its folder's list: it was just deleted, or a search found it. */
 const aroundRows = 30;
+const searchedMax = 5_000;
 
-/** Returns the names of the row and its nearby siblings, joined by `/`. Empty for a short, plain name. */
-export function namesAround(rows: readonly TreeRow[], index: number): string {
+/** Returns the siblings that the row's name must differ from, joined by `/`. Empty for a short, plain name. */
+export function namesAround(rows: readonly TreeRow[], index: number, folders: TreeInput['folders']): string {
   const row = rows[index];
   if (row?.kind !== 'node' || !dependsOnSiblings(row.name)) return '';
   const parent = row.path.slice(0, -row.name.length);
-  return rows
+  const near = rows
     .slice(Math.max(0, index - aroundRows), index + aroundRows + 1)
-    .flatMap((other) => (other.kind === 'node' && other.path === parent + other.name ? [other.name] : []))
-    .join('/');
+    .flatMap((other) => (other.kind === 'node' && other.path === parent + other.name ? [other.name] : []));
+  const names = folders.get(parentPath(row.path))?.names ?? [];
+  // A filter changes the positions, and searching a very long list for each row would be slow.
+  const isInPlace = names[row.posInSet - 1] === row.name;
+  const at = isInPlace ? row.posInSet - 1 : names.length > searchedMax ? -1 : names.indexOf(row.name);
+  return [...new Set([...neighboursOf(names, at), ...near])].join('/');
 }

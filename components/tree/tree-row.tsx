@@ -63,10 +63,6 @@ function iconOf({ row: { expanded, isDeleted }, stat, leaf, marked, isCut }: Nod
 const activeClass =
   'group-focus-visible/tree:outline-2 group-focus-visible/tree:-outline-offset-2 group-focus-visible/tree:outline-accent-text';
 
-/** Keys act on the active row, so it is also outlined after a click that leaves another row selected. */
-const activeApartClass =
-  'group-focus/tree:outline-1 group-focus/tree:-outline-offset-1 group-focus/tree:outline-accent-text';
-
 export interface NodeRowProps {
   readonly id: string;
   readonly row: NodeRow;
@@ -117,7 +113,6 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
         isDeleted ? 'bg-danger-soft text-danger-text' : selected ? 'bg-selected' : 'hover:bg-hover',
         props.isTarget && 'outline-1 -outline-offset-1 outline-accent-text',
         props.isCut && 'text-ink-3 italic',
-        active && !selected && activeApartClass,
         active && activeClass,
       )}
     >

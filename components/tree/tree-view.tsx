@@ -25,6 +25,7 @@ import { RenameField } from './rename-field';
 import { matchIn } from './tree-filter';
 import { namesAround, type Folder, type NodeRow, type TreeRow } from './tree-model';
 import { TreeNodeRow, TreeNoteRow, indent, rowHeightPx } from './tree-row';
+import { isOnZnode, useCursor } from './use-cursor';
 import { useDrag } from './use-drag';
 import { useMarks } from './use-marks';
 import { indexOf, useTreeInput, type TreeHandlers } from './use-tree-input';
@@ -51,7 +52,9 @@ export interface TreeViewProps extends TreeHandlers {
  */
 export function TreeView(props: TreeViewProps) {
   const { rows, folders, selected } = props;
-  const marking = useMarks(rows, folders, selected);
+  const cursor = useCursor(selected);
+  const current = isOnZnode(cursor) ? cursor.key : selected;
+  const marking = useMarks(rows, folders, current);
   const clipboard = useZnodeClipboard();
   const cut = clipboard?.isCut === true && clipboard.cluster === props.cluster ? clipboard.paths : [];
   const { menu, treeFocus } = useZnodeCommands();
@@ -60,8 +63,7 @@ export function TreeView(props: TreeViewProps) {
   const tree = useRef<HTMLDivElement>(null);
   const scroller = useRef<HTMLDivElement>(null);
   const { rows: stats, revision } = useRowStats();
-  const [active, setActive] = useState(selected);
-  const activeIndex = useMemo(() => indexOf(rows, active), [rows, active]);
+  const activeIndex = useMemo(() => indexOf(rows, cursor.key), [rows, cursor.key]);
   // oxlint-disable-next-line react/incompatible-library -- its functions are called in this render only
   const virtualizer = useVirtualizer({
     count: rows.length,
@@ -73,7 +75,7 @@ export function TreeView(props: TreeViewProps) {
   const items = virtualizer.getVirtualItems();
   const range = virtualizer.range;
   useVisibleWatches(rows, range?.startIndex ?? 0, range?.endIndex ?? 0, stats, revision);
-  useReveal(selected, rows, setActive, scroller, virtualizer.scrollToIndex);
+  useReveal(selected, rows, scroller, virtualizer.scrollToIndex);
   const isLeaf = useCallback(
     (row: NodeRow) =>
       row.isDeleted === true || (!row.expanded && stats.get(row.path)?.stat?.numChildren === 0),
@@ -81,10 +83,9 @@ export function TreeView(props: TreeViewProps) {
   );
   useImperativeHandle(treeFocus, () => ({
     successorOf: (paths) => (document.activeElement === tree.current ? successorOf(rows, paths) : null),
-    moveTo: setActive,
   }));
   const { scrollToIndex } = virtualizer;
-  const focus = { active, activeIndex, setActive, scroller, scrollToIndex };
+  const focus = { cursor, activeIndex, scroller, scrollToIndex };
   const input = useTreeInput({ ...props, ...focus, stats, marking, isLeaf, hasCut: cut.length > 0 });
   const rowAt = (event: DragEvent): NodeRow | null => {
     const row = rows[pointedIndex(event)];
@@ -109,6 +110,7 @@ export function TreeView(props: TreeViewProps) {
         >
           <Rows
             {...props}
+            selected={current}
             base={base}
             items={items}
             stats={stats}
@@ -200,7 +202,7 @@ function Rows({ base, items, stats, activeIndex, marks, cut, target, isLeaf, ...
         row={row}
         label={labels[row.path]}
         draft={drafts.get(row.path)}
-        around={namesAround(rows, item.index)}
+        around={namesAround(rows, item.index, folders)}
         stat={stats.get(row.path)}
         match={matchIn(row.path, filter)}
         pending={pending[row.path]}
@@ -228,7 +230,6 @@ function keyOf(row: TreeRow | undefined, index: number): string | number {
 function useReveal(
   selected: string,
   rows: readonly TreeRow[],
-  setActive: (path: string) => void,
   scroller: { readonly current: HTMLDivElement | null },
   scrollToIndex: (index: number, options?: { align?: 'center' }) => void,
 ): void {
@@ -238,10 +239,9 @@ function useReveal(
     const index = rows.findIndex((row) => row.kind === 'node' && row.path === selected);
     if (index < 0) return;
     revealed.current = selected;
-    setActive(selected);
     // Centers the row, so that its neighbors are visible too.
     if (!isInViewport(scroller.current, index)) scrollToIndex(index, { align: 'center' });
-  }, [selected, rows, setActive, scroller, scrollToIndex]);
+  }, [selected, rows, scroller, scrollToIndex]);
 }
 
 function isInViewport(scroller: HTMLDivElement | null, index: number): boolean {

@@ -3,9 +3,10 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useParams } from 'next/navigation';
 import { parseAsArrayOf, parseAsString, useQueryState } from 'nuqs';
-import { useCallback, useEffect, useState } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
 import { isApiError } from '@/lib/api/errors';
-import { ancestorPaths } from '@/lib/protocol/path';
+import { ancestorPaths, isWithin } from '@/lib/protocol/path';
+import type { OwnMove } from '@/lib/queries/own-moves';
 import { childrenKey } from '@/lib/queries/tree-keys';
 import { foldersForUrl } from './open-folders';
 import { withExpanded, withoutSubtree } from './tree-model';
@@ -15,13 +16,15 @@ export interface Expansion {
   readonly expand: (paths: readonly string[]) => void;
   readonly collapse: (path: string) => void;
   readonly collapseAll: () => void;
+  /** Expands at a subtree's new path what was expanded at its old one. */
+  readonly move: (from: string, to: string) => void;
 }
 
 /**
  * Keeps the expanded paths in the URL. Selecting a path expands its ancestors. `start` is expanded initially, and an
  * empty list in the URL returns to that state.
  */
-export function useExpanded(path: string, start: string): Expansion {
+export function useExpanded(path: string, start: string, moves: readonly OwnMove[]): Expansion {
   const [inUrl, setInUrl] = useQueryState(
     'open',
     parseAsArrayOf(parseAsString, ',').withOptions({ history: 'replace', throttleMs: 300 }),
@@ -49,7 +52,17 @@ export function useExpanded(path: string, start: string): Expansion {
   const collapse = useCallback((at: string) => setExpanded((prev) => withoutSubtree(prev, at)), []);
   const collapseAll = useCallback(() => setExpanded(new Set(['/'])), []);
   useCollapseMissing(linked, collapse);
-  return { expanded, expand, collapse, collapseAll };
+  const move = (from: string, to: string): void =>
+    setExpanded(
+      (prev) => new Set([...prev].map((at) => (isWithin(at, from) ? to + at.slice(from.length) : at))),
+    );
+  // The children of a znode that is being moved would disappear one by one.
+  const open = useMemo(
+    () =>
+      moves.reduce((rest, { from, isRunning }) => (isRunning ? withoutSubtree(rest, from) : rest), expanded),
+    [expanded, moves],
+  );
+  return { expanded: open, expand, collapse, collapseAll, move };
 }
 
 function impliedBy(path: string, start: string): ReadonlySet<string> {

@@ -8,6 +8,7 @@ import { pathsBetweenRows, selectionOf, siblings } from './marks';
 import { commandFor, typeAhead, type TreeCommand } from './tree-keys';
 import { nearestRow, type NodeRow, type TreeRow } from './tree-model';
 import { rowHeightPx } from './tree-row';
+import { cursorKey, isOnZnode, type Cursor } from './use-cursor';
 import type { Marking } from './use-marks';
 
 const typeAheadMs = 700;
@@ -27,78 +28,84 @@ export interface TreeInputContext extends TreeHandlers {
   readonly selected: string;
   readonly marking: Marking;
   readonly hasCut: boolean;
-  /** The key of the row that has the focus. */
-  readonly active: string;
+  readonly cursor: Cursor;
+  /** The cursor's row, or that of its nearest ancestor. */
   readonly activeIndex: number;
-  readonly setActive: (active: string) => void;
   readonly isLeaf: (row: NodeRow) => boolean;
   readonly scroller: { readonly current: HTMLDivElement | null };
   readonly scrollToIndex: (index: number) => void;
 }
 
-type Perform = (command: TreeCommand) => void;
+/** `key` is the press that gave the command. A click has none. */
+type Perform = (command: TreeCommand, key?: KeyboardEvent) => void;
 
 export function useTreeInput(context: TreeInputContext) {
-  const perform = usePerform(context);
-  return { onKeyDown: useKeys(context, perform), ...usePointer(context, perform) };
+  const { cursor } = context;
+  const { perform, anchorAt } = usePerform(context);
+  return {
+    onKeyDown: useKeys(context, perform),
+    onKeyUp: cursor.onKeyUp,
+    onBlur: (): void => {
+      cursor.settle();
+      cursor.reset();
+    },
+    ...usePointer(context, perform, anchorAt),
+  };
 }
 
-/** Note rows can have the focus too. The zero byte keeps their key distinct from any path. */
-function activeKey(row: TreeRow): string {
-  return row.kind === 'node' ? row.path : `${row.path}\0note`;
+export function indexOf(rows: readonly TreeRow[], key: string): number {
+  const index = rows.findIndex((row) => cursorKey(row) === key);
+  return index >= 0 ? index : nearestRow(rows, key.split('\0')[0] ?? '/');
 }
 
-export function indexOf(rows: readonly TreeRow[], active: string): number {
-  const index = rows.findIndex((row) => activeKey(row) === active);
-  return index >= 0 ? index : nearestRow(rows, active.split('\0')[0] ?? '/');
-}
-
-function usePerform(context: TreeInputContext): Perform {
-  const { rows, marking, active, setActive, scrollToIndex } = context;
-  // A range selection is anchored at the row that had the focus before its first key press or click.
-  const range = useRef({ from: active, to: active });
-  const focusRow = (index: number): void => {
+function usePerform(context: TreeInputContext): { perform: Perform; anchorAt: (path: string) => void } {
+  const { rows, marking, cursor, scrollToIndex } = context;
+  // A range selection keeps its anchor while the cursor stays where the range left it.
+  const range = useRef({ from: '', cursor: '' });
+  const moveTo = (index: number, key: KeyboardEvent | undefined): void => {
     const row = rows[index];
-    if (row !== undefined) setActive(activeKey(row));
+    if (row !== undefined) cursor.moveTo(row, key?.repeat === true);
     scrollToIndex(index);
   };
-  const markTo = (index: number): void => {
+  const markTo = (index: number, key: KeyboardEvent | undefined): void => {
     const row = rows[index];
     if (row === undefined) return;
-    const from = range.current.to === active ? range.current.from : active;
-    range.current = { from, to: activeKey(row) };
+    const isContinued = range.current.cursor === cursor.key && marking.marks.size > 0;
+    const from = isContinued ? range.current.from : cursor.key;
+    range.current = { from, cursor: key === undefined ? cursor.key : cursorKey(row) };
     marking.set(pathsBetweenRows(rows, indexOf(rows, from), index));
-    focusRow(index);
+    if (key !== undefined) moveTo(index, key);
   };
-  return (command) => {
+  const perform: Perform = (command, key) => {
     switch (command.kind) {
       case 'expand':
         return context.onExpand(command.paths);
       case 'expandSubtree':
         return context.onExpandSubtree(command.path);
       case 'collapse':
-        setActive(command.path);
         marking.clearBelow(command.path);
         return context.onCollapse(command.path);
       case 'select':
         marking.clear();
+        cursor.reset();
         return context.onSelect(command.path);
       case 'mark':
         return marking.toggle(command.path);
       case 'markTo':
-        return markTo(command.index);
+        return markTo(command.index, key);
       case 'markSiblings':
         return marking.set(siblings(rows, command.path));
       case 'unmark':
         return marking.marks.size > 0 ? marking.clear() : setZnodeClipboard(null);
       case 'move':
-        return focusRow(command.index);
+        return moveTo(command.index, key);
     }
   };
+  return { perform, anchorAt: (from) => void (range.current = { from, cursor: cursor.key }) };
 }
 
-function usePointer(context: TreeInputContext, perform: Perform) {
-  const { rows, marking, stats, setActive } = context;
+function usePointer(context: TreeInputContext, perform: Perform, anchorAt: (path: string) => void) {
+  const { rows, marking, stats } = context;
   const { setMenu } = useZnodeCommands();
   /** A clicked row. It expands as soon as its Stat shows that it has children. */
   const opening = useRef<string | null>(null);
@@ -112,7 +119,6 @@ function usePointer(context: TreeInputContext, perform: Perform) {
   useEffect(openIfFolder);
   const openMenu = (row: NodeRow, x: number, y: number): void => {
     if (row.isDeleted === true) return;
-    setActive(row.path);
     if (!marking.marks.has(row.path)) marking.clear();
     setMenu({ paths: selectionFor(marking.marks, row.path), anchor: { x, y } });
   };
@@ -122,14 +128,16 @@ function usePointer(context: TreeInputContext, perform: Perform) {
     if (row === undefined) return;
     const isOn = (part: string): boolean => (event.target as Element).closest(`[data-${part}]`) !== null;
     if (row.kind === 'node' && event.shiftKey) return perform({ kind: 'markTo', index });
-    setActive(activeKey(row));
     const { path } = row;
     if (row.kind === 'note') return isOn('retry') ? context.onReload(path) : undefined;
     if (isOn('menu')) return openMenu(row, event.clientX, event.clientY);
     if (isOn('chevron'))
       return perform(row.expanded ? { kind: 'collapse', path } : { kind: 'expand', paths: [path] });
     const isTap = (event.nativeEvent as PointerEvent).pointerType === 'touch';
-    if (event.ctrlKey || event.metaKey || (isTap && marking.marks.size > 0)) return marking.toggle(path);
+    if (event.ctrlKey || event.metaKey || (isTap && marking.marks.size > 0)) {
+      anchorAt(path);
+      return marking.toggle(path);
+    }
     // The second click of a double click would close the folder again.
     if (event.detail > 1) return;
     // Opening a folder's value does not close the folder. A second click does.
@@ -142,6 +150,7 @@ function usePointer(context: TreeInputContext, perform: Perform) {
   const onContextMenu = (event: MouseEvent): void => {
     event.preventDefault();
     const pointed = pointedIndex(event);
+    if (pointed < 0) context.cursor.settle();
     const row = rows[pointed < 0 ? context.activeIndex : pointed];
     if (row?.kind !== 'node') return;
     if (pointed >= 0) return openMenu(row, event.clientX, event.clientY);
@@ -161,7 +170,7 @@ function usePointer(context: TreeInputContext, perform: Perform) {
 }
 
 function useKeys(context: TreeInputContext, perform: Perform): (event: KeyboardEvent) => void {
-  const { rows, activeIndex: index, marking, scroller, isLeaf } = context;
+  const { rows, activeIndex: index, marking, cursor, scroller, isLeaf } = context;
   const { runKey } = useZnodeCommands();
   const typed = useRef({ text: '', at: 0 });
   return (event) => {
@@ -170,8 +179,10 @@ function useKeys(context: TreeInputContext, perform: Perform): (event: KeyboardE
       event.preventDefault();
       return context.onReload(row.path);
     }
-    const isZnode = row?.kind === 'node' && row.isDeleted !== true;
-    if (runKey(event, isZnode ? selectionOf(marking.marks, row.path) : [...marking.marks])) return;
+    // The shown znode may have no row. Its command must not go to the ancestor that stands in for it.
+    const isZnode = isOnZnode(cursor) && row?.kind === 'node' && row.isDeleted !== true;
+    const selection = isZnode ? selectionOf(marking.marks, cursor.key) : [...marking.marks];
+    if (runKey(event, selection)) return cursor.settle();
     const marked = marking.marks.size > 0 || context.hasCut;
     const pageRows = Math.max(1, Math.floor((scroller.current?.clientHeight ?? 0) / rowHeightPx) - 1);
     // During type-ahead, a space is part of the text. Otherwise it marks the row.
@@ -180,7 +191,7 @@ function useKeys(context: TreeInputContext, perform: Perform): (event: KeyboardE
       typing && event.key === ' ' ? null : commandFor(event, { rows, index, isLeaf, marked, pageRows });
     if (command !== null) {
       event.preventDefault();
-      return perform(command);
+      return perform(command, event);
     }
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key.length !== 1 || event.key === '?') return;
@@ -189,6 +200,6 @@ function useKeys(context: TreeInputContext, perform: Perform): (event: KeyboardE
     const found = typeAhead(rows, index, text);
     event.preventDefault();
     event.stopPropagation();
-    if (found !== null) perform({ kind: 'move', index: found });
+    if (found !== null) perform({ kind: 'move', index: found }, event);
   };
 }

@@ -1,24 +1,108 @@
 'use client';
 
-import { dependsOnSiblings } from '@/lib/base/readable-names';
-import { ReadablePath, type ReadablePathProps } from './readable-path';
-
-/** The number of neighbours to compare on each side: about one screen. */
-const neighboursMax = 30;
+import { useMemo, useRef } from 'react';
+import { classNameAt } from '@/lib/base/dotted-names';
+import { fitName, type Fits } from '@/lib/base/fit-name';
+import { clockOf } from '@/lib/base/format';
+import { checksumAtEnd } from '@/lib/base/name-checksum';
+import { dependsOnSiblings, distinctNames, neighboursOf, type ShownPath } from '@/lib/base/neighbours';
+import { readableName } from '@/lib/base/readable-names';
+import { useDisplay } from './display';
+import { FittedLine } from './fitted-line';
+import { useRoom } from './use-room';
+import { isDecoded, shownPathOf, useShownPath } from './use-shown-path';
+import { VisibleText } from './visible-text';
 
 /** Joins a name's neighbours into one string, so that an unchanged string means an unchanged rendering. */
 export function namesAround(names: readonly string[], index: number): string {
-  if (!dependsOnSiblings(names[index] ?? '')) return '';
-  return names.slice(Math.max(0, index - neighboursMax), index + neighboursMax + 1).join('/');
+  return dependsOnSiblings(names[index] ?? '') ? neighboursOf(names, index).join('/') : '';
 }
 
-interface SiblingNameProps extends Pick<ReadablePathProps, 'quiet' | 'match'> {
+export interface SiblingNameProps {
   readonly name: string;
   /** The result of `namesAround`. */
   readonly around: string;
+  /** The number of trailing characters to dim: the digits of a sequential name. */
+  readonly quiet?: number;
+  /** A filter's text, in lower case. Its first occurrence is marked, and stays visible. */
+  readonly match?: string;
+  /** A heading keeps as much of its package as fits. The rows of a list all lose the same parts. */
+  readonly isAlone?: boolean;
 }
 
-/** A child's readable name, truncated so that it still differs from its neighbours. The stored name shows on hover. */
-export function SiblingName({ name, around, ...rest }: SiblingNameProps) {
-  return <ReadablePath path={name} truncate among={around === '' ? [] : around.split('/')} {...rest} />;
+/** Only İ gets longer in lower case, which would shift the index. */
+const indexOfMatch = (name: string, match: string): number =>
+  match === '' ? -1 : name.replaceAll('İ', 'i').toLowerCase().indexOf(match);
+
+/** Returns the match as the first of these texts spells it. */
+function matchedIn(texts: readonly string[], match: string): string {
+  const text = texts.find((one) => indexOfMatch(one, match) >= 0) ?? '';
+  const at = indexOfMatch(text, match);
+  return at < 0 ? '' : text.slice(at, at + match.length);
+}
+
+/** A child's readable name, shortened so that it still differs from its neighbours. The stored name shows on hover. */
+export function SiblingName({ name, around, quiet = 0, match = '', isAlone = false }: SiblingNameProps) {
+  const clock = clockOf(useDisplay().zone);
+  const ref = useRef<HTMLSpanElement>(null);
+  const own = useShownPath(name);
+  const others = useMemo(
+    (): ShownPath[] =>
+      around.split('/').flatMap((other) => (other === name || other === '' ? [] : shownPathOf(other, clock))),
+    [around, name, clock],
+  );
+  const distinct = distinctNames(own, others)[0]!;
+  const matched = match === '' ? '' : matchedIn([distinct, readableName(name, clock), name], match);
+  // A match in a part that is not shown follows the name.
+  const withMatch = (text: string): string => (text.includes(matched) ? text : `${text} ${matched}`);
+  const whole = withMatch(distinct);
+  const fits = useRoom(ref, whole);
+  const short = useMemo(() => {
+    if (fits === null) return distinct;
+    const at = distinct.indexOf(matched);
+    const options = { isCompact: !isAlone, keep: [at, at + matched.length] as const };
+    const rivals = others.map(({ shown }) => shown[0]!);
+    const fit = (test: Fits): string => fitName(distinct, rivals, test, options);
+    const first = fit(fits);
+    return first.includes(matched) ? first : fit((text) => fits(`${text} ${matched}`));
+  }, [fits, distinct, matched, others, isAlone]);
+  const digits = quiet > 0 && short.endsWith(name.slice(-quiet)) ? quiet : 0;
+  const loudTo = short.length - (checksumAtEnd.exec(short)?.[0].length ?? digits);
+  return (
+    <FittedLine ref={ref} stored={name} whole={whole} isCut={fits !== null} isDecoded={isDecoded(own)}>
+      <NameParts text={withMatch(short)} loudTo={loudTo} matched={matched} />
+    </FittedLine>
+  );
+}
+
+interface NamePartsProps {
+  readonly text: string;
+  /** The characters from here on are dimmed, and so is the package of a class. */
+  readonly loudTo: number;
+  readonly matched: string;
+}
+
+function NameParts({ text, loudTo, matched }: NamePartsProps) {
+  const loudFrom = classNameAt(text);
+  const at = matched === '' ? -1 : text.indexOf(matched);
+  const isInMatch = (index: number): boolean => at >= 0 && index > at && index < at + matched.length;
+  const edges = [0, loudFrom, loudTo, ...(at < 0 ? [] : [at, at + matched.length])];
+  const starts = [...new Set(edges)]
+    .filter((edge) => edge < text.length && !isInMatch(edge))
+    .sort((a, b) => a - b);
+  return starts.map((from, index) => {
+    const part = <VisibleText key={from} text={text} from={from} to={starts[index + 1]} />;
+    if (from === at)
+      return (
+        <mark key={from} className="bg-warn-soft font-semibold text-ink">
+          {part}
+        </mark>
+      );
+    if (from >= loudFrom && from < loudTo) return part;
+    return (
+      <span key={from} className="text-ink-3">
+        {part}
+      </span>
+    );
+  });
 }

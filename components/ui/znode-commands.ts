@@ -17,7 +17,6 @@ export interface MenuRequest {
 interface TreeFocus {
   /** Returns the row that takes the place of these, or null if the tree does not have the focus. */
   readonly successorOf: (paths: readonly string[]) => string | null;
-  readonly moveTo: (path: string) => void;
 }
 
 /** What the Tree page does with znodes. The tree, the znode's header and the Children table all ask it. */
@@ -43,6 +42,8 @@ export interface ZnodeCommands {
   /** The selected rows of the tree. If there are none, the shown znode counts as selected. */
   readonly marks: ReadonlySet<string>;
   readonly setMarks: (marks: ReadonlySet<string>) => void;
+  /** Shows a znode that the keys have reached, and keeps the selected rows. `isFurther` if they also reached the shown one. */
+  readonly follow: (path: string, isFurther: boolean) => void;
   /** The tree sets this function, which returns false if the znode has no row on screen. */
   readonly renameInTree: RefObject<((path: string) => boolean) | null>;
   readonly treeFocus: RefObject<TreeFocus | null>;

@@ -1,5 +1,8 @@
 /** Shortens a path to the room that it has, and keeps what distinguishes it from other paths. Pure. */
 
+import { classNameAt, compactForm, dottedOf } from './dotted-names';
+import { commonLength, fitName, longestFitting, type Fits } from './fit-name';
+
 /** The names of a path, from the root down. */
 export type Names = readonly string[];
 
@@ -9,32 +12,19 @@ export interface FittedPath {
   readonly name: string;
 }
 
-/** No screen has room for more names or characters. */
+/** No screen has room for more names. */
 const namesMax = 64;
-const charactersMax = 400;
 const clippedMin = 4;
 
-function commonLength(one: ArrayLike<string>, other: ArrayLike<string>): number {
-  let at = 0;
-  while (at < one.length && one[at] === other[at]) at += 1;
-  return at;
-}
+const namesAt = (level: number, others: readonly Names[]): string[] =>
+  others.flatMap((other) => other[level] ?? []);
 
-/** Keeps the last place where the name begins to differ from a rival, or else both of its ends. */
-function clipper(name: string, rivals: Iterable<string>): (length: number) => string {
-  const characters = [...name];
-  let common = 0;
-  for (const rival of rivals) if (rival !== name) common = Math.max(common, commonLength(name, rival));
-  const differsAt = [...name.slice(0, common)].length;
-  const part = (from: number, to?: number): string => characters.slice(from, to).join('');
-  return (length) => {
-    if (characters.length <= length) return name;
-    const head = Math.floor((length - 1) / 2);
-    if (differsAt < head) return `${part(0, head)}…${part(head + 1 - length)}`;
-    const from = differsAt - Math.floor((length - 2) / 3);
-    if (characters.length - from < length) return `…${part(1 - length)}`;
-    return from <= 1 ? `${part(0, length - 1)}…` : `…${part(from, from + length - 2)}…`;
-  };
+/** Returns a class with the parts of its package that say nothing reduced to initials. */
+function compactClass(name: string, rivals: readonly string[]): string {
+  const dotted = classNameAt(name) > 0 ? dottedOf(name) : null;
+  if (dotted === null) return name;
+  const others = rivals.flatMap((rival) => (rival === name ? [] : (dottedOf(rival) ?? [])));
+  return compactForm(dotted, others);
 }
 
 /** Returns the names that the others have where they leave this path, by level. */
@@ -57,10 +47,10 @@ function joined(kept: ReadonlyMap<number, string>): FittedPath {
 }
 
 /**
- * Omits whole names above the znode, but none that distinguishes it from a path with the same last name. Names lose
- * characters only if those that must stay are too long.
+ * Shortens the packages of classes, and then omits whole names above the znode, but none that distinguishes it from a path
+ * with the same last name. Other names lose characters only if those that must stay are too long.
  */
-export function fitPath(names: Names, others: readonly Names[], fits: (text: string) => boolean): FittedPath {
+export function fitPath(names: Names, others: readonly Names[], fits: Fits): FittedPath {
   const last = names.length - 1;
   const isFitting = (kept: ReadonlyMap<number, string>): boolean => {
     const { parent, name } = joined(kept);
@@ -68,19 +58,20 @@ export function fitPath(names: Names, others: readonly Names[], fits: (text: str
   };
   const all = new Map(names.entries());
   if (isFitting(all)) return joined(all);
+  for (const [level, name] of all) all.set(level, compactClass(name, namesAt(level, others)));
+  if (isFitting(all)) return joined(all);
   const namesakes = others.filter((other) => other.at(-1) === names[last]);
   const needed = forksOf(names, namesakes).set(last, new Set(others.map((other) => other.at(-1)!)));
-  const kept = new Map([...needed.keys()].map((level) => [level, names[level]!]));
+  const kept = new Map([...needed.keys()].map((level) => [level, all.get(level)!]));
   if (!isFitting(kept)) {
-    const clippers = [...needed].map(([level, rivals]) => [level, clipper(names[level]!, rivals)] as const);
-    const clipped = (length: number) => new Map(clippers.map(([level, clip]) => [level, clip(length)]));
-    let [low, high] = [clippedMin, charactersMax];
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2);
-      if (isFitting(clipped(middle))) low = middle;
-      else high = middle - 1;
-    }
-    return joined(clipped(low));
+    const clipped = (extra: number): Map<number, string> => {
+      const isShort: Fits = (text) => [...text].length < clippedMin + extra;
+      return new Map(
+        [...needed].map(([level, rivals]) => [level, fitName(names[level]!, [...rivals], isShort)]),
+      );
+    };
+    const longest = Math.max(...[...kept.values()].map((name) => name.length));
+    return joined(clipped(longestFitting(longest, (extra) => isFitting(clipped(extra)))));
   }
   const forks = [...forksOf(names, others).keys()].sort((one, other) => other - one);
   const wanted = [...new Set([...forks, last - 1, 0, ...[...all.keys()].reverse()])].slice(0, namesMax);
@@ -88,7 +79,7 @@ export function fitPath(names: Names, others: readonly Names[], fits: (text: str
   for (let size = 0; size < kept.size;) {
     size = kept.size;
     for (const level of wanted)
-      if (all.has(level) && !kept.has(level) && !isFitting(kept.set(level, names[level]!)))
+      if (all.has(level) && !kept.has(level) && !isFitting(kept.set(level, all.get(level)!)))
         kept.delete(level);
   }
   return joined(kept);

@@ -1,4 +1,5 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useContext, useEffect, useMemo, useRef, useState } from 'react';
+import { OwnMovesContext, withoutMoved } from './own-moves';
 
 /** Keeps deleted children in their lists for a moment, so that the user sees which rows are about to go. */
 
@@ -97,5 +98,9 @@ export function useLingeringLists(scope: unknown, lists: Lists): ReadonlyMap<str
     const running = timers.current;
     return () => running.forEach(clearTimeout);
   }, []);
-  return state.shown;
+  const moves = useContext(OwnMovesContext);
+  return useMemo(
+    () => new Map([...state.shown].map(([path, list]) => [path, withoutMoved(path, list, moves)])),
+    [state.shown, moves],
+  );
 }

@@ -105,7 +105,10 @@ describe('against Apache’s server', () => {
       await bar(page, 4).waitFor();
       await page.keyboard.press('Escape');
       await bar(page, 4).waitFor({ state: 'detached' });
-      expect(await selected(page)).toEqual(['ka']);
+      expect(await selected(page)).toEqual(['kc']);
+      for (const key of ['Space', 'ArrowUp', 'ArrowUp', 'Space']) await page.keyboard.press(key);
+      await page.getByRole('region', { name: '/keyed/ka' }).waitFor();
+      expect(await selected(page)).toEqual(['ka', 'kc']);
     });
   });
 

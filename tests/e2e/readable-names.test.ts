@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { checksumOf } from '@/lib/base/name-checksum';
 import { readablePath } from '@/lib/base/readable-names';
 import { openAcl } from '@/lib/protocol/data';
 import { nodeName, parentPath } from '@/lib/protocol/path';
@@ -76,10 +77,11 @@ test('a provider has the same short name on every page', async () => {
   await row('Deleted', path).waitFor();
   await row('Created', restarted).waitFor();
   expect(await encodedLines(page)).toEqual([]);
-  await main.getByPlaceholder('Filter').fill(readablePath(nodeName(restarted)));
+  await main
+    .getByPlaceholder('Filter')
+    .fill(readablePath(nodeName(restarted)) + checksumOf(nodeName(restarted)));
   await row('Deleted', path).waitFor({ state: 'hidden' });
   await row('Created', restarted).waitFor();
-  expect(readablePath(restarted)).not.toBe(readablePath(path));
 
   await go(pagePaths.changes('dev'));
   await main

@@ -49,9 +49,7 @@ test('navigation to another page completes even if the tree updates its URL mean
     const asked = page.waitForRequest(/\/changes\?/);
     await page.getByRole('link', { name: 'Changes', exact: true }).click();
     await asked;
-    await page.getByRole('tree').focus();
-    await page.keyboard.type('leaving');
-    await page.keyboard.press('ArrowRight');
+    await row(page, 'leaving').locator('[data-chevron]').click();
     await row(page, 'child').waitFor();
     // The expanded znodes are written to the URL in the next event loop turns.
     await page.evaluate(
@@ -95,12 +93,10 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('against %s', (kind) => {
       await row(page, 'b').waitFor();
       await page.keyboard.press('ArrowRight');
       await page.keyboard.press('ArrowDown');
-      // The focused row is outlined before it is selected.
+      await page.waitForURL(/path=(%2F|\/)walk(%2F|\/)b/);
+      await valueText(page, '/walk/b').waitFor();
       const outlined = await row(page, 'b').evaluate((element) => getComputedStyle(element).outlineStyle);
       expect(outlined).toBe('solid');
-      expect(await row(page, 'b').getAttribute('aria-selected')).toBe('false');
-      await page.keyboard.press('Enter');
-      await page.waitForURL(/path=(%2F|\/)walk(%2F|\/)b/);
       expect(await row(page, 'b').getAttribute('aria-selected')).toBe('true');
       await page.keyboard.press('ArrowLeft');
       await page.keyboard.press('ArrowLeft');

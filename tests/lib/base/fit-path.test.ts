@@ -16,6 +16,12 @@ test.each([
   ['/eu-west/config/billing/db', ['/us-east/config/billing/db'], 14, '/eu-west/…/db'],
   ['/dubbo/internal/OrderService/providers', [], 32, '/dubbo/…/OrderService/providers'],
   [
+    '/dubbo/com.example.order.api.CartService/providers',
+    ['/dubbo/com.example.pay.api.RefundService/routers'],
+    45,
+    '/dubbo/c.e.order.a.CartService/providers',
+  ],
+  [
     '/config/billing/hikari.maximum-pool-size',
     ['/config/checkout/hikari.maximum-pool-size'],
     24,
@@ -25,7 +31,7 @@ test.each([
     '/spring.datasource.primary.hikari.pool-size',
     ['/spring.datasource.replica.hikari.pool-size'],
     15,
-    '/…rce.primary.…',
+    '/…p.h.pool-size',
   ],
 ])('fits %s among %j into %i columns', (path, others, columns, expected) => {
   expect(fitted(namesOf(path), others.map(namesOf), columns)).toBe(expected);

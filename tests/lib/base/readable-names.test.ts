@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { differenceOf, nameHas, readableName, readablePath } from '@/lib/base/readable-names';
+import { checksumOf } from '@/lib/base/name-checksum';
+import { nameHas, readableName, readablePath } from '@/lib/base/readable-names';
 
 const provider = (host: number) =>
   `dubbo%3A%2F%2F10.0.0.${host}%3A20880%2Fcom.example.OrderService%3Fapplication%3Dorders%26side%3Dprovider`;
@@ -23,12 +24,11 @@ test('a filter matches both the stored and the decoded name', () => {
   expect(nameHas(provider(21), '10.0.0.22')).toBe(false);
 });
 
-test('finds the first and last word in which a name differs from its siblings', () => {
-  const names = [21, 22].map((host) => readableName(provider(host)));
-  expect(names[0]!.slice(differenceOf(names[0]!, names)!.first)).toMatch(/^10\.0\.0\.21:20880/);
-  const many = ['east-service-a-node-1', 'east-service-a-node-2', 'east-service-b-node-1'];
-  expect(differenceOf(many[0]!, many)).toEqual({ first: 13, last: 20 });
-  expect(differenceOf('config', ['config', 'locks', 'con'])).toBeNull();
+test('a filter finds a checksum only with its sign', () => {
+  const checksum = checksumOf(provider(21)).trim();
+  expect(nameHas(provider(21), checksum)).toBe(true);
+  expect(nameHas(provider(22), checksum)).toBe(false);
+  expect(nameHas(provider(21), checksum.slice(1))).toBe(false);
 });
 
 test('does not decode a name that would look like a path or hide characters', () => {
@@ -48,16 +48,8 @@ test.each([
   [encodeURIComponent(`http://a:80/orders?q=${'x'.repeat(99)}`), 'http://a:80/orders'],
   ['%41', 'A'],
   ['%2F'.repeat(200), `${'%2F'.repeat(16)}…${'%2F'.repeat(5)}`],
-])('shortens %s to %s and a checksum', (name, wanted) => {
-  const [text, checksum] = readablePath(`/a/${name}`).split(' #');
-  expect(text).toBe(`/a/${wanted}`);
-  expect(checksum).toMatch(/^[\da-f]{6}$/);
-});
-
-test('the restarts of one provider have different short names', () => {
-  const starts = Array.from({ length: 500 }, (_, index) => 1_766_900_003_000 + index);
-  const names = starts.map((at) => readablePath(dubbo(`dubbo://10.0.0.5:20880?timestamp=${at}`)));
-  expect(new Set(names).size).toBe(starts.length);
+])('shortens %s to %s', (name, wanted) => {
+  expect(readablePath(`/a/${name}`)).toBe(`/a/${wanted}`);
 });
 
 test('a readable path shows hidden characters, also decoded ones', () => {

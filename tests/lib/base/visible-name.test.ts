@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { distinctName } from '@/lib/base/readable-names';
+import { distinctNames } from '@/lib/base/neighbours';
+import { summaryName } from '@/lib/base/readable-names';
 import { confirms, nameToType } from '@/lib/base/typed-name';
 import { visibleName } from '@/lib/base/visible-name';
 
@@ -33,6 +34,10 @@ const seen = (text: string) =>
     .replace(/\u200b/g, '')
     .normalize()
     .trim();
+
+const shownOf = (name: string) => ({ path: name, stored: [name], shown: [summaryName(name)] });
+const distinctName = (name: string, siblings: readonly string[]) =>
+  distinctNames(shownOf(name), siblings.map(shownOf))[0]!;
 
 test('no two siblings look the same', () => {
   fc.assert(

@@ -2,18 +2,11 @@
 
 import { TextSearch } from 'lucide-react';
 import dynamic from 'next/dynamic';
-import {
-  parseAsBoolean,
-  parseAsInteger,
-  parseAsString,
-  parseAsStringLiteral,
-  useQueryState,
-  useQueryStates,
-} from 'nuqs';
-import { useCallback, useEffect, useState } from 'react';
+import { parseAsBoolean, parseAsInteger, parseAsString, useQueryState, useQueryStates } from 'nuqs';
+import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { NodePane } from '@/components/node/node-pane';
-import { nodeTabs, type NodeTab } from '@/components/node/tab-names';
+import type { NodeTab } from '@/components/node/tab-names';
 import { useRefusal } from '@/components/node/use-refusal';
 import { SavedPathsButton } from '@/components/saved-paths/saved-paths-button';
 import { SidePane } from '@/components/tree/side-pane';
@@ -24,13 +17,14 @@ import { cx } from '@/components/ui/cx';
 import { startKeyBuffer } from '@/components/ui/key-buffer';
 import { Skeleton } from '@/components/ui/panel';
 import { PlanContext } from '@/components/ui/plan-offer';
-import { useZnodeCommands, ZnodeCommandsContext } from '@/components/ui/znode-commands';
+import { ZnodeCommandsContext, type ZnodeCommands } from '@/components/ui/znode-commands';
 import { WatchButton } from '@/components/watches/watch-button';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobRequest } from '@/lib/api/jobs';
 import { isWithin, parentPath } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
 import { useLive } from '@/lib/queries/live';
+import { OwnMovesContext, type OwnMove } from '@/lib/queries/own-moves';
 import { PointInTimeProvider, usePointInTime } from '@/lib/queries/point-in-time';
 import { useSavedPaths } from '@/lib/queries/saved-paths';
 import { useHomePath } from '@/lib/queries/permissions';
@@ -38,6 +32,8 @@ import { forgetMoved } from '@/lib/queries/znode-clipboard';
 import { useNode } from '@/lib/queries/znodes';
 import type { SubtreeDialog } from './subtree-dialog';
 import { TreeJobs } from './tree-jobs';
+import { usePendingChanges } from './use-pending-changes';
+import { useGo, useTreeUrlState, type TreeUrlState } from './use-tree-address';
 import { useCommands } from './use-znode-commands';
 import { ValueChange } from '../value-change';
 
@@ -100,26 +96,28 @@ interface Creating {
   readonly name?: string;
 }
 
-const replace = { history: 'replace', throttleMs: 200 } as const;
-
 function Panes({ cluster }: { readonly cluster: ClusterView }) {
   const t = useTranslations('tree');
   const url = useTreeUrlState();
   const [time] = useTreePointInTime();
-  const { setPath } = url;
   const start = useHomePath(cluster.id) ?? '/';
   const path = url.path ?? start;
   const isNew = useFirstVisit(cluster.id, start);
   const showsStartPane = url.path === null && time === null && !isNew;
-  const expansion = useExpanded(path, start);
   const [creating, setCreating] = useState<Creating | null>(null);
   const [dialog, setDialog] = useState<SubtreeDialog | null>(null);
   const [renaming, setRenaming] = useState<string | null>(null);
-  const commands = useCommands({ cluster, path, dialog, onDialog: setDialog, onRename: setRenaming });
-  const go = (to: string): void => {
-    void setPath(to);
-    if (to !== path) void url.setChildFilter(null);
-  };
+  const { pending, moves } = usePendingChanges(cluster.id, dialog);
+  const expansion = useExpanded(path, start, moves);
+  const { go, follow, isPassing } = useGo(url, path);
+  const commands = useCommands({
+    cluster,
+    path,
+    pending,
+    follow,
+    onDialog: setDialog,
+    onRename: setRenaming,
+  });
   const plan = useCallback(
     (request: JobRequest) => {
       setCreating(null);
@@ -128,59 +126,75 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
     [cluster.id],
   );
   return (
+    <Contexts plan={plan} commands={commands} moves={moves}>
+      <div className="flex h-full min-h-0 flex-col">
+        <PastBar cluster={cluster} path={path} onDialog={setDialog} />
+        <div className="flex min-h-0 grow">
+          <h1 className="sr-only">{t('title')}</h1>
+          <SidePane className={url.path !== null && 'hidden'}>
+            <TreeOrSearch
+              cluster={cluster}
+              selected={showsStartPane ? '' : path}
+              expansion={expansion}
+              url={url}
+              onGo={go}
+            />
+          </SidePane>
+          <div className={cx('flex min-h-0 min-w-0 grow flex-col', url.path === null && 'hidden md:flex')}>
+            <div className="min-h-0 grow">
+              {showsStartPane ? (
+                <StartPane cluster={cluster.id} onGo={go} />
+              ) : (
+                <SelectedNode
+                  key={time}
+                  isPassing={isPassing}
+                  cluster={cluster}
+                  path={path}
+                  url={url}
+                  onGo={go}
+                  onCreate={(parent, name) => setCreating({ parent, name })}
+                  onDialog={setDialog}
+                />
+              )}
+            </div>
+          </div>
+          <ZnodeMenu
+            cluster={cluster}
+            path={showsStartPane ? null : path}
+            onCreate={(parent) => setCreating({ parent })}
+            onDialog={setDialog}
+          />
+          {renaming !== null && (
+            <RenameDialog cluster={cluster} path={renaming} onClose={() => setRenaming(null)} />
+          )}
+          <NodeDialogs
+            cluster={cluster}
+            path={path}
+            creating={creating}
+            dialog={dialog}
+            onCreating={setCreating}
+            onDialog={setDialog}
+            onGo={go}
+            expansion={expansion}
+          />
+        </div>
+      </div>
+    </Contexts>
+  );
+}
+
+interface ContextsProps {
+  readonly plan: (request: JobRequest) => void;
+  readonly commands: ZnodeCommands;
+  readonly moves: readonly OwnMove[];
+  readonly children: ReactNode;
+}
+
+function Contexts({ plan, commands, moves, children }: ContextsProps) {
+  return (
     <PlanContext value={plan}>
       <ZnodeCommandsContext value={commands}>
-        <div className="flex h-full min-h-0 flex-col">
-          <PastBar cluster={cluster} path={path} onDialog={setDialog} />
-          <div className="flex min-h-0 grow">
-            <h1 className="sr-only">{t('title')}</h1>
-            <SidePane className={url.path !== null && 'hidden'}>
-              <TreeOrSearch
-                cluster={cluster}
-                selected={showsStartPane ? '' : path}
-                expansion={expansion}
-                url={url}
-                onGo={go}
-              />
-            </SidePane>
-            <div className={cx('flex min-h-0 min-w-0 grow flex-col', url.path === null && 'hidden md:flex')}>
-              <div className="min-h-0 grow">
-                {showsStartPane ? (
-                  <StartPane cluster={cluster.id} onGo={go} />
-                ) : (
-                  <SelectedNode
-                    key={time}
-                    cluster={cluster}
-                    path={path}
-                    url={url}
-                    onGo={go}
-                    onCreate={(parent, name) => setCreating({ parent, name })}
-                    onDialog={setDialog}
-                  />
-                )}
-              </div>
-            </div>
-            <ZnodeMenu
-              cluster={cluster}
-              path={showsStartPane ? null : path}
-              onCreate={(parent) => setCreating({ parent })}
-              onDialog={setDialog}
-            />
-            {renaming !== null && (
-              <RenameDialog cluster={cluster} path={renaming} onClose={() => setRenaming(null)} />
-            )}
-            <NodeDialogs
-              cluster={cluster}
-              path={path}
-              creating={creating}
-              dialog={dialog}
-              onCreating={setCreating}
-              onDialog={setDialog}
-              onGo={go}
-              onExpand={expansion.expand}
-            />
-          </div>
-        </div>
+        <OwnMovesContext value={moves}>{children}</OwnMovesContext>
       </ZnodeCommandsContext>
     </PlanContext>
   );
@@ -224,7 +238,7 @@ interface TreeOrSearchProps {
   readonly cluster: ClusterView;
   readonly selected: string;
   readonly expansion: Expansion;
-  readonly url: ReturnType<typeof useTreeUrlState>;
+  readonly url: TreeUrlState;
   readonly onGo: (path: string) => void;
 }
 
@@ -273,14 +287,15 @@ function TreeOrSearch({ cluster, selected, expansion, url, onGo }: TreeOrSearchP
 interface SelectedNodeProps {
   readonly cluster: ClusterView;
   readonly path: string;
-  readonly url: ReturnType<typeof useTreeUrlState>;
+  readonly isPassing: boolean;
+  readonly url: TreeUrlState;
   readonly onGo: (path: string) => void;
   readonly onCreate: (parent: string, name?: string) => void;
   readonly onDialog: (dialog: SubtreeDialog) => void;
 }
 
 /** The selected znode, with the tabs that other features provide. */
-function SelectedNode({ cluster, path, url, onGo, onCreate, onDialog }: SelectedNodeProps) {
+function SelectedNode({ cluster, path, isPassing, url, onGo, onCreate, onDialog }: SelectedNodeProps) {
   const refusal = useRefusal(cluster);
   const isPast = usePointInTime() !== null;
   const { id } = cluster;
@@ -292,6 +307,7 @@ function SelectedNode({ cluster, path, url, onGo, onCreate, onDialog }: Selected
     <NodePane
       cluster={cluster}
       path={path}
+      isPassing={isPassing}
       tab={url.tab}
       onTab={(next: NodeTab | null) => void url.setTab(next)}
       filter={url.childFilter}
@@ -326,13 +342,12 @@ interface NodeDialogsProps {
   readonly onCreating: (creating: Creating | null) => void;
   readonly onDialog: (dialog: SubtreeDialog | null) => void;
   readonly onGo: (path: string) => void;
-  readonly onExpand: (paths: readonly string[]) => void;
+  readonly expansion: Expansion;
 }
 
 /** The create and job dialogs. Afterwards the page moves to the new znode, or to the neighbour or parent of the deleted one. */
 function NodeDialogs(props: NodeDialogsProps) {
   const { cluster, path, creating, dialog, onCreating, onDialog, onGo } = props;
-  const { treeFocus } = useZnodeCommands();
   const [, setTime] = useTreePointInTime();
   return (
     <>
@@ -343,7 +358,7 @@ function NodeDialogs(props: NodeDialogsProps) {
           name={creating.name}
           onClose={() => onCreating(null)}
           onCreated={(created) => {
-            props.onExpand([parentPath(created)]);
+            props.expansion.expand([parentPath(created)]);
             onGo(created);
           }}
         />
@@ -355,7 +370,9 @@ function NodeDialogs(props: NodeDialogsProps) {
         onDialog={onDialog}
         onDone={(request, view) => {
           if ((request.kind === 'copyTree' || request.kind === 'moveTree') && view.cluster === cluster.id) {
-            props.onExpand([request.into ? request.to : parentPath(request.to)]);
+            props.expansion.expand([request.into ? request.to : parentPath(request.to)]);
+            if (request.kind === 'moveTree' && !request.into && request.from.cluster === cluster.id)
+              props.expansion.move(request.from.paths[0]!, request.to);
             onGo(request.to);
           }
           if (request.kind === 'moveTree') forgetMoved(request.from);
@@ -364,21 +381,9 @@ function NodeDialogs(props: NodeDialogsProps) {
           if (request.kind !== 'deleteTree') return;
           const gone = request.paths.find((one) => isWithin(path, one));
           const successor = dialog?.kind === 'job' ? dialog.successor : null;
-          if (successor) treeFocus.current?.moveTo(successor);
           if (gone !== undefined) onGo(successor ?? parentPath(gone));
         }}
       />
     </>
   );
-}
-
-function useTreeUrlState() {
-  const [path, setPath] = useQueryState('path', parseAsString.withOptions({ history: 'push' }));
-  const [tab, setTab] = useQueryState('tab', parseAsStringLiteral(nodeTabs).withOptions({ history: 'push' }));
-  const [filter, setFilter] = useQueryState('q', parseAsString.withDefault('').withOptions(replace));
-  const [childFilter, setChildFilter] = useQueryState(
-    'children',
-    parseAsString.withDefault('').withOptions(replace),
-  );
-  return { path, setPath, tab, setTab, filter, setFilter, childFilter, setChildFilter };
 }

@@ -1,11 +1,12 @@
 'use client';
 
 import { useMutationState, useQueries, type MutationState } from '@tanstack/react-query';
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { PendingChange, ZnodeCommands } from '@/components/ui/znode-commands';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { parentPath } from '@/lib/protocol/path';
 import { jobQuery, type JobStep } from '@/lib/queries/jobs';
+import type { OwnMove } from '@/lib/queries/own-moves';
 import type { SubtreeDialog } from './subtree-dialog';
 
 interface ClusterRequest {
@@ -13,15 +14,42 @@ interface ClusterRequest {
   readonly request: JobRequest;
 }
 
-export function usePendingChanges(shown: string, dialog: SubtreeDialog | null): ZnodeCommands['pending'] {
-  const changesOf = ({ cluster, request }: ClusterRequest): [string, PendingChange][] => {
-    if (request.kind === 'deleteTree' && cluster === shown)
-      return request.paths.map((path) => [path, 'deleting']);
-    if (request.kind !== 'moveTree' || request.from.cluster !== shown) return [];
-    const parent = cluster === shown && !request.into ? parentPath(request.to) : null;
-    return request.from.paths.map((path) => [path, parentPath(path) === parent ? 'renaming' : 'moving']);
+export interface PendingChanges {
+  readonly pending: ZnodeCommands['pending'];
+  /** It keeps its identity while it is unchanged. */
+  readonly moves: readonly OwnMove[];
+}
+
+interface StartedJob extends ClusterRequest {
+  readonly isRunning: boolean;
+}
+
+function movesOf(shown: string, { cluster, request, isRunning }: StartedJob): OwnMove[] {
+  if (request.kind !== 'moveTree' || request.from.cluster !== shown) return [];
+  const parent = cluster === shown && !request.into ? parentPath(request.to) : null;
+  return request.from.paths.map((from) => ({
+    from,
+    renamedTo: parentPath(from) === parent ? request.to : null,
+    isRunning,
+  }));
+}
+
+export function usePendingChanges(shown: string, dialog: SubtreeDialog | null): PendingChanges {
+  const changesOf = (job: ClusterRequest): [string, PendingChange][] => {
+    if (job.request.kind === 'deleteTree' && job.cluster === shown)
+      return job.request.paths.map((path) => [path, 'deleting']);
+    return movesOf(shown, { ...job, isRunning: true }).flatMap(
+      ({ from, renamedTo }): [string, PendingChange][] =>
+        renamedTo === null ? [[from, 'moving']] : [from, renamedTo].map((path) => [path, 'renaming']),
+    );
   };
-  return Object.fromEntries([...useConfirmed(dialog), ...useRunning()].flatMap(changesOf));
+  const started = useStarted();
+  const underWay = [...useConfirmed(dialog), ...started.filter(({ isRunning }) => isRunning)];
+  const moves = JSON.stringify(started.flatMap((job) => movesOf(shown, job)));
+  return {
+    pending: Object.fromEntries(underWay.flatMap(changesOf)),
+    moves: useMemo(() => JSON.parse(moves) as OwnMove[], [moves]),
+  };
 }
 
 /** A request that was confirmed in its row is under way until a dialog takes over, as after an error. */
@@ -42,8 +70,8 @@ function useConfirmed(dialog: SubtreeDialog | null): ClusterRequest[] {
 const useJobMutations = <Variables>(key: string) =>
   useMutationState<MutationState<JobView, Error, Variables>>({ filters: { mutationKey: [key] } });
 
-/** Returns the requests of this tab's running jobs, also after their dialogs were closed. */
-function useRunning(): ClusterRequest[] {
+/** Returns the requests of the jobs that this tab has started lately, also after their dialogs were closed. */
+function useStarted(): StartedJob[] {
   const steps = useJobMutations<JobStep>('jobStep');
   const started = useJobMutations<ClusterRequest>('jobPlan').flatMap(({ data: job, variables: asked }) => {
     const run = steps.findLast(({ variables }) => variables?.step === 'run' && variables.id === job?.id);
@@ -53,5 +81,5 @@ function useRunning(): ClusterRequest[] {
     queries: started.map(({ cluster, id }) => ({ ...jobQuery(cluster, id), staleTime: Infinity })),
     combine: (jobs) => jobs.map(({ data, isError }) => data?.state === 'running' && !isError),
   });
-  return started.filter(({ isStarting }, index) => isStarting || running[index]);
+  return started.map((job, index) => ({ ...job, isRunning: job.isStarting || running[index] === true }));
 }

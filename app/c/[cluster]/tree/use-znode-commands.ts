@@ -16,28 +16,30 @@ import { basePath, pagePaths } from '@/lib/queries/paths';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { setZnodeClipboard, useZnodeClipboard } from '@/lib/queries/znode-clipboard';
 import { deletionOf, type SubtreeDialog } from './subtree-dialog';
-import { usePendingChanges } from './use-pending-changes';
 
 export interface CommandsInput {
   readonly cluster: ClusterView;
   /** The znode that the page shows. */
   readonly path: string;
-  readonly dialog: SubtreeDialog | null;
+  readonly pending: ZnodeCommands['pending'];
+  readonly follow: ZnodeCommands['follow'];
   readonly onDialog: (dialog: SubtreeDialog) => void;
   /** Asks for the name in a dialog, because the tree does not show the znode. */
   readonly onRename: (path: string) => void;
 }
 
 /** Returns the commands of a file manager for the znodes of the Tree page, and binds their keys. */
-export function useCommands({ cluster, path, dialog, onDialog, onRename }: CommandsInput): ZnodeCommands {
+export function useCommands(input: CommandsInput): ZnodeCommands {
+  const { cluster, path, pending, follow, onDialog, onRename } = input;
   const toast = useToast();
   const time = usePointInTime()?.at;
   const clipboard = useZnodeClipboard();
   const refusal = useCommandRefusal(cluster, clipboard !== null);
   const [menu, setMenu] = useState<MenuRequest | null>(null);
-  const [marked, setMarked] = useState({ path, marks: noMarks });
+  const [marked, setMarked] = useState({ path, marks: noMarks, keptAt: '' });
   // Opening a znode selects it alone.
-  if (marked.path !== path) setMarked({ path, marks: noMarks });
+  if (marked.path !== path)
+    setMarked({ path, marks: marked.keptAt === path ? marked.marks : noMarks, keptAt: '' });
   const renameInTree = useRef<((path: string) => boolean) | null>(null);
   const treeFocus: ZnodeCommands['treeFocus'] = useRef(null);
   const allows = (command: ZnodeCommand, paths: readonly string[]): boolean => {
@@ -79,11 +81,15 @@ export function useCommands({ cluster, path, dialog, onDialog, onRename }: Comma
     },
     openInTab: (at) =>
       void window.open(basePath + pagePaths.tree(cluster.id, at, time), '_blank', 'noopener'),
-    pending: usePendingChanges(cluster.id, dialog),
+    pending,
     menu,
     setMenu,
     marks: marked.marks,
-    setMarks: (marks) => setMarked({ path, marks }),
+    setMarks: (marks) => setMarked((now) => ({ ...now, marks })),
+    follow: (keptAt, isFurther) => {
+      setMarked((now) => ({ ...now, keptAt }));
+      follow(keptAt, isFurther);
+    },
     renameInTree,
     treeFocus,
   };

@@ -32,6 +32,7 @@ import { useWatchActions } from '@/components/watches/use-watch-actions';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import { nodeName } from '@/lib/protocol/path';
+import { useLive } from '@/lib/queries/live';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { useZnodeClipboard } from '@/lib/queries/znode-clipboard';
 import { isAncestorOnlyError, useNode } from '@/lib/queries/znodes';
@@ -60,6 +61,7 @@ export function useZnodeActions(handlers: ActionHandlers, paths: readonly string
   const refusal = useRefusal(cluster);
   const isPast = usePointInTime() !== null;
   const { data: node, error } = useNode(cluster.id, path, { full: false, sync: false, reveal: false });
+  const { rows } = useLive();
   const isOne = paths.length === 1;
   const isMissing = isOne && (isApiError(error, 'NO_NODE') || isApiError(error, 'BAD_PATH'));
   const ifExists = <Entry extends Action>(action: Entry): Entry =>
@@ -102,9 +104,11 @@ export function useZnodeActions(handlers: ActionHandlers, paths: readonly string
   const importRefusal = refusal('jobs', 'below', path) ?? refusal('edit', 'below', path);
   // A user who sees only this znode's name may still need to create the granted paths below it.
   const isHidden = isApiError(error, 'FORBIDDEN') && !isAncestorOnlyError(error);
+  const isEphemeral = ((node ?? rows.get(path))?.stat?.ephemeralOwner ?? '0x0') !== '0x0';
+  const creating = isEphemeral ? [] : [isHidden ? { ...create, disabled: true } : create];
   return {
     menu: [
-      [isHidden ? { ...create, disabled: true } : create, commands.rename, ...commands.placing].map(ifExists),
+      [...creating, commands.rename, ...commands.placing].map(ifExists),
       [...clipboard, copyPath, copyValueAction],
       [
         newTab,

@@ -1,0 +1,48 @@
+'use client';
+
+import { parseAsString, parseAsStringLiteral, useQueryState } from 'nuqs';
+import { useState } from 'react';
+import { nodeTabs } from '@/components/node/tab-names';
+import type { ZnodeCommands } from '@/components/ui/znode-commands';
+
+const replace = { history: 'replace', throttleMs: 200 } as const;
+
+export function useTreeUrlState() {
+  const [path, setPath] = useQueryState('path', parseAsString.withOptions({ history: 'push' }));
+  const [tab, setTab] = useQueryState('tab', parseAsStringLiteral(nodeTabs).withOptions({ history: 'push' }));
+  const [filter, setFilter] = useQueryState('q', parseAsString.withDefault('').withOptions(replace));
+  const [childFilter, setChildFilter] = useQueryState(
+    'children',
+    parseAsString.withDefault('').withOptions(replace),
+  );
+  return { path, setPath, tab, setTab, filter, setFilter, childFilter, setChildFilter };
+}
+
+export type TreeUrlState = ReturnType<typeof useTreeUrlState>;
+
+export interface TreeNavigation {
+  readonly go: (path: string) => void;
+  readonly follow: ZnodeCommands['follow'];
+  /** The keys have reached the shown znode, and may be on their way to another. */
+  readonly isPassing: boolean;
+}
+
+/** Each znode that is opened gets an entry in the browser's history. Those that the keys pass share one. */
+export function useGo(url: TreeUrlState, shown: string): TreeNavigation {
+  const [passed, setPassed] = useState<string | null>(null);
+  const show = (path: string, history: 'push' | 'replace'): void => {
+    if (path !== url.path) void url.setPath(path, { history });
+    if (path !== shown) void url.setChildFilter(null);
+  };
+  return {
+    go: (path) => {
+      setPassed(null);
+      show(path, 'push');
+    },
+    follow: (path, isFurther) => {
+      setPassed(path);
+      show(path, isFurther ? 'replace' : 'push');
+    },
+    isPassing: passed === shown,
+  };
+}

@@ -1,0 +1,159 @@
+import type { Locator, Page } from 'playwright-core';
+import { describe, expect, test } from 'vitest';
+import { openAcl } from '@/lib/protocol/data';
+import { pagePaths } from '@/lib/queries/paths';
+import { companyZnodes, interfaceOf } from '../support/company-data';
+import { cluster, companyStage } from './company-stage';
+import { laptop, phone } from './everyday-stage';
+import { valueText } from './pages';
+import { treeRow } from './znode-menu';
+
+// The tree with a company's names: how they are shortened, the cursor, and a renamed row.
+const { stage, open } = companyStage();
+
+const openTree = async (path: string, screen = laptop): Promise<Page> => {
+  const page = await open(pagePaths.tree(cluster, path), screen);
+  await page.getByRole('navigation', { name: 'Path' }).waitFor();
+  return page;
+};
+const pathOf = (page: Page) => new URL(page.url()).searchParams.get('path');
+const query = interfaceOf('order', 'OrderQuery');
+
+/** Returns the names as they are drawn. One that runs over its edge ends in `CLIPPED`. */
+const drawnNames = (within: Locator): Promise<string[]> =>
+  within.locator('bdi').evaluateAll((names) =>
+    names.map((name) => {
+      const over = name.getBoundingClientRect().right - name.parentElement!.getBoundingClientRect().right;
+      return name.textContent + (over > 1 ? 'CLIPPED' : '');
+    }),
+  );
+
+describe('names', () => {
+  test('each row has its whole class name, and what distinguishes its package', async () => {
+    const page = await openTree(`/dubbo/${query}`);
+    const services = () =>
+      drawnNames(page.getByRole('tree')).then((names) => names.filter((name) => name.includes('.')));
+    await expect.poll(services).toContain('c.e.m.order.a.s.OrderQueryService');
+    const names = await services();
+    expect(names.filter((name) => !/^c\.e\.m\.\w+\.a\.s\.[A-Z]\w+Service$/.test(name))).toEqual([]);
+    expect(new Set(names).size).toBe(names.length);
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await expect.poll(services).toContain(query);
+  });
+
+  test.each([laptop, phone])(
+    'the heading and the breadcrumbs keep it at $viewport.width px',
+    async (screen) => {
+      const page = await openTree(`/dubbo/${query}/providers`, screen);
+      const bar = page.getByRole('navigation', { name: 'Path' });
+      const kept = expect.stringMatching(/^[a-z.…]+OrderQueryService$/);
+      await expect.poll(() => drawnNames(bar)).toEqual(['dubbo', kept, 'providers']);
+      await bar.getByRole('button', { name: query }).click();
+      await expect.poll(() => drawnNames(bar)).toEqual(['dubbo', kept]);
+    },
+  );
+
+  test('only providers that would look alike have a checksum, and none offers a child', async () => {
+    const { path } = companyZnodes.find((znode) => znode.path.includes('CartService/providers/'))!;
+    const page = await openTree(path);
+    const checksums = async () =>
+      (await drawnNames(page.getByRole('tree'))).filter((name) => name.includes('#'));
+    await page.getByRole('treeitem').filter({ hasText: '10.20.1.13' }).waitFor();
+    expect(await checksums()).toEqual([]);
+    await page.getByRole('tab', { name: 'Value' }).waitFor();
+    expect(await page.getByRole('button', { name: 'Create child' }).count()).toBe(0);
+    await stage.company.client.create(path.replace('pid%3D', 'pid%3D9'), null, openAcl, 'ephemeral');
+    await expect.poll(async () => new Set(await checksums()).size).toBe(2);
+  });
+});
+
+describe('the cursor', () => {
+  const settings = '/config/mall-order';
+  async function clickFirstSetting(): Promise<Page> {
+    const page = await openTree(`${settings}/server.port`);
+    await treeRow(page, 'feature.newCheckout').click();
+    await expect.poll(() => pathOf(page)).toBe(`${settings}/feature.newCheckout`);
+    return page;
+  }
+
+  test('the page follows the keys, F2 acts on the shown znode, and Back leaves all that they passed', async () => {
+    const page = await clickFirstSetting();
+    for (const name of ['logging.level.root', 'notice.text', 'server.port']) {
+      await page.keyboard.press('ArrowDown');
+      await valueText(page, `${settings}/${name}`).waitFor();
+      await expect.poll(() => pathOf(page)).toBe(`${settings}/${name}`);
+    }
+    await page.keyboard.press('F2');
+    expect(await page.getByRole('textbox', { name: 'New name' }).inputValue()).toBe('server.port');
+    await page.keyboard.press('Escape');
+    await page.goBack();
+    await valueText(page, `${settings}/feature.newCheckout`).getByText('false').waitFor();
+  });
+
+  test('a held key reads only the znodes at which it starts and ends', async () => {
+    const page = await clickFirstSetting();
+    const read = new Set<string>();
+    page.on('request', (request) => {
+      const url = new URL(request.url());
+      if (url.pathname.endsWith('/node')) read.add(url.searchParams.get('path')!.slice(settings.length + 1));
+    });
+    // A busy machine must not look like a pause.
+    await page.clock.install();
+    await page.clock.pauseAt(Date.now() + 60_000);
+    for (let step = 0; step < 8; step += 1) await page.keyboard.down('ArrowDown');
+    await page.keyboard.up('ArrowDown');
+    await page.clock.resume();
+    await valueText(page, `${settings}/spring.redis.host`).waitFor();
+    read.delete('feature.newCheckout');
+    read.delete('logging.level.root');
+    expect([...read]).toEqual(['spring.redis.host']);
+  });
+
+  test('Delete acts on the shown znode, also if its folder was closed', async () => {
+    const page = await clickFirstSetting();
+    await treeRow(page, 'mall-order').locator('[data-chevron]').click();
+    await page.keyboard.press('Delete');
+    const title = page.getByRole('dialog').getByRole('heading');
+    expect(await title.innerText()).toContain('feature.newCheckout');
+  });
+
+  test('typing a class name moves to it', async () => {
+    const page = await openTree(`/dubbo/${query}`);
+    await treeRow(page, query).waitFor();
+    await page.getByRole('tree').focus();
+    await page.clock.install();
+    await page.clock.pauseAt(Date.now() + 60_000);
+    await page.keyboard.type('Settle');
+    await page.clock.resume();
+    await expect.poll(() => pathOf(page)).toBe(`/dubbo/${interfaceOf('pay', 'Settlement')}`);
+  });
+
+  test('in a narrow window, the keys keep the tree in view until Enter', async () => {
+    const page = await open(pagePaths.tree(cluster), { viewport: { width: 600, height: 800 } });
+    await treeRow(page, 'dubbo').waitFor();
+    await page.getByRole('tree').focus();
+    for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+    await expect.poll(() => pathOf(page)).toBe('/dubbo');
+  });
+});
+
+test('a renamed folder changes its name and stays open, and nothing is shown as deleted', async () => {
+  const page = await openTree('/config/mall-pay/server.port');
+  await treeRow(page, 'mall-pay').click();
+  await page.getByRole('grid', { name: 'Children' }).getByText('8080').waitFor();
+  const seen: string[] = [];
+  await page.exposeFunction('report', (text: string) => seen.push(text));
+  await page.getByRole('main').evaluate((main: HTMLElement) => {
+    const { report } = window as unknown as { report: (text: string) => void };
+    const look = () =>
+      /deleted|no longer exists|unknown/.exec(main.innerText)?.forEach((text) => report(text));
+    new MutationObserver(look).observe(main, { childList: true, subtree: true, characterData: true });
+  });
+  await page.keyboard.press('F2');
+  await page.getByRole('textbox', { name: 'New name' }).fill('mall-payment');
+  await page.keyboard.press('Enter');
+  await page.getByRole('region', { name: '/config/mall-payment' }).getByText('8080').waitFor();
+  await treeRow(page, 'mall-pay').waitFor({ state: 'detached' });
+  await page.getByRole('treeitem', { name: /^mall-payment/, expanded: true }).waitFor();
+  expect(seen).toEqual([]);
+});
