@@ -41,6 +41,23 @@ function matchedIn(texts: readonly string[], match: string): string {
   return at < 0 ? '' : text.slice(at, at + match.length);
 }
 
+/** If shortening hides the match, it leaves room for the match to follow. */
+function fitWithMatch(
+  name: string,
+  others: readonly ShownPath[],
+  fits: Fits,
+  matched: string,
+  isCompact: boolean,
+): string {
+  const at = name.indexOf(matched);
+  const options = { isCompact, keep: at < 0 ? undefined : ([at, at + matched.length] as const) };
+  const rivals = others.map(({ shown }) => shown[0]!);
+  const short = fitName(name, rivals, fits, options);
+  return short.includes(matched)
+    ? short
+    : fitName(name, rivals, (text) => fits(`${text} ${matched}`), options);
+}
+
 /** A child's readable name, shortened so that it still differs from its neighbours. The stored name shows on hover. */
 export function SiblingName({ name, around, quiet = 0, match = '', isAlone = false }: SiblingNameProps) {
   const clock = clockOf(useDisplay().zone);
@@ -57,15 +74,7 @@ export function SiblingName({ name, around, quiet = 0, match = '', isAlone = fal
   const withMatch = (text: string): string => (text.includes(matched) ? text : `${text} ${matched}`);
   const whole = withMatch(distinct);
   const fits = useRoom(ref, whole);
-  const short = useMemo(() => {
-    if (fits === null) return distinct;
-    const at = distinct.indexOf(matched);
-    const options = { isCompact: !isAlone, keep: [at, at + matched.length] as const };
-    const rivals = others.map(({ shown }) => shown[0]!);
-    const fit = (test: Fits): string => fitName(distinct, rivals, test, options);
-    const first = fit(fits);
-    return first.includes(matched) ? first : fit((text) => fits(`${text} ${matched}`));
-  }, [fits, distinct, matched, others, isAlone]);
+  const short = fits === null ? distinct : fitWithMatch(distinct, others, fits, matched, !isAlone);
   const digits = quiet > 0 && short.endsWith(name.slice(-quiet)) ? quiet : 0;
   const loudTo = short.length - (checksumAtEnd.exec(short)?.[0].length ?? digits);
   return (

@@ -76,7 +76,7 @@ export function* packageForms(
   let parts = name.parts;
   for (const step of steps) {
     for (const at of step) {
-      const shorter = parts.with(at, parts[at]![0]!);
+      const shorter = parts.map((part, index) => (index === at ? part[0]! : part));
       if (isClear(shorter, true)) parts = shorter;
     }
     yield [...parts, name.last].join('.');

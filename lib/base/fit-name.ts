@@ -53,7 +53,7 @@ function cut(stem: string, rivals: readonly string[], fits: Fits, isUrl: boolean
   const length = longestFitting(characters.length - 1, (one) =>
     fits(textOf(headOf(characters, one, isUrl), one)),
   );
-  const reversed = characters.toReversed();
+  const reversed = [...characters].reverse();
   const common = rivals.map((rival) => {
     const other = [...rival];
     return { start: commonLength(characters, other), end: commonLength(reversed, other.reverse()) };
