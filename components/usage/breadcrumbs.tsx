@@ -23,11 +23,11 @@ export function Breadcrumbs({ url }: { readonly url: UsageUrlState }) {
               aria-label={index === 0 ? t('root') : undefined}
               aria-current={index === names.length ? 'page' : undefined}
               className={cx(
-                'min-w-6 truncate rounded-base px-1.5 py-0.5 text-center font-mono text-sm hover:bg-hover',
+                'flex min-w-6 justify-center rounded-base px-1.5 py-0.5 *:!text-sm hover:bg-hover',
                 index === names.length ? 'bg-selected font-semibold' : 'text-accent-text',
               )}
             >
-              <ReadablePath path={name} />
+              <ReadablePath path={name} truncate />
             </DrillLink>
           </li>
         ))}

@@ -16,6 +16,8 @@ import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import type { UsageMeasure } from '@/lib/api/usage';
 import { parentPath } from '@/lib/protocol/path';
+import { classNameAt } from '@/lib/base/dotted-names';
+import { fitName } from '@/lib/base/fit-name';
 import { neighbour, tileHeadPx, tilesOf, type Tile } from './treemap-layout';
 import type { UsageNode } from './usage-tree';
 import { useFigures } from './use-figures';
@@ -212,7 +214,14 @@ interface LabelProps {
   readonly isTop: boolean;
 }
 
-/** Shows as much as fits. A name keeps its end, where siblings usually differ, and a figure is never cut. */
+/** Classes share their package and their last word, so a small tile has the start of the class name. */
+function tileName(name: string, room: number): string {
+  const className = classNameAt(name) > 0 ? name.slice(classNameAt(name)) : '';
+  if (className.length < room) return fitName(name, [], (text) => text.length <= room);
+  return className.length === room ? className : `${className.slice(0, room - 1)}…`;
+}
+
+/** Shows as much as fits. A figure is never cut. */
 function TileLabel({ tile: { node, tiles, width, height }, name, figure, isTop }: LabelProps) {
   const t = useTranslations('usage.map');
   const room = Math.floor((width - 12) / characterPx);
@@ -222,8 +231,6 @@ function TileLabel({ tile: { node, tiles, width, height }, name, figure, isTop }
   const isLarge = isStacked && room >= 20 && height >= 96;
   const freeLines = isStacked ? Math.floor((height - (isLarge ? 60 : 26)) / linePx) : 1;
   const nameRoom = room * Math.min(freeLines, nameLinesMax);
-  const tail = Math.ceil(nameRoom / 2);
-  const isCut = node !== null && name.length > nameRoom;
   return (
     <span
       className={cx(
@@ -238,7 +245,7 @@ function TileLabel({ tile: { node, tiles, width, height }, name, figure, isTop }
           isTop && 'font-semibold',
         )}
       >
-        {isCut ? `${name.slice(0, nameRoom - tail - 1)}…${name.slice(-tail)}` : name}
+        {node === null ? name : tileName(name, nameRoom)}
       </span>
       {hasFigure && <span className={cx('tnum', isLarge && 'text-xl font-semibold')}>{figure}</span>}
       {isLarge && node !== null && node.children > 0 && t('children', { count: node.children })}
