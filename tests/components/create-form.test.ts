@@ -7,6 +7,7 @@ import {
   emptyForm,
   isValid,
   requestOf,
+  shapeOfForm,
   targetPath,
 } from '@/components/node/dialogs/create-form';
 import { presets } from '@/lib/api/acl-rules';
@@ -17,6 +18,24 @@ describe('the create form', () => {
     expect(validateCreateForm('/a', { ...emptyForm, mode: 'persistentSequential' }).name).toBeNull();
     expect(validateCreateForm('/', { ...emptyForm, name: 'x/../y' }).name).toBe('path');
     expect(targetPath('/', { ...emptyForm, name: 'x' })).toBe('/x');
+  });
+
+  test('opens a draft of a release that asked about missing parents', () => {
+    for (const withParents of [true, false])
+      expect(isCreateForm({ ...emptyForm, name: 'a/b', withParents })).toBe(true);
+  });
+
+  test.each([
+    ['app.yml', 'a: [1', 'yaml'],
+    ['db/app.JSON', '{a: 1}', 'json'],
+    ['app.properties', '', 'properties'],
+    ['mapper.xml', '<a>', 'xml'],
+    ['mybatis.mapper.xml', 'classpath:mapper/*.xml', 'text'],
+    ['routes', '{"a": ', 'json'],
+    ['note', 'Owner: Li', 'text'],
+  ])('the value of %s, %s, is checked as %s', (name, data, shape) => {
+    expect(shapeOfForm({ ...emptyForm, name, data })).toBe(shape);
+    expect(shapeOfForm({ ...emptyForm, name, data, notation: 'base64' })).toBe('text');
   });
 
   test('defaults to the parent’s ACL only if it is usable', () => {

@@ -56,6 +56,7 @@ const aclOf = async (path: string) => (await client.getACL(path)).value.acl;
 const button = (name: string) => page.getByRole('button', { name, exact: true });
 const form = () => page.getByRole('dialog').filter({ has: page.locator('form, [data-request]') });
 const field = (name: string) => form().getByLabel(name, { exact: true });
+const valueEditor = () => field('Value').and(page.locator('.cm-content'));
 const open = (path: string, cluster = 'zk') => page.goto(pageUrl(running.url, cluster, 'tree', path));
 async function openCreate(path: string, cluster?: string): Promise<void> {
   await open(path, cluster);
@@ -110,9 +111,9 @@ test('a new child’s draft survives Escape and a reload, and its toast undoes i
   await page.keyboard.press('Escape');
   await page.reload();
   await button('Continue').click();
-  expect(await field('Value').inputValue()).toBe('typed');
+  expect(await valueEditor().innerText()).toBe('typed');
   await form().getByText('127.0.0.1 has all permissions').waitFor();
-  await field('Value').press('Control+Enter');
+  await valueEditor().press('Control+Enter');
   await button('Undo').waitFor();
   expect(await aclOf('/jail/kept')).toEqual(closed);
   expect(await storage()).not.toContain('typed');
@@ -133,13 +134,13 @@ const storage = () =>
 test('a value that may be masked stays out of browser storage', async () => {
   await create('/vault');
   await openCreate('/vault');
-  await field('Value').fill('hunter2');
+  await valueEditor().fill('hunter2');
   expect(await storage()).not.toContain('hunter2');
   await field('Name').fill('secret');
   await form().getByText('This draft is masked').waitFor();
   await field('Name').press('Escape');
   await button('Create child').first().click();
-  expect(await field('Value').inputValue()).toBe('hunter2');
+  expect(await valueEditor().innerText()).toBe('hunter2');
   expect(await storage()).not.toContain('hunter2');
 });
 
@@ -163,6 +164,13 @@ test('an approval request for a new znode includes the parent’s ACL', async ()
   await button('Request approval').click();
   expect((await sent).postData()).toContain('"scheme":"ip"');
   await form().waitFor({ state: 'detached' });
+});
+
+test('a request for approval is not offered for a path with missing parents', async () => {
+  await openCreate('/jail');
+  await field('Name').fill('live/below');
+  await form().getByText('Create the missing parent /jail/live first').waitFor();
+  expect(await button('Request approval').isDisabled()).toBe(true);
 });
 
 test('roles hide the ACL of a parent that the user may not read', async () => {

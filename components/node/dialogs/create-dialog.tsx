@@ -5,22 +5,22 @@ import { useTranslations } from 'use-intl';
 import { Note } from '@/components/review/note';
 import { ReviewDialog } from '@/components/review/review-dialog';
 import { useAdvice } from '@/components/review/use-advice';
+import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { presets } from '@/lib/api/acl-rules';
 import { formatNumber } from '@/lib/base/format';
-import { Field, Input, Textarea } from '@/components/ui/input';
+import { Field, Input } from '@/components/ui/input';
 import { RestoredNote } from '@/components/ui/restored-note';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import { ErrorNote } from '@/components/ui/states';
 import { MoreAbout } from '@/components/terms/term';
-import { Switch } from '@/components/ui/switch';
 import type { ClusterView } from '@/lib/api/clusters';
-import { intendedShape } from '@/lib/data/text/shape';
 import { createModes, type CreateMode } from '@/lib/queries/create-modes';
 import { CommandLines } from '@/components/ui/equivalent-commands';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { createCommands } from '@/lib/shell/changes';
+import { ValueInput } from '../value/value-input';
 import { AclField } from './create-acl-field';
 import {
   aclOf,
@@ -32,6 +32,7 @@ import {
   isValid,
   lookupPath,
   requestOf,
+  shapeOfForm,
   targetPath,
   ttlMax,
   ttlUnits,
@@ -57,11 +58,18 @@ export function CreateDialog(props: CreateDialogProps) {
   const faults = validateCreateForm(parent, form);
   const { submission, create } = useCreate(props, state);
   const isModeRefused = submission.mode !== 'direct' && form.mode !== 'persistent';
-  const blocked = isModeRefused || (missing.length > 0 && !form.withParents);
+  // A request for approval covers one znode.
+  const areParentsRefused = submission.mode !== 'direct' && missing.length > 0;
   const path = lookupPath(parent, form);
   const advice = useCreateAdvice(cluster.id, path, form);
+  // A confirmation may wait for the advice. Parents that appear meanwhile were not confirmed.
+  const named = useRef(missing);
+  const attempt = (): void => {
+    named.current = missing;
+    setTries(tries + 1);
+  };
   const submit = (): void => {
-    if (path !== null && isValid(faults)) create.mutate(path);
+    if (path !== null && isValid(faults)) create.mutate({ path, named: named.current });
   };
   const cancel = (): void => {
     state.discard();
@@ -78,16 +86,16 @@ export function CreateDialog(props: CreateDialogProps) {
       details={<CommandLines cluster={cluster} list={commandsOf(parent, state)} />}
       error={create.error}
       isBusy={create.isPending}
-      confirm={{ label: t('submit'), disabled: blocked, run: submit }}
+      confirm={{ label: t('submit'), disabled: isModeRefused || areParentsRefused, run: submit }}
       cancel={{ label: common('cancel'), run: cancel }}
-      onAttempt={() => setTries(tries + 1)}
+      onAttempt={attempt}
       onClose={onClose}
     >
       <form ref={fields} onSubmit={(event) => event.preventDefault()} className="flex flex-col gap-3">
         {state.isRestored && <RestoredNote onDiscard={state.discard} />}
         <Field
           label={t('name')}
-          help={t('nameHelp')}
+          help={<NameHelp missing={missing} isRefused={areParentsRefused} />}
           error={tried && faults.name !== null ? <NameError fault={faults.name} /> : undefined}
         >
           <Input
@@ -99,8 +107,10 @@ export function CreateDialog(props: CreateDialogProps) {
             onChange={(event) => set({ name: event.target.value })}
           />
         </Field>
+        {create.data === 'parentsUnnamed' && create.variables.path === path && !areParentsRefused && (
+          <Note role="alert" tone="note" text={t('parentsUnnamed')} />
+        )}
         <DataField {...state} faults={faults.data} />
-        {missing.length > 0 && <MissingParentsField {...state} />}
         <ModeField {...state} cluster={cluster} ttlFault={tried && faults.ttl} />
         {isModeRefused && <Note role="alert" text={t('persistentOnly')} />}
         <AclField
@@ -118,31 +128,48 @@ export function CreateDialog(props: CreateDialogProps) {
   );
 }
 
-function useCreateAdvice(
-  cluster: string,
-  path: string | null,
-  { acl: choice, notation, data: text }: CreateForm,
-) {
+function useCreateAdvice(cluster: string, path: string | null, form: CreateForm) {
+  const { acl: choice, notation, data: text } = form;
   const acl = choice === null || choice === 'parent' ? undefined : [...presets[choice]];
-  const texts = path !== null && notation === 'text' ? [{ path, text, shape: intendedShape(text) }] : [];
+  const texts = path !== null && notation === 'text' ? [{ path, text, shape: shapeOfForm(form) }] : [];
   return useAdvice(cluster, path === null ? [] : [{ op: 'create', path, acl }], texts, true);
 }
 
 function commandsOf(parent: string, { form, parentAcl, missing }: CreateFormState) {
   const acl = aclOf(form.acl, parentAcl);
   if (acl === null || !isValid(validateCreateForm(parent, form))) return null;
-  return createCommands(requestOf(parent, form, false, acl), form.withParents ? missing : []);
+  return createCommands(requestOf(parent, form, false, acl), missing);
 }
 
-/** Lists the missing parents. They are created only if the user agrees. */
-function MissingParentsField({ missing: paths, form, set }: CreateFormState) {
+/** Names the parents that will be created too. */
+function NameHelp({
+  missing,
+  isRefused,
+}: {
+  readonly missing: readonly string[];
+  readonly isRefused: boolean;
+}) {
   const t = useTranslations('node.create');
+  const { locale } = useDisplay();
+  const parts = new Intl.ListFormat(locale === 'en' ? 'en-GB' : locale).formatToParts(missing);
+  const paths = () =>
+    parts.map(({ type, value }) =>
+      type === 'literal' ? (
+        value.replace('和', ' 和 ')
+      ) : (
+        <span key={value} className="font-mono">
+          <ReadablePath path={value} />
+        </span>
+      ),
+    );
   return (
-    <Note text={t('lacking', { count: paths.length })} paths={paths} next={t('parentsHow')}>
-      <Switch checked={form.withParents} onChange={(withParents) => set({ withParents })}>
-        {t('withParents')}
-      </Switch>
-    </Note>
+    <>
+      {missing.length === 0 && t('nameHelp')}
+      <span aria-live="polite" className={cx('wrap-anywhere', isRefused ? 'text-warn-text' : 'text-ink')}>
+        {missing.length > 0 &&
+          t.rich(isRefused ? 'parentsFirst' : 'parents', { count: missing.length, paths })}
+      </span>
+    </>
   );
 }
 
@@ -260,7 +287,12 @@ function DataField({
                 : value('faults.base64', { at })
           }
         >
-          <Textarea mono rows={4} value={form.data} onChange={(event) => set({ data: event.target.value })} />
+          <ValueInput
+            label={t('data')}
+            text={form.data}
+            shape={shapeOfForm(form)}
+            onChange={(data) => set({ data })}
+          />
         </Field>
       )}
       <Segmented<DataNotation>

@@ -3,6 +3,7 @@ import type { AclEntry } from '@/lib/api/common';
 import type { CreateMode, CreateNodeRequest, ParentAcl } from '@/lib/api/znodes';
 import { joinPath, parentPath, pathError } from '@/lib/protocol/path';
 import { encodeText, noBytes, parseBase64, parseHex, toBase64, type Parsed } from '@/lib/data/values/bytes';
+import { intendedShape, type Shape } from '@/lib/data/text/shape';
 import { ttlMsMax } from '@/lib/api/limits';
 import { createModes } from '@/lib/queries/create-modes';
 
@@ -30,7 +31,6 @@ export interface CreateForm {
   readonly data: string;
   /** Null until the user chooses. */
   readonly acl: AclChoice | null;
-  readonly withParents: boolean;
   readonly reason: string;
   /** The value was typed for a masked path. It stays a secret when the name changes. */
   readonly wasMasked: boolean;
@@ -44,7 +44,6 @@ export const emptyForm: CreateForm = {
   notation: 'text',
   data: '',
   acl: null,
-  withParents: false,
   reason: '',
   wasMasked: false,
 };
@@ -105,6 +104,24 @@ export function lookupPath(parent: string, form: CreateForm): string | null {
 /** Returns the nearest ancestor that exists. `missing` lists the others from the top down. */
 export const ancestorOf = (path: string, missing: readonly string[]): string =>
   parentPath(missing[0] ?? path);
+
+const shapesByExtension = [
+  [/\.json$/i, 'json'],
+  [/\.ya?ml$/i, 'yaml'],
+  [/\.xml$/i, 'xml'],
+  [/\.properties$/i, 'properties'],
+] as const;
+
+/** A setting's name can end like a file's, as `mapper.xml` does. Its value then has none of the marks of that syntax. */
+const looksLikeSetting = (text: string): boolean => /^[^\s<[{"]+$/.test(text.trim());
+
+/** Returns the syntax of the value: that of the name's extension, or else what the text looks like. */
+export function shapeOfForm({ name, notation, data }: CreateForm): Shape {
+  if (notation !== 'text') return 'text';
+  const named = shapesByExtension.find(([extension]) => extension.test(name))?.[1];
+  const shape = named === undefined || looksLikeSetting(data) ? intendedShape(data) : named;
+  return shape === 'hex' ? 'text' : shape;
+}
 
 export interface CreateFormErrors {
   readonly name: 'empty' | 'path' | null;

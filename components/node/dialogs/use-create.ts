@@ -22,6 +22,13 @@ export interface CreateDialogProps {
   readonly onCreated: (path: string) => void;
 }
 
+export interface Confirmation {
+  /** The form's `lookupPath`. */
+  readonly path: string;
+  /** The missing parents that the dialog named when the user confirmed. */
+  readonly named: readonly string[];
+}
+
 /** Creates the znode, or submits its creation if one of the paths needs approval. Closes the dialog on success. */
 export function useCreate(
   { cluster, parent, onClose, onCreated }: CreateDialogProps,
@@ -47,10 +54,10 @@ export function useCreate(
     onCreated(path);
   };
   const create = useMutation({
-    // Enter can be faster than the form's lookups, and the parent's ACL may have changed since them.
-    mutationFn: async (lookupPath: string) => {
+    // Enter can be faster than the form's lookups, and the parents or their ACL may have changed since them.
+    mutationFn: async ({ path: lookupPath, named: namedParents }: Confirmation) => {
       const { missing } = await client.fetchQuery(missingParentsQuery(cluster.id, lookupPath));
-      if (missing.length > 0 && !form.withParents) return 'incomplete';
+      if (missing.some((path) => !namedParents.includes(path))) return 'parentsUnnamed';
       const ancestor = ancestorOf(lookupPath, missing);
       const copiesAcl = (form.acl ?? 'parent') === 'parent';
       const modes = copiesAcl ? await client.fetchQuery(createModesQuery(cluster.id, ancestor)) : null;

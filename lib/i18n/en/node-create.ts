@@ -1,11 +1,13 @@
 export const create = {
   title: 'Create a child of {path}',
   name: 'Name',
-  nameHelp: 'A name, or a relative path. Missing parents can be created too.',
-  lacking: '{count, plural, one {The parent does not exist:} other {# parents do not exist:}}',
-  withParents: 'Create them too',
-  parentsHow:
-    'The parents are persistent, have no value and get the same ACL. All are created in one transaction, and can be undone together.',
+  nameHelp: 'A name, or a relative path such as db/url.',
+  parents:
+    'The missing {count, plural, one {parent} other {parents}} <paths></paths> will be created too, with the same ACL and no value.',
+  parentsFirst:
+    'Create the missing {count, plural, one {parent} other {parents}} <paths></paths> first, because a request for approval covers only one znode.',
+  parentsUnnamed:
+    'Nothing was created yet, because the path needs new parents. Check them, and submit again.',
   mode: 'Mode',
   modes: {
     persistent: 'Persistent',

@@ -4,10 +4,11 @@ import type { Translation } from '../shape';
 export const create: Translation<typeof source> = {
   title: '在 {path} 下创建子 znode',
   name: '名称',
-  nameHelp: '名称或相对路径。缺少的父 znode 可一并创建。',
-  lacking: '有 {count, plural, other {#}} 个父 znode 不存在：',
-  withParents: '一并创建',
-  parentsHow: '父 znode 为持久类型，没有值，使用相同的 ACL。它们在同一事务中创建，也可一并撤销。',
+  nameHelp: '名称或相对路径，例如 db/url。',
+  parents: '将一并创建缺少的 {count, plural, other {#}} 个父节点 <paths></paths>（ACL 相同，没有值）。',
+  parentsFirst:
+    '一次审批只能创建一个节点，请先创建缺少的 {count, plural, other {#}} 个父节点 <paths></paths>。',
+  parentsUnnamed: '此路径需要新建父节点，因此尚未创建。请确认后再次提交。',
   mode: '模式',
   modes: {
     persistent: '持久',
