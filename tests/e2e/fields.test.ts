@@ -189,3 +189,17 @@ test('the Find panel and the form are in Chinese, and fit a phone', () =>
     },
     screens[1],
   ));
+
+test('a key’s comments describe its field, and the filter finds them', async () => {
+  const text = 'db:\n  # 主库地址\n  url: "a # b"\n  pool: 20 # 连接池上限\n';
+  await withValue('/commented', text, async (page) => {
+    await showFields(page);
+    await page.getByRole('textbox', { name: 'db.url', exact: true, description: '主库地址' }).waitFor();
+    expect(await axeFaultsLightAndDark(page)).toEqual([]);
+    await page.getByLabel('Filter fields').fill('连接池');
+    await input(page, 'db.url').waitFor({ state: 'detached' });
+    await input(page, 'db.pool').fill('30');
+    await page.keyboard.press('Control+s');
+    expect(await saved(page, '/commented')).toBe(text.replace('20', '30'));
+  });
+});

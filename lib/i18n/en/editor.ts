@@ -73,7 +73,7 @@ export const editor = {
     items: '{count, plural, one {# item} other {# items}}',
     matches: '{count, number} of {total, number}',
     empty: 'This value has no fields yet.',
-    noMatch: 'No key or value matches the filter.',
+    noMatch: 'No key, value or comment matches the filter.',
     document: 'Document {number, number}',
     contents: 'Contents of {name}',
     keyOf: 'Key of {name}',

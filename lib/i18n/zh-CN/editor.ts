@@ -75,7 +75,7 @@ export const editor: Translation<typeof source> = {
     items: '{count, number} 项',
     matches: '{count, number} / {total, number}',
     empty: '此值还没有字段。',
-    noMatch: '没有符合筛选条件的键或值。',
+    noMatch: '没有符合筛选条件的键、值或注释。',
     document: '文档 {number, number}',
     contents: '{name} 的内容',
     keyOf: '{name} 的键',

@@ -26,12 +26,18 @@ interface CellProps extends FieldRowProps {
   readonly input: FieldInput;
   readonly name: string;
   readonly noteId: string;
+  /** The ids of the note and the comment. */
+  readonly describedBy: string;
 }
 
 const indentPx = 14;
+/** The width of the chevron, and the border and padding of a key. */
+const keyInsetPx = 31;
 const linesMax = 8;
 const inputClass = 'min-w-0 flex-1 rounded-base border px-1.5 font-mono text-xs aria-invalid:border-danger';
 const verbatim = { spellCheck: false, autoComplete: 'off', autoCapitalize: 'off', autoCorrect: 'off' };
+
+const indentOf = ({ depth }: Row): string => `min(${depth * indentPx}px, 20%)`;
 
 export const FieldRow = memo(function FieldRow(props: FieldRowProps) {
   const { document, row, readOnly, actions } = props;
@@ -42,9 +48,20 @@ export const FieldRow = memo(function FieldRow(props: FieldRowProps) {
     row.parent.field.kind === 'map'
       ? row.name.slice(0, row.name.length - row.field.name.length) + input.writtenKey
       : row.name;
-  const cell = { ...props, input, name, noteId: useId() };
+  const [noteId, commentId] = [useId(), useId()];
+  const describedBy = row.comment === '' ? noteId : `${noteId} ${commentId}`;
+  const cell = { ...props, input, name, noteId, describedBy };
   return (
     <div className="flex flex-wrap items-start gap-x-1 px-2 py-0.5 hover:bg-hover">
+      {row.comment !== '' && (
+        <p
+          id={commentId}
+          className="min-w-0 basis-full pt-1.5 text-xs wrap-anywhere whitespace-pre-line text-ink-2"
+          style={{ paddingLeft: `calc(${indentOf(row)} + ${keyInsetPx}px)` }}
+        >
+          {row.comment}
+        </p>
+      )}
       <KeyCell {...cell} />
       {kind === 'scalar' ? (
         <ValueCell {...cell} />
@@ -68,13 +85,13 @@ export const FieldRow = memo(function FieldRow(props: FieldRowProps) {
   );
 });
 
-function KeyCell({ row, input, name, noteId, isCollapsed, readOnly, actions }: CellProps) {
+function KeyCell({ row, input, name, describedBy, isCollapsed, readOnly, actions }: CellProps) {
   const t = useTranslations('editor.fields');
   const Chevron = isCollapsed ? ChevronRight : ChevronDown;
   return (
     <div
       className="flex h-7 min-w-0 flex-1 items-center @xl:w-2/5 @xl:flex-none"
-      style={{ paddingLeft: `min(${row.depth * indentPx}px, 20%)` }}
+      style={{ paddingLeft: indentOf(row) }}
     >
       {row.field.children.length === 0 ? (
         <span className="w-6 shrink-0" />
@@ -94,7 +111,7 @@ function KeyCell({ row, input, name, noteId, isCollapsed, readOnly, actions }: C
           {...verbatim}
           aria-label={t('keyOf', { name })}
           aria-invalid={input.keyProblem !== undefined}
-          aria-describedby={noteId}
+          aria-describedby={describedBy}
           title={name}
           value={input.key}
           readOnly={readOnly || isShared(row) || /[\r\n]/.test(input.key)}
@@ -113,7 +130,7 @@ function KeyCell({ row, input, name, noteId, isCollapsed, readOnly, actions }: C
   );
 }
 
-function ValueCell({ document, row, input, name, noteId, readOnly, actions }: CellProps) {
+function ValueCell({ document, row, input, name, describedBy, readOnly, actions }: CellProps) {
   const lock = lockOf(document, row);
   const value = lock === 'tooLong' ? `${input.value.slice(0, 500)}…` : input.value;
   return (
@@ -121,7 +138,7 @@ function ValueCell({ document, row, input, name, noteId, readOnly, actions }: Ce
       {...verbatim}
       aria-label={name === '' ? '""' : name}
       aria-invalid={input.isValueRefused}
-      aria-describedby={noteId}
+      aria-describedby={describedBy}
       rows={value.split('\n', linesMax).length}
       value={value}
       readOnly={readOnly || lock !== null}

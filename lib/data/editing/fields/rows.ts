@@ -1,4 +1,5 @@
 import { fieldName } from '@/lib/data/values/leaf-fields';
+import { CommentReader } from './comments';
 import { topOf, type Field, type FieldDocument, type FieldNode } from './document';
 import type { FieldInput } from './form';
 
@@ -11,6 +12,8 @@ export interface Row extends FieldNode {
   readonly depth: number;
   /** The position among all rows. */
   readonly id: number;
+  /** The comments above the field and at the end of its line. Empty if it has none. */
+  readonly comment: string;
 }
 
 export const childName = (name: string, parent: Field, child: Field): string =>
@@ -18,6 +21,7 @@ export const childName = (name: string, parent: Field, child: Field): string =>
 
 export function rowsOf(document: FieldDocument): Row[] {
   const rows: Row[] = [];
+  const comments = new CommentReader(document);
   const addChildren = (parent: FieldNode, parentName: string, depth: number): void => {
     parent.field.children.forEach((field, index) => {
       // An empty YAML document has nothing to edit.
@@ -29,6 +33,7 @@ export function rowsOf(document: FieldDocument): Row[] {
         depth,
         name: childName(parentName, parent.field, field),
         id: rows.length,
+        comment: parent.parent === null ? '' : comments.next(field),
       };
       rows.push(row);
       addChildren(row, row.name, depth + 1);
@@ -38,7 +43,10 @@ export function rowsOf(document: FieldDocument): Row[] {
   return rows;
 }
 
-/** The fields whose name or value contains the text, with their ancestors. `count` leaves out the ancestors. */
+/**
+ * The fields whose name, value or comment contains the text, with their ancestors. A section's name and comment also count
+ * for its contents. `count` leaves out the ancestors.
+ */
 export function matchesOf(
   rows: readonly Row[],
   inputs: ReadonlyMap<Field, FieldInput>,
@@ -46,10 +54,12 @@ export function matchesOf(
 ): { fields: Set<Field>; count: number } {
   const pattern = new RegExp(filter.trim().replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'), 'i');
   const fields = new Set<Field>();
+  const described = new Set<Field>();
   let count = 0;
   for (const row of rows) {
     const input = inputs.get(row.field);
-    if (
+    if (described.has(row.parent.field) || pattern.test(row.comment)) described.add(row.field);
+    else if (
       !pattern.test(row.name) &&
       !pattern.test(input === undefined ? row.field.text : `${input.key}\n${input.value}`)
     )
