@@ -7,7 +7,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { ErrorNote } from '@/components/ui/states';
 import { useStartExport } from '@/lib/queries/exports';
 
-const formats = ['backup', 'csv', 'zip'] as const;
+const formats = ['backup', 'properties', 'yaml', 'json', 'csv', 'zip'] as const;
 
 export interface ExportDialogProps {
   readonly cluster: string;

@@ -4,6 +4,7 @@ import { CircleAlert, CircleCheck, LoaderCircle, X } from 'lucide-react';
 import { useEffect, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslations } from 'use-intl';
+import { PathList } from '@/components/review/path-list';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { SpeedNote } from '@/components/ui/speed-note';
@@ -24,7 +25,7 @@ export function ExportsPanel({ exports }: { readonly exports: readonly FollowedE
   return createPortal(
     <section
       aria-label={t('label')}
-      className="pop pointer-events-auto order-last mb-2 max-h-[30dvh] overflow-auto rounded-base bg-surface shadow-lift"
+      className="pop pointer-events-auto order-last mb-2 max-h-[40dvh] overflow-auto rounded-base bg-surface shadow-lift"
     >
       <ul className="divide-y divide-line">
         {exports.map((item) => (
@@ -43,7 +44,7 @@ function ExportRow({ item }: { readonly item: FollowedExport }) {
   const restart = useStartExport();
   const path = view?.path ?? item.paths[0] ?? '/';
   const state = error === null ? (view?.state ?? 'waiting') : 'failed';
-  const isComplete = state === 'done' && view?.unread === 0;
+  const isComplete = state === 'done' && view?.unread === 0 && view.leftOut.count === 0;
   useEffect(() => {
     if (!isComplete) return;
     const timer = setTimeout(() => forgetExport(item.id), doneShownMs);
@@ -61,9 +62,7 @@ function ExportRow({ item }: { readonly item: FollowedExport }) {
         <SpeedNote speed={view?.speed} />
         {view !== undefined && (!isOver || state === 'done') && <TreeOriginNote origin={view} />}
         {state === 'done' && <MissingParts missing={view?.missing ?? []} />}
-        {state === 'done' && (view?.unread ?? 0) > 0 && (
-          <p className="text-xs text-warn-text">{t('unread', { count: view?.unread ?? 0 })}</p>
-        )}
+        {state === 'done' && view !== undefined && <Omissions view={view} />}
         {isOver && state !== 'done' && (
           <>
             <p className="text-xs text-ink-2">{t('incomplete')}</p>
@@ -101,6 +100,21 @@ function StateIcon({ state }: { readonly state: ExportView['state'] }): ReactNod
   if (state === 'stopped' || state === 'failed')
     return <CircleAlert aria-hidden size={16} className={`${base} text-danger-text`} />;
   return <LoaderCircle aria-hidden size={16} className={`${base} animate-spin text-accent-text`} />;
+}
+
+function Omissions({ view: { leftOut, unread } }: { readonly view: ExportView }) {
+  const t = useTranslations('transfer.exports');
+  const { count, first } = leftOut;
+  if (count === 0)
+    return unread > 0 && <p className="text-xs text-warn-text">{t('unread', { count: unread })}</p>;
+  const text =
+    count > first.length ? t('leftOutMore', { count, listed: first.length }) : t('leftOut', { count });
+  return (
+    <>
+      <p className="text-xs text-warn-text">{text}</p>
+      <PathList label={text} paths={first.map(({ path, why }) => ({ path, note: t(`reasons.${why}`) }))} />
+    </>
+  );
 }
 
 function Amount({ view }: { readonly view: ExportView }) {

@@ -7,11 +7,18 @@ import { treeOrigin } from './tree-origin';
 
 const exportPaths = z.array(znodePath).max(jobRootsMax);
 
-export const exportFormats = ['backup', 'jsonl', 'csv', 'zip'] as const;
+export const exportFormats = ['backup', 'jsonl', 'csv', 'zip', 'properties', 'yaml', 'json'] as const;
 export type ExportFormat = (typeof exportFormats)[number];
+export type TextFormat = Extract<ExportFormat, 'properties' | 'yaml' | 'json'>;
+
+/** `unreadable` includes masked znodes. `binary` is any value that is not UTF-8, and `noValue` is null. */
+export const leftOutReasons = ['unreadable', 'ephemeral', 'binary', 'noValue'] as const;
+export type LeftOutReason = (typeof leftOutReasons)[number];
+const leftOutZnode = z.object({ path: z.string(), why: z.enum(leftOutReasons) });
+export type LeftOutZnode = z.infer<typeof leftOutZnode>;
 
 /**
- * GET /export?path=&format=backup|jsonl|csv|zip downloads a subtree. Repeat `path` for several subtrees; the file is
+ * GET /export?path=&format= downloads a subtree. Repeat `path` for several subtrees; the file is
  * then rooted at their common ancestor. `backup` and `jsonl` can be imported byte for byte (docs/operate/backups.md). A failed
  * export ends with the reason, and its connection is aborted.
  */
@@ -44,6 +51,8 @@ export const exportView = z.object({
   error: z.object({ code: z.string(), message: z.string() }).nullable(),
   /** What a file in the format `backup` or `jsonl` lacks. It is known once the download has begun. */
   missing: z.array(backupPart),
+  /** The znodes that a file in the format `properties`, `yaml` or `json` lacks. `first` has up to 100; the file names all. */
+  leftOut: z.object({ count: z.int(), first: z.array(leftOutZnode) }),
   speed: workSpeed,
   ...treeOrigin.shape,
 });

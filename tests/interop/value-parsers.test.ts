@@ -4,6 +4,7 @@ import { afterAll, describe, test } from 'vitest';
 import { leavesOf, readers, type Reader } from '../lib/data/compare/generated/readers';
 import { checkFieldEdits } from '../lib/data/editing/generated/check-fields';
 import { checkTypedYaml } from '../lib/data/editing/generated/check-typed';
+import { checkExports, type Judge } from '../lib/data/imports/generated/check-exports';
 import { checkReplacements } from '../lib/data/text/check-replacements';
 import { startParser } from './parsers/parser';
 
@@ -28,6 +29,14 @@ describe('SnakeYAML, PyYAML and Properties', { timeout: 3_600_000 }, () => {
   test('read a text that Fields, a merge or a sync wrote in any position', () => checkTypedYaml(yaml));
   test('read the replacements in continued lines', () =>
     checkReplacements((k) => stringify({ k }, { lineWidth: 30 }), properties));
+
+  test('read an export as YAML', () =>
+    checkExports(
+      'yaml',
+      [java, python].map((parser) => (text) => parser.ask<ReturnType<Judge>[]>('readYaml', text)[0]!),
+    ));
+  test('read an export as properties', () =>
+    checkExports('properties', [(text) => java.ask('readProperties', text)]));
 
   test.each([
     ['Properties', java, 'writeProperties', properties],

@@ -1,9 +1,12 @@
 import { textOf } from './decode';
 import { parseJson } from './formats/json';
+import { parseProperties } from './formats/properties';
 import { parseText } from './formats/text';
 import { rejectToml } from './formats/toml';
+import { parseYaml } from './formats/yaml';
 import { isZip, parseZip } from './formats/zip';
 import { checkedPath, importError, type ParsedImport } from './imported';
+import { exportedFormatOf, parseExported } from './text-export/notes';
 
 /** Parses other programs' files without blocking the event loop. Backups are streamed (`file-parts.ts`). */
 
@@ -35,6 +38,8 @@ export async function parseImport(
   if (isZip(file)) return parseZip(Buffer.from(file), keepTop);
   const text = textOf(file, name);
   if (text.trim() === '') throw importError('it is empty');
+  const exported = exportedFormatOf(text);
+  if (exported !== undefined) return parseExported(text, exported === 'yaml' ? parseYaml : parseProperties);
   rejectToml(text, name);
   const start = text.replace(comments, '');
   // A leading quote means a list or an object whose bracket is missing.

@@ -2,11 +2,21 @@ export const transfer = {
   export: {
     title: '{count, plural, one {Export this subtree} other {Export # subtrees}}',
     format: 'Format',
-    formats: { backup: 'Backup', csv: 'CSV', zip: 'Files (zip)' },
+    formats: {
+      backup: 'Backup',
+      properties: 'Properties',
+      yaml: 'YAML',
+      json: 'JSON',
+      csv: 'CSV',
+      zip: 'Files (zip)',
+    },
     help: {
-      backup: 'Values and ACLs, to import again',
-      csv: 'Paths and values, for a spreadsheet',
-      zip: 'One file for each value',
+      backup: 'Values and ACLs, to restore. Compressed, not for reading',
+      properties: 'Text values as key=value lines, without ACLs',
+      yaml: 'Text and binary values, without ACLs',
+      json: 'Paths and text values, for scripts, without ACLs',
+      csv: 'Paths and values, for a spreadsheet, without ACLs',
+      zip: 'One file for each value, without ACLs',
     },
     start: 'Export',
   },
@@ -47,6 +57,15 @@ export const transfer = {
     amount: '{count, plural, one {{nodes} znode} other {{nodes} znodes}}, {bytes} of values',
     unread:
       'The file omits {count, plural, one {# znode} other {# znodes}} that the console has no permission to read.',
+    leftOut: 'The file omits {count, plural, one {# znode} other {# znodes}}:',
+    leftOutMore:
+      'The file omits {count, number} znodes, and lists them all. These are the first {listed, number}:',
+    reasons: {
+      unreadable: 'masked or unreadable, with its subtree',
+      ephemeral: 'ephemeral',
+      binary: 'not UTF-8 text',
+      noValue: 'no value (null)',
+    },
     incomplete: 'The saved file is incomplete and cannot be imported. Delete it.',
     again: 'Export again',
     stop: 'Stop',

@@ -20,6 +20,7 @@ public class Parsers {
     if (value instanceof Map<?, ?> map)
       return map.entrySet().stream().map(one -> json(key(one.getKey())) + ":" + json(one.getValue())).collect(joining(",", "{", "}"));
     if (value instanceof List<?> list) return list.stream().map(Parsers::json).collect(joining(",", "[", "]"));
+    if (value instanceof byte[] bytes) return json(Map.of("base64", Base64.getEncoder().encodeToString(bytes)));
     if (value instanceof String text)
       return text.chars().mapToObj(unit -> "\\u" + HexFormat.of().toHexDigits((char) unit)).collect(joining("", "\"", "\""));
     boolean isJson = value == null || value instanceof Boolean || value instanceof Number number && Double.isFinite(number.doubleValue());

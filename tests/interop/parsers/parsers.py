@@ -17,6 +17,8 @@ def key(value):
 def plain(value):
     if isinstance(value, dict):
         return {key(name): plain(item) for name, item in value.items()}
+    if isinstance(value, bytes):
+        return {'base64': base64.b64encode(value).decode()}
     if isinstance(value, list):
         return [plain(item) for item in value]
     return value if value is None or isinstance(value, (int, float)) and math.isfinite(value) else key(value)

@@ -17,6 +17,10 @@ const defaultName = 'application';
 /** Spring treats `onProfile` and `on-profile` as the same key. */
 const relaxed = (key: string): string => key.toLowerCase().replace(/[-_]/g, '');
 
+/** Whether a key says when its document applies, and so does not become a znode. */
+export const isActivationKey = (key: string): boolean =>
+  profileKey.test(relaxed(key)) || relaxed(key).startsWith(activation);
+
 const textOf = ({ value }: Setting): string => value?.toString() ?? '';
 
 /** Returns the profiles of a document, or none if it always applies. */

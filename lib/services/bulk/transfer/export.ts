@@ -8,6 +8,7 @@ import { pathSuffix } from '@/lib/protocol/path';
 import { dataView } from '@/lib/services/core/clusters/views';
 import { exportCsv } from './export-csv';
 import { exportFiles } from './export-files';
+import { exportText } from './export-text';
 import type { ExportContent, ExportRun } from './exports';
 import type { Emit } from './spool';
 
@@ -69,6 +70,9 @@ const writers: Record<ExportFormat, (content: ExportContent, emit: Emit) => Prom
   jsonl: exportLines,
   csv: exportCsv,
   zip: exportFiles,
+  properties: (content, emit) => exportText('properties', content, emit),
+  yaml: (content, emit) => exportText('yaml', content, emit),
+  json: (content, emit) => exportText('json', content, emit),
 };
 
 export function writeExport(

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { PartError } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
-import type { ExportView } from '@/lib/api/transfer';
+import type { ExportView, LeftOutZnode } from '@/lib/api/transfer';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { missingIn, type BackupExtras } from '@/lib/data/backup/write';
@@ -29,6 +29,7 @@ const disconnected: PartError = { code: 'LEFT', message: 'The browser ended the 
 const announcedMs = 60_000;
 /** The formats convert a batch in one step, which must not block the event loop. */
 const batchNodes = 1_000;
+const leftOutListedMax = 100;
 
 /** The content of one download. */
 export interface ExportContent {
@@ -39,6 +40,8 @@ export interface ExportContent {
   /** Yields the znodes, without system znodes. Throws if the export is stopped or the browser disconnects. */
   readonly nodes: (wants: Pick<TreeWalkOptions, 'acl' | 'data'>) => AsyncGenerator<readonly WalkedZnode[]>;
   readonly extras: () => Promise<BackupExtras>;
+  /** Reports a znode of `nodes` that the file lacks, with the size of its value. */
+  readonly noteLeftOut: (znode: LeftOutZnode, bytes: number) => void;
   readonly describeFailure: (error: unknown) => string;
 }
 
@@ -50,6 +53,7 @@ export class ExportRun extends Run {
   private isAborted = (): boolean => false;
   private origin: TreeOrigin = { source: 'members', zxid: null };
   private missing: ExportView['missing'] = [];
+  private leftOut: ExportView['leftOut'] = { count: 0, first: [] };
   /** The tree that waits for the download. */
   private announced: { readonly tree: TreeSource; readonly cancelExpiry: () => void } | null = null;
 
@@ -65,7 +69,7 @@ export class ExportRun extends Run {
   }
 
   get view(): ExportView {
-    const { id, path, startedAt: at, progress, error, missing, origin } = this;
+    const { id, path, startedAt: at, progress, error, missing, leftOut, origin } = this;
     const state = this.state === 'running' && !this.isFetched ? 'waiting' : this.state;
     const speed = this.speedAt(progress.nodes, null, origin);
     return {
@@ -77,6 +81,7 @@ export class ExportRun extends Run {
       speed,
       error,
       missing,
+      leftOut,
       source: origin.source,
       zxid: origin.zxid,
     };
@@ -113,6 +118,7 @@ export class ExportRun extends Run {
     this.isFetched = true;
     this.isAborted = isAborted;
     this.progress = { nodes: 0, unread: 0, bytes: 0 };
+    this.leftOut = { count: 0, first: [] };
     await this.execute(async () => {
       const tree = this.takeAnnounced() ?? (await this.open());
       const content: ExportContent = {
@@ -121,6 +127,7 @@ export class ExportRun extends Run {
         zxid: this.seen.visibility.isWhole ? tree.origin.zxid : null,
         nodes: (wants) => this.nodes(tree, wants),
         extras: () => this.extras(tree),
+        noteLeftOut: (znode, bytes) => this.noteLeftOut(znode, bytes),
         describeFailure: (error) => this.failureOf(error).message,
       };
       try {
@@ -130,6 +137,14 @@ export class ExportRun extends Run {
         tree.close();
       }
     });
+  }
+
+  private noteLeftOut(znode: LeftOutZnode, bytes: number): void {
+    const { leftOut, progress } = this;
+    leftOut.count += 1;
+    if (leftOut.first.length < leftOutListedMax) leftOut.first.push(znode);
+    if (znode.why !== 'unreadable') progress.nodes -= 1;
+    progress.bytes -= bytes;
   }
 
   private readonly isUnwanted = (): boolean => this.state !== 'running' || this.isAborted();

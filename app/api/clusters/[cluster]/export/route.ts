@@ -16,6 +16,9 @@ const files = {
   jsonl: { type: 'application/x-ndjson; charset=utf-8', extension: '.jsonl' },
   csv: { type: 'text/csv; charset=utf-8', extension: '.csv' },
   zip: { type: 'application/zip', extension: '.zip' },
+  properties: { type: 'text/plain; charset=utf-8', extension: '.properties' },
+  yaml: { type: 'application/yaml; charset=utf-8', extension: '.yaml' },
+  json: { type: 'application/json; charset=utf-8', extension: '.json' },
 } as const;
 
 /** Returns a registered export. Checks its root znodes again, because they may have been deleted since. */
