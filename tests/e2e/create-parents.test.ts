@@ -91,6 +91,11 @@ describe('against our server', () => {
     await page.keyboard.type(',');
     await dialog.locator('.cm-syntaxError').waitFor();
     expect(await axeFaults(page)).toEqual([]);
+    const warning = dialog.getByText('1 value has invalid syntax');
+    expect(await warning.count()).toBe(0);
+    await page.keyboard.press('Control+Enter');
+    await warning.waitFor();
+    expect(await writer().exists('/typed/app.yml')).toBe(false);
     await page.keyboard.press('End');
     await page.keyboard.type(']');
     await dialog.locator('.cm-syntaxError').waitFor({ state: 'detached' });

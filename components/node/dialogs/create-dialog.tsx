@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Note } from '@/components/review/note';
 import { ReviewDialog } from '@/components/review/review-dialog';
-import { useAdvice } from '@/components/review/use-advice';
+import { useAdvice, type LoadedAdvice } from '@/components/review/use-advice';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { presets } from '@/lib/api/acl-rules';
@@ -62,15 +62,9 @@ export function CreateDialog(props: CreateDialogProps) {
   const areParentsRefused = submission.mode !== 'direct' && missing.length > 0;
   const path = lookupPath(parent, form);
   const advice = useCreateAdvice(cluster.id, path, form);
-  // A confirmation may wait for the advice. Parents that appear meanwhile were not confirmed.
-  const named = useRef(missing);
-  const attempt = (): void => {
-    named.current = missing;
-    setTries(tries + 1);
-  };
-  const submit = (): void => {
-    if (path !== null && isValid(faults)) create.mutate({ path, named: named.current });
-  };
+  const { shownAdvice, attempt, submit } = useConfirmation(state, advice, (named) => {
+    if (path !== null && isValid(faults)) create.mutate({ path, named });
+  });
   const cancel = (): void => {
     state.discard();
     onClose();
@@ -80,7 +74,7 @@ export function CreateDialog(props: CreateDialogProps) {
       losesInput={false}
       cluster={cluster}
       title={t('title', { path: readable(parent) })}
-      advice={advice}
+      advice={shownAdvice}
       onParentAcl={() => set({ acl: 'parent' })}
       submission={submission}
       details={<CommandLines cluster={cluster} list={commandsOf(parent, state)} />}
@@ -88,7 +82,10 @@ export function CreateDialog(props: CreateDialogProps) {
       isBusy={create.isPending}
       confirm={{ label: t('submit'), disabled: isModeRefused || areParentsRefused, run: submit }}
       cancel={{ label: common('cancel'), run: cancel }}
-      onAttempt={attempt}
+      onAttempt={() => {
+        attempt();
+        setTries(tries + 1);
+      }}
       onClose={onClose}
     >
       <form ref={fields} onSubmit={(event) => event.preventDefault()} className="flex flex-col gap-3">
@@ -126,6 +123,30 @@ export function CreateDialog(props: CreateDialogProps) {
       </form>
     </ReviewDialog>
   );
+}
+
+/**
+ * A confirmation may wait for the advice, and covers only the parents and the syntax error that were shown when it was given.
+ * While a value is typed, only the editor shows its error, because the review's note would scroll the form.
+ */
+function useConfirmation(
+  { form, missing }: CreateFormState,
+  advice: LoadedAdvice,
+  create: (named: readonly string[]) => void,
+) {
+  const [reviewed, setReviewed] = useState(form.data);
+  const isReviewed = reviewed === form.data;
+  const seen = useRef({ missing, isReviewed });
+  return {
+    shownAdvice: isReviewed ? advice : { ...advice, syntax: [] },
+    attempt(): void {
+      seen.current = { missing, isReviewed };
+      setReviewed(form.data);
+    },
+    submit(): void {
+      if (seen.current.isReviewed || advice.syntax.length === 0) create(seen.current.missing);
+    },
+  };
 }
 
 function useCreateAdvice(cluster: string, path: string | null, form: CreateForm) {

@@ -35,9 +35,10 @@ const syntaxOf = (shape: Shape, label: string): Extension =>
 /** The editor grows with its text, up to a third of the window. */
 const size = Prec.high(
   EditorView.theme({
-    '&': { height: 'auto', minHeight: '142px', maxHeight: 'max(142px, 34dvh)' },
+    '&': { height: 'auto', minHeight: '110px', maxHeight: 'max(110px, 34dvh)' },
+    '&.cm-editor.cm-focused': { outline: 'none' },
     '.cm-scroller': { flexGrow: '1', overflow: 'auto' },
-    '.cm-content, .cm-gutter': { minHeight: '112px' },
+    '.cm-content, .cm-gutter': { minHeight: '110px' },
   }),
 );
 
@@ -106,7 +107,7 @@ export function InputEditor(props: InputEditorProps) {
   return (
     <div
       ref={host}
-      className="overflow-hidden rounded-base border border-control has-aria-invalid:border-danger"
+      className="overflow-hidden rounded-base border border-control outline-offset-1 outline-accent-text has-[.cm-focused]:outline-2 has-aria-invalid:border-danger"
     />
   );
 }

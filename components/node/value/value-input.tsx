@@ -36,7 +36,7 @@ export function ValueInput(props: Omit<InputEditorProps, 'takeSelection'> & { re
         props.onChange(currentTarget.value);
         setComposing(false);
       }}
-      className="h-36 resize-none"
+      className="h-28 resize-none"
     />
   );
 }
