@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -49,6 +50,24 @@ test('an exported subtree is restored after it was deleted', async () => {
   await dialog.getByRole('button', { name: 'Import', exact: true }).click();
   await page.getByText('Imported with 3 changes').waitFor();
   expect((await client.getData('/shop/b')).value.data?.toString()).toBe('value of /shop/b');
+  expect(faults).toEqual([]);
+  await close();
+});
+
+test('an export as properties is readable, and the page names the znodes that it lacks', async () => {
+  await client.create('/orders', null, openAcl, 'persistent');
+  await client.create('/orders/name', Buffer.from('订单'), openAcl, 'persistent');
+  await client.create('/orders/logo', Buffer.of(0xff), openAcl, 'persistent');
+  const { page, faults, close } = await openPage(browser);
+  const saved = page.waitForEvent('download');
+  await show(page, '/orders');
+  await chooseAction(page, 'Export…');
+  await page.getByRole('radio', { name: /^Properties/ }).check();
+  await page.getByRole('dialog').getByRole('button', { name: 'Export', exact: true }).click();
+  expect((await saved).suggestedFilename()).toBe('local-orders.properties');
+  expect(await readFile(await (await saved).path(), 'utf8')).toContain('\nname=订单\n');
+  const omitted = page.getByRole('list', { name: 'The file omits 1 znode:' });
+  expect(await omitted.textContent()).toBe('not UTF-8 text/orders/logo');
   expect(faults).toEqual([]);
   await close();
 });

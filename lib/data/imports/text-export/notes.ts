@@ -19,10 +19,11 @@ export const endNote = '# End of the export';
 /** JSON has no comments, so this takes the place of the value. */
 export const leftOutValue = (why: LeftOutReason): string => `{ "leftOut": "${why}" }`;
 
-const head = /^# Zoodeck export \((properties|yaml)\) of "/;
+/** Linters add `---` above it, and people add their own comments. */
+const head = /^(?:(?:#.*|---)?\r?\n){0,50}?# Zoodeck export \((properties|yaml)\) of "/;
 const leftOutLine = /^# Left out \((\w+)\): (".*")\s*$/;
 
-/** The format that the first line names. Values can look like CSV or zkui, so the content must not decide. */
+/** The format that the head names. Values can look like CSV or zkui, so the content must not decide. */
 export const exportedFormatOf = (text: string): CommentedFormat | undefined =>
   head.exec(text)?.[1] as CommentedFormat | undefined;
 

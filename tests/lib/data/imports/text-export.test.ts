@@ -67,6 +67,14 @@ test('an export can be edited, and saved with a BOM and CRLF', async () => {
   expect(unread).toEqual(['/x']);
 });
 
+test('an export is recognized below a document marker and other comments', async () => {
+  const { text } = exportOf('yaml', [
+    ...treeOf({ '/a': '1' }),
+    { path: '/x', data: null, why: 'unreadable' },
+  ]);
+  expect((await parseImport(Buffer.from(`---\n# Orders\n\n${text}`))).unread).toEqual(['/x']);
+});
+
 test('the comments and keys of other files are not read as notes of an export', async () => {
   const properties = await parseImport(Buffer.from('# Left out (binary): "/x"\na=1\n'));
   expect(properties.unread).toEqual([]);
