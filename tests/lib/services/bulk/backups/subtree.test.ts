@@ -15,27 +15,30 @@ const request = { kind: 'import', overwrite: true, prune: true } as const;
 const backupHead = { format: 'zoodeck', version: 2, root: '/' };
 const planHead = { format: 'zoodeck-plan', version: 1, root: '/app' };
 
-test.each(['backup', 'jsonl', 'csv', 'zip'])('one subtree of a %s file is restored', async (format) => {
-  const { client } = scene;
-  const top = `/${format}`;
-  for (const name of ['', '/billing', '/billing/a', '/billing/b', '/billing2', '/other'])
-    await client.create(`${top}${name}`, Buffer.from('saved'), openAcl, 'persistent');
-  const saved = await treeOf(client, `${top}/billing`);
-  const { id } = await upload(await exported(top, format));
-  for (const name of ['', '/billing', '/billing/a', '/billing2', '/other'])
-    await client.setData(`${top}${name}`, Buffer.from('later'), -1);
-  await client.delete(`${top}/billing/b`, -1);
-  for (const name of ['/billing/new', '/new'])
-    await client.create(`${top}${name}`, null, openAcl, 'persistent');
-  const outside = async () => (await treeOf(client, top)).filter((line) => !/\/billing[ /]/.test(line));
-  const before = await outside();
+test.each(['backup', 'jsonl', 'csv', 'zip', 'yaml', 'json'])(
+  'one subtree of a %s file is restored',
+  async (format) => {
+    const { client } = scene;
+    const top = `/${format}`;
+    for (const name of ['', '/billing', '/billing/a', '/billing/b', '/billing2', '/other'])
+      await client.create(`${top}${name}`, Buffer.from('saved'), openAcl, 'persistent');
+    const saved = await treeOf(client, `${top}/billing`);
+    const { id } = await upload(await exported(top, format));
+    for (const name of ['', '/billing', '/billing/a', '/billing2', '/other'])
+      await client.setData(`${top}${name}`, Buffer.from('later'), -1);
+    await client.delete(`${top}/billing/b`, -1);
+    for (const name of ['/billing/new', '/new'])
+      await client.create(`${top}${name}`, null, openAcl, 'persistent');
+    const outside = async () => (await treeOf(client, top)).filter((line) => !/\/billing[ /]/.test(line));
+    const before = await outside();
 
-  const planned = await plan({ ...request, upload: id, path: `${top}/billing`, subtree: '/billing' });
-  expect(planned.ops).toEqual({ create: 1, set: 2, acl: 0, delete: 1 });
-  expect(await run(planned, 'billing')).toMatchObject({ state: 'done', faultCount: 0 });
-  expect(await treeOf(client, `${top}/billing`)).toEqual(saved);
-  expect(await outside()).toEqual(before);
-});
+    const planned = await plan({ ...request, upload: id, path: `${top}/billing`, subtree: '/billing' });
+    expect(planned.ops).toEqual({ create: 1, set: 2, acl: 0, delete: 1 });
+    expect(await run(planned, 'billing')).toMatchObject({ state: 'done', faultCount: 0 });
+    expect(await treeOf(client, `${top}/billing`)).toEqual(saved);
+    expect(await outside()).toEqual(before);
+  },
+);
 
 test('rejects a subtree that is not in the file, so that pruning deletes nothing', async () => {
   const nodes = [

@@ -94,7 +94,7 @@ test('no response contains a masked value: znode, conflict, history or search', 
   expect([read, conflict, list, kept, found].filter(reports)).toEqual([]);
 });
 
-test.each(['csv', 'backup', 'jsonl', 'zip'])(
+test.each(['csv', 'backup', 'jsonl', 'zip', 'properties', 'yaml', 'json'])(
   'an export as %s contains plain values but no masked ones',
   async (format) => {
     const request = new Request(`http://127.0.0.1:3000/api?path=/app&format=${format}`, {
