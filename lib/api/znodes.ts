@@ -138,6 +138,8 @@ export const createNodeRequest = z.object({
   acl: z.array(aclEntry).min(1).nullable(),
   /** Also creates missing parents in the same transaction. They are persistent, without data, and have the same ACL. */
   parents: z.boolean().default(false),
+  /** With `parents`, creates them only below this ancestor. If another one is missing, the request fails with NO_NODE. */
+  parentsBelow: znodePath.optional(),
 });
 export type CreateNodeRequest = z.input<typeof createNodeRequest>;
 export const createNodeResponse = z.object({

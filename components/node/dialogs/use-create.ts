@@ -66,7 +66,8 @@ export function useCreate(
       const shown = ancestor === state.ancestor ? aclOf(form.acl, state.parentAcl) : null;
       if (shown !== null && !sameAcl(shown, acl)) return 'aclChanged';
       const request = requestOf(parent, form, missing.length > 0, acl);
-      if (submission.mode === 'direct') return direct.mutateAsync({ ...request, reason });
+      if (submission.mode === 'direct')
+        return direct.mutateAsync({ ...request, parentsBelow: ancestor, reason });
       await submission.submit({ op: 'create', path: request.path, data: request.data, acl: request.acl });
       return { path: request.path, change: null };
     },

@@ -8,7 +8,7 @@ import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { type Acl, createdStat, type Stat } from '@/lib/protocol/data';
 import type { MultiOp } from '@/lib/protocol/multi';
-import { parentPath } from '@/lib/protocol/path';
+import { isDescendant, parentPath } from '@/lib/protocol/path';
 import { createFlags } from '@/lib/protocol/proto';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { requirePermission } from '@/lib/services/core/access/decide';
@@ -131,9 +131,12 @@ async function observeWithParents(
   };
 }
 
-async function parentsToMake(cluster: ClusterSettings, path: string): Promise<string[]> {
+async function parentsToMake(cluster: ClusterSettings, path: string, below: string): Promise<string[]> {
   const parents = await missingAbove(clusterSession(cluster).use(), path);
   requirePermission(cluster, 'edit', { at: parents });
+  const other = parents.find((parent) => !isDescendant(parent, below));
+  if (other !== undefined)
+    throw new ApiError('NO_NODE', `There is no node ${other} to create ${path} in.`, { path: other });
   return parents;
 }
 
@@ -144,10 +147,11 @@ function settleAll(ids: readonly number[], settlements: readonly Settlement[], s
 export async function createNodeWithParents(
   cluster: ClusterSettings,
   wanted: NewNode,
+  below = '/',
 ): Promise<Answered<CreatedWithParents> & { readonly change: number | null }> {
   const { path, birthplace } = wanted;
   const session = clusterSession(cluster);
-  const parents = await parentsToMake(cluster, path);
+  const parents = await parentsToMake(cluster, path, below);
   const parent: Omit<NewNode, 'path'> = {
     mode: 'persistent',
     data: null,

@@ -61,7 +61,11 @@ export function createNode(
     try {
       const created =
         request.parents === true
-          ? await createNodeWithParents(cluster, { path, mode, data, acl, ttlMs: ttlMs ?? 0, birthplace })
+          ? await createNodeWithParents(
+              cluster,
+              { path, mode, data, acl, ttlMs: ttlMs ?? 0, birthplace },
+              request.parentsBelow,
+            )
           : await withJournalEntry(
               cluster,
               { kind: 'create', path, before: null, undoes, intended },

@@ -73,3 +73,11 @@ test('rejects a path with more than 50 missing parents', async () => {
   expect([reply.status, reply.body.error!.code]).toEqual([429, 'TOO_MANY']);
   expect(await missing('/d'.repeat(51))).toHaveLength(50);
 });
+
+test('creates no parent above the ancestor that the request names', async () => {
+  const refused = await create('/named/x/leaf', { parentsBelow: '/named' });
+  expect(refused.body.error).toMatchObject({ code: 'NO_NODE', details: { path: '/named' } });
+  expect(await there('/named')).toBe(false);
+  await scene.client.create('/named', null, openAcl, 'persistent');
+  expect((await create('/named/x/leaf', { parentsBelow: '/named' })).status).toBe(200);
+});
