@@ -2,16 +2,25 @@
 
 import { useTranslations } from 'use-intl';
 import { MemberName } from '@/components/ui/member-name';
+import { MembersLink } from '@/components/ui/members-link';
 import { CopyLine } from '@/components/ui/values';
 import type { BlindGroup } from '@/lib/api/blind-spots';
 
+interface BlindSpotsProps {
+  readonly groups: readonly BlindGroup[];
+  /** Links to the Members page instead of giving advice on the server's settings. */
+  readonly isBrief?: boolean;
+}
+
 /** Lists the data that the console cannot read from each member, with the configuration line that enables it. */
-export function BlindSpots({ groups }: { readonly groups: readonly BlindGroup[] }) {
+export function BlindSpots({ groups, isBrief = false }: BlindSpotsProps) {
   const t = useTranslations('overview.blind');
   const common = useTranslations('common');
+  // The AdminServer is only a substitute for mntr, whose own entry says what is missing.
+  const shown = isBrief ? groups.filter(({ what }) => what !== 'adminServer') : groups;
   return (
     <ul className="flex min-w-0 flex-col gap-3 wrap-anywhere">
-      {groups.map(({ what, enableWith, members, details }) => (
+      {shown.map(({ what, enableWith, members, details, endpoints = [] }) => (
         <li key={`${what} ${enableWith}`} className="flex flex-col gap-1">
           <p>
             {members.map((member) => (
@@ -19,12 +28,12 @@ export function BlindSpots({ groups }: { readonly groups: readonly BlindGroup[] 
             ))}{' '}
             <span>{t(what)}</span>
           </p>
-          {details.map((detail) => (
+          {[...details, ...endpoints.map((address) => t('tried', { address }))].map((detail) => (
             <p key={detail} className="text-xs text-ink-2">
               {detail}
             </p>
           ))}
-          {enableWith !== null && (
+          {!isBrief && enableWith !== null && (
             <p className="flex flex-wrap items-center gap-x-2 gap-y-1 text-xs text-ink-2">
               {t('enable')}
               <CopyLine line={enableWith} what={common('configLine')} />
@@ -32,6 +41,11 @@ export function BlindSpots({ groups }: { readonly groups: readonly BlindGroup[] 
           )}
         </li>
       ))}
+      {isBrief && (
+        <li>
+          <MembersLink />
+        </li>
+      )}
     </ul>
   );
 }

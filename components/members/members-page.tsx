@@ -150,7 +150,7 @@ function Comparison({ overview, members: { reading, error, refresh }, url }: Com
             down={overview.members.filter(({ role }) => role === 'down').map(({ name }) => name)}
             url={url}
           />
-          <ReadingNotes sources={reading.sources.filter(({ member }) => isUp(member))} />
+          <ReadingNotes withAdvice sources={reading.sources.filter(({ member }) => isUp(member))} />
         </>
       )}
     </>

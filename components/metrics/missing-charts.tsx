@@ -3,6 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { useMemberNames } from '@/components/ui/member-names';
+import { MembersLink } from '@/components/ui/members-link';
 import type { FolderState, MetricsResponse } from '@/lib/api/metrics';
 import { formatList } from '@/lib/base/format';
 import { chartGroups, hasData } from './chart-specs';
@@ -38,6 +39,11 @@ export function MissingCharts({ metrics: { members, folders = {} } }: { readonly
               {note}
             </p>
           ))}
+          {Object.values(folders).includes('notAllowed') && (
+            <p className="pl-8">
+              <MembersLink />
+            </p>
+          )}
         </Fold>
       )}
     </>

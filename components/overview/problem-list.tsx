@@ -20,7 +20,7 @@ const ProblemDetails = dynamic(() => import('./problem-details').then((module) =
 export interface ProblemListProps {
   readonly cluster: string;
   readonly overview: OverviewResponse;
-  readonly blindSpots: ComponentType<{ readonly groups: readonly BlindGroup[] }>;
+  readonly blindSpots: ComponentType<{ readonly groups: readonly BlindGroup[]; readonly isBrief?: boolean }>;
   readonly whatChanged: ProblemDetailsProps['whatChanged'];
 }
 
@@ -76,7 +76,7 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots, whatCha
     ),
     blind.length > 0 && (
       <ProblemRow key="blind" {...disclosure('blind')} tone="note" title={t('problems.blind')}>
-        <BlindSpots groups={blind} />
+        <BlindSpots isBrief groups={blind} />
       </ProblemRow>
     ),
   ].filter((row) => row !== false);

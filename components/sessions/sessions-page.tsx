@@ -98,7 +98,7 @@ function SessionsBody(props: {
   const all = reading.coverage === 'complete' ? 'countAll' : 'countAtLeast';
   return (
     <>
-      <ReadingNotes sources={reading.sources} coverage={reading.coverage} />
+      <ReadingNotes withAdvice sources={reading.sources} coverage={reading.coverage} />
       <div className={cx('grid items-start gap-3', url.id !== null && 'lg:grid-cols-[minmax(0,1fr)_360px]')}>
         <div className="min-w-0 overflow-clip rounded-base border border-line bg-surface">
           <div className="flex flex-wrap items-center gap-2 border-b border-line px-3 py-1.5">

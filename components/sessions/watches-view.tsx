@@ -67,7 +67,11 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
         {needsConfirmation && <CostNote counts={counts} />}
       </div>
       {read.error !== null && <ErrorNote error={read.error} />}
-      <ReadingNotes sources={(reading ?? counts).sources} coverage={(reading ?? counts).coverage} />
+      <ReadingNotes
+        withAdvice
+        sources={(reading ?? counts).sources}
+        coverage={(reading ?? counts).coverage}
+      />
       {reading?.coverage === 'none' ? (
         <EmptyState icon={Eye} title={t('notLoaded')}>
           {t('notLoadedNext')}

@@ -7,6 +7,8 @@ export interface BlindGroup {
   readonly members: readonly string[];
   /** The original error messages, if no configuration line fixes the problem. */
   readonly details: readonly string[];
+  /** The addresses of the AdminServers that were tried. */
+  readonly endpoints?: readonly string[];
 }
 
 export const isSharedAddress = ({ blindSpots }: Pick<MemberView, 'blindSpots'>): boolean =>
@@ -15,12 +17,15 @@ export const isSharedAddress = ({ blindSpots }: Pick<MemberView, 'blindSpots'>):
 export function blindGroups(members: readonly MemberView[]): BlindGroup[] {
   const groups = new Map<string, BlindGroup>();
   for (const { name, blindSpots } of members) {
-    for (const { what, enableWith, message } of blindSpots) {
+    for (const { what, enableWith, message, endpoint } of blindSpots) {
       const key = `${what} ${enableWith ?? ''}`;
       const group = groups.get(key);
-      const isExplained = enableWith !== null || what === 'sharedAddress';
+      const isExplained = enableWith !== null || what === 'sharedAddress' || endpoint !== undefined;
       const details = [...new Set([...(group?.details ?? []), ...(isExplained ? [] : [message])])];
-      groups.set(key, { what, enableWith, details, members: [...(group?.members ?? []), name] });
+      const tried = endpoint !== undefined && {
+        endpoints: [...new Set([...(group?.endpoints ?? []), endpoint])],
+      };
+      groups.set(key, { what, enableWith, details, ...tried, members: [...(group?.members ?? []), name] });
     }
   }
   return [...groups.values()];

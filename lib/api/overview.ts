@@ -44,6 +44,8 @@ export const blindSpot = z.object({
   ]),
   message: z.string(),
   enableWith: z.string().nullable(),
+  /** The host and port of the AdminServer that the message is about. */
+  endpoint: z.string().optional(),
 });
 export type BlindSpot = z.infer<typeof blindSpot>;
 

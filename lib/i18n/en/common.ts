@@ -26,7 +26,9 @@ export const common = {
     unlisted:
       'The connection string does not list every member, and each member reports only its own clients. Add the other members to it.',
     unverified:
-      'The console cannot verify that the connection string reaches every member. List each member at its own address, including observers, and allow conf and mntr.',
+      'The console cannot verify that the connection string reaches every member. List each member at its own address, including observers. The check also needs conf and mntr.',
+    refused: '{member} does not allow the four-letter {count, plural, one {word} other {words}} {words}.',
+    members: 'Open Members',
     truncated: '{member} answered {asked} with more than 8 MiB. The rest is missing.',
     enable: 'Add this line to its configuration, and keep the commands that it already allows:',
   },

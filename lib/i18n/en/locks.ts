@@ -18,8 +18,7 @@ export const locks = {
   noLocksNext:
     'No session owns a lock znode. The console recognises the locks and elections of Curator, kazoo, Hadoop, Kafka and HBase, and plain ephemeral sequential znodes.',
   notLoaded: 'Locks could not be listed',
-  notLoadedNext:
-    'No member answers dump, which lists the ephemeral znodes. Allow that command, or search a subtree instead.',
+  notLoadedNext: 'No member answers dump, which lists the ephemeral znodes. Search a subtree instead.',
   listCut: 'Showing {shown} of {total}. Search a subtree to find the others.',
   nobodyWaits: 'Nobody',
   numbersEnd: 'Sequence numbers almost exhausted',

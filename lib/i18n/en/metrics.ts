@@ -155,7 +155,7 @@ export const metrics = {
   folders: {
     members: '{members}: ',
     shared: 'Snapshots and logs are in one folder, so both folder charts show the same bytes.',
-    notAllowed: 'Folder sizes need the conf command. Add conf to 4lw.commands.whitelist in zoo.cfg.',
+    notAllowed: 'Folder sizes need the four-letter word conf, which is not allowed.',
     notReported: 'This version does not report folder sizes. They need ZooKeeper 3.5 or newer.',
     keeper: 'ClickHouse Keeper does not report folder sizes in conf.',
     unknownVersion: 'Folder sizes are not shown, because the version is unknown and some versions swap them.',

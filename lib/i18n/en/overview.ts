@@ -110,7 +110,8 @@ export const overview = {
       nothingWaits: 'No requests pile up on the members.',
       requestsWait:
         'Requests are waiting, and the zxid stands still. The latency probe shows whether they complete.',
-      queueUnread: 'No member reports its outstanding requests. Allow srvr, or turn on the latency probe.',
+      queueUnread:
+        'No member reports its outstanding requests. The latency probe shows whether they complete.',
       // Agreement
       sameDigests: 'The members have the same digest at the same zxid.',
       sameCounts:
@@ -119,14 +120,14 @@ export const overview = {
         'A member reports no digest, so its values were not compared. The Members page names it. If digest.enabled is on and the word hash is allowed, a digest follows within 128 transactions.',
       oneCopy: 'There is only one copy of the data.',
       noCommonZxid:
-        'The members have not been compared at the same zxid yet. Under constant writes, allow the word hash (ZooKeeper 3.6 or later).',
+        'The members have not been compared at the same zxid yet. Under constant writes, that needs ZooKeeper 3.6 and the word hash.',
       oneMemberRead: 'Comparing needs two members that report their zxid. List each member’s own address.',
       // Stability
       steadyLeader: 'The console has seen no repeated, unexplained elections.',
       noElections: 'A standalone server has no elections.',
       epochUnread: 'No member reports its epoch. List each member’s own address.',
       electionsUnclear:
-        'There were several elections, and restarts may have caused them. To find out, list every member, and allow the word mntr (ZooKeeper 3.6 or later).',
+        'There were several elections, and restarts may have caused them. Only mntr of every member shows that (ZooKeeper 3.6 or later).',
       // Admission
       sessionsWait: 'Opening a session is a write, and writes do not complete.',
       sessionOpened: 'The console got a session, and no member shows a sign of refusing clients.',
@@ -139,7 +140,7 @@ export const overview = {
       memberUnreached:
         'The console cannot connect to a member that is part of the quorum. Check its client port.',
       limitUnseen:
-        'One host may have reached maxClientCnxns, and the member does not report rejected connections. Allow the word mntr (ZooKeeper 3.6 or later), or conf if the limit is higher than 60.',
+        'One host may have reached maxClientCnxns, and the member does not report rejected connections. Only mntr shows them (ZooKeeper 3.6 or later), and only conf shows a limit above 60.',
       noSessionTried:
         'Neither the console nor a client has a session yet. With latencyProbe, the console opens one on each member.',
       // Tolerance
@@ -153,9 +154,9 @@ export const overview = {
       noSpareVoter: 'Writes can stop if one more voter fails.',
       listsPending: 'The console is reading the members’ server lists.',
       listsUnread:
-        'The server list of a voter cannot be read. List every voter in the connection string, and allow the word conf.',
+        'The server list of a voter cannot be read. The connection string lacks the voter, or it does not answer conf.',
       votersUnverified:
-        'The console cannot verify a spare voter. List every voter in the connection string, and allow the words mntr and conf.',
+        'The console cannot verify a spare voter. The connection string lacks a voter, or one does not answer mntr and conf.',
     },
   },
   facts: {
@@ -294,6 +295,7 @@ export const overview = {
     sharedAdminServer:
       'The AdminServer at the configured port is not used, because it seems to belong to another server. Correct the cluster’s adminServer. Members on one host each need their port in it, such as :8081,8082,8083.',
     notServing: 'It answers but does not serve requests, because it is not part of a quorum.',
+    tried: 'The console tried {address}.',
     enable: 'Add this line to its zoo.cfg and restart it:',
   },
   guide: {

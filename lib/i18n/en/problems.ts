@@ -212,7 +212,7 @@ export const problems = {
     twoQuorums:
       'If the network separates them, each side can elect a leader and accept different writes. Give all members the same server lines. Add or remove one voter at a time, or use reconfig.',
     neededVoter:
-      '{known, select, yes {} other {The console cannot verify every voter and its list. List them all in the connection string, and allow the word conf. }}Finish or revert the change: start the servers that the lists name, and give all members the same server lines. Restart the other members first.',
+      '{known, select, yes {} other {The console cannot verify every voter and its list. The connection string lacks one, or one does not answer conf. }}Finish or revert the change: start the servers that the lists name, and give all members the same server lines. Restart the other members first.',
     notInEnsemble:
       '{serves, select, yes {It still serves clients, but has no vote.} other {The ensemble does not depend on it.}} Unless it is about to be added, change the connection string of the console and of all clients to {connect}',
     restartStopped: 'The Members page shows why. Continue or end the restart there.',

@@ -28,7 +28,9 @@ export const common: Translation<typeof source> = {
     partial: '可能缺少其他成员的客户端',
     unlisted: '连接字符串未列出全部成员，而每个成员只报告自己的客户端。请将其他成员加入连接字符串。',
     unverified:
-      '控制台无法确认连接字符串覆盖了全部成员。请列出每个成员（包括 Observer）各自的地址，并允许 conf 和 mntr。',
+      '控制台无法确认连接字符串覆盖了全部成员。请列出每个成员（包括 Observer）各自的地址。此项检查还依赖 conf 和 mntr。',
+    refused: '{member} 未开放{count, plural, other {四字命令}} {words}。',
+    members: '查看成员页面',
     truncated: '{member} 对 {asked} 的响应超过 8 MiB，其余内容已截断。',
     enable: '请在其配置中添加此行，并保留已允许的命令：',
   },

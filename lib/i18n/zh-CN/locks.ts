@@ -21,7 +21,7 @@ export const locks: Translation<typeof source> = {
   noLocksNext:
     '没有会话持有锁 znode。控制台可识别 Curator、kazoo、Hadoop、Kafka 和 HBase 的锁与选举，以及普通的临时顺序 znode。',
   notLoaded: '无法列出锁',
-  notLoadedNext: '没有成员响应用于列出临时 znode 的 dump 命令。请允许该命令，或改为搜索子树。',
+  notLoadedNext: '没有成员响应用于列出临时 znode 的 dump 命令。请改为搜索子树。',
   listCut: '共 {total} 个，显示 {shown} 个。搜索子树可查找其余的锁。',
   nobodyWaits: '无人等待',
   numbersEnd: '序号即将用尽',

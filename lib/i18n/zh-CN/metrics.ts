@@ -156,7 +156,7 @@ export const metrics: Translation<typeof source> = {
   folders: {
     members: '{members}：',
     shared: '快照和日志位于同一目录，因此两张目录图表显示的是同一份数据。',
-    notAllowed: '读取目录大小需要 conf 命令。请在 zoo.cfg 的 4lw.commands.whitelist 中添加 conf。',
+    notAllowed: '读取目录大小需要四字命令 conf，但该命令未开放。',
     notReported: '此版本不上报目录大小，需要 ZooKeeper 3.5 及以上版本。',
     keeper: 'ClickHouse Keeper 不在 conf 中上报目录大小。',
     unknownVersion: '由于版本未知，且部分版本会把两个目录的大小弄反，因此不显示目录大小。',

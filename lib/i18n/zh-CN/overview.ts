@@ -109,7 +109,7 @@ export const overview: Translation<typeof source> = {
       probeCompletes: '控制台的延迟探测可以完成，说明没有写入被卡住。',
       nothingWaits: '各成员上没有请求积压。',
       requestsWait: '有请求在等待，且 zxid 没有增长。延迟探测可以确认这些请求能否完成。',
-      queueUnread: '没有成员报告未完成的请求数。请允许 srvr，或开启延迟探测。',
+      queueUnread: '没有成员报告未完成的请求数。延迟探测可以确认请求能否完成。',
       // Agreement
       sameDigests: '各成员在同一 zxid 的摘要相同。',
       sameCounts:
@@ -118,14 +118,14 @@ export const overview: Translation<typeof source> = {
         '有成员未报告摘要，因此未比较它的值。成员页面会列出该成员。如果已开启 digest.enabled 并允许四字命令 hash，它会在 128 个事务内报告摘要。',
       oneCopy: '数据只有一份。',
       noCommonZxid:
-        '尚未在同一 zxid 比较各成员。如果写入从不间断，请允许四字命令 hash（ZooKeeper 3.6 及以上）。',
+        '尚未在同一 zxid 比较各成员。写入从不间断时，比较依赖四字命令 hash（ZooKeeper 3.6 及以上）。',
       oneMemberRead: '比较需要至少两个报告 zxid 的成员。请列出每个成员自己的地址。',
       // Stability
       steadyLeader: '控制台没有发现原因不明的反复选举。',
       noElections: '单机服务器没有选举。',
       epochUnread: '没有成员报告 epoch。请列出每个成员自己的地址。',
       electionsUnclear:
-        '发生了多次选举，可能由重启引起。如需确认，请列出所有成员，并允许四字命令 mntr（ZooKeeper 3.6 及以上）。',
+        '发生了多次选举，可能由重启引起。只有所有成员的 mntr 才能确认这一点（ZooKeeper 3.6 及以上）。',
       // Admission
       sessionsWait: '建立会话也是一次写入，而写入目前无法完成。',
       sessionOpened: '控制台已获得会话，且没有成员显示出拒绝客户端的迹象。',
@@ -135,7 +135,7 @@ export const overview: Translation<typeof source> = {
       consoleRefused: '控制台无法登录，因此无法测试会话。请检查此集群的凭据。',
       memberUnreached: '控制台无法连接多数派中的某个成员。请检查其客户端端口。',
       limitUnseen:
-        '可能有主机已达到 maxClientCnxns，而该成员不报告被拒绝的连接。请允许四字命令 mntr（ZooKeeper 3.6 及以上）；若上限高于 60，请允许 conf。',
+        '可能有主机已达到 maxClientCnxns，而该成员不报告被拒绝的连接。这只有 mntr 才能显示（ZooKeeper 3.6 及以上）；高于 60 的上限只有 conf 才能显示。',
       noSessionTried: '控制台和客户端都还没有会话。启用 latencyProbe 后，控制台会在每个成员上建立一个会话。',
       // Tolerance
       listsAllow: '按各成员自己的服务器列表，可容忍投票成员故障。',
@@ -147,9 +147,9 @@ export const overview: Translation<typeof source> = {
       noSpareByDesign: '所有投票成员都在线。该集群本身没有冗余的投票成员。',
       noSpareVoter: '再有一个投票成员故障，写入就可能停止。',
       listsPending: '控制台正在读取各成员的服务器列表。',
-      listsUnread: '无法读取某个投票成员的服务器列表。请在连接字符串中列出所有投票成员，并允许 conf 命令。',
+      listsUnread: '无法读取某个投票成员的服务器列表。连接字符串未列出该成员，或它不应答 conf。',
       votersUnverified:
-        '控制台无法确认是否有冗余的投票成员。请在连接字符串中列出所有投票成员，并允许 mntr 和 conf 命令。',
+        '控制台无法确认是否有冗余的投票成员。连接字符串未列出所有投票成员，或有成员不应答 mntr 和 conf。',
     },
   },
   facts: {
@@ -285,6 +285,7 @@ export const overview: Translation<typeof source> = {
     sharedAdminServer:
       '所配置端口上的 AdminServer 似乎属于另一台服务器，因此未被使用。请更正集群的 adminServer。同一主机上的成员需要各自列出端口，例如 :8081,8082,8083。',
     notServing: '该成员有应答，但尚未加入多数派，因此不处理请求。',
+    tried: '控制台尝试的地址是 {address}。',
     enable: '在其 zoo.cfg 中加入此行并重启：',
   },
   guide: {

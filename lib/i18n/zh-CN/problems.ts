@@ -201,7 +201,7 @@ export const problems: Translation<typeof source> = {
     twoQuorums:
       '如果网络把两组隔开，它们会各自选出 Leader 并接受不同的写入。请让所有成员的 server 行保持一致。每次只增减一个投票成员，或使用 reconfig。',
     neededVoter:
-      '{known, select, yes {} other {控制台无法确认每个投票成员及其列表。请在连接字符串中列出所有投票成员，并允许 conf 命令。}}请完成或撤销这次变更：启动列表中的服务器，并让所有成员的 server 行保持一致。请先重启其他成员。',
+      '{known, select, yes {} other {控制台无法确认每个投票成员及其列表。连接字符串未列出所有投票成员，或有成员不应答 conf。}}请完成或撤销这次变更：启动列表中的服务器，并让所有成员的 server 行保持一致。请先重启其他成员。',
     notInEnsemble:
       '{serves, select, yes {它仍在为客户端提供服务，但没有投票权。} other {集群不依赖它。}}除非即将加入该成员，请把控制台和所有客户端的连接字符串改为 {connect}',
     restartStopped: '原因见“成员”页。可在该页继续或结束重启。',

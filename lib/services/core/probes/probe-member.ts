@@ -301,10 +301,11 @@ function adminBlindSpots(
   if (rejection === null || hasNone) return [];
   // The URL may have a password.
   const where = new URL(adminServer!).host;
+  const spot = { enableWith: null, endpoint: where };
   if (rejection === 'silent')
-    return [{ what: 'adminServer', message: `No AdminServer answers at ${where}.`, enableWith: null }];
+    return [{ what: 'adminServer', message: `No AdminServer answers at ${where}.`, ...spot }];
   const message = `The AdminServer at ${where} could not be shown to belong to ${memberName(member)}.`;
-  return [{ what: 'sharedAdminServer', message, enableWith: null }];
+  return [{ what: 'sharedAdminServer', message, ...spot }];
 }
 
 /** Falls back to AdminServer, the Prometheus endpoint, srvr, and finally the fact that connections are accepted. */
