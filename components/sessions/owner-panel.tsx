@@ -15,6 +15,7 @@ import { CopyId, Duration } from '@/components/ui/values';
 import type { StatView } from '@/lib/api/common';
 import type { SessionResponse } from '@/lib/api/sessions';
 import { pagePaths } from '@/lib/queries/paths';
+import { usePermissions } from '@/lib/queries/permissions';
 import { useReadSessions, useSession } from '@/lib/queries/sessions';
 import { usePageSnapshot } from '@/components/ui/use-page-snapshot';
 
@@ -28,13 +29,25 @@ const ReadingNotes = dynamic(
   },
 );
 
-/** Shows the session that owns an ephemeral znode. Its client and member come from the last read, started by a button. */
+/** Whether the client is unknown because a member did not report it, rather than because the session has none. */
+function isUnreadable({ own, session, head }: SessionResponse): boolean {
+  if (own || head === null || (session?.address ?? null) !== null) return false;
+  return (
+    head.coverage !== 'complete' || head.sources.some(({ fault, truncated }) => fault !== null || truncated)
+  );
+}
+
+/** Names the session that owns an ephemeral znode in one line. Its client and member are read only on request. */
 export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readonly stat: StatView }) {
   const t = useTranslations('sessions.owner');
   const words = useTranslations('clients.reading');
   const id = stat.ephemeralOwner;
-  const { data } = useSession(cluster, id);
+  const mayAsk = usePermissions(cluster).has('clients');
+  const [askedFor, setAskedFor] = useState<string | null>(null);
+  const { data, error, isLoading } = useSession(cluster, askedFor === id ? id : null);
   const read = useReadSessions(cluster);
+  const ask = (): void => read.mutate(undefined, { onSuccess: () => setAskedFor(id) });
+  const failure = read.error ?? error;
   const [open, setOpen] = useState(false);
   const head = data?.head ?? null;
   return (
@@ -58,23 +71,23 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
             </Button>
           )}
           {head === null ? (
-            <Button busy={read.isPending} title={words('cost')} onClick={() => read.mutate()}>
-              {t('ask')}
-            </Button>
+            mayAsk && (
+              <Button tone="quiet" busy={read.isPending || isLoading} title={words('cost')} onClick={ask}>
+                {t('ask')}
+              </Button>
+            )
           ) : (
-            <ReadAt at={head.at} busy={read.isPending} cost={words('cost')} onRefresh={() => read.mutate()} />
+            <ReadAt at={head.at} busy={read.isPending} cost={words('cost')} onRefresh={ask} />
           )}
         </span>
         {data !== undefined && <Holder cluster={cluster} details={data} />}
       </div>
-      {read.error !== null && <ErrorNote error={read.error} className="mx-3 mb-2" />}
-      {head !== null &&
-        (head.coverage !== 'complete' ||
-          head.sources.some(({ fault, truncated }) => fault !== null || truncated)) && (
-          <div className="px-3 pb-2">
-            <ReadingNotes sources={head.sources} coverage={head.coverage} />
-          </div>
-        )}
+      {failure !== null && <ErrorNote error={failure} className="mx-3 mb-2" />}
+      {head !== null && data !== undefined && isUnreadable(data) && (
+        <div className="px-3 pb-2">
+          <ReadingNotes withAdvice title={t('unreadable')} sources={head.sources} coverage={head.coverage} />
+        </div>
+      )}
       {open && data !== undefined && (
         <div
           className="max-h-[40vh] overflow-auto border-t border-line"
@@ -101,7 +114,8 @@ function Holder({ cluster, details }: { readonly cluster: string; readonly detai
   const isSnapshot = usePageSnapshot() !== null;
   if (details.own) return <span className="w-full">{t('own')}</span>;
   if (head === null) return null;
-  if (session === null) return <span className="w-full text-warn-text">{t('unknown')}</span>;
+  if (session === null)
+    return !isUnreadable(details) && <span className="w-full text-warn-text">{t('unknown')}</span>;
   return (
     <span className="flex w-full flex-wrap items-center gap-x-2">
       <ClientName withAddress cluster={cluster} session={session.id} address={session.address} />

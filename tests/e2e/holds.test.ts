@@ -85,7 +85,7 @@ describe.each(memberKinds)('against %s', (kind) => {
     await inPage(pagePaths.tree(kind, `/locks/orders/${name}`), async (page) => {
       const owner = page.getByRole('region', { name: 'Owner' });
       await owner.getByText(id).waitFor();
-      await owner.getByRole('button', { name: /Show owner|Read again/ }).click();
+      await owner.getByRole('button', { name: 'Show owner' }).click();
       await owner.getByText(/^127\.0\.0\.1:\d+$/).waitFor();
       await owner.getByText(`on ${scene.members[kind].address}`).waitFor();
       await owner.getByText('4 other ephemerals').waitFor();
@@ -106,8 +106,7 @@ describe.each(memberKinds)('against %s', (kind) => {
         await goByPalette(page, path);
         const owner = page.getByRole('region', { name: 'Owner' });
         await owner.getByText(id).waitFor();
-        // The button's label changes as soon as the page has session data, even if another request loaded it.
-        await owner.getByRole('button', { name: /Show owner|Read again/ }).click();
+        await owner.getByRole('button', { name: 'Show owner' }).click();
         await owner.getByText(/^127\.0\.0\.1:\d+$/).waitFor();
         await owner.getByText(`on ${scene.members[kind].address}`).waitFor();
         if (value.includes('{')) await page.getByText('"brokerid"').waitFor();

@@ -82,7 +82,7 @@ export const sessions: Translation<typeof source> = {
   },
   owner: {
     label: '所有者',
-    ephemeralOf: '临时 znode，所属会话',
+    ephemeralOf: '临时节点，所属会话',
     created: '创建于',
     own: '由本控制台创建，控制台的会话结束时将被删除。',
     ask: '查看所有者',
@@ -90,7 +90,8 @@ export const sessions: Translation<typeof source> = {
     others: '{count, plural, =0 {没有其他临时 znode} other {另有 # 个临时 znode}}',
     details: '会话详情',
     page: '打开客户端页面',
-    unknown: '已加载的会话中没有该会话，请刷新后再查看。',
+    unreadable: '无法读取所有者',
+    unknown: '没有服务器列出该会话。它可能已经结束，或在本次读取之后才建立。',
     gone: '未连接到任何成员',
     connectionUnknown: '连接状态未知',
     timeout: '超时',
