@@ -32,7 +32,7 @@ const keptParams: Partial<Record<PageName, readonly string[]>> = {
   metrics: ['view', 'kinds', 'range', 'latency', 'members'],
   alerts: ['tab'],
   checks: [],
-  systems: ['system', 'root'],
+  systems: ['system', 'root', 'view', 'q'],
   members: ['all', 'sort'],
   sessions: ['view', 'q', 'sort', 'by', 'watched'],
   locks: ['path', 'q'],

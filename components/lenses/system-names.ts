@@ -60,3 +60,7 @@ export const firstSentence = (text: string): string => /^.*?(?:。|\.(?= ))/.exe
 
 export const systemKeyOf = ({ system, root }: Pick<LensView, 'system' | 'root'>): string =>
   `${system} ${root}`;
+
+/** Dubbo's other root, which has the instances of applications, is not a registry of interfaces. */
+export const isRegistry = ({ system, facts }: LensView): boolean =>
+  system === 'dubbo' && facts.some(({ name }) => name === 'interfaces');

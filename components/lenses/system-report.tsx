@@ -24,9 +24,11 @@ export interface SystemReportProps {
   readonly cluster: string;
   readonly system: string;
   readonly root: string;
+  /** False if the page lists the same rows itself. */
+  readonly hasTables: boolean;
 }
 
-export function SystemReport({ cluster, system, root }: SystemReportProps) {
+export function SystemReport({ cluster, system, root, hasTables }: SystemReportProps) {
   const t = useTranslations('lenses');
   const { data, error, refetch } = useLensReport(cluster, system, root);
   const { locale, zone } = useDisplay();
@@ -75,7 +77,7 @@ export function SystemReport({ cluster, system, root }: SystemReportProps) {
         </div>
       </Panel>
       {data.tables
-        .filter(({ rows }) => rows.length > 0)
+        .filter(({ rows }) => hasTables && rows.length > 0)
         .map((table) => (
           <ReportTable key={table.name} cluster={cluster} table={table} />
         ))}

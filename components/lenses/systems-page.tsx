@@ -1,20 +1,24 @@
 'use client';
 
-import { parseAsString, useQueryStates } from 'nuqs';
 import { useTranslations } from 'use-intl';
 import { Boxes, ScanSearch } from 'lucide-react';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { SearchInput } from '@/components/ui/input';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
+import type { LensView } from '@/lib/api/lenses';
 import { formatAbsolute } from '@/lib/base/format';
+import { registryFilterMax } from '@/lib/base/registry-filter';
 import { useLenses, useLensScan } from '@/lib/queries/lenses';
 import { usePermissions } from '@/lib/queries/permissions';
 import { FindingList } from './finding-list';
 import { PartialNote } from './partial-note';
+import { RegistryPanel } from './registry-panel';
 import { SystemList } from './system-list';
 import { SystemReport } from './system-report';
 import {
+  isRegistry,
   summaryOf,
   systemKeyOf,
   systemLabelOf,
@@ -22,10 +26,11 @@ import {
   systemNames,
   worstFirst,
 } from './system-names';
+import { useSystemsUrlState, type SystemsUrlState } from './use-systems-url-state';
 
 export function SystemsPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('lenses');
-  const [{ system, root }, choose] = useQueryStates({ system: parseAsString, root: parseAsString });
+  const url = useSystemsUrlState();
   const { data, error, refetch } = useLenses(cluster);
   const sorted = [...(data?.lenses ?? [])].sort(worstFirst);
   const { state, counts } = summaryOf(sorted);
@@ -33,7 +38,9 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
   const readsAll = usePermissions(cluster).hasAll('read');
   const { locale, zone } = useDisplay();
   const scannedAt = data?.scannedAt ?? null;
-  const selected = sorted.find((lens) => lens.system === system && lens.root === root) ?? sorted[0];
+  const named = sorted.find(({ system, root }) => system === url.system && root === url.root);
+  const registry = named !== undefined && isRegistry(named) ? named : sorted.find(isRegistry);
+  const selected = (url.filter === '' ? named : registry) ?? named ?? sorted[0];
   return (
     <Page>
       <PageHeader
@@ -46,6 +53,15 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
           .filter(Boolean)
           .join('\n')}
       >
+        {registry !== undefined && (
+          <SearchInput
+            label={t('registry.find')}
+            value={url.q}
+            maxLength={registryFilterMax}
+            onChange={(event) => url.find(registry, event.target.value)}
+            className="w-80 max-w-full"
+          />
+        )}
         <Button
           icon={ScanSearch}
           busy={scan.isPending || data?.isScanning === true}
@@ -71,27 +87,8 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
       )}
       {selected !== undefined && (
         <div className="flex flex-col gap-3 lg:flex-row lg:items-start">
-          {sorted.length > 1 && (
-            <SystemList
-              lenses={sorted}
-              selected={selected}
-              onSelect={(lens) => void choose({ system: lens.system, root: lens.root })}
-            />
-          )}
-          <div className="flex min-w-0 flex-1 flex-col gap-3">
-            {systemStateOf(selected) === 'unread' ? (
-              <Panel title={systemLabelOf(selected)}>
-                <FindingList cluster={cluster} findings={selected.findings} />
-              </Panel>
-            ) : (
-              <SystemReport
-                key={systemKeyOf(selected)}
-                cluster={cluster}
-                system={selected.system}
-                root={selected.root}
-              />
-            )}
-          </div>
+          {sorted.length > 1 && <SystemList lenses={sorted} selected={selected} onSelect={url.select} />}
+          <SelectedSystem key={systemKeyOf(selected)} cluster={cluster} lens={selected} url={url} />
         </div>
       )}
       {data !== undefined && (
@@ -100,5 +97,32 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
         </div>
       )}
     </Page>
+  );
+}
+
+interface SelectedSystemProps {
+  readonly cluster: string;
+  readonly lens: LensView;
+  readonly url: SystemsUrlState;
+}
+
+function SelectedSystem({ cluster, lens, url }: SelectedSystemProps) {
+  const { system, root, findings } = lens;
+  const report =
+    systemStateOf(lens) === 'unread' ? (
+      <Panel title={systemLabelOf(lens)}>
+        <FindingList cluster={cluster} findings={findings} />
+      </Panel>
+    ) : (
+      <SystemReport cluster={cluster} system={system} root={root} hasTables={!isRegistry(lens)} />
+    );
+  // The answer to a search comes first, however many findings there are.
+  const isSearched = isRegistry(lens) && url.filter !== '';
+  return (
+    <div className="flex min-w-0 flex-1 flex-col gap-3">
+      {!isSearched && report}
+      {isRegistry(lens) && <RegistryPanel cluster={cluster} root={root} url={url} />}
+      {isSearched && report}
+    </div>
   );
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { registryFilterMax, registryViews } from '@/lib/base/registry-filter';
 import { epochMs, hexId, znodePath } from './common';
 
 /**
@@ -6,7 +7,7 @@ import { epochMs, hexId, znodePath } from './common';
  *
  * GET /lenses lists the systems; with `scan=1` it first scans the tree for new ones.
  * GET /lenses/report returns the tables of one. GET /lenses/names returns readable names
- * for ids in the tree. GET /lenses/warnings returns the warnings to show before a znode is changed or deleted.
+ * for ids in the tree. GET /lenses/registry lists the providers and consumers of a Dubbo registry. GET /lenses/warnings returns the warnings to show before a znode is changed or deleted.
  */
 
 export const lensTone = z.enum(['note', 'warn', 'danger']);
@@ -90,6 +91,67 @@ export const lensReport = z.object({
 });
 export type LensReport = z.infer<typeof lensReport>;
 export type LensCell = z.infer<typeof cell>;
+
+export const registryQuery = z.object({
+  /** The root of a Dubbo registry, such as `/dubbo`. */
+  path: znodePath,
+  view: z.enum(registryViews).default('providers'),
+  filter: z
+    .string()
+    .max(registryFilterMax)
+    .default('')
+    .describe(
+      'A part of an interface, application or address, or a whole IP address. `interface=`, `application=` or `host=` before it asks for exactly that name.',
+    ),
+});
+
+const registryInterface = z.object({
+  name: z.string(),
+  path: z.string(),
+  /** These count all of the interface, whatever the filter. */
+  providers: z.int(),
+  consumers: z.int(),
+  versions: z.array(z.string()),
+  rules: z.int(),
+  /** A consumer has no matching provider. */
+  isUnserved: z.boolean(),
+});
+/** An application or a host. */
+const registryGroup = z.object({
+  /** Empty for registrations that name no application. */
+  name: z.string(),
+  /** The first hosts of the application, or the first applications of the host. */
+  related: z.array(z.string()),
+  relatedTotal: z.int(),
+  /** The numbers of distinct interfaces. */
+  provides: z.int(),
+  consumes: z.int(),
+});
+/** A provider or a consumer. */
+const registryEntry = z.object({
+  path: z.string(),
+  interface: z.string(),
+  application: z.string(),
+  host: z.string(),
+  address: z.string(),
+  group: z.string(),
+  version: z.string(),
+  /** As registered, without rules. Null for a consumer, and for a provider that is registered only by application. */
+  weight: z.string().nullable(),
+  isEnabled: z.boolean(),
+});
+export const registryListing = z.object({
+  view: z.enum(registryViews),
+  /** The number of matching rows in each view. The list of the requested view may have only the first ones. */
+  totals: z.record(z.enum(registryViews), z.int()),
+  /** False if a list of znodes was too long to read, or is hidden. */
+  isComplete: z.boolean(),
+  /** Only the list of the requested view is filled. */
+  interfaces: z.array(registryInterface),
+  groups: z.array(registryGroup),
+  entries: z.array(registryEntry),
+});
+export type RegistryListing = z.infer<typeof registryListing>;
 
 /** Keyed by path. */
 export const lensNames = z.object({ names: z.record(z.string(), z.string()) });

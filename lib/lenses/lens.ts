@@ -2,6 +2,7 @@ import type { System } from '@/lib/base/systems';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import type { Stat } from '@/lib/protocol/data';
 import type { Command } from './command';
+import type { Directory } from './dubbo/directory';
 
 /**
  * A lens recognises the data that another system stores in ZooKeeper, and explains its state. It reads only through a
@@ -121,6 +122,8 @@ export interface Report {
   readonly warnings: readonly Warning[];
   /** Readable names for ids in the tree, by path. */
   readonly names?: ReadonlyMap<string, string>;
+  /** All providers and consumers of a Dubbo registry. Requests filter it, because it is too long for a table. */
+  readonly directory?: Directory;
   /** The next round gets it back. While it has entries, the root is read even if its znode is gone. */
   readonly memory?: Memory;
 }

@@ -35,7 +35,7 @@ function adviceFor(command: Command | null, { en, zh }: LocalizedText): Localize
   );
 }
 
-function bounded({ title, facts, findings, tables, warnings, names, memory }: Report): Report {
+function bounded({ title, facts, findings, tables, warnings, names, memory, directory }: Report): Report {
   return {
     title: cut(title),
     facts: facts.map((fact) => ({ ...fact, value: cutText(fact.value) })),
@@ -57,6 +57,7 @@ function bounded({ title, facts, findings, tables, warnings, names, memory }: Re
       ...(commandAt && { commandAt: (path: string) => offered(commandAt(path)) }),
     })),
     memory,
+    directory,
     names: new Map([...(names ?? [])].map(([path, name]) => [path, cut(name)])),
   };
 }

@@ -1,5 +1,6 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { LensNames } from '@/lib/api/lenses';
+import type { RegistryView } from '@/lib/base/registry-filter';
 import { api, apiQuery, invalidate } from './api';
 import { useRefreshEvery } from './refresh';
 
@@ -26,9 +27,26 @@ export function useLensScan(cluster: string) {
   return useMutation({
     mutationFn: () => api('GET clusters/[cluster]/lenses', { cluster, query: { scan: '1' } }),
     onSuccess: () =>
-      invalidate(client, ['GET clusters/[cluster]/lenses', 'GET clusters/[cluster]/lenses/report'], {
-        cluster,
-      }),
+      invalidate(
+        client,
+        [
+          'GET clusters/[cluster]/lenses',
+          'GET clusters/[cluster]/lenses/report',
+          'GET clusters/[cluster]/lenses/registry',
+        ],
+        {
+          cluster,
+        },
+      ),
+  });
+}
+
+/** The last rows stay while the next ones load, so that typing a filter does not blank the table. */
+export function useRegistry(cluster: string, path: string, view: RegistryView, filter: string) {
+  return useQuery({
+    ...apiQuery('GET clusters/[cluster]/lenses/registry', { cluster, query: { path, view, filter } }),
+    refetchInterval: useRefreshEvery(pollMs),
+    placeholderData: keepPreviousData,
   });
 }
 

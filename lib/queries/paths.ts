@@ -68,7 +68,7 @@ export const pagePaths = {
   /** `path` opens the form for a new check of that znode. */
   checks: (cluster: string, path?: string) => withQuery(page(cluster, 'checks'), { path }),
   /** The data of other systems in the cluster. `system` and `root` select one of them. */
-  systems: (cluster: string, options: { system?: string; root?: string } = {}) =>
+  systems: (cluster: string, options: { system?: string; root?: string; view?: string; q?: string } = {}) =>
     withQuery(page(cluster, 'systems'), options),
   /** `at` shows the tree at that point in time. */
   tree: (cluster: string, path?: string, at?: number) => withQuery(page(cluster, 'tree'), { path, at }),

@@ -3,6 +3,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
 import { counted, figure, listSome, shorten } from '../phrases';
 import { firstFindings, isLoopback, loopbackFindings } from '../references';
+import type { Instance } from './applications';
 import { isEnabled, parameterOf, variantOf, type Entry } from './entries';
 
 /** Whether the consumers of each interface have a provider, and whether the providers' znodes can be trusted. */
@@ -18,6 +19,10 @@ export interface Interface {
   readonly unmatched: readonly Entry[];
   /** The addresses of the providers, whether they are registered by interface or by application. */
   readonly addresses: readonly string[];
+  /** The providers that are registered only by application. */
+  readonly instances: readonly Instance[];
+  /** A list of providers, consumers or instances was too long to read. */
+  readonly isPartial: boolean;
   /** The counts include lists that are too long to read. */
   readonly providerCount: number;
   readonly consumerCount: number;

@@ -1,10 +1,13 @@
+import { dubboFolders } from '@/lib/base/registry-filter';
 import { joinPath } from '@/lib/protocol/path';
 import { always, harmless } from '../command';
 import { say, type Cell, type Finding, type LensReader, type Report } from '../lens';
 import { createdAt } from '../values';
-import { applicationPaths } from './applications';
-import { decoded, entryOf, parameterOf, serves, variantOf, type Entry } from './entries';
+import { applicationPaths, readInstances, readMappedOnly } from './applications';
+import type { InterfaceSummary } from './directory';
+import { decoded, entryOf, serves, variantOf, type Entry } from './entries';
 import { isUnserved, registrationFindings, unservedFindings, type Interface } from './providers';
+import { directoryOf } from './read-directory';
 import { routeFindings, ruleFindings } from './rules';
 import { listSome, figure, shorten } from '../phrases';
 
@@ -23,9 +26,11 @@ async function readInterface(reader: LensReader, root: string, encoded: string):
   const path = joinPath(root, encoded);
   const name = decoded(encoded);
   const own = (await reader.children(path)) ?? [];
+  let hasLongList = false;
   const entriesIn = async (category: string): Promise<Entry[]> => {
     const parent = joinPath(path, category);
     const names = own.includes(category) ? await reader.children(parent) : [];
+    hasLongList ||= names === null && (category === 'providers' || category === 'consumers');
     return (names ?? []).flatMap((one) => entryOf(parent, one) ?? []);
   };
   const countAt = async (paths: readonly string[]): Promise<number> =>
@@ -37,11 +42,11 @@ async function readInterface(reader: LensReader, root: string, encoded: string):
   const direct = await countAt([joinPath(path, 'providers')]);
   const unmatched = direct > 0 && providers.length === direct ? unmatchedOf(providers, consumers) : [];
   const applications = direct > 0 && unmatched.length === 0 ? [] : await applicationPaths(reader, root, name);
-  const instances = await Promise.all(applications.map((at) => reader.children(at)));
+  const { instances, isPartial } = await readInstances(reader, applications);
   const listed = new Set(providers.map(({ address }) => address));
   // The znodes do not show the versions of an instance that is registered only by application.
-  const others = instances.flatMap((names) => names ?? []).filter((address) => !listed.has(address));
-  const isKnown = others.length === 0 && !instances.includes(null);
+  const others = instances.filter(({ address }) => !listed.has(address));
+  const isKnown = others.length === 0 && !isPartial;
   return {
     name,
     path,
@@ -50,7 +55,9 @@ async function readInterface(reader: LensReader, root: string, encoded: string):
     overrides,
     routers,
     unmatched: isKnown ? unmatched : [],
-    addresses: [...listed, ...others],
+    addresses: [...listed, ...others.map(({ address }) => address)],
+    instances: others,
+    isPartial: isPartial || hasLongList,
     providerCount: direct > 0 ? direct + others.length : await countAt(applications),
     consumerCount: await countAt([joinPath(path, 'consumers')]),
   };
@@ -84,10 +91,7 @@ async function overridden(reader: LensReader, interfaces: readonly Interface[]):
   ];
 }
 
-function interfaceTable(interfaces: readonly Interface[]): Report['tables'][number] {
-  const versions = ({ providers }: Interface) =>
-    [...new Set(providers.map((one) => parameterOf(one, 'version')))].filter((text) => text !== '');
-  const rank = (one: Interface): number => (isUnserved(one) ? 0 : 1);
+function interfaceTable(interfaces: readonly InterfaceSummary[]): Report['tables'][number] {
   return {
     name: 'interfaces',
     label: say('Interfaces', '接口'),
@@ -99,23 +103,20 @@ function interfaceTable(interfaces: readonly Interface[]): Report['tables'][numb
       say('Rules', '规则'),
     ],
     total: interfaces.length,
-    rows: [...interfaces]
-      .sort((left, right) => rank(left) - rank(right))
+    rows: interfaces
       .slice(0, 200)
       .map((one): Cell[] => [
         { text: one.name, path: one.path },
-        { text: figure(one.providerCount), tone: rank(one) === 0 ? 'danger' : undefined },
-        { text: figure(one.consumerCount) },
-        { text: versions(one).join(', ') },
-        { text: String(one.overrides.length) },
+        { text: figure(one.providers), tone: one.isUnserved ? 'danger' : undefined },
+        { text: figure(one.consumers) },
+        { text: one.versions.join(', ') },
+        { text: String(one.rules) },
       ]),
   };
 }
 
 export async function registryReport(reader: LensReader, root: string): Promise<Report | null> {
-  const names = ((await reader.children(root)) ?? []).filter(
-    (name) => !['config', 'mapping', 'metadata'].includes(name),
-  );
+  const names = ((await reader.children(root)) ?? []).filter((name) => !dubboFolders.includes(name));
   const read = await Promise.all(
     names.slice(0, interfacesMax).map((name) => readInterface(reader, root, name)),
   );
@@ -123,8 +124,11 @@ export async function registryReport(reader: LensReader, root: string): Promise<
   const isDubbo = interfaces.some(({ providers, consumers }) => providers.length + consumers.length > 0);
   if (!isDubbo) return null;
   const providers = new Set(interfaces.flatMap((one) => one.addresses));
+  const mapped = await readMappedOnly(reader, root, new Set(interfaces.map(({ name }) => name)));
+  const directory = await directoryOf(reader, interfaces, mapped);
   return {
     title: root,
+    directory,
     facts: [
       { name: 'interfaces', label: say('Interfaces', '接口'), value: figure(interfaces.length), path: root },
       { name: 'providers', label: say('Provider addresses', '提供者地址'), value: figure(providers.size) },
@@ -141,7 +145,7 @@ export async function registryReport(reader: LensReader, root: string): Promise<
       ...(await ruleFindings(reader, root)),
       ...(await registrationFindings(reader, interfaces)),
     ],
-    tables: [interfaceTable(interfaces)],
+    tables: [interfaceTable(directory.interfaces)],
     names: new Map(
       interfaces
         .flatMap((one) => [...one.providers, ...one.consumers])

@@ -1,0 +1,13 @@
+import { clusterGet } from '@/lib/services/http';
+import { registryListing, registryQuery } from '@/lib/api/lenses';
+import { registryListingOf } from '@/lib/services/health/lenses/registry';
+
+export const GET = clusterGet(
+  {
+    permission: 'read',
+    where: ({ query }) => ({ below: [query.path] }),
+    query: registryQuery,
+    reply: registryListing,
+  },
+  (cluster, { query }) => registryListingOf(cluster, query),
+);
