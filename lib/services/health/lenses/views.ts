@@ -23,7 +23,7 @@ const scanMs = 10_000;
 const namesMax = 5_000;
 
 /** An empty list would wrongly suggest that there is no system. */
-async function requireRead(cluster: ClusterSettings): Promise<void> {
+export async function requireRead(cluster: ClusterSettings): Promise<void> {
   if (await clusterLenses(cluster).ready(readyMs)) return;
   throw new ApiError(
     'DISCONNECTED',
