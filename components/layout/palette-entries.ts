@@ -3,12 +3,14 @@ import { shortPath } from '@/lib/base/readable-names';
 import type { SavedPaths } from '@/lib/base/saved-paths';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import type { DestinationName } from './palette-destinations';
+import { isKnownEntry, type KnownEntry } from './palette-znodes';
 
 export type PaletteEntry =
   | { readonly kind: 'path'; readonly path: string }
   | { readonly kind: 'find' | 'search'; readonly text: string }
   | { readonly kind: 'bookmark'; readonly path: string; readonly name: string }
   | { readonly kind: 'recent'; readonly path: string }
+  | KnownEntry
   | ({ readonly kind: 'page' } & PalettePage)
   | { readonly kind: 'action'; readonly action: Action; readonly subject: string }
   | { readonly kind: 'session'; readonly id: string }
@@ -41,6 +43,8 @@ export interface PaletteSources {
   /** Sessions that have a name. */
   readonly clients?: readonly { readonly id: string; readonly title: string }[];
   readonly clusters: readonly { readonly id: string; readonly title: string }[];
+  /** The known znodes, hosts and applications that match the text, the best first. */
+  readonly found?: readonly KnownEntry[];
 }
 
 const entriesMax = 40;
@@ -52,7 +56,7 @@ const savedMax = 5;
  * - For a path (it starts with a slash): the path without a trailing slash, the path without trailing spaces, bookmarks
  *   and recent paths that contain it, then known paths that start with it.
  * - For other text: matching actions, bookmarks, recent paths, pages, members, clusters and clients (prefix matches first, keywords last), then
- *   the session with that hex or decimal ID, then the offers to find the text in names and in values. A text with a slash is also a path.
+ *   known znodes (see `withKnown`), the session with that hex or decimal ID, then the offers to find the text in names and in values. A text with a slash is also a path.
  * - For an empty text: all actions, the first bookmarks and recent paths, the pages and the other clusters.
  */
 export function paletteEntries(
@@ -98,7 +102,29 @@ export function paletteEntries(
     { kind: 'search', text: typed },
   ];
   // These are always listed, however many names match.
-  return [...matching(named, typed).slice(0, entriesMax - last.length), ...last];
+  const found = sources.found ?? [];
+  const matches = matching(named, typed).slice(0, entriesMax - last.length - found.length);
+  return [...withKnown(matches, found), ...last];
+}
+
+/** A whole name precedes the recent paths and clients that mention it. Each path is listed once. */
+function withKnown(matches: readonly PaletteEntry[], found: readonly KnownEntry[]): PaletteEntry[] {
+  const mention = matches.findIndex(({ kind }) => kind === 'recent' || kind === 'client');
+  const at = mention < 0 ? matches.length : mention;
+  const all = [
+    ...matches.slice(0, at),
+    ...found.filter(({ isWhole }) => isWhole),
+    ...matches.slice(at),
+    ...found.filter(({ isWhole }) => !isWhole),
+  ];
+  const paths = all.map((entry) => ('path' in entry ? entry.path : null));
+  return all.filter((_, index) => paths[index] === null || paths.indexOf(paths[index]!) === index);
+}
+
+/** Whether a name that is still loading could precede the first entry. Actions, pages and typed paths stay first. */
+export function mayBeOutranked(text: string, [first]: readonly PaletteEntry[]): boolean {
+  if (text.trim() === '' || first === undefined) return false;
+  return isKnownEntry(first) || ['find', 'recent', 'client'].includes(first.kind);
 }
 
 type SavedEntry = Extract<PaletteEntry, { readonly kind: 'bookmark' | 'recent' }>;
@@ -162,6 +188,11 @@ export function paletteLabelOf(entry: PaletteEntry): string {
     case 'path':
     case 'recent':
       return entry.path;
+    case 'znode':
+    case 'providers':
+    case 'host':
+    case 'application':
+      return entry.name;
     case 'find':
     case 'search':
       return entry.text;

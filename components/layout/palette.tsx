@@ -1,12 +1,12 @@
 'use client';
 
 import { useQuery } from '@tanstack/react-query';
-import { ArrowRightLeft, FolderTree, History, Search, Server, Star, Users } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import {
   useDeferredValue,
   useEffect,
   useId,
+  useMemo,
   useRef,
   useState,
   type KeyboardEvent,
@@ -15,24 +15,26 @@ import {
 import { useTranslations } from 'use-intl';
 import { useVisitor } from '@/components/account/visitor';
 import { useRegisteredActions } from '@/components/ui/actions';
-import { cx } from '@/components/ui/cx';
 import { Dialog } from '@/components/ui/dialog';
 import { Input } from '@/components/ui/input';
-import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { takeBufferedKeys } from '@/components/ui/key-buffer';
 import { shortcutOf } from '@/components/ui/shortcuts';
-import { KeyHint } from '@/components/ui/values';
+import { exactFilter } from '@/lib/base/registry-filter';
 import { useSessionNames } from '@/lib/queries/client-details';
 import { useSeesClients } from '@/lib/queries/client-names';
 import { useCluster, useSuggestedClusters } from '@/lib/queries/clusters';
 import { completionQuery } from '@/lib/queries/completion';
+import { useKnownNames } from '@/lib/queries/known-names';
 import { pagePaths } from '@/lib/queries/paths';
 import { useSavedPaths } from '@/lib/queries/saved-paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { needsLiveCluster } from './live-pages';
 import { useAddressFinder } from './page-memory';
-import { completionOf, paletteLabelOf, paletteEntries, type PaletteEntry } from './palette-entries';
+import { completionOf, mayBeOutranked, paletteEntries, type PaletteEntry } from './palette-entries';
 import { destinations, targetNamed } from './palette-destinations';
+import { useHighlight } from './palette-highlight';
+import { EntryRow } from './palette-row';
+import { isKnownEntry, knownEntries } from './palette-znodes';
 import type { SheetProps } from './shortcut-sheet';
 import { useGlobalActions } from './use-global-actions';
 
@@ -102,9 +104,15 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
   const t = useTranslations('frame.palette');
   const id = useId();
   const [text, setText] = useState('');
-  const [chosen, setChosen] = useState(0);
-  const entries = useEntries(cluster, text, onSheet);
-  const current = Math.min(chosen, entries.length - 1);
+  const { entries, isLoading } = useEntries(cluster, text, onSheet);
+  const keys = entries.map((entry) => keyOf(cluster, entry));
+  const { current, setChosen, enter } = useHighlight({
+    text,
+    keys,
+    isAwaiting: isLoading && mayBeOutranked(text, entries),
+    onEnter: (index) => onChoose(entries[index]!),
+  });
+  const names = entries.filter(isKnownEntry).map(({ name }) => name);
   const choose = (index: number): void => {
     setChosen(index);
     document.getElementById(`${id}-${index}`)?.scrollIntoView({ block: 'nearest' });
@@ -113,8 +121,8 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
     const entry = entries[current];
     const shortcut = shortcutOf(event, 'palette');
     if (shortcut === 'paletteNext') choose((current + 1) % entries.length);
-    else if (shortcut === 'palettePrevious') choose((current - 1 + entries.length) % entries.length);
-    else if (shortcut === 'paletteChoose' && entry !== undefined) onChoose(entry);
+    else if (shortcut === 'palettePrevious') choose((current <= 0 ? entries.length : current) - 1);
+    else if (shortcut === 'paletteChoose') enter();
     else if (shortcut === 'paletteComplete' && entry?.kind === 'path' && entry.path !== text)
       setText(entry.path);
     else return;
@@ -129,7 +137,7 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
         role="combobox"
         aria-expanded
         aria-controls={`${id}-list`}
-        aria-activedescendant={entries.length > 0 ? `${id}-${current}` : undefined}
+        aria-activedescendant={current >= 0 ? `${id}-${current}` : undefined}
         aria-label={t('what')}
         placeholder={t('placeholder')}
         value={text}
@@ -138,10 +146,7 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
           const typed = takeBufferedKeys();
           if (typed !== '') setText((before) => before + typed);
         }}
-        onChange={(event) => {
-          setText(event.target.value);
-          setChosen(0);
-        }}
+        onChange={(event) => setText(event.target.value)}
       />
       <p role="status" className="sr-only">
         {t('results', { count: entries.length })}
@@ -154,20 +159,26 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
       >
         {entries.map((entry, index) => (
           <EntryRow
-            key={keyOf(cluster, entry)}
+            key={keys[index]}
             id={`${id}-${index}`}
             entry={entry}
             current={index === current}
+            among={names}
             onHover={() => setChosen(index)}
             onChoose={() => onChoose(entry)}
           />
         ))}
       </ul>
+      {names.length > 0 && <p className="px-2 pt-2 text-xs text-ink-3">{t('known')}</p>}
     </>
   );
 }
 
-function useEntries(cluster: string, text: string, onSheet: () => void): PaletteEntry[] {
+function useEntries(
+  cluster: string,
+  text: string,
+  onSheet: () => void,
+): { readonly entries: PaletteEntry[]; readonly isLoading: boolean } {
   const t = useTranslations('frame');
   const may = usePermissions(cluster);
   const view = useCluster(cluster);
@@ -175,11 +186,14 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
   const hasPassword = person?.way === 'password';
   const completion = completionOf(useDeferredValue(text));
   const known = useQuery(completionQuery(cluster, completion)).data ?? [];
-  const clusters = useSuggestedClusters(text.trimStart().startsWith('/') ? '' : text.trim());
+  const names = useKnownNames(cluster);
+  const found = useMemo(() => knownEntries(names.known, text), [names.known, text]);
+  const suggested = useSuggestedClusters(text.trimStart().startsWith('/') ? '' : text.trim());
   const isName = text.trim().length > 1 && !text.trimStart().startsWith('/');
-  const named = useSessionNames(cluster, useSeesClients(cluster) && isName).data?.sessions ?? {};
+  const named = useSessionNames(cluster, useSeesClients(cluster) && isName);
   const sources = {
-    clients: Object.entries(named).flatMap(([id, [first]]) =>
+    found,
+    clients: Object.entries(named.data?.sessions ?? {}).flatMap(([id, [first]]) =>
       first === undefined || first.source === 'console' ? [] : [{ id, title: first.name }],
     ),
     pages: destinations
@@ -195,80 +209,12 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
     everywhere: useGlobalActions(onSheet),
     members: needsLiveCluster('members', view) ? [] : (view?.members ?? []),
     shortNames: view?.shortNames,
-    clusters: clusters
+    clusters: suggested.clusters
       .filter(({ id: other }) => other !== cluster)
       .map(({ id: other, label }) => ({ id: other, title: label })),
   };
-  return paletteEntries(text, sources, known);
-}
-
-interface EntryRowProps {
-  readonly id: string;
-  readonly entry: PaletteEntry;
-  readonly current: boolean;
-  readonly onHover: () => void;
-  readonly onChoose: () => void;
-}
-
-function EntryRow({ id, entry, current, onHover, onChoose }: EntryRowProps) {
-  const t = useTranslations('frame.palette');
-  const readable = useReadablePath();
-  const action = entry.kind === 'action' ? entry.action : null;
-  const isName =
-    ['action', 'page', 'cluster', 'client'].includes(entry.kind) ||
-    (entry.kind === 'bookmark' && entry.name !== '');
-  const disabled = action?.disabled === true;
-  return (
-    <li
-      id={id}
-      role="option"
-      aria-selected={current}
-      aria-disabled={disabled || undefined}
-      onPointerMove={onHover}
-      onClick={onChoose}
-      className={cx(
-        'flex h-8 shrink-0 cursor-pointer items-center gap-2 rounded-base px-2',
-        current && 'bg-selected',
-        disabled && '!cursor-not-allowed',
-      )}
-    >
-      <span className="flex w-4 shrink-0 justify-center text-ink-3">
-        <EntryIcon entry={entry} />
-      </span>
-      <span
-        className={cx(
-          'shrink-0 truncate',
-          !isName && '!shrink font-mono text-xs',
-          disabled ? 'text-ink-3' : action?.danger === true && 'text-danger-text',
-        )}
-      >
-        {!isName && 'path' in entry ? <ReadablePath path={entry.path} truncate /> : paletteLabelOf(entry)}
-      </span>
-      <span className="ml-auto flex min-w-0 items-center gap-2 text-xs text-ink-3">
-        <span className="truncate">
-          {entry.kind === 'action'
-            ? (entry.action.hint ?? readable(entry.subject))
-            : entry.kind === 'bookmark' && entry.name !== ''
-              ? readable(entry.path)
-              : entry.kind !== 'path' && t(entry.kind)}
-        </span>
-        {current && !disabled && <KeyHint keys={['↵']} />}
-      </span>
-    </li>
-  );
-}
-
-function EntryIcon({ entry }: { readonly entry: PaletteEntry }) {
-  if (entry.kind === 'bookmark') return <Star aria-hidden size={14} />;
-  if (entry.kind === 'find' || entry.kind === 'search') return <Search aria-hidden size={14} />;
-  if (entry.kind === 'recent') return <History aria-hidden size={14} />;
-  if (entry.kind === 'action') return <entry.action.icon aria-hidden size={14} />;
-  if (entry.kind === 'path') return <FolderTree aria-hidden size={14} />;
-  if (entry.kind === 'session' || entry.kind === 'client') return <Users aria-hidden size={14} />;
-  if (entry.kind === 'cluster') return <ArrowRightLeft aria-hidden size={14} />;
-  if (entry.kind !== 'page') return <Server aria-hidden size={14} />;
-  const Icon = destinations.find(({ name }) => name === entry.page)!.icon;
-  return <Icon aria-hidden size={14} />;
+  const isLoading = names.isLoading || suggested.isLoading || named.isLoading;
+  return { entries: paletteEntries(text, sources, known), isLoading };
 }
 
 function keyOf(cluster: string, entry: PaletteEntry): string {
@@ -281,7 +227,16 @@ function hrefOf(cluster: string, entry: Exclude<PaletteEntry, { readonly kind: '
     case 'path':
     case 'bookmark':
     case 'recent':
+    case 'znode':
+    case 'providers':
       return pagePaths.tree(cluster, entry.path);
+    case 'host':
+    case 'application':
+      return pagePaths.systems(cluster, {
+        system: 'dubbo',
+        root: entry.root,
+        q: exactFilter(entry.kind, entry.name),
+      });
     case 'find':
       return pagePaths.find(cluster, entry.text);
     case 'search':

@@ -22,15 +22,20 @@ const partQuery = (query: { readonly limit: number; readonly name?: string }) =>
 const suggestedMax = 20;
 
 /** Returns the first clusters. If there are more and `name` is not empty, it returns the first that match instead. */
-export function useSuggestedClusters(name: string): readonly ClusterView[] {
-  const first = useQuery(partQuery({ limit: suggestedMax })).data?.clusters ?? [];
+export function useSuggestedClusters(name: string): {
+  readonly clusters: readonly ClusterView[];
+  readonly isLoading: boolean;
+} {
+  const { data, isLoading } = useQuery(partQuery({ limit: suggestedMax }));
+  const first = data?.clusters ?? [];
   const isSearch = first.length === suggestedMax && name !== '';
   const found = useQuery({
     ...partQuery({ limit: suggestedMax, name: name.slice(0, 200) }),
     enabled: isSearch,
     placeholderData: keepPreviousData,
-  }).data?.clusters;
-  return isSearch ? (found ?? first) : first;
+  });
+  if (!isSearch) return { clusters: first, isLoading };
+  return { clusters: found.data?.clusters ?? first, isLoading: found.isLoading || found.isPlaceholderData };
 }
 
 /** Loads all clusters once, for a picker. */

@@ -58,8 +58,7 @@ test('one field finds a service in a closed folder, and opens a path', async () 
 
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('dialog').getByRole('combobox').fill('UserService');
-  await page.getByRole('option', { name: 'Find in the tree' }).waitFor();
-  await page.keyboard.press('Enter');
+  await page.getByRole('option', { name: 'Find in the tree' }).click();
   await status(page, '1 match, and 3 more inside');
   await findField(page).fill('useSSL');
   await status(page, 'No name matches');

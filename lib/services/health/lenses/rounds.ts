@@ -28,6 +28,7 @@ import { LensSessions } from './lens-sessions';
 import { LensZnodeCache } from './znode-cache';
 import { RecordedChanges } from './recorded';
 import { msPerRead, ScanSchedule } from './scan-schedule';
+import type { SeenLists } from './seen-lists';
 
 /**
  * Finds the systems of a cluster and reads their state, in rounds. The more a round reads, the later the next one
@@ -152,6 +153,11 @@ export class ClusterLenses {
 
   list(): readonly SeenRoot[] {
     return [...this.seen.values()];
+  }
+
+  /** The lists of children that the scans and reports have read. Null until the first round has ended. */
+  get seenLists(): SeenLists | null {
+    return this.rounds === 0 ? null : this.znodes.seenLists;
   }
 
   get requests(): number {

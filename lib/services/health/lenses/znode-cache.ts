@@ -12,6 +12,8 @@ import { readZnodes, readZnodeStats } from '@/lib/data/subtree/read-znodes';
 import type { TreeSource } from '@/lib/data/subtree/source';
 import { KeptTree } from '@/lib/services/core/trees/kept-tree';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
+import { clock } from '@/lib/config/clock';
+import { SeenLists } from './seen-lists';
 
 /**
  * The znode cache that all lenses share. Between rounds it keeps the entries that are known to be current: all
@@ -32,6 +34,7 @@ export class LensZnodeCache {
   /** Reads since the console started, including those that `KeptTree` answered. */
   requests = 0;
   zxidTimes = new ZxidTimes();
+  readonly seenLists = new SeenLists();
   private readonly values: PathCache<Znode | null> = new Map();
   private readonly statCache: PathCache<Stat | null> = new Map();
   private readonly lists: PathCache<readonly string[]> = new Map();
@@ -68,6 +71,7 @@ export class LensZnodeCache {
     this.isInRound = false;
     this.trees.close();
     this.kept.sweep();
+    this.seenLists.sweep(clock.now());
   }
 
   changed(path: string): void {
@@ -121,6 +125,17 @@ export class LensZnodeCache {
 
   /** Returns null if the list is too long to read. */
   async children(path: string): Promise<readonly string[] | null> {
+    try {
+      const names = await this.list(path);
+      this.seenLists.note(path, names ?? [], clock.now());
+      return names;
+    } catch (error) {
+      if (error instanceof HiddenZnodeError) this.seenLists.note(path, [], clock.now());
+      throw error;
+    }
+  }
+
+  private async list(path: string): Promise<readonly string[] | null> {
     const [stat = null] = await this.stats([path]);
     if (stat === null || stat.numChildren === 0) return [];
     if (stat.numChildren > listMax) return null;

@@ -58,6 +58,9 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
     ...['POST ./recovery-builds', 'GET ./recovery-builds/[id]', 'DELETE ./recovery-builds/[id]'],
     'GET ./recovery-builds/[id]/file',
   ],
+  'They need Dubbo, and tests/lib/services/health/registry checks who sees its providers': [
+    'GET ./lenses/registry',
+  ],
   'They need a loss of data, and return only whether it is acknowledged': [
     'PUT ./acknowledged-loss',
     'DELETE ./acknowledged-loss',

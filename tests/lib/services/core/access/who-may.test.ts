@@ -83,8 +83,10 @@ DELETE clusters/[cluster]/guide                         login      no         no
 POST   clusters/[cluster]/kerberos                      login      no         no         no         yes
 GET    clusters/[cluster]/logs                          login      no         no         no         yes
 POST   clusters/[cluster]/logs                          login      no         no         no         yes
+GET    clusters/[cluster]/known-names                   login      yes        yes        yes        yes
 GET    clusters/[cluster]/lenses                        login      yes        yes        yes        yes
 GET    clusters/[cluster]/lenses/names                  login      yes        yes        yes        yes
+GET    clusters/[cluster]/lenses/registry               login      yes        no         yes        yes
 GET    clusters/[cluster]/lenses/report                 login      yes        no         yes        yes
 GET    clusters/[cluster]/lenses/warnings               login      yes        yes        yes        yes
 GET    clusters/[cluster]/jobs                          login      yes        yes        yes        yes

@@ -1,0 +1,107 @@
+import { nameRanker, nameRanks } from '@/lib/base/name-matches';
+import { dubboFolders } from '@/lib/base/registry-filter';
+import { ancestorPaths, joinPath, nodeName, parentPath, pathDepth } from '@/lib/protocol/path';
+import type { KnownNames } from '@/lib/queries/known-names';
+
+/** Finds the palette's znodes, and Dubbo's hosts and applications, among the names that are already known. */
+
+export type KnownEntry = { readonly name: string; readonly isWhole: boolean } & (
+  | { readonly kind: 'znode'; readonly path: string }
+  /** The list of a Dubbo service's providers. `name` is the service. */
+  | { readonly kind: 'providers'; readonly path: string; readonly root: string }
+  | { readonly kind: 'host' | 'application'; readonly root: string }
+);
+
+const kinds: readonly string[] = ['znode', 'providers', 'host', 'application'] satisfies KnownEntry['kind'][];
+export const isKnownEntry = (entry: { readonly kind: string }): entry is KnownEntry =>
+  kinds.includes(entry.kind);
+
+/** The offers to search stay in view below these. */
+const shownMax = 8;
+/** More are ranked than shown, because some turn out to be deleted. */
+const rankedMax = 40;
+const textLeast = 2;
+
+interface Candidate {
+  readonly kind: 'znode' | 'host' | 'application';
+  readonly parent: string;
+  readonly name: string;
+  readonly rank: number;
+  /** Lower is better. */
+  readonly score: number;
+}
+
+/** Among equal matches, services come first, then hosts and applications, and then the znodes nearest to the root. */
+const places = { service: 0, registry: 1, znode: 2, perRank: 1_000 };
+
+function bestCandidates(known: KnownNames, lists: KnownNames['loaded'], text: string): Candidate[] {
+  const rankOf = nameRanker(text);
+  const roots = new Set(known.registries.map(({ root }) => root));
+  const best: Candidate[] = [];
+  const consider = (
+    kind: Candidate['kind'],
+    parent: string,
+    names: readonly string[],
+    place: number,
+  ): void => {
+    for (const name of names) {
+      const rank = rankOf(name);
+      if (rank === null) continue;
+      const isBesideServices = roots.has(parent) && dubboFolders.includes(name);
+      const score = rank * places.perRank + (isBesideServices ? places.znode + pathDepth(parent) : place);
+      if (score >= (best[rankedMax - 1]?.score ?? Infinity)) continue;
+      best.splice(best.findLastIndex((one) => one.score <= score) + 1, 0, {
+        kind,
+        parent,
+        name,
+        rank,
+        score,
+      });
+      best.length = Math.min(best.length, rankedMax);
+    }
+  };
+  const services = new Set(known.lists.flatMap(({ path, hasServices }) => (hasServices ? [path] : [])));
+  for (const [parent, names] of lists)
+    consider(
+      'znode',
+      parent,
+      names,
+      services.has(parent) ? places.service : places.znode + pathDepth(parent),
+    );
+  for (const { root, hosts, applications } of known.registries) {
+    consider('host', root, hosts, places.registry);
+    consider('application', root, applications, places.registry);
+  }
+  return best;
+}
+
+/** The console may not have noticed yet that a znode is gone, but this tab has if it shows a parent. */
+const isDeleted = ({ loaded }: KnownNames, path: string): boolean =>
+  [...ancestorPaths(path), path].some(
+    (at) => at !== '/' && loaded.get(parentPath(at))?.includes(nodeName(at)) === false,
+  );
+
+/** Returns the best matches, the best first. A path is completed instead, so it has none. */
+export function knownEntries(known: KnownNames, typed: string): KnownEntry[] {
+  const text = typed.trim();
+  if (text.length < textLeast || text.includes('/')) return [];
+  const lists = new Map([...known.lists.map(({ path, names }) => [path, names] as const), ...known.loaded]);
+  const roots = new Set(known.registries.map(({ root }) => root));
+  const entries = bestCandidates(known, lists, text).flatMap(({ kind, parent, name, rank }): KnownEntry[] => {
+    const isWhole = rank === nameRanks.whole;
+    if (kind !== 'znode') return [{ kind, root: parent, name, isWhole }];
+    const path = joinPath(parent, name);
+    if (isDeleted(known, path)) return [];
+    const znode = { kind, path, name, isWhole };
+    if (!roots.has(parent) || lists.get(path)?.includes('providers') !== true) return [znode];
+    // People look for a Dubbo service to see its providers.
+    const providers = {
+      ...znode,
+      kind: 'providers' as const,
+      path: joinPath(path, 'providers'),
+      root: parent,
+    };
+    return isWhole ? [providers, znode] : [providers];
+  });
+  return entries.slice(0, shownMax);
+}

@@ -1,0 +1,24 @@
+import { z } from 'zod';
+
+/**
+ * GET /known-names returns names for the command palette, from the last scans for applications. It sends no request to
+ * the members. The result is never complete, and a znode may have been deleted since.
+ */
+export const knownNamesResponse = z.object({
+  lists: z.array(
+    z.object({
+      path: z.string(),
+      /** Without encoded URLs, such as Dubbo's providers. */
+      names: z.array(z.string()),
+      /** The children are services of Dubbo, Spring Cloud or Curator. */
+      hasServices: z.boolean(),
+    }),
+  ),
+  /** Dubbo's registries. */
+  registries: z.array(
+    z.object({ root: z.string(), hosts: z.array(z.string()), applications: z.array(z.string()) }),
+  ),
+  /** The first scan has not ended. */
+  isScanning: z.boolean(),
+});
+export type KnownNamesResponse = z.infer<typeof knownNamesResponse>;
