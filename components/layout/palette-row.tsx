@@ -14,13 +14,11 @@ interface EntryRowProps {
   readonly id: string;
   readonly entry: PaletteEntry;
   readonly current: boolean;
-  /** The names of the listed znodes, which must stay distinct when they are shortened. */
-  readonly among: readonly string[];
   readonly onHover: () => void;
   readonly onChoose: () => void;
 }
 
-export function EntryRow({ id, entry, current, among, onHover, onChoose }: EntryRowProps) {
+export function EntryRow({ id, entry, current, onHover, onChoose }: EntryRowProps) {
   const action = entry.kind === 'action' ? entry.action : null;
   const isName =
     ['action', 'page', 'cluster', 'client'].includes(entry.kind) ||
@@ -51,7 +49,7 @@ export function EntryRow({ id, entry, current, among, onHover, onChoose }: Entry
         )}
       >
         {isKnownEntry(entry) ? (
-          <ReadablePath path={entry.name} among={among.filter((name) => name !== entry.name)} truncate />
+          <ReadablePath path={entry.name} truncate />
         ) : !isName && 'path' in entry ? (
           <ReadablePath path={entry.path} truncate />
         ) : (

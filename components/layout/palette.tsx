@@ -112,7 +112,6 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
     isAwaiting: isLoading && mayBeOutranked(text, entries),
     onEnter: (index) => onChoose(entries[index]!),
   });
-  const names = entries.filter(isKnownEntry).map(({ name }) => name);
   const choose = (index: number): void => {
     setChosen(index);
     document.getElementById(`${id}-${index}`)?.scrollIntoView({ block: 'nearest' });
@@ -163,13 +162,12 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
             id={`${id}-${index}`}
             entry={entry}
             current={index === current}
-            among={names}
             onHover={() => setChosen(index)}
             onChoose={() => onChoose(entry)}
           />
         ))}
       </ul>
-      {names.length > 0 && <p className="px-2 pt-2 text-xs text-ink-3">{t('known')}</p>}
+      {entries.some(isKnownEntry) && <p className="px-2 pt-2 text-xs text-ink-3">{t('known')}</p>}
     </>
   );
 }

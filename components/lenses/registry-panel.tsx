@@ -1,7 +1,7 @@
 'use client';
 
 import { SearchX } from 'lucide-react';
-import { useDeferredValue } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
@@ -9,6 +9,7 @@ import { Panel, Skeleton } from '@/components/ui/panel';
 import { Segmented } from '@/components/ui/segmented';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { Num } from '@/components/ui/values';
+import type { RegistryListing } from '@/lib/api/lenses';
 import { registryViews } from '@/lib/base/registry-filter';
 import { useRegistry } from '@/lib/queries/lenses';
 import { RegistryTable } from './registry-tables';
@@ -20,12 +21,42 @@ interface RegistryPanelProps {
   readonly url: SystemsUrlState;
 }
 
+const typingMs = 150;
+/** Rendering more takes long enough to delay typing, so the user asks for them. */
+const firstRows = 100;
+
+/** Follows a change of the list at once, and a change of the search after a pause in typing. */
+function useSettledQuery({ view, filter }: SystemsUrlState): Pick<SystemsUrlState, 'view' | 'filter'> {
+  const [settled, setSettled] = useState({ view, filter });
+  if (filter === settled.filter && view !== settled.view) setSettled({ view, filter });
+  useEffect(() => {
+    if (filter === settled.filter) return;
+    const timer = setTimeout(() => setSettled({ view, filter }), typingMs);
+    return () => clearTimeout(timer);
+  }, [view, filter, settled.filter]);
+  return settled;
+}
+
+const rowCountOf = ({ interfaces, groups, entries }: RegistryListing): number =>
+  interfaces.length + groups.length + entries.length;
+
+const firstOf = (listing: RegistryListing): RegistryListing => ({
+  ...listing,
+  interfaces: listing.interfaces.slice(0, firstRows),
+  groups: listing.groups.slice(0, firstRows),
+  entries: listing.entries.slice(0, firstRows),
+});
+
 /** Lists Dubbo's providers and consumers: by interface, by application, by host, or one by one. */
 export function RegistryPanel({ cluster, root, url }: RegistryPanelProps) {
   const t = useTranslations('lenses.registry');
-  const filter = useDeferredValue(url.filter);
-  const { data, error, refetch, isPlaceholderData } = useRegistry(cluster, root, url.view, filter);
-  const shown = data === undefined ? 0 : data.interfaces.length + data.groups.length + data.entries.length;
+  const { view, filter } = useSettledQuery(url);
+  const { data: all, error, refetch, isPlaceholderData } = useRegistry(cluster, root, view, filter);
+  const [expanded, setExpanded] = useState<string | null>(null);
+  const isExpanded = expanded === `${view} ${filter}`;
+  const data = useMemo(() => (all === undefined || isExpanded ? all : firstOf(all)), [all, isExpanded]);
+  const loaded = all === undefined ? 0 : rowCountOf(all);
+  const shown = data === undefined ? 0 : rowCountOf(data);
   const total = data?.totals[data.view] ?? 0;
   const options = registryViews.map((value) => ({
     value,
@@ -50,7 +81,16 @@ export function RegistryPanel({ cluster, root, url }: RegistryPanelProps) {
       {error !== null && <ErrorNote error={error} onRetry={() => void refetch()} className="m-3" />}
       {data === undefined && error === null && <Skeleton className="m-3 h-40" />}
       <div role="status" className="border-b border-line px-3 py-1.5 text-xs text-warn-text empty:hidden">
-        {shown < total && <p>{t('cut', { shown, total })}</p>}
+        {shown < total && (
+          <p>
+            {t('cut', { shown, total })}{' '}
+            {shown < loaded && (
+              <button type="button" className="link" onClick={() => setExpanded(`${view} ${filter}`)}>
+                {t('show', { count: loaded })}
+              </button>
+            )}
+          </p>
+        )}
         {data?.isComplete === false && <p>{t('incomplete')}</p>}
       </div>
       {data !== undefined && (
@@ -60,6 +100,8 @@ export function RegistryPanel({ cluster, root, url }: RegistryPanelProps) {
         >
           {shown > 0 ? (
             <RegistryTable cluster={cluster} root={root} listing={data} />
+          ) : isPlaceholderData ? (
+            <Skeleton className="m-3 h-32" />
           ) : filter === '' ? (
             <EmptyState title={t('empty')} />
           ) : (

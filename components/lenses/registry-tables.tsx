@@ -54,16 +54,12 @@ interface InterfaceLinkProps {
   readonly cluster: string;
   readonly path: string;
   readonly name: string;
-  readonly names: readonly string[];
 }
 
-const classOf = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
-
-function InterfaceLink({ cluster, path, name, names }: InterfaceLinkProps) {
-  const namesakes = names.filter((other) => other !== name && other.endsWith(classOf(name)));
+function InterfaceLink({ cluster, path, name }: InterfaceLinkProps) {
   return (
     <Link href={pagePaths.tree(cluster, path)} className="link block min-w-0">
-      <ReadablePath path={name} among={namesakes.slice(0, 20)} truncate />
+      <ReadablePath path={name} truncate />
     </Link>
   );
 }
@@ -72,7 +68,6 @@ function InterfaceTable(props: RegistryTableProps) {
   const t = useTranslations('lenses.registry');
   const { cluster, listing } = props;
   type Row = RegistryListing['interfaces'][number];
-  const names = listing.interfaces.map(({ name }) => name);
   const count = (side: Side): Column<Row> => ({
     key: side,
     head: t(`views.${side}`),
@@ -99,7 +94,7 @@ function InterfaceTable(props: RegistryTableProps) {
       head: t('columns.interface'),
       phone: 'title',
       className: nameColumn,
-      cell: ({ name, path }) => <InterfaceLink {...{ cluster, path, name, names }} />,
+      cell: ({ name, path }) => <InterfaceLink cluster={cluster} path={path} name={name} />,
     },
     count('providers'),
     count('consumers'),
@@ -188,7 +183,6 @@ function GroupTable(props: RegistryTableProps) {
 function EntryTable({ cluster, listing: { view, entries } }: RegistryTableProps) {
   const t = useTranslations('lenses.registry');
   type Row = (typeof entries)[number];
-  const names = [...new Set(entries.map((row) => row.interface))];
   const text = (key: 'application' | 'group' | 'version'): Column<Row>[] =>
     entries.some((row) => row[key] !== '')
       ? [
@@ -215,7 +209,7 @@ function EntryTable({ cluster, listing: { view, entries } }: RegistryTableProps)
       head: t('columns.interface'),
       phone: 'title',
       className: nameColumn,
-      cell: (row) => <InterfaceLink cluster={cluster} path={row.path} name={row.interface} names={names} />,
+      cell: (row) => <InterfaceLink cluster={cluster} path={row.path} name={row.interface} />,
     },
     {
       key: 'address',

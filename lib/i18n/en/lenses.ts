@@ -60,6 +60,7 @@ export const lenses = {
     disabled: 'Disabled',
     weightHint: 'The registered weight. A rule can override it.',
     cut: 'The first {shown, number} of {total, number} are listed. Search to see the others.',
+    show: 'Show {count, number} rows',
     incomplete: 'Some registrations are missing, because their list is hidden or has more than 1,000 znodes.',
     empty: 'Nothing is registered here',
     noMatch: 'Nothing in this list matches “{text}”',

@@ -61,6 +61,7 @@ export const lenses: Translation<typeof english> = {
     disabled: '已禁用',
     weightHint: '注册时的权重，可能被动态配置覆盖。',
     cut: '共 {total, number} 条，仅显示前 {shown, number} 条。其余请通过搜索查看。',
+    show: '显示 {count, number} 条',
     incomplete: '部分注册信息未列出：所在列表不可读，或超过 1,000 个节点。',
     empty: '暂无注册信息',
     noMatch: '此列表中没有与“{text}”匹配的内容',
