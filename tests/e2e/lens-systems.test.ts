@@ -64,7 +64,7 @@ test.each([
     }
     expect(await axeFaults(page)).toEqual([]);
 
-    await page.getByRole('searchbox').fill('CLOSED');
+    await page.getByRole('searchbox', { name: /^(Filter by name or path|按名称或路径筛选)$/ }).fill('CLOSED');
     await button('/broken-kafka/kafka').waitFor({ state: 'detached' });
     await button('/closed/kafka').getByRole('img', { name: words.unread }).waitFor();
     await page.keyboard.press('Tab');
