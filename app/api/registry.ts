@@ -62,8 +62,10 @@ declare module '@/lib/queries/routes' {
     'clusters/[cluster]/jobs/[id]/plan': typeof import('./clusters/[cluster]/jobs/[id]/plan/route');
     'clusters/[cluster]/jobs/[id]/report': typeof import('./clusters/[cluster]/jobs/[id]/report/route');
     'clusters/[cluster]/kerberos': typeof import('./clusters/[cluster]/kerberos/route');
+    'clusters/[cluster]/known-names': typeof import('./clusters/[cluster]/known-names/route');
     'clusters/[cluster]/lenses': typeof import('./clusters/[cluster]/lenses/route');
     'clusters/[cluster]/lenses/names': typeof import('./clusters/[cluster]/lenses/names/route');
+    'clusters/[cluster]/lenses/registry': typeof import('./clusters/[cluster]/lenses/registry/route');
     'clusters/[cluster]/lenses/report': typeof import('./clusters/[cluster]/lenses/report/route');
     'clusters/[cluster]/lenses/warnings': typeof import('./clusters/[cluster]/lenses/warnings/route');
     'clusters/[cluster]/living': typeof import('./clusters/[cluster]/living/route');

@@ -149,6 +149,10 @@ export const routes = {
   applications: {
     'GET clusters/[cluster]/lenses':
       'Lists the applications that use the cluster, with their state and problems',
+    'GET clusters/[cluster]/known-names':
+      'Returns names that the scans for applications have seen, without reading the tree',
+    'GET clusters/[cluster]/lenses/registry':
+      'Lists the providers and consumers of Dubbo by interface, application or host',
     'GET clusters/[cluster]/lenses/report': 'Returns the full report for one application',
     'GET clusters/[cluster]/lenses/names': 'Returns readable names for ids in the tree',
     'GET clusters/[cluster]/lenses/warnings':

@@ -135,6 +135,8 @@ export const routes: Translation<typeof source> = {
   },
   applications: {
     'GET clusters/[cluster]/lenses': '列出使用该集群的应用及其状态和问题',
+    'GET clusters/[cluster]/known-names': '返回扫描应用时见过的名称，不读取数据树',
+    'GET clusters/[cluster]/lenses/registry': '按接口、应用或主机列出 Dubbo 的提供者和消费者',
     'GET clusters/[cluster]/lenses/report': '返回某个应用的完整报告',
     'GET clusters/[cluster]/lenses/names': '返回树中各 ID 的可读名称',
     'GET clusters/[cluster]/lenses/warnings': '返回修改应用所用 znode 时的警告',
