@@ -2,12 +2,12 @@
 // The services of the tree, roles, charts, watches and ACLs stay in `npm test` even so, as do the simulations.
 export const slowFiles = {
   api: '*',
-  components: 'editing/model editing/stored-style pages/reviews',
+  components: 'editing/model editing/stored-style pages/registry pages/reviews',
   fuzz: 'fuzz',
   'lib/config': 'live-settings',
   'lib/data': `
     backup/retention compare/generated-values editing/generated-fields history/block history/history
-    imports/any-bytes parser-process/simple-text subtree/pace-control subtree/usage text/replacements
+    imports/any-bytes imports/text-export parser-process/simple-text subtree/pace-control subtree/usage text/replacements
     values/hostile
     values/messages`,
   'lib/lenses': 'bad-input kafka references',
@@ -26,7 +26,7 @@ export const slowFiles = {
     assistant-answer assistants login/oidc managed-clusters/connection-test snapshots/upload users/users`,
   'lib/services/health': `
     checks/checks diagnosis/generated/clients/experience diagnosis/generated/incidents diagnosis/latency
-    diagnosis/slow-harm diagnosis/slow-probes lenses-recorded overview/clusters`,
+    diagnosis/slow-harm diagnosis/slow-probes lenses-recorded overview/clusters registry`,
   'lib/services/history': 'changes/history-model recorder/readers restore/builds watches/watch-model',
   rules: 'report docs imports lint metrics-reference ports query-plans size surface',
   server: `

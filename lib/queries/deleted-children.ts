@@ -1,5 +1,6 @@
 import { useContext, useEffect, useMemo, useRef, useState } from 'react';
-import { OwnMovesContext, withoutMoved } from './own-moves';
+import { isWithin, joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import { OwnMovesContext, type OwnMove } from './own-moves';
 
 /** Keeps deleted children in their lists for a moment, so that the user sees which rows are about to go. */
 
@@ -43,6 +44,29 @@ export function nextLingering(
   return {
     names: [...(after.get('') ?? []), ...names.flatMap((name) => [name, ...(after.get(name) ?? [])])],
     deleted,
+  };
+}
+
+/** Returns a list in which a renamed child has one row at all times, and a moved one leaves without a trace. */
+export function withoutMoved(parent: string, list: LingeringList, moves: readonly OwnMove[]): LingeringList {
+  const exists = (path: string): boolean =>
+    parentPath(path) === parent && !list.deleted.has(nodeName(path)) && list.names.includes(nodeName(path));
+  const isMoved = (path: string): boolean =>
+    moves.some(
+      ({ from, renamedTo }) =>
+        // The second case is the undo of a rename.
+        isWithin(path, from) || (path === renamedTo && exists(from)),
+    );
+  const hidden = new Set([
+    ...[...list.deleted.keys()].filter((name) => isMoved(joinPath(parent, name))),
+    ...moves.flatMap(({ from, renamedTo, isRunning }) =>
+      isRunning && renamedTo !== null && exists(renamedTo) ? [nodeName(from)] : [],
+    ),
+  ]);
+  if (hidden.size === 0) return list;
+  return {
+    names: list.names.filter((name) => !hidden.has(name)),
+    deleted: new Map([...list.deleted].filter(([name]) => !hidden.has(name))),
   };
 }
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { withoutMoved, type OwnMove } from '@/lib/queries/own-moves';
+import { withoutMoved } from '@/lib/queries/deleted-children';
+import type { OwnMove } from '@/lib/queries/own-moves';
 
 /** A name after a minus sign was just deleted. */
 function shown(parent: string, rows: string, move: OwnMove): string {
