@@ -8,7 +8,7 @@ import { useMerge } from '@/components/editing/use-merge';
 import { useSave, type Save, type SaveTarget } from '@/components/editing/use-save';
 import { Note } from '@/components/review/note';
 import { useAdvice } from '@/components/review/use-advice';
-import { AclChanges } from '@/components/ui/acl-change';
+import { AclChanges, usePermissionList } from '@/components/ui/acl-change';
 import { CommandLines } from '@/components/ui/equivalent-commands';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { sameAcl } from '@/lib/api/acl-rules';
@@ -20,6 +20,7 @@ import { aclMerger, type Acl } from '@/lib/data/editing/merge-acl';
 import { nodeName } from '@/lib/protocol/path';
 import { useSetAcl } from '@/lib/queries/znodes';
 import { aclCommands } from '@/lib/shell/changes';
+import { openedPermissions } from './acl-access';
 import { currentAcl, isComplete } from './acl-draft';
 import { AclSummary } from './acl-summary';
 import { changeBetween } from './change-form';
@@ -91,6 +92,9 @@ export function SaveAclDialog({ cluster, kept, edit, target, onPlan, onClose }: 
   const scope = offersSubtree ? chosenScope : 'znode';
   const isSingle = scope === 'znode';
   const change = changeBetween(edit.base.content, content);
+  const named = usePermissionList();
+  const opened = isReady ? openedPermissions(current?.content ?? edit.base.content, content) : [];
+  const isRisky = locksOut || opened.length > 0;
   const planJob = (acl: Acl): void => {
     onClose();
     onPlan?.({
@@ -115,13 +119,16 @@ export function SaveAclDialog({ cluster, kept, edit, target, onPlan, onClose }: 
       texts={{
         title: t('save.title', { name }),
         deleted: editing('deleted'),
-        confirm: !isSingle ? jobs('review') : t(locksOut ? 'lockout.confirm' : 'save.confirm'),
+        confirm: !isSingle ? jobs('review') : t(isRisky ? 'lockout.confirm' : 'save.confirm'),
       }}
       isBlocked={current === null || !isComplete(content)}
-      instead={locksOut && isSingle ? { label: t('lockout.back'), run: onClose } : undefined}
+      instead={isRisky && isSingle ? { label: t('lockout.back'), run: onClose } : undefined}
       options={
         <>
           {state === 'ready' && !isReady && <Note role="alert" text={editing('invalid')} />}
+          {opened.length > 0 && (
+            <Note role="alert" tone="danger" text={t('save.opens', { what: named(opened) })} />
+          )}
           {offersSubtree && <SaveScopeField scope={scope} onChange={setScope} />}
         </>
       }

@@ -76,6 +76,7 @@ export const acl = {
   system: 'ZooKeeper manages the ACL of this znode.',
   incomplete: 'Complete the entries to save the ACL',
   save: {
+    opens: 'This znode is protected. Any client that can connect would get {what} without credentials.',
     title: 'Change the ACL of {name}?',
     confirm: 'Save',
     saved: 'ACL saved',

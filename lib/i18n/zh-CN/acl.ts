@@ -73,6 +73,7 @@ export const acl: Translation<typeof source> = {
   system: '此 znode 的 ACL 由 ZooKeeper 自身设置，不能在此修改。',
   incomplete: '填写完所有条目后才能保存 ACL',
   save: {
+    opens: '此节点受保护。保存后，任何能连接的客户端无需认证即可获得{what}权限。',
     title: '更改 {name} 的 ACL？',
     confirm: '保存',
     saved: 'ACL 已保存',
