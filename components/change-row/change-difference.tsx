@@ -10,6 +10,7 @@ import type { ChangeResponse, NodeImage } from '@/lib/api/changes';
 import { fromBase64 } from '@/lib/data/values/bytes';
 import { valuePreview, type ValuePreview } from '@/lib/data/values/change-preview';
 import { ImagePair } from './image-pair';
+import { previewBytes } from './preview';
 import { limitsBetween, QuotaLimit } from './quota-limits';
 import { isApplied, useGapText } from './use-change-words';
 
@@ -58,14 +59,14 @@ function changedField(before: NodeImage | null, after: NodeImage | null): ValueP
   return linesOf(before, after) === null ? valuePreview(fromBase64(old), fromBase64(now)) : null;
 }
 
-const hasLines = (bytes: Uint8Array): boolean => bytes.includes(10);
+const needsEditor = (bytes: Uint8Array): boolean => bytes.length > previewBytes || bytes.includes(10);
 
-/** Returns both values for a line diff if either has several lines. Single lines are easier to read without a diff. */
+/** Returns both values for the editor's view if either is long or has several lines. Other values are shown whole. */
 function linesOf(before: NodeImage | null, after: NodeImage | null) {
   if (before === null || after === null || before.dataHash === after.dataHash) return null;
   if (before.data === null || after.data === null) return null;
   const bytes = { before: fromBase64(before.data), after: fromBase64(after.data) };
-  return hasLines(bytes.before) || hasLines(bytes.after) ? bytes : null;
+  return needsEditor(bytes.before) || needsEditor(bytes.after) ? bytes : null;
 }
 
 function Images({ data, valueChange: Value }: ChangeDifferenceProps) {

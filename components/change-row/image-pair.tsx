@@ -1,11 +1,13 @@
 'use client';
 
-import { useMemo } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { wordMarks } from '@/components/ui/marked-words';
 import { Bytes } from '@/components/ui/values';
 import { permissionLetters } from '@/lib/api/acl-rules';
 import type { NodeImage } from '@/lib/api/changes';
-import { previewOf } from './preview';
+import { textDiff } from '@/lib/base/text-diff';
+import { previewOf, type Preview } from './preview';
 
 export interface ImagePairProps {
   readonly before: NodeImage | null;
@@ -18,35 +20,28 @@ export interface ImagePairProps {
 
 /** Shows the value and ACL before and after a change, side by side if there is room. */
 export function ImagePair({ before, after, fallback, withValue = true }: ImagePairProps) {
-  const t = useTranslations('journal');
   return (
     <div className="grid gap-3 md:grid-cols-2">
-      <Side
-        label={t('before')}
-        image={before}
-        other={after}
-        fallback={fallback.before}
-        withValue={withValue}
-      />
-      <Side label={t('after')} image={after} other={before} fallback={fallback.after} withValue={withValue} />
+      <Side side="before" image={before} other={after} fallback={fallback.before} withValue={withValue} />
+      <Side side="after" image={after} other={before} fallback={fallback.after} withValue={withValue} />
     </div>
   );
 }
 
 interface SideProps {
-  readonly label: string;
+  readonly side: 'before' | 'after';
   readonly image: NodeImage | null;
   readonly other: NodeImage | null;
   readonly fallback: string;
   readonly withValue: boolean;
 }
 
-function Side({ label, image, other, fallback, withValue }: SideProps) {
+function Side({ side, image, other, fallback, withValue }: SideProps) {
   const t = useTranslations('journal');
   const sameValue = image !== null && other !== null && image.dataHash === other.dataHash;
   return (
     <section className="min-w-0">
-      <h3 className="mb-1 text-xs font-medium text-ink-2">{label}</h3>
+      <h3 className="mb-1 text-xs font-medium text-ink-2">{t(side)}</h3>
       {image === null ? (
         <p className="rounded-base border border-line p-3 text-ink-3">{fallback}</p>
       ) : (
@@ -56,7 +51,7 @@ function Side({ label, image, other, fallback, withValue }: SideProps) {
             {image.version !== null && <span>{t('version', { version: String(image.version) })}</span>}
             {sameValue && <span>{t('sameValue')}</span>}
           </p>
-          {withValue && <Value image={image} />}
+          {withValue && <Value side={side} image={image} other={other} />}
           <AclLines image={image} />
         </div>
       )}
@@ -64,9 +59,30 @@ function Side({ label, image, other, fallback, withValue }: SideProps) {
   );
 }
 
-function Value({ image }: { readonly image: NodeImage }) {
+/** Marks the words that the other side lacks, if both are whole texts. */
+function markedText(side: SideProps['side'], own: Preview, otherData: string | null): ReactNode {
+  const other = otherData === null ? null : previewOf(otherData);
+  if (other === null || [own, other].some(({ kind, more }) => kind === 'hex' || more > 0)) return own.text;
+  const ranges =
+    side === 'before'
+      ? textDiff(own.text, other.text).map(([from, to]) => [from, to] as const)
+      : textDiff(other.text, own.text).map(([, , from, to]) => [from, to] as const);
+  const marked = ranges.flatMap(([from, to], index) => [
+    own.text.slice(ranges[index - 1]?.[1] ?? 0, from),
+    from < to && (
+      <mark key={index} className={wordMarks[side]}>
+        {own.text.slice(from, to)}
+      </mark>
+    ),
+  ]);
+  return [...marked, own.text.slice(ranges.at(-1)?.[1] ?? 0)];
+}
+
+function Value({ side, image, other }: Pick<SideProps, 'side' | 'other'> & { readonly image: NodeImage }) {
   const t = useTranslations('journal');
   const preview = useMemo(() => (image.data === null ? null : previewOf(image.data)), [image.data]);
+  const otherData = other?.data ?? null;
+  const text = useMemo(() => preview && markedText(side, preview, otherData), [side, preview, otherData]);
   if (preview === null) {
     const note = image.dataOmitted === null ? t('nullValue') : t(`omitted.${image.dataOmitted}`);
     return (
@@ -84,7 +100,7 @@ function Value({ image }: { readonly image: NodeImage }) {
       aria-label={t('value')}
       className="max-h-56 overflow-auto px-2 py-1.5 text-xs wrap-anywhere whitespace-pre-wrap"
     >
-      {preview.text}
+      {text}
       {preview.more > 0 && <span className="text-ink-3"> {t('moreBytes', { count: preview.more })}</span>}
     </pre>
   );

@@ -1,6 +1,6 @@
 import { isReadable } from '@/lib/base/readable';
 
-const previewBytes = 4_096;
+export const previewBytes = 4_096;
 
 export interface Preview {
   readonly text: string;

@@ -1,9 +1,9 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import type { OldNewProps } from '@/components/ui/change-row';
 import { useReadablePath } from '@/components/ui/readable-path';
 import type { ChangePreview } from '@/lib/api/changes';
+import { changeText } from '@/lib/base/marked-change';
 import { visibleName } from '@/lib/base/visible-name';
 import type { ListedChange } from './change-item';
 import { useChangeWords, useGapText } from './use-change-words';
@@ -13,11 +13,6 @@ export interface ChangeText {
   readonly subject: string;
   /** The second line: what happened. */
   readonly text: string;
-}
-
-function valuesText({ field, before, after }: OldNewProps, unknown: string | undefined): string {
-  const sides = [unknown ?? before, after].filter((side) => side !== undefined);
-  return `${field === undefined ? '' : `${field}: `}${sides.join(' → ')}`;
 }
 
 /** Returns a function that gives the words of a change's row as plain text, for toasts and desktop notifications. */
@@ -32,10 +27,13 @@ export function useChangeText(
     if (change.kind === 'gap') return { subject: readable(change.path), text: gapText(change) };
     const words = wordsOf(change, preview);
     const { values = {}, instance, notes = [] } = words;
+    const more = (values.more ?? 0) + (values.moreInText ?? 0);
     const parts = [
       words.isActionImplied !== true && words.action.label,
-      [words.fate, valuesText(values, words.unknown)].filter(Boolean).join(' '),
-      (values.more ?? 0) > 0 && t('more', { count: values.more! }),
+      [words.fate, changeText({ ...values, before: words.unknown ?? values.before })]
+        .filter(Boolean)
+        .join(' '),
+      more > 0 && t('more', { count: more }),
       instance && `${instance.name} ${t(instance.hasJoined ? 'joined' : 'left')}`,
       words.sentence,
       words.merged,

@@ -30,7 +30,7 @@ export function usePreviewWords(): (kind: string, preview: ChangePreview | null)
   const aclSentence = useAclSentence();
   return (kind, preview) => {
     if (preview === null) return {};
-    const { field, before, after, more, omitted, unknown, acl } = preview;
+    const { field, before, after, unchanged, more, moreInText, omitted, unknown, acl } = preview;
     const notes = omitted === undefined ? [] : [t(`omitted.${omitted}`)];
     if (unknown !== undefined)
       return {
@@ -45,7 +45,7 @@ export function usePreviewWords(): (kind: string, preview: ChangePreview | null)
       const fate =
         field === undefined ? null : before === undefined ? 'added' : after === undefined ? 'removed' : null;
       return {
-        values: { field, before, after, more },
+        values: { field, before, after, unchanged, more, moreInText },
         isActionImplied: kind === 'set',
         ...(fate && { fate: t(fate) }),
       };

@@ -175,7 +175,14 @@ function Preview({ view, row: { is, in: parts, preview } }: Pick<LineProps, 'vie
           <VisibleText text={preview.field} />
         </span>
       )}
-      {preview !== undefined && <OldNew before={shown(preview[before])} after={shown(preview[after])} />}
+      {preview !== undefined && (
+        <OldNew
+          before={shown(preview[before])}
+          after={shown(preview[after])}
+          unchanged={preview.unchanged}
+          moreInText={preview.moreInText}
+        />
+      )}
       {notes.length > 0 && <span className="whitespace-nowrap text-ink-3">{notes.join(' · ')}</span>}
     </span>
   );

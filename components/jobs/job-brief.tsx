@@ -18,7 +18,7 @@ export function JobBrief({ job, advice }: { readonly job?: JobView; readonly adv
   if (advice === undefined) return <JobProgress view={job!} />;
   return (
     <div data-review className="flex flex-col gap-2">
-      <ChangeGroups groups={advice.groups} />
+      <ChangeGroups groups={advice.groups} plan={job} />
       {job && <PlanSize view={job} />}
       <AdviceNotes advice={withPlanFacts(advice, job)} />
       {job && <JobNotes view={job} />}

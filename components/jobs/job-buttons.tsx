@@ -8,7 +8,7 @@ import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobView } from '@/lib/api/jobs';
 import type { Downloads } from '@/lib/queries/download';
 import { jobPlanUrl, jobReportUrl } from '@/lib/queries/jobs';
-import { isAhead, isPartialCopy, purposeOf, shownCountOf } from './job-subject';
+import { isAhead, isPartialCopy, purposeOf, shownCountOf, type JobSubject } from './job-subject';
 import type { EarlyConfirm } from './use-early-confirm';
 import type { JobForm } from './use-job-form';
 
@@ -27,6 +27,7 @@ export interface JobActions {
 }
 
 interface JobButtonsProps extends JobActions {
+  readonly subject: JobSubject | undefined;
   readonly view: JobView | undefined;
   readonly form: JobForm;
   readonly isPlanning: boolean;
@@ -36,7 +37,7 @@ interface JobButtonsProps extends JobActions {
 export function useJobButtons(
   props: JobButtonsProps,
 ): Pick<ReviewDialogProps, 'actions' | 'cancel' | 'instead' | 'confirm'> {
-  const { view, form, early, isPlanning, onClose, onBack, onPlan, onStore, onUndo } = props;
+  const { subject, view, form, early, isPlanning, onClose, onBack, onPlan, onStore, onUndo } = props;
   const t = useTranslations('jobs');
   const common = useTranslations('common');
   const button = (label: string, run: (() => void) | null | undefined) =>
@@ -45,8 +46,11 @@ export function useJobButtons(
         {label}
       </Button>
     );
-  if (isPlanning && early !== undefined)
-    return { confirm: { label: t(early.isWaiting ? 'checking' : 'confirm'), run: early.confirm } };
+  if (isPlanning && early !== undefined) {
+    const danger = subject !== undefined && jobKindOf(subject.kind).isDeletion;
+    const label = t(early.isWaiting ? 'checking' : danger ? 'actions.deleteTree' : 'confirm');
+    return { confirm: { label, danger, run: early.confirm } };
+  }
   if (view === undefined)
     return {
       confirm: null,

@@ -38,6 +38,13 @@ export function PlanSize({ view }: { readonly view: JobView }) {
   return <p className="tnum text-ink-2">{parts.join(' · ')}</p>;
 }
 
+/** The one sentence for a deletion that the user can undo completely. */
+export function UndoableDeletion({ view: { items, bytes } }: { readonly view: JobView }) {
+  const t = useTranslations('jobs');
+  const { locale } = useDisplay();
+  return <p>{t('deletion.undoable', { count: items, bytes: formatBytes(bytes, locale) })}</p>;
+}
+
 function meantimeOf(view: JobView) {
   if (view.move !== undefined) return view.move.isAtomic ? 'atomic' : 'move';
   if (jobKindOf(ruleKindOf(view.kind, view)).isAtomic === true) return 'atomic';

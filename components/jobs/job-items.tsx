@@ -41,8 +41,10 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
   const [op, setOp] = useState<Filter>('all');
   /** The `seq` of each previous page's last item. */
   const [cursors, setCursors] = useState<readonly number[]>([]);
-  // An approver sees the first diff without a click.
-  const [chosen, setOpened] = useState<number | 'first' | null>(view.mayDecide ? 'first' : null);
+  // An approver sees the first diff without a click. The review of a replacement shows only words, so it is here too.
+  const [chosen, setOpened] = useState<number | 'first' | null>(
+    view.mayDecide || view.kind === 'replaceText' ? 'first' : null,
+  );
   const filter = op === 'all' ? {} : op === 'rest' ? { rest: 'true' as const } : { op };
   const query = useJobItems(cluster, view.id, { ...filter, after: cursors.at(-1) });
   const rest = view.isPartial ? view.items - view.done : 0;

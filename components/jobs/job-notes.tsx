@@ -10,10 +10,10 @@ import { useNow } from '@/components/ui/now';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { jobKindOf } from '@/lib/api/job-kinds';
 import type { PlanSkipReason } from '@/lib/api/job-reasons';
-import { undoCoverage } from '@/lib/api/job-risk';
+import { deletesOneEphemeral, undoCoverage } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
 import { formatBytes, formatNumber, formatTime } from '@/lib/base/format';
-import { mayRun } from './job-subject';
+import { isAhead, mayRun } from './job-subject';
 
 /** The notes that only a job can have. Each appears only if it applies. */
 
@@ -81,6 +81,8 @@ function useOutcomeNotes(view: JobView): Entry[] {
     counted('unmasked', view.unmaskedCount, [], { tone: 'danger' }),
     counted(`ephemerals.${ephemerals}`, view.ephemeralCount, owned, {
       next: ephemerals === 'delete' && mayRun(view) && t('ephemerals.deleteNext'),
+      // The review begins with a sentence that says it.
+      isDetail: isAhead(view) && deletesOneEphemeral(view),
     }),
     substitutions && {
       text: t('substitutions', { count: substitutions.count, znodes: substitutions.znodes }),

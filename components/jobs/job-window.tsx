@@ -12,6 +12,8 @@ import type { Advice } from '@/lib/api/advice';
 import { withPlanFacts } from '@/lib/api/advice-rules';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
+import { jobKindOf } from '@/lib/api/job-kinds';
+import { deletesOneEphemeral, undoCoverage } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
 import { useDownloads, type Downloads } from '@/lib/queries/download';
 import type { useJobStep } from '@/lib/queries/jobs';
@@ -21,7 +23,7 @@ import { JobApproval, JobProposal } from './job-approval';
 import { FileLink, useJobButtons, type JobActions } from './job-buttons';
 import { JobCommands } from './job-commands';
 import { JobEffects } from './job-effects';
-import { PlanMethod, PlanSize } from './job-facts';
+import { PlanMethod, PlanSize, UndoableDeletion } from './job-facts';
 import { CommentField, RunFields } from './job-fields';
 import { JobItems } from './job-items';
 import { JobNotes } from './job-notes';
@@ -129,7 +131,7 @@ export function JobWindow(props: JobWindowProps) {
       {isPlanning && (
         <Planning read={view?.read ?? 0} expected={view?.expected ?? null} speed={view?.speed} />
       )}
-      {plan && <JobChange view={plan} advice={advice} />}
+      {plan && <JobChange view={plan} advice={advice} needsText={form.expected !== null} />}
     </ReviewDialog>
   );
 }
@@ -137,9 +139,11 @@ export function JobWindow(props: JobWindowProps) {
 function JobChange({
   view,
   advice: { groups, unchecked },
+  needsText,
 }: {
   readonly view: JobView;
   readonly advice: Advice;
+  readonly needsText: boolean;
 }) {
   const t = useTranslations('jobs');
   const { state, approval, ops } = view;
@@ -148,6 +152,12 @@ function JobChange({
   const isCut = listed > 0 && listed < ops.create + ops.set + ops.acl + ops.delete;
   const isNamed = view.kind === 'deleteTree' || view.kind === 'change';
   const isOneLine = isNamed && view.items === 1 && Boolean(groups[0]?.value ?? groups[0]?.acl);
+  // The title and the button of a replacement have its size.
+  const isCounted = view.kind === 'replaceText' && listed > 0 && view.unchanged === 0;
+  const isUndoable =
+    jobKindOf(view.kind).isDeletion && view.items > 0 && view.mayUndo && undoCoverage(view) === 'all';
+  // The title names a small subtree, and Details lists its znodes.
+  const isBrief = isUndoable && !needsText && isNamed && view.roots === 1 && view.items > 1;
   return (
     <>
       <JobProposal view={view} />
@@ -155,8 +165,14 @@ function JobChange({
       {!isAhead(view) && !wasDeclined && <JobProgress view={view} />}
       {isAhead(view) && (
         <>
-          <ChangeGroups groups={groups} path={isNamed ? view.path : undefined} />
-          {!isOneLine && <PlanSize view={view} />}
+          {!isBrief && <ChangeGroups groups={groups} path={isNamed ? view.path : undefined} plan={view} />}
+          {deletesOneEphemeral(view) ? (
+            <p>{t('deletion.ephemeral')}</p>
+          ) : isUndoable && !needsText ? (
+            <UndoableDeletion view={view} />
+          ) : (
+            !isOneLine && !isCounted && <PlanSize view={view} />
+          )}
           {(isCut || groups.some(({ value }) => value?.isPartial)) && (
             <p className="text-xs text-ink-2">{t('cut')}</p>
           )}

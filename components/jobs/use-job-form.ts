@@ -4,7 +4,7 @@ import { useRef, useState } from 'react';
 import { reasonMissing } from '@/components/ui/reason-field';
 import type { SubmitState } from '@/components/ui/submit-fields';
 import type { ClusterView } from '@/lib/api/clusters';
-import { confirmOf, textToType } from '@/lib/api/job-risk';
+import { confirmOf, deletesOneEphemeral, textToType } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
 import { confirms } from '@/lib/base/typed-name';
 import { useDecision } from '@/lib/queries/approvals';
@@ -35,8 +35,11 @@ export function useJobForm(
   const source = useNamedCluster(
     view && sourceClusterOf(view) !== cluster.id ? sourceClusterOf(view) : undefined,
   );
+  const isProduction = cluster.production || source?.production === true;
   const expected =
-    view === undefined ? null : textToType(view, cluster.production || source?.production === true);
+    view === undefined || (!isProduction && deletesOneEphemeral(view))
+      ? null
+      : textToType(view, isProduction);
   const isRunnable = view !== undefined && view.items > 0 && (view.state === 'planned' || view.resumable);
   const mustAsk = view?.needsApproval === true && view.approval === null;
   const id = view?.id ?? '';

@@ -4,12 +4,14 @@ import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { formatNumber } from '@/lib/base/format';
+import { changeText, type MarkedChange } from '@/lib/base/marked-change';
 import type { Tone } from './badge';
 import type { ChangeAction } from './change-kinds';
 import { ChangePath } from './change-path';
 import { cx } from './cx';
 import { useDisplay } from './display';
 import { Link } from './link';
+import { MarkedWords } from './marked-words';
 import { ReadablePath, useReadablePath } from './readable-path';
 import { Time } from './time';
 import { VisibleText } from './visible-text';
@@ -240,27 +242,20 @@ export function ChangeRows<Item>({ label, items, itemKey, children }: ChangeRows
   );
 }
 
-export interface OldNewProps {
-  /** The field of a structured value that the texts belong to. */
-  readonly field?: string;
-  /** Undefined if there was no value, or it is unknown. */
-  readonly before?: string;
-  readonly after?: string;
+export interface OldNewProps extends MarkedChange {
   /** The number of other fields that changed. */
-  readonly more?: number;
+  readonly more?: number | undefined;
+  /** The number of other differences. */
+  readonly moreInText?: number | undefined;
 }
 
-/** Shows a short old and new value on one line. */
-export function OldNew({ field, before, after, more = 0 }: OldNewProps) {
+/** Shows the first difference of a value on one line, and counts the other ones. */
+export function OldNew({ more = 0, moreInText = 0, ...change }: OldNewProps) {
   const t = useTranslations('changeRow');
-  const common = useTranslations('common');
-  const values = [before, after].filter((text) => text !== undefined).join(' → ');
-  const isAllShort = field === undefined && [before, after].every(isShort);
+  const { field } = change;
+  const count = more + moreInText;
   return (
-    <span
-      title={field === undefined ? values : `${field}: ${values}`}
-      className="flex min-w-0 items-center gap-1 font-mono text-xs"
-    >
+    <span title={changeText(change)} className="flex min-w-0 items-center gap-1 font-mono text-xs">
       {field !== undefined && (
         // The end of a field's name says the most, so it is cut at the start.
         <span className="min-w-0 shrink-[3] truncate text-left text-ink-2 [direction:rtl]">
@@ -269,31 +264,8 @@ export function OldNew({ field, before, after, more = 0 }: OldNewProps) {
           </bdi>
         </span>
       )}
-      {before !== undefined && (
-        <del className={cx(sideClass(before, isAllShort), 'bg-danger-soft text-danger-text')}>
-          <VisibleText text={before} />
-        </del>
-      )}
-      {before !== undefined && after !== undefined && (
-        <span role="img" aria-label={common('to')} className="text-ink-3">
-          →
-        </span>
-      )}
-      {after !== undefined && (
-        <ins className={cx(sideClass(after, isAllShort), 'bg-good-soft text-good-text')}>
-          <VisibleText text={after} />
-        </ins>
-      )}
-      {more > 0 && <span className="shrink-0 font-sans text-ink-3">{t('more', { count: more })}</span>}
+      <MarkedWords change={change} isOneLine />
+      {count > 0 && <span className="shrink-0 font-sans text-ink-2">{t('more', { count })}</span>}
     </span>
   );
 }
-
-const isShort = (text = ''): boolean => text.length <= 5;
-
-/** A short value stays whole beside a long one. On a phone, it is cut if nothing else can be. */
-const sideClass = (text: string, isAllShort: boolean): string =>
-  cx(
-    'min-w-0 truncate rounded-base px-1 no-underline',
-    isShort(text) && (isAllShort ? 'shrink-0 @max-[520px]:shrink' : 'shrink-0'),
-  );

@@ -1,4 +1,5 @@
-import type { Advice, ChangeGroup } from './advice';
+import { partsOf, withSharedContext } from '@/lib/base/marked-change';
+import type { Advice, ChangeGroup, ValueSummary } from './advice';
 import type { JobView } from './jobs';
 
 export const noAdvice: Advice = {
@@ -29,13 +30,34 @@ const { compare } = new Intl.Collator('en', { numeric: true });
 
 const order = ['delete', 'acl', 'set', 'create'];
 
+/** Changes that look the same can differ where they are cut. Their `fingerprint` then keeps them apart. */
+export type SingleChange = ChangeGroup & { fingerprint?: string };
+
+function keyOf({ op, acl, value, fingerprint }: SingleChange): string {
+  const words = value?.changes.map((change) => {
+    const { removed, added } = partsOf(change);
+    const sides = [change.before, change.after, change.unchanged].map((part) => part !== undefined);
+    return [change.field, removed, added, change.times, sides];
+  });
+  return JSON.stringify([op, acl, words, value?.more, fingerprint]);
+}
+
+function sharedSummary(one: ValueSummary, other: ValueSummary): ValueSummary {
+  const changes = one.changes.map((change, index) => withSharedContext(change, other.changes[index]!));
+  const isCut = changes.some((change, index) => change !== one.changes[index]);
+  return { changes, more: one.more, isPartial: one.isPartial || other.isPartial || isCut };
+}
+
 /** Merges equal changes, and sorts their paths. The riskiest operation comes first, and then the largest group. */
-export function groupChanges(changes: readonly ChangeGroup[]): ChangeGroup[] {
+export function groupChanges(changes: readonly SingleChange[]): ChangeGroup[] {
   const groups = new Map<string, ChangeGroup>();
-  for (const { paths, ...change } of changes) {
-    const key = JSON.stringify(change);
-    if (!groups.has(key)) groups.set(key, { ...change, paths: [] });
-    groups.get(key)!.paths.push(...paths);
+  for (const change of changes) {
+    const { op, paths, value, acl } = change;
+    const key = keyOf(change);
+    const group = groups.get(key) ?? { op, paths: [], ...(acl && { acl }) };
+    if (value) group.value = sharedSummary(group.value ?? value, value);
+    group.paths.push(...paths);
+    groups.set(key, group);
   }
   for (const { paths } of groups.values()) paths.sort(compare);
   return [...groups.values()].sort(

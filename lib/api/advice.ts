@@ -4,6 +4,7 @@ import { aclEntry, znodePath } from './common';
 import { jobOps, jobView } from './jobs';
 import { lensWarnings } from './lenses';
 import { aclEntriesMax, setValuesMax } from './limits';
+import { unchangedEnds } from './marked-change';
 
 /** What a review says before a write: POST /advice for direct writes, and GET /jobs/:id/advice for a plan. */
 
@@ -17,7 +18,18 @@ export type IntendedWrite = z.infer<typeof intendedWrite>;
 export const adviceRequest = z.object({ writes: z.array(intendedWrite).min(1).max(setValuesMax) });
 
 const valueSummary = z.object({
-  changes: z.array(z.object({ field: z.string(), before: z.string(), after: z.string() }).partial()),
+  /** One for each difference. `times` counts a difference that is repeated in the value. */
+  changes: z.array(
+    z
+      .object({
+        field: z.string(),
+        before: z.string(),
+        after: z.string(),
+        unchanged: unchangedEnds,
+        times: z.int(),
+      })
+      .partial(),
+  ),
   /** The changes that are not listed. */
   more: z.int(),
   /** A diff would show more. */
@@ -25,7 +37,7 @@ const valueSummary = z.object({
 });
 export type ValueSummary = z.infer<typeof valueSummary>;
 
-/** The znodes that change in the same way. Values that the caller may not see are left out. */
+/** The znodes in which the same words change. `value` has only the surrounding text that they share. Values that the caller may not see are left out. */
 const changeGroup = z.object({
   op: z.enum(jobOps),
   paths: z.array(z.string()),

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { certainty } from './certainty';
 import { aclEntry, base64, epochMs, hexId, znodePath } from './common';
 import { previewIdsMax } from './change-limits';
+import { moreInText, unchangedEnds } from './marked-change';
 import { jobKinds, type JobKind } from './job-kinds';
 import { changesPageMax } from './limits';
 
@@ -222,6 +223,8 @@ export const changePreview = z.object({
   more: z.int().optional(),
   before: z.string().optional(),
   after: z.string().optional(),
+  unchanged: unchangedEnds.optional(),
+  moreInText: moreInText.optional(),
   /** Why there are no texts. */
   omitted: z.enum(['tooLarge', 'noAuth', 'masked', 'same']).optional(),
   /** The history lacks the old value of a write, or both values. */

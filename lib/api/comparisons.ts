@@ -3,6 +3,7 @@ import { certainty } from './certainty';
 import { nodeImage } from './changes';
 import { epochMs, partError, znodePath } from './common';
 import { comparisonRulesMax } from './limits';
+import { moreInText, unchangedEnds } from './marked-change';
 import { workSpeed } from './speed';
 import { treeOrigin } from './tree-origin';
 
@@ -117,6 +118,8 @@ const differencePreview = z.object({
   right: z.string().nullable(),
   /** The number of further fields that differ. */
   more: z.int(),
+  unchanged: unchangedEnds.optional(),
+  moreInText: moreInText.optional(),
 });
 export type DifferencePreview = z.infer<typeof differencePreview>;
 

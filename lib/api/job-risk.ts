@@ -7,6 +7,8 @@ import type { JobView } from './jobs';
 
 /** A plan with more items is large. A rename has two for each znode. */
 const ordinaryItemsMax = 1_000;
+/** A larger plan that deletes a subtree needs a typed text, even if it can be undone. */
+const smallItemsMax = 50;
 
 /** Returns the `confirm` that the API requires to run a plan, or undefined. Pages send it for the user. */
 export function confirmOf(plan: Pick<JobView, 'kind' | 'path' | 'roots' | 'ops'>): string | undefined {
@@ -28,8 +30,9 @@ export function undoCoverage(view: JobView) {
 
 /** Whether a plan deletes more than leaves. One that is too long for its sample counts as such. */
 function deletesSubtree({ kind, ops, items, sample }: JobView): boolean {
+  const { source, confirmsDeletes } = jobKindOf(kind);
   // A move keeps all that it deletes.
-  if (ops.delete < 2 || jobKindOf(kind).source === 'deleted') return false;
+  if (ops.delete < 2 || source === 'deleted' || !confirmsDeletes) return false;
   if (kind === 'deleteChildren' || items > sample.length) return true;
   const deleted = new Set(sample.filter(({ op }) => op === 'delete').map(({ path }) => path));
   return [...deleted].some((path) => deleted.has(parentPath(path)));
@@ -39,10 +42,15 @@ function deletesSubtree({ kind, ops, items, sample }: JobView): boolean {
 export function textToType(plan: JobView, isProduction: boolean): string | null {
   const confirm = confirmOf(plan);
   if (confirm === undefined) return null;
-  if (!isProduction && !deletesSubtree(plan) && undoCoverage(plan) === 'all') return null;
+  const isSmall = !deletesSubtree(plan) || (plan.items <= smallItemsMax && plan.mayUndo);
+  if (!isProduction && isSmall && undoCoverage(plan) === 'all') return null;
   // Typing "/" would not show that the user has noticed the deletions.
   return (confirm === '/' ? null : nameToType(confirm)) ?? String(plan.ops.delete);
 }
+
+/** Undo cannot restore an ephemeral. For a single one, such as a provider, the review says so instead of asking for a text. */
+export const deletesOneEphemeral = ({ kind, items, ephemeralCount }: JobView): boolean =>
+  kind === 'deleteTree' && items === 1 && ephemeralCount === 1;
 
 function hasWarnings(plan: JobView): boolean {
   const counts = [
@@ -89,6 +97,7 @@ export function reviewReasonOf(plan: JobView, rules: ClusterRules): ReviewReason
   if (plan.needsApproval) return 'approval';
   // The user has seen the job that an undo reverses.
   if (plan.items > ordinaryItemsMax && plan.kind !== 'restore') return 'large';
-  if (plan.items === 0 || hasWarnings(plan) || textToType(plan, false) !== null) return 'plan';
+  // The user has not seen how many znodes a subtree has.
+  if (plan.items === 0 || hasWarnings(plan) || deletesSubtree(plan)) return 'plan';
   return rules.requireReason ? 'reason' : null;
 }

@@ -5,7 +5,8 @@ import { RecordedChangeRow } from '@/components/change-row/recorded-change-row';
 import { useChangeText } from '@/components/change-row/use-change-text';
 import { certaintyOf } from '@/lib/api/certainty';
 import type { ChangeKind, ChangePreview, ChangeRow } from '@/lib/api/changes';
-import { renderedText } from '../support/dom/render';
+import { firstChange } from '@/lib/base/text-changes';
+import { renderComponent, renderedText } from '../support/dom/render';
 
 const at = Date.UTC(2026, 0, 2, 14, 12, 7);
 const provider = `/dubbo/Orders/providers/${encodeURIComponent('dubbo://10.20.3.14:20880/Orders?side=provider&interface=Orders')}`;
@@ -42,6 +43,10 @@ test.each([
     changeOf('set', { field: 'log.root', before: 'WARN', after: 'ERROR' }),
   ],
   ['/config/db | Removed a: 1 · +2 more', changeOf('set', { field: 'a', before: '1', more: 2 })],
+  [
+    '/config/db | a: 1 → 2 · +3 more',
+    changeOf('set', { field: 'a', before: '1', after: '2', more: 2, moreInText: 1 }),
+  ],
   ['/config/db | Deleted · Hello', changeOf('delete', { before: 'Hello' })],
   ['/config/db | Everyone lost Read', changeOf('acl', { before: '--r-- world:anyone', acl: lostRead })],
   ['/config/db | Updated · Masked', changeOf('set', { omitted: 'masked' })],
@@ -66,6 +71,21 @@ test.each([
   expect(renderedText(<Text change={change} />).trim()).toBe(expected);
   const row = renderedText(<RecordedChangeRow cluster="main" change={change} without="who" />);
   for (const part of expected.split(' | ')[1]!.split(/ · | → |: /)) expect(row).toContain(part);
+});
+
+test('a row and a notification mark a new host, and count a new time zone', () => {
+  const url = (host: string, zone: string) =>
+    `jdbc:mysql://${host}:3306/orders?useUnicode=true&serverTimezone=${zone}`;
+  const change = changeOf('set', firstChange(url('db-old', 'Asia/Shanghai'), url('db-new', 'UTC')));
+  expect(renderedText(<Text change={change} />).trim()).toBe(
+    '/config/db | jdbc:mysql://[db-old → db-new]:3306/orders?useUnicode=… · +1 more',
+  );
+  const { container } = renderComponent(<RecordedChangeRow cluster="main" change={change} without="who" />);
+  expect(Array.from(container.querySelectorAll('del, ins'), (one) => one.textContent)).toEqual([
+    'db-old',
+    'db-new',
+  ]);
+  expect(container.textContent).toContain('+1 more');
 });
 
 test.each([

@@ -68,7 +68,6 @@ test('finds the differences, ignores five of them by rules, and syncs the rest',
   await dialog
     .getByText('4 znodes to create · 6 values to set · 2 ACLs to set · 3 znodes to delete')
     .waitFor();
-  await dialog.getByLabel('Type config to confirm').fill('config');
   await dialog.getByRole('button', { name: 'Sync', exact: true }).click();
   await page.getByText('Synced 15 changes').waitFor();
   await page.getByText('Both sides are equal').waitFor();

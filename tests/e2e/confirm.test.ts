@@ -12,6 +12,7 @@ const dialogOf = (page: Page) => page.locator('[role=dialog]:has(footer)');
 const toastOf = (page: Page, text: string | RegExp) =>
   page.locator('[data-toasts] > *').filter({ hasText: text });
 const focused = (page: Page) => page.locator(':focus');
+const earlyDelete = (page: Page) => dialogOf(page).getByRole('button', { name: 'Delete', exact: true });
 
 async function choose(page: Page, item: RegExp): Promise<void> {
   await page.getByRole('button', { name: 'More actions' }).click();
@@ -34,7 +35,8 @@ test('Enter before the plan deletes a leaf, and the toast undoes it from another
   const page = await open('/early/leaf');
   const release = await holdPlans(page);
   await choose(page, /^Delete/);
-  await dialogOf(page).getByRole('button', { name: 'Confirm' }).and(focused(page)).waitFor();
+  await earlyDelete(page).and(focused(page)).waitFor();
+  expect(await earlyDelete(page).getAttribute('class')).toContain('bg-danger');
   await page.keyboard.press('Enter');
   release();
   const toast = toastOf(page, 'Deleted /early/leaf');
@@ -46,28 +48,27 @@ test('Enter before the plan deletes a leaf, and the toast undoes it from another
   expect(await valueOf('/early/leaf')).toBe('one');
 });
 
-test('Enter before the plan does not delete a subtree, but confirms after its name', async () => {
+test('Enter before the plan does not delete a subtree until its size is shown', async () => {
   await create(springConfig('/early', ['billing']));
   const page = await open('/early/billing');
   const release = await holdPlans(page);
   await choose(page, /^Delete/);
-  await dialogOf(page).getByRole('button', { name: 'Confirm' }).press('Enter');
+  await earlyDelete(page).press('Enter');
   release();
   await page.getByText('Nothing has changed yet. Review the plan first.').waitFor();
-  await page.getByLabel('Type billing to confirm').and(focused(page)).waitFor();
+  await page.getByRole('button', { name: 'Delete 10 znodes' }).and(focused(page)).waitFor();
   expect(await exists('/early/billing')).toBe(true);
   expect(await axeFaults(page)).toEqual([]);
-  await page.keyboard.type('billing');
   await page.keyboard.press('Enter');
   await toastOf(page, 'Deleted 10 znodes').waitFor();
 });
 
-test('an ephemeral provider needs a short text, and its toast has no Undo', async () => {
+test('an ephemeral provider needs no typing, and its toast has no Undo', async () => {
   const path = providerPath('Order', '10.20.3.99');
   await stage.dev.create(path, null, openAcl, 'ephemeral');
   const page = await open(path);
   await choose(page, /^Delete/);
-  await page.getByLabel('Type 1 to confirm').fill('1');
+  await page.getByRole('button', { name: 'Delete 1 znode' }).and(focused(page)).waitFor();
   expect(await dialogOf(page).getByRole('heading').first().innerText()).toMatch(/^[^%]*10\.20\.3\.99[^%]*$/);
   await page.keyboard.press('Enter');
   const toast = toastOf(page, /Deleted .*10\.20\.3\.99/);

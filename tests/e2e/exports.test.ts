@@ -88,7 +88,6 @@ test('a cleanup link selects only old children, and the tree’s menu can delete
   await chooseAction(page, 'Tools', 'Clean up children…');
   await form.getByRole('button', { name: 'All children' }).click();
   await form.getByRole('button', { name: 'Review changes' }).click();
-  await job.getByLabel('Type queue to confirm').fill('queue');
   await job.getByRole('button', { name: 'Delete 2 znodes' }).click();
   const children = async () => (await client.getChildren('/queue')).value.children;
   await expect.poll(children, { timeout: 60_000 }).toEqual([]);

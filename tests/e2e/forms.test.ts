@@ -278,12 +278,11 @@ test('a deletion lists affected watches and clients on request, and shows as don
   await page.goto(pageUrl(console.url, 'zoodeck', 'tree', '/gone'));
   await page.getByRole('button', { name: 'More actions' }).click();
   await page.getByRole('menuitem', { name: /^Delete/ }).click();
-  await dialog.getByText('2 znodes, 1 B').waitFor();
+  await dialog.getByText('This deletes 2 znodes (1 B), and you can undo it.').waitFor();
   await dialog.getByRole('button', { name: 'Details' }).click();
   await dialog.getByRole('button', { name: 'Show affected watches and clients' }).click();
   await dialog.getByText(/watch(es)? would fire/).waitFor();
   expect(await axeFaults(page)).toEqual([]);
-  await dialog.getByLabel('Type gone to confirm').fill('gone');
   await dialog.getByRole('button', { name: 'Delete 2 znodes' }).click();
   await page.getByText('Deleted 2 znodes').waitFor();
   expect(faults).toEqual([]);

@@ -117,7 +117,7 @@ test('without a recorder, changes by other clients appear while the page is open
   await close();
 });
 
-test('a subtree is copied, deleted after typing its name, and the deletion is undone', async () => {
+test('a subtree is copied, deleted, and the deletion is undone', async () => {
   await writer.create('/fleet', 'root');
   for (const name of ['a', 'b']) await writer.create(`/fleet/${name}`, name);
   const { page, faults, close } = await stage.open({}, [/404/]);
@@ -134,11 +134,7 @@ test('a subtree is copied, deleted after typing its name, and the deletion is un
   await page.goto(pageUrl(stage.console.url, 'plain', 'tree', '/fleet'));
   await page.getByRole('button', { name: 'More actions' }).click();
   await page.getByRole('menuitem', { name: /^Delete/ }).click();
-  const remove = dialog.getByRole('button', { name: 'Delete 3 znodes' });
-  await remove.waitFor();
-  expect(await remove.isDisabled()).toBe(true);
-  await dialog.getByLabel('Type fleet to confirm').fill('fleet');
-  await remove.click();
+  await dialog.getByRole('button', { name: 'Delete 3 znodes' }).click();
   await page.getByText('Deleted 3 znodes').waitFor();
   expect(await writer.exists('/fleet')).toBe(false);
 

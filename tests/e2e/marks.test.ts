@@ -75,7 +75,7 @@ describe('against Apache’s server', () => {
 
         await row(page, 'cd').click({ button: 'right' });
         await menuItem(page, 'Delete…').click();
-        await page.getByText('2 znodes, ').waitFor();
+        await page.getByText('This deletes 2 znodes').waitFor();
         await page.getByRole('button', { name: 'Delete 2 znodes' }).click();
         await until('deleted', async () =>
           (await writer().exists('/clicked/cb')) || (await writer().exists('/clicked/cd')) ? undefined : true,

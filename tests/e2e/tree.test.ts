@@ -253,8 +253,7 @@ describe('against Apache’s server', () => {
         await open(page, kind, '/parent');
         await page.getByRole('button', { name: 'More actions' }).click();
         await page.getByRole('menuitem', { name: /^Delete/ }).click();
-        await page.getByText('2 znodes, ').waitFor();
-        await page.getByLabel('Type parent to confirm').fill('parent');
+        await page.getByText('This deletes 2 znodes').waitFor();
         await page.getByRole('button', { name: 'Delete 2 znodes' }).click();
         await until('deleted', async () => ((await writer().exists('/parent')) ? undefined : true));
       },

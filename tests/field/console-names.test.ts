@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fill } from './python-case';
-import { found, inTree, running, slow } from './values-scene';
+import { create, found, inTree, running, slow } from './values-scene';
 
 /** Tests names that are hard to distinguish in the browser. */
 
@@ -16,7 +16,9 @@ test('names-that-look-alike: distinguishes them in the tree', async () => {
 // The open page reloads the deleted znode, which is a 404.
 test('delete-name-with-blanks: confirms with the trimmed name', async () => {
   await fill('names-with-blanks', running.serverPort);
-  for (const name of ['orders ', ' orders', 'orders\u00a0'])
+  for (const name of ['orders ', ' orders', 'orders\u00a0']) {
+    // Only a large deletion asks for the name.
+    for (let child = 0; child < 49; child += 1) await create(`/blanks/${name}/${child}`, Buffer.alloc(0));
     await inTree(
       `/blanks/${name}`,
       async (page) => {
@@ -24,9 +26,10 @@ test('delete-name-with-blanks: confirms with the trimmed name', async () => {
         await page.getByRole('menuitem', { name: /^Delete/ }).click();
         const dialog = page.getByRole('dialog');
         await dialog.getByLabel('Type orders to confirm').fill('orders');
-        await dialog.getByRole('button', { name: 'Delete 2 znodes' }).click();
+        await dialog.getByRole('button', { name: 'Delete 51 znodes' }).click();
         await expect.poll(() => found(name, 'name', '/blanks'), slow).toEqual([]);
       },
       [/404/],
     );
+  }
 });

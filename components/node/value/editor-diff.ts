@@ -1,7 +1,7 @@
 import { Change } from '@codemirror/merge';
 import { StateEffect, StateField, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
-import { textDiff } from '@/lib/data/editing/review/text-diff';
+import { textDiff } from '@/lib/base/text-diff';
 
 /** CodeMirror's own diff marks everything between two distant changes of a long text. */
 export const preciseDiff = (before: string, after: string): Change[] =>

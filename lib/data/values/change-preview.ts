@@ -1,64 +1,60 @@
+import type { MarkedChange } from '@/lib/base/marked-change';
 import { isReadable } from '@/lib/base/readable';
-import { decodeText, differingSpan, hexText } from './bytes';
+import { excerpts, firstChange, rowDiff } from '@/lib/base/text-changes';
+import { decodeText, hexText } from './bytes';
 import { jsonFields, propertyFields, type Fields } from './leaf-fields';
 import { yamlFields } from './yaml-fields';
 
 /** Reduces a change of a value to one short line. Pure. */
 
-export interface ValuePreview {
-  /** The first field that differs, if both values are JSON, YAML or properties. `more` counts the other ones. */
-  readonly field?: string;
+/** The first difference. It has a `field` if both values are JSON, YAML or properties. */
+export interface ValuePreview extends MarkedChange {
+  /** The number of other fields that differ. */
   readonly more?: number;
-  /** Absent if the znode or the field did not exist. */
-  readonly before?: string;
-  readonly after?: string;
+  /** The number of other differences: within that field and in comments, or within a value that has no fields. */
+  readonly moreInText?: number;
 }
 
 /** Null is a znode without data, and undefined is no znode. */
 type Value = Uint8Array | null | undefined;
 
-const charactersMax = 80;
-/** A common beginning up to this length is shown. */
-const prefixMax = 12;
-const contextCharacters = 4;
 const hexBytesMax = 8;
 
-const isLowSurrogate = (text: string, at: number): boolean => /[\udc00-\udfff]/.test(text[at] ?? '');
+/** The last `#` of a line may also be a part of a value. */
+const commentsOf = (text: string): string[] =>
+  text.split(/[\r\n]/).flatMap((line) => {
+    const at = /^\s*[#!]/.test(line) ? 0 : line.lastIndexOf(' #');
+    return at < 0 ? [] : line.slice(at).trim();
+  });
 
-function excerpt(text: string, from = 0): string {
-  if (text === '') return '""';
-  const end = from + charactersMax - (isLowSurrogate(text, from + charactersMax) ? 1 : 0);
-  const line = text.slice(from, end).replace(/\r?\n\s*/g, '↵');
-  return `${from > 0 ? '…' : ''}${line}${end < text.length ? '…' : ''}`;
+/** Counts the runs of changed comments. `values` are those of the changed fields, which are counted already. */
+function changedComments(before: string, after: string, values: string): number {
+  const [old, now] = [commentsOf(before), commentsOf(after)];
+  return rowDiff()(old, now).filter(([fromA, toA, fromB, toB]) =>
+    [...old.slice(fromA, toA), ...now.slice(fromB, toB)].some((comment) => !values.includes(comment)),
+  ).length;
 }
 
-/** Skips a long common beginning, so that the difference is visible in a narrow cell. */
-export function excerpts(
-  before: string | undefined,
-  after: string | undefined,
-  shownPrefix = prefixMax,
-): ValuePreview {
-  let same = 0;
-  while (before?.[same] !== undefined && before[same] === after?.[same]) same += 1;
-  const isShort = Math.max(before?.length ?? 0, after?.length ?? 0) <= 2 * shownPrefix;
-  const start = same <= shownPrefix || isShort ? 0 : same - contextCharacters;
-  const from = start > 0 && isLowSurrogate(before ?? '', start) ? start - 1 : start;
-  return {
-    ...(before !== undefined && { before: excerpt(before, from) }),
-    ...(after !== undefined && { after: excerpt(after, from) }),
-  };
-}
-
-function fieldPreview(before: Fields | null, after: Fields | null): ValuePreview | null {
+function fieldPreview(
+  fieldsOf: (text: string) => Fields | null,
+  from: string,
+  to: string,
+): ValuePreview | null {
+  const before = fieldsOf(from);
+  const after = before && fieldsOf(to);
   if (before === null || after === null) return null;
   const keys = [...new Set([...after.keys(), ...before.keys()])];
-  const [first, ...others] = keys.filter((key) => before.get(key)?.value !== after.get(key)?.value);
-  if (first === undefined) return null;
-  const [old, now] = [before.get(first), after.get(first)];
+  const changed = keys.filter((key) => before.get(key)?.value !== after.get(key)?.value);
+  if (changed.length === 0) return null;
+  const [old, now] = [before.get(changed[0]!), after.get(changed[0]!)];
+  const { moreInText: inField = 0, ...change } = firstChange(old?.value, now?.value);
+  const values = changed.flatMap((key) => [before.get(key)?.value, after.get(key)?.value]).join('\n');
+  const moreInText = inField + (fieldsOf === jsonFields ? 0 : changedComments(from, to, values));
   return {
-    field: excerpt((now ?? old)!.name),
-    ...excerpts(old?.value, now?.value),
-    ...(others.length > 0 && { more: others.length }),
+    field: excerpts((now ?? old)!.name, undefined).before,
+    ...change,
+    ...(changed.length > 1 && { more: changed.length - 1 }),
+    ...(moreInText > 0 && { moreInText }),
   };
 }
 
@@ -70,15 +66,18 @@ function textOf(value: Value): string | null | undefined {
 }
 
 function hexPreview(before: Value, after: Value): ValuePreview {
-  const from = before && after ? Math.max(0, differingSpan(before, after).prefix - 1) : 0;
+  const hunks = before && after ? rowDiff()(Array.from(before, String), Array.from(after, String)) : [];
+  const from = Math.max(0, (hunks[0]?.[0] ?? 0) - 1);
+  const end = from + hexBytesMax;
+  const moreInText = hunks.filter(([fromA, , fromB]) => Math.max(fromA, fromB) >= end).length;
   const side = (bytes: Uint8Array | null): string => {
     if (bytes === null || bytes.length === 0) return bytes === null ? 'null' : '""';
-    const end = from + hexBytesMax;
     return `${from > 0 ? '…' : ''}${hexText(bytes.subarray(from, end))}${end < bytes.length ? '…' : ''}`;
   };
   return {
     ...(before !== undefined && { before: side(before) }),
     ...(after !== undefined && { after: side(after) }),
+    ...(moreInText > 0 && { moreInText }),
   };
 }
 
@@ -87,9 +86,9 @@ export function valuePreview(before: Value, after: Value): ValuePreview {
   if (old === null || now === null) return hexPreview(before, after);
   if (old === undefined || now === undefined) return excerpts(old, now);
   return (
-    fieldPreview(jsonFields(old), jsonFields(now)) ??
-    fieldPreview(yamlFields(old), yamlFields(now)) ??
-    fieldPreview(propertyFields(old), propertyFields(now)) ??
-    excerpts(old, now)
+    fieldPreview(jsonFields, old, now) ??
+    fieldPreview(yamlFields, old, now) ??
+    fieldPreview(propertyFields, old, now) ??
+    firstChange(old, now)
   );
 }

@@ -105,6 +105,10 @@ export const jobs = {
       'The sessions stay open. A client may not notice that its znode is deleted, and may not create it again. Undo does not restore ephemerals.',
     stay: '{count, plural, one {# ephemeral is} other {# ephemerals are}} not included. They belong to these sessions:',
   },
+  deletion: {
+    undoable: 'This deletes {count, plural, one {# znode} other {# znodes}} ({bytes}), and you can undo it.',
+    ephemeral: 'Undo cannot restore this ephemeral znode, and its client may not create it again.',
+  },
   owner: 'session {owner}',
   partial: '{count, plural, one {# znode is} other {# znodes are}} only partly undone:',
   scope: {

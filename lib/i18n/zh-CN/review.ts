@@ -3,6 +3,12 @@ import type { Translation } from '../shape';
 
 export const review: Translation<typeof source> = {
   details: '详情',
+  times: '（{count, number} 处）',
+  inZnodes: '共 {count, number} 个节点',
+  inAtLeast: '至少 {count, number} 个节点',
+  notShown: '未显示变更内容',
+  morePaths: '另有 {count, number} 个节点',
+  otherChanges: '显示其余 {count, number} 个节点的变更',
   incomplete: '无法加载警告。您仍可继续。',
   syntax: '{count, number} 个值的语法无效：',
   exposed:

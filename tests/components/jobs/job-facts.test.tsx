@@ -112,10 +112,24 @@ const deletion = (paths: readonly string[], fields: Partial<JobView> = {}): JobV
     ...fields,
   });
 
+const subtree = (size: number, fields?: Partial<JobView>): JobView =>
+  deletion(
+    Array.from({ length: size }, (_, at) => (at === 0 ? '/a' : `/a/${at}`)),
+    fields,
+  );
+
+test('a deletion that was confirmed in advance runs for a leaf, but not for a subtree', () => {
+  const rules = { production: false, requireReason: false };
+  expect([1, 2].map((size) => reviewReasonOf(subtree(size), rules))).toEqual([null, 'plan']);
+});
+
 test.each([
   ['a leaf', deletion(['/a']), null, 'a'],
   ['several leaves', deletion(['/a', '/b'], { roots: 2, path: '/' }), null, '2'],
-  ['a subtree', deletion(['/a', '/a/b']), 'a', 'a'],
+  ['a subtree of 50 znodes', subtree(50), null, 'a'],
+  ['a subtree of 51 znodes', subtree(51), 'a', 'a'],
+  ['a subtree that the user may not restore', subtree(2, { mayUndo: false }), 'a', 'a'],
+  ['a subtree with an ephemeral', subtree(2, { ephemeralCount: 1 }), 'a', 'a'],
   ['a moved subtree', deletion(['/a', '/a/b'], { kind: 'moveTree' }), null, 'a'],
   ['an ephemeral', deletion(['/a'], { ephemeralCount: 1 }), 'a', 'a'],
   ['a value that the history cannot keep', deletion(['/a'], { lostCount: 1 }), 'a', 'a'],

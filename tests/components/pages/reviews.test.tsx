@@ -141,7 +141,7 @@ const confirmButton = (isFinal: boolean) =>
     expect(button).not.toBeNull();
     if (isFinal)
       expect(`${button.textContent} ${button.getAttribute('aria-disabled')}`).not.toMatch(
-        /Confirm|Checking|true/,
+        /Confirm|^Delete \D|Checking|true/,
       );
     return button;
   });

@@ -1,5 +1,5 @@
+import { boundedDiff, type SequenceDiff } from '@/lib/base/sequence-diff';
 import { canonical } from '@/lib/data/compare/field';
-import { excerpts, type ValuePreview } from '@/lib/data/values/change-preview';
 import {
   formatFor,
   isSameField,
@@ -9,33 +9,26 @@ import {
   type FieldShape,
 } from '../fields/document';
 import { childName } from '../fields/rows';
-import { boundedDiff } from './sequence-diff';
 
 /** Lists the fields that differ between two texts. Pure. */
 
-export interface FieldChanges {
-  readonly changes: readonly ValuePreview[];
-  /** The number of changes that are not listed. */
-  readonly more: number;
+/** A field or a line, uncut. A side that lacks it is undefined. */
+export interface ChangedText {
+  readonly field?: string;
+  readonly before: string | undefined;
+  readonly after: string | undefined;
 }
 
 type Pair = readonly [before: Field | undefined, after: Field | undefined];
 
-export const listedMax = 8;
-const summaryLength = 100;
-const nameLengthMax = 120;
-/** Values up to this length are shown from their start. */
-export const wholeLengthMax = 60;
 /** Limits the search for the item that an edited item was. */
 const candidatesMax = 20;
 
-function summaryOf({ kind, meaning, children }: Field): string {
+function textOf({ kind, meaning, children }: Field): string {
   if (kind === 'scalar') return meaning === '' ? 'null' : meaning;
-  let inner = '';
-  for (const child of children) {
-    if (inner.length > summaryLength) break;
-    inner += `${inner === '' ? '' : ', '}${kind === 'map' ? `${child.name}: ` : ''}${summaryOf(child)}`;
-  }
+  const inner = children
+    .map((child) => `${kind === 'map' ? `${child.name}: ` : ''}${textOf(child)}`)
+    .join(', ');
   return `${meaning} ${kind === 'map' ? `{${inner}}` : `[${inner}]`}`.trimStart();
 }
 
@@ -69,7 +62,7 @@ function pairsByLikeness(before: readonly Field[], after: readonly Field[]): Pai
   return pairs;
 }
 
-function pairsOfItems(before: Field, after: Field, diff: ReturnType<typeof boundedDiff>): Pair[] {
+function pairsOfItems(before: Field, after: Field, diff: SequenceDiff): Pair[] {
   const [old, now] = [
     before.children.map((item) => canonical(item)),
     after.children.map((item) => canonical(item)),
@@ -83,13 +76,12 @@ function pairsOfItems(before: Field, after: Field, diff: ReturnType<typeof bound
   return inPlace.length <= aligned.length ? inPlace : aligned;
 }
 
-function previewOf(shape: FieldShape, name: string, pair: Pair): ValuePreview {
+function changedText(shape: FieldShape, name: string, pair: Pair): ChangedText {
   const part = pair[0]?.text === pair[1]?.text ? 'meaning' : 'text';
   const [before, after] = pair.map(
-    (field) => field && (shape === 'properties' ? field[part] : summaryOf(field)),
+    (field) => field && (shape === 'properties' ? field[part] : textOf(field)),
   );
-  const field = name.length > nameLengthMax ? `…${name.slice(-nameLengthMax)}` : name;
-  return { field, ...excerpts(before, after, wholeLengthMax) };
+  return { field: name, before, after };
 }
 
 /** Null unless both texts have fields. A removed list item has its old index, and all others have their new one. */
@@ -97,22 +89,21 @@ export async function fieldChanges(
   shape: FieldShape,
   before: string,
   after: string,
-): Promise<FieldChanges | null> {
+): Promise<ChangedText[] | null> {
   const format = formatFor(await loadFormat(shape), before);
   const read = (text: string) => readDocument(format, text.replace(/^\uFEFF/, ''));
   const [one, other] = [read(before), read(after)];
   if ('reason' in one || 'reason' in other) return null;
   const diff = boundedDiff();
-  const result = { changes: [] as ValuePreview[], more: 0 };
+  const changes: ChangedText[] = [];
   const compare = (name: string, [old, now]: Pair): void => {
-    if (old === undefined || now === undefined || old.kind !== now.kind || old.meaning !== now.meaning) {
-      if (result.changes.length < listedMax) result.changes.push(previewOf(shape, name, [old, now]));
-      else result.more += 1;
-    } else if (!isSameField(old, now))
+    if (old === undefined || now === undefined || old.kind !== now.kind || old.meaning !== now.meaning)
+      changes.push(changedText(shape, name, [old, now]));
+    else if (!isSameField(old, now))
       for (const pair of now.kind === 'map' ? pairsByKey(old, now) : pairsOfItems(old, now, diff))
         compare(childName(name, now, (pair[1] ?? pair[0])!), pair);
   };
   const isSingle = one.root.children.length === 1 && other.root.children.length === 1;
   compare('', isSingle ? [one.root.children[0], other.root.children[0]] : [one.root, other.root]);
-  return result;
+  return changes;
 }

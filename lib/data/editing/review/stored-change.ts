@@ -1,9 +1,9 @@
-import type { ValueSummary } from '@/lib/api/advice';
-import { excerpts, valuePreview } from '@/lib/data/values/change-preview';
+import { excerpts } from '@/lib/base/text-changes';
+import { valuePreview } from '@/lib/data/values/change-preview';
 import { readValue } from '@/lib/data/values/read';
 import { checkSyntax, type LocatedProblem } from '../syntax/check';
 import { intendedShape } from '@/lib/data/text/shape';
-import { summarize } from './summary';
+import { summarize, type SignedSummary } from './summary';
 
 export interface StoredChange {
   readonly path: string;
@@ -19,7 +19,7 @@ export async function reviewStored({
   path,
   before,
   after,
-}: StoredChange): Promise<{ value: ValueSummary; problem: LocatedProblem | null }> {
+}: StoredChange): Promise<{ value: SignedSummary; problem: LocatedProblem | null }> {
   const [old, now] = await Promise.all(
     [before, after].map(async (data) => data && readValue(data, { path, bytesMax: unpackedBytesMax })),
   );
@@ -28,6 +28,8 @@ export async function reviewStored({
   const isText = to !== null && now?.form?.startsWith('utf-') === true;
   const problem = isText ? await checkSyntax(intendedShape(to, from), to) : null;
   if (from !== null && to !== null && from !== to) return { value: await summarize(from, to), problem };
-  const preview = before === undefined && to !== null ? excerpts(undefined, to) : valuePreview(before, after);
-  return { value: { changes: [preview], more: 0, isPartial: false }, problem };
+  if (before === undefined && to !== null)
+    return { value: { changes: [excerpts(undefined, to)], more: 0, isPartial: false }, problem };
+  const { more = 0, moreInText = 0, ...change } = valuePreview(before, after);
+  return { value: { changes: [change], more: more + moreInText, isPartial: more + moreInText > 0 }, problem };
 }

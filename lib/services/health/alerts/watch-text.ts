@@ -1,6 +1,7 @@
 import 'server-only';
 import { shortened } from '@/lib/api/errors';
 import type { WatchedChange } from '@/lib/api/saved-watches';
+import { changeText } from '@/lib/base/marked-change';
 import { oneLine } from '@/lib/services/core/access/one-line';
 import { authorOf } from '@/lib/services/history/watches/streamed-changes';
 
@@ -30,12 +31,12 @@ const counted = (count: number, word: string): string => `${count} ${word}${coun
 
 function valuesOf({ kind, preview }: WatchedChange): string | null {
   if (preview === null || kind === 'acl') return null;
-  const { omitted, unknown, field, before, after, more = 0 } = preview;
+  const { omitted, unknown, more = 0, moreInText = 0 } = preview;
   if (omitted !== undefined) return omissions[omitted];
   if (unknown === 'both') return 'value unknown';
-  const sides = [before, after].flatMap((text) => (text === undefined ? [] : text));
-  const values = [...(unknown === 'old' ? ['(unknown)'] : []), ...sides].join(' → ');
-  return `${field === undefined ? '' : `${field}: `}${values}${more > 0 ? ` and ${counted(more, 'other field')}` : ''}`;
+  const text = changeText(unknown === 'old' ? { ...preview, before: '(unknown)' } : preview);
+  if (more + moreInText === 0) return text;
+  return `${text} and ${counted(more + moreInText, moreInText > 0 ? 'other difference' : 'other field')}`;
 }
 
 function lineOf(change: WatchedChange): string {

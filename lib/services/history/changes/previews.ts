@@ -2,6 +2,7 @@ import 'server-only';
 import { allPermissions, diffAcl, permissionLetters, withSameHashesHidden } from '@/lib/api/acl-rules';
 import type { ChangePreview, ChangeRow, NodeImage, PreviewsResponse } from '@/lib/api/changes';
 import type { AclEntry, PermissionName } from '@/lib/api/common';
+import { excerpts } from '@/lib/base/text-changes';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { makerOf } from '@/lib/data/history/change-ids';
 import type { ReadChange } from '@/lib/data/history/reader';
@@ -91,11 +92,9 @@ function aclPreview(before: NodeImage, after: NodeImage): Preview {
   const more = Math.max(removed.length, added.length) - 1;
   // Entries whose digests are hidden look equal, although they may differ.
   if (more < 0) return before.aclHash === null ? { omitted: 'noAuth' } : { omitted: 'same' };
-  const [from, to] = [removed, added].map(([line]) =>
-    line === undefined ? undefined : Buffer.from(line.replace(/^(\S+ digest:[^:]*):.*/, '$1')),
-  );
+  const [from, to] = [removed, added].map(([line]) => line?.replace(/^(\S+ digest:[^:]*):.*/, '$1'));
   const acl = permissionChanges(before.acl, after.acl);
-  return { ...valuePreview(from, to), ...(more > 0 && { more }), ...(acl && { acl }) };
+  return { ...excerpts(from, to), ...(more > 0 && { more }), ...(acl && { acl }) };
 }
 
 const bytesOf = (image: NodeImage | null): Buffer | null | undefined =>

@@ -3,7 +3,7 @@ import { applyEdits } from '@/lib/data/compare/edits';
 import type { FieldShape } from '@/lib/data/editing/fields/document';
 import { fieldChanges } from '@/lib/data/editing/review/field-changes';
 import { indentedPair } from '@/lib/data/editing/review/indented-pair';
-import { textDiff } from '@/lib/data/editing/review/text-diff';
+import { textDiff } from '@/lib/base/text-diff';
 import { Random } from '../../../sim/random';
 
 test.each<[FieldShape, string, string, string[] | undefined]>([
@@ -16,12 +16,12 @@ test.each<[FieldShape, string, string, string[] | undefined]>([
   ['json', '{"a":1}', '{"a":1,"a":2}', undefined],
   ['yaml', 'a:\n  b: 1\nc: [x]', 'a:\n  b: "1"', ['a.b: 1 → "1"', 'c: ["x"] → -']],
   ['yaml', 'a: 1\n---\na: 2', 'a: 1\n---\na:', ['[1].a: 2 → null']],
-  ['properties', 'a.b=\\u4e2d', 'a.b=', ['a.b: 中 → ""']],
+  ['properties', 'a.b=\\u4e2d', 'a.b=', ['a.b: 中 → ']],
 ])('lists the changes of %s %j to %j', async (shape, old, now, expected) => {
   const found = await fieldChanges(shape, old, now);
-  expect(
-    found?.changes.map(({ field, before = '-', after = '-' }) => `${field}: ${before} → ${after}`),
-  ).toEqual(expected);
+  expect(found?.map(({ field, before = '-', after = '-' }) => `${field}: ${before} → ${after}`)).toEqual(
+    expected,
+  );
 });
 
 test.each([
@@ -48,7 +48,7 @@ test.each([
         .map(([, , from, to]) => after.slice(from, to))
         .join(''),
     ).toBe('b'.repeat(10_000 / step));
-    expect((await fieldChanges('json', before, after))?.more).toBe(Math.max(0, 10_000 / step - 8));
+    expect(await fieldChanges('json', before, after)).toHaveLength(10_000 / step);
   },
 );
 

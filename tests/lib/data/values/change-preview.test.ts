@@ -4,8 +4,11 @@ import { stringify } from 'yaml';
 import { encodeText } from '@/lib/data/values/bytes';
 import { valuePreview } from '@/lib/data/values/change-preview';
 
-const preview = (before: string | undefined, after: string) =>
-  valuePreview(before === undefined ? undefined : encodeText(before), encodeText(after));
+/** The marks have their own tests in text-changes.test.ts. */
+const preview = (before: string | undefined, after: string) => ({
+  ...valuePreview(before === undefined ? undefined : encodeText(before), encodeText(after)),
+  unchanged: undefined,
+});
 
 test.each([
   ['41', '42', { before: '41', after: '42' }],
@@ -19,13 +22,28 @@ test.each([
     '{"id":9007199254740993}',
     { field: 'id', before: '9007199254740992', after: '9007199254740993' },
   ],
-  ['# pool\na=1\nb=2\n', 'a=1\nb = 3\n', { field: 'b', before: '2', after: '3' }],
-  ['jdbc:mysql://db.example/one', 'jdbc:mysql://db.example/two', { before: '…ple/one', after: '…ple/two' }],
+  ['# pool\na=1\nb=2\n', 'a=1\nb = 3\n', { field: 'b', before: '2', after: '3', moreInText: 1 }],
+  [
+    '{"to":"a.example:1/orders?zone=x","n":1}',
+    '{"to":"b.example:1/orders?zone=y","n":2}',
+    {
+      field: 'to',
+      before: '"a.example:1/orders?zone=…',
+      after: '"b.example:1/orders?zone=…',
+      more: 1,
+      moreInText: 1,
+    },
+  ],
+  [
+    'jdbc:mysql://db.example/one',
+    'jdbc:mysql://db.example/two',
+    { before: 'jdbc:mysql://db.example/one', after: 'jdbc:mysql://db.example/two' },
+  ],
   ['a[0]=1,\\\n  2\nb=2', 'a[0]=1,\\\n  3\nb=2', { field: 'a[0]', before: '1,2', after: '1,3' }],
   [
     'log:\n  root: WARN # why\n',
     'log:\r\n  root: ERROR\r\n',
-    { field: 'log.root', before: 'WARN', after: 'ERROR' },
+    { field: 'log.root', before: 'WARN', after: 'ERROR', moreInText: 1 },
   ],
   [
     'to:\n- a: 1\n  b: x\nc: 1',
@@ -53,6 +71,8 @@ test.each(['欢迎语=你好', 'Foo$Bar.timeout=3', '/api/**=anon', 'c: 2', 'a\\
 test('binary data is shown in hex, from just before the first difference', () => {
   const [before, after] = [Uint8Array.of(0, 1, 2, 3), Uint8Array.of(0, 1, 2, 255)];
   expect(valuePreview(before, after)).toEqual({ before: '…02 03', after: '…02 ff' });
+  const padded = (byte: number) => Uint8Array.of(byte, ...Array.from({ length: 20 }, (_, at) => at), byte);
+  expect(valuePreview(padded(254), padded(255)).moreInText).toBe(1);
   expect(valuePreview(null, encodeText('x'))).toEqual({ before: 'null', after: 'x' });
 });
 
@@ -94,11 +114,11 @@ test('the one changed field of any block-style YAML document is found', () => {
 
 test('a preview is short and well-formed, also of deep JSON', () => {
   const deep = (leaf: number) => `${'['.repeat(5_000)}${leaf}${']'.repeat(5_000)}`;
-  expect(preview(deep(1), deep(2)).after).toMatch(/^…\[{4}2\]{75}…$/);
+  expect(preview(deep(1), deep(2)).after).toMatch(/^…\[{24}2\]{24}…$/);
   const text = fc.string({ unit: 'grapheme', maxLength: 200, size: 'max' });
   const property = fc.property(text, text, text, (start, before, after) => {
-    for (const side of Object.values(preview(start + before, start + after))) {
-      expect(String(side).length).toBeLessThanOrEqual(82);
+    for (const side of Object.values(preview(start + before, start + after)).map(String)) {
+      expect(side.length).toBeLessThanOrEqual(131);
       expect(side).not.toMatch(/\p{Surrogate}/u);
     }
   });

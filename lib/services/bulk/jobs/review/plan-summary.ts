@@ -1,6 +1,7 @@
 import 'server-only';
-import type { Advice, ChangeGroup } from '@/lib/api/advice';
-import { groupChanges } from '@/lib/api/advice-rules';
+import { createHash } from 'node:crypto';
+import type { Advice } from '@/lib/api/advice';
+import { groupChanges, type SingleChange } from '@/lib/api/advice-rules';
 import type { NodeImage } from '@/lib/api/changes';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
 import { valuePreview } from '@/lib/data/values/change-preview';
@@ -67,6 +68,7 @@ async function* imagesOf(job: JobRecord, items: readonly JobItem[], signal: Abor
 
 const isShown = (image: NodeImage | null): image is NodeImage => image?.dataOmitted === null;
 const bytesOf = ({ data }: NodeImage): Buffer | null => (data === null ? null : Buffer.from(data, 'base64'));
+const hashOf = (text: string): string => createHash('sha256').update(text).digest('base64');
 
 export async function summarizePlan(
   job: JobRecord,
@@ -75,7 +77,7 @@ export async function summarizePlan(
   const { ops, copy, pairs, aclChange, brokenFormats } = job.facts;
   // A copy keeps its values, and a grant has its own groups.
   if (copy ?? pairs ?? aclChange) return { groups: [], syntax: [], unchecked: 0 };
-  const changes: ChangeGroup[] = [];
+  const changes: SingleChange[] = [];
   const syntax = new Map<string, Advice['syntax'][number]['problem']>(
     brokenFormats?.listed.map(({ path }) => [path, null]),
   );
@@ -91,15 +93,21 @@ export async function summarizePlan(
   );
   for await (const [{ item, before, after }, outcome] of parsed) {
     const { op, path } = item;
-    const change: ChangeGroup = { op, paths: [path] };
+    const change: SingleChange = { op, paths: [path] };
     changes.push(change);
     if (op === 'acl' && before?.acl && after?.acl) change.acl = { before: before.acl, after: after.acl };
-    if (op === 'delete' && isShown(before) && before.dataLength > 0)
+    if (op === 'delete' && isShown(before) && before.dataLength > 0) {
       change.value = { changes: [valuePreview(bytesOf(before), undefined)], more: 0, isPartial: false };
+      change.fingerprint = hashOf(before.data ?? '');
+    }
     if (outcome === null || !('value' in outcome)) continue;
     const { value, problem } = outcome.value;
     unchecked -= 1;
-    if (op === 'set' ? isShown(before) : after!.dataLength > 0) change.value = value;
+    if (op === 'set' ? isShown(before) : after!.dataLength > 0) {
+      const { signature = `${before?.data} ${after!.data}`, ...summary } = value;
+      change.value = summary;
+      change.fingerprint = hashOf(signature);
+    }
     if (problem !== null) syntax.set(path, problem);
   }
   return {

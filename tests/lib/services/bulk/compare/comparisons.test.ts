@@ -116,7 +116,7 @@ test('reports invalid rules, missing sides and damaged files with the reason', a
 });
 
 test('a preview shows the first field or text that differs, and nothing of large or unreadable values', async () => {
-  const long = 'x'.repeat(40);
+  const long = 'x'.repeat(90);
   const closed = [{ scheme: 'ip', id: '192.0.2.1', perms: permissions.READ }];
   await make(0, {
     '/seen': '',
@@ -133,12 +133,11 @@ test('a preview shows the first field or text that differs, and nothing of large
     Object.fromEntries(
       (await listed(view, { preview: 1 })).map(({ path, preview }) => [path, preview ?? null]),
     );
-  const context = `…${'x'.repeat(11)}`;
   expect(await previews(run)).toEqual({
     ...{ '/binary': null, '/closed': null, '/large': null },
     '/json': { field: '$.b', left: '2', right: '3', more: 1 },
     '/only': { field: null, left: 'here', right: null, more: 0 },
-    '/text': { field: null, left: `${context} old`, right: `${context} new`, more: 0 },
+    '/text': { field: null, left: '… old', right: '… new', more: 0, unchanged: { start: 2, end: 0 } },
   });
   const ignoring = await previews(await withRules(run, { ignore: ['/json#$.b'] }));
   expect(ignoring['/json']).toEqual({ field: '$.c', left: '3', right: '4', more: 0 });

@@ -151,6 +151,20 @@ test.each([
   expect(await aclAt(`${right}/new`)).toEqual(await aclAt(left));
 });
 
+test('long values that only begin alike are not grouped', async () => {
+  const [text, bytes] = ['x'.repeat(200), '\0'.repeat(200)];
+  await plant(scene.client, {
+    '/alike/a': `${text}a`,
+    '/alike/b': `${text}b`,
+    '/alike/c': '\0',
+    '/alike/d': '\0',
+  });
+  const deleted = await adviceOf({ kind: 'deleteTree', paths: ['/alike/a', '/alike/b'] });
+  const values = ['c', 'd'].map((name) => ({ path: `/alike/${name}`, version: 0, data: btoa(bytes + name) }));
+  const written = await adviceOf({ kind: 'setValues', values });
+  expect([deleted.groups.length, written.groups.length]).toEqual([2, 2]);
+});
+
 test('a changed comment is shown beside the changed field', async () => {
   await plant(scene.client, { '/noted': 'host=a\n# a is primary\n' });
   const { groups } = await adviceOf({

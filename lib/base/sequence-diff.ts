@@ -7,9 +7,9 @@
 export type Hunk = [fromA: number, toA: number, fromB: number, toB: number];
 
 type Sequence = readonly string[];
+export type SequenceDiff = (a: Sequence, b: Sequence) => Hunk[];
 
 const distanceMax = 1_000;
-const stepsMax = 10_000_000;
 
 /** A path through both sequences. Its last edit starts at the end of `previous`. */
 interface Path {
@@ -90,10 +90,20 @@ function rangesBetweenAnchors(a: Sequence, b: Sequence): Hunk[] {
   return ranges.reverse();
 }
 
+/** Leaves out the equal items at both ends, so that even a coarse hunk begins with a difference. */
+function trimmed(a: Sequence, b: Sequence, range: Hunk): Hunk {
+  let [fromA, toA, fromB, toB] = range;
+  for (; fromA < toA && fromB < toB && a[fromA] === b[fromB]; fromA += 1) fromB += 1;
+  for (; fromA < toA && fromB < toB && a[toA - 1] === b[toB - 1]; toA -= 1) toB -= 1;
+  return [fromA, toA, fromB, toB];
+}
+
 /** All calls of the returned function share one budget. When that is used up, the hunks are still correct, but larger. */
-export function boundedDiff(): (a: Sequence, b: Sequence) => Hunk[] {
-  const budget = { steps: stepsMax };
+export function boundedDiff(steps = 10_000_000): SequenceDiff {
+  const budget = { steps };
   return (a, b) =>
     shortestDiff(a, b, [0, a.length, 0, b.length], budget) ??
-    rangesBetweenAnchors(a, b).flatMap((range) => shortestDiff(a, b, range, budget) ?? [range]);
+    rangesBetweenAnchors(a, b).flatMap(
+      (range) => shortestDiff(a, b, range, budget) ?? [trimmed(a, b, range)],
+    );
 }

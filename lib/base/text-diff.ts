@@ -1,8 +1,12 @@
 import { boundedDiff, type Hunk } from './sequence-diff';
 
 const lines = /[^\n]*\n|[^\n]+/g;
-/** Each Chinese character counts as a word, and so does each part of a long token such as Base64. */
-const words = /\w{1,64}|[^]/gu;
+/**
+ * A number keeps its sign and its dots, so an IP address or a version is one word. Each Chinese character counts as a word, and so
+ * does each part of a long token such as Base64.
+ */
+const words =
+  /(?:(?<![\w-])-(?=\d))?(?:[\w\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\p{M}]|(?<=\d)\.(?=\d)){1,64}|[^]/gu;
 
 function split(text: string, from: number, to: number, pattern: RegExp) {
   const parts = text.slice(from, to).match(pattern) ?? [];
@@ -12,8 +16,7 @@ function split(text: string, from: number, to: number, pattern: RegExp) {
 }
 
 /** The ranges that differ: first by line, then by word. Pure. */
-export function textDiff(before: string, after: string): Hunk[] {
-  const diff = boundedDiff();
+export function textDiff(before: string, after: string, diff = boundedDiff()): Hunk[] {
   const refined = (range: Hunk, pattern: RegExp): Hunk[] => {
     if (range[0] === range[1] || range[2] === range[3]) return [range];
     const [a, b] = [split(before, range[0], range[1], pattern), split(after, range[2], range[3], pattern)];

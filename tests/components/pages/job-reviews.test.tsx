@@ -1,0 +1,91 @@
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { JobDialog } from '@/components/jobs/job-dialog';
+import { ChangeGroups } from '@/components/review/change-groups';
+import type { ChangeGroup } from '@/lib/api/advice';
+import type { JobRequest } from '@/lib/api/jobs';
+import { openAcl } from '@/lib/protocol/data';
+import { api } from '@/lib/queries/api';
+import { pageScene } from '../../support/dom/page-scene';
+import { renderedText } from '../../support/dom/render';
+import { plant } from '../../support/plant';
+
+const { scene, open } = pageScene('job-reviews');
+
+async function review(request: JobRequest) {
+  const [cluster] = (await api('GET clusters')).clusters;
+  const ignore = () => undefined;
+  const user = open(
+    '/c/job-reviews/tree',
+    <JobDialog
+      cluster={cluster!}
+      request={request}
+      valueChange={() => null}
+      onClose={ignore}
+      onDone={ignore}
+    />,
+  );
+  // The toast of an earlier test is a dialog too.
+  return { user, dialog: await screen.findByRole('dialog', { name: /\?$/ }) };
+}
+
+const children = (parent: string, count: number, valueOf: (at: number) => string) =>
+  Object.fromEntries(Array.from({ length: count }, (_, at) => [`${parent}/n${at}`, valueOf(at)]));
+const exists = async (path: string) => (await scene.client.exists(path)).value !== null;
+
+test('a replacement states its change once, and counts all its znodes', async () => {
+  const values = children('/urls', 120, (at) => `jdbc:mysql://db-old:3306/s${at}?useUnicode=true`);
+  await plant(scene.client, values);
+  const znodes = Object.keys(values).map((path) => ({ path, version: 0 }));
+  const request = { kind: 'replaceText', text: 'db-old', replacement: 'db-new', znodes } as JobRequest;
+  const { user, dialog } = await review(request);
+  const groups = await within(dialog).findByRole('list', { name: 'Planned changes' });
+  expect(groups.textContent).toMatch(
+    /^jdbc:mysql:\/\/db-old → db-new:3306\/…in 120 znodes\/urls\/n0\/.*and 109 more$/,
+  );
+  await user.click(within(groups).getByRole('button', { name: 'and 109 more' }));
+  expect(groups.textContent).toContain('/urls/n119');
+});
+
+test('a group claims no total if the summary covers only a part of the plan, and an import names the path first', () => {
+  const value = { changes: [{ before: '1', after: '2' }], more: 0, isPartial: false };
+  const groups: ChangeGroup[] = [{ op: 'set', paths: ['/a', '/b'], value }];
+  const textOf = (kind: 'import' | 'replaceText', set: number) =>
+    renderedText(
+      <ChangeGroups groups={groups} plan={{ kind, ops: { set, create: 0, acl: 0, delete: 0 } }} />,
+    ).trim();
+  expect(textOf('replaceText', 3)).toBe('1 → 2 in at least 2 znodes /a /b');
+  expect(textOf('import', 2)).toBe('/a /b 1 → 2 in 2 znodes');
+});
+
+test('a small folder is deleted with one sentence and one button', async () => {
+  await plant(scene.client, { '/small': '', ...children('/small', 9, () => 'ab') });
+  const { user, dialog } = await review({ kind: 'deleteTree', paths: ['/small'] });
+  const button = await within(dialog).findByRole('button', { name: 'Delete 10 znodes' });
+  expect(dialog.querySelector('[data-review]')!.textContent).toBe(
+    'This deletes 10 znodes (18 B), and you can undo it.',
+  );
+  await user.click(button);
+  await screen.findByText('Deleted 10 znodes');
+  expect(await exists('/small')).toBe(false);
+});
+
+test('one ephemeral needs no text, and the review says that undo cannot restore it', async () => {
+  await scene.client.create('/provider', null, openAcl, 'ephemeral');
+  const { user, dialog } = await review({ kind: 'deleteTree', paths: ['/provider'] });
+  const button = await within(dialog).findByRole('button', { name: 'Delete 1 znode' });
+  expect(dialog.querySelector('[data-review]')!.textContent).toBe(
+    'Undo cannot restore this ephemeral znode, and its client may not create it again.',
+  );
+  await user.click(button);
+  await screen.findByText('Deleted /provider');
+  expect(await exists('/provider')).toBe(false);
+});
+
+test('a folder with an ephemeral needs its name, and promises no undo', async () => {
+  await plant(scene.client, { '/providers': '' });
+  await scene.client.create('/providers/one', null, openAcl, 'ephemeral');
+  const { dialog } = await review({ kind: 'deleteTree', paths: ['/providers'] });
+  await within(dialog).findByLabelText('Type providers to confirm');
+  expect(dialog.textContent).not.toContain('you can undo');
+});
