@@ -154,7 +154,7 @@ export const jobs = {
     quotaNested: 'only its quota, because a quota exists above or below it',
     quotaUnsupported: 'only its quota, because the console cannot set one here, for example in a chroot',
     quotaRole: 'only its quota, because your role may not edit its parent and /zookeeper/quota',
-    unread: 'the export could not read it',
+    unread: 'the export left it out',
     junk: 'metadata of the operating system or an editor',
     link: 'a symbolic link',
     exists: 'another znode exists there now',

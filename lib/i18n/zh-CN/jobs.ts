@@ -153,7 +153,7 @@ export const jobs: Translation<typeof source> = {
     quotaNested: '仅其配额：其上级或下级已有配额',
     quotaUnsupported: '仅其配额：控制台无法在此处设置配额，例如在 chroot 中',
     quotaRole: '仅其配额：您的角色无权编辑其父 znode 和 /zookeeper/quota',
-    unread: '导出时无法读取',
+    unread: '导出时未包含',
     junk: '由操作系统或编辑器生成',
     link: '符号链接',
     exists: '该路径已有另一个 znode',
