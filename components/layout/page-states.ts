@@ -23,7 +23,7 @@ export const sessionViews = ['hosts', 'watches', 'labels'] as const;
  * texts that may be part of a value.
  */
 const keptParams: Partial<Record<PageName, readonly string[]>> = {
-  tree: ['path', 'tab', 'open', 'q', 'children', 'sort'],
+  tree: ['path', 'tab', 'open', 'q', 'children', 'sort', 'names'],
   watches: ['selected', 'q'],
   changes: ['path', 'below', 'q', 'by', 'kinds', 'session', 'client', 'from', 'hide', 'ephemerals'],
   jobs: [],

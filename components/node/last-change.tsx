@@ -1,17 +1,24 @@
 'use client';
 
+import { useQueryClient } from '@tanstack/react-query';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { Link } from '@/components/ui/link';
 import { Time } from '@/components/ui/time';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ChangeRow } from '@/lib/api/changes';
+import type { NodeResponse } from '@/lib/api/znodes';
+import { consoleTime } from '@/lib/base/console-clock';
 import { useNewestChanges } from '@/lib/queries/changes';
 import { pagePaths } from '@/lib/queries/paths';
+import { nodeKey } from '@/lib/queries/tree-keys';
 
 /** The recorder normally has a change within this time. */
 const retryDelayMs = 500;
 const attemptsMax = 4;
+/** The history has an older change by now, or will never have it. */
+const recentMs = 5_000;
 /** Failed attempts, and jobs that changed only its descendants, can be newer than a znode's last change. */
 const rowsMax = 10;
 
@@ -36,10 +43,20 @@ export function useLastChange(
   path: string,
   mzxid: string | null,
 ): ChangeRow | null | undefined {
+  const client = useQueryClient();
+  const [opened, setOpened] = useState({ path, mzxid });
+  if (opened.path !== path) setOpened({ path, mzxid });
+  // A change that the page has seen happen is recent, whatever the member's clock says.
+  const mayStillCome = (): boolean =>
+    mzxid === null ||
+    mzxid !== opened.mzxid ||
+    client
+      .getQueriesData<NodeResponse>({ queryKey: nodeKey(cluster, path) })
+      .some(([, node]) => node !== undefined && consoleTime(Date.now()) - node.stat.mtime < recentMs);
   const { data, isPending } = useNewestChanges(cluster, { by: 'all', path }, rowsMax, {
     mark: mzxid,
     again: ({ changes }, attempts) =>
-      lastChangeIn(changes, mzxid) === undefined && attempts < attemptsMax && retryDelayMs,
+      lastChangeIn(changes, mzxid) === undefined && attempts < attemptsMax && mayStillCome() && retryDelayMs,
   });
   return isPending ? undefined : (lastChangeIn(data?.changes ?? [], mzxid) ?? null);
 }

@@ -1,14 +1,19 @@
 'use client';
 
-import type { UseQueryResult } from '@tanstack/react-query';
-import { useMemo, useState } from 'react';
+import { useQueryClient, type UseQueryResult } from '@tanstack/react-query';
+import { useEffect, useMemo, useState } from 'react';
 import { useClusterDrafts } from '@/components/editing/use-draft';
 import type { SaveTarget } from '@/components/editing/use-save';
 import { isApiError } from '@/lib/api/errors';
 import type { NodeResponse } from '@/lib/api/znodes';
+import { childrenQuery } from '@/lib/queries/children';
 import { drafts } from '@/lib/queries/drafts';
-import { useLiveNode } from '@/lib/queries/live';
+import { knownNode } from '@/lib/queries/known-node';
+import { useLive, useLiveNode, useRowStore } from '@/lib/queries/live';
+import { watchKey } from '@/lib/queries/live-client';
+import { usePointInTime } from '@/lib/queries/point-in-time';
 import { useNode } from '@/lib/queries/znodes';
+import { placeholderBytesMax } from './first-tab';
 import { isValueRecord } from './value/value-record';
 
 export interface ShownNode {
@@ -36,6 +41,35 @@ function useReadError(path: string, { error, isPending, errorUpdateCount }: UseQ
   return error;
 }
 
+/** Returns the znode as its row has just shown it. */
+function useKnownNode(path: string): NodeResponse | undefined {
+  const { client, rows } = useLive();
+  return useMemo(() => {
+    const isWatched = client.getState().watches.get(watchKey({ path, mode: 'node' }))?.active === true;
+    return knownNode(rows, path, isWatched);
+  }, [client, rows, path]);
+}
+
+/** A longer list is only read when it is shown. */
+const earlyChildrenMax = 1_000;
+
+/** Requests a folder's children together with the folder, if its row suggests that it opens on them. */
+function useEarlyChildren(cluster: string, path: string): void {
+  const client = useQueryClient();
+  const rows = useRowStore();
+  const at = usePointInTime()?.at ?? null;
+  useEffect(() => {
+    const { stat, fault } = rows.get(path) ?? {};
+    if (!stat || fault !== null || stat.dataLength > placeholderBytesMax) return;
+    if (stat.numChildren === 0 || stat.numChildren > earlyChildrenMax) return;
+    const query = childrenQuery(client, cluster, path, '', at, rows);
+    // A list that has failed may be oversize, so it is not requested again.
+    if (client.getQueryState(query.queryKey)?.error) return;
+    void client.prefetchQuery(query);
+    void import('./children/children-tab').catch(() => undefined);
+  }, [client, rows, cluster, path, at]);
+}
+
 /** Reads the znode of the pane, and keeps it up to date. */
 export function useShownNode(cluster: string, path: string): ShownNode {
   const [full, setFull] = useState<string | null>(null);
@@ -43,7 +77,14 @@ export function useShownNode(cluster: string, path: string): ShownNode {
   /** The value is masked again as soon as the user leaves the znode. */
   const [revealed, setRevealed] = useState<string | null>(null);
   if (revealed !== null && revealed !== path) setRevealed(null);
-  const query = useNode(cluster, path, { full: full === path, sync, reveal: revealed === path });
+  const how = { full: full === path, sync, reveal: revealed === path };
+  const known = useKnownNode(path);
+  const query = useNode(cluster, path, how, Object.values(how).includes(true) ? undefined : known);
+  useEarlyChildren(cluster, path);
+  const { rows } = useLive();
+  const isRead = query.isSuccess && !query.isPlaceholderData;
+  // A Stat that arrived during the first read found no znode to be compared with.
+  useEffect(() => (isRead ? rows.recheck(path) : undefined), [rows, path, isRead]);
   // Watches the znode itself, because its tree row may be off screen or removed before its delete event arrives.
   useLiveNode(path);
   const readError = useReadError(path, query);

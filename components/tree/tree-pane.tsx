@@ -8,11 +8,11 @@ import type { DraftsMenuProps } from '@/components/editing/drafts-menu';
 import { useClusterDrafts } from '@/components/editing/use-draft';
 import { IconButton } from '@/components/ui/button';
 import { SearchInput } from '@/components/ui/input';
-import { useLensNames } from '@/lib/queries/lenses';
 import { draftMarksOf } from './draft-marks';
 import { countRows } from './tree-model';
 import { TreeView } from './tree-view';
 import { useFind, type FindOptions } from './use-find';
+import { useRowLabels } from './use-row-labels';
 
 const DraftsMenu = dynamic(
   () => import('@/components/editing/drafts-menu').then((module) => module.DraftsMenu),
@@ -32,7 +32,7 @@ export interface TreePaneProps extends FindOptions {
 export function TreePane(props: TreePaneProps) {
   const { cluster } = props;
   const t = useTranslations('tree');
-  const labels = useLensNames(cluster);
+  const labels = useRowLabels(cluster);
   const pane = useRef<HTMLDivElement>(null);
   const { text, tree, viewKey, field, view, onKeyDown, setFound } = useFind(props, pane);
   const drafts = useClusterDrafts(cluster);

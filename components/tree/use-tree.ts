@@ -9,6 +9,7 @@ import { ancestorPaths } from '@/lib/protocol/path';
 import { useChildLists, type ChildList } from '@/lib/queries/children';
 import { childrenKey } from '@/lib/queries/tree-keys';
 import { useLingeringLists } from '@/lib/queries/deleted-children';
+import { useRowStore } from '@/lib/queries/live';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { filteredTree, matcherOf, type FilteredTree, type TreeFilter } from './tree-filter';
 import { reachable, visibleRows, type Folder } from './tree-model';
@@ -16,6 +17,9 @@ import { useEntrances } from './use-entrances';
 
 /** Above this many children, the server also applies the filter, so that results do not wait for the whole list. */
 const bigFolder = 20_000;
+
+/** A link or a command can open hundreds of folders. Only the last ones get their rows with their names. */
+const foldersWithRows = 6;
 
 const root = '/';
 
@@ -38,6 +42,7 @@ export function useTree(
 ): Tree {
   const client = useQueryClient();
   const at = usePointInTime()?.at ?? null;
+  const rows = useRowStore();
   const { zone } = useDisplay();
   const clock = useMemo(() => clockOf(zone), [zone]);
   const deferredText = useDeferredValue(filter.text);
@@ -46,7 +51,11 @@ export function useTree(
   const whole = useChildLists(
     client,
     cluster,
-    useMemo(() => open.map((path) => ({ path, filter: '' })), [open]),
+    open.map((path, index) => ({
+      path,
+      filter: '',
+      ...(index >= open.length - foldersWithRows && { rows }),
+    })),
   );
   const big = open.filter((_path, index) => (whole[index]?.data?.total ?? 0) > bigFolder).join('\0');
   const searched = useMemo(() => {

@@ -12,7 +12,7 @@ const watchedRowsMax = 80;
 const watchedFoldersMax = 60;
 
 /**
- * Reads the Stats of the visible rows, and watches these rows and the expanded znodes to keep the tree up to date. Rows
+ * Reads the visible rows, and watches these rows and the expanded znodes to keep the tree up to date. Rows
  * that only scroll past are neither read nor watched.
  */
 export function useVisibleWatches(
@@ -30,7 +30,7 @@ export function useVisibleWatches(
     }, debounceMs);
     return () => clearTimeout(timer);
   }, [rows, first, last]);
-  useEffect(() => void stats.load(onScreen), [stats, onScreen, revision]);
+  useEffect(() => void stats.load(onScreen, 'details'), [stats, onScreen, revision]);
 
   const key = useMemo(() => {
     const folders = rows

@@ -5,6 +5,9 @@ export const statsPageMax = 200;
 /** One request for a table's values has at most this many znodes, and omits values above this size. */
 export const listedValuesMax = 100;
 export const listedValueBytesMax = 2_048;
+/** The longest value that is read to find an instance or a Dubbo rule in it. */
+export const instanceBytesMax = 32_768;
+export const overridesMax = 100;
 /** The values that one transaction sets. */
 export const setValuesMax = 100;
 /** The entries of an ACL that is set. More would not fit into the body of a request. */

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { sessionView } from './clusters';
 import { epochMs, hexId, statView, znodePath } from './common';
 import { watchesPerStreamMax } from './limits';
+import { childSummary } from './znodes';
 
 /**
  * Live notifications over server-sent events.
@@ -19,7 +20,14 @@ export const watchMode = z.enum(['node', 'subtree']);
 export type WatchMode = z.infer<typeof watchMode>;
 export const watchTarget = z.object({ path: znodePath, mode: watchMode });
 export type WatchTarget = z.infer<typeof watchTarget>;
-export const watchesRequest = z.object({ watches: z.array(watchTarget).max(watchesPerStreamMax) });
+export const watchesRequest = z.object({
+  watches: z.array(watchTarget).max(watchesPerStreamMax),
+  statsOf: z
+    .array(znodePath)
+    .max(watchesPerStreamMax)
+    .optional()
+    .describe('Returns the Stats of these znodes, read after the watches are set'),
+});
 
 /** Whether each watch is active upstream, or why not (unsupported mode, limit reached, no permission). */
 export const watchesResponse = z.object({
@@ -28,6 +36,12 @@ export const watchesResponse = z.object({
   ),
 });
 export type WatchesResponse = z.infer<typeof watchesResponse>;
+
+/** Every later change has an event, so these Stats show whether an earlier read is still current. */
+export const setWatchesResponse = watchesResponse.extend({
+  stats: z.array(childSummary.extend({ path: z.string() })).optional(),
+});
+export type SetWatchesResponse = z.infer<typeof setWatchesResponse>;
 
 export const helloEvent = z.object({
   stream: z.string(),

@@ -12,6 +12,7 @@ import {
   version,
   znodePath,
 } from './common';
+import { instance, override } from './instances';
 import { aclEntriesMax, childrenPageMax, listedValuesMax, statsPageMax, ttlMsMax } from './limits';
 import { protobufHint } from './protobuf';
 
@@ -59,12 +60,38 @@ export const ancestorOnlyResponse = z.object({ path: z.string(), isWay: z.litera
 export type AncestorOnlyResponse = z.infer<typeof ancestorOnlyResponse>;
 export const nodeOrAncestorResponse = nodeResponse.or(ancestorOnlyResponse);
 
-/** GET /children?path=&offset=&limit=&filter=&at= : one page of sorted names. Sequence suffixes sort numerically. */
+export const childSummary = z.object({
+  name: z.string(),
+  /** For a znode that is only an ancestor of permitted paths, both `stat` and `fault` are null. */
+  stat: statView.nullable(),
+  fault: partError.nullable(),
+  /** A system znode such as /zookeeper, which cannot be deleted. */
+  system: z.boolean(),
+  certainty: certainty.optional(),
+});
+export type ChildSummary = z.infer<typeof childSummary>;
+
+/** The further fields are only present on request. */
+const childRow = childSummary.extend({
+  node: nodeResponse.nullable().optional().describe('As in POST values. Null if the znode cannot be read'),
+  instance: instance.nullable().optional().describe('The instance that the value describes'),
+  label: z.string().nullable().optional().describe('A readable label for a name that is an id'),
+});
+export type ChildRow = z.infer<typeof childRow>;
+
+/** GET /children?path=&offset=&limit=&filter=&rows=&at= : one page of sorted names. Sequence suffixes sort numerically. */
 export const childrenQuery = z.object({
   path: znodePath,
   offset: z.coerce.number().int().min(0).default(0),
   limit: z.coerce.number().int().min(1).max(childrenPageMax).default(childrenPageMax),
   filter: z.string().max(1000).default(''),
+  rows: z.coerce
+    .number()
+    .int()
+    .min(0)
+    .max(listedValuesMax)
+    .optional()
+    .describe('Adds `rows` for this many of the first names, and `overrides`'),
   at: pointInTimeParam,
 });
 export const childrenResponse = z.object({
@@ -79,28 +106,21 @@ export const childrenResponse = z.object({
   matching: z.int(),
   offset: z.int(),
   names: z.array(z.string()),
+  rows: z.array(childRow).optional().describe('Absent if they could not be read'),
+  overrides: z.array(override).optional().describe('Only if the children are Dubbo providers'),
   provenance,
   certainty: certainty.optional(),
 });
 export type ChildrenResponse = z.infer<typeof childrenResponse>;
 
-/** POST /stats {path, names, at}: reads only the Stats of the rows on screen. */
+/** POST /stats {path, names, details, at}: reads the Stats of the rows on screen. */
 export const statsRequest = z.object({
   path: znodePath,
   names: z.array(z.string()).max(statsPageMax),
+  details: z.boolean().optional().describe('Adds `node`, `instance` and `label` to each child'),
   at: pointInTime.optional(),
 });
-export const childSummary = z.object({
-  name: z.string(),
-  /** For a znode that is only an ancestor of permitted paths, both `stat` and `fault` are null. */
-  stat: statView.nullable(),
-  fault: partError.nullable(),
-  /** A system znode such as /zookeeper, which cannot be deleted. */
-  system: z.boolean(),
-  certainty: certainty.optional(),
-});
-export type ChildSummary = z.infer<typeof childSummary>;
-export const statsResponse = z.object({ path: z.string(), children: z.array(childSummary) });
+export const statsResponse = z.object({ path: z.string(), children: z.array(childRow) });
 export type StatsResponse = z.infer<typeof statsResponse>;
 
 /** POST /values {paths, at}: reads the rows on screen like GET /node, but omits all values that are not short. */

@@ -1,5 +1,4 @@
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { LensNames } from '@/lib/api/lenses';
 import type { RegistryView } from '@/lib/base/registry-filter';
 import { api, apiQuery, invalidate } from './api';
 import { useRefreshEvery } from './refresh';
@@ -7,8 +6,6 @@ import { useRefreshEvery } from './refresh';
 const pollMs = 10_000;
 /** While a scan or a verdict is pending. */
 const waitingMs = 2_000;
-/** Names change only when a system gets a new server or table. */
-const namesMs = 60_000;
 
 export function useLenses(cluster: string) {
   const everyMs = useRefreshEvery(pollMs);
@@ -57,14 +54,3 @@ export function useLensReport(cluster: string, system: string, path: string) {
     refetchInterval: ({ state }) => (state.data?.isPending === true ? waitingMs : everyMs),
   });
 }
-
-/** Returns readable labels by path. Empty while loading. */
-export function useLensNames(cluster: string): LensNames['names'] {
-  const { data } = useQuery({
-    ...apiQuery('GET clusters/[cluster]/lenses/names', { cluster }),
-    refetchInterval: namesMs,
-    refetchOnWindowFocus: false,
-  });
-  return data?.names ?? none;
-}
-const none = {};

@@ -2,6 +2,7 @@ import type { SessionView } from '@/lib/api/clusters';
 import type {
   DroppedEvent,
   HelloEvent,
+  SetWatchesResponse,
   WatchMode,
   WatchTarget,
   WatchesResponse,
@@ -17,7 +18,8 @@ import { Listeners, Store } from '@/lib/base/store';
  *
  * `reduceLive` computes the state, and `LiveClient` does the I/O. A component can miss a change in three ways: the
  * stream could not be resumed, the server dropped events, or the znode changed between the read and the start of its
- * watch. The first two emit `resync` and the third `armed`. Both make components read again.
+ * watch. The first two emit `resync`, which makes components read again. The third emits `armed`, with the Stats to
+ * compare.
  */
 
 const debounceMs = 20;
@@ -113,13 +115,23 @@ export type LiveMessage =
   | { readonly kind: 'session'; readonly session: SessionView }
   /** Changes may have been missed, so everything on screen must be read again. */
   | { readonly kind: 'resync' }
-  /** These watches just became active. Data that was read earlier may be stale. */
-  | { readonly kind: 'armed'; readonly targets: readonly WatchTarget[] };
+  /** Watches are about to be requested. */
+  | { readonly kind: 'arming' }
+  /** These watches just became active. Data that was read earlier may be stale. `stats` were read after that. */
+  | {
+      readonly kind: 'armed';
+      readonly targets: readonly WatchTarget[];
+      readonly stats?: SetWatchesResponse['stats'];
+    };
 
 export interface LiveTransport {
   /** Returns the stream's URL. `lastEventId` resumes the stream. */
   readonly eventsUrl: (lastEventId: string | null) => string;
-  readonly setWatches: (stream: string, watches: readonly WatchTarget[]) => Promise<WatchesResponse>;
+  readonly setWatches: (
+    stream: string,
+    watches: readonly WatchTarget[],
+    statsOf: readonly string[],
+  ) => Promise<SetWatchesResponse>;
   readonly open: (url: string) => EventSource;
 }
 
@@ -266,13 +278,17 @@ export class LiveClient {
     this.putting = true;
     try {
       const before = this.getState().watches;
-      const answer = await this.transport.setWatches(stream, set);
+      const isNew = (target: WatchTarget): boolean => before.get(watchKey(target))?.active !== true;
+      this.listeners.notify({ kind: 'arming' });
+      const answer = await this.transport.setWatches(
+        stream,
+        set,
+        set.filter(isNew).map(({ path }) => path),
+      );
       if (this.getState().stream !== stream) return;
       this.step({ kind: 'watches', answer, refused });
-      const armed = answer.watches.filter(
-        (watch) => watch.active && before.get(watchKey(watch))?.active !== true,
-      );
-      if (armed.length > 0) this.listeners.notify({ kind: 'armed', targets: armed });
+      const targets = answer.watches.filter((watch) => watch.active && isNew(watch));
+      if (targets.length > 0) this.listeners.notify({ kind: 'armed', targets, stats: answer.stats });
     } catch {
       // The server may have lost the stream. A new stream requests the same watches again.
       if (this.getState().stream === stream) this.reopen();

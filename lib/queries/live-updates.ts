@@ -1,6 +1,6 @@
 import type { Query, QueryClient } from '@tanstack/react-query';
 import type { StatView } from '@/lib/api/common';
-import type { WatchTarget, ZnodeEvent } from '@/lib/api/live';
+import type { SetWatchesResponse, WatchTarget, ZnodeEvent } from '@/lib/api/live';
 import { isApiError } from '@/lib/api/errors';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { parentPath } from '@/lib/protocol/path';
@@ -10,7 +10,7 @@ import { writeZxid } from './clusters';
 import { Coalescer } from './coalescer';
 import type { LiveMessage } from './live-client';
 import { isPaused } from './refresh';
-import type { RowStats } from './row-stats';
+import type { RowsMark, RowStats } from './row-stats';
 import { refetchSavedWatches } from './saved-watches';
 import { childrenDiffer, nodeDiffers, noOlder } from './stat-compare';
 import { childrenKey, listsKey, nodeKey, nodesKey } from './tree-keys';
@@ -23,6 +23,8 @@ export class LiveUpdates {
   /** Znodes and the overview need no pause: they are small, and the server already merges their events. */
   private readonly nodes = new Coalescer(0);
   private readonly lists = new Coalescer();
+  /** One request for watches is in flight at a time. */
+  private armingAt: RowsMark = { sets: 0, refreshes: 0 };
 
   constructor(
     private readonly client: QueryClient,
@@ -34,8 +36,11 @@ export class LiveUpdates {
     switch (message.kind) {
       case 'znode':
         return this.znode(message.event);
+      case 'arming':
+        this.armingAt = this.rows().mark();
+        return;
       case 'armed':
-        return this.armed(message.targets);
+        return this.armed(message.targets, message.stats);
       case 'resync':
         return this.resync();
       case 'overview':
@@ -98,11 +103,14 @@ export class LiveUpdates {
     this.readNode(path);
   }
 
-  /** Data read before the watch became active may be stale. Comparing Stats costs only one small request. */
-  private armed(targets: readonly WatchTarget[]): void {
+  /** Data read before the watch became active may be stale, which a later Stat shows. */
+  private armed(targets: readonly WatchTarget[], stats: SetWatchesResponse['stats']): void {
     const paths = targets.map((target) => target.path);
-    this.rows().expire(paths.filter((path) => path !== '/'));
-    void this.rows().load(paths);
+    if (stats !== undefined) this.rows().accept(stats, this.armingAt);
+    else {
+      this.rows().expire(paths.filter((path) => path !== '/'));
+      void this.rows().load(paths);
+    }
     if (paths.includes('/')) this.readNode('/');
   }
 

@@ -78,8 +78,8 @@ function newLive(cluster: string, rows: RowStats, updates: LiveUpdates): Live {
   const client = new LiveClient({
     eventsUrl: (lastEventId) =>
       apiUrl('GET clusters/[cluster]/events', { cluster, query: { lastEventId: lastEventId ?? undefined } }),
-    setWatches: (stream, watches) =>
-      api('PUT clusters/[cluster]/events/[stream]', { cluster, stream, body: { watches } }),
+    setWatches: (stream, watches, statsOf) =>
+      api('PUT clusters/[cluster]/events/[stream]', { cluster, stream, body: { watches, statsOf } }),
     open: (url) => {
       ensureBrowserId();
       return new EventSource(url);
@@ -157,9 +157,14 @@ export function useFeedState(feed: FeedStore) {
   return useSyncExternalStore(feed.subscribe, feed.get, feed.get);
 }
 
+/** Returns the store of row Stats, without rendering again when it changes. */
+export function useRowStore(): RowStats {
+  const live = useLive();
+  return (usePointInTime() ?? live).rows;
+}
+
 /** Returns the store of row Stats, and a revision that increases with every change. */
 export function useRowStats(): { rows: RowStats; revision: number } {
-  const live = useLive();
-  const { rows } = usePointInTime() ?? live;
+  const rows = useRowStore();
   return { rows, revision: useSyncExternalStore(rows.subscribe, rows.getRevision, () => 0) };
 }

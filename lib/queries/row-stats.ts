@@ -1,9 +1,11 @@
 import type { AclEntry, StatView } from '@/lib/api/common';
-import type { ChildSummary, NodeResponse } from '@/lib/api/znodes';
+import { statsPageMax } from '@/lib/api/limits';
+import type { ChildRow, ChildSummary, NodeResponse } from '@/lib/api/znodes';
 import { Store } from '@/lib/base/store';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { api } from './api';
-import { statsPageMax } from '@/lib/api/limits';
+import { RowDetails } from './row-details';
+import { nodeDiffers, noOlder } from './stat-compare';
 
 /** Caches the Stats of visible rows, and reads them in batches. When full, it evicts the least recently updated row. */
 
@@ -18,11 +20,31 @@ export interface RowStat {
   readonly certainty?: ChildSummary['certainty'];
   /** Counts the changes seen while the row was cached. Each increment highlights the row once. */
   readonly changes: number;
+  /** The store's count of `sets` when this row was set. */
+  readonly setAt: number;
+}
+
+/**
+ * What a view needs besides the Stat. `details` are read once, and again when an instance changes. `current` details are
+ * read after every change, which a busy znode makes expensive.
+ */
+export type RowNeed = 'stat' | 'details' | 'current';
+
+/** The state of the store when a request was sent. */
+export interface RowsMark {
+  readonly sets: number;
+  readonly refreshes: number;
 }
 
 const letsEveryoneChange = ({ scheme, id, permissions }: AclEntry): boolean =>
   (scheme === 'world' || (scheme === 'ip' && id.endsWith('/0'))) &&
   permissions.some((name) => name !== 'READ');
+
+const isBehind = (stat: StatView, known: StatView): boolean =>
+  !noOlder(stat, known) || (stat.czxid === known.czxid && stat.aversion < known.aversion);
+
+export const withPaths = (parent: string, rows: readonly ChildRow[]) =>
+  rows.map((row) => ({ ...row, path: joinPath(parent, row.name) }));
 
 export class RowStats {
   private readonly rows = new Map<string, RowStat>();
@@ -33,6 +55,8 @@ export class RowStats {
   private readonly revision = new Store(0);
   /** Counts how often all rows were expired. Data that belongs to the rows is then read again too. */
   refreshes = 0;
+  private sets = 0;
+  readonly details = new RowDetails();
 
   constructor(
     private readonly cluster: string,
@@ -66,16 +90,60 @@ export class RowStats {
   readonly getRevision = this.revision.get;
   readonly subscribe = this.revision.subscribe;
 
-  /** Loads the Stats of the paths that are missing or stale. */
-  async load(paths: readonly string[]): Promise<void> {
-    const byParent = new Map<string, string[]>();
+  isReading(path: string): boolean {
+    return this.inFlight.has(path);
+  }
+
+  /** Loads the rows that are missing or stale. */
+  async load(paths: readonly string[], need: RowNeed = 'stat'): Promise<void> {
+    const byParent = new Map<string, { names: string[]; details: boolean }>();
     for (const path of paths) {
       if (path === '/' || this.inFlight.has(path)) continue;
-      if (this.rows.has(path) && !this.stale.has(path)) continue;
-      const parent = parentPath(path);
-      byParent.set(parent, [...(byParent.get(parent) ?? []), nodeName(path)]);
+      const details = this.lacksDetails(path, need);
+      if (!details && this.rows.has(path) && !this.stale.has(path)) continue;
+      const request = byParent.get(parentPath(path)) ?? { names: [], details };
+      request.names.push(nodeName(path));
+      byParent.set(parentPath(path), { names: request.names, details: request.details || details });
     }
-    await Promise.all([...byParent].map(([parent, names]) => this.read(parent, names)));
+    await Promise.all([...byParent].map(([parent, { names, details }]) => this.read(parent, names, details)));
+  }
+
+  private lacksDetails(path: string, need: RowNeed): boolean {
+    if (need === 'stat') return false;
+    const [detail, row] = [this.details.get(path), this.rows.get(path)];
+    if (row === undefined || detail?.refreshes !== this.refreshes) return true;
+    if (row.stat === null) return false;
+    if (detail.stat?.czxid !== row.stat.czxid) return true;
+    // A registration may be created empty, and get its value afterwards.
+    const follows = need === 'current' || detail.instance !== null || detail.stat.dataLength === 0;
+    return follows && nodeDiffers(detail.stat, row.stat);
+  }
+
+  /** Call it before a request whose rows go to `accept`. */
+  mark(): RowsMark {
+    return { sets: this.sets, refreshes: this.refreshes };
+  }
+
+  /** Stores rows from a reply. An event or another reply may have brought a newer Stat in the meantime, which stays. */
+  accept(rows: readonly (ChildRow & { readonly path: string })[], mark: RowsMark): void {
+    for (const row of rows) {
+      const { path, stat } = row;
+      if (row.node !== undefined) this.details.put(path, row, mark.refreshes);
+      const { stat: known = null, setAt = 0 } = this.rows.get(path) ?? {};
+      const isOvertaken = known !== null && setAt > mark.sets;
+      if (isOvertaken && stat !== null && isBehind(stat, known)) continue;
+      // A missing znode has no zxid that shows which of the two is newer.
+      if (isOvertaken && stat === null) this.stale.add(path);
+      else this.set(path, stat, row.fault, row);
+      this.onStat(path, stat);
+    }
+    this.notify();
+  }
+
+  /** Compares the row with the other views again, because one of them has only now been loaded. */
+  recheck(path: string): void {
+    const stat = this.rows.get(path)?.stat;
+    if (stat) this.onStat(path, stat);
   }
 
   /** Stores a Stat from another source, such as an event. */
@@ -89,6 +157,12 @@ export class RowStats {
     if (this.rows.delete(path)) this.notify();
   }
 
+  /** Reads the ids again that have no label, when they are next visible. */
+  expireLabels(): void {
+    this.details.forgetUnlabelledIds();
+    this.notify();
+  }
+
   /** Marks rows as stale, by default all of them. */
   expire(paths?: Iterable<string>): void {
     if (paths === undefined) this.refreshes += 1;
@@ -96,30 +170,20 @@ export class RowStats {
     this.notify();
   }
 
-  private async read(parent: string, names: readonly string[]): Promise<void> {
+  private async read(parent: string, names: readonly string[], details: boolean): Promise<void> {
+    const pathsOf = (some: readonly string[]) => some.map((name) => joinPath(parent, name));
+    for (const path of pathsOf(names)) this.inFlight.add(path);
     for (let start = 0; start < names.length; start += statsPageMax) {
       const batch = names.slice(start, start + statsPageMax);
-      const paths = batch.map((name) => joinPath(parent, name));
-      for (const path of paths) {
-        this.inFlight.add(path);
-        this.stale.delete(path);
-      }
-      try {
-        const answer = await api('POST clusters/[cluster]/stats', {
-          cluster: this.cluster,
-          body: { path: parent, names: batch, at: this.at ?? undefined },
-        });
-        for (const child of answer.children) {
-          const path = joinPath(parent, child.name);
-          this.set(path, child.stat, child.fault, child);
-          this.onStat(path, child.stat);
-        }
-        this.notify();
-      } catch {
-        // The rows stay without details and are requested again when they are next visible.
-      } finally {
-        for (const path of paths) this.inFlight.delete(path);
-      }
+      for (const path of pathsOf(batch)) this.stale.delete(path);
+      const mark = this.mark();
+      const body = { path: parent, names: batch, details: details || undefined, at: this.at ?? undefined };
+      // After an error, the rows stay without details and are requested again when they are next visible.
+      const answer = await api('POST clusters/[cluster]/stats', { cluster: this.cluster, body }).catch(
+        () => null,
+      );
+      for (const path of pathsOf(batch)) this.inFlight.delete(path);
+      if (answer !== null) this.accept(withPaths(parent, answer.children), mark);
     }
   }
 
@@ -139,6 +203,7 @@ export class RowStats {
       system: more?.system ?? before?.system ?? false,
       ...(more?.certainty !== undefined && { certainty: more.certainty }),
       changes: (before?.changes ?? 0) + (differs ? 1 : 0),
+      setAt: (this.sets += 1),
     });
     if (this.rows.size > rowsMax) this.rows.delete(this.rows.keys().next().value as string);
   }

@@ -5,20 +5,12 @@ import { Store } from '@/lib/base/store';
 import type { RowStats } from './row-stats';
 
 /**
- * Caches the short values of a table's visible rows. A value is read when its row's Stat is newer, so it is as live as
- * that Stat. Only one request is in flight, and a pause follows it.
+ * Keeps the short values of a table's visible rows up to date. The first one comes with the row. It is read again when the
+ * row's Stat is newer, so it is as live as that Stat. Only one request is in flight, and a pause follows it.
  */
 
-const entriesMax = 1_000;
 const pauseFirstMs = 150;
 const pauseMaxMs = 10_000;
-
-interface Entry {
-  readonly value: ListedValue;
-  /** The row's Stat when the value was requested. */
-  readonly stat: StatView;
-  readonly refreshes: number;
-}
 
 function isNewer(one: StatView, other: StatView): boolean {
   return one.mzxid === other.mzxid ? one.aversion > other.aversion : BigInt(one.mzxid) > BigInt(other.mzxid);
@@ -27,7 +19,6 @@ function isNewer(one: StatView, other: StatView): boolean {
 export class RowValues {
   /** The error of the last request. */
   error: unknown = null;
-  private readonly entries = new Map<string, Entry>();
   private shown: readonly string[] = [];
   private isBusy = false;
   private readonly revision = new Store(0);
@@ -38,7 +29,7 @@ export class RowValues {
   ) {}
 
   get(path: string): ListedValue | undefined {
-    return this.entries.get(path)?.value;
+    return this.rows.details.value(path)?.value;
   }
 
   readonly getRevision = this.revision.get;
@@ -47,6 +38,10 @@ export class RowValues {
   /** Call it whenever the visible rows or their Stats change. */
   show(paths: readonly string[]): void {
     this.shown = paths;
+    for (const path of paths) {
+      const node = this.get(path)?.node;
+      if (node) this.rows.noteAcl(node);
+    }
     if (!this.isBusy) void this.keepUp();
   }
 
@@ -66,13 +61,14 @@ export class RowValues {
   private isStale(path: string): boolean {
     const { stat = null, fault = null } = this.rows.get(path) ?? {};
     if (stat === null || fault !== null || stat.dataLength > listedValueBytesMax) return false;
-    const entry = this.entries.get(path);
+    if (this.rows.isReading(path)) return false;
+    const entry = this.rows.details.value(path);
     return entry?.refreshes !== this.rows.refreshes || isNewer(stat, entry.value.node?.stat ?? entry.stat);
   }
 
   /** Returns false after an error, or if the member is behind the recorder, which reported the Stat. */
   private async read(paths: string[]): Promise<boolean> {
-    const { rows, entries } = this;
+    const { rows } = this;
     const { refreshes } = rows;
     const stats = paths.map((path) => rows.get(path)!.stat!);
     const values = await this.request(paths).catch((error: unknown) => this.settle(error));
@@ -81,9 +77,7 @@ export class RowValues {
     for (const [index, value] of values.entries()) {
       const { path, node } = value;
       const stat = stats[index]!;
-      entries.delete(path);
-      entries.set(path, { value, stat, refreshes });
-      if (entries.size > entriesMax) entries.delete(entries.keys().next().value!);
+      rows.details.putValue(value, stat, refreshes);
       if (node !== null) rows.noteAcl(node);
       if (node === null || isNewer(node.stat, stat)) rows.expire([path]);
       else if (isNewer(stat, node.stat)) isCurrent = false;

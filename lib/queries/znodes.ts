@@ -67,9 +67,15 @@ export function useNode(
   cluster: string,
   path: string,
   how: { readonly full: boolean; readonly sync: boolean; readonly reveal: boolean },
+  /** Shown until the live znode has been read. */
+  known?: NodeResponse,
 ): UseQueryResult<NodeResponse> {
   const at = usePointInTime()?.at ?? null;
-  const now = useQuery({ ...nodeQuery(cluster, path, how.full, how.sync, how.reveal), enabled: at === null });
+  const now = useQuery({
+    ...nodeQuery(cluster, path, how.full, how.sync, how.reveal),
+    enabled: at === null,
+    placeholderData: known,
+  });
   const past = useQuery({
     ...pastNodeQuery(cluster, path, at ?? 0, how.full, how.reveal),
     enabled: at !== null,

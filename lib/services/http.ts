@@ -36,6 +36,7 @@ import { noteAction } from '@/lib/services/core/clusters/actions';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { asPurpose, purposeOf } from '@/lib/services/core/meter/meter';
 import { clusterChanged } from '@/lib/services/core/probes/changed';
+import { jsonResponse } from '@/lib/services/core/http/compressed';
 import { replyText } from '@/lib/services/core/http/reply-text';
 import { readBody, releaseBody } from '@/lib/services/core/http/request-body';
 import { checkDiskIfInDoubt } from '@/lib/services/core/disk/disk-state';
@@ -231,7 +232,7 @@ export function route<
     const input = { query, body, params, request, headers } as RouteInput<Query, Body, Param>;
     const reply = await handle(input);
     if (reply instanceof Response) return reply;
-    return new Response(replyText(options.reply, reply, options.isShared === true), { headers });
+    return jsonResponse(request, replyText(options.reply, reply, options.isShared === true), headers);
   };
   const handler = (request: Request, context: Context): Promise<Response> =>
     handleRequest(request, options.auth, () => around(request, () => respond(request, context)));

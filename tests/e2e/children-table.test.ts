@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { openAcl, permissions } from '@/lib/protocol/data';
+import { companyZnodes, interfaceOf } from '../support/company-data';
 import { axeFaultsLightAndDark } from './axe';
 import { settingsOf, springConfig } from './everyday-data';
 import { everydayStage, phone } from './everyday-stage';
@@ -61,7 +62,7 @@ test('Refresh reads the table again while the page gets no events', async () => 
   await shows(page, port, '8080');
   await set(`/refresh/shop/${port}`, '9090');
   const read = page.waitForRequest(
-    (request) => request.url().endsWith('/values') && request.postData()!.includes(level),
+    (request) => /\/(stats|values)$/.test(request.url()) && request.postData()!.includes(level),
   );
   await chooseLive(page, 'Refresh');
   await read;
@@ -215,4 +216,134 @@ test('on a phone, a setting is changed by tapping, and a row has the znode menu'
   expect(await valuesOf(port)).toEqual(['9090']);
   await row(page, level).getByRole('button', { name: 'Actions' }).tap();
   await page.getByRole('menuitem', { name: 'Copy value' }).waitFor();
+});
+
+/** Copies a part of the company's tree below `root`, where no lens expects it. */
+async function createCompany(root: string, folder: string): Promise<string> {
+  const own = companyZnodes.filter(({ path }) => `${path}/`.startsWith(`${folder}/`));
+  await create(Object.fromEntries(own.map(({ path, value }) => [root + path, String(value)])));
+  return root + folder;
+}
+
+/** Returns the texts of the rows' cells, without the time in the last one. */
+const cellsOf = (page: Page) =>
+  table(page).evaluate((grid) =>
+    [...grid.querySelectorAll('[data-index]')].map((one) =>
+      [...one.querySelectorAll<HTMLElement>('[role=gridcell]')]
+        .filter((part) => part.querySelector('time') === null)
+        .map((part) => part.innerText.trim())
+        .join('|'),
+    ),
+  );
+const expectCells = (page: Page, ...rows: string[]) => expect.poll(() => cellsOf(page)).toEqual(rows);
+const orderQuery = `/dubbo/${interfaceOf('order', 'OrderQuery')}`;
+
+test('providers show their hosts and weights, with the rules that may override them', async () => {
+  const service = await createCompany('/a', orderQuery);
+  const rule = encodeURIComponent('override://10.20.1.12:20880/x?category=configurators&weight=5');
+  await create({ [`${service}/providers/README`]: 'Do not edit' });
+  const page = await open(`${service}/providers`);
+  const [gray, first, second, third] = [
+    '10.20.1.11:20880|mall-order|gray|1.1.0|10',
+    '10.20.1.11:20880|mall-order|prod|1.0.0|100',
+    '10.20.1.12:20880|mall-order|prod|1.0.0|50',
+    '10.20.1.13:20880|mall-order|prod|1.0.0|100 (default)',
+  ];
+  await expectCells(page, gray, first, second, third, 'README|not an instance');
+  await table(page).getByRole('button', { name: 'Weight' }).click();
+  await expectCells(page, gray, second, first, third, 'README|not an instance');
+  await create({ [`${service}/configurators/${rule}`]: '' });
+  await chooseLive(page, 'Refresh');
+  await page.getByRole('link', { name: '10.20.1.12:20880 weight=5' }).waitFor();
+  const mark = { name: 'A rule may override this' };
+  await row(page, '10.20.1.12:20880').getByRole('img', mark).waitFor();
+  expect(await table(page).getByRole('img', mark).count()).toBe(1);
+  expect(await axeFaultsLightAndDark(page)).toEqual([]);
+  await page.getByRole('searchbox', { name: 'Filter children' }).fill('50');
+  await expectCells(page, second);
+  await page.getByRole('button', { name: 'Show names' }).click();
+  await page.waitForURL(({ searchParams }) => searchParams.get('names') === 'true');
+  await page.reload();
+  await table(page).getByRole('button', { name: 'Name', exact: true }).waitFor();
+  const small = await open(`${service}/providers`, { screen: phone });
+  const weight = row(small, '10.20.1.13:20880').getByText('100 (default)');
+  const box = (await weight.boundingBox())!;
+  expect(box.x + box.width).toBeLessThanOrEqual(390);
+  expect(await weight.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+});
+
+test('instances have their addresses in table and tree, and follow their values', async () => {
+  const folder = await createCompany('/b', '/services/gateway');
+  const page = await open(folder);
+  const ids = (await stage.dev.getChildren(folder)).value.children.toSorted();
+  await expectCells(
+    page,
+    `10.20.9.1:8080|UP|a|${ids[0]}`,
+    `10.20.9.2:8080|UP|b|${ids[1]}`,
+    `10.20.9.3:8080|OUT_OF_SERVICE|b|${ids[2]}`,
+  );
+  await page.getByRole('tree').focus();
+  await page.keyboard.press('ArrowRight');
+  await page.getByRole('treeitem').getByText('10.20.9.1:8080').waitFor();
+  const value = (await stage.dev.getData(`${folder}/${ids[0]}`)).value.data!.toString();
+  await set(`${folder}/${ids[0]}`, value.replace('10.20.9.1', '10.20.9.10'));
+  await row(page, '10.20.9.10:8080').waitFor();
+  await page.getByRole('treeitem').getByText('10.20.9.10:8080').waitFor();
+  // These come after the rows that the table has read.
+  const idOf = (at: number): string => `f${String(at).padStart(3, '0')}`;
+  for (let at = 0; at < 120; at += 1) {
+    const own = value.replaceAll(ids[0]!, idOf(at)).replace('10.20.9.1', `10.30.0.${at}`);
+    await stage.dev.create(`${folder}/${idOf(at)}`, Buffer.from(own), openAcl, 'ephemeral');
+  }
+  await page.getByRole('searchbox', { name: 'Filter children' }).fill('10.30.0.119');
+  await expectCells(page, '10.30.0.119:8080|UP|a|f119');
+});
+
+/** Records the page's requests for znodes. Those that begin after an answer has arrived wait for `release`. */
+async function allowOneRoundTrip(page: Page) {
+  const requests: string[] = [];
+  let isAnswered = false;
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  const reads = /\/api\/clusters\/dev\/(node|children|stats|values|events\/|lenses)/;
+  page.on('response', (response) => (isAnswered ||= response.url().includes('/children')));
+  await page.route(reads, async (route) => {
+    requests.push(reads.exec(route.request().url())![1]!);
+    if (isAnswered) await released;
+    await route.continue();
+  });
+  return { requests, release };
+}
+
+const watchesSet = (page: Page, path: string) =>
+  page.waitForResponse((response) => {
+    const request = response.request();
+    return request.method() === 'PUT' && request.postData()!.includes(`"${path}"`);
+  });
+
+test('a click on a folder is one round trip, and a change before its watches is not lost', async () => {
+  await create(springConfig('/trips', ['cart', 'shop']));
+  const page = await open('/trips');
+  const watched = watchesSet(page, '/trips/shop');
+  await row(page, 'shop').waitFor();
+  await watched;
+  const { requests, release } = await allowOneRoundTrip(page);
+  const held = page.waitForRequest((request) => request.postData()?.includes(`/shop/${port}`) === true);
+  await row(page, 'shop').getByRole('button', { name: 'shop' }).click();
+  for (const [name, value] of Object.entries(settingsOf('shop'))) await shows(page, name, value);
+  await held;
+  await set(`/trips/shop/${port}`, '9090');
+  release();
+  await shows(page, port, '9090');
+  // Only the changed value is read again.
+  expect(requests.filter((name) => name !== 'events/').sort()).toEqual(['children', 'node', 'values']);
+  expect(requests.length).toBeLessThanOrEqual(6);
+  // A value that the table has shown needs no answer.
+  await page.route('**/node?*', () => undefined);
+  await row(page, level).getByRole('button', { name: level }).click();
+  await page
+    .getByRole('region', { name: `/trips/shop/${level}` })
+    .getByRole('textbox')
+    .getByText('INFO')
+    .waitFor();
 });

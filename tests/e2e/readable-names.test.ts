@@ -63,6 +63,7 @@ test('a provider has the same short name on every page', async () => {
   await page.keyboard.press('Escape');
 
   await pathBar(page).getByRole('button', { name: 'providers' }).click();
+  await button(page, 'Show names').click();
   await expectReadable(page, page.getByRole('tabpanel'), path);
   await button(page, 'Watch').click();
   await page.getByRole('menuitemradio', { name: 'Children', exact: true }).click();

@@ -109,7 +109,8 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('against %s', (kind) => {
       await writer().create(path, path.endsWith('/two') ? 'x'.repeat(2_048) : '');
     await inPage(async (page) => {
       await open(page, kind, '/sizes');
-      await page.getByRole('button', { name: 'Measure subtrees' }).click();
+      await page.getByRole('button', { name: 'Subtree sizes' }).click();
+      await page.getByRole('menuitem', { name: 'Measure subtrees' }).click();
       await page.getByText('5 znodes with 2 KiB. New in the last 24 hours: 5 with 2 KiB.').waitFor();
       await page.getByRole('button', { name: 'All below' }).click();
       await page.getByRole('button', { name: 'All below' }).click();

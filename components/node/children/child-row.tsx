@@ -14,6 +14,7 @@ import { PendingMark, ProtectedMark } from '@/components/ui/row-mark';
 import { SiblingName } from '@/components/ui/sibling-name';
 import { Time } from '@/components/ui/time';
 import { Bytes, Num } from '@/components/ui/values';
+import { VisibleText } from '@/components/ui/visible-text';
 import type { PendingChange } from '@/components/ui/znode-commands';
 import type { StatView } from '@/lib/api/common';
 import type { SubtreeSize } from '@/lib/api/sizes';
@@ -25,6 +26,8 @@ import type { RowStat } from '@/lib/queries/row-stats';
 import { isValueRecord } from '../value/value-record';
 import { cellValueOf } from './cell-value';
 import { nameClass, rowClass, wideValueClass, type Columns, type Figure } from './columns';
+import { InstanceCells } from './instance-cells';
+import type { InstanceRow } from './instance-rows';
 import { DraftMark, ValueInput, ValueText, type CellExit } from './value-cell';
 
 interface ChildRowProps {
@@ -37,6 +40,10 @@ interface ChildRowProps {
   readonly columns: Columns;
   readonly row: RowStat | undefined;
   readonly listed: ListedValue | undefined;
+  /** Only set if the children are shown as instances. */
+  readonly instance: InstanceRow | undefined;
+  /** A Dubbo rule may replace the instance's weight. */
+  readonly isOverridden: boolean;
   /** Undefined if the subtree was not measured. */
   readonly size: SubtreeSize | undefined;
   readonly pending: PendingChange | undefined;
@@ -65,7 +72,8 @@ export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
         phoneRowClass,
         'absolute top-0 left-0 w-full border-b border-line text-sm max-sm:content-center',
         // Figures that do not fit beside the value wrap out of view.
-        'sm:flex-wrap sm:content-start sm:overflow-clip',
+        columns.instances === undefined && 'sm:flex-wrap sm:content-start',
+        'sm:overflow-clip',
         isDeleted ? 'bg-danger-soft' : isSelected ? 'bg-selected' : 'hover:bg-hover',
         props.isActive && '-outline-offset-2 outline-accent-text group-focus-visible/grid:outline-2',
       )}
@@ -77,6 +85,8 @@ export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
         <span role="gridcell" className="flex">
           <PendingMark change={props.pending} />
         </span>
+      ) : columns.instances !== undefined && props.instance !== undefined ? (
+        <InstanceCells layout={columns.instances} row={props.instance} isOverridden={props.isOverridden} />
       ) : (
         props.onExit === null && (
           <div className="flex gap-x-2 max-sm:contents">
@@ -104,7 +114,8 @@ export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
   );
 });
 
-function NameCell({ path, around, columns, row, isDeleted, isProtected }: ChildRowProps) {
+function NameCell({ path, around, columns, row, instance, isDeleted, isProtected }: ChildRowProps) {
+  const address = instance?.instance?.address ?? '';
   const t = useTranslations('node.children');
   const owner = row?.stat?.ephemeralOwner ?? '0x0';
   return (
@@ -121,7 +132,13 @@ function NameCell({ path, around, columns, row, isDeleted, isProtected }: ChildR
         data-name
         className={cx('relative min-w-0', isDeleted ? 'text-danger-text line-through' : 'link')}
       >
-        <SiblingName name={nodeName(path)} around={around} />
+        {address === '' ? (
+          <SiblingName name={nodeName(path)} around={around} />
+        ) : (
+          <span title={address} className="block truncate font-mono text-xs">
+            <VisibleText text={address} />
+          </span>
+        )}
       </button>
       {owner !== '0x0' && (
         <span

@@ -1,10 +1,11 @@
 'use client';
 
 import { ArrowDown, ArrowUp } from 'lucide-react';
+import type { CSSProperties } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { nextSort, type Sort } from '@/components/ui/sort';
-import { nameClass, rowClass, type Columns, type Figure } from './columns';
+import { nameClass, rowClass, type Columns } from './columns';
 import { sortedMax } from './use-child-order';
 
 export const headPx = 32;
@@ -19,27 +20,29 @@ export function ChildrenHead(props: {
   readonly columns: Columns;
 }) {
   const { sort, onSort, count, columns } = props;
+  const { instances } = columns;
   const t = useTranslations('node.children');
-  const sortable = (head: Figure | 'name', className: string) => {
+  const sortable = (head: string, text: string, className: string, style?: CSSProperties, hint?: string) => {
     const active = sort?.column === head ? sort : null;
     const Arrow = active?.descending === true ? ArrowDown : ArrowUp;
-    const tooMany = !loadedColumns.includes(head) && count > sortedMax;
+    const tooMany = !loadedColumns.includes(head) && instances?.isInNames !== true && count > sortedMax;
     return (
       <span
         key={head}
         role="columnheader"
         aria-sort={active === null ? undefined : active.descending ? 'descending' : 'ascending'}
         className={className}
+        style={style}
       >
         <button
           type="button"
           disabled={tooMany}
-          title={tooMany ? t('tooManyToSort', { max: String(sortedMax) }) : undefined}
+          title={tooMany ? t('tooManyToSort', { max: String(sortedMax) }) : hint}
           onClick={() => onSort(nextSort(sort, head))}
-          className="font-medium whitespace-nowrap not-disabled:hover:text-ink"
+          className="max-w-full truncate font-medium not-disabled:hover:text-ink"
         >
           {active !== null && <Arrow aria-hidden size={12} className="mr-0.5 inline text-accent-text" />}
-          {t(head)}
+          {text}
         </button>
       </span>
     );
@@ -52,13 +55,26 @@ export function ChildrenHead(props: {
         style={{ height: headPx }}
         className={cx(rowClass, 'border-b border-line bg-sunken text-xs font-medium text-ink-2')}
       >
-        {sortable('name', nameClass(columns))}
+        {instances === undefined
+          ? sortable('name', t('name'), nameClass(columns))
+          : sortable('address', t('instances.columns.address'), cx('flex', nameClass(columns)))}
+        {instances?.columns.map(({ field, style, isFigure }) =>
+          sortable(
+            field,
+            t(`instances.columns.${field}`),
+            cx('flex min-w-0', isFigure && 'justify-end'),
+            style,
+            field === 'weight' || field === 'since' ? t(`instances.hints.${field}`) : undefined,
+          ),
+        )}
         {columns.hasValues && (
           <span role="columnheader" className="min-w-0 flex-1 px-1.5">
             {t('value')}
           </span>
         )}
-        {columns.figures.map(([figure, look]) => sortable(figure, cx('flex shrink-0 justify-end', look)))}
+        {columns.figures.map(([figure, look]) =>
+          sortable(figure, t(figure), cx('flex shrink-0 justify-end', look)),
+        )}
       </div>
     </div>
   );

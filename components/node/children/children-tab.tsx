@@ -2,6 +2,7 @@
 
 import { useQueryClient } from '@tanstack/react-query';
 import { ListTree } from 'lucide-react';
+import { parseAsBoolean, useQueryState } from 'nuqs';
 import { useDeferredValue, useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { NoAccess } from '@/components/editing/no-access';
@@ -13,16 +14,19 @@ import { EmptyState, ErrorState } from '@/components/ui/states';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { StatView } from '@/lib/api/common';
 import { isApiError } from '@/lib/api/errors';
-import { clockOf, formatNumber } from '@/lib/base/format';
-import { nameHas } from '@/lib/base/readable-names';
-import { useChildren, type ChildList } from '@/lib/queries/children';
+import { formatNumber } from '@/lib/base/format';
+import { useChildren, useOverrides, type ChildList } from '@/lib/queries/children';
 import { useLingeringLists } from '@/lib/queries/deleted-children';
 import type { DraftKey } from '@/lib/queries/draft-store';
+import { useRowStore } from '@/lib/queries/live';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { useSizes } from '@/lib/queries/sizes';
 import { ChildrenTable } from './children-table';
-import { SubtreeSizes } from './subtree-sizes';
+import { OverrideNote } from './override-note';
+import { SizesMenu, SubtreeSizes } from './subtree-sizes';
 import { UnsavedValues } from './unsaved-values';
+import { useChildFilter } from './use-child-filter';
+import { useInstances } from './use-instances';
 
 export interface ChildrenTabProps {
   readonly cluster: ClusterView;
@@ -37,17 +41,12 @@ export interface ChildrenTabProps {
   readonly onCreate: (() => void) | null;
 }
 
-/** Shows the children and their values as a table. */
+/** Shows the children as a table: as instances if they are, or else with their names and values. */
 export function ChildrenTab(props: ChildrenTabProps) {
-  const { cluster, path, stat, filter } = props;
+  const { cluster, path, stat } = props;
   const t = useTranslations('node.children');
-  const { locale } = useDisplay();
-  const client = useQueryClient();
-  const { data, error, refetch } = useChildren(client, cluster.id, path, '');
-  const sizes = useSizes(cluster.id, path);
-  const measured = sizes.view?.state === 'done' ? sizes.view.children : null;
-  const needle = useDeferredValue(filter.trim().toLowerCase());
-  const { names, deleted } = useShownNames(path, data, needle);
+  const { data, error, refetch } = useChildren(useQueryClient(), cluster.id, path, '', useRowStore());
+  const { names, deleted } = useListedNames(path, data);
   if (isApiError(error, 'NO_AUTH')) return <NoAccess cluster={cluster} />;
   if (data === undefined && error !== null) {
     return <ErrorState error={error} subject={path} onRetry={() => void refetch()} />;
@@ -67,55 +66,89 @@ export function ChildrenTab(props: ChildrenTabProps) {
       </EmptyState>
     );
   }
+  return <ChildrenView {...props} list={data} names={names} deleted={deleted} />;
+}
+
+interface ChildrenViewProps extends ChildrenTabProps {
+  readonly list: ChildList;
+  readonly names: readonly string[];
+  readonly deleted: readonly string[];
+}
+
+function ChildrenView(props: ChildrenViewProps) {
+  const { cluster, path, filter, list } = props;
+  const t = useTranslations('node.children');
+  const { locale } = useDisplay();
+  const sizes = useSizes(cluster.id, path);
+  const measured = sizes.view?.state === 'done' ? sizes.view.children : null;
+  const [showsNames, setShowsNames] = useQueryState('names', parseAsBoolean.withDefault(false));
+  const found = useInstances(path, props.names);
+  const instances = showsNames ? null : found;
+  const overrides = useOverrides(cluster.id, path, instances?.kind === 'dubboProvider') ?? [];
+  const needle = useDeferredValue(filter.trim().toLowerCase());
+  const { names, unread } = useChildFilter(path, props.names, needle, found, showsNames);
+  const deleted = useMemo(() => props.deleted.filter((name) => names.includes(name)), [props.deleted, names]);
   const number = (value: number): string => formatNumber(value, locale);
   return (
     <div className="flex h-full min-h-0 flex-col">
-      <div className="flex flex-wrap items-center gap-2 border-b border-line px-3 py-1.5">
+      <div className="flex flex-wrap items-center gap-x-2 gap-y-1 border-b border-line px-3 py-1.5">
         <SearchInput
           label={t('filter')}
           value={filter}
           onChange={(event) => props.onFilter(event.target.value)}
-          className="w-56"
+          className="w-48 sm:w-56"
         />
         <span role="status" className="tnum text-xs text-ink-3">
-          {t('count', { shown: number(names.length - deleted.length), total: number(data.total) })}
-          {data.names.length < data.matching &&
-            ` · ${t('reading', { count: number(data.names.length), total: number(data.matching) })}`}
+          {t('count', { shown: number(names.length - deleted.length), total: number(list.total) })}
+          {list.names.length < list.matching &&
+            ` · ${t('reading', { count: number(list.names.length), total: number(list.matching) })}`}
+          {unread > 0 && ` · ${t('instances.unsearched', { count: unread })}`}
+        </span>
+        <span className="ml-auto flex items-center gap-2 text-xs text-ink-2">
+          {found !== null && (
+            <span>
+              {t(`instances.kinds.${found.kind}`)} ·{' '}
+              <button type="button" className="link py-1" onClick={() => void setShowsNames(!showsNames)}>
+                {t(showsNames ? 'instances.showInstances' : 'instances.showNames')}
+              </button>
+            </span>
+          )}
+          {/* The sizes are columns beside the names. */}
+          <SizesMenu sizes={sizes} onMeasure={() => found !== null && void setShowsNames(true)} />
         </span>
         <SubtreeSizes sizes={sizes} />
       </div>
+      <OverrideNote cluster={cluster.id} overrides={overrides} />
       {names.length === 0 ? (
         <EmptyState
-          title={t('noMatch', { filter })}
+          title={t(found === null ? 'noMatch' : 'instances.noMatch', { filter })}
           actions={<Button onClick={() => props.onFilter('')}>{t('clear')}</Button>}
         >
-          {t('noMatchNext', { total: number(data.total) })}
+          {t('noMatchNext', { total: number(list.total) })}
         </EmptyState>
       ) : (
-        <ChildrenTable {...{ cluster, path, names, deleted }} sizes={measured} onOpen={props.onOpen} />
+        <ChildrenTable
+          {...{ cluster, path, names, deleted, instances, overrides }}
+          sizes={measured}
+          onOpen={props.onOpen}
+        />
       )}
       {props.drafts.length > 0 && <UnsavedValues cluster={cluster} path={path} keys={props.drafts} />}
     </div>
   );
 }
 
-/** Returns the names that match the filter, and those among them that were just deleted. */
-function useShownNames(path: string, list: ChildList | undefined, needle: string) {
-  const { zone } = useDisplay();
+/** Returns the names, and those among them that were just deleted. */
+function useListedNames(path: string, list: ChildList | undefined) {
   const complete = useMemo(
     () => new Map(list !== undefined && list.names.length === list.total ? [[path, list.names]] : []),
     [list, path],
   );
-  const lists = useLingeringLists(usePointInTime()?.at, complete);
-  return useMemo(() => {
-    const lingering = lists.get(path);
-    const clock = clockOf(zone);
-    const matches = (name: string): boolean => needle === '' || nameHas(name, needle, clock);
-    return {
-      names: (lingering ?? list)?.names.filter(matches) ?? [],
-      deleted: [...(lingering?.deleted.keys() ?? [])].filter(matches),
-    };
-  }, [lists, list, path, needle, zone]);
+  const lingering = useLingeringLists(usePointInTime()?.at, complete).get(path);
+  return useMemo(
+    () => ({ names: (lingering ?? list)?.names ?? [], deleted: [...(lingering?.deleted.keys() ?? [])] }),
+    [lingering, list],
+  );
 }
 
 function CreateButton({ onCreate }: { readonly onCreate: () => void }) {

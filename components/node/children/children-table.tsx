@@ -20,7 +20,9 @@ import { usePhone } from '@/components/ui/use-phone';
 import { useZnodeCommands } from '@/components/ui/znode-commands';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { SizesView } from '@/lib/api/sizes';
+import type { Override } from '@/lib/api/instances';
 import { joinPath } from '@/lib/protocol/path';
+import { firstRows } from '@/lib/queries/children';
 import { drafts } from '@/lib/queries/drafts';
 import { useRowStats } from '@/lib/queries/live';
 import type { RowValues } from '@/lib/queries/row-values';
@@ -30,7 +32,9 @@ import { cellValueOf, inPlaceText } from './cell-value';
 import { ChildRow } from './child-row';
 import { ChildrenHead, headPx } from './children-head';
 import { columnsOf, contentsWith, nameWidthPx, noContents, type Columns } from './columns';
+import { isOverridden } from './instance-rows';
 import { useChildOrder, useChildSort } from './use-child-order';
+import { useInstanceOrder, type Instances } from './use-instances';
 import { useTableInput, type Cursor, type TableContext } from './use-table-input';
 import { useVisibleRows } from './use-visible-rows';
 
@@ -43,6 +47,9 @@ interface ChildrenTableProps extends Pick<TableContext, 'path' | 'names' | 'dele
   readonly cluster: ClusterView;
   /** Null until the user has measured the subtrees. */
   readonly sizes: SizesView['children'] | null;
+  /** Null shows the names. */
+  readonly instances: Instances | null;
+  readonly overrides: readonly Override[];
 }
 
 function useRowWindow(grid: RefObject<HTMLElement | null>, count: number, cursorIndex: number) {
@@ -101,25 +108,47 @@ function useEditPlace(
   };
 }
 
-function useColumns(visible: readonly string[], isMeasured: boolean, keepsFigures: boolean): Columns {
+function useColumns(props: ChildrenTableProps, visible: readonly string[], keepsFigures: boolean): Columns {
   const { rows } = useRowStats();
   const [known, setKnown] = useState(noContents);
+  // The first rows come with the names, so the table has its columns before it knows its height.
+  const first = props.names.slice(0, firstRows).map((name) => joinPath(props.path, name));
   const contents = contentsWith(
     known,
-    visible.map((child) => rows.get(child)),
+    [...first, ...visible].map((child) => rows.get(child)),
   );
   if (contents !== known) setKnown(contents);
-  return useMemo(() => columnsOf(contents, isMeasured, keepsFigures), [contents, isMeasured, keepsFigures]);
+  const [isMeasured, instances] = [props.sizes !== null, props.instances?.layout];
+  return useMemo(
+    () =>
+      instances === undefined
+        ? columnsOf(contents, isMeasured, keepsFigures)
+        : { hasValues: false, keepsFigures, figures: [], instances },
+    [contents, isMeasured, keepsFigures, instances],
+  );
+}
+
+function useOrder({ path, names, sizes, instances }: ChildrenTableProps) {
+  const [sort, setSort] = useChildSort(names.length, sizes !== null, instances?.layout);
+  const byName = useChildOrder(path, names, instances === null ? sort : null, sizes);
+  return { sort, setSort, names: useInstanceOrder(path, byName, sort, instances) };
+}
+
+function useNameWidth({ names, instances }: ChildrenTableProps): CSSProperties {
+  const addressPx = instances?.layout.addressPx;
+  return useMemo(
+    () => ({ '--name-width': `${addressPx ?? nameWidthPx(names)}px` }) as CSSProperties,
+    [names, addressPx],
+  );
 }
 
 /** Renders only the visible rows. It is one tab stop. */
 export function ChildrenTable(props: ChildrenTableProps) {
-  const { cluster, path, deleted, sizes } = props;
+  const { cluster, path, deleted, sizes, instances } = props;
   const t = useTranslations('node.children');
   const id = useId();
   const grid = useRef<HTMLDivElement>(null);
-  const [sort, setSort] = useChildSort(props.names.length, sizes !== null);
-  const names = useChildOrder(path, props.names, sort, sizes);
+  const { sort, setSort, names } = useOrder(props);
   const [cursor, setCursor] = useState<Cursor | null>(null);
   const cursorName = cursor?.name;
   const index = useMemo(
@@ -132,8 +161,13 @@ export function ChildrenTable(props: ChildrenTableProps) {
     .map((name) => joinPath(path, name));
   const { rows } = useRowStats();
   const { pending } = useZnodeCommands();
-  const columns = useColumns(visible, sizes !== null, sort !== null && sort.column !== 'name');
-  const values = useVisibleRows(cluster.id, visible, columns.hasValues);
+  const columns = useColumns(props, visible, sort !== null && sort.column !== 'name');
+  const values = useVisibleRows(
+    cluster.id,
+    visible,
+    columns.hasValues,
+    instances === null ? 'details' : 'current',
+  );
   const editPlaceOf = useEditPlace(cluster, path, values, columns.hasValues);
   const pageRows = Math.max(1, last - first - 1);
   const { selected, onExit, handlers } = useTableInput({
@@ -147,10 +181,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
     scrollToIndex,
     editPlaceOf,
   });
-  const nameWidth = useMemo(
-    () => ({ '--name-width': `${nameWidthPx(props.names)}px` }) as CSSProperties,
-    [props.names],
-  );
+  const nameWidth = useNameWidth(props);
   return (
     <>
       {values.error !== null && <ErrorNote error={values.error} subject={path} className="m-2" />}
@@ -175,10 +206,12 @@ export function ChildrenTable(props: ChildrenTableProps) {
             const name = names[at]!;
             const child = joinPath(path, name);
             const isDeleted = deleted.includes(name);
+            const instance = instances?.rowOf(name);
             return (
               <ChildRow
                 key={name}
-                {...{ heightPx, columns, isDeleted }}
+                {...{ heightPx, columns, isDeleted, instance }}
+                isOverridden={isOverridden(instance, props.overrides)}
                 cluster={cluster.id}
                 path={child}
                 id={`${id}-${at}`}

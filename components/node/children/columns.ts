@@ -1,5 +1,6 @@
 import { shortPath } from '@/lib/base/readable-names';
 import type { RowStat } from '@/lib/queries/row-stats';
+import type { InstanceLayout } from './instance-columns';
 
 /** The table's columns. A column appears when the first row has something for it, and then stays. */
 
@@ -11,6 +12,8 @@ export interface Columns {
   readonly keepsFigures: boolean;
   /** The figures, with their classes. */
   readonly figures: readonly (readonly [Figure, string])[];
+  /** Set if the children are shown as instances. It replaces all other columns. */
+  readonly instances?: InstanceLayout;
 }
 
 export interface Contents {
@@ -52,8 +55,10 @@ export function columnsOf(contents: Contents, isMeasured: boolean, keepsFigures:
 }
 
 export const rowClass = 'flex items-center gap-x-2 px-3';
-export const nameClass = ({ hasValues }: Columns): string =>
-  hasValues ? 'min-w-0 sm:w-(--name-width) sm:max-w-1/2 sm:shrink-0' : 'min-w-0 flex-1';
+export const nameClass = ({ hasValues, instances }: Columns): string =>
+  hasValues || instances !== undefined
+    ? 'min-w-0 sm:w-(--name-width) sm:max-w-1/2 sm:shrink-0'
+    : 'min-w-0 flex-1';
 export const wideValueClass = 'sm:max-w-[calc(100%-min(var(--name-width),50%)-9px)] sm:flex-auto';
 
 const sampledNames = 500;

@@ -1,10 +1,11 @@
 'use client';
 
-import { Square, Sigma } from 'lucide-react';
+import { ChartPie, Ellipsis, Sigma, Square } from 'lucide-react';
+import { useRouter } from 'next/navigation';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
+import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
-import { Link } from '@/components/ui/link';
+import { Menu, MenuItem } from '@/components/ui/menu';
 import { SpeedNote } from '@/components/ui/speed-note';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
@@ -12,36 +13,44 @@ import type { SizesView } from '@/lib/api/sizes';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import type { useSizes } from '@/lib/queries/sizes';
 
-/** Measures the subtree on request. Shows the progress, then the totals and how much of them is new. */
-export function SubtreeSizes({ sizes }: { readonly sizes: ReturnType<typeof useSizes> }) {
+type Sizes = ReturnType<typeof useSizes>;
+
+export function SizesMenu({ sizes, onMeasure }: { readonly sizes: Sizes; readonly onMeasure: () => void }) {
   const t = useTranslations('node.children.sizes');
-  const { view, start, stop, path, usageHref } = sizes;
+  const router = useRouter();
+  const { view, start, path, usageHref } = sizes;
+  const measure = (): void => {
+    onMeasure();
+    start.mutate({ path });
+  };
+  return (
+    <Menu align="end" trigger={<IconButton icon={Ellipsis} label={t('menu')} />}>
+      <MenuItem icon={Sigma} disabled={start.isPending || view?.state === 'running'} onSelect={measure}>
+        <span title={t('cost')}>{t(view?.state === 'done' ? 'again' : 'start')}</span>
+      </MenuItem>
+      <MenuItem icon={ChartPie} onSelect={() => router.push(usageHref)}>
+        {t('usage')}
+      </MenuItem>
+    </Menu>
+  );
+}
+
+/** Shows the progress of a measurement, then the totals and how much of them is new. */
+export function SubtreeSizes({ sizes }: { readonly sizes: Sizes }) {
+  const t = useTranslations('node.children.sizes');
+  const { view, start, stop } = sizes;
   return (
     <>
-      <span className="ml-auto flex items-center gap-2">
-        <Link href={usageHref} className="link text-xs">
-          {t('usage')}
-        </Link>
-        {view?.state === 'running' ? (
-          <>
-            <span role="status" className="tnum text-xs text-ink-2">
-              <Progress view={view} />
-            </span>
-            <Button icon={Square} busy={stop.isPending} onClick={() => stop.mutate(view.id)}>
-              {t('stop')}
-            </Button>
-          </>
-        ) : (
-          <Button
-            icon={Sigma}
-            title={t('cost')}
-            busy={start.isPending}
-            onClick={() => start.mutate({ path })}
-          >
-            {t(view?.state === 'done' ? 'again' : 'start')}
+      {view?.state === 'running' && (
+        <span className="flex w-full items-center justify-end gap-2">
+          <span role="status" className="tnum text-xs text-ink-2">
+            <Progress view={view} />
+          </span>
+          <Button icon={Square} busy={stop.isPending} onClick={() => stop.mutate(view.id)}>
+            {t('stop')}
           </Button>
-        )}
-      </span>
+        </span>
+      )}
       <SpeedNote speed={view?.speed} className="w-full text-right" />
       {view?.state === 'done' && <Total view={view} />}
       {view?.state === 'failed' && (

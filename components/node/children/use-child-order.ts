@@ -8,6 +8,7 @@ import type { StatView } from '@/lib/api/common';
 import type { SizesView, SubtreeSize } from '@/lib/api/sizes';
 import { joinPath } from '@/lib/protocol/path';
 import { useRowStats } from '@/lib/queries/live';
+import type { InstanceLayout } from './instance-columns';
 
 /** Sorting by a Stat field reads the Stats of all children, so it is limited to this many. */
 export const sortedMax = 2_000;
@@ -29,14 +30,16 @@ const sizeKeys: Readonly<Record<string, keyof SubtreeSize>> = {
 export function useChildSort(
   count: number,
   hasSizes: boolean,
+  instances: InstanceLayout | undefined,
 ): readonly [Sort | null, (sort: Sort | null) => void] {
   const [text, setText] = useQueryState('sort', parseAsString);
   const sort = useMemo(() => sortFromText(text), [text]);
-  const columns = [
-    'name',
-    ...(count > sortedMax ? [] : Object.keys(keys)),
-    ...(hasSizes ? Object.keys(sizeKeys) : []),
-  ];
+  const columns =
+    instances === undefined
+      ? ['name', ...(count > sortedMax ? [] : Object.keys(keys)), ...(hasSizes ? Object.keys(sizeKeys) : [])]
+      : count > sortedMax && !instances.isInNames
+        ? []
+        : ['address', ...instances.columns.map(({ field }) => field)];
   return [
     sort !== null && columns.includes(sort.column) ? sort : null,
     (next) => void setText(sortToText(next)),

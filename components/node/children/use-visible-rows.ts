@@ -7,7 +7,7 @@ import { fallbackPollMs, useLiveState, useRowStats, useWatches } from '@/lib/que
 import { watchKey } from '@/lib/queries/live-client';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { useRefreshEvery } from '@/lib/queries/refresh';
-import type { RowStats } from '@/lib/queries/row-stats';
+import type { RowNeed, RowStats } from '@/lib/queries/row-stats';
 import { RowValues } from '@/lib/queries/row-values';
 
 /** Rows are read once scrolling has paused for this long. A watch costs more, so it waits longer. */
@@ -55,7 +55,12 @@ function useLiveRows(paths: readonly string[], rows: RowStats): void {
 }
 
 /** Reads the Stats and short values of the visible rows, and keeps them up to date. Rows that scroll past cost nothing. */
-export function useVisibleRows(cluster: string, visible: readonly string[], hasValues: boolean): RowValues {
+export function useVisibleRows(
+  cluster: string,
+  visible: readonly string[],
+  hasValues: boolean,
+  need: RowNeed,
+): RowValues {
   const { rows, revision } = useRowStats();
   const at = usePointInTime()?.at;
   const values = useMemo(
@@ -69,9 +74,9 @@ export function useVisibleRows(cluster: string, visible: readonly string[], hasV
   useSyncExternalStore(values.subscribe, values.getRevision, () => 0);
   const paths = useSettled(visible, readAfterMs);
   useEffect(() => {
-    void rows.load(paths);
+    void rows.load(paths, need);
     values.show(hasValues ? paths : []);
-  }, [rows, revision, values, paths, hasValues]);
+  }, [rows, revision, values, paths, hasValues, need]);
   useEffect(() => () => values.show([]), [values]);
   useLiveRows(useSettled(visible, watchAfterMs), rows);
   return values;

@@ -10,7 +10,8 @@ export const routes = {
     'POST clusters/[cluster]/acl/lockout': 'Checks whether an ACL would lock the console out',
     'POST clusters/[cluster]/advice': 'Returns the warnings for intended writes',
     'POST clusters/[cluster]/digest': 'Computes the digest ACL id for a user name and password',
-    'GET clusters/[cluster]/children': 'Lists the children of a znode, a page at a time',
+    'GET clusters/[cluster]/children':
+      'Lists the children of a znode, a page at a time, and on request their Stats and short values',
     'POST clusters/[cluster]/stats': 'Reads the Stats of many znodes',
     'POST clusters/[cluster]/values': 'Reads many znodes, and omits their long values',
     'GET clusters/[cluster]/create-modes': 'Lists the kinds of znodes that can be created',

@@ -12,7 +12,7 @@ export const routes: Translation<typeof source> = {
     'POST clusters/[cluster]/acl/lockout': '检查某个 ACL 是否会使控制台失去访问权限',
     'POST clusters/[cluster]/advice': '返回即将进行的写入的警告',
     'POST clusters/[cluster]/digest': '根据用户名和密码计算 digest ACL 的 ID',
-    'GET clusters/[cluster]/children': '分页列出子 znode',
+    'GET clusters/[cluster]/children': '分页列出子节点，可同时返回其 Stat 和较短的值',
     'POST clusters/[cluster]/stats': '批量读取 znode 的 Stat',
     'POST clusters/[cluster]/values': '批量读取 znode，并省略较长的值',
     'GET clusters/[cluster]/create-modes': '列出可创建的 znode 类型',

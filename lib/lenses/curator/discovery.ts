@@ -1,5 +1,6 @@
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { harmless, shell } from '../command';
+import { hostWithPort, registeredInstance, type RegisteredInstance } from '../instance';
 import { say, type Cell, type Finding, type LensReader, type Memory, type Report, type Znode } from '../lens';
 import { groupBy } from '@/lib/base/group-by';
 import { createdAt, fieldsOf, jsonOf, numberOf, objectIn, textOf, utf8Text, type Fields } from '../values';
@@ -79,6 +80,30 @@ function flavourOf(payload: unknown): Flavour {
   return type.startsWith('org.springframework.cloud') ? 'springcloud' : 'curator';
 }
 
+const metadataOf = (fields: Fields): Fields => fieldsOf(fieldsOf(fields['payload'])?.['metadata']) ?? {};
+
+function addressOf(fields: Fields): string {
+  const port = numberOf(fields['port']) ?? numberOf(fields['sslPort']);
+  return hostWithPort(textOf(fields['address']) ?? '', port);
+}
+
+/** Only Spring Cloud writes a status. */
+const statusOf = (fields: Fields): string | null =>
+  fields['enabled'] === false ? 'disabled' : textOf(metadataOf(fields)['instance_status']);
+
+export function discoveredInstanceOf(path: string, fields: Fields): RegisteredInstance | null {
+  if (!isInstanceAt(path, fields)) return null;
+  const [address, metadata] = [addressOf(fields), metadataOf(fields)];
+  return registeredInstance('discovery', address, numberOf(fields['registrationTimeUTC']), {
+    id: nodeName(path) === address ? null : nodeName(path),
+    sslPort: textOf(fields['sslPort']),
+    status: statusOf(fields),
+    zone: textOf(metadata['zone']),
+    version: textOf(metadata['version']),
+    weight: textOf(metadata['weight']),
+  });
+}
+
 export async function readServices(reader: LensReader, root: string): Promise<Services> {
   const names = await reader.children(root);
   const read = (names ?? []).slice(0, servicesMax);
@@ -94,17 +119,14 @@ export async function readServices(reader: LensReader, root: string): Promise<Se
     const fields = await objectIn({ text: reader.text }, znode);
     if (fields === null && (znode?.data.length ?? 0) > 0) unreadable.push({ service, path });
     if (znode === null || fields === null || !isInstanceAt(path, fields)) continue;
-    const host = textOf(fields['address']) ?? '';
-    const port = numberOf(fields['port']) ?? numberOf(fields['sslPort']);
-    const status = textOf(fieldsOf(fieldsOf(fields['payload'])?.['metadata'])?.['instance_status']) ?? 'UP';
     instances.push({
       service,
       path,
       flavour: flavourOf(fields['payload']),
-      isOff: fields['enabled'] === false || status !== 'UP',
+      isOff: (statusOf(fields) ?? 'UP') !== 'UP',
       isDynamic: (textOf(fields['serviceType']) ?? 'DYNAMIC').startsWith('DYNAMIC'),
-      host,
-      address: port === null ? host : `${host}:${port}`,
+      host: textOf(fields['address']) ?? '',
+      address: addressOf(fields),
       since: createdAt(znode.stat),
       session: znode.stat.ephemeralOwner,
     });

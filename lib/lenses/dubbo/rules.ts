@@ -12,7 +12,7 @@ const groupsMax = 20;
 const rulesMax = 500;
 
 /** A top-level `enabled: false` disables the whole rule. */
-const isInForce = (text: string): boolean => !/^enabled:\s*false\b/m.test(text);
+export const isInForce = (text: string): boolean => !/^enabled:\s*false\b/m.test(text);
 const switchesOff = (text: string): boolean =>
   /^[ \t-]+(?:disabled:\s*['"]?true|weight:\s*['"]?0)['"]?\s*$/m.test(text);
 

@@ -2,6 +2,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { ifAllowed } from '../hidden';
 import type { LensReader } from '../lens';
 import { changedAt, createdAt, fieldsIn, fieldsOf, numberOf, numbersOf, objectIn, textOf } from '../values';
+import { listenersOf } from './broker';
 
 /** Topics and the state of their partitions, based on ZkData.scala (TopicZNode, TopicPartitionStateZNode). */
 
@@ -161,8 +162,6 @@ export interface Broker {
 }
 
 /** Removes the scheme from an endpoint such as `SSL://h:9093`. */
-const addressOf = (endpoint: string): string => endpoint.replace(/^[^:]*:\/\//, '');
-
 export async function readBrokers(reader: LensReader, root: string): Promise<Broker[]> {
   const parent = joinPath(root, 'brokers/ids');
   const names = (await reader.children(parent)) ?? [];
@@ -172,16 +171,10 @@ export async function readBrokers(reader: LensReader, root: string): Promise<Bro
     const id = numberOf(names[index]);
     if (znode === null || id === null) continue;
     const fields = await fieldsIn(reader, znode);
-    const given = fields['endpoints'];
-    const endpoints = (Array.isArray(given) ? given : []).flatMap((one) => textOf(one) ?? []);
-    const host = textOf(fields['host']);
-    const port = numberOf(fields['port']);
-    const plain = host === null || port === null || port < 0 ? null : `${host}:${port}`;
     brokers.push({
       id,
       path: znode.path,
-      endpoints,
-      address: endpoints[0] === undefined ? plain : addressOf(endpoints[0]),
+      ...listenersOf(fields),
       rack: textOf(fields['rack']),
       since: createdAt(znode.stat),
       czxid: znode.stat.czxid,

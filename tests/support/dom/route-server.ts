@@ -4,6 +4,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import { encodingHeader } from '@/lib/config/host';
 import type { RouteHandler } from '@/lib/services/http';
 import { root } from '../project-files.mjs';
 
@@ -42,6 +43,8 @@ async function serve(request: IncomingMessage, response: ServerResponse): Promis
   response.once('close', () => closed.abort());
   try {
     const { status, headers, body } = await answer(request, closed.signal);
+    // The console's HTTP server renames this header too.
+    if (headers.has(encodingHeader)) response.setHeader('content-encoding', headers.get(encodingHeader)!);
     response.writeHead(status, Object.fromEntries(headers));
     const reader = body?.getReader();
     const cancel = () => void reader?.cancel().catch(() => undefined);

@@ -1,5 +1,6 @@
 import type { Metadata } from 'next';
 import { pageTitle } from '../../page-title';
+import { EarlyRead } from './early-read';
 import { TreePage } from './tree-page';
 
 export function generateMetadata(): Promise<Metadata> {
@@ -7,5 +8,11 @@ export function generateMetadata(): Promise<Metadata> {
 }
 
 export default async function Page({ params }: { readonly params: Promise<{ readonly cluster: string }> }) {
-  return <TreePage clusterId={decodeURIComponent((await params).cluster)} />;
+  const cluster = decodeURIComponent((await params).cluster);
+  return (
+    <>
+      <EarlyRead cluster={cluster} />
+      <TreePage clusterId={cluster} />
+    </>
+  );
 }

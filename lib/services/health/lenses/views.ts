@@ -156,3 +156,9 @@ export function lensNamesOf(cluster: ClusterSettings): LensNames {
   const names = roots.flatMap(({ report }) => [...(report?.names ?? [])]);
   return { names: Object.fromEntries(names.slice(0, namesMax)) };
 }
+
+/** Returns a function that looks up a znode's label in the last reports. */
+export function lensLabels(cluster: ClusterSettings): (path: string) => string | undefined {
+  const roots = visibleRoots(cluster, currentPermissions(cluster.id));
+  return (path) => roots.find(({ report }) => report?.names?.has(path))?.report?.names?.get(path);
+}

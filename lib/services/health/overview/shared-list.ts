@@ -8,6 +8,7 @@ import type { Viewer } from '@/lib/access/viewer';
 import { clustersResponse, clusterView as clusterViewSchema } from '@/lib/api/clusters';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, encodingHeader } from '@/lib/config/host';
+import { acceptsGzip } from '@/lib/services/core/http/compressed';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
@@ -170,8 +171,7 @@ function sharedBody(): Body | Promise<Body> {
 export async function sharedListResponse(request: Request, headers: Headers): Promise<Response> {
   const { plain, gzipped } = await sharedBody();
   headers.set('vary', 'accept-encoding');
-  if (!/\bgzip\b(?!;\s*q=0(\.0*)?\s*(,|$))/i.test(request.headers.get('accept-encoding') ?? ''))
-    return new Response(plain, { headers });
+  if (!acceptsGzip(request)) return new Response(plain, { headers });
   headers.set(encodingHeader, 'gzip');
   return new Response(gzipped, { headers });
 }

@@ -7,8 +7,8 @@ import type { ChildSummary, StatsResponse } from '@/lib/api/znodes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { joinPath } from '@/lib/protocol/path';
-import { requireVisible } from '@/lib/services/core/access/visibility';
+import { joinPath, nodeName, parentPath, pathError } from '@/lib/protocol/path';
+import { currentVisibility, requireVisible } from '@/lib/services/core/access/visibility';
 import { asApiError, withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession, type ClusterSession } from '@/lib/services/core/clusters/sessions';
 import { visibleStat } from '@/lib/services/core/clusters/visible-children';
@@ -56,6 +56,20 @@ async function summary(
     if (!isApiError(known)) throw error;
     return { name, stat: null, fault: { code: known.code, message: known.message }, system };
   }
+}
+
+/** Like `readStats`, for znodes with any parents. The root and invalid paths are left out. */
+export function readStatsOfPaths(
+  cluster: ClusterSettings,
+  paths: readonly string[],
+): Promise<(ChildSummary & { path: string })[]> {
+  const [session, visibility] = [clusterSession(cluster), currentVisibility(cluster.id)];
+  const read = async (path: string) => ({
+    path,
+    ...(await summary(session, visibility, parentPath(path), nodeName(path))),
+  });
+  const valid = paths.filter((path) => path !== '/' && pathError(path) === null);
+  return withApiErrors(session, '/', () => pMap(valid, read, { concurrency }));
 }
 
 /** Returns the Stats of the named children. An unreadable child gets its own error and does not fail the rest. */

@@ -155,6 +155,7 @@ function queriesFor({ id, handler }: Route, path: string): string[] {
   if (id.endsWith('/export')) return exportFormats.map((format) => `${base}&format=${format}`);
   if (id.endsWith('/client')) return ['address=127.0.0.1', `session=${known['sessions']![0]}`];
   const times = 'at' in shape && 'path' in shape ? [base, `${base}&at=${scene.times.before}`] : [base];
+  if ('rows' in shape) return times.flatMap((query) => [query, `${query}&rows=100`]);
   return 'reveal' in shape ? times.flatMap((query) => [query, `${query}&reveal=1`]) : times;
 }
 

@@ -1,5 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
-import { watchesRequest, watchesResponse } from '@/lib/api/live';
+import { setWatchesResponse, watchesRequest } from '@/lib/api/live';
+import { readStatsOfPaths } from '@/lib/services/tree/browse/stats';
 import { liveHub } from '@/lib/services/tree/live/feeds';
 
 /** Changes nothing in the cluster, so read-only clusters allow it. */
@@ -10,7 +11,14 @@ export const PUT = clusterRoute(
     where: 'somewhere',
     act: 'read',
     body: watchesRequest,
-    reply: watchesResponse,
+    reply: setWatchesResponse,
   },
-  (cluster, { body, params }) => liveHub(cluster).setWatches(params.stream, body.watches),
+  async (cluster, { body: { watches, statsOf }, params }) => {
+    const answer = await liveHub(cluster).setWatches(params.stream, watches);
+    if (statsOf === undefined) return answer;
+    // Without a connection, an inactive watch could only get an error, and would delay the answer.
+    const active = new Set(answer.watches.flatMap(({ path, active }) => (active ? [path] : [])));
+    const paths = statsOf.filter((path) => active.has(path));
+    return { ...answer, stats: paths.length === 0 ? [] : await readStatsOfPaths(cluster, paths) };
+  },
 );

@@ -1,0 +1,79 @@
+import type { CSSProperties } from 'react';
+import type { Instance } from '@/lib/api/instances';
+import {
+  fieldNames,
+  isInNames,
+  textOf,
+  type Field,
+  type FieldWords,
+  type InstanceKind,
+} from './instance-rows';
+
+export interface InstanceColumn {
+  readonly field: Field;
+  /** Aligned to the right, and never cut. */
+  readonly isFigure: boolean;
+  readonly style: CSSProperties;
+}
+
+/** The columns of a list of instances. One appears when any instance has something for it. */
+export interface InstanceLayout {
+  readonly isInNames: boolean;
+  readonly addressPx: number;
+  readonly columns: readonly InstanceColumn[];
+}
+
+/** Rows off screen cannot be laid out, so widths are estimated from the number of characters. */
+const characterPx = 7.4;
+/** Room for the marks beside an address. */
+const marksPx = 26;
+const addressCharactersMin = 16;
+const fieldCharactersMax = 40;
+/** Fits a date with hours and minutes. */
+const sincePx = 104;
+/** Room for the arrow of the sort order, and for the mark of a rule. */
+const markCharacters = 2;
+/** An id is usually a UUID, whose beginning is enough to recognise it. */
+const shrinkOf: Partial<Record<Field, number>> = {
+  id: 20,
+  otherListeners: 20,
+  weight: 0,
+  since: 0,
+  status: 0,
+};
+
+/** A Chinese character is about as wide as two letters. */
+const widthOf = (text: string): number => text.length + (text.match(/[\u2E80-\uFFEF]/g)?.length ?? 0);
+
+export function layoutOf(
+  kind: InstanceKind,
+  instances: readonly Instance[],
+  words: FieldWords,
+  headOf: (field: Field) => string,
+): InstanceLayout {
+  const widest = (of: (instance: Instance) => string): number =>
+    instances.reduce((most, instance) => Math.max(most, widthOf(of(instance))), 0);
+  const basisOf = (field: Field): number => {
+    if (field === 'since') return sincePx;
+    // Most lists have only Dubbo's own protocol.
+    if (field === 'protocol' && instances.every(({ fields }) => (fields[field] ?? 'dubbo') === 'dubbo'))
+      return 0;
+    const width = Math.min(
+      fieldCharactersMax,
+      widest((instance) => textOf(instance, field, words)),
+    );
+    const marked = field === 'weight' ? width + markCharacters : width;
+    return width === 0 ? 0 : Math.ceil(characterPx * Math.max(marked, widthOf(headOf(field)) + 1));
+  };
+  const columns = fieldNames.flatMap((field) => {
+    const basis = basisOf(field);
+    const isFigure = field === 'weight' || field === 'since';
+    const shrink = basis < sincePx && field === 'id' ? 0 : (shrinkOf[field] ?? 1);
+    return basis === 0 ? [] : [{ field, isFigure, style: { flex: `1 ${shrink} ${basis}px` } }];
+  });
+  const addressWidth = Math.max(
+    addressCharactersMin,
+    widest(({ address }) => address),
+  );
+  return { isInNames: isInNames(kind), addressPx: Math.ceil(characterPx * addressWidth) + marksPx, columns };
+}

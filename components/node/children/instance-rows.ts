@@ -1,0 +1,88 @@
+import type { Instance, Override } from '@/lib/api/instances';
+import { defaultWeight, dubboInstanceOf } from '@/lib/lenses/dubbo/instance';
+import type { RowDetail } from '@/lib/queries/row-details';
+
+/** Decides which children are instances, and what their cells say. */
+
+export type InstanceKind = Instance['kind'];
+
+export type InstanceRow =
+  | { readonly instance: Instance; readonly other?: undefined }
+  | { readonly instance?: undefined; readonly other: 'loading' | 'other' | NonNullable<RowDetail['unread']> };
+
+export const fieldNames = [
+  'protocol',
+  'application',
+  'group',
+  'version',
+  'status',
+  'zone',
+  'sslPort',
+  'id',
+  'listener',
+  'otherListeners',
+  'rack',
+  'weight',
+  'since',
+] as const;
+export type Field = (typeof fieldNames)[number];
+
+/** Dubbo's names say everything, so its rows need not be read. */
+export const isInNames = (kind: InstanceKind): boolean =>
+  kind === 'dubboProvider' || kind === 'dubboConsumer';
+
+const loading: InstanceRow = { other: 'loading' };
+const notAnInstance: InstanceRow = { other: 'other' };
+
+export function rowOfName(parent: string, name: string): InstanceRow {
+  const instance = dubboInstanceOf(parent, name);
+  return instance === null ? notAnInstance : { instance };
+}
+
+export function rowOfDetail(detail: RowDetail | undefined): InstanceRow {
+  if (detail === undefined) return loading;
+  const { instance, unread, stat } = detail;
+  if (instance === null) return unread === null ? notAnInstance : { other: unread };
+  return { instance: { ...instance, since: instance.since ?? (stat?.ctime || null) } };
+}
+
+/** One copied registration among many settings must not hide their values. */
+const othersPerInstanceMax = 3;
+
+/** Returns the commonest kind of the rows, if they are a list of instances. Rows that were not read say nothing. */
+export function kindOf(rows: readonly InstanceRow[]): InstanceKind | null {
+  const counts = new Map<InstanceKind, number>();
+  for (const { instance } of rows)
+    if (instance) counts.set(instance.kind, (counts.get(instance.kind) ?? 0) + 1);
+  const [kind, count] = [...counts].sort((one, other) => other[1] - one[1])[0] ?? [null, 0];
+  const others = rows.filter(({ other }) => other === 'other').length;
+  return others <= othersPerInstanceMax * count ? kind : null;
+}
+
+export const hasDefaultWeight = ({ kind, fields }: Instance): boolean =>
+  kind === 'dubboProvider' && fields['weight'] === undefined;
+
+export interface FieldWords {
+  readonly disabled: string;
+  readonly defaultWeight: string;
+}
+
+/** Returns a cell's text, which the filter searches too. */
+export function textOf(instance: Instance, field: Exclude<Field, 'since'>, words: FieldWords): string {
+  if (field === 'weight' && hasDefaultWeight(instance)) return words.defaultWeight;
+  const text = instance.fields[field] ?? '';
+  return field === 'status' && text === 'disabled' ? words.disabled : text;
+}
+
+export function sortKeyOf({ instance }: InstanceRow, column: string): string | number | null {
+  if (instance === undefined) return null;
+  if (column === 'address') return instance.address || null;
+  if (column === 'since') return instance.since;
+  const text = column === 'weight' && hasDefaultWeight(instance) ? defaultWeight : instance.fields[column];
+  if (text === undefined) return null;
+  return column !== 'weight' ? text : Number.isFinite(Number(text)) ? Number(text) : null;
+}
+
+export const isOverridden = (row: InstanceRow | undefined, overrides: readonly Override[]): boolean =>
+  row?.instance?.kind === 'dubboProvider' &&
+  overrides.some(({ address }) => address === null || address === row.instance.address);

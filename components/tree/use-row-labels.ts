@@ -1,0 +1,20 @@
+'use client';
+
+import { useEffect, useRef, useSyncExternalStore } from 'react';
+import { useNamedCluster } from '@/lib/queries/clusters';
+import { useRowStore } from '@/lib/queries/live';
+
+const none = {};
+
+/** Returns the labels that came with the rows, by path. */
+export function useRowLabels(cluster: string): Readonly<Record<string, string>> {
+  const rows = useRowStore();
+  // An application that was found after its rows were read may have labels for them.
+  const applications = useNamedCluster(cluster)?.applications ?? 0;
+  const before = useRef(applications);
+  useEffect(() => {
+    if (applications > before.current) rows.expireLabels();
+    before.current = applications;
+  }, [applications, rows]);
+  return useSyncExternalStore(rows.subscribe, rows.details.labels, () => none);
+}
