@@ -21,7 +21,7 @@ export interface RowStat {
   /** Counts the changes seen while the row was cached. Each increment highlights the row once. */
   readonly changes: number;
   /** The store's count of `sets` when this row was set. */
-  readonly setAt: number;
+  readonly setAt?: number;
 }
 
 /**

@@ -327,6 +327,8 @@ test('a click on a folder is one round trip, and a change before its watches is 
   const watched = watchesSet(page, '/trips/shop');
   await row(page, 'shop').waitFor();
   await watched;
+  // Rows that wait for their watches would be polled.
+  await chooseLive(page, 'Pause');
   const { requests, release } = await allowOneRoundTrip(page);
   const held = page.waitForRequest((request) => request.postData()?.includes(`/shop/${port}`) === true);
   await row(page, 'shop').getByRole('button', { name: 'shop' }).click();

@@ -83,6 +83,10 @@ export function sortKeyOf({ instance }: InstanceRow, column: string): string | n
   return column !== 'weight' ? text : Number.isFinite(Number(text)) ? Number(text) : null;
 }
 
-export const isOverridden = (row: InstanceRow | undefined, overrides: readonly Override[]): boolean =>
-  row?.instance?.kind === 'dubboProvider' &&
-  overrides.some(({ address }) => address === null || address === row.instance.address);
+export function isOverridden(row: InstanceRow | undefined, overrides: readonly Override[]): boolean {
+  const instance = row?.instance;
+  return (
+    instance?.kind === 'dubboProvider' &&
+    overrides.some(({ address }) => address === null || address === instance.address)
+  );
+}
