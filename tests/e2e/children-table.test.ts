@@ -348,4 +348,5 @@ test('a click on a folder is one round trip, and a change before its watches is 
     .getByRole('textbox')
     .getByText('INFO')
     .waitFor();
+  expect(requests.filter((name) => name === 'children')).toHaveLength(1);
 });

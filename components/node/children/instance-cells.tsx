@@ -21,6 +21,7 @@ interface InstanceCellsProps {
 const labelled: readonly Field[] = ['zone', 'sslPort', 'id', 'rack', 'weight'];
 /** On a phone, the cells share one line, and these give way first. */
 const minor: readonly Field[] = ['id', 'otherListeners', 'application'];
+const uncutCharacters = 8;
 
 /** The cells after the address, or why a child has none. */
 export function InstanceCells({ layout, row: { instance, other }, isOverridden }: InstanceCellsProps) {
@@ -68,7 +69,7 @@ function Cell({ column: { field, style, isFigure }, instance, isOverridden }: Ce
       className={cx(
         'relative min-w-0 truncate text-xs max-sm:!grow-0 max-sm:!basis-auto max-sm:empty:hidden',
         isFigure && 'tnum text-right',
-        minor.includes(field) && text.length > 8 && 'max-sm:!shrink-20',
+        text.length <= uncutCharacters ? 'max-sm:!shrink-0' : minor.includes(field) && 'max-sm:!shrink-20',
         field === 'since' && 'max-sm:hidden',
         isOff ? 'font-medium text-warn-text' : (field === 'since' || field === 'id') && 'text-ink-2',
       )}

@@ -31,6 +31,8 @@ const addressCharactersMin = 16;
 const fieldCharactersMax = 40;
 /** Fits a date with hours and minutes. */
 const sincePx = 104;
+/** Cutting a narrower column would leave nothing to read. */
+const uncutPx = 64;
 /** Room for the arrow of the sort order, and for the mark of a rule. */
 const markCharacters = 2;
 /** An id is usually a UUID, whose beginning is enough to recognise it. */
@@ -42,8 +44,9 @@ const shrinkOf: Partial<Record<Field, number>> = {
   status: 0,
 };
 
-/** A Chinese character is about as wide as two letters. */
-const widthOf = (text: string): number => text.length + (text.match(/[\u2E80-\uFFEF]/g)?.length ?? 0);
+/** A Chinese character is about as wide as two letters, and a capital is a little wider than one. */
+const widthOf = (text: string): number =>
+  text.length + (text.match(/[\u2E80-\uFFEF]/g)?.length ?? 0) + (text.match(/[A-Z]/g)?.length ?? 0) / 4;
 
 export function layoutOf(
   kind: InstanceKind,
@@ -68,7 +71,7 @@ export function layoutOf(
   const columns = fieldNames.flatMap((field) => {
     const basis = basisOf(field);
     const isFigure = field === 'weight' || field === 'since';
-    const shrink = basis < sincePx && field === 'id' ? 0 : (shrinkOf[field] ?? 1);
+    const shrink = basis < uncutPx ? 0 : (shrinkOf[field] ?? 1);
     return basis === 0 ? [] : [{ field, isFigure, style: { flex: `1 ${shrink} ${basis}px` } }];
   });
   const addressWidth = Math.max(
