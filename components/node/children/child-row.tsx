@@ -1,7 +1,7 @@
 'use client';
 
 import { Ellipsis, Zap } from 'lucide-react';
-import { memo, type ReactNode } from 'react';
+import { memo, useContext, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useDraft } from '@/components/editing/use-draft';
 import { CertaintyMark } from '@/components/ui/certainty-note';
@@ -21,7 +21,8 @@ import type { SubtreeSize } from '@/lib/api/sizes';
 import type { ListedValue } from '@/lib/api/znodes';
 import { formatAbsolute, formatAge } from '@/lib/base/format';
 import { driftOf } from '@/lib/data/editing/edit';
-import { nodeName } from '@/lib/protocol/path';
+import { isWithin, nodeName } from '@/lib/protocol/path';
+import { OwnMovesContext } from '@/lib/queries/own-moves';
 import type { RowStat } from '@/lib/queries/row-stats';
 import { isValueRecord } from '../value/value-record';
 import { cellValueOf } from './cell-value';
@@ -172,6 +173,9 @@ function ValueCell({ cluster, path, row, listed, columns, pending, isDeleted, on
   const kept = useDraft(cluster, path, 'value', isValueRecord);
   const record = kept.value;
   const [node, stat] = [listed?.node ?? null, row?.stat ?? null];
+  const value = cellValueOf(row, listed, record);
+  // The row of a znode that has just moved is about to be replaced.
+  const hasMoved = useContext(OwnMovesContext).some(({ from }) => isWithin(path, from));
   return (
     <span
       role="gridcell"
@@ -191,9 +195,10 @@ function ValueCell({ cluster, path, row, listed, columns, pending, isDeleted, on
           onExit={onExit}
         />
       ) : (
-        !isDeleted && (
+        !isDeleted &&
+        !(hasMoved && value.kind === 'unknown') && (
           <>
-            <ValueText value={cellValueOf(row, listed, record)} bytes={stat?.dataLength ?? 0} />
+            <ValueText value={value} bytes={stat?.dataLength ?? 0} />
             {record !== null && <DraftMark drift={driftOf(record.base, stat ?? record.base)} />}
           </>
         )
