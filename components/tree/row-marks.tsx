@@ -21,16 +21,17 @@ interface RowMarksProps {
   readonly name: string;
   readonly row: RowStat | undefined;
   readonly isProtected: boolean;
+  readonly hasLabel: boolean;
 }
 
-export function RowMarks({ path, name, row, isProtected }: RowMarksProps) {
+export function RowMarks({ path, name, row, isProtected, hasLabel }: RowMarksProps) {
   const t = useTranslations('tree');
   const { locale } = useDisplay();
   const stat = row?.stat ?? null;
   const ephemeral = stat !== null && stat.ephemeralOwner !== '0x0';
   const sequence = sequenceOf(name);
-  // A long name, such as a Dubbo provider's, needs the room.
-  const isLong = name.length > longNameMin;
+  // A label or a long name, such as a Dubbo provider's, needs the room.
+  const isLong = hasLabel || name.length > longNameMin;
   return (
     <span className="ml-auto flex shrink-0 items-center gap-1.5 pl-2 text-xs text-ink-3">
       <CertaintyMark certainty={row?.certainty} />

@@ -22,7 +22,6 @@ import { formatNumber } from '@/lib/base/format';
 import { PendingMark } from '@/components/ui/row-mark';
 import { SiblingName } from '@/components/ui/sibling-name';
 import type { PendingChange } from '@/components/ui/znode-commands';
-import { urlOfName } from '@/lib/base/url-names';
 import type { RowStat } from '@/lib/queries/row-stats';
 import { DraftMark, type DraftMarkKind } from './draft-marks';
 import { RowMarks, sequenceOf } from './row-marks';
@@ -34,6 +33,8 @@ const indentPx = 16;
 const deepLevel = 10;
 const deepestLevel = 26;
 const deepIndentPx = 3;
+/** About as many characters of an id stay beside its label. */
+const shownIdMin = 11;
 
 /** Indents a row, and draws a guide line below the chevron of each ancestor. */
 export function indent(level: number): CSSProperties {
@@ -95,6 +96,7 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
   const t = useTranslations('tree');
   const changes = stat?.changes ?? 0;
   const isDeleted = row.isDeleted === true;
+  const isLabelledId = label !== undefined && row.name.length > shownIdMin;
   return (
     <div
       id={id}
@@ -141,7 +143,14 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
       >
         {iconOf(props)}
       </span>
-      <span className={cx('relative min-w-0', isDeleted && 'line-through')}>
+      {/* An id says less than its label, so it gives way first. */}
+      <span
+        className={cx(
+          'relative shrink-[100]',
+          isLabelledId ? 'min-w-20' : 'min-w-0',
+          isDeleted && 'line-through',
+        )}
+      >
         <SiblingName
           name={row.name}
           around={around}
@@ -149,10 +158,7 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
           match={props.match}
         />
       </span>
-      {/* A URL's short name already has the address that its label would repeat. */}
-      {label !== undefined && urlOfName(row.name) === null && (
-        <span className="relative ml-2 truncate text-xs text-ink-2">{label}</span>
-      )}
+      {label !== undefined && <span className="relative ml-2 truncate text-xs text-ink-2">{label}</span>}
       <span className="relative ml-auto flex shrink-0 items-center">
         {(props.draft === 'own' || (props.draft === 'below' && !row.expanded)) && (
           <DraftMark kind={props.draft} />
@@ -162,7 +168,13 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
         ) : props.pending !== undefined ? (
           <PendingMark change={props.pending} />
         ) : (
-          <RowMarks path={row.path} name={row.name} row={stat} isProtected={props.isProtected} />
+          <RowMarks
+            path={row.path}
+            name={row.name}
+            row={stat}
+            isProtected={props.isProtected}
+            hasLabel={label !== undefined}
+          />
         )}
         {changes > 0 && <span className="sr-only">{t('changed')}</span>}
         {/* Not every phone opens a context menu on a long press. */}

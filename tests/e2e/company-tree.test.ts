@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
-import { companyZnodes, interfaceOf } from '../support/company-data';
+import { companyZnodes, gateways, interfaceOf } from '../support/company-data';
 import { cluster, companyStage } from './company-stage';
 import { laptop, phone } from './everyday-stage';
 import { valueText } from './pages';
@@ -65,6 +65,32 @@ describe('names', () => {
     await stage.company.client.create(path.replace('pid%3D', 'pid%3D9'), null, openAcl, 'ephemeral');
     await expect.poll(async () => new Set(await checksums()).size).toBe(2);
   });
+});
+
+test('an instance’s row has its whole address beside its id', async () => {
+  const [id, host] = Object.entries(gateways)[0]!;
+  const page = await openTree(`/services/gateway/${id}`);
+  const label = treeRow(page, id).getByText(`${host}:8080`);
+  expect(await label.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+});
+
+test.each(['en-GB', 'zh-CN'])('a service’s hosts are three actions away in %s', async (locale) => {
+  const page = await open(pagePaths.overview(cluster), { ...laptop, locale });
+  const answerTo = async (text: string, answer: RegExp): Promise<void> => {
+    await page
+      .getByRole('button', { name: /^(Command palette|命令面板)/ })
+      .first()
+      .click();
+    await page.getByRole('dialog').getByRole('combobox').fill(text);
+    await page.getByRole('option', { selected: true, name: /\/(dubbo|services)/ }).waitFor();
+    await page.keyboard.press('Enter');
+    await expect.poll(() => page.getByRole('grid').innerText()).toMatch(answer);
+  };
+  await answerTo(
+    'OrderQueryService',
+    /1\.11:20880\s[^]*?\s10\s[^]*1\.12:20880\s[^]*?\s50\s[^]*1\.13:20880\s/,
+  );
+  await answerTo('gateway', /10\.20\.9\.1:8080[^]*10\.20\.9\.2:8080[^]*10\.20\.9\.3:8080/);
 });
 
 describe('the cursor', () => {

@@ -74,7 +74,7 @@ async function isForEveryone(
 async function openCreate(page: Page, cluster: string): Promise<void> {
   await page.goto(pageUrl(console.url, cluster, 'tree', '/'));
   await page
-    .getByRole('button', { name: /^(Create child|创建子 znode)$/ })
+    .getByRole('button', { name: /^(Create child|创建子节点)$/ })
     .first()
     .click();
   await page

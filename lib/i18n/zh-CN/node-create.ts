@@ -2,7 +2,7 @@ import type { create as source } from '../en/node-create';
 import type { Translation } from '../shape';
 
 export const create: Translation<typeof source> = {
-  title: '在 {path} 下创建子 znode',
+  title: '在 {path} 下创建子节点',
   name: '名称',
   nameHelp: '名称或相对路径，例如 db/url。',
   parents: '将一并创建缺少的 {count, plural, other {#}} 个父节点 <paths></paths>（ACL 相同，没有值）。',
@@ -24,8 +24,8 @@ export const create: Translation<typeof source> = {
     ephemeral: '控制台自身的会话结束时消失：最迟在控制台停止时。',
     persistentSequential: '一直存在，直到被删除；ZooKeeper 会在名称后追加编号。',
     ephemeralSequential: '控制台自身的会话结束时消失；ZooKeeper 会在名称后追加编号。',
-    container: '最后一个子 znode 被删除后一段时间，ZooKeeper 会将其删除。',
-    persistentWithTtl: '没有子 znode 且在下面的时间内未被修改时，ZooKeeper 会将其删除。',
+    container: '最后一个子节点被删除后一段时间，ZooKeeper 会将其删除。',
+    persistentWithTtl: '没有子节点且在下面的时间内未被修改时，ZooKeeper 会将其删除。',
     persistentSequentialWithTtl: '同 TTL；ZooKeeper 会在名称后追加编号。',
   },
   unsupported: '需要在 zoo.cfg 中设置 {line}',

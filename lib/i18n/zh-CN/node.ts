@@ -9,7 +9,7 @@ export const node: Translation<typeof source> = {
     value: '值',
     stat: 'Stat',
     acl: 'ACL',
-    children: '子 znode',
+    children: '子节点',
     history: '历史',
   },
   path: {
@@ -23,7 +23,7 @@ export const node: Translation<typeof source> = {
   },
   url: { label: '名称中的参数', address: '地址', user: '用户', resource: '服务或路径' },
   actions: {
-    create: '创建子 znode',
+    create: '创建子节点',
     rename: '重命名',
     copyTo: '创建副本…',
     moveTo: '移动到…',
@@ -127,7 +127,7 @@ export const node: Translation<typeof source> = {
   },
   way: {
     title: '您只能查看此子树的一部分',
-    next: '您有权读取其下的部分 znode。它自身的值和其他子 znode 不可见。',
+    next: '您有权读取其下的部分 znode。它自身的值和其他子节点不可见。',
     hiddenTitle: '您没有查看此路径的权限',
     hiddenNext: '请检查路径，或向管理员申请权限。',
     rights: '我的权限',
@@ -304,7 +304,7 @@ export const node: Translation<typeof source> = {
     add: '添加凭据',
   },
   formDrafts: {
-    child: '新的子 znode 尚未创建',
+    child: '新的子节点尚未创建',
     quota: '配额的修改尚未保存',
     stored: '您的输入已保留在此浏览器中。',
     inMemory: '您的输入将保留到刷新或关闭此标签页为止。',
