@@ -57,6 +57,10 @@ describe.each(memberKinds)('a point in time on %s', (kind) => {
       ...{ names: ['c'], total: 3, matching: 1, stat: { numChildren: 3 } },
     });
     expect((await at(children.GET, '/app', before)).body.names).toEqual(['db']);
+    expect((await at(children.GET, '/app/db', between, { rows: 2 })).body.rows).toMatchObject([
+      { name: 'a', stat: { version: 1 }, node: { data: base64('new') } },
+      { name: 'b', stat: { version: 0 }, node: { data: base64('old') } },
+    ]);
     const rows = await callRoute(stats.POST, 'POST', kind, {
       body: { path: '/app', names: ['db', 'new'], at: between },
     });

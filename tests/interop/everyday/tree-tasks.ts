@@ -26,6 +26,8 @@ const browse: Task = async (scene) => {
     data: btoa('one'),
     stat: { numChildren: 1, version: 0 },
   });
+  const { rows } = await api('GET clusters/[cluster]/children', { query: { path: '/app/browse', rows: 1 } });
+  expect(rows).toMatchObject([{ name: 'a', stat: { numChildren: 1 }, node: { data: btoa('one') } }]);
 };
 
 const edit: Task = async ({ kazoo }) => {
