@@ -68,10 +68,7 @@ describe('by keyboard and mouse', () => {
     const page = await select(path);
     await page.keyboard.press('Delete');
     // Once Dubbo is recognized, the plan has a warning, and an Enter from before it was shown does not count.
-    await dialog(page)
-      .getByRole('button', { name: /^Delete/ })
-      .and(page.locator(':focus'))
-      .waitFor();
+    await dialog(page).getByRole('button', { name: 'Delete 1 znode' }).and(page.locator(':focus')).waitFor();
     await page.keyboard.press('Enter');
     await expect.poll(() => exists(path)).toBe(false);
     await page.getByRole('button', { name: 'Undo', exact: true }).click();

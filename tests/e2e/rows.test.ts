@@ -117,10 +117,7 @@ test('rows show a rename and a deletion until they fail', async () => {
   const run = hold(page, '**/jobs/*');
   await treeRow(page, 'old').click({ button: 'right' });
   await menuItem(page, /^Delete/).click();
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /^Delete/ })
-    .click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete 1 znode' }).click();
   await expectMarks('deleting…', 2);
   await (await run).abort();
   await expectMarks('deleting…', 0);
