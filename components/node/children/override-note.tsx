@@ -24,10 +24,10 @@ export function OverrideNote({
       role="note"
       className="flex flex-wrap gap-x-3 border-b border-line bg-warn-soft px-3 py-1.5 text-xs text-warn-text"
     >
-      {t('overrides', { count: overrides.length })}
-      {overrides.slice(0, shownMax).map(({ path, address, settings }) => (
+      {t('overrides', { count: new Set(overrides.map(({ path }) => path)).size })}
+      {overrides.slice(0, shownMax).map(({ path, address, settings }, index) => (
         <Link
-          key={path}
+          key={index}
           href={pagePaths.tree(cluster, path)}
           className="max-w-full truncate font-mono underline"
         >

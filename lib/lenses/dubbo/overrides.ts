@@ -16,6 +16,9 @@ const settingNames = ['weight', 'disabled'];
 const settingLine = /(?:^|[\s{,])['"]?(weight|disabled)['"]?:[ \t]*['"]?(\w{1,20})/g;
 const settingsMax = 4;
 
+const isOneProvider = (address: string): boolean =>
+  /^[^*]+:[1-9]\d*$/.test(address) && !address.startsWith('0.0.0.0:');
+
 /** A child of `configurators`. Without a port, its host is that of a consumer (AbstractConfigurator.java). */
 export function overrideOfName(parent: string, name: string): Override | null {
   const rule = entryOf(parent, name);
@@ -26,8 +29,7 @@ export function overrideOfName(parent: string, name: string): Override | null {
   );
   if (settings.length === 0 || parameters.get('enabled') === 'false') return null;
   const address = hostAndPortOf(rule);
-  const isOne = /:[1-9]\d*$/.test(address) && !address.startsWith('0.0.0.0:');
-  return { path, address: isOne ? address : null, settings: settings.join(' ') };
+  return { path, address: isOneProvider(address) ? address : null, settings: settings.join(' ') };
 }
 
 /** The configuration centre names a rule `[group*]interface[:version[:group]].configurators`, or after an application. */
@@ -36,12 +38,29 @@ export function isRuleFor(name: string, service: string, applications: ReadonlyS
   return key !== undefined && (applications.has(key) || key.split(/[*:]/).includes(service));
 }
 
-/** A rule of the configuration centre. `text` is null if it cannot be read. */
-export function overrideOfValue(path: string, text: string | null): Override | null {
-  if (text === null) return { path, address: null, settings: '' };
-  const lines = text.replace(/(^|\s)#.*/g, '');
-  const settings = new Set([...lines.matchAll(settingLine)].map(([, name, value]) => `${name}=${value}`));
-  if (settings.size === 0 || !isInForce(text)) return null;
-  const shown = [...settings].slice(0, settingsMax).join(' ');
-  return { path, address: null, settings: settings.size > settingsMax ? `${shown} …` : shown };
+/** Splits a rule at the entries of its outermost list, which is `configs`. */
+function configsOf(text: string): string[] {
+  const indent = /^configs:[ \t]*\r?\n\s*?^( *)- /m.exec(text)?.[1];
+  return indent === undefined ? [text] : text.split(`\n${indent}- `);
+}
+
+const addressList = /(?:^|[\s{,])addresses:(?: *\[([^\]]*)\]|((?: *\r?\n *- +\S+)+))/;
+
+/** Returns the providers that one entry names, or null for any. On the consumer's side, its addresses are consumers. */
+function addressesOf(config: string): (string | null)[] {
+  const [, inLine, below] = addressList.exec(config) ?? [];
+  const addresses = (inLine ?? below ?? '').split(/[\s,'"]+/).filter((one) => one !== '' && one !== '-');
+  const isNamed = addresses.length > 0 && addresses.every(isOneProvider);
+  return isNamed && /\bside: *['"]?provider/.test(config) ? addresses : [null];
+}
+
+/** A rule of the configuration centre, once for each provider that it names. `text` is null if it cannot be read. */
+export function overridesOfValue(path: string, text: string | null): Override[] {
+  if (text === null) return [{ path, address: null, settings: '' }];
+  if (!isInForce(text)) return [];
+  return configsOf(text.replace(/(^|\s)#.*/g, '')).flatMap((config) => {
+    const found = new Set([...config.matchAll(settingLine)].map(([, name, value]) => `${name}=${value}`));
+    const settings = [...found].slice(0, settingsMax).join(' ') + (found.size > settingsMax ? ' …' : '');
+    return found.size === 0 ? [] : addressesOf(config).map((address) => ({ path, address, settings }));
+  });
 }

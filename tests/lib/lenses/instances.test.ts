@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { dubboInstanceOf } from '@/lib/lenses/dubbo/instance';
-import { isRuleFor, overrideOfName, overrideOfValue } from '@/lib/lenses/dubbo/overrides';
+import { isRuleFor, overrideOfName, overridesOfValue } from '@/lib/lenses/dubbo/overrides';
 import { instanceOfValue } from '@/lib/lenses/value-instance';
 
 const ofUrl = (url: string, parent = '/registry/a.Stock/providers') =>
@@ -72,11 +72,28 @@ test('finds the rules that set a weight or disable a provider', () => {
     ofRule('override://h:1/S?weight=5&enabled=false'),
   ]).toEqual([null, null]);
   const rule = 'configs:\n  - addresses: [h]\n    parameters:\n      weight: 7\n';
-  expect(overrideOfValue('/r', `enabled: true\n${rule}`)?.settings).toBe('weight=7');
-  expect(overrideOfValue('/r', `enabled: false\n${rule}`)).toBeNull();
-  expect(overrideOfValue('/r', rule.replace('weight', '# weight'))).toBeNull();
+  expect(overridesOfValue('/r', `enabled: true\n${rule}`)).toMatchObject([{ settings: 'weight=7' }]);
+  expect(overridesOfValue('/r', `enabled: false\n${rule}`)).toEqual([]);
+  expect(overridesOfValue('/r', rule.replace('weight', '# weight'))).toEqual([]);
   const keys = ['a.S::', 'eu*a.S:1.0', 'shop', 'a.Stock::', 'shop2'];
   expect(keys.filter((key) => isRuleFor(`${key}.configurators`, 'a.S', new Set(['shop'])))).toEqual(
     keys.slice(0, 3),
   );
+});
+
+const config = (addresses: string, side: string, weight: number) =>
+  `- addresses:${addresses}\n  side: ${side}\n  parameters:\n    weight: ${weight}\n`;
+
+test.each([
+  [config(' ["10.0.0.1:1", 10.0.0.2:1]', 'provider', 5), ['10.0.0.1:1 weight=5', '10.0.0.2:1 weight=5']],
+  [
+    config('\n  - 10.0.0.1:1', 'provider', 5) + config(' [0.0.0.0]', 'provider', 9),
+    ['10.0.0.1:1 weight=5', 'null weight=9'],
+  ],
+  [config('\n  - 10.0.0.1:1', 'provider', 5).replaceAll('\n', '\r\n'), ['10.0.0.1:1 weight=5']],
+  [config(' [10.0.0.1:1, 10.0.0.*:1]', 'provider', 5), ['null weight=5']],
+  [config(' [10.0.0.1:1]', 'consumer', 5), ['null weight=5']],
+])('a rule applies to any provider unless it clearly names some: %j', (configs, expected) => {
+  const found = overridesOfValue('/r', `scope: application\nconfigs:\n${configs}`);
+  expect(found.map(({ address, settings }) => `${address} ${settings}`)).toEqual(expected);
 });

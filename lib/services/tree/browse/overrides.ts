@@ -3,7 +3,7 @@ import type { Override } from '@/lib/api/instances';
 import { childrenPageMax, instanceBytesMax, overridesMax } from '@/lib/api/limits';
 import { decoded } from '@/lib/lenses/dubbo/entries';
 import { dubboInstanceOf } from '@/lib/lenses/dubbo/instance';
-import { isRuleFor, overrideOfName, overrideOfValue } from '@/lib/lenses/dubbo/overrides';
+import { isRuleFor, overrideOfName, overridesOfValue } from '@/lib/lenses/dubbo/overrides';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { ifReadable, readUpTo, valueTextOf, type TreeReader } from './rows';
 
@@ -38,17 +38,18 @@ export async function readOverrides(
   const root = service === '/' ? service : parentPath(service);
   // The configuration centre has its own root, which stays /dubbo if the registry has another one.
   const centres = new Set([root, joinPath(root === '/' ? root : parentPath(root), 'dubbo')]);
-  const inCentre = async (centre: string): Promise<(Override | null)[]> => {
+  const inCentre = async (centre: string): Promise<Override[]> => {
     const parent = joinPath(centre, 'config/dubbo');
     const rules = (await namesAt(tree, parent))
       .filter((name) => isRuleFor(name, decoded(nodeName(service)), applications))
       .slice(0, overridesMax)
       .map((name) => joinPath(parent, name));
-    return Promise.all(
+    const found = await Promise.all(
       rules.map(async (rule) =>
-        overrideOfValue(rule, valueTextOf(await readUpTo(tree, rule, instanceBytesMax))),
+        overridesOfValue(rule, valueTextOf(await readUpTo(tree, rule, instanceBytesMax))),
       ),
     );
+    return found.flat();
   };
   const beside = joinPath(service, 'configurators');
   const found = await Promise.all([
