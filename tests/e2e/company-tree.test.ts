@@ -74,6 +74,20 @@ test('an instance’s row has its whole address beside its id', async () => {
   expect(await label.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
 });
 
+test('a long address keeps its port, and takes no column’s place', async () => {
+  const folder = `/dubbo/${interfaceOf('user', 'Login')}/providers`;
+  const url =
+    'tri://user-0.user-headless.production.svc.cluster.local:50051/x?application=user&dubbo.tag=gray';
+  await stage.company.client.create(`${folder}/${encodeURIComponent(url)}`, null, openAcl, 'ephemeral');
+  const grid = (await openTree(folder)).getByRole('grid');
+  await expect.poll(() => drawnNames(grid)).toContainEqual(expect.stringMatching(/^user-0.*….*:50051$/));
+  const widths = await grid
+    .getByRole('columnheader')
+    .evaluateAll((heads) => heads.map((head) => head.clientWidth));
+  expect(widths).toHaveLength(8);
+  expect(Math.min(...widths)).toBeGreaterThan(25);
+});
+
 test.each(['en-GB', 'zh-CN'])('a service’s hosts are three actions away in %s', async (locale) => {
   const page = await open(pagePaths.overview(cluster), { ...laptop, locale });
   const answerTo = async (text: string, answer: RegExp): Promise<void> => {

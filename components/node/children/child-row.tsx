@@ -9,12 +9,11 @@ import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { useNow } from '@/components/ui/now';
 import { phoneRowClass } from '@/components/ui/phone-row';
-import { useReadablePath } from '@/components/ui/readable-path';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { PendingMark, ProtectedMark } from '@/components/ui/row-mark';
 import { SiblingName } from '@/components/ui/sibling-name';
 import { Time } from '@/components/ui/time';
 import { Bytes, Num } from '@/components/ui/values';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { PendingChange } from '@/components/ui/znode-commands';
 import type { StatView } from '@/lib/api/common';
 import type { SubtreeSize } from '@/lib/api/sizes';
@@ -136,9 +135,7 @@ function NameCell({ path, around, columns, row, instance, isDeleted, isProtected
         {address === '' ? (
           <SiblingName name={nodeName(path)} around={around} />
         ) : (
-          <span title={address} className="block truncate font-mono text-xs">
-            <VisibleText text={address} />
-          </span>
+          <ReadablePath path={address} truncate />
         )}
       </button>
       {owner !== '0x0' && (

@@ -135,11 +135,15 @@ function useOrder({ path, names, sizes, instances }: ChildrenTableProps) {
 }
 
 function useNameWidth({ names, instances }: ChildrenTableProps): CSSProperties {
-  const addressPx = instances?.layout.addressPx;
-  return useMemo(
-    () => ({ '--name-width': `${addressPx ?? nameWidthPx(names)}px` }) as CSSProperties,
-    [names, addressPx],
-  );
+  const { addressPx, addressMinPx = 0, restMinPx = 0 } = instances?.layout ?? {};
+  return useMemo(() => {
+    // A long address gives way before a column disappears.
+    const address = `clamp(${addressMinPx}px, 100cqw - ${restMinPx}px, ${addressPx}px)`;
+    return {
+      '--name-width': addressPx === undefined ? `${nameWidthPx(names)}px` : address,
+      '--row-width': `${addressMinPx + restMinPx}px`,
+    } as CSSProperties;
+  }, [names, addressPx, addressMinPx, restMinPx]);
 }
 
 /** Renders only the visible rows. It is one tab stop. */
@@ -196,7 +200,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
         {...handlers}
         style={nameWidth}
         className={cx(
-          'group/grid @container min-h-0 grow overflow-y-auto select-none',
+          'group/grid @container min-h-0 grow overflow-auto select-none sm:*:min-w-(--row-width)',
           index < 0 ? 'focus-visible:-outline-offset-2' : 'focus-visible:outline-none',
         )}
       >

@@ -67,7 +67,7 @@ function Cell({ column: { field, style, isFigure }, instance, isOverridden }: Ce
       title={text || undefined}
       style={style}
       className={cx(
-        'relative min-w-0 truncate text-xs max-sm:!grow-0 max-sm:!basis-auto max-sm:empty:hidden',
+        'relative min-w-0 truncate text-xs max-sm:!min-w-0 max-sm:!grow-0 max-sm:!basis-auto max-sm:empty:hidden',
         isFigure && 'tnum text-right',
         text.length <= uncutCharacters ? 'max-sm:!shrink-0' : minor.includes(field) && 'max-sm:!shrink-20',
         field === 'since' && 'max-sm:hidden',

@@ -20,6 +20,9 @@ export interface InstanceColumn {
 export interface InstanceLayout {
   readonly isInNames: boolean;
   readonly addressPx: number;
+  /** The least widths of the address, and of the rest of a row. A narrower table scrolls. */
+  readonly addressMinPx: number;
+  readonly restMinPx: number;
   readonly columns: readonly InstanceColumn[];
 }
 
@@ -28,7 +31,10 @@ const characterPx = 7.4;
 /** Room for the marks beside an address. */
 const marksPx = 26;
 const addressCharactersMin = 16;
+const uncutAddress = '255.255.255.255:65535';
 const fieldCharactersMax = 40;
+const gapPx = 8;
+const paddingPx = 24;
 /** Fits a date with hours and minutes. */
 const sincePx = 104;
 /** Cutting a narrower column would leave nothing to read. */
@@ -72,11 +78,20 @@ export function layoutOf(
     const basis = basisOf(field);
     const isFigure = field === 'weight' || field === 'since';
     const shrink = basis < uncutPx ? 0 : (shrinkOf[field] ?? 1);
-    return basis === 0 ? [] : [{ field, isFigure, style: { flex: `1 ${shrink} ${basis}px` } }];
+    const minWidth =
+      shrink === 0 ? basis : Math.min(basis, field === 'otherListeners' ? 2 * uncutPx : uncutPx);
+    return basis === 0 ? [] : [{ field, isFigure, style: { flex: `1 ${shrink} ${basis}px`, minWidth } }];
   });
   const addressWidth = Math.max(
     addressCharactersMin,
     widest(({ address }) => address),
   );
-  return { isInNames: isInNames(kind), addressPx: Math.ceil(characterPx * addressWidth) + marksPx, columns };
+  const addressPxOf = (characters: number): number => Math.ceil(characterPx * characters) + marksPx;
+  return {
+    isInNames: isInNames(kind),
+    addressPx: addressPxOf(addressWidth),
+    addressMinPx: addressPxOf(Math.min(addressWidth, uncutAddress.length)),
+    restMinPx: columns.reduce((sum, { style }) => sum + style.minWidth + gapPx, paddingPx),
+    columns,
+  };
 }

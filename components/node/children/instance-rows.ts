@@ -15,6 +15,7 @@ export const fieldNames = [
   'application',
   'group',
   'version',
+  'tag',
   'status',
   'zone',
   'sslPort',

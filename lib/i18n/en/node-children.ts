@@ -59,6 +59,7 @@ export const children = {
       protocol: 'Protocol',
       application: 'Application',
       group: 'Group',
+      tag: 'Tag',
       version: 'Version',
       status: 'Status',
       zone: 'Zone',

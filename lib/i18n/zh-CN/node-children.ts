@@ -61,6 +61,7 @@ export const children: Translation<typeof source> = {
       protocol: '协议',
       application: '应用',
       group: '分组',
+      tag: '标签',
       version: '版本',
       status: '状态',
       zone: '可用区',

@@ -39,6 +39,7 @@ export function dubboInstanceOf(parent: string, name: string): RegisteredInstanc
       version: of('version'),
       ...(!isConsumer && {
         protocol: entry.protocol,
+        tag: of('dubbo.tag'),
         weight: of('weight'),
         status: isEnabled(entry) ? null : 'disabled',
       }),
