@@ -59,7 +59,7 @@ export function EntryRow({ id, entry, current, onHover, onChoose }: EntryRowProp
       <span
         className={cx(
           'ml-auto flex min-w-0 items-center gap-2 text-xs text-ink-3',
-          isKnownEntry(entry) && 'max-w-[45%] shrink-0',
+          (isKnownEntry(entry) || entry.kind === 'recent') && 'max-w-[45%] shrink-0',
         )}
       >
         <span className="truncate">

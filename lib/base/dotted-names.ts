@@ -7,8 +7,8 @@ export interface DottedName {
   readonly last: string;
 }
 
-/** A package begins with letters in lower case, so an IP address has none. */
-const packageAtStart = /^(?:[a-z][a-z\d_-]*\.){2,32}(?=.)/s;
+/** An IP address has no package. Nor do parts with hyphens, as in host names and files, unless a class follows. */
+const packageAtStart = /^(?:(?:[a-z][a-z\d_-]*\.){2,32}(?=[A-Z])|(?:[a-z][a-z\d_]*\.){2,32}(?=.))/s;
 
 export function dottedOf(name: string): DottedName | null {
   const start = packageAtStart.exec(name)?.[0];
@@ -24,7 +24,7 @@ export const classNameAt = (text: string): number =>
 export interface PackageOptions {
   /** These characters of the name are shortened last. */
   readonly keep?: readonly [from: number, to: number] | undefined;
-  /** Shortens all parts that the rivals share in one step, so that the rows of a list look uniform. */
+  /** Shortens all parts that the rivals share in one step, so that a list of classes looks uniform. */
   readonly isCompact?: boolean | undefined;
 }
 
@@ -70,7 +70,7 @@ export function* packageForms(
   const levels = [...name.parts.keys()].filter((at) => !/\d/.test(name.parts[at]!) && !kept.includes(at));
   const shared = levels.filter((at) => !forks.has(at));
   const steps = [
-    ...(isCompact ? [shared] : shared.map((at) => [at])),
+    ...(isCompact && /^[A-Z]/.test(name.last) ? [shared] : shared.map((at) => [at])),
     ...levels.filter((at) => forks.has(at)).map((at) => [at]),
   ];
   let parts = name.parts;

@@ -11,10 +11,9 @@ const charactersMax = 400;
 const differenceShown = 4;
 const protocol = /^[a-z][a-z\d+.-]*:\/\/(?=.)/is;
 
-/** Returns what is left to cut: a URL without its protocol, or a class as `.OrderService`. */
+/** Returns what is left to cut: a URL without its protocol, or a dotted name without its package. */
 function stemOf(name: string): string {
-  const dotted = dottedOf(name);
-  return dotted === null ? name.replace(protocol, '') : `.${dotted.last}`;
+  return dottedOf(name)?.last ?? name.replace(protocol, '');
 }
 
 export function commonLength(one: ArrayLike<string>, other: ArrayLike<string>): number {

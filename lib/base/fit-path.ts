@@ -47,8 +47,8 @@ function joined(kept: ReadonlyMap<number, string>): FittedPath {
 }
 
 /**
- * Shortens the packages of classes, and then omits whole names above the znode, but none that distinguishes it from a path
- * with the same last name. Other names lose characters only if those that must stay are too long.
+ * Shortens the packages of classes, and then omits whole names above the znode, but no class, and none that distinguishes it
+ * from a path with the same last name. Other names lose characters only if those that must stay are too long.
  */
 export function fitPath(names: Names, others: readonly Names[], fits: Fits): FittedPath {
   const last = names.length - 1;
@@ -58,10 +58,14 @@ export function fitPath(names: Names, others: readonly Names[], fits: Fits): Fit
   };
   const all = new Map(names.entries());
   if (isFitting(all)) return joined(all);
-  for (const [level, name] of all) all.set(level, compactClass(name, namesAt(level, others)));
+  // A name without a path can use all its room.
+  if (last > 0) for (const [level, name] of all) all.set(level, compactClass(name, namesAt(level, others)));
   if (isFitting(all)) return joined(all);
   const namesakes = others.filter((other) => other.at(-1) === names[last]);
   const needed = forksOf(names, namesakes).set(last, new Set(others.map((other) => other.at(-1)!)));
+  // Dubbo's paths all end alike, and only the class says which service they belong to.
+  const service = names.findLastIndex((name) => classNameAt(name) > 0);
+  if (service >= 0 && !needed.has(service)) needed.set(service, new Set(namesAt(service, others)));
   const kept = new Map([...needed.keys()].map((level) => [level, all.get(level)!]));
   if (!isFitting(kept)) {
     const clipped = (extra: number): Map<number, string> => {

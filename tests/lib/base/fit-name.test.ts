@@ -14,7 +14,7 @@ test.each([
   [query, [service('pay', 'Refund')], 33, 'c.e.m.order.a.s.OrderQueryService'],
   [query, [service('pay', 'Refund')], 30, 'c.e.m.o.a.s.OrderQueryService'],
   [query, [], 18, '…OrderQueryService'],
-  [query, [], 14, '.Order…Service'],
+  [query, [], 14, 'OrderQ…Service'],
   [service('order', 'Refund'), [service('open', 'Refund')], 26, '…m.order.a.s.RefundService'],
   [service('order', 'Refund'), [service('pay', 'Refund')], 20, '…o.a.s.RefundService'],
   [
@@ -28,6 +28,7 @@ test.each([
   ['dubbo://10.20.1.11:20880 gray 1.1.0', [], 20, '10.20.1.11:20880…1.0'],
   // These have dots, but no package.
   ['192.168.100.211_orders_worker', [], 24, '192.16…211_orders_worker'],
+  ['kafka-1.kafka-headless.middleware.svc.cluster.local', [], 40, 'kafka-1.kafka-headl…re.svc.cluster.local'],
   ['application-production.properties', [], 24, 'application…n.properties'],
   ['_c_51dc4f7d-0b3a-4c55-9d0e-lock-0000000012', [], 24, '_c_51dc4f7d…k-0000000012'],
   ['east-service-a-node-of-the-shop', ['east-service-b-node-of-the-shop'], 20, 'east-service-a-no…op'],
@@ -38,6 +39,11 @@ test.each([
 test('the rows of a list lose all parts that they share', () => {
   const rivals = [service('item', 'Brand'), 'mapping', 'org.apache.dubbo.metadata.MetadataService'];
   expect(fitted(query, rivals, 50, true)).toBe('c.e.m.order.a.s.OrderQueryService');
+});
+
+test('a name that is no class loses only what it must, also in a list', () => {
+  const topic = 'mall.order.payment-callback-retry.dead-letter.v1';
+  expect(fitted(topic, [], 45, true)).toBe('m.order.payment-callback-retry.dead-letter.v1');
 });
 
 test('the part with a match stays whole', () => {
@@ -54,7 +60,7 @@ test('only a name whose difference no cut can show gets a checksum', () => {
   expect(fitted(one, [other], 40)).toMatch(/^a+…a+1z+$/);
 });
 
-const part = fc.constantFrom('a', 'api', 'app', 'o', 'order', 'open', 'orders', 'v1', 'v2', 'mall-pay');
+const part = fc.constantFrom('a', 'api', 'app', 'o', 'order', 'open', 'orders', 'v1', 'v2', 'mall_pay');
 const last = fc.constantFrom('Cart', 'RefundService', 'OrderRefundService', 'GoodsRefundService', '订单服务');
 const dotted = fc
   .tuple(fc.array(part, { minLength: 2, maxLength: 6 }), last)

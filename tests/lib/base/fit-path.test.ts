@@ -14,6 +14,7 @@ test.each([
   ['/config/billing/pool-size', [], 25, '/config/billing/pool-size'],
   ['/config/billing/pool-size', ['/config/checkout/pool-size'], 24, '/…/billing/pool-size'],
   ['/eu-west/config/billing/db', ['/us-east/config/billing/db'], 14, '/eu-west/…/db'],
+  ['/dubbo/com.example.SettlementQueryService/providers', [], 36, '/…/…SettlementQueryService/providers'],
   ['/dubbo/internal/OrderService/providers', [], 32, '/dubbo/…/OrderService/providers'],
   [
     '/dubbo/com.example.order.api.CartService/providers',
