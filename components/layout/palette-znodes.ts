@@ -1,3 +1,4 @@
+import { classNameAt } from '@/lib/base/dotted-names';
 import { nameRanker, nameRanks } from '@/lib/base/name-matches';
 import { dubboFolders } from '@/lib/base/registry-filter';
 import { ancestorPaths, joinPath, nodeName, parentPath, pathDepth } from '@/lib/protocol/path';
@@ -93,7 +94,9 @@ export function knownEntries(known: KnownNames, typed: string): KnownEntry[] {
     const path = joinPath(parent, name);
     if (isDeleted(known, path)) return [];
     const znode = { kind, path, name, isWhole };
-    if (!roots.has(parent) || lists.get(path)?.includes('providers') !== true) return [znode];
+    // A role can show a service without its registry.
+    const isService = roots.has(parent) || classNameAt(name) > 0;
+    if (!isService || lists.get(path)?.includes('providers') !== true) return [znode];
     // People look for a Dubbo service to see its providers.
     const providers = {
       ...znode,

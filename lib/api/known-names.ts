@@ -14,7 +14,7 @@ export const knownNamesResponse = z.object({
       hasServices: z.boolean(),
     }),
   ),
-  /** Dubbo's registries. */
+  /** Dubbo's registries, the largest first. */
   registries: z.array(
     z.object({ root: z.string(), hosts: z.array(z.string()), applications: z.array(z.string()) }),
   ),

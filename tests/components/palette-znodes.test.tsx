@@ -32,6 +32,10 @@ describe('known names', () => {
     ]);
   });
 
+  test('a service leads to its providers also if a role hides the registry', () => {
+    expect(found('OrderQueryService', { ...company, registries: [] })[0]).toBe(`/dubbo/${query}/providers`);
+  });
+
   test('a whole name precedes a part, and a service precedes other znodes', () => {
     expect(found('gateway')).toEqual(['/services/gateway', '/config/gateway']);
     expect(found('config')[0]).toBe('/config');

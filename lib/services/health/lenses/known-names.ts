@@ -37,13 +37,17 @@ export function knownNamesOf(cluster: ClusterSettings): KnownNamesResponse {
     left -= size;
     return [...names];
   };
-  const registries = roots.flatMap(({ path, report }) => {
-    if (report?.directory === undefined) return [];
-    const { providers, consumers } = visibleDirectory(report.directory, path, access);
-    const namesOf = (field: 'host' | 'application') =>
-      take(path, [...distinct(field, providers, consumers)].filter(Boolean));
-    return [{ root: path, hosts: namesOf('host'), applications: namesOf('application') }];
-  });
+  // Enter opens the first registry that has a host, which should not be a small one for tests.
+  const sizeOf = ({ report }: (typeof roots)[number]): number => report?.directory?.providers.length ?? 0;
+  const registries = [...roots]
+    .sort((one, other) => sizeOf(other) - sizeOf(one))
+    .flatMap(({ path, report }) => {
+      if (report?.directory === undefined) return [];
+      const { providers, consumers } = visibleDirectory(report.directory, path, access);
+      const namesOf = (field: 'host' | 'application') =>
+        take(path, [...distinct(field, providers, consumers)].filter(Boolean));
+      return [{ root: path, hosts: namesOf('host'), applications: namesOf('application') }];
+    });
   const serviceRoots = new Set(
     roots.filter(({ lens, report }) => hasServices(lens.system, report)).map(({ path }) => path),
   );
