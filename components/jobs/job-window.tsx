@@ -15,6 +15,7 @@ import { isApiError } from '@/lib/api/errors';
 import { jobKindOf } from '@/lib/api/job-kinds';
 import { deletesOneEphemeral, undoCoverage } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
+import { parentPath } from '@/lib/protocol/path';
 import { useDownloads, type Downloads } from '@/lib/queries/download';
 import type { useJobStep } from '@/lib/queries/jobs';
 import { AclChangeFacts } from './acl-change-facts';
@@ -136,6 +137,14 @@ export function JobWindow(props: JobWindowProps) {
   );
 }
 
+/** A short list has no room for all descendants, and they must not hide one of the selected znodes. */
+function rootsFirst({ kind, roots, items }: JobView, groups: Advice['groups']): Advice['groups'] {
+  const paths = new Set(groups.flatMap((group) => group.paths));
+  if (kind !== 'deleteTree' || roots === 1 || roots === items || paths.size < items) return groups;
+  const isRoot = (path: string): number => Number(!paths.has(parentPath(path)));
+  return [{ op: 'delete', paths: [...paths].sort().sort((one, other) => isRoot(other) - isRoot(one)) }];
+}
+
 function JobChange({
   view,
   advice: { groups, unchecked },
@@ -165,7 +174,13 @@ function JobChange({
       {!isAhead(view) && !wasDeclined && <JobProgress view={view} />}
       {isAhead(view) && (
         <>
-          {!isBrief && <ChangeGroups groups={groups} path={isNamed ? view.path : undefined} plan={view} />}
+          {!isBrief && (
+            <ChangeGroups
+              groups={rootsFirst(view, groups)}
+              path={isNamed ? view.path : undefined}
+              plan={view}
+            />
+          )}
           {deletesOneEphemeral(view) ? (
             <p>{t('deletion.ephemeral')}</p>
           ) : isUndoable && !needsText ? (

@@ -70,6 +70,13 @@ test('a small folder is deleted with one sentence and one button', async () => {
   expect(await exists('/small')).toBe(false);
 });
 
+test('a deletion of several znodes names them before their descendants', async () => {
+  await plant(scene.client, { '/full': '', ...children('/full', 20, () => ''), '/last': 'x' });
+  const { dialog } = await review({ kind: 'deleteTree', paths: ['/full', '/last'] });
+  const groups = await within(dialog).findByRole('list', { name: 'Planned changes' });
+  expect(groups.textContent).toMatch(/^\/full\/last\/full\/n0/);
+});
+
 test('one ephemeral needs no text, and the review says that undo cannot restore it', async () => {
   await scene.client.create('/provider', null, openAcl, 'ephemeral');
   const { user, dialog } = await review({ kind: 'deleteTree', paths: ['/provider'] });
