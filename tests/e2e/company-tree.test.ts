@@ -196,4 +196,8 @@ test('a renamed folder changes its name and stays open, and nothing is shown as 
   await treeRow(page, 'mall-pay').waitFor({ state: 'detached' });
   await page.getByRole('treeitem', { name: /^mall-payment/, expanded: true }).waitFor();
   expect(seen).toEqual([]);
+  await page.getByRole('button', { name: 'Undo', exact: true }).click();
+  await page.getByRole('treeitem', { name: /^mall-pay /, expanded: true, selected: true }).waitFor();
+  await page.getByRole('region', { name: '/config/mall-pay', exact: true }).getByText('8080').waitFor();
+  await treeRow(page, 'mall-payment').waitFor({ state: 'detached' });
 });

@@ -53,6 +53,8 @@ export interface TreeJobsProps {
   readonly dialog: SubtreeDialog | null;
   readonly onDialog: (dialog: SubtreeDialog | null) => void;
   readonly onDone: (request: JobRequest, view: JobView) => void;
+  /** The undo of a copy or a move has removed the shown znode from `to`. */
+  readonly onReturn: (from: string, to: string) => void;
 }
 
 /** Returns a function that ties the deletion of one path to the znode that the pane or the tree shows there. */
@@ -71,14 +73,14 @@ function useShownZnode(cluster: string): (request: JobRequest) => JobRequest {
 }
 
 /** Follows a copy or move to another cluster, and leaves a znode that an undo has removed. */
-function useCopyResults({ cluster, path, onDialog, onDone }: TreeJobsProps) {
+function useCopyResults({ cluster, path, onDialog, onDone, onReturn }: TreeJobsProps) {
   const router = useRouter();
   // The toast outlives the dialog, and perhaps the page.
-  const shown = useRef<string>(null);
+  const shown = useRef<{ place: string; onReturn: typeof onReturn }>(null);
   useEffect(() => {
-    shown.current = `${cluster.id}${path}`;
+    shown.current = { place: `${cluster.id}${path}`, onReturn };
     return () => void (shown.current = null);
-  }, [cluster.id, path]);
+  });
   return {
     onDone(request: CopyRequest, view: JobView): void {
       onDialog(null);
@@ -86,8 +88,9 @@ function useCopyResults({ cluster, path, onDialog, onDone }: TreeJobsProps) {
       if (view.cluster !== cluster.id) router.push(pagePaths.tree(view.cluster, request.to));
     },
     onUndone({ from, to, into }: CopyRequest, target: string): void {
-      if (!into && shown.current !== null && isWithin(shown.current, `${target}${to}`))
-        router.replace(pagePaths.tree(from.cluster, from.paths[0]));
+      if (into || shown.current === null || !isWithin(shown.current.place, `${target}${to}`)) return;
+      if (from.cluster === target) shown.current.onReturn(from.paths[0]!, to);
+      else router.replace(pagePaths.tree(from.cluster, from.paths[0]));
     },
   };
 }

@@ -368,6 +368,10 @@ function NodeDialogs(props: NodeDialogsProps) {
         path={path}
         dialog={dialog}
         onDialog={onDialog}
+        onReturn={(from, to) => {
+          props.expansion.move(to, from);
+          onGo(from);
+        }}
         onDone={(request, view) => {
           if ((request.kind === 'copyTree' || request.kind === 'moveTree') && view.cluster === cluster.id) {
             props.expansion.expand([request.into ? request.to : parentPath(request.to)]);
