@@ -26,7 +26,10 @@ describe.each(memberKinds)('against %s', (kind) => {
           await hostile.go(page, pagePaths.tree(kind, path));
           // Text direction overrides are made visible, so that the name cannot look like another one.
           if (name.includes('\u202e')) {
-            await page.getByRole('navigation', { name: 'Path' }).getByText('U+202E').waitFor();
+            await page
+              .getByRole('navigation', { name: 'Path' })
+              .getByText('U+202E', { exact: true })
+              .waitFor();
           }
           await page.getByRole('textbox').getByText('to be edited').click();
           await page.locator('.cm-content:focus').waitFor();
