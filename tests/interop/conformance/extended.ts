@@ -110,11 +110,13 @@ export const extendedScenarios = [
   scenario('a TTL znode expires if it is unmodified for its TTL and has no children', async (s) => {
     await s.open('a');
     await s.open('b');
-    await s.call('a', 'createTTL', ttlNode('/go', 100n));
-    await s.call('b', 'exists', { path: '/go', watch: true });
+    await s.call('a', 'createTTL', ttlNode('/go', 2_000n));
     await s.call('a', 'create', node('/go/kid'));
+    await s.call('b', 'exists', { path: '/go', watch: true });
+    // This znode can expire before any request that follows its creation.
+    await s.call('b', 'addWatch', { path: '/go/soon', mode: 0 });
     await s.call('a', 'createTTL', ttlNode('/go/soon', 1n));
-    await s.call('b', 'exists', { path: '/go/soon', watch: true });
+    await s.hear('b');
     await s.hear('b');
     await s.call('b', 'exists', { path: '/go/soon', watch: false });
     await s.call('a', 'exists', { path: '/go', watch: false });
