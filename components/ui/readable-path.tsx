@@ -48,8 +48,12 @@ function InlinePath({ path }: Pick<ReadablePathProps, 'path'>) {
   const own = useShownPath(path);
   useListed(isDecoded(own) ? own : null);
   const others = useOtherPaths(isDecoded(own));
-  const checksums = distinctNames(own, others).map((name, level) => name.slice(own.shown[level]!.length));
-  const names = own.stored.map((name, level) => shortPath(name, clock) + checksums[level]!);
+  // This text is not fitted to its room, so a long encoded name is clipped.
+  const names = distinctNames(own, others).map((name, level) => {
+    const stored = own.stored[level]!;
+    if (name === stored && own.shown[level] !== stored) return stored;
+    return shortPath(stored, clock) + name.slice(own.shown[level]!.length);
+  });
   const shown = (path.startsWith('/') && path !== '/' ? '/' : '') + names.join('/');
   if (shown === path) return <VisibleText text={path} />;
   return (

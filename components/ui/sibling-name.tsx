@@ -10,7 +10,7 @@ import { readableName } from '@/lib/base/readable-names';
 import { useDisplay } from './display';
 import { FittedLine } from './fitted-line';
 import { useRoom } from './use-room';
-import { isDecoded, shownPathOf, useShownPath } from './use-shown-path';
+import { shownPathOf, useShownPath } from './use-shown-path';
 import { VisibleText } from './visible-text';
 
 /** Joins a name's neighbours into one string, so that an unchanged string means an unchanged rendering. */
@@ -78,7 +78,7 @@ export function SiblingName({ name, around, quiet = 0, match = '', isAlone = fal
   const digits = quiet > 0 && short.endsWith(name.slice(-quiet)) ? quiet : 0;
   const loudTo = short.length - (checksumAtEnd.exec(short)?.[0].length ?? digits);
   return (
-    <FittedLine ref={ref} stored={name} whole={whole} isCut={fits !== null} isDecoded={isDecoded(own)}>
+    <FittedLine ref={ref} stored={name} whole={whole} isCut={fits !== null} isDecoded={distinct !== name}>
       <NameParts text={withMatch(short)} loudTo={loudTo} matched={matched} />
     </FittedLine>
   );

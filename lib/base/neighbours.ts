@@ -1,4 +1,4 @@
-/** Decides which names a name must differ from, and adds a checksum if decoding has made two of them equal. Pure. */
+/** Decides which names a name must differ from, and separates those that decoding has made equal. Pure. */
 
 import { groupBy } from './group-by';
 import { checksumOf } from './name-checksum';
@@ -44,15 +44,17 @@ export interface ShownPath {
   readonly shown: readonly string[];
 }
 
-/** Returns the shown names. One that was decoded gets a checksum if another name in the same folder is shown alike. */
+const storedShownMax = 40;
+
+/** Returns the shown names. If decoding makes one look like another in its folder, it stays as stored, or a long one gets a checksum. */
 export function distinctNames({ stored, shown }: ShownPath, others: readonly ShownPath[]): string[] {
   const collides = (level: number, other: ShownPath): boolean =>
     other.shown[level] === shown[level] &&
     other.stored[level] !== stored[level] &&
     stored.slice(0, level).every((name, above) => name === other.stored[above]);
-  return shown.map((name, level) =>
-    name !== stored[level] && others.some((other) => collides(level, other))
-      ? name + checksumOf(stored[level]!)
-      : name,
-  );
+  return shown.map((name, level) => {
+    const own = stored[level]!;
+    if (name === own || !others.some((other) => collides(level, other))) return name;
+    return own.length <= storedShownMax ? own : name + checksumOf(own);
+  });
 }

@@ -28,7 +28,7 @@ test('only names that collide in one folder get a checksum', () => {
 });
 
 test('a decoded name differs from a name that is stored with the same text', () => {
-  expect(distinct(['A', '%41', '%42'])).toEqual(['A', expect.stringMatching(/^A #/), 'B']);
+  expect(distinct(['A', '%41', '%42'])).toEqual(['A', '%41', 'B']);
 });
 
 test('a class is compared with its namesakes anywhere in a long list', () => {
