@@ -64,3 +64,10 @@ export const systemKeyOf = ({ system, root }: Pick<LensView, 'system' | 'root'>)
 /** Dubbo's other root, which has the instances of applications, is not a registry of interfaces. */
 export const isRegistry = ({ system, facts }: LensView): boolean =>
   system === 'dubbo' && facts.some(({ name }) => name === 'interfaces');
+
+/** Returns the registry with the most interfaces. A small one is usually for tests. */
+export function mainRegistry(lenses: readonly LensView[]): LensView | undefined {
+  const sizeOf = ({ facts }: LensView): number =>
+    Number(facts.find(({ name }) => name === 'interfaces')!.value.replace(/\D/g, ''));
+  return lenses.filter(isRegistry).sort((one, other) => sizeOf(other) - sizeOf(one))[0];
+}

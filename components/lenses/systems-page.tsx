@@ -19,6 +19,7 @@ import { SystemList } from './system-list';
 import { SystemReport } from './system-report';
 import {
   isRegistry,
+  mainRegistry,
   summaryOf,
   systemKeyOf,
   systemLabelOf,
@@ -39,7 +40,7 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
   const { locale, zone } = useDisplay();
   const scannedAt = data?.scannedAt ?? null;
   const named = sorted.find(({ system, root }) => system === url.system && root === url.root);
-  const registry = named !== undefined && isRegistry(named) ? named : sorted.find(isRegistry);
+  const registry = named !== undefined && isRegistry(named) ? named : mainRegistry(sorted);
   const selected = (url.filter === '' ? named : registry) ?? named ?? sorted[0];
   return (
     <Page>

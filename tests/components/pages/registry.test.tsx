@@ -1,6 +1,8 @@
 import { screen, within } from '@testing-library/react';
 import { beforeAll, expect, test } from 'vitest';
+import { mainRegistry } from '@/components/lenses/system-names';
 import { SystemsPage } from '@/components/lenses/systems-page';
+import type { LensView } from '@/lib/api/lenses';
 import { pagePaths } from '@/lib/queries/paths';
 import { pageScene } from '../../support/dom/page-scene';
 import { plant } from '../../support/plant';
@@ -17,6 +19,12 @@ beforeAll(async () => {
 });
 
 const page = <SystemsPage cluster="registry" />;
+
+test('a search goes to the largest registry', () => {
+  const registry = (root: string, value: string) =>
+    ({ system: 'dubbo', root, facts: [{ name: 'interfaces', value }] }) as LensView;
+  expect(mainRegistry([registry('/test', '9'), registry('/dubbo', '1,200')])?.root).toBe('/dubbo');
+});
 
 test('a cut list says so, and shows the other rows on request', async () => {
   const user = open(pagePaths.systems('registry', { view: 'hosts' }), page);
