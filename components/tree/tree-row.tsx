@@ -33,8 +33,6 @@ const indentPx = 16;
 const deepLevel = 10;
 const deepestLevel = 26;
 const deepIndentPx = 3;
-/** About as many characters of an id stay beside its label. */
-const shownIdMin = 11;
 
 /** Indents a row, and draws a guide line below the chevron of each ancestor. */
 export function indent(level: number): CSSProperties {
@@ -96,7 +94,6 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
   const t = useTranslations('tree');
   const changes = stat?.changes ?? 0;
   const isDeleted = row.isDeleted === true;
-  const isLabelledId = label !== undefined && row.name.length > shownIdMin;
   return (
     <div
       id={id}
@@ -144,13 +141,7 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
         {iconOf(props)}
       </span>
       {/* An id says less than its label, so it gives way first. */}
-      <span
-        className={cx(
-          'relative shrink-[100]',
-          isLabelledId ? 'min-w-20' : 'min-w-0',
-          isDeleted && 'line-through',
-        )}
-      >
+      <span className={cx('relative min-w-0', isDeleted && 'line-through')}>
         <SiblingName
           name={row.name}
           around={around}
@@ -158,7 +149,9 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
           match={props.match}
         />
       </span>
-      {label !== undefined && <span className="relative ml-2 truncate text-xs text-ink-2">{label}</span>}
+      {label !== undefined && (
+        <span className="relative ml-2 max-w-[50cqw] shrink-0 truncate text-xs text-ink-2">{label}</span>
+      )}
       <span className="relative ml-auto flex shrink-0 items-center">
         {(props.draft === 'own' || (props.draft === 'below' && !row.expanded)) && (
           <DraftMark kind={props.draft} />

@@ -31,7 +31,7 @@ export interface ReadablePathProps {
 /** A znode's path or name, decoded and short. Hovering shows all of it, decoded and as stored. Copying copies the stored text. */
 export function ReadablePath({ path, truncate = false }: ReadablePathProps) {
   if (!truncate) return <InlinePath path={path} />;
-  const arrow = path.indexOf(' → /');
+  const arrow = path.indexOf(' → ');
   if (arrow < 0) return <FittedPath path={path} />;
   return (
     // Unlike a flex row, a grid shortens the longer path first.

@@ -71,7 +71,12 @@ test('an instance’s row has its whole address beside its id', async () => {
   const [id, host] = Object.entries(gateways)[0]!;
   const page = await openTree(`/services/gateway/${id}`);
   const label = treeRow(page, id).getByText(`${host}:8080`);
-  expect(await label.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+  const hiddenPx = await label.evaluate((one) => {
+    const text = document.createRange();
+    text.selectNodeContents(one);
+    return text.getBoundingClientRect().width - one.getBoundingClientRect().width;
+  });
+  expect(hiddenPx).toBeLessThan(0.1);
 });
 
 test('a long address keeps its port, and takes no column’s place', async () => {
