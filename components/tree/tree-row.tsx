@@ -116,22 +116,7 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
       )}
     >
       {changes > 0 && <span key={changes} data-glow aria-hidden className="absolute inset-0" />}
-      <span
-        data-chevron={leaf ? undefined : ''}
-        aria-hidden
-        className="relative flex size-5 shrink-0 items-center justify-center text-ink-3"
-      >
-        {loading ? (
-          <LoaderCircle size={12} className="animate-spin" />
-        ) : (
-          !leaf && (
-            <ChevronRight
-              size={14}
-              className={cx('transition-transform duration-100', row.expanded && 'rotate-90')}
-            />
-          )
-        )}
-      </span>
+      <Chevron leaf={leaf} loading={loading} row={row} />
       <span
         className={cx(
           'relative mr-1.5 w-3.5 shrink-0',
@@ -182,6 +167,27 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
     </div>
   );
 });
+
+function Chevron({ leaf, loading, row }: Pick<NodeRowProps, 'leaf' | 'loading' | 'row'>) {
+  return (
+    <span
+      data-chevron={leaf ? undefined : ''}
+      aria-hidden
+      className="relative flex size-5 shrink-0 items-center justify-center text-ink-3"
+    >
+      {loading ? (
+        <LoaderCircle size={12} className="animate-spin" />
+      ) : (
+        !leaf && (
+          <ChevronRight
+            size={14}
+            className={cx('transition-transform duration-100', row.expanded && 'rotate-90')}
+          />
+        )
+      )}
+    </span>
+  );
+}
 
 export interface NoteRowProps {
   readonly id: string;

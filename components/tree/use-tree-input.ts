@@ -179,7 +179,7 @@ function useKeys(context: TreeInputContext, perform: Perform): (event: KeyboardE
       event.preventDefault();
       return context.onReload(row.path);
     }
-    // The shown znode may have no row. Its command must not go to the ancestor that stands in for it.
+    // The shown znode may have no row. Its command must not go to the nearest ancestor that has one.
     const isZnode = isOnZnode(cursor) && row?.kind === 'node' && row.isDeleted !== true;
     const selection = isZnode ? selectionOf(marking.marks, cursor.key) : [...marking.marks];
     if (runKey(event, selection)) return cursor.settle();

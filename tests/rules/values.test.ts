@@ -70,6 +70,7 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'bulk/transfer/export',
     'bulk/transfer/export-csv',
     'bulk/transfer/export-files',
+    'bulk/transfer/export-text',
   ],
   'It serves only users who may reveal the whole cluster': ['history/restore/builds'],
   'Its callers use the gate': ['history/recorder/recorded-rows'],

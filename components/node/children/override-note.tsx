@@ -26,11 +26,7 @@ export function OverrideNote({
     >
       {t('overrides', { count: new Set(overrides.map(({ path }) => path)).size })}
       {overrides.slice(0, shownMax).map(({ path, address, settings }, index) => (
-        <Link
-          key={index}
-          href={pagePaths.tree(cluster, path)}
-          className="max-w-full truncate font-mono underline"
-        >
+        <Link key={index} href={pagePaths.tree(cluster, path)} className="link max-w-full truncate font-mono">
           <VisibleText
             text={
               settings === ''
