@@ -80,6 +80,20 @@ test('each message has the same arguments and tags in both', () => {
   expect(wrong).toEqual([]);
 });
 
+/** The keys of all branches of a compiled message, such as `znodes` and `other`. */
+function branchesIn(parts: unknown): string[] {
+  if (typeof parts !== 'object' || parts === null) return [];
+  return [...(Array.isArray(parts) ? [] : Object.keys(parts)), ...Object.values(parts).flatMap(branchesIn)];
+}
+
+test('the keys of a message’s branches are not translated', () => {
+  const translated = [...chinese].filter(([, message]) =>
+    /\p{sc=Han}/u.test(branchesIn(compile(message)).join()),
+  );
+  expect(translated).toEqual([]);
+  expect(branchesIn(compile('{by, select, znodes {a} other {b}}'))).toEqual(['znodes', 'other']);
+});
+
 test('a Chinese message of several words is not left in English', () => {
   const left = [...chinese].filter(
     ([key, message]) => english.get(key) === message && /[a-z]+ [a-z]+ [a-z]+/.test(message),

@@ -16,16 +16,16 @@ test('times have one format', () => {
 });
 
 test('paths are shown by ReadablePath or useReadablePath, except in the terminal', () => {
-  const stored =
-    /(<VisibleText text=\{|visibleName\(|detail: )[\w.]*\bpath(\}|\)| \})|>\{[\w.]*\bpath\}<|<NodeName/;
+  const stored = /(<VisibleText text=\{|visibleName\(|detail: )[\w.]*\bpath(\}|\)| \})|>\{[\w.]*\bpath\}</;
   // The API's page shows the paths of routes.
   expect(filesWith(stored, /^components\/(ui\/readable-path|terminal\/|api-docs\/)/)).toEqual([]);
 });
 
 test('Chinese has one word for each concept', () => {
-  // The palette's keywords in frame.ts are synonyms on purpose. The glossary defines a znode as a node.
+  // The palette's keywords in frame.ts are synonyms on purpose.
   const texts = sources(/^lib\/i18n\/(terms\/)?zh-CN\/(?!frame\.ts).*\.ts$/);
-  const synonyms = /(?<!树中的一个|Kubernetes )节点|监视|领导者|跟随者|观察者|遮盖|显示详情|你/g;
+  const synonyms =
+    /(?<=\p{sc=Han} )znode\b|\bznode(?= \p{sc=Han})|监视|领导者|跟随者|观察者|遮盖|显示详情|你/gu;
   const found = texts.flatMap(({ file, text }) =>
     (text.match(synonyms) ?? []).map((word) => `${file}: ${word}`),
   );

@@ -66,7 +66,7 @@ export const account: Translation<typeof source> = {
     right: '权限',
     cluster: '集群',
     path: '路径',
-    pathHelp: '例如 /app，或用 /app/** 表示其下所有 znode。留空表示整个集群。',
+    pathHelp: '例如 /app，或用 /app/** 表示其下所有节点。留空表示整个集群。',
     user: '用户',
     userHelp: '留空表示您自己。',
     groupsHelp: '用逗号分隔。留空则使用控制台已知的组。',

@@ -22,12 +22,12 @@ export const acl: Translation<typeof source> = {
     noAdmin: '没有人拥有管理权限，只有超级用户才能修改此 ACL。',
     READ: '读取',
     WRITE: '修改值',
-    CREATE: '创建子 znode',
-    DELETE: '删除子 znode',
+    CREATE: '创建子节点',
+    DELETE: '删除子节点',
     ADMIN: '修改此 ACL',
   },
   masked: '没有管理权限时，哈希会被隐藏。',
-  denied: '控制台没有此 znode 的“{permission}”权限。',
+  denied: '控制台没有此节点的“{permission}”权限。',
   all: '全部',
   diff: {
     has: '{who}：拥有{what}权限',
@@ -70,7 +70,7 @@ export const acl: Translation<typeof source> = {
     description: '控制台不会记录或保存密码。',
     use: '使用此 digest',
   },
-  system: '此 znode 的 ACL 由 ZooKeeper 自身设置，不能在此修改。',
+  system: '此节点的 ACL 由 ZooKeeper 自身设置，不能在此修改。',
   incomplete: '填写完所有条目后才能保存 ACL',
   save: {
     opens: '此节点受保护。保存后，任何能连接的客户端无需认证即可获得{what}权限。',
@@ -81,8 +81,8 @@ export const acl: Translation<typeof source> = {
     how: '应用方式',
     scopes: { change: '相同的变更', replace: '替换全部 ACL' },
     scopeHelp: {
-      change: '此 znode 及其所有下级都应用此更改，并保留其他条目。',
-      replace: '此 znode 及其下所有 znode 都将使用这个 ACL，其他条目会被移除。',
+      change: '此节点及其所有下级都应用此更改，并保留其他条目。',
+      replace: '此节点及其下所有节点都将使用这个 ACL，其他条目会被移除。',
     },
   },
   lockout: {
@@ -97,11 +97,11 @@ export const acl: Translation<typeof source> = {
     mode: '变更类型',
     modes: { grant: '授予', revoke: '收回', rotate: '轮换密码', replace: '替换' },
     help: {
-      grant: '在子树的每个 znode 上添加这些权限，其他条目保持不变。',
-      revoke: '在子树的每个 znode 上移除这些权限，其他条目保持不变。',
+      grant: '在子树的每个节点上添加这些权限，其他条目保持不变。',
+      revoke: '在子树的每个节点上移除这些权限，其他条目保持不变。',
       rotate:
-        '凡是旧身份有条目的 znode，新身份都获得相同的权限。请先为控制台同时配置新旧两个密码。之后让客户端改用新密码，再次执行此步骤，最后收回旧身份的权限。',
-      replace: '完全替换子树中每个 znode 的 ACL，包括更严格的 ACL。',
+        '凡是旧身份有条目的节点，新身份都获得相同的权限。请先为控制台同时配置新旧两个密码。之后让客户端改用新密码，再次执行此步骤，最后收回旧身份的权限。',
+      replace: '完全替换子树中每个节点的 ACL，包括更严格的 ACL。',
     },
     identity: '身份',
     oldIdentity: '旧身份',

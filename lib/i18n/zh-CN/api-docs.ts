@@ -16,7 +16,7 @@ export const apiDocs = {
   answer: '响应',
   topicsLabel: '主题',
   topics: {
-    znodes: 'znode',
+    znodes: '节点',
     search: '搜索与大小',
     events: '实时事件',
     changes: '变更与撤销',

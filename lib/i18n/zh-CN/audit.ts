@@ -49,7 +49,7 @@ export const audit = {
   history: '查看变更',
   noDifference: '历史中已没有此变更，或您无权查看。',
   changes: '{items, plural, other {# 项变更}}',
-  items: '{items, plural, other {# 个 znode}}',
+  items: '{items, plural, other {# 个节点}}',
   requestedBy: '由 {name} 申请',
   plan: '查看任务',
   share: '{done, number} / {total, number}',

@@ -7,7 +7,7 @@ export const checks: Translation<typeof source> = {
   none: '还没有检查',
   noneVisible: '没有对您可见的检查',
   noneHelp:
-    '检查用于描述您对 znode 的预期，例如每个服务都有 Leader。未通过的检查会显示在“概览”页{alerts, select, yes {，并发送告警} other {}}。',
+    '检查用于描述您对节点的预期，例如每个服务都有 Leader。未通过的检查会显示在“概览”页{alerts, select, yes {，并发送告警} other {}}。',
   verdict: {
     failing: '{count, plural, other {# 项检查未通过}}',
     unread: '{count, plural, other {# 项检查无法执行}}',
@@ -32,8 +32,8 @@ export const checks: Translation<typeof source> = {
     name: '名称',
     severity: '级别',
     path: '路径',
-    exists: '每个 znode',
-    children: '子 znode 数',
+    exists: '每个节点',
+    children: '子节点数',
     ageBelow: '更新间隔上限',
     sameAs: '与此子树一致',
     json: 'JSON 字段',
@@ -43,10 +43,10 @@ export const checks: Translation<typeof source> = {
     everyoneCan: '整个子树的 ACL',
   },
   result: {
-    passing: '{total, plural, =0 {没有 znode 匹配该路径} =1 {1 个 znode 通过} other {# 个 znode 全部通过}}',
+    passing: '{total, plural, =0 {没有节点匹配该路径} =1 {1 个节点通过} other {# 个节点全部通过}}',
     failing:
-      '{total, plural, other {# 个 znode}} 中有 {wrong, number} 个未通过{unread, plural, =0 {} other {，另有 # 个无法读取}}',
-    unread: '{total, plural, other {# 个 znode}} 中有 {unread, number} 个无法读取',
+      '{total, plural, other {# 个节点}} 中有 {wrong, number} 个未通过{unread, plural, =0 {} other {，另有 # 个无法读取}}',
+    unread: '{total, plural, other {# 个节点}} 中有 {unread, number} 个无法读取',
     more: '另有 {count, number} 个',
   },
   form: {

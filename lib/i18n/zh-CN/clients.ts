@@ -51,9 +51,9 @@ export const clients: Translation<typeof source> = {
       '该地址{current, plural, =0 {当前没有会话} other {当前有 # 个会话}}{earlier, plural, =0 {。} other {，此前出现过 # 个。}}',
     addressSeen:
       '在已读取的成员上，该地址{current, plural, =0 {当前没有会话} other {当前有 # 个会话}}{earlier, plural, =0 {。} other {，此前出现过 # 个。}}',
-    ephemerals: '{count, plural, other {# 个临时 znode}}',
-    locks: '{count, plural, other {# 个锁 znode}}',
-    watches: '{count, plural, other {监听 # 个 znode}}',
+    ephemerals: '{count, plural, other {# 个临时节点}}',
+    locks: '{count, plural, other {# 个锁节点}}',
+    watches: '{count, plural, other {监听 # 个节点}}',
   },
   page: {
     back: '全部客户端',

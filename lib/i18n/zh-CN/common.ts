@@ -50,12 +50,12 @@ export const common: Translation<typeof source> = {
   missingParts: {
     kinds: '不含 TTL 和容器',
     kindsHint:
-      '此文件不含 TTL 和容器信息，这类 znode 将恢复为持久 znode。成员不会报告这些信息，记录器的副本中才有。',
+      '此文件不含 TTL 和容器信息，这类节点将恢复为持久节点。成员不会报告这些信息，记录器的副本中才有。',
     quotas: '不含配额',
     quotasHint: '此文件不含配额。',
   },
   speed: {
-    znodes: '每秒 {rate, number} 个 znode',
+    znodes: '每秒 {rate, number} 个节点',
     changes: '每秒 {rate, number} 项变更',
     left: '约剩 {time}',
     limits: {

@@ -28,7 +28,7 @@ export const currentLatency: Translation<typeof source> = {
     environment:
       '要测量写延迟，请在启动控制台时设置 <code>ZOODECK_WRITE_PROBE=1</code>{probes, select, off { 和 <code>ZOODECK_LATENCY_PROBE=1</code>} other {}}。',
     ask: '要测量写延迟，请联系管理员为该集群开启写探测。',
-    cost: '每次写探测会向事务日志追加一条小事务，不会更改任何 znode。',
+    cost: '每次写探测会向事务日志追加一条小事务，不会更改任何节点。',
     readOnly:
       '控制台从不向只读集群发送写请求。从 ZooKeeper 3.6 起，成员会通过 mntr 或 AdminServer 上报其客户端的写延迟。',
   },

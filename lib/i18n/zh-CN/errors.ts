@@ -7,7 +7,7 @@ export const errors: Translation<typeof source> = {
     next: '请检查输入。如果输入无误，请刷新页面，控制台可能已升级。',
   },
   BAD_PATH: {
-    title: '这不是合法的 znode 路径',
+    title: '这不是合法的节点路径',
     next: '路径须以“/”开头，不能含空段、“.”或“..”，也不能以“/”结尾。',
   },
   BAD_ORIGIN: {
@@ -52,7 +52,7 @@ export const errors: Translation<typeof source> = {
   },
   NO_AUTH: {
     title: 'ACL 不允许此操作',
-    next: '请在控制台配置中为该集群添加具备相应权限的凭据，或调整该 znode 的 ACL。',
+    next: '请在控制台配置中为该集群添加具备相应权限的凭据，或调整该节点的 ACL。',
   },
   LOCKOUT: {
     title: '此 ACL 会使控制台自身失去访问权限',
@@ -118,28 +118,28 @@ export const errors: Translation<typeof source> = {
   },
   TURNED_OFF: { title: '此功能未开启', next: '请在控制台的配置中开启。' },
   NO_NODE: {
-    title: '该 znode 不存在',
-    next: '它可能刚刚被删除。请前往父 znode，或重新加载。',
+    title: '该节点不存在',
+    next: '它可能刚刚被删除。请前往父节点，或重新加载。',
   },
   NODE_EXISTS: {
-    title: '该路径的 znode 已存在',
-    next: '请换一个名称，或打开已有的 znode。',
+    title: '该路径的节点已存在',
+    next: '请换一个名称，或打开已有的节点。',
   },
   NOT_EMPTY: {
-    title: '该 znode 有子 znode',
-    next: '请先删除子 znode，或删除整个子树。',
+    title: '该节点有子节点',
+    next: '请先删除子节点，或删除整个子树。',
   },
   NO_CHILDREN_FOR_EPHEMERALS: {
-    title: '临时 znode 不能有子 znode',
-    next: '请在持久 znode 下创建。',
+    title: '临时节点不能有子节点',
+    next: '请在持久节点下创建。',
   },
   VERSION_CONFLICT: {
-    title: '该 znode 在此期间已被他人修改',
+    title: '该节点在此期间已被他人修改',
     next: '未保存任何内容。请对比双方的修改后再次保存。',
   },
   RECREATED_DURING_WRITE: {
-    title: '修改已写入新的 znode',
-    next: '保存期间，另一个客户端删除并重新创建了该 znode。此次修改覆盖了对方的内容，且无法撤销。请检查该 znode。',
+    title: '修改已写入新的节点',
+    next: '保存期间，另一个客户端删除并重新创建了该节点。此次修改覆盖了对方的内容，且无法撤销。请检查该节点。',
   },
   CANNOT_UNDO: {
     title: '此变更无法撤销',
@@ -180,7 +180,7 @@ export const errors: Translation<typeof source> = {
   },
   TOO_LARGE: {
     title: '超出单次请求的大小上限',
-    next: '成员以 jute.maxbuffer 限制请求和应答的大小。如果子 znode 列表过长，请在“变更”页面启动记录器。',
+    next: '成员以 jute.maxbuffer 限制请求和应答的大小。如果子节点列表过长，请在“变更”页面启动记录器。',
   },
   TOO_MANY: {
     title: '一次请求过多',
@@ -240,19 +240,19 @@ export const errors: Translation<typeof source> = {
   lost: {
     created: '应答丢失，但控制台已确认创建了 {path}。',
     saved: '应答丢失，但控制台已确认变更已保存。',
-    deleted: '应答丢失，但控制台已确认该 znode 不再存在。',
+    deleted: '应答丢失，但控制台已确认该节点不再存在。',
     notCreated: '请求丢失，未创建任何内容。可以重试。',
     existed: '未创建：{path} 已存在。',
     notSaved: '请求丢失，未做任何更改。可以重试。',
     overtaken: '其他人先做了更改。请先查看当前内容，再决定是否重试。',
-    notDeleted: '请求丢失，该 znode 仍然存在。可以重试。',
-    absent: '{path} 处没有新的 znode，但它可能已创建后又被删除。请先确认再重试。',
-    alike: '有多个新的 znode 可能是您创建的，例如 {path}。请先比较再重试。',
+    notDeleted: '请求丢失，该节点仍然存在。可以重试。',
+    absent: '{path} 处没有新的节点，但它可能已创建后又被删除。请先确认再重试。',
+    alike: '有多个新的节点可能是您创建的，例如 {path}。请先比较再重试。',
     changed: '{path} 被更改了不止一次。请先查看当前内容，再决定是否重试。',
     gone: '{path} 已不存在：在您的变更之前或之后被其他人删除。',
     hidden: '控制台无权读取 {path}，无法确认。请先用其他身份确认再重试。',
     replaced: '{path} 被删除后又重新创建。请先查看再重试。',
-    unreachable: '应答丢失，控制台也无法确认。请先查看历史记录和该 znode，再决定是否重试。',
+    unreachable: '应答丢失，控制台也无法确认。请先查看历史记录和该节点，再决定是否重试。',
   },
   consoleUnreachable: {
     title: '控制台没有响应',

@@ -38,7 +38,7 @@ export const fleet = {
     members: '成员',
     version: '版本',
     leader: 'Leader',
-    znodes: 'znode 数',
+    znodes: '节点数',
     size: '数据量',
     labels: '标签',
   },

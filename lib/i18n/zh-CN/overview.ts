@@ -113,7 +113,7 @@ export const overview: Translation<typeof source> = {
       // Agreement
       sameDigests: '各成员在同一 zxid 的摘要相同。',
       sameCounts:
-        '各成员在同一 zxid 的 znode 数量相同，但未比较值。比较值需要 ZooKeeper 3.6 及以上版本，并允许四字命令 hash。',
+        '各成员在同一 zxid 的节点数量相同，但未比较值。比较值需要 ZooKeeper 3.6 及以上版本，并允许四字命令 hash。',
       digestMissing:
         '有成员未报告摘要，因此未比较它的值。成员页面会列出该成员。如果已开启 digest.enabled 并允许四字命令 hash，它会在 128 个事务内报告摘要。',
       oneCopy: '数据只有一份。',
@@ -173,7 +173,7 @@ export const overview: Translation<typeof source> = {
       hosts: '查看客户端主机',
       watches: '查看客户端监听',
       locks: '查看锁',
-      tree: '查看 znode',
+      tree: '查看节点',
       usage: '查看用量',
       systems: '查看应用',
       compare: '查看比较',

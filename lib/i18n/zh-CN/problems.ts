@@ -43,7 +43,7 @@ export const problems: Translation<typeof source> = {
   is: {
     tunnel: '{finding}',
     check:
-      '检查“{check}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{value}/{against} 个 znode）} other {}}：{finding}',
+      '检查“{check}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{value}/{against} 个节点）} other {}}：{finding}',
     unlistedDown: '连接字符串未列出的投票成员没有与 Leader 同步：{against} 个投票成员中的 {value} 个',
     twoQuorums: '各成员的服务器列表允许两组成员分别达到法定人数：一组是 {own}，另一组是 {others}',
     neededVoter:
@@ -58,9 +58,9 @@ export const problems: Translation<typeof source> = {
     strangers:
       '{alone, select, yes {{members} 以单机模式运行，与其他成员不是同一个集群} several {这些成员各自以单机模式运行，不属于同一个集群：{members}} other {这些成员不属于同一个集群：{members}}}',
     dataLost:
-      '{how, select, empty {数据已丢失：数据树现在为空} older {部分数据已丢失：zxid 发生了回退} rebuilt {集群已重建：最早的几个 znode 与之前不同} other {数据已被替换：最早的几个 znode 与之前不同}}{intended, select, yes {（已确认为有意操作）} other {}}',
+      '{how, select, empty {数据已丢失：数据树现在为空} older {部分数据已丢失：zxid 发生了回退} rebuilt {集群已重建：最早的几个节点与之前不同} other {数据已被替换：最早的几个节点与之前不同}}{intended, select, yes {（已确认为有意操作）} other {}}',
     dataDiffers:
-      '{member} 的数据与其他成员不一致：{by, select, znodes {它有 {value} 个 znode，其他成员有 {against} 个} ephemerals {它有 {value} 个临时 znode，其他成员有 {against} 个} dataBytes {它有 {value} 字节，其他成员有 {against} 字节} digest {同一 zxid 的摘要不同} other {每个新事务都出现摘要不匹配}}',
+      '{member} 的数据与其他成员不一致：{by, select, znodes {它有 {value} 个节点，其他成员有 {against} 个} ephemerals {它有 {value} 个临时节点，其他成员有 {against} 个} dataBytes {它有 {value} 字节，其他成员有 {against} 字节} digest {同一 zxid 的摘要不同} other {每个新事务都出现摘要不匹配}}',
     memberBehind: '{member} 落后其他成员至少 {value}',
     repeatedElections:
       '{stalls, select, no {集群在 {against}内选举了 {value} 次 Leader} other {写入反复停滞，直到选出新的 Leader（{against}内 {stalls} 次，最长 {seconds} 秒）}}',
@@ -82,7 +82,7 @@ export const problems: Translation<typeof source> = {
     memberDown: `{known, select, no {${unreached}} other {{how, select, noAddress {${unreached}} noRoute {${unreached}} moved {${unreached}} certificate {${unreached}} ownCertificate {${unreached}} foreign {${unreached}} other {{member} 不可用}}}}${how}`,
     outOfReach: `控制台无法连接 {member}{known, select, no {} session {，但它在正常工作} other {，但它仍在多数派中}}${how}`,
     heavyReads:
-      '{what, select, value {{path} 大小为 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} children {{path} 的子 znode 列表大小为 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} below {响应过大：{who, select, client {{client} } console {本控制台} other {客户端}}在 {path} 下读取 {value}/s} other {响应过大：{who, select, client {{client} } console {本控制台} other {客户端}}在 {member} 读取 {value}/s}}',
+      '{what, select, value {{path} 大小为 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} children {{path} 的子节点列表大小为 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} below {响应过大：{who, select, client {{client} } console {本控制台} other {客户端}}在 {path} 下读取 {value}/s} other {响应过大：{who, select, client {{client} } console {本控制台} other {客户端}}在 {member} 读取 {value}/s}}',
     passingSessions:
       '{who, select, client {{client} } other {客户端}}在 {member} 每秒打开并关闭 {value} 个会话',
     slowDisk:
@@ -106,9 +106,9 @@ export const problems: Translation<typeof source> = {
     breakingConnections:
       '{hasClient, select, yes {{client} 的连接反复中断} probably {{client} 的连接可能在反复中断} other {客户端连接反复中断}}：最近一分钟内 {value} 次',
     largeSession:
-      '一个会话{hasClient, select, no {} other {（{client}）}}{hasPath, select, yes {在 {path} 下} other {}}的临时 znode 路径共 {value}，而 jute.maxbuffer 为 {against}{affected, select, yes {。该会话结束时可能导致集群停止服务} other {}}',
+      '一个会话{hasClient, select, no {} other {（{client}）}}{hasPath, select, yes {在 {path} 下} other {}}的临时节点路径共 {value}，而 jute.maxbuffer 为 {against}{affected, select, yes {。该会话结束时可能导致集群停止服务} other {}}',
     expiringSessions:
-      '会话反复过期{hasClient, select, yes {，其中包括 {client} 的会话} probably {，可能是 {client} 的会话} other {}}{hasPath, select, yes {（临时 znode 位于 {path} 下）} other {}}：{against}内过期 {value} 个',
+      '会话反复过期{hasClient, select, yes {，其中包括 {client} 的会话} probably {，可能是 {client} 的会话} other {}}{hasPath, select, yes {（临时节点位于 {path} 下）} other {}}：{against}内过期 {value} 个',
     growingWatches: '{member} 上的监听数持续增长：从 {against} 增加到 {value}',
     refusedLogins:
       '{why, select, required {{member} 因客户端未登录而关闭了 {value} 个会话} other {{member} 在最近一分钟内拒绝了 {value} 次登录}}',
@@ -118,7 +118,7 @@ export const problems: Translation<typeof source> = {
     watchStorm: '{member} 每秒发送 {value} 条通知',
     deadlock: '死锁：{value} 个客户端（{clients}）在 {paths} 互相等待',
     ownerlessLock:
-      '没有客户端能获得 {path}：持久 znode {znode} 排在队首，{several, select, yes {{value} 个客户端在等待} other {1 个客户端在等待}}{others, select, no {} other {（另有 {others} 把锁也是如此）}}',
+      '没有客户端能获得 {path}：持久节点 {znode} 排在队首，{several, select, yes {{value} 个客户端在等待} other {1 个客户端在等待}}{others, select, no {} other {（另有 {others} 把锁也是如此）}}',
     stuckLock:
       '{known, select, both {{address} 上的 {name}} other {{name}}} 持有 {path}，{several, select, yes {{value} 个客户端在等待} other {1 个客户端在等待}}{others, select, no {} other {（另有 {others} 把锁也是如此）}}',
     stuckQueue:
@@ -129,7 +129,7 @@ export const problems: Translation<typeof source> = {
     closedSubtree:
       '{who, select, known {ACL 只允许 {readers} 读取 {path}，控制台被拒绝} nobody {ACL 不允许任何人读取 {path}} other {{path} 的 ACL 拒绝了控制台}}',
     drift:
-      '{more, select, no {} other {{more} 个已保存的比较发现差异。}}{comparison}：{several, select, yes {{value} 个 znode 不同} other {1 个 znode 不同}}',
+      '{more, select, no {} other {{more} 个已保存的比较发现差异。}}{comparison}：{several, select, yes {{value} 个节点不同} other {1 个节点不同}}',
     notCompared:
       '比较 {comparison} 无法运行{more, select, no {} other {（另有 {more} 个也无法运行）}}：{fault}',
     backupFailing:
@@ -147,20 +147,20 @@ export const problems: Translation<typeof source> = {
       '{what, select, value {{member} 的 {setting} 为 {own}，其他成员为 {others}} line {{member} 的 {setting} 行与其他成员不同} other {各成员的 {setting} 不同：{own}}}{more, select, yes {。其他不同之处：{rest}} other {}}',
     growingFolders:
       '{fastest} 的数据目录已超过一天只增不减：当前为 {value}，每天增加 {against}{rest, select, no {} other {。同样在增长的成员：{rest}}}',
-    sequenceNearEnd: '顺序 znode 的编号即将用尽：{against} 个中已用 {value} 个',
+    sequenceNearEnd: '顺序节点的编号即将用尽：{against} 个中已用 {value} 个',
     certificateNearEnd:
       '{whose, select, console {控制台的 TLS 证书} other {{member} 的 TLS 证书}}{over, select, yes {已过期} other {将在 {value} 后过期}}',
     answerNearLimit: '有一个响应的大小为 {value}，而客户端默认最多接受 {against}',
     quotaZnodesNearLimit:
-      '配额{share, select, more {已超出} all {已用尽} other {即将用尽}}：{against} 个 znode 中已用 {value} 个',
+      '配额{share, select, more {已超出} all {已用尽} other {即将用尽}}：{against} 个节点中已用 {value} 个',
     quotaDataNearLimit:
       '配额{share, select, more {已超出} all {已用尽} other {即将用尽}}：{against} 中已用 {value}',
     moreConnections: '连接数从 {against} 增加到 {value}',
     moreWatches: '监听数从 {against} 增加到 {value}',
-    moreZnodes: 'znode 数从 {against} 增加到 {value}',
-    newZnodes: 'znode 数快速增长：从 {against} 个增加到 {value} 个',
+    moreZnodes: '节点数从 {against} 增加到 {value}',
+    newZnodes: '节点数快速增长：从 {against} 个增加到 {value} 个',
     moreData: '数据量从 {against} 增加到 {value}',
-    moreEphemerals: '临时 znode 数从 {against} 增加到 {value}',
+    moreEphemerals: '临时节点数从 {against} 增加到 {value}',
     consoleDiskFull:
       '控制台的磁盘{cause, select, inodes {已满，inode 已用尽} quota {已达到配额} readOnly {只读或出现故障} other {已满}}，因此变更会被拒绝，指标也无法保存',
     consoleDiskFilling:
@@ -179,7 +179,7 @@ export const problems: Translation<typeof source> = {
   },
   origin: {
     changes: '<subject></subject> 每秒变化 {count} 次，有 {watches} 个监听。',
-    newZnodes: '<subject></subject> 下新增了约 {count} 个 znode。',
+    newZnodes: '<subject></subject> 下新增了约 {count} 个节点。',
     newData: '<subject></subject> 下新增了约 {count} 的数据。',
     at: '位置：<subject></subject>。',
     has: '其中 {count} 个在 <subject></subject> 下。',
@@ -196,7 +196,7 @@ export const problems: Translation<typeof source> = {
   },
   next: {
     tunnel: '{advice}',
-    check: '{unread, select, yes {请让控制台能够读取这些 znode} other {请修正这些 znode}}，或修改该检查。',
+    check: '{unread, select, yes {请让控制台能够读取这些节点} other {请修正这些节点}}，或修改该检查。',
     unlistedDown: '请在连接字符串中列出所有投票成员，控制台才能指出缺少哪些成员并查找原因。',
     twoQuorums:
       '如果网络把两组隔开，它们会各自选出 Leader 并接受不同的写入。请让所有成员的 server 行保持一致。每次只增减一个投票成员，或使用 reconfig。',
@@ -206,15 +206,15 @@ export const problems: Translation<typeof source> = {
       '{serves, select, yes {它仍在为客户端提供服务，但没有投票权。} other {集群不依赖它。}}除非即将加入该成员，请把控制台和所有客户端的连接字符串改为 {connect}',
     restartStopped: '原因见“成员”页。可在该页继续或结束重启。',
     identityUnknown:
-      '{reason, select, noAnswer {新地址上还没有成员应答。请检查地址，或} mayBeCopy {它也可能是恢复出来的副本。请} other {它的根 znode 为空或不可读。请}}在“设置”中回答该问题（需要 settings 权限）。在此之前，两者的脱敏和审批规则都会生效。',
+      '{reason, select, noAnswer {新地址上还没有成员应答。请检查地址，或} mayBeCopy {它也可能是恢复出来的副本。请} other {它的根节点为空或不可读。请}}在“设置”中回答该问题（需要 settings 权限）。在此之前，两者的脱敏和审批规则都会生效。',
     loginFailed:
-      '登录成功之前，控制台无法读写 znode。{method, select, kerberos {请在“成员”页测试 Kerberos，找出失败的步骤。} other {请检查 zoodeck.yaml 中该集群的凭据。}}',
+      '登录成功之前，控制台无法读写节点。{method, select, kerberos {请在“成员”页测试 Kerberos，找出失败的步骤。} other {请检查 zoodeck.yaml 中该集群的凭据。}}',
     strangers:
       '客户端重连到其他成员时可能看到不同的数据。请从连接字符串中移除属于其他集群的成员，或更正它们 zoo.cfg 中的 server 配置行。',
     dataLost:
       '{refuses, select, yes {见过更新 zxid 的客户端在重启之前会被成员拒绝。} other {}}{intended, select, yes {} other {请保留所有旧的数据目录和存储卷。}}此前的计划无法再执行，此前的变更也无法撤销。{how, select, rebuilt {} other {{intended, select, yes {之后再次丢失数据时会重新报告。} other {不要启动已停止的成员：它可能保存着唯一的副本。此问题会显示 24 小时，之后作为提示再保留 6 天。确认为有意操作或用 zkData recover build 恢复后，它会提前结束。}}}}',
     dataDiffers:
-      '客户端连接的成员不同，得到的结果也不同。请复制每个成员的数据目录，并运行 zkData recover verify 查看哪些 znode 不同。如果其他成员的数据正确，请停止该成员，移走它的 version-2 目录后再启动，它会加载 Leader 的数据。仅重启无法修复。{by, select, digest {如果各成员的 locale 不同，非 ASCII 路径的摘要也会不同。} other {}}',
+      '客户端连接的成员不同，得到的结果也不同。请复制每个成员的数据目录，并运行 zkData recover verify 查看哪些节点不同。如果其他成员的数据正确，请停止该成员，移走它的 version-2 目录后再启动，它会加载 Leader 的数据。仅重启无法修复。{by, select, digest {如果各成员的 locale 不同，非 ASCII 路径的摘要也会不同。} other {}}',
     memberBehind:
       '它的客户端会读到旧数据，Watch 事件也会延迟。请检查它的磁盘、垃圾回收以及到 Leader 的网络。',
     repeatedElections:
@@ -260,28 +260,28 @@ export const problems: Translation<typeof source> = {
     breakingConnections:
       '{why, select, answer {可能的原因是响应超过了客户端的 jute.maxbuffer：客户端随后会关闭连接。} other {常见原因是请求超过了成员的 jute.maxbuffer：成员随后会关闭连接，并在日志中记录其长度。}}如果不是，请检查网络以及该客户端的长时间停顿。',
     largeSession:
-      '{affected, select, yes {会话结束时，所有这些路径会写入同一个事务。若该事务超出 jute.maxbuffer 的部分大于 jute.maxbuffer.extrasize，成员将无法读取它，重启也无济于事（ZOOKEEPER-4306）。请让该客户端保持运行，直到它删除了大部分 znode，或所有成员都已调大 jute.maxbuffer。} other {当前成员可以正常结束这样的会话，但 Apache ZooKeeper 3.6 及更高版本未必可以。迁移之前，请把这些 znode 分散到多个会话。}}',
+      '{affected, select, yes {会话结束时，所有这些路径会写入同一个事务。若该事务超出 jute.maxbuffer 的部分大于 jute.maxbuffer.extrasize，成员将无法读取它，重启也无济于事（ZOOKEEPER-4306）。请让该客户端保持运行，直到它删除了大部分节点，或所有成员都已调大 jute.maxbuffer。} other {当前成员可以正常结束这样的会话，但 Apache ZooKeeper 3.6 及更高版本未必可以。迁移之前，请把这些节点分散到多个会话。}}',
     expiringSessions:
-      '每次过期，客户端都会失去其临时 znode、锁和监听。Leader 的日志中有“Expiring session”，其中包含会话 ID 和超时时间。',
+      '每次过期，客户端都会失去其临时节点、锁和监听。Leader 的日志中有“Expiring session”，其中包含会话 ID 和超时时间。',
     growingWatches:
-      '客户端加载缓存时属于正常情况。否则，可能有客户端不断监听从不变化或从不出现的 znode。每个监听在触发或移除之前都会占用成员的内存。',
+      '客户端加载缓存时属于正常情况。否则，可能有客户端不断监听从不变化或从不出现的节点。每个监听在触发或移除之前都会占用成员的内存。',
     refusedLogins:
       '{why, select, required {这些客户端无法工作。} other {有客户端的用户名、密码或证书有误，并且不断重试。}}',
     failedHandshakes:
       '有客户端未使用 TLS 连接，或其证书不被该成员接受。该成员的日志中有原因。只打开连接的健康检查也会计入。',
     filesNearLimit: '请提高打开文件数上限（ulimit -n），或关闭一些连接。',
-    watchStorm: '很多会话在监听同一个频繁变化的 znode。“客户端”页会列出被监听最多的 znode。',
+    watchStorm: '很多会话在监听同一个频繁变化的节点。“客户端”页会列出被监听最多的节点。',
     deadlock:
       '它们都无法自行获得锁。请停止其中一个客户端，其余的就会继续。之后请让所有程序按相同的顺序获取这些锁。',
     ownerlessLock:
-      '该 znode 不属于任何会话，因此 ZooKeeper 不会删除它。如果没有程序在使用这把锁，请在“客户端 > 锁”中释放它。',
+      '该节点不属于任何会话，因此 ZooKeeper 不会删除它。如果没有程序在使用这把锁，请在“客户端 > 锁”中释放它。',
     stuckLock:
       '请检查持有者在做什么：查看其日志或线程转储。如果它已卡住，请停止它，其会话结束后，下一个客户端就会获得锁。如果这些客户端只是在等待成为 Leader，则无需处理。',
     stuckQueue:
       '请检查消费者是否在运行，并查看其日志。如果它们定时运行，或者这是只增不减的列表，则无需处理。',
     ...eachSystem('{advice}'),
     closedSubtree:
-      '{who, select, known {没有该用户的应用在该处也会收到 NoAuth。请为它们以及控制台配置该用户的密码。} other {没有相应用户的应用在该处也会收到 NoAuth。成员只向有权读取或管理该 znode 的用户显示 ACL。}}如果没有人知道密码，超级用户（zookeeper.DigestAuthenticationProvider.superDigest）可以修改该 ACL。',
+      '{who, select, known {没有该用户的应用在该处也会收到 NoAuth。请为它们以及控制台配置该用户的密码。} other {没有相应用户的应用在该处也会收到 NoAuth。成员只向有权读取或管理该节点的用户显示 ACL。}}如果没有人知道密码，超级用户（zookeeper.DigestAuthenticationProvider.superDigest）可以修改该 ACL。',
     drift: '请立即比较，并同步应当相同的内容。预期内的差异可添加忽略规则。',
     notCompared: '请打开该比较，修正其两侧，然后重新运行。',
     backupFailing:
@@ -301,15 +301,15 @@ export const problems: Translation<typeof source> = {
     settingsDiffer: '请让所有成员的 zoo.cfg 保持一致，并逐个重启改动过的成员。',
     growingFolders:
       '磁盘写满后成员会停止运行，而 ZooKeeper 不上报剩余空间。请在 zoo.cfg 中添加 autopurge.purgeInterval=1 和 autopurge.snapRetainCount=3，然后逐个重启成员。如需立即清理，请在每个成员上运行 zkCleanup.sh -n 3。如果已经配置了自动清理，请确认成员在配置后重启过、日志中没有清理错误，且清理间隔（小时）和保留数量没有设得过大。',
-    sequenceNearEnd: '编号用尽后，多个客户端可能同时持有同一把锁。请在此之前把锁和队列移到新的父 znode。',
+    sequenceNearEnd: '编号用尽后，多个客户端可能同时持有同一把锁。请在此之前把锁和队列移到新的父节点。',
     certificateNearEnd: '请更新证书。过期后，TLS 连接会失败。',
-    answerNearLimit: '请减小该值或子 znode 列表，或在所有成员和客户端上调大 jute.maxbuffer。',
-    quotaZnodesNearLimit: '请删除不再需要的 znode，或在“数据树”页提高配额。',
+    answerNearLimit: '请减小该值或子节点列表，或在所有成员和客户端上调大 jute.maxbuffer。',
+    quotaZnodesNearLimit: '请删除不再需要的节点，或在“数据树”页提高配额。',
     quotaDataNearLimit: '请删除不再需要的数据，或在“数据树”页提高配额。',
     moreConnections: '可能有客户端不断打开会话而不关闭。“客户端”页会显示各主机的连接数。',
-    moreWatches: '可能有客户端反复设置监听。“客户端”页会列出被监听最多的 znode。',
-    moreZnodes: '可能有客户端只创建 znode 而不删除。请在“数据树”页查找子 znode 过多的位置。',
-    newZnodes: '批量导入时属于正常情况。如果没有导入，可能有客户端只创建 znode 而不删除。',
+    moreWatches: '可能有客户端反复设置监听。“客户端”页会列出被监听最多的节点。',
+    moreZnodes: '可能有客户端只创建节点而不删除。请在“数据树”页查找子节点过多的位置。',
+    newZnodes: '批量导入时属于正常情况。如果没有导入，可能有客户端只创建节点而不删除。',
     moreData: '请在“数据树”页查找较大的值。ZooKeeper 把所有数据都保存在内存中。',
     moreEphemerals: '可能有客户端反复注册。“客户端”页会显示它们属于哪个会话。',
     consoleDiskFull:

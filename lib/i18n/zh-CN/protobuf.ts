@@ -17,7 +17,7 @@ export const protobuf: Translation<typeof source> = {
   message: '消息',
   messageHelp: '共 {count} 个消息可选',
   unknown: '没有文件定义此消息',
-  place: '适用于此路径及其下所有 znode',
+  place: '适用于此路径及其下所有节点',
   placeHelp: '较长的路径优先于较短的路径',
   preview: '按此消息显示当前值',
   noFit: '当前值不是 {message}。不匹配的值仍按原来的方式显示。',

@@ -4,13 +4,13 @@ import type { Translation } from '../shape';
 export const quota: Translation<typeof source> = {
   menu: '配额',
   title: '{path} 的配额',
-  description: '限制该 znode 及其整个子树。',
-  usedCount: '当前 znode 数',
+  description: '限制该节点及其整个子树。',
+  usedCount: '当前节点数',
   usedBytes: '当前大小',
   notCounted: '设置配额后才会统计用量。',
   limits: {
-    count: 'znode 数，软限制',
-    countHard: 'znode 数，硬限制',
+    count: '节点数，软限制',
+    countHard: '节点数，硬限制',
     bytes: '字节数，软限制',
     bytesHard: '字节数，硬限制',
   },
@@ -38,5 +38,5 @@ export const quota: Translation<typeof source> = {
   delete: '删除配额',
   deleted: '已删除 {path} 的配额',
   deleteTitle: '删除 {path} 的配额？',
-  deleteBody: '其限制不再生效，也不再统计用量。znode 本身保持不变。',
+  deleteBody: '其限制不再生效，也不再统计用量。节点本身保持不变。',
 };

@@ -15,7 +15,7 @@ export const recovery: Translation<typeof source> = {
     reading: { title: '正在读取成员', text: '集群状态将在几秒后显示。' },
     healthy: {
       title: '所有成员都在提供服务，无需恢复',
-      text: '如需撤销部分 znode 的变更，请使用“变更”页面。如需恢复损坏的成员或整个集群，请在下方选择方案。',
+      text: '如需撤销部分节点的变更，请使用“变更”页面。如需恢复损坏的成员或整个集群，请在下方选择方案。',
     },
     memberFailing: {
       title: '集群仍在提供服务，但部分成员不正常',
@@ -58,7 +58,7 @@ export const recovery: Translation<typeof source> = {
       text: '集群的数据较旧，并且会拒绝见过更新 zxid 的客户端。请停止所有成员，保留所有旧目录，并用最新的数据来源重建。',
     },
     fewerZnodes: {
-      title: '集群启动后 znode 变少了',
+      title: '集群启动后节点变少了',
       text: '如果您恢复到了某个时间点，这属于正常现象。否则说明数据已丢失：请保留所有旧目录，并寻找更新的数据来源。',
     },
     mayBeOlder: {
@@ -89,7 +89,7 @@ export const recovery: Translation<typeof source> = {
   outage: {
     since: '控制台于 <time></time> 发现中断。',
     end: '成员自 <time></time> 起提供服务，起始 epoch 为 {epoch}。',
-    znodes: '持久 znode：之前 {before, number} 个，之后 {after, number} 个。',
+    znodes: '持久节点：之前 {before, number} 个，之后 {after, number} 个。',
   },
   empty: {
     title: '切勿同时启动多个数据目录为空的成员。',
@@ -128,12 +128,12 @@ export const recovery: Translation<typeof source> = {
     quorum: {
       name: '失去法定人数',
       title: '重建集群',
-      text: '如果多数投票成员的数据已丢失或无法加载，请按以下步骤操作。所有会话和临时 znode 都会结束。',
+      text: '如果多数投票成员的数据已丢失或无法加载，请按以下步骤操作。所有会话和临时节点都会结束。',
     },
     standalone: {
       name: '数据损坏',
       title: '重建服务器',
-      text: '单机服务器无法从其他成员同步。如果它的数据已丢失或无法加载，请按以下步骤操作。所有会话和临时 znode 都会结束。',
+      text: '单机服务器无法从其他成员同步。如果它的数据已丢失或无法加载，请按以下步骤操作。所有会话和临时节点都会结束。',
     },
     member: {
       name: '单个成员',
@@ -143,12 +143,12 @@ export const recovery: Translation<typeof source> = {
     time: {
       name: '时间点',
       title: '将集群恢复到某个时间点',
-      text: '整个数据树都会回退，之后的写入全部丢失。所有会话和临时 znode 都会结束。重新启动之前，集群不可用。',
+      text: '整个数据树都会回退，之后的写入全部丢失。所有会话和临时节点都会结束。重新启动之前，集群不可用。',
     },
   },
   howToRun:
     '请以运行 ZooKeeper 的用户执行命令。zkData 随 Zoodeck 提供，也能读取 Apache ZooKeeper 的文件。这些命令都不会删除数据。',
-  chroot: '此集群只显示 {chroot}，但恢复会影响整个 ZooKeeper 集群，包括其他应用的 znode。',
+  chroot: '此集群只显示 {chroot}，但恢复会影响整个 ZooKeeper 集群，包括其他应用的节点。',
   bundled:
     '这些成员由控制台运行，停止后会被自动重启。请先复制命令。停止控制台即可停止成员，启动控制台即可启动成员。',
   fields: {
@@ -241,7 +241,7 @@ export const recovery: Translation<typeof source> = {
     start: { title: '启动该成员', text: '它会与 Leader 同步，然后开始提供服务。' },
     verify: {
       title: '验证所有成员的数据一致',
-      text: '如果 znode 受 ACL 保护，请加上 --auth 并指定有读取权限的用户。',
+      text: '如果节点受 ACL 保护，请加上 --auth 并指定有读取权限的用户。',
     },
   },
   hosts: {

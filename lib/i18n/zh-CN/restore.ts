@@ -6,7 +6,7 @@ export const restore: Translation<typeof source> = {
   about: '记录器可以把整个集群恢复到以下 {count} 个时间段内的任意时间点。',
   spans: '可恢复的时间段',
   range: '<from></from> 至 <to></to>',
-  znodes: '结束时有 {count} 个 znode',
+  znodes: '结束时有 {count} 个节点',
   replaced: '可能是唯一的副本',
   endings: {
     gap: '记录器缺少此时间段之后的事务。',
@@ -27,7 +27,7 @@ export const restore: Translation<typeof source> = {
   refusals: {
     permission: '数据目录包含所有值，因此下载还需要整个集群的 reveal 权限。',
     chroot:
-      '数据目录包含此集群 chroot 之外的 znode，因此不能下载。请在控制台所在的机器上运行 zkData recover build。',
+      '数据目录包含此集群 chroot 之外的节点，因此不能下载。请在控制台所在的机器上运行 zkData recover build。',
   },
   empty: {
     off: '记录器已关闭，无法恢复集群之前的状态。',
@@ -61,12 +61,12 @@ export const restore: Translation<typeof source> = {
   report: {
     loading: '正在加载数据树…',
     writing: '正在写入并校验目录…',
-    state: '目录中有 {count} 个 znode，对应 zxid {zxid}，时间为 <time></time>。',
+    state: '目录中有 {count} 个节点，对应 zxid {zxid}，时间为 <time></time>。',
     lost: '将会丢失的内容',
     transactions: '{count, plural, =0 {此时间段内没有更晚的事务。} other {此时间段内之后的 # 个事务。}}',
     unrecorded: '记录器尚未收到的所有写入。',
     laterSpans: '此时间段之后的所有写入，包括后续时间段中的写入。它们未计入此处。',
-    sessions: '{sessions} 个会话和 {ephemerals} 个临时 znode。客户端会重新连接，并得知会话已过期。',
+    sessions: '{sessions} 个会话和 {ephemerals} 个临时节点。客户端会重新连接，并得知会话已过期。',
     subtrees: '各子树丢失的变更',
     subtree: '子树',
     creates: '创建',
@@ -74,7 +74,7 @@ export const restore: Translation<typeof source> = {
     deletes: '删除',
     otherChanges: '其他子树中还有 {count} 条变更。',
     sequences: '以下序号可能会被再次分配：',
-    otherSequences: '其他 znode 下还有 {count, number} 个',
+    otherSequences: '其他节点下还有 {count, number} 个',
     clocks: 'Leader 与控制台的时钟曾不一致，时间可能有 {margin} 的偏差。使用 zxid 则是精确的。',
     next: '后续步骤',
     steps:

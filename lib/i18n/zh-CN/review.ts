@@ -12,8 +12,8 @@ export const review: Translation<typeof source> = {
   incomplete: '无法加载警告。您仍可继续。',
   syntax: '{count, number} 个值的语法无效：',
   exposed:
-    '{parent} 受保护。如果不使用它的 ACL，所有人都能{permission, select, READ {读取} other {写入}}其下的新 znode。',
-  unprotectable: '控制台无法使用该 ACL，{count, number} 个 znode 将保持开放。',
+    '{parent} 受保护。如果不使用它的 ACL，所有人都能{permission, select, READ {读取} other {写入}}其下的新节点。',
+  unprotectable: '控制台无法使用该 ACL，{count, number} 个节点将保持开放。',
   parentAcl: '使用 {parent} 的 ACL',
   ownAcl: '保持开放',
 };

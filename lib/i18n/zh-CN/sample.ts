@@ -11,7 +11,7 @@ export const sample: Translation<typeof source> = {
   change: '修改配置',
   remove: '移除示例',
   removeTitle: '移除示例？',
-  removeBody: '将停止示例客户端，并删除 {path} 及其下的全部内容，包括后来添加的 znode。',
+  removeBody: '将停止示例客户端，并删除 {path} 及其下的全部内容，包括后来添加的节点。',
   removed: '示例已移除',
   stoppedTitle: '示例客户端未在运行',
   start: '启动客户端',

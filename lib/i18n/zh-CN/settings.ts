@@ -39,7 +39,7 @@ export const settings: Translation<typeof source> = {
       other: '{other} 的地址',
       noAnswer: '新地址上还没有成员应答。有成员应答后，控制台也许能自行识别。',
       mayBeCopy: '两者很相似，但恢复出来的副本也是如此。',
-      noEvidence: '根 znode 为空或不可读，控制台没有可比较的内容。',
+      noEvidence: '根节点为空或不可读，控制台没有可比较的内容。',
       paused:
         '回答之前，原有的计划、历史和撤销暂不可用，其脱敏和审批规则仍然生效。如果是同一个集群，它们将恢复。此操作无法撤销。',
       guarded: '回答之前，各自的脱敏和审批规则对两者都生效。如果是同一个集群，这些规则将继续生效。',
@@ -58,7 +58,7 @@ export const settings: Translation<typeof source> = {
     removeOne: '移除 {name}',
     remove: '移除集群',
     removeTitle: '从控制台移除 {name}？',
-    removeText: '控制台将为所有用户断开与此集群的连接，并删除已保存的凭据。集群本身及其 znode 不受影响。',
+    removeText: '控制台将为所有用户断开与此集群的连接，并删除已保存的凭据。集群本身及其节点不受影响。',
     removeOverriddenText: '这将删除未启用的条目及其已保存的凭据。配置文件中的集群会保留。',
     removed: '已移除 {name}',
   },
@@ -251,7 +251,7 @@ export const settings: Translation<typeof source> = {
       latencyProbe: '延迟探测',
       latencyProbeHelp: '每次采样时测量一次读和一次 sync 的耗时，并与每个成员保持一个连接。',
       writeProbe: '写探测',
-      writeProbeHelp: '同时测量一次写的耗时。每次写探测会向事务日志追加一条小事务，不会更改任何 znode。',
+      writeProbeHelp: '同时测量一次写的耗时。每次写探测会向事务日志追加一条小事务，不会更改任何节点。',
       readOnly: '不可用：控制台从不向只读集群发送写请求。',
       needsLatencyProbe: '不可用：请先开启延迟探测。',
     },
@@ -295,13 +295,13 @@ export const settings: Translation<typeof source> = {
     entry: '在配置文件中为集群“{id}”添加以下内容。如果已有“auth”，只需添加列表项。',
     newEntry: '在配置文件中添加另一个连接，并将其 ID 加入角色、脱敏和审批规则。',
     withServer: '此后请使用 --with-server 启动控制台，以保留内置集群。',
-    reload: '重新加载并打开 znode',
+    reload: '重新加载并打开节点',
     restart: '使用此配置文件重启控制台。',
   },
   test: {
     title: '连接测试',
     about:
-      '保存集群之前，控制台会测试每个成员：DNS、TCP、TLS、会话、登录、mntr 和 conf。测试不会更改任何 znode。',
+      '保存集群之前，控制台会测试每个成员：DNS、TCP、TLS、会话、登录、mntr 和 conf。测试不会更改任何节点。',
     running: '正在测试连接…',
     outdated: '此结果针对的是之前填写的值。请重新测试连接。',
     summary: {

@@ -4,7 +4,7 @@ import type { Translation } from '../shape';
 export const startPage: Translation<typeof source> = {
   title: 'Zoodeck 正在启动',
   intro: '首次启动和每次更新后需要构建控制台，大约需要一分钟。就绪后，此页面会自动打开控制台。',
-  openIntro: '加载一百万个 znode 只需几秒，随后本页会打开控制台。',
+  openIntro: '加载一百万个节点只需几秒，随后本页会打开控制台。',
   steps: {
     snapshot: '加载快照',
     build: '构建控制台',

@@ -68,7 +68,7 @@ export const timeline: Translation<typeof source> = {
     parts: '重启期间的事件',
   },
   changes: '{count, plural, other {#}} 项变更',
-  znodes: '{count, plural, other {# 个 znode}}',
+  znodes: '{count, plural, other {# 个节点}}',
   otherClient: '其他客户端',
   change: {
     failed: '失败',

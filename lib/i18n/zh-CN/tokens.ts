@@ -34,9 +34,9 @@ export const tokens = {
     paths: '路径',
     pathsHelp: '每行一个，例如 /app/orders/**。留空表示全部路径。',
     rights: {
-      read: '读取 znode',
-      edit: '创建和修改 znode',
-      delete: '删除 znode',
+      read: '读取节点',
+      edit: '创建和修改节点',
+      delete: '删除节点',
       acl: '修改 ACL',
       jobs: '复制、导入等任务',
       members: '命令与成员',

@@ -74,7 +74,7 @@ test('a cleanup names the children that it skipped', () => {
   expect(textOf('en', view)).toContain(
     '1 child was skipped: The value of /runs/a/state was changed after the plan. /runs/a',
   );
-  expect(textOf('zh-CN', view)).toContain('已跳过 1 个子 znode：');
+  expect(textOf('zh-CN', view)).toContain('已跳过 1 个子节点：');
 });
 
 test('the review of a restore names its quotas, and says that the zxid is that of the target', () => {
@@ -90,7 +90,7 @@ test('the review of a restore names its quotas, and says that the zxid is that o
   expect(textOf('en', view)).toMatch(
     /1 quota, stored in 3 znodes .* cannot be saved .* target’s current .*0x1c5/,
   );
-  expect(textOf('zh-CN', view)).toMatch(/包括 1 个配额.* 3 个 znode .*目标的当前状态.*0x1c5/);
+  expect(textOf('zh-CN', view)).toMatch(/包括 1 个配额.* 3 个节点.*目标的当前状态.*0x1c5/);
 });
 
 test('counter and final ACL steps count neither as copied znodes nor as undone changes', () => {

@@ -146,7 +146,7 @@ test('reports a session whose ephemeral paths approach jute.maxbuffer, until it 
   expect(english).toMatch(
     /^The ephemeral znodes of one session \(127\.0\.0\.1:\d+\) below \/segments have 787 KiB of paths, and jute\.maxbuffer is 1,024 KiB\./,
   );
-  expect(chinese).toContain('临时 znode 路径共 787 KiB');
+  expect(chinese).toContain('临时节点路径共 787 KiB');
   expect(problem.tone).toBe('warn');
   await owner.close();
   await untilGone('shop', 'largeSession');
@@ -164,8 +164,6 @@ test('reports a subtree that grows by thousands of znodes, and its writer', asyn
   expect(english).toMatch(
     /^Znodes grew quickly from \d+ to [\d,]+\. About [\d,]+ new znodes are below \/import\. 127\.0\.0\.60:\d+ (probably )?writes there\./,
   );
-  expect(chinese).toMatch(
-    /^znode 数快速增长：从 \d+ 个增加到 [\d,]+ 个。\/import 下新增了约 [\d,]+ 个 znode。/,
-  );
+  expect(chinese).toMatch(/^节点数快速增长：从 \d+ 个增加到 [\d,]+ 个。\/import 下新增了约 [\d,]+ 个节点。/);
   await importing.stop();
 });

@@ -101,7 +101,7 @@ test('reports stuck and ownerless locks with their holders, but not an election'
   expect(blocked.english).toContain(
     `No client can acquire /stock/reorder: the persistent znode ${name} is first in line, and 1 client is waiting. No session owns this znode`,
   );
-  expect(blocked.chinese).toContain(`没有客户端能获得 /stock/reorder：持久 znode ${name} 排在队首`);
+  expect(blocked.chinese).toContain(`没有客户端能获得 /stock/reorder：持久节点 ${name} 排在队首`);
   for (const { english } of await linesOf('shop')) expect(english).not.toContain('/billing');
 
   await client!.delete(persists, -1);

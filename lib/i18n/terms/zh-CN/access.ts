@@ -4,40 +4,40 @@ import type { Translation } from '../../shape';
 export const access: Translation<typeof source> = {
   acl: [
     'ACL',
-    'ACL（访问控制列表）规定谁可以对 znode 做什么。',
+    'ACL（访问控制列表）规定谁可以对节点做什么。',
     '每一项包含 scheme、id 和权限。只要有一项与客户端匹配并允许某个操作，客户端就可以执行。',
-    '子 znode 不会继承 ACL：每个 znode 都有自己的 ACL。如果程序没有指定，许多客户端创建的 znode 对所有人开放。',
+    '子节点不会继承 ACL：每个节点都有自己的 ACL。如果程序没有指定，许多客户端创建的节点对所有人开放。',
     '例如：`world:anyone:r` 加上 `digest:ops:…:cdrwa`，表示所有人可读，用户 ops 可以执行所有操作。',
   ],
   permissions: [
     '权限',
     '权限有五种：读、写、创建、删除和管理。',
-    '它们只作用于一个 znode，不作用于其下的 znode。五种权限互不包含。',
+    '它们只作用于一个节点，不作用于其下的节点。五种权限互不包含。',
     '在 `zkCli` 中用字母表示：`r`、`w`、`c`、`d` 和 `a`。',
   ],
   permissionRead: [
     'READ（读）',
-    'READ 允许客户端读取值、列出子 znode。',
-    '没有 READ 的人仍能看到该 znode 的名称，因为名称属于父 znode 的列表。',
-    '从 ZooKeeper 3.8.4 和 3.9.2 起，查询 znode 是否存在以及接收监听事件也需要 READ。',
+    'READ 允许客户端读取值、列出子节点。',
+    '没有 READ 的人仍能看到该节点的名称，因为名称属于父节点的列表。',
+    '从 ZooKeeper 3.8.4 和 3.9.2 起，查询节点是否存在以及接收监听事件也需要 READ。',
   ],
   permissionWrite: [
     'WRITE（写）',
     'WRITE 允许客户端修改值。',
-    '它不包括读取值、修改 ACL 或创建子 znode。',
+    '它不包括读取值、修改 ACL 或创建子节点。',
     '例如：只有 WRITE 的程序可以替换一个它看不到的值。',
   ],
   permissionCreate: [
     'CREATE（创建）',
-    'CREATE 允许客户端创建子 znode。',
-    '新子 znode 的 ACL 由该客户端决定，它可以把其他所有人排除在外，包括父 znode 的所有者。',
-    '例如：一组工作进程对 `/workers` 有 CREATE 权限，各自在其下创建自己的 znode。',
+    'CREATE 允许客户端创建子节点。',
+    '新子节点的 ACL 由该客户端决定，它可以把其他所有人排除在外，包括父节点的所有者。',
+    '例如：一组工作进程对 `/workers` 有 CREATE 权限，各自在其下创建自己的节点。',
   ],
   permissionDelete: [
     'DELETE（删除）',
-    'DELETE 允许客户端删除子 znode，但不能删除该 znode 本身。',
+    'DELETE 允许客户端删除子节点，但不能删除该节点本身。',
     '要删除 `/app/config`，客户端需要对 `/app` 有 DELETE 权限，与 `/app/config` 的 ACL 无关。',
-    '有子 znode 的 znode 不能删除，必须先删除子 znode。',
+    '有子节点的节点不能删除，必须先删除子节点。',
   ],
   permissionAdmin: [
     'ADMIN（管理）',
@@ -48,7 +48,7 @@ export const access: Translation<typeof source> = {
   world: [
     'world',
     'scheme world 代表所有人，唯一的 id 是 anyone。',
-    '例如：`world:anyone:cdrwa` 是完全开放的 znode。任何能连接成员的客户端都可以读取、修改和删除它。',
+    '例如：`world:anyone:cdrwa` 是完全开放的节点。任何能连接成员的客户端都可以读取、修改和删除它。',
     '没有登录的客户端也匹配这一项。',
   ],
   auth: [

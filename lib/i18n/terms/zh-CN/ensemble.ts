@@ -99,7 +99,7 @@ export const ensemble: Translation<typeof source> = {
   ],
   snapshot: [
     '快照',
-    '快照是包含服务器全部 znode 和会话的文件。',
+    '快照是包含服务器全部节点和会话的文件。',
     '服务器每隔一定数量的事务（`snapCount`）写一次快照，期间继续服务。重启时只需要最新的快照和其后的日志。',
     '成员落后太多时，Leader 也会以快照的形式把数据发给它。',
     '旧快照会一直保留，直到被清理。例如：`autopurge.purgeInterval=24` 每天清理一次，只保留最新的三个。',

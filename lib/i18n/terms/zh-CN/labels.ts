@@ -6,7 +6,7 @@ export const labels: Translation<typeof source> = {
   search: '搜索术语、命令和设置',
   groups: {
     ensemble: '集群与成员',
-    data: 'Znode',
+    data: '节点',
     clients: '客户端',
     access: '权限',
     guarantees: 'ZooKeeper 的保证',

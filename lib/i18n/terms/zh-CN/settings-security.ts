@@ -148,7 +148,7 @@ export const audit: SettingTexts['audit'] = {
   entries: {
     'audit.enable': [
       '启用审计日志。',
-      '它记录 znode 和 ACL 的更改以及服务器的启动和停止，不记录读取。例如：查出昨晚是谁删除了某个 znode。',
+      '它记录节点和 ACL 的更改以及服务器的启动和停止，不记录读取。例如：查出昨晚是谁删除了某个节点。',
     ],
     'audit.impl.class': ['写审计日志的 Java 类。'],
     'log.dir': ['存放审计日志的目录。'],

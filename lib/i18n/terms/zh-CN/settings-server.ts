@@ -82,7 +82,7 @@ export const disk: SettingTexts['disk'] = {
     ],
     'digest.enabled': ['让服务器计算全部数据的校验值，以发现成员之间的差异。', '`hash` 显示这些校验值。'],
     'closeSessionTxn.enabled': [
-      '让日志列出随会话消失的临时 znode。',
+      '让日志列出随会话消失的临时节点。',
       '3.6 之前的成员无法读取这样的条目。请等所有成员都更新后再启用。',
     ],
     'serializeLastProcessedZxid.enabled': [
@@ -93,7 +93,7 @@ export const disk: SettingTexts['disk'] = {
 };
 
 export const znodes: SettingTexts['znodes'] = {
-  title: 'Znode 与限制',
+  title: '节点与限制',
   about: ['请在所有成员上设置相同的值，否则一个成员接受的更改可能给另一个成员带来问题。'],
   entries: {
     'jute.maxbuffer': [
@@ -103,16 +103,14 @@ export const znodes: SettingTexts['znodes'] = {
     ],
     'jute.maxbuffer.extrasize': ['日志条目可以比 `jute.maxbuffer` 长多少字节。'],
     extendedTypesEnabled: [
-      '允许创建有存活时间（TTL）的 znode。',
-      '请在创建第一个 TTL znode 之前，在所有成员上启用。之后服务器编号最大为 254。',
+      '允许创建有存活时间（TTL）的节点。',
+      '请在创建第一个 TTL 节点之前，在所有成员上启用。之后服务器编号最大为 254。',
     ],
-    emulate353TTLNodes: ['让服务器能读取 ZooKeeper 3.5.3 写入的 TTL znode。'],
+    emulate353TTLNodes: ['让服务器能读取 ZooKeeper 3.5.3 写入的 TTL 节点。'],
     enforceQuota: ['让服务器拒绝超过配额硬限制的写入。', '不启用时，配额只会在日志中产生警告。'],
-    'znode.container.checkIntervalMs': ['每隔多少毫秒查找一次可以删除的容器 znode 和 TTL znode。'],
-    'znode.container.maxPerMinute': ['服务器每分钟最多删除的容器 znode 和 TTL znode 数量。'],
-    'znode.container.maxNeverUsedIntervalMs': [
-      '从未有过子 znode 的容器 znode 在多少毫秒后删除，0 表示从不删除。',
-    ],
+    'znode.container.checkIntervalMs': ['每隔多少毫秒查找一次可以删除的容器节点和 TTL 节点。'],
+    'znode.container.maxPerMinute': ['服务器每分钟最多删除的容器节点和 TTL 节点数量。'],
+    'znode.container.maxNeverUsedIntervalMs': ['从未有过子节点的容器节点在多少毫秒后删除，0 表示从不删除。'],
   },
 };
 
@@ -130,7 +128,7 @@ export const clients: SettingTexts['clients'] = {
       '每个会话可以省去一次写入，适合大量只读的客户端。',
     ],
     localSessionsUpgradingEnabled: [
-      '客户端创建临时 znode 时，把本地会话变为普通会话。',
+      '客户端创建临时节点时，把本地会话变为普通会话。',
       '不启用时，这样的创建会失败。',
     ],
     'readonlymode.enabled': ['让失去法定人数的成员为接受旧数据的客户端应答读取。'],

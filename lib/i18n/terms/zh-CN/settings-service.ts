@@ -23,11 +23,11 @@ export const admin: SettingTexts['admin'] = {
     'admin.needClientAuth': ['让 AdminServer 只接受持有受信任证书的调用者。'],
     'admin.snapshot.enabled': [
       '允许命令 `snapshot`，它返回服务器的全部数据。',
-      '调用者必须对根 znode 有全部权限。在默认的 ACL 下，所有人都有。',
+      '调用者必须对根节点有全部权限。在默认的 ACL 下，所有人都有。',
     ],
     'admin.restore.enabled': [
       '允许命令 `restore`，它替换服务器的全部数据。',
-      '调用者必须对根 znode 有全部权限。在默认的 ACL 下，所有人都有。',
+      '调用者必须对根节点有全部权限。在默认的 ACL 下，所有人都有。',
     ],
     'admin.rateLimiterIntervalInMS': ['两次执行这类命令之间的最短间隔，以毫秒计。'],
     'IPAuthenticationProvider.usexforwardedfor': [
@@ -79,7 +79,7 @@ export const inside: SettingTexts['inside'] = {
     'commitProcessor.maxCommitBatchSize': ['处理下一批读取之前处理的已提交更改的数量。'],
     'commitProcessor.shutdownTimeout': ['服务器停止时等待这些线程的时间，以毫秒计。'],
     maxResponseCacheSize: ['预先准备好待发送的值的数量，0 表示关闭。'],
-    maxGetChildrenResponseCacheSize: ['预先准备好待发送的子 znode 列表的数量，0 表示关闭。'],
+    maxGetChildrenResponseCacheSize: ['预先准备好待发送的子节点列表的数量，0 表示关闭。'],
     intBufferStartingSizeBytes: ['应答缓冲区的初始大小，以字节计。'],
     watchManagerName: [
       '服务器保存监听的方式：`WatchManager` 或 `WatchManagerOptimized`。',

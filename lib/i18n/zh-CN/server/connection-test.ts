@@ -33,9 +33,9 @@ export const connectionTest: Translation<typeof source> = {
     accepted: '成员接受了凭据。',
     confirmed: '密码与此集群中的一条 ACL 相符。',
     unconfirmed:
-      '无法验证密码。ZooKeeper 接受任何 digest 密码，而已检查的 {checked, plural, other {#}} 个 znode 的 ACL 中都没有该用户。',
+      '无法验证密码。ZooKeeper 接受任何 digest 密码，而已检查的 {checked, plural, other {#}} 个节点的 ACL 中都没有该用户。',
     denied:
-      '密码可能有误。ZooKeeper 接受任何 digest 密码，但已检查的 {checked} 个 znode 中有 {denied} 个拒绝访问，且没有一个能验证该密码。',
+      '密码可能有误。ZooKeeper 接受任何 digest 密码，但已检查的 {checked} 个节点中有 {denied} 个拒绝访问，且没有一个能验证该密码。',
     otherPassword: '密码很可能有误：此集群的一条 ACL 中，该用户使用的是另一个密码。',
     rootClosed: '这些凭据无权访问 /。如果凭据只用于某个子树，请按路径打开该子树；否则请检查用户名和密码。',
     rootDenied: '这些凭据无权访问 {path}。请检查用户名和密码。',

@@ -27,12 +27,12 @@ export const evidence: Translation<typeof source> = {
     probeWaits: '控制台对 {member} 的延迟探测已有 {seconds, number} 秒没有应答',
     noLogWrites: '{member} 在 {seconds, number} 秒内持续应用写入，但没有完成任何 fsync',
     zxidBack: 'zxid 从 {from} 回退到 {to}',
-    emptied: 'znode 数从 {from, number} 降到 {to, number}，即数据树为空',
+    emptied: '节点数从 {from, number} 降到 {to, number}，即数据树为空',
     differsAtZxid:
-      '在 zxid {zxid}，{by, select, digest {{member} 与 {other} 的摘要不同} other {{member} 有 {own, number} {by, select, znodes {个 znode} ephemerals {个临时 znode} other {字节}}，而 {other} 为 {others, number}}}',
+      '在 zxid {zxid}，{by, select, digest {{member} 与 {other} 的摘要不同} other {{member} 有 {own, number} {by, select, znodes {个节点} ephemerals {个临时节点} other {字节}}，而 {other} 为 {others, number}}}',
     digestMismatches: '{member} 已记录 {count, number} 次摘要不匹配，且随 Leader 的每个事务继续增加',
     elected: '经过 {count, plural, other {# 次选举}}后进入 epoch {epoch}',
-    otherZnodes: '最早的几个 znode 的创建时间与之前不同',
+    otherZnodes: '最早的几个节点的创建时间与之前不同',
     servedAs: '{member} 此前是 {role, select, leader {Leader} observer {Observer} other {Follower}}',
     neverAnswered: '控制台启动以来，{member} 从未应答',
     started: '{member} 已启动',
@@ -49,11 +49,11 @@ export const evidence: Translation<typeof source> = {
     meanTime:
       '{member} 的 {count, number} 次{what, select, fsync {日志写入} update {写入} other {读取}}平均耗时 {ms, number} ms',
     rate: '{member} 每秒{what, select, bytes {发送 {count, number} 字节} other {打开 {count, number} 个短会话}}',
-    grew: '{what, select, connections {连接数} watches {监听数} ephemerals {临时 znode 数} znodes {znode 数} other {数据量（字节）}}从 {from, number} 增加到 {to, number}',
+    grew: '{what, select, connections {连接数} watches {监听数} ephemerals {临时节点数} znodes {节点数} other {数据量（字节）}}从 {from, number} 增加到 {to, number}',
     expiredSessions: '过期会话的计数增加了 {count, number}',
     sessionsEnded:
       '该计数增加期间，{host} 有 {count, number} 个会话结束{silent, select, yes {，结束前已停止响应} other {}}',
-    ephemeralPaths: '一个会话拥有 {count, number} 个临时 znode，其路径共 {bytes, number} 字节',
+    ephemeralPaths: '一个会话拥有 {count, number} 个临时节点，其路径共 {bytes, number} 字节',
     reconnects: '最近一分钟内，已有会话重连了 {count, plural, other {#}} 次',
     sameSession:
       '{seen, select, yes {{client} 的一个会话先后使用了多个连接} other {{client} 的会话一直存活，但每次读取时都没有连接}}',
@@ -379,7 +379,7 @@ export const evidence: Translation<typeof source> = {
     largeResponse: {
       name: '响应超过了客户端的 jute.maxbuffer',
       check: '请在客户端日志中查找“Packet len”和“out of range”。',
-      fix: '请减小值或子 znode 列表，或在客户端上调大 jute.maxbuffer。',
+      fix: '请减小值或子节点列表，或在客户端上调大 jute.maxbuffer。',
     },
     election: { name: '正在选举', check: '请等待几秒钟。', fix: '请等待几秒钟。' },
     tooFewVoters: {
@@ -403,9 +403,9 @@ export const evidence: Translation<typeof source> = {
       fix: '请让这些地址重新指向原来的集群。',
     },
     deletedByClient: {
-      name: '有客户端在选举前后删除了所有 znode',
+      name: '有客户端在选举前后删除了所有节点',
       check: '请在“变更”页查找这些删除操作。',
-      fix: '请从历史记录或备份中恢复这些 znode。',
+      fix: '请从历史记录或备份中恢复这些节点。',
     },
   },
 };

@@ -2,8 +2,8 @@ import type { figures as source } from '../../en/server/figures';
 import type { Translation } from '../../shape';
 
 export const figures: Translation<typeof source> = {
-  znode_count: 'znode 数',
-  ephemerals_count: '临时 znode 数',
+  znode_count: '节点数',
+  ephemerals_count: '临时节点数',
   watch_count: '客户端监听数',
   approximate_data_size: '数据量',
   num_alive_connections: '连接数',
@@ -20,7 +20,7 @@ export const figures: Translation<typeof source> = {
   cnt_readlatency: '读请求',
   connection_request_count: '新建连接',
   sum_node_changed_watch_count: '值变更通知',
-  sum_node_children_watch_count: '子 znode 变更通知',
+  sum_node_children_watch_count: '子节点变更通知',
   response_bytes: '发给客户端的数据',
   bytes_received_count: '来自客户端的数据',
   stale_sessions_expired: '过期的会话',

@@ -40,7 +40,7 @@ export const logs: Translation<typeof source> = {
     },
     largeTransaction: {
       title: '事务超过 jute.maxbuffer',
-      meaning: '该成员无法读取此事务。关闭拥有大量临时 znode 的会话可能产生这类事务。',
+      meaning: '该成员无法读取此事务。关闭拥有大量临时节点的会话可能产生这类事务。',
     },
     epochFiles: { title: 'epoch 文件与数据不符', meaning: 'currentEpoch 或 acceptedEpoch 早于最新的事务。' },
     noSnapshot: {

@@ -76,7 +76,7 @@ export const restarts: Translation<typeof source> = {
     alone: '请立即停止它：其客户端的写入不会进入集群。然后恢复其配置中的 server 行。',
     version: '请安装正确的版本，或按此版本继续。',
     settings: '请修正其 zoo.cfg 并重启，或允许新配置后继续。',
-    uncompared: '请继续该计划，并在此期间修改任意 znode。',
+    uncompared: '请继续该计划，并在此期间修改任意节点。',
     data: '请停止它，把 version-2 移出其数据目录，然后启动。它会重新获得 Leader 的数据，之后请继续该计划。',
     leaderData:
       '请勿删除任何数据：可能是 Leader 的数据有误，或其 JVM 使用了其他字符集。请用 zkData compare 比较各成员。',
