@@ -1,6 +1,7 @@
 'use client';
 
 import { useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useZnodeCommands } from '@/components/ui/znode-commands';
 import type { TreeRow } from './tree-model';
 
@@ -62,7 +63,9 @@ export function useCursor(shown: string): Cursor {
       cancel();
       setAhead({ key: cursorKey(row), shown });
       if (!isShowable) return;
-      waiting.current = { path: row.path, isHeld, timer: setTimeout(settle, isHeld ? heldMs : tapMs) };
+      // A key that came before the next render would be undone by it.
+      const timer = setTimeout(() => flushSync(settle), isHeld ? heldMs : tapMs);
+      waiting.current = { path: row.path, isHeld, timer };
     },
     settle,
     onKeyUp: () => void (waiting.current?.isHeld === true && settle()),
