@@ -225,7 +225,8 @@ describe.each(memberKinds)('against %s', (kind) => {
       await page.getByRole('button', { name: 'More actions' }).click();
       await page.getByRole('menuitem', { name: 'Delete…' }).click();
       const plan = page.getByRole('dialog');
-      await plan.getByText('This includes 1 ephemeral').waitFor();
+      await plan.getByText('Undo cannot restore this ephemeral znode').waitFor();
+      await plan.getByRole('button', { name: 'Details' }).click();
       await plan.getByText(`session ${id}`).waitFor();
       await plan.getByText(/^The sessions stay open\./).waitFor();
       await plan.getByRole('button', { name: 'Cancel' }).click();

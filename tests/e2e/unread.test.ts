@@ -47,6 +47,7 @@ test('no page calls a client of an unlisted member disconnected', async () => {
   ] as const;
   for (const [path, text] of pages) {
     await page.goto(`${stage.console.url}${path}`);
+    if (path.includes('/tree?')) await page.getByRole('button', { name: 'Show owner' }).click();
     await page.getByText(text).first().waitFor();
     await page.getByText('The connection string does not list every member').waitFor();
     expect(await page.getByRole('main').innerText()).not.toMatch(/not connected|0 watched/i);
