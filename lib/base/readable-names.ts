@@ -11,15 +11,17 @@ export type Clock = (at: number) => string;
 export const utcClock: Clock = (at) => new Date(at).toISOString().slice(0, 19).replace('T', ' ');
 
 const percent = /%[0-9a-f]{2}/i;
-/** Milliseconds from 2001 to 2096; sequence numbers have ten digits. */
-const time = /(?<![\d.])[123]\d{12}(?![\d.])/g;
+/** Milliseconds from 2001 to 2096; sequence numbers have ten digits. A hex id is skipped, because it can have as many by chance. */
+const time = /[\da-f]{24,}|(?<![\d.])([123]\d{12})(?![\d.])/gi;
 const hbaseServer = /^([\w.-]+),(\d{1,5}),(?=\d{13}(?!\d))/;
 
 /** Decodes the whole name. Returns it unchanged if there is nothing to decode. */
 export function readableName(name: string, clock: Clock = utcClock): string {
   const whole = percent.test(name) ? decoded(name) : name;
   if (!/\d{13}/.test(whole)) return whole;
-  return whole.replace(hbaseServer, '$1:$2 ').replace(time, (digits) => timeOf(digits, clock));
+  return whole
+    .replace(hbaseServer, '$1:$2 ')
+    .replace(time, (found, digits?: string) => (digits === undefined ? found : timeOf(digits, clock)));
 }
 
 const timeOf = (digits: string, clock: Clock): string =>
