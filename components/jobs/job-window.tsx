@@ -9,13 +9,12 @@ import { Detail } from '@/components/ui/detail';
 import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import type { Advice } from '@/lib/api/advice';
-import { withPlanFacts } from '@/lib/api/advice-rules';
+import { rootsFirst, withPlanFacts } from '@/lib/api/advice-rules';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import { jobKindOf } from '@/lib/api/job-kinds';
 import { deletesOneEphemeral, undoCoverage } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
-import { parentPath } from '@/lib/protocol/path';
 import { useDownloads, type Downloads } from '@/lib/queries/download';
 import type { useJobStep } from '@/lib/queries/jobs';
 import { AclChangeFacts } from './acl-change-facts';
@@ -135,14 +134,6 @@ export function JobWindow(props: JobWindowProps) {
       {plan && <JobChange view={plan} advice={advice} needsText={form.expected !== null} />}
     </ReviewDialog>
   );
-}
-
-/** A short list has no room for all descendants, and they must not hide one of the selected znodes. */
-function rootsFirst({ kind, roots, items }: JobView, groups: Advice['groups']): Advice['groups'] {
-  const paths = new Set(groups.flatMap((group) => group.paths));
-  if (kind !== 'deleteTree' || roots === 1 || roots === items || paths.size < items) return groups;
-  const isRoot = (path: string): number => Number(!paths.has(parentPath(path)));
-  return [{ op: 'delete', paths: [...paths].sort().sort((one, other) => isRoot(other) - isRoot(one)) }];
 }
 
 function JobChange({

@@ -1,4 +1,5 @@
 import { partsOf, withSharedContext } from '@/lib/base/marked-change';
+import { parentPath } from '@/lib/protocol/path';
 import type { Advice, ChangeGroup, ValueSummary } from './advice';
 import type { JobView } from './jobs';
 
@@ -66,4 +67,14 @@ export function groupChanges(changes: readonly SingleChange[]): ChangeGroup[] {
       b.paths.length - a.paths.length ||
       compare(a.paths[0]!, b.paths[0]!),
   );
+}
+
+/** Lists a deletion's selected znodes first. A short list has no room for all descendants, which must not hide one of them. */
+export function rootsFirst({ kind, roots, items }: JobView, groups: Advice['groups']): Advice['groups'] {
+  const paths = new Set(groups.flatMap((group) => group.paths));
+  if (kind !== 'deleteTree' || roots === 1 || roots === items || paths.size < items) return groups;
+  const isRoot = (path: string): number => Number(!paths.has(parentPath(path)));
+  return [
+    { op: 'delete', paths: [...paths].sort(compare).sort((one, other) => isRoot(other) - isRoot(one)) },
+  ];
 }
