@@ -62,6 +62,7 @@ const without = (list: readonly string[], item: string): string[] => list.filter
 const including = (list: readonly string[], item: string): string[] => [...without(list, item), item];
 const isOnRoute = ({ route }: Ensemble, entry: Pick<Ensemble, 'route'>): boolean =>
   route === null || route === entry.route;
+const hasAddresses = ({ members }: Ensemble): boolean => members.some((member) => /:\d+$/.test(member));
 
 class Planner {
   private records: Draft[];
@@ -164,8 +165,7 @@ class Planner {
   }
 
   private isReplaceable(previous: Draft, entry: Entry): boolean {
-    const hasAddresses = previous.members.some((member) => /:\d+$/.test(member));
-    return hasAddresses && previous.chroot === entry.chroot && !this.isUsed(previous);
+    return hasAddresses(previous) && previous.chroot === entry.chroot && !this.isUsed(previous);
   }
 
   private create(entry: Entry, previous: Draft | undefined): Draft {
@@ -266,7 +266,9 @@ class Planner {
     if (other === record || before === null) return null;
     if (isProvenSame(before, now)) return 'same';
     if (record.distinct.includes(other.identity) || other.distinct.includes(record.identity)) return null;
-    const verdict = compareEvidence(before, now, timing);
+    // The bundled servers share their usual ports with every other ZooKeeper on this machine.
+    const isPortShared = timing === 'later' && !(hasAddresses(record) && hasAddresses(other));
+    const verdict = compareEvidence(isPortShared ? { ...before, endpoints: [] } : before, now, timing);
     if (verdict === 'unsure' && timing === 'concurrent')
       return haveOtherZxids(this.situation, record.id, other.id) ? 'different' : verdict;
     // A copy can have the original's member names and epoch, so old evidence of those changes no rules.

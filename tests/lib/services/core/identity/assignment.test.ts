@@ -275,3 +275,30 @@ test('an inherited rule covers exactly the znodes of the original, whatever the 
     }
   });
 });
+
+test('another server on the ports of the stopped bundled ensemble does not get its records', () => {
+  const bundled: Entry = { id: 'local', members: ['bundled'], chroot: '', route: '', isLocal: true };
+  const own: Entry = { ...bundled, id: 'own', members: ['127.0.0.1:2181'], isLocal: false };
+  const empty = (zxid: bigint, peer: string): Evidence => ({
+    ...{ zxid, completeTo: zxid, sessions: [], landmarks: [] },
+    ...{ peers: [peer], endpoints: ['127.0.0.1:2181'] },
+  });
+  const step = (known: readonly Ensemble[], entry: Entry, now: Evidence) =>
+    assign(known, {
+      entries: [entry],
+      evidence: new Map([[entry.id, now]]),
+      rules: null,
+      mayMerge: () => true,
+    }).ensembles;
+  for (const [first, second] of [
+    [bundled, own],
+    [own, bundled],
+  ] as const) {
+    const before = step([], first, empty(0x1_0000_0002n, '127.0.0.1:2188'));
+    const after = step(before, second, empty(0x2_0000_0009n, '127.0.0.1:2888'));
+    expect(after.map(({ key, journalKey, doubts }) => [key, journalKey, doubts])).toEqual([
+      [first.id, first.id, []],
+      [second.id, second.id, []],
+    ]);
+  }
+});
