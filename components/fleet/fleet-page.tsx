@@ -2,9 +2,8 @@
 
 import { useQuery } from '@tanstack/react-query';
 import { Plus, SearchX, Server } from 'lucide-react';
-import { useRouter } from 'next/navigation';
 import { parseAsArrayOf, parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
-import { useCallback, useDeferredValue, useEffect, useMemo } from 'react';
+import { useCallback, useDeferredValue, useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { useVisitor } from '@/components/account/visitor';
 import { Button, buttonClass } from '@/components/ui/button';
@@ -23,26 +22,22 @@ import { usePolling } from '@/lib/queries/refresh';
 import { FleetFilters } from './fleet-filters';
 import { filtered, stateFilters, worstFirst, type FleetRow } from './fleet-rows';
 import { FleetTable } from './fleet-table';
+import { useLanding } from './use-landing';
 
-/** All clusters, worst first. As the start page, it opens the cluster if there is only one. */
+/** All clusters, worst first. As the start page, it may lead to another page instead. */
 export function FleetPage({ isHome = false }: { readonly isHome?: boolean }) {
   const t = useTranslations('fleet');
-  const router = useRouter();
   const { data, error, isError, isFetching, refetch } = useQuery({
     ...clustersQuery,
     ...usePolling(clustersPollMs),
   });
-  const only = isHome && data?.clusters.length === 1 ? data.clusters[0]!.id : null;
-  useEffect(() => {
-    // A cached list may lack a cluster that was just added.
-    if (only !== null && !isFetching) router.replace(pagePaths.overview(only));
-  }, [only, isFetching, router]);
+  const isLeaving = useLanding(isHome, data?.clusters, isFetching);
   const rows = useMemo(() => data && worstFirst(data.clusters, isError), [data, isError]);
   return (
     <main className="flex min-h-0 flex-col px-3 py-4 sm:px-5">
       {rows === undefined && isError ? (
         <ErrorState error={error} onRetry={() => void refetch()} />
-      ) : rows === undefined || only !== null ? (
+      ) : rows === undefined || isLeaving ? (
         <>
           <Skeleton className="mb-3 h-7 w-48" />
           <Skeleton className="mb-3 h-10" />
@@ -53,7 +48,7 @@ export function FleetPage({ isHome = false }: { readonly isHome?: boolean }) {
       ) : (
         <>
           <PageHeader title={t('title')}>
-            <AddCluster tone="default" />
+            <AddCluster />
           </PageHeader>
           {isError && <ErrorNote error={error} onRetry={() => void refetch()} className="mb-3" />}
           {data?.consoleProblems?.map((problem, index) => (
@@ -67,33 +62,28 @@ export function FleetPage({ isHome = false }: { readonly isHome?: boolean }) {
   );
 }
 
-function AddCluster({ tone }: { readonly tone: 'primary' | 'default' }) {
+function AddCluster() {
   const t = useTranslations('fleet');
   if (!useVisitor().mayChangeSettings) return null;
   return (
-    <Link href={pagePaths.addCluster()} className={buttonClass(tone)}>
+    <Link href={pagePaths.addCluster()} className={buttonClass()}>
       <Plus aria-hidden size={14} />
       {t('add')}
     </Link>
   );
 }
 
+/** A user who may add clusters is sent to that page instead. */
 function NoClusters() {
   const t = useTranslations('fleet.empty');
-  const { mayChangeSettings } = useVisitor();
   const rights = (
     <Link href={pagePaths.rights()} className={buttonClass()}>
       {t('rights')}
     </Link>
   );
   return (
-    <EmptyState
-      icon={Server}
-      heading="h1"
-      title={t(mayChangeSettings ? 'title' : 'hiddenTitle')}
-      actions={mayChangeSettings ? <AddCluster tone="primary" /> : rights}
-    >
-      {t(mayChangeSettings ? 'next' : 'hiddenNext')}
+    <EmptyState icon={Server} heading="h1" title={t('title')} actions={rights}>
+      {t('next')}
     </EmptyState>
   );
 }

@@ -24,7 +24,7 @@ export function HomeBar({
     <header className="border-b border-line bg-surface">
       <OpenNotice />
       <div className="flex h-11 items-center gap-2 px-3">
-        <Link href={pagePaths.home()} className="flex items-center gap-2 text-md font-semibold">
+        <Link href={pagePaths.fleet()} className="flex items-center gap-2 text-md font-semibold">
           <Logo />
           {t('product')}
         </Link>

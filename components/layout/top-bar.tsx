@@ -52,7 +52,7 @@ export function TopBar({ clusterId, cluster, isLoading, offline, activity, onPal
         <span className="flex min-w-0 items-center gap-1.5">
           <RailSheet cluster={clusterId} />
           <Link
-            href={pagePaths.home()}
+            href={pagePaths.fleet()}
             className="hidden shrink-0 items-center gap-2 pl-0.5 text-md font-semibold sm:flex"
           >
             <Logo />

@@ -34,8 +34,8 @@ export function withQuery(path: string, query: Query): string {
 const page = (cluster: string, name: string) => `/c/${encode(cluster)}/${name}`;
 
 export const pagePaths = {
+  /** Leads to the page that was open last. */
   home: () => '/',
-  /** All clusters. Unlike the home page, it does not redirect if there is only one. */
   fleet: () => '/clusters',
   clusterSettings: () => '/settings/clusters',
   storage: () => '/settings/storage',

@@ -64,10 +64,8 @@ export const fleet = {
   stale: 'No new data for <age></age>',
   noRole: 'Unknown: no member reports its role',
   empty: {
-    title: 'No clusters yet',
-    next: 'Add a cluster with its connection string, or list it in zoodeck.yaml.',
-    hiddenTitle: 'You don’t have access to any cluster',
-    hiddenNext: 'Ask an administrator for a role.',
+    title: 'You don’t have access to any cluster',
+    next: 'Ask an administrator for a role.',
     rights: 'View my permissions',
   },
 } as const;
