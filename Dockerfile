@@ -26,6 +26,7 @@ RUN cd /image && mkdir conf data datalog logs && chown 1000:0 conf data datalog 
 
 FROM ${BASE}
 ENV PATH=/opt/zoodeck/bin:$PATH \
+    container=oci \
     ZOODECK_HOST=:: \
     ZOODECK_DATA=/data \
     ZOOCFGDIR=/conf \

@@ -35,6 +35,7 @@ const alone = globs(
 const needOwnNetwork = globs(
   'field/*',
   'lenses/long/*',
+  'e2e/first-minute',
   'e2e/outages',
   'install/cluster',
   'process/default-config',

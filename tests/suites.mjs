@@ -27,7 +27,8 @@ export const suites = {
     files: {
       e2e: `
         tree editing bundled metrics watches acl-change acl-summary pages confirm create-parents fields
-        children-table company-* find imports backups compare history approval terminal forms`,
+        children-table company-* find imports backups compare history approval terminal forms
+        first-minute`,
       interop: 'console-znodes console-live cleanup conformance/conformance ensemble-mixed recovery',
       process: 'durability releases',
       install: 'installed',
@@ -54,7 +55,7 @@ export const suites = {
       e2e: `
         add-cluster display everyday-pages first-start fleet frame guide hostile-pages living palette
         returning shortcuts terms tutorial`,
-      interop: 'living',
+      interop: 'living local-ensembles',
     },
   },
   firefox: {

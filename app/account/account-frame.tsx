@@ -1,8 +1,10 @@
 'use client';
 
+import { usePathname } from 'next/navigation';
 import { HomeBar } from '@/components/layout/home-bar';
 import { AccountTabs } from '@/components/layout/settings-tabs';
 import { useFrameCluster } from '@/lib/queries/clusters';
+import { pagePaths } from '@/lib/queries/paths';
 import { ClusterFrame, type ClusterFrameProps } from '../cluster-frame';
 
 export interface AccountFrameProps extends Omit<ClusterFrameProps, 'cluster'> {
@@ -12,6 +14,7 @@ export interface AccountFrameProps extends Omit<ClusterFrameProps, 'cluster'> {
 /** The frame of the cluster that was open last. A user who may see no cluster gets only a top bar. */
 export function AccountFrame({ lastCluster, railCollapsed, children }: AccountFrameProps) {
   const cluster = useFrameCluster(lastCluster);
+  const isFirstPage = usePathname() === pagePaths.addCluster();
   if (cluster === undefined) return null;
   if (cluster !== null)
     return (
@@ -21,9 +24,9 @@ export function AccountFrame({ lastCluster, railCollapsed, children }: AccountFr
     );
   return (
     <>
-      <HomeBar />
+      <HomeBar hasSettings={isFirstPage} />
       <main>
-        <AccountTabs />
+        {!isFirstPage && <AccountTabs />}
         {children}
       </main>
     </>

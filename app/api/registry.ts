@@ -137,10 +137,14 @@ declare module '@/lib/queries/routes' {
     'openapi.json': typeof import('./openapi.json/route');
     'settings/archive': typeof import('./settings/archive/route');
     'settings/archive/takeover': typeof import('./settings/archive/takeover/route');
+    'settings/bundled': typeof import('./settings/bundled/route');
+    'settings/bundled/start': typeof import('./settings/bundled/start/route');
+    'settings/bundled/stop': typeof import('./settings/bundled/stop/route');
     'settings/clusters': typeof import('./settings/clusters/route');
     'settings/clusters/[id]': typeof import('./settings/clusters/[id]/route');
     'settings/clusters/[id]/identity': typeof import('./settings/clusters/[id]/identity/route');
     'settings/connection-test': typeof import('./settings/connection-test/route');
+    'settings/local-ensembles': typeof import('./settings/local-ensembles/route');
     'settings/reload': typeof import('./settings/reload/route');
     'settings/roles': typeof import('./settings/roles/route');
     'settings/snapshot': typeof import('./settings/snapshot/route');

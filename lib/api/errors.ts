@@ -28,6 +28,8 @@ export const errorStatus = {
   UNKNOWN_QUESTION: 404,
   /** A job or a rolling restart is running. */
   CLUSTER_BUSY: 409,
+  /** details.reason is `portTaken`, `folderInUse` or `failed`. */
+  BUNDLED_NOT_STARTED: 409,
   /** details.fields lists the secrets that must be entered, as in `storedSecrets`. */
   SECRET_REQUIRED: 400,
   READ_ONLY_CLUSTER: 403,

@@ -18,11 +18,11 @@ export interface BundledControl {
 const key = Symbol.for('zoodeck.bundledControl');
 type Holder = Record<symbol, unknown>;
 
-export function installBundledControl(control: BundledControl): void {
+export function installBundledControl(control: BundledControl | null): void {
   (globalThis as Holder)[key] = control;
 }
 
-/** Returns null if `npm start` started no members. */
+/** Returns null if no bundled members run. */
 export function bundledControl(): BundledControl | null {
   return ((globalThis as Holder)[key] as BundledControl | undefined) ?? null;
 }

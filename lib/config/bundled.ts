@@ -1,4 +1,7 @@
 import type { Member } from '@/lib/base/connection-string';
+import { isWildcardHost } from '@/lib/base/listen-host';
+import { isLoopback } from '@/lib/base/loopback';
+import type { ClusterSettings } from './settings';
 
 /**
  * The servers that `npm start` launches: one standalone server, or three voters and an observer, so that users can
@@ -49,6 +52,12 @@ export function bundledAddresses(plan: BundledPlan): Member[] {
   const ports =
     plan.kind === 'single' ? [plan.serverPort] : ensembleMembers(plan).map(({ clientPort }) => clientPort);
   return ports.map((port) => ({ host: bundledHost, port }));
+}
+
+/** Returns the ports of the cluster's members on this machine. Behind a tunnel, loopback is another machine. */
+export function localPortsOf({ members, ssh, socks5 }: ClusterSettings): number[] {
+  if (ssh !== null || socks5 !== null) return [];
+  return members.flatMap(({ host, port }) => (isLoopback(host) || isWildcardHost(host) ? [port] : []));
 }
 
 /** Returns an error message if the ports overlap or are out of range. */

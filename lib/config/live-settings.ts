@@ -15,7 +15,7 @@ export interface ClusterUpdate {
 
 /** A cluster that got another address, or that turned out to be another stored ensemble, is both `removed` and `added`. */
 export interface SettingsChange {
-  readonly origin: 'file' | 'form' | 'snapshot' | 'identity';
+  readonly origin: 'file' | 'form' | 'snapshot' | 'bundled' | 'identity';
   readonly before: ConsoleSettings;
   readonly added: readonly ClusterSettings[];
   readonly removed: readonly ClusterSettings[];
@@ -124,6 +124,15 @@ export const setSnapshotCluster = (cluster: ClusterSettings | null): Promise<Set
   enqueue(() => {
     live().snapshot = cluster;
     return apply('snapshot', withOtherClusters(consoleHost().settings));
+  });
+
+/** Null removes the cluster of the bundled servers. */
+export const setBundledCluster = (cluster: ClusterSettings | null): Promise<SettingsChange> =>
+  enqueue(() => {
+    const { settings } = consoleHost();
+    const others = settings.clusters.filter(({ source }) => source !== 'bundled');
+    const clusters = cluster === null ? others : [cluster, ...others];
+    return apply('bundled', withOtherClusters({ ...settings, clusters }));
   });
 
 /** Applies the current settings again, after something was learned about the clusters' ensembles. */

@@ -1,6 +1,5 @@
 import { memberName } from '@/lib/base/connection-string';
 import type { ConsoleSettings } from '@/lib/config/settings';
-import type { BundledServers } from './bundled-server';
 import { isLoopback } from '@/lib/base/loopback';
 import { isWildcardHost } from '@/lib/base/listen-host';
 import { describeConfigIssue } from '@/lib/config/errors';
@@ -19,13 +18,14 @@ export function consoleUrl({ host, port, basePath }: ConsoleSettings): string {
 /** Further clusters are only counted, so that warnings stay in view. */
 const listedClustersMax = 10;
 
+/** `servers` is the line about the bundled servers. */
 export function announce(
   settings: ConsoleSettings,
-  servers: BundledServers | undefined,
+  servers: string | undefined,
   printMore = (): void => {},
 ): void {
   printLine(`Console:           ${consoleUrl(settings)}`);
-  if (servers !== undefined) printLine(servers.summary);
+  if (servers !== undefined) printLine(servers);
   printMore();
   const clusters = settings.clusters.filter(
     (candidate) => !candidate.bundled && candidate.snapshot === undefined,

@@ -46,6 +46,9 @@ export class ConfigReloader implements Reloader {
   private cancel: (() => void) | null = null;
   private isStopped = false;
 
+  /** What the start has decided: the console's port, and whether the bundled servers run. */
+  adjustRunning = (settings: ConsoleSettings): ConsoleSettings => settings;
+
   constructor(private readonly source: ConfigSource) {
     this.content = source.inputs.file.content;
     this.status = { file: source.path, loadedAt: clock.now(), invalid: null, needsRestart: [] };
@@ -112,10 +115,8 @@ export class ConfigReloader implements Reloader {
     const { inputs, hasBundled, adjust = (same) => same } = this.source;
     const options = { ...inputs.options, withServer: hasBundled };
     const { settings } = resolveConfig({ ...inputs, options, file: { ...inputs.file, content } });
-    return adjust({
-      ...settings,
-      clusters: settings.clusters.filter(({ bundled }) => hasBundled || !bundled),
-    });
+    const clusters = settings.clusters.filter(({ bundled }) => hasBundled || !bundled);
+    return this.adjustRunning(adjust({ ...settings, clusters }));
   }
 }
 

@@ -1,4 +1,4 @@
-import { accessSync, constants, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { probeWrite, releaseReserve } from '@/lib/store/files/reserve';
 import { isDiskFailure, tryWrite } from '@/lib/store/sqlite/disk-failure';
@@ -23,6 +23,7 @@ export function lockDataFolder(dataDir: string): () => void {
     database.exec('PRAGMA journal_mode = MEMORY; PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE');
     // On a full disk the databases need the reserve to open.
     if (!tryWrite(() => probeWrite(folder, openingBytes))) tryWrite(() => releaseReserve(folder));
+    tryWrite(() => rmSync(addressFileOf(dataDir), { force: true }));
     tryWrite(() => writeFileSync(holderFile, String(process.pid)));
   } catch (cause) {
     database?.close();
@@ -31,11 +32,7 @@ export function lockDataFolder(dataDir: string): () => void {
     const isUnopened = !code || code === 'SQLITE_CANTOPEN';
     const reason = isUnopened ? `${path.join(folder, 'hold.db')} cannot be opened for writing` : code;
     if (String(code).startsWith('SQLITE_BUSY') || /locked/.test(message)) {
-      throw new StartupError(
-        `The data folder ${dataDir} is in use by another Zoodeck (process ${readHolder(holderFile)}). ` +
-          'Stop that one, or choose another folder with --data.',
-        { cause },
-      );
+      throw new StartupError(inUseMessage(dataDir, textOf(holderFile) || 'unknown'), { cause });
     }
     throw new StartupError(`The data folder ${dataDir} cannot be used (${reason}).`, { cause });
   }
@@ -92,10 +89,24 @@ function makeFolder(folder: string): void {
   mkdirSync(folder);
 }
 
-function readHolder(file: string): string {
+const addressFileOf = (dataDir: string): string => path.join(dataDir, 'console', 'holder-address.txt');
+
+/** Leaves the console's address for a second start. The file outlives the process, so it names its writer. */
+export function noteAddress(dataDir: string, url: string): void {
+  tryWrite(() => writeFileSync(addressFileOf(dataDir), `${process.pid} ${url}\n`));
+}
+
+function inUseMessage(dataDir: string, pid: string): string {
+  const [writer, url] = textOf(addressFileOf(dataDir)).split(' ');
+  const inUse = `The data folder ${dataDir} is in use by another Zoodeck (process ${pid}).`;
+  const refusal = `${inUse} Stop that one, or choose another folder with --data.`;
+  return writer === pid ? `Zoodeck is already running at ${url}\n${refusal}` : refusal;
+}
+
+function textOf(file: string): string {
   try {
-    return readFileSync(file, 'utf8').trim() || 'unknown';
+    return readFileSync(file, 'utf8').trim();
   } catch {
-    return 'unknown';
+    return '';
   }
 }

@@ -1,25 +1,26 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
-import { type BundledPlan, ensembleMembers } from '@/lib/config/bundled';
-import { installBundledControl } from '@/lib/config/bundled-control';
+import { ensembleMembers } from '@/lib/config/bundled';
+import { installBundledSwitch } from '@/lib/config/bundled-switch';
 import { type BuildCommit, type ConsoleHost, installHost } from '@/lib/config/host';
 import { installReloader } from '@/lib/config/reloader';
+import type { Resolved } from '@/lib/config/resolve';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import { StopHooks } from '@/lib/config/stop-hooks';
 import { snapshotsFolder } from '@/lib/snapshot/opened-snapshot';
 import { announce, consoleUrl, printLine } from './announce';
 import { restoreEmptyFolder } from './archive/empty-folder';
-import { startBundledEnsemble } from './bundled-ensemble';
-import { type BundledServers, startBundledServer } from './bundled-server';
+import { BundledRunner, type RunnerOptions, startServers } from './bundled-runner';
+import type { BundledServers } from './bundled-server';
 import { isCommand, runCommand } from './cli/commands';
 import { ConsoleServer } from './console-server';
-import { holdDataFolder, refuseInterruptedRestore } from './data-folder';
+import { holdDataFolder, noteAddress, refuseInterruptedRestore } from './data-folder';
 import { followWatcher, runAndRestart } from './dev-restart';
 import { type ConsoleLog, createLog } from './log';
 import { OpenCommand } from './open/command';
 import { type Installation, parseOptions, type StartOptions } from './options';
-import { requireFreePorts } from './ports';
+import { nextFreePort, requireFreePorts } from './ports';
 import { startProgram } from './program';
 import { configInputs, readConfig, withoutStack } from './read-config';
 import { StartHooks } from './start-hooks';
@@ -82,26 +83,27 @@ interface Start extends ReturnType<typeof readConfig> {
 }
 
 /** Resolves when the console has stopped. */
-async function run(
-  { settings, bundled, reloader, options, open, version }: Start,
-  builder: Builder,
-): Promise<void> {
+async function run(start: Start, builder: Builder): Promise<void> {
+  const { reloader, options, open, version } = start;
+  const { dataDir } = start.settings;
   const log = createLog(process.env);
   process.env.NEXT_TELEMETRY_DISABLED = '1';
   const stopping = stopSignal(process.env);
   const { signal } = stopping;
   // Writes fail once the terminal is closed. That must not break the shutdown.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
-  const release = holdDataFolder(settings.dataDir, (error) => {
+  const release = holdDataFolder(dataDir, (error) => {
     log.error(
       { event: 'dataFolderLost', err: error },
       'the console stops, because it cannot lock its data folder',
     );
     process.kill(process.pid, 'SIGTERM');
   });
-  refuseInterruptedRestore(settings.dataDir, builder.start);
-  recordDatabases(settings.dataDir, Date.now());
-  tryWrite(() => rmSync(snapshotsFolder(settings.dataDir), { recursive: true, force: true }));
+  refuseInterruptedRestore(dataDir, builder.start);
+  recordDatabases(dataDir, Date.now());
+  tryWrite(() => rmSync(snapshotsFolder(dataDir), { recursive: true, force: true }));
+  const common = { root: builder.root, dataDir, signal, printLine };
+  const { settings, bundled, runner } = await arrangeStart(start, common);
   const hooks = new StartHooks();
   const server = new ConsoleServer(hostOf(version, builder, settings, log, hooks), options.dev);
   if (reloader !== null) installReloader(reloader);
@@ -116,10 +118,11 @@ async function run(
   let servers: BundledServers | undefined;
   let isServing = false;
   try {
-    if (bundled?.kind === 'single' && options.open?.sandbox !== true)
-      refuseEnsembleData(settings.dataDir, ensembleMembers(bundled));
+    if (start.bundled?.kind === 'single' && options.open?.sandbox !== true)
+      refuseEnsembleData(dataDir, ensembleMembers(start.bundled));
     await requireFreePorts(settings, bundled, open ? `${builder.start} open PATH` : builder.start);
-    if (!open || options.data !== undefined) printLine(`Data:              ${settings.dataDir}`);
+    noteAddress(dataDir, consoleUrl(settings));
+    if (!open || options.data !== undefined) printLine(`Data:              ${dataDir}`);
     const loading = open?.load(settings, bundled, signal) ?? Promise.resolve();
     loading.catch(() => undefined);
     if (needsBuild || open) await server.showProgress(progress);
@@ -132,21 +135,24 @@ async function run(
     }
     if (!signal.aborted) {
       const starting = loading.then(() => {
-        if (bundled !== null) progress.begin('members');
-        return startServers(bundled, builder.root, open?.sandboxFolder ?? settings.dataDir, signal);
+        if (bundled === null) return undefined;
+        progress.begin('members');
+        const folder = open?.sandboxFolder ?? dataDir;
+        return runner?.launch() ?? startServers({ ...common, plan: bundled, dataDir: folder });
       });
       const serving = server.serve(builder.consoleRoot, starting);
       // Await `starting` first, so that the servers are stopped even if `serving` fails.
       serving.catch(() => undefined);
       servers = await starting;
-      if (servers !== undefined) installBundledControl(servers.control);
       progress.begin('console');
       await serving;
       hooks.run();
       isServing = true;
       reloader?.watch();
       progress.end('ready');
-      announce(settings, servers, () => open?.serving(settings));
+      announce(settings, servers?.summary ?? runner?.whyStopped(consoleUrl(settings)), () =>
+        open?.serving(settings),
+      );
     }
     await stopping.requested;
   } catch (error) {
@@ -156,22 +162,29 @@ async function run(
     progress.end(signal.aborted ? 'stopped' : 'failed');
     if (isServing || servers !== undefined) printLine('Stopping …');
     await server.stop();
-    await servers?.stop();
+    await (runner === null ? servers?.stop() : runner.close());
     await open?.close();
     release();
   }
 }
 
-async function startServers(
-  plan: BundledPlan | null,
-  root: string,
-  dataDir: string,
-  signal: AbortSignal,
-): Promise<BundledServers | undefined> {
-  if (plan === null) return undefined;
-  const common = { root, dataDir, signal, printLine };
-  if (plan.kind === 'single') return startBundledServer({ ...common, port: plan.serverPort });
-  return startBundledEnsemble({ ...common, members: ensembleMembers(plan) });
+/** Moves around taken ports where that is allowed. `bundled` are the servers that start now. */
+async function arrangeStart(
+  { settings, bundled, movable, reloader, open }: Start,
+  common: Omit<RunnerOptions, 'plan' | 'mayMove'>,
+): Promise<Resolved & { readonly runner: BundledRunner | null }> {
+  const port = movable.console ? await nextFreePort(settings.host, settings.port) : settings.port;
+  if (port !== settings.port) printLine(`Port ${settings.port} is in use, so the console uses ${port}.`);
+  // The servers of `open` end with it.
+  const runner =
+    bundled === null || open
+      ? null
+      : new BundledRunner({ ...common, plan: bundled, mayMove: movable.bundled });
+  const starting = runner === null ? bundled : await runner.planStart();
+  const adjust = (read: ConsoleSettings): ConsoleSettings => ({ ...(runner?.adjust(read) ?? read), port });
+  if (reloader !== null) reloader.adjustRunning = adjust;
+  if (runner !== null) installBundledSwitch(runner);
+  return { settings: adjust(settings), bundled: starting, runner };
 }
 
 /** npm changes the working directory to the checkout, but the user's paths are relative to where npm was called. */

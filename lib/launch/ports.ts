@@ -1,4 +1,4 @@
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { bundledHost, type BundledPlan, ensembleMembers, peerPortOffset } from '@/lib/config/bundled';
 import { listenHost } from '@/lib/base/listen-host';
 import { StartupError } from './startup-error';
@@ -12,6 +12,42 @@ export async function portErrorOf(host: string, port: number): Promise<string | 
   });
   if (code === null) await new Promise((resolve) => server.close(resolve));
   return code === null ? null : describeListenError(host, port, code);
+}
+
+/** On macOS and Windows, a program can listen on 127.0.0.1 although another has that port on all addresses. */
+async function isTaken(host: string, port: number): Promise<boolean> {
+  if ((await portErrorOf(host, port)) !== null) return true;
+  return new Promise((resolve) => {
+    const socket = connect({ host: listenHost(host), port, timeout: 200 });
+    const end = (isAccepted: boolean) => (): void => {
+      socket.destroy();
+      resolve(isAccepted);
+    };
+    socket.once('connect', end(true)).once('timeout', end(false)).on('error', end(false));
+  });
+}
+
+const consolePortsTried = 100;
+
+/** Returns `port` itself if none is free, so that its error is reported. */
+export async function nextFreePort(host: string, port: number): Promise<number> {
+  for (let next = port; next < port + consolePortsTried; next += 1)
+    if (!(await isTaken(host, next))) return next;
+  return port;
+}
+
+/** Returns the first of the servers' ports that is taken, or null. Client ports come first. */
+export async function takenPortOf(plan: BundledPlan): Promise<number | null> {
+  const members = ensembleMembers(plan);
+  const ports =
+    plan.kind === 'single'
+      ? [plan.serverPort]
+      : [
+          ...members.map(({ clientPort }) => clientPort),
+          ...members.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]),
+        ];
+  for (const port of ports) if (await isTaken(bundledHost, port)) return port;
+  return null;
 }
 
 export function describeListenError(
@@ -66,7 +102,7 @@ async function requireFreeServerPort(port: number, start: string): Promise<void>
 }
 
 /** The distance of the suggested ports from the taken ones. */
-const suggestedPortOffset = 100;
+export const suggestedPortOffset = 100;
 
 async function requireFreeMemberPorts(plan: BundledPlan, start: string): Promise<void> {
   const uses = ensembleMembers(plan).flatMap(({ name, clientPort, quorumPort, electionPort }) => [

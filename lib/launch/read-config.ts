@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { isatty } from 'node:tty';
 import { snapshotClusterId } from '@/lib/api/snapshots';
 import { ConfigIssueCollector } from '@/lib/config/collector';
 import { ConfigError } from '@/lib/config/errors';
@@ -8,6 +9,7 @@ import type { ConsoleSettings } from '@/lib/config/settings';
 import { storedClusterIds } from '@/lib/config/stored-clusters';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { ConfigReloader } from './config-reloader';
+import { type MovablePorts, movablePorts } from './movable-ports';
 import { StartupError } from './startup-error';
 import type { StartOptions } from './options';
 import { WatchedFiles } from './watched-files';
@@ -63,12 +65,13 @@ export function readConfig(
   workingDir: string,
   defaultDataDir?: () => string,
   adjust = (settings: ConsoleSettings): ConsoleSettings => settings,
-): Resolved & { readonly reloader: ConfigReloader | null } {
+): Resolved & { readonly movable: MovablePorts; readonly reloader: ConfigReloader | null } {
   const files = new WatchedFiles();
   const read = (file: string): string => files.read(file);
   const inputs = withoutStack(() => configInputs(options, env, workingDir, defaultDataDir, read));
   const { settings, bundled } = withoutStack(() => resolveConfig(inputs));
-  const resolved = { settings: adjust(settings), bundled };
+  const movable = movablePorts(inputs, settings, isatty(0) || isatty(1));
+  const resolved = { settings: adjust(settings), bundled, movable };
   const { file } = inputs;
   if (file === null) return { ...resolved, reloader: null };
   const reloader = new ConfigReloader({

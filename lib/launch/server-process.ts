@@ -30,7 +30,7 @@ const restartDelayMaxMs = 30_000;
 const steadyMs = 60_000;
 const logTailBytes = 4_000;
 /** The pid file that zkServer looks for in the data folder. */
-const pidName = 'zookeeper_server.pid';
+export const pidName = 'zookeeper_server.pid';
 /** Exit codes of a clean stop: 0, or 128 plus SIGINT or SIGTERM, as a JVM reports it. */
 const cleanCodes = [0, 128 + 2, 128 + 15];
 

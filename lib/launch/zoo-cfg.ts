@@ -61,19 +61,20 @@ export function serverLine(member: BundledMember): Line {
   return [`server.${serverId}`, value];
 }
 
-/**
- * Returns an ensemble member's file. It stays unchanged if Zoodeck did not write it, or if a reconfiguration has moved
- * the server list to a dynamic file.
- */
+/** Whether a member's file stays unchanged: Zoodeck did not write it, or a reconfiguration has moved its server list. */
+export const keepsItsPorts = (config: string | null): boolean =>
+  config !== null &&
+  (!config.startsWith(mark) || linesOf(config).some((line) => writtenKey(line) === 'dynamicConfigFile'));
+
+/** Returns an ensemble member's file. `before` is the current content, or null. */
 export function memberZooCfg(
   before: string | null,
   dataDir: string,
   self: BundledMember,
   members: readonly BundledMember[],
 ): string {
-  if (before !== null && !before.startsWith(mark)) return before;
+  if (keepsItsPorts(before)) return before!;
   const lines = linesOf(before);
-  if (lines.some((line) => writtenKey(line) === 'dynamicConfigFile')) return before!;
   const address = { host: bundledHost, port: self.clientPort, dataDir };
   const role: Line[] = self.role === 'observer' ? [['peerType', 'observer']] : [];
   const owned = [...addressLines(address), ...role, ...members.map(serverLine)];

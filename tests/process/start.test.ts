@@ -263,7 +263,8 @@ describe('startup errors are one line each, with exit code 1', () => {
       String(serverPort),
     ]);
     expect(said).toBe(
-      `The data folder ${started.data} is in use by another Zoodeck (process ${started.child.pid}). ` +
+      `Zoodeck is already running at ${started.url}\n` +
+        `The data folder ${started.data} is in use by another Zoodeck (process ${started.child.pid}). ` +
         'Stop that one, or choose another folder with --data.',
     );
   });

@@ -91,6 +91,8 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'PUT settings/clusters/[id]': formCluster,
   'DELETE settings/clusters/[id]': null,
   'PUT settings/clusters/[id]/identity': { ensemble: 'unknown', answer: 'same' },
+  'POST settings/bundled/start': null,
+  'POST settings/bundled/stop': null,
   'PUT settings/snapshot': null,
   'DELETE settings/snapshot': null,
   'POST settings/connection-test': formCluster,

@@ -1,5 +1,5 @@
 import type { Metadata } from 'next';
-import { AddClusterPage } from '@/components/settings/form/form-pages';
+import { ConnectPage } from '@/components/settings/connect/connect-page';
 import { pageTitle } from '../../c/page-title';
 
 export function generateMetadata(): Promise<Metadata> {
@@ -7,5 +7,5 @@ export function generateMetadata(): Promise<Metadata> {
 }
 
 export default function Page() {
-  return <AddClusterPage />;
+  return <ConnectPage />;
 }

@@ -13,6 +13,7 @@ import type { ManagedCluster, ManagedClustersResponse } from '@/lib/api/managed-
 import { pagePaths } from '@/lib/queries/paths';
 import { useManagedClusters } from '@/lib/queries/settings';
 import { SettingsPage } from '../settings-page';
+import { BundledCard } from '../connect/bundled-card';
 import { ArchivePanel } from './archive-panel';
 import { StoragePanel } from '../storage/storage-summary';
 import { ClusterTable } from './cluster-table';
@@ -41,6 +42,7 @@ export function ClustersPage() {
           {/* A panel with a problem moves above the list, which can be long. */}
           <ConfigurationPanel />
           <ArchivePanel />
+          <BundledCard />
           <StoragePanel />
           <SnapshotPanel {...data} />
         </>

@@ -8,28 +8,9 @@ import { Skeleton } from '@/components/ui/panel';
 import { EmptyState } from '@/components/ui/states';
 import { pagePaths } from '@/lib/queries/paths';
 import { useManagedClusters } from '@/lib/queries/settings';
-import { SnapshotPanel } from '../clusters/snapshot-panel';
 import { SettingsPage } from '../settings-page';
 import { ClusterForm } from './cluster-form';
 import { ManageOff } from './manage-off';
-
-export function AddClusterPage() {
-  const t = useTranslations('settings.form');
-  return (
-    <SettingsPage title={t('add.submit')} query={useManagedClusters()}>
-      {(data) => (
-        <>
-          {data.block === null ? (
-            <ClusterForm cluster={null} hosts={data.hosts} />
-          ) : (
-            <ManageOff block={data.block} />
-          )}
-          <SnapshotPanel {...data} />
-        </>
-      )}
-    </SettingsPage>
-  );
-}
 
 export function EditClusterPage({ id }: { readonly id: string }) {
   const t = useTranslations('settings.form');

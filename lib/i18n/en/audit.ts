@@ -83,6 +83,8 @@ export const audit = {
     clusterRemove: 'Removed cluster',
     snapshotOpen: 'Opened snapshot',
     snapshotClose: 'Closed snapshot',
+    bundledStart: 'Started bundled servers',
+    bundledStop: 'Stopped bundled servers',
     connectionTest: 'Tested connection',
     userAdd: 'Added user',
     userEdit: 'Changed user',
@@ -140,6 +142,8 @@ export const audit = {
     clusterRemove: 'Tried to remove cluster',
     snapshotOpen: 'Tried to open snapshot',
     snapshotClose: 'Tried to close snapshot',
+    bundledStart: 'Tried to start bundled servers',
+    bundledStop: 'Tried to stop bundled servers',
     connectionTest: 'Tried to test connection',
   },
   /** Routes and commands that have no action of their own. */

@@ -216,6 +216,10 @@ export const errors = {
     title: 'The console cannot write to its disk',
     next: 'Free some space where the console keeps its data, then try again.',
   },
+  BUNDLED_NOT_STARTED: {
+    title: 'The bundled servers did not start',
+    next: 'Fix the cause, and try again. Each server’s log is in its folder below the data folder.',
+  },
   DISK_FULL: {
     title: 'The console’s disk is full',
     next: 'Nothing was changed. Free some space where the console keeps its data, then try again.',

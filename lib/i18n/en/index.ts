@@ -11,6 +11,7 @@ import { watches } from './watches';
 import { checks } from './checks';
 import { commands } from './commands';
 import { compare } from './compare';
+import { connect } from './connect';
 import { console } from './console';
 import { common } from './common';
 import { members } from './members';
@@ -69,6 +70,7 @@ export const en = {
   terminal,
   commands,
   compare,
+  connect,
   acl,
   aclScan,
   tree,

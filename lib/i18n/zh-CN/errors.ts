@@ -194,6 +194,10 @@ export const errors: Translation<typeof source> = {
     title: '控制台无法写入磁盘',
     next: '请在控制台的数据所在磁盘上释放空间，然后重试。',
   },
+  BUNDLED_NOT_STARTED: {
+    title: '内置服务器启动失败',
+    next: '请排除原因后重试。各服务器的日志在数据目录下对应的子目录中。',
+  },
   DISK_FULL: {
     title: '控制台的磁盘已满',
     next: '没有做任何更改。请在控制台存放数据的位置释放一些空间，然后重试。',

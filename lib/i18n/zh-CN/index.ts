@@ -13,6 +13,7 @@ import { watches } from './watches';
 import { checks } from './checks';
 import { commands } from './commands';
 import { compare } from './compare';
+import { connect } from './connect';
 import { console } from './console';
 import { common } from './common';
 import { members } from './members';
@@ -70,6 +71,7 @@ export const zhCN: Translation<typeof en> = {
   terminal,
   commands,
   compare,
+  connect,
   acl,
   aclScan,
   tree,

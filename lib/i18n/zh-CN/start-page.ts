@@ -3,8 +3,8 @@ import type { Translation } from '../shape';
 
 export const startPage: Translation<typeof source> = {
   title: 'Zoodeck 正在启动',
-  intro: '首次启动和每次更新后需要构建控制台，大约需要一分钟。就绪后，此页面会自动打开控制台。',
-  openIntro: '加载一百万个节点只需几秒，随后本页会打开控制台。',
+  intro: '首次启动或更新后需要先构建控制台，约一分钟。完成后自动进入。',
+  openIntro: '百万个节点几秒即可加载完，完成后自动进入控制台。',
   steps: {
     snapshot: '加载快照',
     build: '构建控制台',
@@ -12,9 +12,9 @@ export const startPage: Translation<typeof source> = {
     console: '打开控制台',
   },
   states: { done: '已完成', running: '进行中', waiting: '等待中' },
-  elapsed: '已用时间',
+  elapsed: '已用时',
   failedTitle: 'Zoodeck 启动失败',
-  failed: '原因显示在终端中。解决后重新运行 npm start，此页面会自动继续。',
-  stoppedTitle: 'Zoodeck 未在运行',
-  stopped: '启动已中断。重新运行 npm start 后，此页面会自动继续。',
+  failed: '请在终端查看原因，解决后重新运行 npm start，本页会自动继续。',
+  stoppedTitle: 'Zoodeck 未运行',
+  stopped: '启动已中断。重新运行 npm start 后，本页会自动继续。',
 };

@@ -31,7 +31,7 @@ export const isOwnFolder = (name: string): boolean =>
 
 /** The files with which a process locks the data folder (../data-folder.ts). */
 export const isLockFile = (name: string): boolean =>
-  /^console\/(hold\.db(-journal)?|holder\.txt)$/i.test(name);
+  /^console\/(hold\.db(-journal)?|holder(-address)?\.txt)$/i.test(name);
 
 /** Whether an entry stays inside Zoodeck's own folders, and cannot replace the lock. */
 export function isSafeName(name: string, platform: string = process.platform): boolean {

@@ -7,7 +7,7 @@ import { EnsemblePicture } from '@/components/members/picture/ensemble-picture';
 import { RestartRow } from '@/components/members/restart/restart-row';
 import { SummaryCharts } from '@/components/metrics/summary-charts';
 import { OverviewPage, type OverviewParts } from '@/components/overview/overview-page';
-import { AddClusterOffer } from '@/components/settings/add-cluster-offer';
+import { StarterActions } from '@/components/settings/connect/starter-actions';
 import { Skeleton } from '@/components/ui/panel';
 import { useCluster } from '@/lib/queries/clusters';
 
@@ -26,7 +26,7 @@ const SnapshotOverview = dynamic(
 );
 
 const parts: OverviewParts = {
-  Actions: AddClusterOffer,
+  Actions: StarterActions,
   Restart: RestartRow,
   Picture: EnsemblePicture,
   Members: MemberSummary,

@@ -80,7 +80,7 @@ async function activateAndLog(): Promise<void> {
 /** Call this before any service starts, because they resume stored work only for clusters that exist. */
 export function loadFormClusters(): Promise<void> {
   onSettingsChange(({ origin }) => {
-    if (origin !== 'file' && origin !== 'identity') return;
+    if (origin === 'form' || origin === 'snapshot') return;
     if (origin === 'file') logMissingSecrets();
     closeForbiddenConnections();
     activateAndLog().catch((error: unknown) =>

@@ -11,6 +11,7 @@ import type {
 } from '@/lib/api/managed-clusters';
 import { formatConnectionString } from '@/lib/base/connection-string';
 import { portCountFault } from '@/lib/base/member-url';
+import { bundledSwitch } from '@/lib/config/bundled-switch';
 import { consoleHost } from '@/lib/config/host';
 import { bundledClusterId, connectedClusterId, connectionOf } from '@/lib/config/resolve';
 import { isSameSetting } from '@/lib/config/same-setting';
@@ -42,7 +43,9 @@ export type ClusterInput = z.output<typeof clusterRequest>;
 const configuredCluster = (id: string): ClusterSettings | undefined =>
   listedClusters(consoleHost().settings).find((one) => one.id === id && one.source !== 'form');
 
-const isTaken = (id: string): boolean => (configuredCluster(id) ?? clusterStore().find(id)) !== undefined;
+const isTaken = (id: string): boolean =>
+  (configuredCluster(id) ?? clusterStore().find(id)) !== undefined ||
+  id === bundledSwitch()?.status().cluster;
 
 export function noteAudit(details: Readonly<Record<string, unknown>>): void {
   const context = currentAuditContext();
@@ -129,7 +132,9 @@ export async function addCluster(request: ClusterInput): Promise<ManagedCluster>
   const configured = listedClusters(consoleHost().settings).filter(({ source }) => source !== 'form');
   if (configured.length + clusterStore().clusters.length >= clustersMax)
     throw new ApiError('TOO_MANY', `A console can have at most ${clustersMax} clusters. Remove one first.`);
-  return save(withStoredSecrets(split, undefined));
+  const whole = withStoredSecrets(split, undefined);
+  bundledSwitch()?.yieldPortsTo(formClusterSettings(whole));
+  return save(whole);
 }
 
 function notEditable({ id, source }: ClusterSettings): ApiError {

@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { parseStored } from '@/lib/base/stored-json';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { consoleHost } from '@/lib/config/host';
+import { forEachCluster } from '@/lib/config/live-settings';
 import { singleton } from '@/lib/config/singleton';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { clusterSession, sessionAttachHooks } from '@/lib/services/core/clusters/sessions';
@@ -87,12 +88,13 @@ function read(): BorrowedValue | null {
 }
 
 const restoringSceneValue = singleton('guideValueBack', () => {
-  const cluster = consoleHost().settings.clusters.find(({ bundled }) => bundled);
-  if (cluster === undefined || read() === null) return true;
-  sessionAttachHooks().set('guideValue', async (id, client) => {
-    if (id === cluster.id && !scene().isPlaying) await restoreValue(client);
+  forEachCluster((cluster) => {
+    if (!cluster.bundled || read() === null) return;
+    sessionAttachHooks().set('guideValue', async (id, client) => {
+      if (id === cluster.id && !scene().isPlaying) await restoreValue(client);
+    });
+    clusterSession(cluster).use();
   });
-  clusterSession(cluster).use();
   return true;
 });
 

@@ -1,6 +1,7 @@
 import 'server-only';
 import { rm } from 'node:fs/promises';
 import { ApiError } from '@/lib/api/errors';
+import { bundledSwitch } from '@/lib/config/bundled-switch';
 import { consoleHost } from '@/lib/config/host';
 import { readStoredClusters } from '@/lib/config/stored-clusters';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
@@ -33,6 +34,8 @@ export function removalTest(): (key: string) => boolean {
   const unused = new Set(unusedEnsembles().map(({ key }) => key));
   const inUse = new Set([
     ...saved,
+    // The bundled servers may only be stopped.
+    bundledSwitch()?.status().cluster,
     ...listedClusters(consoleHost().settings).map(({ id }) => id),
     ...ensembleRegistry().ensembles.flatMap(({ key }) => (unused.has(key) ? [] : key)),
   ]);

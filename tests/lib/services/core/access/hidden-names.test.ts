@@ -49,6 +49,7 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
     ...['POST settings/clusters', 'PUT settings/clusters/[id]', 'DELETE settings/clusters/[id]'],
     'PUT settings/clusters/[id]/identity',
     'POST settings/connection-test',
+    'GET settings/local-ensembles',
   ],
   'They need a snapshot, and tests/lib/services/entry/snapshots checks what it reveals': [
     'PUT settings/snapshot',
@@ -67,6 +68,7 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
   ],
   'They read no znode': [
     'POST settings/storage/deletions',
+    ...['GET settings/bundled', 'POST settings/bundled/start', 'POST settings/bundled/stop'],
     ...[
       'POST settings/archive',
       'POST settings/archive/takeover',

@@ -220,6 +220,10 @@ POST   settings/clusters                                login      no         no
 PUT    settings/clusters/[id]                           login      no         no         no         yes
 DELETE settings/clusters/[id]                           login      no         no         no         yes
 PUT    settings/clusters/[id]/identity                  login      no         no         no         yes
+GET    settings/local-ensembles                         login      no         no         no         yes
+GET    settings/bundled                                 login      no         no         no         yes
+POST   settings/bundled/start                           login      no         no         no         yes
+POST   settings/bundled/stop                            login      no         no         no         yes
 PUT    settings/snapshot                                login      no         no         no         yes
 DELETE settings/snapshot                                login      no         no         no         yes
 POST   settings/connection-test                         login      no         no         no         yes

@@ -1,0 +1,78 @@
+'use client';
+
+import { useQueryClient } from '@tanstack/react-query';
+import { useRouter } from 'next/navigation';
+import { useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { Button } from '@/components/ui/button';
+import { StateIcon } from '@/components/ui/cluster-state';
+import { ErrorNote } from '@/components/ui/states';
+import type { LocalEnsemble } from '@/lib/api/start';
+import { pagePaths } from '@/lib/queries/paths';
+import { preloadCluster, useClusterSave } from '@/lib/queries/settings';
+import { Addresses, OfferCard } from './offer-card';
+
+interface LocalEnsembleCardProps {
+  readonly ensemble: LocalEnsemble;
+  readonly isPrimary: boolean;
+  readonly onCheck: () => void;
+}
+
+function useFacts({ product, version, roles, znodes }: LocalEnsemble): string {
+  const t = useTranslations('connect.local');
+  const counts = (['leader', 'follower', 'observer', 'standalone', 'readOnly'] as const).flatMap((role) => {
+    const count = roles.filter((one) => one === role).length;
+    return count === 0 ? [] : t(`roles.${role}`, { count });
+  });
+  return [
+    ...(version === null ? [] : [`${product ?? 'ZooKeeper'} ${version}`]),
+    ...counts,
+    ...(znodes === null ? [] : [t('znodes', { count: znodes })]),
+  ].join(t('separator'));
+}
+
+/** Offers a server that answers on this machine. The click stores it as a cluster, and opens its tree. */
+export function LocalEnsembleCard({ ensemble, isPrimary, onCheck }: LocalEnsembleCardProps) {
+  const t = useTranslations('connect.local');
+  const [router, client] = [useRouter(), useQueryClient()];
+  const save = useClusterSave(null);
+  const [isLeaving, setLeaving] = useState(false);
+  const facts = useFacts(ensemble);
+  const { connect, isServing, roles } = ensemble;
+  const open = async (): Promise<void> => {
+    const label = `localhost:${/:(\d+)/.exec(connect)![1]}`;
+    // The promise also settles if the first cluster has replaced the frame, and with it this component.
+    const added = await save.mutateAsync({ connect, label }).catch(() => null);
+    if (added === null) return;
+    setLeaving(true);
+    const isVisible = await preloadCluster(client, added.id);
+    router.push(isVisible ? pagePaths.tree(added.id) : pagePaths.clusterSettings());
+  };
+  const action = isServing ? (
+    <Button
+      tone={isPrimary ? 'primary' : 'default'}
+      autoFocus={isPrimary}
+      busy={save.isPending || isLeaving}
+      onClick={() => void open()}
+    >
+      {t('open')}
+    </Button>
+  ) : (
+    <Button onClick={onCheck}>{t('check')}</Button>
+  );
+  return (
+    <OfferCard
+      mark={<StateIcon state={isServing ? 'healthy' : 'warn'} />}
+      title={isServing ? t('title', { count: roles.length }) : t('notServing')}
+      detail={
+        <>
+          <Addresses connect={connect} />
+          <span className="block">{isServing ? facts : t('notServingNext')}</span>
+        </>
+      }
+      actions={action}
+    >
+      {save.error !== null && <ErrorNote error={save.error} />}
+    </OfferCard>
+  );
+}

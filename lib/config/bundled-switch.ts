@@ -1,0 +1,22 @@
+import type { BundledFailure, BundledStatus } from '@/lib/api/start';
+import type { ClusterSettings } from './settings';
+import { singleton } from './singleton';
+
+/** Lets the pages stop and start the bundled servers. The launcher installs it, unless it has none to run. */
+export interface BundledSwitch {
+  status(): BundledStatus;
+  /** Resolves with null when they serve and their cluster exists. */
+  start(): Promise<{ readonly failure: BundledFailure; readonly message: string } | null>;
+  /** They stay stopped, also after a restart of the console. Rejects if that cannot be stored. */
+  stop(): Promise<void>;
+  /** If they do not run, they leave their ports to this new cluster from now on. */
+  yieldPortsTo(cluster: ClusterSettings): void;
+}
+
+const slot = singleton<{ installed: BundledSwitch | null }>('bundledSwitch', () => ({ installed: null }));
+
+export function installBundledSwitch(installed: BundledSwitch): void {
+  slot().installed = installed;
+}
+
+export const bundledSwitch = (): BundledSwitch | null => slot().installed;

@@ -1,0 +1,48 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import type { BundledResponse } from '@/lib/api/start';
+import { type BundledSwitch, bundledSwitch } from '@/lib/config/bundled-switch';
+import { consoleHost } from '@/lib/config/host';
+import { currentAuditContext } from '@/lib/services/core/audit/context';
+import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
+import { endScene } from '../guide/guide';
+import { requireNoWork } from '../managed-clusters/changes';
+
+/** Stops and starts the bundled servers, which the launcher runs. */
+
+export const bundledView = (): BundledResponse => ({ bundled: bundledSwitch()?.status() ?? null });
+
+function requireSwitch(): BundledSwitch {
+  const found = bundledSwitch();
+  if (found === null)
+    throw new ApiError(
+      'TURNED_OFF',
+      'This console was started without the bundled servers. Start it with --with-server.',
+    );
+  currentAuditContext().cluster = found.status().cluster;
+  return found;
+}
+
+export async function startBundled(): Promise<BundledResponse> {
+  const refusal = await requireSwitch().start();
+  if (refusal !== null) throw new ApiError('BUNDLED_NOT_STARTED', refusal.message, refusal.failure);
+  return bundledView();
+}
+
+export async function stopBundled(): Promise<BundledResponse> {
+  const found = requireSwitch();
+  const cluster = consoleHost().settings.clusters.find(({ source }) => source === 'bundled');
+  if (cluster !== undefined) {
+    requireNoWork(cluster.id);
+    // A scene restores the value that it has changed.
+    await endScene(cluster);
+  }
+  await found.stop().catch((error: unknown) => {
+    if (!isDiskFailure(error)) throw error;
+    throw new ApiError(
+      'DISK_FULL',
+      'The console cannot store that the servers stay stopped, so they still run.',
+    );
+  });
+  return bundledView();
+}
