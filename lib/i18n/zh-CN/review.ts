@@ -9,11 +9,11 @@ export const review: Translation<typeof source> = {
   notShown: '未显示变更内容',
   morePaths: '另有 {count, number} 个节点',
   otherChanges: '显示其余 {count, number} 个节点的变更',
-  incomplete: '无法加载警告。您仍可继续。',
-  syntax: '{count, number} 个值的语法无效：',
+  incomplete: '风险提示加载失败，仍可继续操作。',
+  syntax: '{count, number} 个节点的数据有语法错误：',
   exposed:
-    '{parent} 受保护。如果不使用它的 ACL，所有人都能{permission, select, READ {读取} other {写入}}其下的新节点。',
-  unprotectable: '控制台无法使用该 ACL，{count, number} 个节点将保持开放。',
-  parentAcl: '使用 {parent} 的 ACL',
+    '{parent} 受保护。不沿用它的 ACL，任何人都能{permission, select, READ {读取} other {写入}}下面新建的节点。',
+  unprotectable: '控制台无法沿用该 ACL，{count, number} 个节点仍将对所有人开放。',
+  parentAcl: '沿用 {parent} 的 ACL',
   ownAcl: '保持开放',
 };
