@@ -4,10 +4,10 @@ import type { Translation } from '../shape';
 export const checks: Translation<typeof source> = {
   title: '检查',
   add: '添加检查',
-  none: '还没有检查',
-  noneVisible: '没有对您可见的检查',
+  none: '暂无检查',
+  noneVisible: '您的权限范围内没有检查',
   noneHelp:
-    '检查用于描述您对节点的预期，例如每个服务都有 Leader。未通过的检查会显示在“概览”页{alerts, select, yes {，并发送告警} other {}}。',
+    '用检查来定义节点应满足的条件，例如每个服务都要有 Leader。未通过的检查会显示在“概览”页{alerts, select, yes {，并触发告警} other {}}。',
   verdict: {
     failing: '{count, plural, other {# 项检查未通过}}',
     unread: '{count, plural, other {# 项检查无法执行}}',
@@ -24,10 +24,10 @@ export const checks: Translation<typeof source> = {
   removed: '已删除检查“{name}”',
   undo: '撤销',
   exists: '必须存在',
-  absent: '不得存在',
+  absent: '必须不存在',
   states: { passing: '通过', failing: '未通过', unread: '无法执行', waiting: '尚未执行' },
   severities: { note: '提示（不告警）', warn: '警告', danger: '严重' },
-  everyoneCan: { any: '不检查', read: '匿名客户端最多只能读取', nothing: '匿名客户端不得访问' },
+  everyoneCan: { any: '不检查', read: '匿名客户端最多只能读', nothing: '匿名客户端不能访问' },
   fields: {
     name: '名称',
     severity: '级别',
@@ -43,19 +43,19 @@ export const checks: Translation<typeof source> = {
     everyoneCan: '整个子树的 ACL',
   },
   result: {
-    passing: '{total, plural, =0 {没有节点匹配该路径} =1 {1 个节点通过} other {# 个节点全部通过}}',
+    passing: '{total, plural, =0 {没有节点匹配此路径} =1 {1 个节点通过} other {# 个节点全部通过}}',
     failing:
-      '{total, plural, other {# 个节点}} 中有 {wrong, number} 个未通过{unread, plural, =0 {} other {，另有 # 个无法读取}}',
-    unread: '{total, plural, other {# 个节点}} 中有 {unread, number} 个无法读取',
+      '{total, plural, other {# 个节点}}中有 {wrong, number} 个未通过{unread, plural, =0 {} other {，另有 # 个无法读取}}',
+    unread: '{total, plural, other {# 个节点}}中有 {unread, number} 个无法读取',
     more: '另有 {count, number} 个',
   },
   form: {
     newTitle: '为 {cluster} 添加检查',
-    editTitle: '编辑 {cluster} 上的检查',
-    description: '路径中的 * 代表任意名称。留空的字段不作检查。',
+    editTitle: '编辑 {cluster} 的检查',
+    description: '路径中可用 * 匹配任意名称。留空的项不检查。',
     example: '例如 {example}',
     preview: '预览',
-    reads: '{count, plural, other {# 次读取}}',
+    reads: '{count, plural, other {读取 # 次}}',
     incomplete: '输入路径并修正标出的字段后即可预览。',
     reading: '正在检查…',
     save: '保存检查',

@@ -9,9 +9,9 @@ export const roles: Translation<typeof source> = {
   readOnly: '只读',
   looking: '选举中',
   unknown: '未知',
-  down: '不可用',
+  down: '离线',
   restarting: '重启中',
   unreached: '无法连接',
-  removed: '不是成员',
-  several: '多个成员',
+  removed: '不在集群中',
+  several: '多台服务器',
 };
