@@ -108,8 +108,9 @@ function relative(value: number, unit: DurationPart['unit'], locale: string): st
   // Intl's 现在 would turn "refreshed now" into the command "refresh now" (现在刷新).
   if (isChinese && value === 0) return '刚刚';
   const named = new Intl.RelativeTimeFormat(locale, { numeric: 'auto' }).formatToParts(value, unit);
-  // The locale has a single word for it: now, yesterday, tomorrow.
-  if (named.every(({ type }) => type === 'literal')) return named.map((part) => part.value).join('');
+  // The locale has a single word for it: now, yesterday, tomorrow. 前天 would often name the wrong day for 48 to 72 hours.
+  if (Math.abs(value) <= 1 && named.every(({ type }) => type === 'literal'))
+    return named.map((part) => part.value).join('');
   const size = inUnit(Math.abs(value), unit, locale);
   if (isChinese) return `${size}${value < 0 ? '前' : '后'}`;
   return value < 0 ? `${size} ago` : `in ${size}`;

@@ -74,6 +74,7 @@ describe('times', () => {
     expect(
       [0, -5_000, 179_000, -86_400_000].map((delta) => formatRelative(now + delta, now, 'zh-CN')),
     ).toEqual(['刚刚', '5 秒前', '2 分钟后', '昨天']);
+    expect(formatRelative(now - 71 * 3_600_000, now, 'zh-CN')).toBe('2 天前');
   });
 
   test('accepts only known time zones by full name, and applies daylight saving time', () => {
