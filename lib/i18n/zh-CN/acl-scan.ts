@@ -13,7 +13,7 @@ export const aclScan: Translation<typeof source> = {
     exposed: '部分受保护的节点存在风险。',
     unread: '未发现开放节点，但部分节点未读取。',
     parentUnread: '未发现开放节点，但未检查能否凭父节点的权限删除。',
-    protected: '{znodes, plural, =1 {该节点已} other {全部 # 个节点均已}}限制修改。',
+    protected: '{znodes, plural, =1 {该节点} other {全部 # 个节点均}}受保护，不能随意修改。',
   },
   overLimit: '子树超过 {max, number} 个节点。完整扫描时，每个节点都要向服务器发送一次请求。',
   stopped: '扫描提前结束，统计不完整。',

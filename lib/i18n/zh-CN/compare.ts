@@ -39,7 +39,7 @@ export const compare: Translation<typeof source> = {
     invalid: '第 {line, number} 行规则无效。',
     apply: '应用规则',
   },
-  readOnly: '对比只限速读取，不会修改数据。',
+  readOnly: '对比不会修改数据，读取时会限速。',
   reading: '正在读取：左侧 {left} 个节点，右侧 {right} 个',
   comparing: '正在对比：左侧 {left} 个节点，右侧 {right} 个',
   progress: '进度',

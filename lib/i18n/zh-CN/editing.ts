@@ -34,7 +34,7 @@ export const editing: Translation<typeof source> = {
     recreated: '草稿基于重建前的节点，请确认修改对新节点仍然适用。',
     outdated: '节点已被修改，本次未保存。请重新确认。',
     clean: '双方的修改没有冲突，保存后都会保留。',
-    same: '节点内容已与此一致，无需保存。',
+    same: '节点已是相同内容，无需保存。',
     unreadable: '读不到对方的修改，无法合并。',
     open: '有 {count} 处冲突待解决。',
     resolved: '冲突已全部解决。',

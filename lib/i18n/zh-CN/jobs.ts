@@ -480,7 +480,7 @@ export const jobs: Translation<typeof source> = {
       ephemerals: '{count, plural, other {#}} 个临时节点',
       watches: '{count, plural, other {#}} 个监听',
       writes: '最近 {count, plural, other {#}} 次写入',
-      limits: 'ZooKeeper 不提供只读取数据或只监听子节点的客户端信息。',
+      limits: '如果客户端只读数据，或只监听子节点，从 ZooKeeper 查不到它。',
       noHistory: '此处没有最近 24 小时的写入记录。',
       noWatches: '未检查监听。',
       read: '检查全部监听和会话',

@@ -93,7 +93,7 @@ export const children: Translation<typeof source> = {
     unreadRule: '无法读取',
     moreRules: '另有 {count, number} 条',
   },
-  znodes: '下级节点数',
+  znodes: '下级总数',
   bytes: '总大小',
   added: '24 小时新增',
   sizes: {

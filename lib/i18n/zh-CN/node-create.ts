@@ -20,7 +20,7 @@ export const create: Translation<typeof source> = {
   },
   help: {
     persistent: '不主动删除就一直存在。',
-    ephemeral: '控制台的会话结束后自动删除，最晚在控制台停止时。',
+    ephemeral: '控制台的会话结束后自动删除，最多保留到控制台停止。',
     persistentSequential: '不主动删除就一直存在。ZooKeeper 会在名称后追加序号。',
     ephemeralSequential: '控制台的会话结束后自动删除。ZooKeeper 会在名称后追加序号。',
     container: '最后一个子节点删除后，由 ZooKeeper 自动删除。',

@@ -77,10 +77,10 @@ export const restore: Translation<typeof source> = {
     clocks: 'Leader 与控制台的时钟不一致，时间可能偏差 {margin}。按 zxid 指定则没有偏差。',
     next: '后续步骤',
     steps:
-      '压缩包内含目录 {folders}，epoch 为 {epoch}。先停止所有服务器，移走 dataDir 和 dataLogDir 中的内容；再将各目录复制到对应服务器的 dataDir 中，属主设为运行 ZooKeeper 的用户；最后启动所有服务器。',
+      '压缩包中有目录 {folders}，epoch 为 {epoch}。先停止所有服务器，移走 dataDir 和 dataLogDir 中的内容；再将各目录的内容复制到对应服务器的 dataDir 中，属主设为运行 ZooKeeper 的用户；最后启动所有服务器。',
     command: '命令',
     guide: '查看数据目录的部署步骤',
-    secrets: '压缩包含有全部节点数据和密码 digest，不受 ACL 限制。下载会记入审计日志。',
+    secrets: '压缩包中有全部节点数据和密码 digest，不受 ACL 限制。下载会记入审计日志。',
   },
   failures: {
     gone: '该时间点已不再保留',

@@ -12,7 +12,7 @@ export const review: Translation<typeof source> = {
   incomplete: '风险提示加载失败，仍可继续操作。',
   syntax: '{count, number} 个节点的数据有语法错误：',
   exposed:
-    '{parent} 受保护。不沿用它的 ACL，任何人都能{permission, select, READ {读取} other {写入}}下面新建的节点。',
+    '{parent} 受保护。如果不沿用它的 ACL，任何人都能{permission, select, READ {读取} other {写入}}其下新建的节点。',
   unprotectable: '控制台无法沿用该 ACL，{count, number} 个节点仍将对所有人开放。',
   parentAcl: '沿用 {parent} 的 ACL',
   ownAcl: '保持开放',

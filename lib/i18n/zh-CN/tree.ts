@@ -16,7 +16,7 @@ export const tree: Translation<typeof source> = {
     full: '{count, plural, =0 {未找到} other {找到 # 个}}，可能还有更多。',
     incomplete: '{count, plural, =0 {未找到} other {找到 # 个}}，搜索未完成。',
     below: '{found}（仅搜索了 {path}）',
-    unreadable: '{found}，有 {count, number} 个节点无法读取。',
+    unreadable: '{found}；{count, number} 个节点无法读取。',
     stop: '停止',
     again: '重新搜索',
     all: '搜索全部',

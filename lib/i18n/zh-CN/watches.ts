@@ -42,7 +42,7 @@ export const watches: Translation<typeof source> = {
   sources: {
     leader: '记录器从 Leader 接收每条事务，包括操作者。',
     watch:
-      '没有记录器时，控制台使用 ZooKeeper 原生的监听机制：连续的快速变更会合并，其他客户端的变更看不到操作者，也监听不到它们对 ACL 的修改。',
+      '没有记录器时，控制台使用 ZooKeeper 原生的监听：短时间内的多次变更会合并，也无法得知其他客户端的身份和它们对 ACL 的修改。',
   },
   inMemory: '节点数据只保存在内存中，控制台重启后会丢失。',
   znodes: '{count, plural, other {# 个节点}}',
