@@ -63,20 +63,20 @@ function bounded({ title, facts, findings, tables, warnings, names, memory, dire
 }
 
 function skipNote(kind: string, [path]: readonly string[], is: LocalizedText): Finding[] {
-  const next = say('The figures and findings may be incomplete.', '数据和问题列表可能不完整。');
+  const next = say('The figures and findings may be incomplete.', '统计数字和问题列表可能不完整。');
   return path === undefined ? [] : [{ kind, tone: 'note', is, next, since: null, command: null, path }];
 }
 
 const damagedText = (paths: readonly string[]): LocalizedText =>
   say(
     `${counted(paths.length, 'value is', 'values are')} damaged or in an unknown format: ${listSome(paths).en}`,
-    `${figure(paths.length).zh} 个值已损坏或格式未知：${listSome(paths).zh}`,
+    `${figure(paths.length).zh} 个节点的数据已损坏或格式未知：${listSome(paths).zh}`,
   );
 
 const unlistedText = (paths: readonly string[]): LocalizedText =>
   say(
     `The console does not list more than ${figure(listMax).en} children, so it skipped ${listSome(paths).en}`,
-    `控制台不会列出超过 ${figure(listMax).zh} 个子 znode，因此跳过了 ${listSome(paths).zh}`,
+    `子节点超过 ${figure(listMax).zh} 个时控制台不会列出，已跳过 ${listSome(paths).zh}`,
   );
 
 export async function readReport(

@@ -61,11 +61,11 @@ export function persistentFindings(role: LocalizedText, holders: readonly Holder
       tone: 'warn',
       is: say(
         `${role.en} is registered with a persistent znode: ${names.en}`,
-        `${spaced(role.zh)}使用持久 znode 注册：${names.zh}`,
+        `${spaced(role.zh)}注册成了持久节点：${names.zh}`,
       ),
       next: say(
         'The znode should be ephemeral. It stays when the process stops, so it does not show that the process is running. Check that, and delete the znode while the process is stopped.',
-        '此 znode 应为临时 znode。进程停止后它仍会保留，因此不能说明进程正在运行。请检查该进程，并在其停止时删除此 znode。',
+        '这里本应是临时节点。持久节点在进程停止后仍会保留，不能说明进程在运行。请确认进程状态，并在进程停止时删除此节点。',
       ),
       since: null,
       command: null,
@@ -86,11 +86,11 @@ export function lockFindings(reader: LensReader, role: LocalizedText, holder: Ho
         tone: 'danger',
         is: say(
           `${role.en} is registered with a persistent znode, which no session holds: ${name.en}`,
-          `${spaced(role.zh)}使用持久 znode 注册，没有会话持有它：${name.zh}`,
+          `${spaced(role.zh)}注册成了持久节点，不属于任何会话：${name.zh}`,
         ),
         next: say(
           'The znode should be ephemeral. No other process can take over while it exists. Make sure that the process it names has stopped, and then delete the znode.',
-          '此 znode 应为临时 znode。只要它存在，其他进程就无法接管。请确认它所指的进程已停止，然后删除此 znode。',
+          '这里本应是临时节点。只要节点还在，其他进程就无法接管。请确认节点指向的进程已停止，再删除节点。',
         ),
       },
     ];
@@ -101,11 +101,11 @@ export function lockFindings(reader: LensReader, role: LocalizedText, holder: Ho
       tone: 'warn',
       is: say(
         `${role.en} is registered by a session that has no connection: ${name.en}`,
-        `${spaced(role.zh)}由一个没有连接的会话注册：${name.zh}`,
+        `${spaced(role.zh)}注册所用的会话已断开连接：${name.zh}`,
       ),
       next: say(
         'The process stopped or lost its network. No other one can take over until the session expires. The Clients page shows when that is.',
-        '该进程已停止或失去网络。在会话过期前，其他进程无法接管。“客户端”页显示过期时间。',
+        '进程已停止或网络中断。会话过期之前，其他进程无法接管。过期时间见“客户端”页面。',
       ),
       isBrief: true,
     },
@@ -136,7 +136,7 @@ export function loopbackFindings(all: readonly Announcement[], setting: string):
       tone: 'warn',
       is: say(
         `Other hosts cannot reach the loopback address of ${names.en}`,
-        `其他主机无法访问 ${names.zh} 的回环地址`,
+        `${names.zh} 注册的是回环地址，其他主机无法访问`,
       ),
       next: say(
         `Set ${setting} to an address that the other hosts can reach.`,
@@ -163,11 +163,11 @@ function sameAddressFindings(all: readonly Announcement[], setting: string): Fin
       tone: 'warn',
       is: say(
         `${names.en} announce the same address, ${shorten(address)}`,
-        `${spaced(names.zh)}公布了相同的地址 ${shorten(address)}`,
+        `${spaced(names.zh)}注册了同一地址 ${shorten(address)}`,
       ),
       next: say(
         `That address leads to only one of them. Unless one has just replaced the other, give each its own ${setting}.`,
-        `该地址只能指向其中一个。除非其中一个刚刚取代了另一个，否则请为它们分别设置 ${setting}。`,
+        `通过这个地址只能访问到其中一个。如果不是刚发生新旧替换，请分别设置不同的 ${setting}。`,
       ),
       since: null,
       command: null,

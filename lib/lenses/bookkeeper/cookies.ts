@@ -34,11 +34,11 @@ export async function cookieFindings(
       kind: 'instanceId',
       is: say(
         `The cookie of ${others.en} has another instance id than INSTANCEID`,
-        `${others.zh} 的 cookie 中的实例 id 与 INSTANCEID 不同`,
+        `${others.zh} 的 Cookie 中，实例 ID 与 INSTANCEID 不一致`,
       ),
       next: say(
         'A bookie with such a cookie refuses to start. Check whether the cluster’s metadata was formatted again or restored.',
-        '持有此类 cookie 的 bookie 会拒绝启动。请检查集群的元数据是否曾被重新格式化或恢复。',
+        'Cookie 不一致的 Bookie 无法启动。请检查集群元数据是否重新格式化或恢复过。',
       ),
       path: foreign[0]!.path,
     });
@@ -46,10 +46,10 @@ export async function cookieFindings(
     findings.push({
       ...common,
       kind: 'cookie',
-      is: say(`A registered bookie has no cookie: ${names.en}`, `已注册的 bookie 没有 cookie：${names.zh}`),
+      is: say(`A registered bookie has no cookie: ${names.en}`, `已注册的 Bookie 缺少 Cookie：${names.zh}`),
       next: say(
         'It refuses to start the next time. Restore the cookie before you restart it.',
-        '它下次将拒绝启动。请在重启它之前恢复 cookie。',
+        'Bookie 下次将无法启动。请先恢复 Cookie，再重启。',
       ),
       path: parent,
     });

@@ -22,7 +22,7 @@ interface UnderReplication {
 
 const decommissioned = say(
   'The bookie cannot rejoin with its data afterwards. Keep its disks until all its ledgers have other copies.',
-  '之后该 bookie 无法带着原有数据重新加入。在其所有 ledger 都有其他副本之前，请保留它的磁盘。',
+  '执行后，Bookie 无法再带着原有数据加入集群。请保留磁盘，直到上面的 Ledger 都有了其他副本。',
 );
 
 /** The ledgers are below four levels of hex digits. Empty levels may remain for a while. */
@@ -88,8 +88,8 @@ function noneWritable(root: string): Finding {
   return {
     kind: 'writable',
     tone: 'danger',
-    is: say('No bookie accepts writes', '没有 bookie 接受写入'),
-    next: say('Clients cannot create ledgers or add entries.', '客户端无法创建 ledger 或添加条目。'),
+    is: say('No bookie accepts writes', '没有可写的 Bookie'),
+    next: say('Clients cannot create ledgers or add entries.', '客户端无法创建 Ledger，也无法写入 Entry。'),
     since: null,
     command: null,
     path: joinPath(root, 'available'),
@@ -109,7 +109,7 @@ function bookieFindings(
     is: say(`The bookie ${shorten(bookie)} is not registered`, `Bookie ${shorten(bookie)} 未注册`),
     next: say(
       'Start it, or check its connection to ZooKeeper. If it is permanently lost, decommission it to copy its ledgers to other bookies:',
-      '请启动它，或检查它到 ZooKeeper 的连接。仅当它不再恢复时，才将其 ledger 复制到其他 bookie 并移除它：',
+      '请启动 Bookie，或检查它与 ZooKeeper 的连接。如果确定无法恢复，可将它下线，把 Ledger 复制到其他 Bookie：',
     ),
     since: null,
     command: destructive(
@@ -131,11 +131,11 @@ function bookieFindings(
       tone: 'warn',
       is: say(
         `${names.en} ${readOnly.length === 1 ? 'takes' : 'take'} no writes (read-only)`,
-        `${names.zh} 不接受写入（只读）`,
+        `${names.zh} 处于只读状态，无法写入`,
       ),
       next: say(
         'A bookie becomes read-only if its disk is full, or if an operator sets it so. To show disk usage:',
-        '磁盘已满或运维人员手动设置时，bookie 会变为只读。此命令显示磁盘：',
+        '磁盘写满或运维人员手动设置后，Bookie 会转为只读。查看磁盘用量：',
       ),
       since: null,
       command: harmless(`${tool} bookieinfo`, always),
@@ -157,11 +157,11 @@ function recoveryFindings(
       tone: 'warn',
       is: say(
         'BookKeeper has no auditor, so lost ledger copies are not detected',
-        'BookKeeper 没有 auditor，丢失的 ledger 副本不会被发现',
+        'BookKeeper 没有 Auditor，无法发现 Ledger 副本丢失',
       ),
       next: say(
         'Start autorecovery, in the bookies or as its own process.',
-        '请在 bookie 中或作为独立进程启动自动恢复。',
+        '请启动 AutoRecovery，随 Bookie 运行或独立部署均可。',
       ),
       since: null,
       command: null,
@@ -174,9 +174,9 @@ function recoveryFindings(
       tone: 'warn',
       is: say(
         'Autorecovery is disabled, so lost ledger copies are not replaced',
-        '自动恢复已关闭：丢失的 ledger 副本不会被补充',
+        'AutoRecovery 已关闭，丢失的 Ledger 副本不会补齐',
       ),
-      next: say('If maintenance is over, enable it:', '如果维护已结束，请打开它：'),
+      next: say('If maintenance is over, enable it:', '如果维护已结束，请重新开启：'),
       since: disabledAt,
       command: harmless(`${tool} autorecovery -enable`, always),
       path,
@@ -189,11 +189,11 @@ function recoveryFindings(
       tone: 'warn',
       is: say(
         `${under.isAll ? '' : 'At least '}${counted(under.count, 'ledger has', 'ledgers have')} too few copies${hasMissing ? `, because of ${bookies.en}` : ''}`,
-        `${under.isAll ? '' : '至少 '}${figure(under.count).zh} 个 ledger 的副本不足${hasMissing ? `，原因是 ${bookies.zh}` : ''}`,
+        `${under.isAll ? '' : '至少 '}${figure(under.count).zh} 个 Ledger 副本不足${hasMissing ? `，缺少 ${bookies.zh} 上的副本` : ''}`,
       ),
       next: say(
         'Autorecovery replicates them if it is running and has enough writable bookies. To list them:',
-        '如果自动恢复正在运行且有足够的可写 bookie，它会复制它们。此命令列出它们：',
+        '只要 AutoRecovery 在运行，且可写的 Bookie 足够，副本就会自动补齐。列出这些 Ledger：',
       ),
       since: under.oldest,
       command: harmless(`${tool} listunderreplicated`, always),
@@ -211,7 +211,7 @@ function warningsOf(root: string, recovery: Recovery): Report['warnings'] {
       tone: 'danger',
       text: say(
         'A bookie refuses to start if its cookie is missing, because its disks may belong to another bookie. To remove a bookie permanently:',
-        '如果缺少 cookie，bookie 会拒绝启动，因为其磁盘可能属于其他 bookie。要永久移除一个 bookie：',
+        '缺少 Cookie 时，Bookie 会拒绝启动，因为磁盘可能属于其他 Bookie。如需永久移除 Bookie，请执行：',
       ),
       command: destructive(
         `${tool} decommissionbookie -bookieid BOOKIE`,
@@ -224,11 +224,11 @@ function warningsOf(root: string, recovery: Recovery): Report['warnings'] {
       tone: 'danger',
       text: say(
         'Without its metadata, a ledger’s data can no longer be found. To delete a ledger:',
-        '没有元数据，就无法再找到 ledger 的数据。要删除一个 ledger：',
+        '元数据丢失后，Ledger 的数据就再也找不到了。如需删除 Ledger，请执行：',
       ),
       command: destructive(
         `${tool} deleteledger -ledgerid LEDGER`,
-        say('It deletes all entries of the ledger.', '它会删除该 ledger 的所有条目。'),
+        say('It deletes all entries of the ledger.', '执行后会删除 Ledger 的所有 Entry。'),
         always,
       ),
     },
@@ -268,7 +268,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
       { name: 'readOnly', label: say('Read-only', '只读'), value: String(readOnly.length) },
       {
         name: 'underReplicated',
-        label: say('Ledgers with too few copies', '副本不足的 ledger'),
+        label: say('Ledgers with too few copies', '副本不足的 Ledger'),
         value: `${under.isAll ? '' : '≥ '}${figure(under.count).en}`,
       },
     ],
@@ -276,7 +276,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
       ...bookieFindings(root, missing, readOnly, recovery),
       ...recoveryFindings(root, under, recovery),
       ...(await cookieFindings(reader, root, cookies, [...alive])),
-      ...persistentFindings(say('A bookie', '有 bookie'), holders),
+      ...persistentFindings(say('A bookie', '有 Bookie'), holders),
       ...loopbackFindings(
         holders.map((one) => ({ ...one, address: one.name })),
         'advertisedAddress',
@@ -286,7 +286,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
       {
         name: 'bookies',
         label: say('Bookies', 'Bookie'),
-        columns: [say('Bookie', 'Bookie'), say('State', '状态'), say('Affected ledgers', '缺少它的 ledger')],
+        columns: [say('Bookie', 'Bookie'), say('State', '状态'), say('Affected ledgers', '受影响的 Ledger')],
         total: all.length,
         rows: all
           .slice(0, 200)

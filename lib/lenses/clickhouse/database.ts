@@ -24,11 +24,11 @@ async function inactiveFindings(
       tone: 'warn',
       is: say(
         `Replicated database at ${root}: ${shown.en} ${inactive.length === 1 ? 'is' : 'are'} not active`,
-        `位于 ${root} 的复制数据库：${shown.zh} 不活跃`,
+        `Replicated 数据库 ${root}：${shown.zh} 不活跃`,
       ),
       next: say(
         'Queries that change tables wait for every replica. Check that ClickHouse is running there, and read its log.',
-        '修改表的查询会等待每个副本。请检查那里的 ClickHouse 是否运行，并查看其日志。',
+        '修改表的语句要等待所有副本。请检查对应主机上的 ClickHouse 是否在运行，并查看日志。',
       ),
       since: null,
       command: null,
@@ -54,7 +54,7 @@ export async function databaseReport(reader: LensReader, root: string): Promise<
     title: root,
     facts: [
       { name: 'replicas', label: say('Replicas', '副本'), value: figure(replicas.length), path: parent },
-      { name: 'queries', label: say('Newest query', '最新查询'), value: figure(last) },
+      { name: 'queries', label: say('Newest query', '最新语句编号'), value: figure(last) },
     ],
     findings: [
       ...(await inactiveFindings(reader, root, names)),
@@ -63,11 +63,11 @@ export async function databaseReport(reader: LensReader, root: string): Promise<
         tone: 'warn',
         is: say(
           `Replicated database at ${root}: ${shorten(name)} is ${figure(behind!).en} queries behind`,
-          `位于 ${root} 的复制数据库：${shorten(name)} 落后 ${figure(behind!).zh} 个查询`,
+          `Replicated 数据库 ${root}：${shorten(name)} 落后 ${figure(behind!).zh} 条语句`,
         ),
         next: say(
           'Check that ClickHouse is running there, and read its log.',
-          '请检查那里的 ClickHouse 是否运行，并查看其日志。',
+          '请检查对应主机上的 ClickHouse 是否在运行，并查看日志。',
         ),
         since: null,
         command: null,
@@ -79,7 +79,7 @@ export async function databaseReport(reader: LensReader, root: string): Promise<
       {
         name: 'replicas',
         label: say('Replicas', '副本'),
-        columns: [say('Shard and replica', '分片与副本'), say('Queries behind', '落后的查询')],
+        columns: [say('Shard and replica', '分片与副本'), say('Queries behind', '落后语句数')],
         total: replicas.length,
         rows: replicas
           .slice(0, 100)
@@ -95,7 +95,7 @@ export async function databaseReport(reader: LensReader, root: string): Promise<
         tone: 'danger',
         text: say(
           'ClickHouse keeps a replicated database here. Without these znodes, no server can change its tables.',
-          'ClickHouse 在此保存一个复制数据库。没有这些 znode，任何服务器都无法修改其表。',
+          '这里保存着 ClickHouse 的 Replicated 数据库。一旦缺少这些节点，所有 ClickHouse 实例都无法修改库中的表。',
         ),
         command: null,
       },

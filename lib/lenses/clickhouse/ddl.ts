@@ -72,7 +72,7 @@ function waitFinding({ path, what, since, notStarted, working }: Query): Finding
       notStarted.length > 0
         ? say(
             `${what} ON CLUSTER is waiting: ${missing.en} did not answer${also ? `, and it is still running on ${busy.en}` : ''}`,
-            `${what} ON CLUSTER 正在等待：${missing.zh} 没有回应${also ? `，${busy.zh} 仍在执行` : ''}`,
+            `${what} ON CLUSTER 正在等待：${missing.zh} 无响应${also ? `，${busy.zh} 仍在执行` : ''}`,
           )
         : say(
             `${what} ON CLUSTER is still running on ${busy.en}`,
@@ -80,7 +80,7 @@ function waitFinding({ path, what, since, notStarted, working }: Query): Finding
           ),
     next: say(
       'Check that ClickHouse is running there and can reach ZooKeeper. To show each host’s response:',
-      '请检查那里的 ClickHouse 是否运行并能连接 ZooKeeper。此查询显示每台主机的回应：',
+      '请检查对应主机上的 ClickHouse 是否在运行、能否连接 ZooKeeper。查看各主机的响应：',
     ),
     since,
     command: harmless(
@@ -126,21 +126,21 @@ export async function ddlReport(reader: LensReader, root: string): Promise<Repor
     facts: [
       {
         name: 'queries',
-        label: say('Queries', '查询'),
+        label: say('Queries', '语句'),
         value: `${figure(queries.length).en}${ofAll}`,
         path: root,
       },
-      { name: 'waiting', label: say('Pending queries', '等待中的查询'), value: figure(open.length) },
+      { name: 'waiting', label: say('Pending queries', '未完成的语句'), value: figure(open.length) },
     ],
     findings: late.slice(-10).map(waitFinding),
     tables: [
       {
         name: 'queries',
-        label: say('Queries waiting for hosts', '等待主机的查询'),
+        label: say('Queries waiting for hosts', '等待主机执行的语句'),
         columns: [
-          say('Query', '查询'),
+          say('Query', '语句'),
           say('Created', '创建时间'),
-          say('Not answered', '未回应'),
+          say('Not answered', '无响应'),
           say('At work', '执行中'),
         ],
         total: open.length,
@@ -161,7 +161,7 @@ export async function ddlReport(reader: LensReader, root: string): Promise<Repor
         tone: 'warn',
         text: say(
           'ClickHouse keeps ON CLUSTER queries here. If you delete one, hosts that have not run it yet skip it and diverge from the others. ClickHouse deletes old queries itself.',
-          'ClickHouse 在此保存 ON CLUSTER 查询。删除后，尚未执行的主机会跳过它，从而与其他主机不一致。ClickHouse 会自行删除旧查询。',
+          '这里保存着 ClickHouse 的 ON CLUSTER 语句。删除后，还没执行的主机会跳过这条语句，导致各主机不一致。旧语句由 ClickHouse 自动清理。',
         ),
         command: null,
       },

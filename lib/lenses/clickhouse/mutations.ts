@@ -69,16 +69,16 @@ export function mutationFindings(
       tone: 'warn',
       is: say(
         `${table.name}: the mutation ${id} (${mutation.command}) waits for ${names.en}`,
-        `${table.name}：变更 ${id}（${mutation.command}）正在等待 ${names.zh}`,
+        `${table.name}：Mutation ${id}（${mutation.command}）正在等待 ${names.zh}`,
       ),
       next: !isRunning
         ? say(
             'Only an active replica runs mutations. Start ClickHouse there.',
-            '只有活跃的副本才会执行变更。请在那里启动 ClickHouse。',
+            '只有活跃的副本才会执行 Mutation。请启动对应主机上的 ClickHouse。',
           )
         : say(
             'latest_fail_reason in system.mutations shows why. To cancel the mutation, without undoing its changes so far:',
-            'system.mutations 中的 latest_fail_reason 显示原因。此命令取消该变更，已完成的修改不会回滚：',
+            '原因见 system.mutations 的 latest_fail_reason。如需取消 Mutation（已完成的修改不会回滚），请执行：',
           ),
       since: mutation.since,
       command: harmless(`KILL MUTATION WHERE ${table.where} AND mutation_id = ${quoted(id)}`, {
@@ -97,12 +97,12 @@ export function mutationRows(
   const waiting = waitingMutations(mutations, replicas);
   return {
     name: 'mutations',
-    label: say('Pending mutations', '等待中的变更'),
+    label: say('Pending mutations', '未完成的 Mutation'),
     columns: [
-      say('Mutation', '变更'),
+      say('Mutation', 'Mutation'),
       say('Created', '创建时间'),
       say('Command', '命令'),
-      say('Waits for', '等待'),
+      say('Waits for', '等待的副本'),
     ],
     total: waiting.length,
     rows: waiting

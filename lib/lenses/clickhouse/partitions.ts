@@ -34,11 +34,11 @@ export async function partitionFindings(
       tone: 'note',
       is: say(
         `${name}: ${counted(stale.length, 'dropped partition')} left znodes in block_numbers`,
-        `${name}：${figure(stale.length).zh} 个已删除的分区在 block_numbers 中留下了 znode`,
+        `${name}：${figure(stale.length).zh} 个已删除的分区在 block_numbers 下有残留节点`,
       ),
       next: say(
         'They are harmless, but use memory. Do not delete those of a partition that may get data again soon.',
-        '它们无害，但占用内存。不要删除可能很快又有数据的分区的 znode。',
+        '残留节点没有危害，只是占用内存。如果分区可能很快再次写入，请勿删除对应的节点。',
       ),
       since: null,
       command: null,

@@ -39,10 +39,10 @@ export async function missingSource(
   const holders = replicas.filter((_, index) => lists[index]!.some(covers));
   if (holders.some(({ isActive }) => isActive)) return null;
   if (holders.length === 0)
-    return say(`No replica has the part ${part} any more.`, `已没有副本拥有数据片段 ${part}。`);
+    return say(`No replica has the part ${part} any more.`, `所有副本上都已没有 Part ${part}。`);
   const names = listSome(holders.map(({ name }) => name));
   return say(
     `No active replica has the part ${part}. Start ${names.en}, which has it.`,
-    `没有活跃的副本拥有数据片段 ${part}。请启动拥有它的 ${names.zh}。`,
+    `活跃的副本上都没有 Part ${part}。${names.zh} 上有，请将其启动。`,
   );
 }

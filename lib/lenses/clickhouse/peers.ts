@@ -59,11 +59,11 @@ export async function quorumFindings(
       tone: 'danger',
       is: say(
         `${table.name}: the quorum insert of ${part} needs ${counted(required, 'replica')}, with ${figure(active).en} active`,
-        `${table.name}：${part} 的 quorum 写入需要 ${figure(required).zh} 个副本，活跃的有 ${figure(active).zh} 个`,
+        `${table.name}：${part} 的 quorum 写入需要 ${figure(required).zh} 个副本，目前 ${figure(active).zh} 个活跃`,
       ),
       next: say(
         'Further inserts with insert_quorum fail until enough replicas have this part. Start the other replicas.',
-        '在足够多的副本拥有该数据片段之前，后续使用 insert_quorum 的写入都会失败。请启动其他副本。',
+        '这个 Part 同步到足够多的副本之前，后续带 insert_quorum 的写入都会失败。请启动其他副本。',
       ),
       since: createdAt(status.stat),
       command: null,

@@ -73,7 +73,7 @@ export const dropReplica = (root: string, { name, isActive }: Replica, needs: Pr
     `SYSTEM DROP REPLICA ${quoted(name)} FROM ZKPATH ${quoted(root)}`,
     say(
       'The table loses the parts that only this replica has. Older releases reject FROM ZKPATH on a server that has the table. Use FROM TABLE there.',
-      '表会丢失只有此副本才有的数据片段。较旧的版本在拥有该表的服务器上会拒绝 FROM ZKPATH，请在那里改用 FROM TABLE。',
+      '只存在于此副本的 Part 会丢失。在有这张表的 ClickHouse 实例上，旧版本不接受 FROM ZKPATH，请改用 FROM TABLE。',
     ),
     { ...needs, 'the replica is not active': !isActive },
   );
@@ -93,7 +93,7 @@ function downFinding(table: Table, replica: Replica, replicas: readonly Replica[
     is: isOnly
       ? say(
           `${table.name}: no replica is active, including ${shown} on ${host}`,
-          `${table.name}：没有活跃的副本，${host} 上的 ${shown} 也不活跃`,
+          `${table.name}：所有副本都不活跃，包括 ${host} 上的 ${shown}`,
         )
       : say(
           `${table.name}: the replica ${shown} on ${host} is not active${hasLag ? ` and lacks ${counted(lag, 'log entry', 'log entries')}` : ''}`,
@@ -101,7 +101,7 @@ function downFinding(table: Table, replica: Replica, replicas: readonly Replica[
         ),
     next: say(
       `Start ClickHouse on ${host}. If it is running, its log shows why the table is read-only. Drop the replica only if it is permanently lost:`,
-      `请在 ${host} 上启动 ClickHouse。如果它正在运行，其日志会说明该表为何只读。仅当此副本不再恢复时，才移除它：`,
+      `请启动 ${host} 上的 ClickHouse。如果已在运行，可从日志查看表为何只读。只有确定副本无法恢复，才删除副本：`,
     ),
     since: downSince,
     command: dropReplica(table.root, replica, {
@@ -119,7 +119,7 @@ const failuresSql = (table: Table, more = ''): string =>
   `SELECT replica_name, type, new_part_name, num_tries, last_exception FROM system.replication_queue WHERE ${table.where}${more}`;
 
 const whyHint = (replica: Replica) =>
-  say(`This query on ${hostOf(replica)} shows why:`, `在 ${hostOf(replica)} 上执行此查询可查看原因：`);
+  say(`This query on ${hostOf(replica)} shows why:`, `在 ${hostOf(replica)} 上查询原因：`);
 
 function lagFinding(table: Table, replica: Replica): Finding[] {
   // ClickHouse also counts from the newest entry to the next one to copy.
@@ -135,7 +135,7 @@ function lagFinding(table: Table, replica: Replica): Finding[] {
         ),
         next: say(
           'It skips new entries until the log reaches that number. Check whether the table’s znodes were copied or restored.',
-          '在日志达到该编号之前，它会跳过新条目。请检查该表的 znode 是否曾被复制或恢复。',
+          '日志追上这个编号之前，副本会跳过新的日志。请检查表的节点是否克隆或恢复过。',
         ),
         since: null,
         command: null,
@@ -189,7 +189,7 @@ async function queueFinding(
         tone: 'warn',
         is: say(
           `${table.name}: ${figure(replica.queue).en} tasks are queued on the replica ${shown}`,
-          `${table.name}：副本 ${shown} 的队列中有 ${figure(replica.queue).zh} 个任务等待`,
+          `${table.name}：副本 ${shown} 的队列积压了 ${figure(replica.queue).zh} 个任务`,
         ),
         isBrief: true,
         ...common,
@@ -203,7 +203,7 @@ async function queueFinding(
       tone: 'warn',
       is: say(
         `${table.name}: the replica ${shown} cannot fetch the part ${shorten(part)}`,
-        `${table.name}：副本 ${shown} 无法获取数据片段 ${shorten(part)}`,
+        `${table.name}：副本 ${shown} 无法拉取 Part ${shorten(part)}`,
       ),
       isBrief: !isLate,
       ...common,
@@ -220,11 +220,11 @@ function allLostFinding(table: Table, replicas: readonly Replica[]): Finding {
     tone: 'danger',
     is: say(
       `${table.name}: all replicas are marked as lost (${names.en})`,
-      `${table.name}：所有副本都已被标记为丢失（${names.zh}）`,
+      `${table.name}：所有副本都已标记为丢失（${names.zh}）`,
     ),
     next: say(
       'None has a source to recover from, so the table stays read-only, also after a restart. Find the replica with the most complete data, back it up, and set its is_lost znode to 0. The others then replace their data with its data.',
-      '它们都没有可用于恢复的来源，因此即使重启，该表也保持只读。请找出数据最完整的副本，备份其数据，并将其 is_lost znode 设为 0。其他副本随后会用它的数据替换自己的数据。',
+      '所有副本都没有恢复来源，即使重启，表也仍是只读。请找出数据最完整的副本，先备份，再把它的 is_lost 节点设为 0。其他副本随后会用这份数据覆盖自己的数据。',
     ),
     since: null,
     command: null,
@@ -242,16 +242,16 @@ function lostFinding(table: Table, replica: Replica, replicas: readonly Replica[
     tone: 'warn',
     is: say(
       `${table.name}: the replica ${shown} is marked as lost`,
-      `${table.name}：副本 ${shown} 已被标记为丢失`,
+      `${table.name}：副本 ${shown} 已标记为丢失`,
     ),
     next: hasSource
       ? say(
           'It copies all data from another replica when it starts. If it is already running, trigger that with:',
-          '它启动时会从其他副本复制全部数据。如果它正在运行，此命令让它开始：',
+          '副本启动时会从其他副本全量同步。如果已在运行，可手动触发：',
         )
       : say(
           `It can recover only from ${names.en}, which is not active. Start ClickHouse there first.`,
-          `它只能从 ${names.zh} 恢复，但后者不活跃。请先在那里启动 ClickHouse。`,
+          `只能从 ${names.zh} 恢复，但来源副本不活跃。请先启动对应主机上的 ClickHouse。`,
         ),
     since: null,
     command:
@@ -280,7 +280,7 @@ export async function replicaFindings(
       kind: 'away others',
       tone: 'warn',
       is: say(`${table.name}: ${names.en} are not active either`, `${table.name}：${names.zh} 也不活跃`),
-      next: say('The Applications page lists all replicas.', '该页面列出了所有副本。'),
+      next: say('The Applications page lists all replicas.', '“应用”页面列出了所有副本。'),
       since: null,
       command: null,
       path: joinPath(table.root, 'replicas'),

@@ -59,15 +59,15 @@ async function orphan(reader: LensReader, root: string, isDropping: boolean): Pr
     is: isDropping
       ? say(
           `An interrupted DROP TABLE left at least ${count.en} znodes below ${root}`,
-          `中断的 DROP TABLE 在 ${root} 下留下了至少 ${count.zh} 个 znode`,
+          `DROP TABLE 中断，${root} 下残留至少 ${count.zh} 个节点`,
         )
       : say(
           `No replica uses ${root} any more, and at least ${count.en} znodes are left there`,
-          `已没有副本使用 ${root}，那里还留有至少 ${count.zh} 个 znode`,
+          `${root} 已没有副本使用，仍残留至少 ${count.zh} 个节点`,
         ),
     next: say(
       'If no server has this table any more, delete the subtree on the Tree page.',
-      '如果已没有服务器拥有该表，请在“数据树”页删除此子树。',
+      '如果所有 ClickHouse 实例上都已没有这张表，请在“数据树”页面删除这棵子树。',
     ),
     since: null,
     command: null,
@@ -99,11 +99,11 @@ async function columnFindings(
       tone: 'warn',
       is: say(
         `${table.name}: ${names.en} did not apply the last ALTER`,
-        `${table.name}：${names.zh} 未应用最近一次 ALTER`,
+        `${table.name}：${names.zh} 未执行最近一次 ALTER`,
       ),
       next: say(
         'Its columns differ from the table’s. This query shows why:',
-        '其列与表的列不一致。此查询显示原因：',
+        '副本的列与表结构不一致。查询原因：',
       ),
       since: changedAt(columns.stat),
       command: harmless(
@@ -127,7 +127,7 @@ function warningsOf({ root, name, sqlName }: Table, replicas: readonly Replica[]
           tone: 'warn',
           text: say(
             `This is the replica ${replica} of ${name}. It is not active. To remove it and all its metadata:`,
-            `这是 ${name} 的副本 ${replica}，目前不活跃。ClickHouse 可以完整地移除它：`,
+            `这是 ${name} 的副本 ${replica}，目前不活跃。如需移除副本及全部元数据，请执行：`,
           ),
           command: dropReplica(root, one, { 'it has no is_active znode': one.session === null }),
         },
@@ -138,7 +138,7 @@ function warningsOf({ root, name, sqlName }: Table, replicas: readonly Replica[]
         tone: 'danger',
         text: say(
           `The replica ${replica} of ${name} is active and uses this znode. Without it, the table becomes read-only there or loses data. Drop the table on that server instead:`,
-          `${name} 的副本 ${replica} 处于活跃状态并使用此 znode。没有它，那里的表会变为只读或丢失数据。请改为在该服务器上删除表：`,
+          `${name} 的副本 ${replica} 处于活跃状态，正在使用此节点。一旦缺少此节点，该副本上的表会变为只读或丢失数据。请改为在对应的 ClickHouse 实例上删表：`,
         ),
         command:
           sqlName === null
@@ -147,7 +147,7 @@ function warningsOf({ root, name, sqlName }: Table, replicas: readonly Replica[]
                 `DROP TABLE ${sqlName} SYNC`,
                 say(
                   'It deletes the table’s data on that server. Parts that no other replica has are lost.',
-                  '它会删除该服务器上此表的数据。其他副本没有的数据片段将会丢失。',
+                  '执行后会删除这张表在该 ClickHouse 实例上的数据，其他副本没有的 Part 将丢失。',
                 ),
                 always,
               ),
@@ -162,7 +162,7 @@ function warningsOf({ root, name, sqlName }: Table, replicas: readonly Replica[]
       tone: active > 0 ? 'danger' : 'warn',
       text: say(
         `ClickHouse keeps the table ${name} here, with ${counted(active, 'active replica')}. ${active > 0 ? 'Without these znodes, they are read-only until you restore them with:' : 'A server that returns needs these znodes.'}`,
-        `ClickHouse 在此保存表 ${name}，它有 ${active} 个活跃副本。${active > 0 ? '没有这些 znode，它们会变为只读，直到用此命令恢复：' : '恢复的服务器需要这些 znode。'}`,
+        `这里保存着 ClickHouse 表 ${name}，有 ${active} 个活跃副本。${active > 0 ? '一旦缺少这些节点，副本会变为只读，需用以下命令恢复：' : 'ClickHouse 实例重新上线时需要这些节点。'}`,
       ),
       command: active > 0 && sqlName !== null ? harmless(`SYSTEM RESTORE REPLICA ${sqlName}`, always) : null,
     },
@@ -177,9 +177,9 @@ function tableOf(table: Table, replicas: readonly Replica[]): Report['tables'][n
       say('Replica', '副本'),
       say('Host', '主机'),
       say('State', '状态'),
-      say('Log entries behind', '落后的日志条目'),
+      say('Log entries behind', '落后日志数'),
       say('Queue', '队列'),
-      say('Parts', '数据片段'),
+      say('Parts', 'Part 数'),
     ],
     total: replicas.length,
     rows: replicas.map((replica) => [
@@ -187,7 +187,7 @@ function tableOf(table: Table, replicas: readonly Replica[]): Report['tables'][n
       { text: replica.host ?? '' },
       replica.isActive
         ? replica.isLost
-          ? { text: say('lost, recovering', '已丢失，正在克隆'), tone: 'warn' }
+          ? { text: say('lost, recovering', '已丢失，恢复中'), tone: 'warn' }
           : { text: say('active', '活跃'), tone: 'good', session: replica.session ?? undefined }
         : { text: say('not active', '不活跃'), tone: 'warn' },
       { text: replica.pointer === null ? '' : figure(Math.max(0, table.next - replica.pointer)) },
@@ -243,18 +243,18 @@ export async function tableReport(reader: LensReader, root: string): Promise<Rep
       },
       {
         name: 'log',
-        label: say('Log entries', '日志条目'),
+        label: say('Log entries', '日志条数'),
         value: figure(log?.numChildren ?? 0),
         path: logPath,
       },
       {
         name: 'queue',
-        label: say('Queued tasks', '队列中的任务'),
+        label: say('Queued tasks', '排队任务'),
         value: figure(replicas.reduce((sum, { queue }) => sum + queue, 0)),
       },
       {
         name: 'mutations',
-        label: say('Pending mutations', '等待中的变更'),
+        label: say('Pending mutations', '未完成的 Mutation'),
         value: figure(waitingMutations(mutations, replicas).length),
         path: joinPath(root, 'mutations'),
       },

@@ -159,10 +159,10 @@ function outOfService(instances: readonly Instance[]): Finding[] {
     {
       kind: 'off',
       tone: 'warn',
-      is: say(`All instances of ${names.en} are out of service`, `${names.zh} 的所有实例都已停用`),
+      is: say(`All instances of ${names.en} are out of service`, `${names.zh} 的所有实例都已下线`),
       next: say(
         'They are registered, but clients skip them. If maintenance is over, put them back into service.',
-        '它们仍已注册，但客户端会跳过它们。如果维护已结束，请重新启用。',
+        '实例仍在注册中心，但客户端不会调用。如果维护已结束，请重新上线。',
       ),
       since: null,
       command:
@@ -192,7 +192,7 @@ function sameHost(root: string, instances: readonly Instance[]): Finding[] {
       is: say(`All instances of ${names.en} run on one host`, `${names.zh} 的所有实例都在同一台主机上`),
       next: say(
         'If this host fails, the service is unavailable. Start an instance on another host.',
-        '如果该主机故障，服务将不可用。请在其他主机上启动一个实例。',
+        '这台主机一旦故障，服务就不可用。请在其他主机上再启动一个实例。',
       ),
       since: null,
       command: null,
@@ -242,7 +242,7 @@ function instanceTable(instances: readonly Instance[]): Report['tables'][number]
         { text: service, path },
         { text: address, session },
         isOff
-          ? { text: say('out of service', '已停用'), tone: 'warn' }
+          ? { text: say('out of service', '已下线'), tone: 'warn' }
           : { text: say('in service', '服务中'), tone: 'good' },
         { text: '', at: since },
       ]),
@@ -288,14 +288,14 @@ export async function discoveryReport(
         tone: 'warn' as const,
         text: say(
           `Without this znode, clients of ${shorten(service)} cannot find ${shorten(address)}, even if it is running. Stop the instance instead.`,
-          `${shorten(service)} 的客户端将找不到 ${shorten(address)}，即使它仍在运行。请改为停止该程序。`,
+          `一旦缺少此节点，即使 ${shorten(address)} 仍在运行，${shorten(service)} 的客户端也发现不了它。请改为停止实例。`,
         ),
         command: null,
       })),
       {
         at: joinPath(root, '*'),
         tone: 'warn' as const,
-        text: say('Clients find the instances of this service here.', '客户端在此查找该服务的实例。'),
+        text: say('Clients find the instances of this service here.', '客户端从这里发现此服务的实例。'),
         command: null,
       },
     ],

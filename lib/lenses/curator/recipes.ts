@@ -38,9 +38,12 @@ export async function latchReport(
           tone: 'warn',
           is: say(
             `No leader can be elected at ${root}: the first participant has no session`,
-            `${root} 无人能成为 Leader：第一个参与者没有会话`,
+            `${root} 无法选出 Leader：排在首位的参与者没有会话`,
           ),
-          next: say('It was created by hand or restored. Delete it.', '它是手工创建或恢复的。请删除它。'),
+          next: say(
+            'It was created by hand or restored. Delete it.',
+            '这个节点是手动创建或恢复出来的，请删除。',
+          ),
           since: createdAt(leader.stat),
           command: null,
           path: leader.path,
@@ -62,13 +65,13 @@ export async function latchReport(
       {
         name: 'participants',
         label: say('Participants', '参与者'),
-        columns: [say('Participant', '参与者'), say('State', '状态'), say('Since', '自')],
+        columns: [say('Participant', '参与者'), say('State', '状态'), say('Since', '加入时间')],
         total: names.length,
         rows: znodes.map((znode, index): Cell[] => [
           { text: shorten(utf8Text(znode)) || '?', path: znode.path, session: znode.stat.ephemeralOwner },
           index === 0 && isHeld
-            ? { text: say('leads', '领导'), tone: 'good' }
-            : { text: say('waits', '等待') },
+            ? { text: say('leads', 'Leader'), tone: 'good' }
+            : { text: say('waits', '等待中') },
           { text: '', at: createdAt(znode.stat) },
         ]),
       },
@@ -79,7 +82,7 @@ export async function latchReport(
         tone: 'danger',
         text: say(
           'This participant is the leader. Without its znode, another one takes over while this one may still be working.',
-          '此参与者是 Leader。没有此 znode，另一个会开始领导，而当前的可能尚未停止。',
+          '此参与者是 Leader。一旦缺少此节点，其他参与者会接任，而原 Leader 可能仍在工作。',
         ),
         command: null,
       },
@@ -110,7 +113,7 @@ export async function queueReport(reader: LensReader, root: string): Promise<Rep
   const isLate = since !== null && reader.now - since >= stuckMs;
   return {
     title: root,
-    facts: [{ name: 'items', label: say('Items', '条目'), value: figure(stat.numChildren), path: root }],
+    facts: [{ name: 'items', label: say('Items', '元素'), value: figure(stat.numChildren), path: root }],
     findings: isLate
       ? [
           {
@@ -118,9 +121,9 @@ export async function queueReport(reader: LensReader, root: string): Promise<Rep
             tone: 'note',
             is: say(
               `${counted(stat.numChildren, 'item is waiting', 'items are waiting')} in the queue ${root}`,
-              `队列 ${root} 中有 ${figure(stat.numChildren).zh} 个条目等待`,
+              `队列 ${root} 积压了 ${figure(stat.numChildren).zh} 个元素`,
             ),
-            next: say('Check that its consumers are running.', '请检查取用它们的程序是否在运行。'),
+            next: say('Check that its consumers are running.', '请检查队列的消费者是否在运行。'),
             since,
             command: null,
             path: root,
@@ -134,7 +137,7 @@ export async function queueReport(reader: LensReader, root: string): Promise<Rep
         tone: 'warn',
         text: say(
           'These items have not been processed yet. Deleting them loses them.',
-          '这些条目尚未处理，删除后将丢失。',
+          '这些元素还没有处理，删除后就会丢失。',
         ),
         command: null,
       },

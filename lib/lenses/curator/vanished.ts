@@ -43,11 +43,11 @@ export function unservedFindings(
         vanished.length === 0
           ? say(
               'Clients cannot find a server. Start the service, or delete its znode if it is no longer used.',
-              '客户端找不到服务器。请启动该程序。如果不再使用该服务，请删除其 znode。',
+              '客户端找不到可用实例。请启动服务；如果服务已不再使用，请删除它在 ZooKeeper 中的节点。',
             )
           : say(
               `Clients cannot find a server. The znode of ${gone.en} disappeared with the last instance. Start the service. If it is no longer used, this warning ends after a day.`,
-              `客户端找不到服务器。${gone.zh} 的 znode 已随最后一个实例消失。请启动该程序。如果不再使用该服务，此警告会在一天后结束。`,
+              `客户端找不到可用实例。${gone.zh} 在 ZooKeeper 中的节点已随最后一个实例消失。请启动服务；如果服务已不再使用，此警告会在一天后消失。`,
             ),
       since: null,
       command: null,

@@ -20,9 +20,9 @@ const leaders = [
     name: 'coordinator',
     place: 'coordinator/_COORDINATOR',
     en: 'Segments are not loaded or balanced',
-    zh: 'segment 不会被加载或均衡',
+    zh: 'Segment 无法加载和均衡',
   },
-  { name: 'overlord', place: 'overlord/_OVERLORD', en: 'No data is ingested', zh: '不会摄取数据' },
+  { name: 'overlord', place: 'overlord/_OVERLORD', en: 'No data is ingested', zh: '数据无法摄取' },
 ] as const;
 
 interface Role {
@@ -51,7 +51,7 @@ const warningsOf = (root: string, paths: readonly string[]): Report['warnings'] 
     tone: 'danger',
     text: say(
       'Without this znode, other Druid servers stop using this one, although it is still running. Stop its process instead.',
-      'Druid 的其他服务器将不再使用此服务器，尽管它仍在运行。请改为停止其进程。',
+      '一旦缺少此节点，即使这个实例仍在运行，其他 Druid 实例也不会再使用它。请改为停止进程。',
     ),
     command: null,
   },
@@ -60,7 +60,7 @@ const warningsOf = (root: string, paths: readonly string[]): Report['warnings'] 
     tone: 'warn' as const,
     text: say(
       'Without this znode, Druid elects another leader.',
-      '没有此 znode，Druid 会选举另一个 Leader。',
+      '一旦缺少此节点，Druid 会重新选举 Leader。',
     ),
     command: null,
   })),
@@ -82,22 +82,22 @@ async function electionOf(
   const [first = null] = holders;
   const servers = roles.find((role) => role.name === name.toUpperCase())?.servers ?? null;
   const common = { kind: name, tone: 'danger', since: null, path, isBrief: true } as const;
-  const is = say(`Druid has no leading ${name}. ${en}`, `Druid 没有担任 Leader 的 ${name}。${zh}`);
+  const is = say(`Druid has no leading ${name}. ${en}`, `Druid 的 ${name} 没有 Leader。${zh}`);
   if (first === null) {
     const running = listSome(servers ?? []);
     const next = servers?.length
       ? say(
           `${running.en} is running, but is not taking part in the election. Read its log.`,
-          `${running.zh} 正在运行，但没有参与选举。请查看其日志。`,
+          `${running.zh} 正在运行，但没有参与选举。请查看它的日志。`,
         )
-      : say(`Start a ${name}, and read its log:`, `请启动一个 ${name}，并查看其日志：`);
+      : say(`Start a ${name}, and read its log:`, `请启动 ${name} 并查看日志：`);
     const command = harmless('bin/run-druid coordinator-overlord conf/druid/cluster/master', {
       'none is running': !servers?.length,
     });
     return { leader: null, findings: [{ ...common, is, next, command }] };
   }
   const findings = [
-    ...lockFindings(reader, say(`The leading ${name}`, `担任 Leader 的 ${name}`), first),
+    ...lockFindings(reader, say(`The leading ${name}`, `${name} 的 Leader`), first),
     ...persistentFindings(say(`A standby ${name}`, `有备用 ${name}`), holders.slice(1)),
   ];
   if (first.session === 0n) return { leader: null, findings };
@@ -109,11 +109,11 @@ async function electionOf(
     ...common,
     is: say(
       `The leading ${name} ${shorten(address)} is not announced`,
-      `担任 Leader 的 ${name} ${shorten(address)} 未公布自己`,
+      `${name} 的 Leader ${shorten(address)} 未注册到服务发现`,
     ),
     next: say(
       'Other servers cannot discover it, and no other one can lead while it holds the latch. Check whether it is still running, and read its log.',
-      '其他服务器无法发现它，而只要它持有 latch，其他服务器就无法成为 Leader。请检查它是否仍在运行，并查看其日志。',
+      '其他实例发现不了它；只要它还持有 latch，其他实例也无法成为 Leader。请检查它是否仍在运行，并查看日志。',
     ),
     command: null,
   };
@@ -127,7 +127,7 @@ async function announcementFindings(reader: LensReader, roles: readonly Role[]):
   );
   const holders = lists.flat();
   return [
-    ...persistentFindings(say('A server', '有服务器'), holders),
+    ...persistentFindings(say('A server', '有 Druid 实例'), holders),
     ...loopbackFindings(
       holders.map((one) => ({ ...one, address: one.name })),
       'druid.host',
@@ -158,11 +158,8 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
     findings.push({
       kind: 'roles',
       tone: 'warn',
-      is: say(`No server has the role ${names.en}`, `没有服务器担任角色 ${names.zh}`),
-      next: say(
-        'This role was present earlier. Start its server again.',
-        '之前曾有服务器担任。请重新启动它。',
-      ),
+      is: say(`No server has the role ${names.en}`, `角色 ${names.zh} 没有实例`),
+      next: say('This role was present earlier. Start its server again.', '此角色之前有实例，请重新启动。'),
       since: null,
       command: null,
       path: empty[0]!.path,
@@ -184,7 +181,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       })),
       {
         name: 'servers',
-        label: say('Servers', '服务器'),
+        label: say('Servers', '实例'),
         value: String(servers.length),
         path: joinPath(root, 'internal-discovery'),
       },
@@ -193,8 +190,8 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
     tables: [
       {
         name: 'servers',
-        label: say('Servers', '服务器'),
-        columns: [say('Server', '服务器'), say('Role', '角色'), say('Registered', '注册时间')],
+        label: say('Servers', '实例'),
+        columns: [say('Server', '实例'), say('Role', '角色'), say('Registered', '注册时间')],
         total: servers.length,
         rows: servers
           .slice(0, 200)

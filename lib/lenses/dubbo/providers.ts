@@ -47,11 +47,11 @@ function withoutProvider(interfaces: readonly Interface[]): Finding[] {
       tone: 'danger',
       is: say(
         `${names.en} ${found.length === 1 ? 'has' : 'have'} no provider, and ${counted(consumers, 'consumer needs', 'consumers need')} one`,
-        `${names.zh} 没有提供者，而有 ${figure(consumers).zh} 个消费者需要它`,
+        `${names.zh} 没有提供者，但有 ${figure(consumers).zh} 个消费者订阅`,
       ),
       next: say(
         'Start the application that provides it, and read its log.',
-        '请启动提供该服务的程序，并查看其日志。',
+        '请启动提供者应用，并查看日志。',
       ),
       since: null,
       command: null,
@@ -72,14 +72,14 @@ function mismatch({ name, providers, unmatched }: Interface): Finding {
     tone: 'danger',
     is: say(
       `${shown} has no provider with ${wanted.en}, and ${counted(unmatched.length, 'consumer needs', 'consumers need')} one`,
-      `${shown} 没有 ${wanted.zh} 的提供者，而有 ${figure(unmatched.length).zh} 个消费者需要它`,
+      `${shown} 没有匹配 ${wanted.zh} 的提供者，但有 ${figure(unmatched.length).zh} 个消费者订阅`,
     ),
     next: providers.some(isEnabled)
       ? say(
           `Its providers have ${offered.en}. Start a matching provider, or correct the consumers’ reference.`,
-          `其提供者为 ${offered.zh}。请启动匹配的提供者，或更正消费者的引用。`,
+          `现有提供者为 ${offered.zh}。请启动匹配的提供者，或修改消费者的引用配置。`,
         )
-      : say('All its providers are disabled. Enable one.', '其所有提供者都已停用。请启用其中一个。'),
+      : say('All its providers are disabled. Enable one.', '提供者已全部禁用，请至少启用一个。'),
     since: null,
     command: null,
     path: unmatched[0]!.path,
@@ -112,17 +112,17 @@ function persistentFinding(persistent: readonly Entry[], old: readonly Entry[]):
     tone: 'warn',
     is: say(
       `Providers are registered with persistent znodes: ${names.en}`,
-      `提供者使用持久 znode 注册：${names.zh}`,
+      `提供者注册成了持久节点：${names.zh}`,
     ),
     next:
       old.length > 0
         ? say(
             `Such a znode stays when its provider is killed. ${oldNames.en} has registered again since. Delete its older znode, and set dynamic=true.`,
-            `提供者被终止后，此类 znode 仍会保留。${oldNames.zh} 此后已重新注册。请删除其较旧的 znode，并设置 dynamic=true。`,
+            `提供者进程被强制终止后，持久节点仍会残留。${oldNames.zh} 此后已重新注册。请删除旧节点，并设置 dynamic=true。`,
           )
         : say(
             'Such a znode stays when its provider is killed, and consumers keep calling it. Delete the znodes of providers that have stopped, and set dynamic=true.',
-            '提供者被终止后，此类 znode 仍会保留，消费者会继续调用它。请删除已停止的提供者的 znode，并设置 dynamic=true。',
+            '提供者进程被强制终止后，持久节点仍会残留，消费者会继续调用。请删除已停止的提供者留下的节点，并设置 dynamic=true。',
           ),
     since: null,
     command: null,
@@ -138,7 +138,7 @@ function twiceFinding(old: readonly Entry[]): Finding {
     is: say(`Providers are registered twice: ${names.en}`, `提供者重复注册：${names.zh}`),
     next: say(
       'After a restart, the old entry is removed when its session expires. If it stays, two providers announce the same address.',
-      '重启之后，旧条目会在其会话过期后消失。如果它一直存在，则有两个提供者公布了相同的地址。',
+      '重启后，旧的注册信息会随会话过期而删除。如果一直不消失，说明两个提供者注册了同一地址。',
     ),
     since: null,
     command: null,

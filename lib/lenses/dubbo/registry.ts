@@ -79,10 +79,10 @@ async function overridden(reader: LensReader, interfaces: readonly Interface[]):
     {
       kind: 'override',
       tone: 'warn',
-      is: say(`A rule disables providers of ${names.en}`, `有规则停用了 ${names.zh} 的提供者`),
+      is: say(`A rule disables providers of ${names.en}`, `有规则禁用了 ${names.zh} 的提供者`),
       next: say(
         'If it was only for maintenance, remove the rule in Dubbo Admin, or delete its znode.',
-        '如果只是为了维护，请在 Dubbo Admin 中移除该规则，或删除其 znode。',
+        '如果只是维护时临时禁用，请在 Dubbo Admin 中删除规则，或删除规则节点。',
       ),
       since: stat === null ? null : createdAt(stat),
       command: null,
@@ -134,7 +134,7 @@ export async function registryReport(reader: LensReader, root: string): Promise<
       { name: 'providers', label: say('Provider addresses', '提供者地址'), value: figure(providers.size) },
       {
         name: 'unserved',
-        label: say('Without a provider', '没有提供者'),
+        label: say('Without a provider', '无提供者'),
         value: figure(interfaces.filter(isUnserved).length),
       },
     ],
@@ -157,7 +157,7 @@ export async function registryReport(reader: LensReader, root: string): Promise<
         tone: 'danger',
         text: say(
           'Without this znode, consumers stop calling this provider, even if it is running. To take it out of service, run the QoS command on its host:',
-          '消费者将不再调用此提供者，即使它仍在运行。要让它下线，请在其主机上执行 QoS 命令：',
+          '一旦缺少此节点，即使提供者仍在运行，消费者也不会再调用。如需下线，请在提供者所在主机上执行 QoS 命令：',
         ),
         command: harmless(`echo offline | nc localhost 22222`, always),
       },
@@ -166,7 +166,7 @@ export async function registryReport(reader: LensReader, root: string): Promise<
         tone: 'warn',
         text: say(
           `Dubbo consumers find their providers and rules here (${shorten(root)}).`,
-          `Dubbo 的消费者在此（${shorten(root)}）查找提供者和规则。`,
+          `这里是 Dubbo 的注册中心（${shorten(root)}），消费者从中获取提供者和规则。`,
         ),
         command: null,
       },

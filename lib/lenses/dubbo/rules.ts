@@ -36,10 +36,10 @@ export async function ruleFindings(reader: LensReader, root: string): Promise<Fi
     {
       kind: 'rule',
       tone: 'warn',
-      is: say(`A rule for ${names.en} disables providers`, `针对 ${names.zh} 的规则停用了提供者`),
+      is: say(`A rule for ${names.en} disables providers`, `${names.zh} 的规则禁用了提供者`),
       next: say(
         'If it was only for maintenance, disable the rule in Dubbo Admin.',
-        '如果只是为了维护，请在 Dubbo Admin 中停用该规则。',
+        '如果只是维护时临时禁用，请在 Dubbo Admin 中停用这条规则。',
       ),
       since: changedAt(first.stat),
       command: null,
@@ -77,11 +77,11 @@ export function routeFindings(interfaces: readonly Interface[]): Finding[] {
         tone: 'warn',
         is: say(
           `A routing rule of ${name} matches no provider: ${text}`,
-          `${name} 的一条路由规则不匹配任何提供者：${text}`,
+          `${name} 的路由规则匹配不到提供者：${text}`,
         ),
         next: say(
           'Calls that it applies to fail. Correct or disable the rule in Dubbo Admin.',
-          '适用该规则的调用会失败。请在 Dubbo Admin 中更正或停用该规则。',
+          '命中这条规则的调用会失败。请在 Dubbo Admin 中修改或停用规则。',
         ),
         since: null,
         command: null,

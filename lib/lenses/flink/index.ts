@@ -55,7 +55,7 @@ async function leaderFindings(
   const holders = (await readElection(reader, joinPath(parent, 'latch'))).map((znode) => holderOf('', znode));
   const [leader = null] = holders;
   const findings = [
-    ...lockFindings(reader, say('The leading JobManager', '担任 Leader 的 JobManager'), leader),
+    ...lockFindings(reader, say('The leading JobManager', 'Leader JobManager'), leader),
     ...persistentFindings(say('A standby JobManager', '有备用 JobManager'), holders.slice(1)),
     ...persistentFindings(say('A component', '有组件'), components),
   ];
@@ -73,11 +73,11 @@ async function leaderFindings(
     tone: 'danger',
     is: say(
       `The leading JobManager has published no address for ${names.en}`,
-      `担任 Leader 的 JobManager 尚未公布 ${names.zh} 的地址`,
+      `Leader JobManager 尚未发布 ${names.zh} 的地址`,
     ),
     next: say(
       'TaskManagers and clients cannot find the current leader. Its log shows whether it is still recovering.',
-      'TaskManager 和客户端找不到当前的 Leader。其日志会说明它是否仍在恢复。',
+      'TaskManager 和客户端找不到当前的 Leader。可从 Leader 的日志查看是否仍在恢复。',
     ),
     since: null,
     command: null,
@@ -103,20 +103,20 @@ function findingsOf(
       is: isAbandoned
         ? say(
             `This Flink cluster has not run for a day or more, and still keeps ${counted(jobs, 'job')}`,
-            `此 Flink 集群早已停止运行，但仍保存着 ${figure(jobs).zh} 个作业`,
+            `此 Flink 集群已至少一天没有运行，仍保留着 ${figure(jobs).zh} 个作业`,
           )
         : say(
             `No JobManager is running, and ${counted(jobs, 'job is waiting', 'jobs are waiting')}`,
-            `没有正在运行的 JobManager，有 ${figure(jobs).zh} 个作业等待`,
+            `没有正在运行的 JobManager，${figure(jobs).zh} 个作业在等待`,
           ),
       next: isAbandoned
         ? say(
             'If it was redeployed with a different high-availability.cluster-id, delete this subtree and its files in high-availability.storageDir.',
-            '如果它已使用其他 high-availability.cluster-id 重新部署，请删除此子树及 high-availability.storageDir 中的文件。',
+            '如果集群已换用其他 high-availability.cluster-id 重新部署，请删除这棵子树，以及 high-availability.storageDir 中对应的文件。',
           )
         : say(
             'A job resumes from its latest checkpoint, if it has one. Start a JobManager:',
-            '作业如有检查点，会从最近的检查点继续。请启动一个 JobManager：',
+            '有 Checkpoint 的作业会从最近的 Checkpoint 恢复。请启动 JobManager：',
           ),
       since: changed,
       command: isAbandoned ? null : harmless('bin/jobmanager.sh start', always),
@@ -133,7 +133,7 @@ function warningsOf(root: string, participants: number): Report['warnings'] {
       tone: 'danger',
       text: say(
         'Flink records running jobs and their checkpoints here. Without this znode, a JobManager that starts or takes over cannot resume them. To cancel a job:',
-        '这里记录运行中的作业及其检查点位置。没有它，启动或接管的 JobManager 将无法继续这些作业。要结束作业：',
+        '这里记录着 Flink 运行中的作业和 Checkpoint。一旦缺少此节点，JobManager 启动或接管后无法恢复作业。如需取消作业，请执行：',
       ),
       command: harmless('bin/flink stop JOB', { 'a JobManager is running': participants > 0 }),
     },
@@ -193,7 +193,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       {
         name: 'components',
         label: say('Leaders', 'Leader'),
-        columns: [say('Component', '组件'), say('Address', '地址'), say('Since', '自')],
+        columns: [say('Component', '组件'), say('Address', '地址'), say('Since', '起始时间')],
         total: components.length,
         rows: components.map(({ name, path, address, since }): Cell[] => [
           { text: name, path },
@@ -204,7 +204,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       {
         name: 'jobs',
         label: say('Jobs', '作业'),
-        columns: [say('Job', '作业'), say('Checkpoints kept', '保留的检查点')],
+        columns: [say('Job', '作业'), say('Checkpoints kept', '保留的 Checkpoint')],
         total: ids.length,
         rows: ids
           .slice(0, 100)

@@ -32,7 +32,7 @@ function warningsOf(root: string, name: string, isYarn: boolean, isHeld: boolean
       tone: 'danger',
       text: say(
         `The active ${service} of ${name} loses its lock, and a failover begins. To fail over gracefully:`,
-        `${name} 的活跃 ${service} 会失去锁，并开始故障转移。要有序地切换：`,
+        `${name} 的 Active ${service} 会失去锁，触发故障转移。如需平滑切换，请执行：`,
       ),
       command: isYarn
         ? null
@@ -42,10 +42,10 @@ function warningsOf(root: string, name: string, isYarn: boolean, isHeld: boolean
       at: `${root}/**`,
       tone: 'danger',
       text: isYarn
-        ? say('YARN finds its active ResourceManager here.', 'YARN 在此确定其活跃的 ResourceManager。')
+        ? say('YARN finds its active ResourceManager here.', 'YARN 通过这里确定 Active ResourceManager。')
         : say(
             `This znode records which NameNode must be fenced. Without it, two can be active at once and corrupt the file system. To recreate it while all are stopped:`,
-            `此 znode 说明需要隔离哪个 NameNode。没有它，两个 NameNode 可能同时活跃并损坏文件系统。要在全部停止时重新创建：`,
+            '此节点记录需要隔离（fencing）的 NameNode。一旦缺少此节点，可能同时出现两个 Active NameNode，损坏文件系统。如需重建，请在全部停止后执行：',
           ),
       command: isYarn
         ? null
@@ -53,7 +53,7 @@ function warningsOf(root: string, name: string, isYarn: boolean, isHeld: boolean
             'hdfs zkfc -formatZK',
             say(
               'It deletes the record of which NameNode must be fenced. Stop all NameNodes and failover controllers first.',
-              '它会删除记录哪个 NameNode 必须被隔离的信息。请先停止所有 NameNode 和故障转移控制器。',
+              '执行后会删除待隔离 NameNode 的记录。请先停止所有 NameNode 和 ZKFC。',
             ),
             { 'no NameNode holds the lock': !isHeld },
           ),
@@ -69,11 +69,11 @@ function movedFinding(name: string, active: Active, last: Active, path: string):
     tone: 'danger',
     is: say(
       `${name}: ${id} has the lock at ${now}, but the breadcrumb has its old address ${before}`,
-      `${name}：${id} 在 ${now} 持有锁，但 breadcrumb 中是其旧地址 ${before}`,
+      `${name}：${id} 以地址 ${now} 持有锁，但 ActiveBreadCrumb 记录的是旧地址 ${before}`,
     ),
     next: say(
       'The failover controller (zkfc) cannot fence an address that is not in its configuration, so no NameNode becomes active. Make sure that none runs at the old address, stop all controllers, and format their znode again.',
-      '故障转移控制器（zkfc）无法隔离不在其配置中的地址，因此没有 NameNode 会变为活跃。请确认旧地址上没有 NameNode 在运行，停止所有控制器，然后重新格式化其 znode。',
+      'ZKFC 无法隔离配置中没有的地址，所以 NameNode 都无法切换为 Active。请确认旧地址上没有 NameNode 在运行，停止所有 ZKFC，再重新格式化 ZKFC 在 ZooKeeper 中的节点。',
     ),
     since: null,
     command: null,
@@ -98,11 +98,11 @@ function fencingFindings(
       tone: 'danger',
       is: say(
         `${name}: ${shorten(active.id)} has the lock, but ${shorten(last.id)} is not fenced yet`,
-        `${name}：${shorten(active.id)} 持有锁，但 ${shorten(last.id)} 尚未被隔离`,
+        `${name}：${shorten(active.id)} 已持有锁，但 ${shorten(last.id)} 尚未隔离`,
       ),
       next: say(
         `Until fencing works, no NameNode becomes active. The log of the failover controller (zkfc) of ${shorten(active.id)} shows why it fails. Check whether ${shorten(last.id)} is still running:`,
-        `在隔离成功之前，没有 NameNode 会变为活跃。${shorten(active.id)} 的故障转移控制器（zkfc）日志说明失败原因。请检查 ${shorten(last.id)} 是否仍在运行：`,
+        `隔离（fencing）成功之前，NameNode 都无法切换为 Active。失败原因见 ${shorten(active.id)} 的 ZKFC 日志。请检查 ${shorten(last.id)} 是否仍在运行：`,
       ),
       since: createdAt(lock.stat),
       command: harmless(shell`hdfs haadmin -getServiceState ${last.id}`, always),
@@ -143,16 +143,16 @@ export async function electionReport(
       tone: 'danger',
       is: say(
         `${name} has no active ${service}${last === null ? '' : `. The last one was ${shorten(last.id)}`}`,
-        `${name} 没有活跃的 ${service}${last === null ? '' : `。最后一个是 ${shorten(last.id)}`}`,
+        `${name} 没有 Active ${service}${last === null ? '' : `。上一个是 ${shorten(last.id)}`}`,
       ),
       next: isYarn
         ? say(
             'Start a ResourceManager. To show the state of each:',
-            '请启动一个 ResourceManager。此命令显示各自的状态：',
+            '请启动 ResourceManager。查看各 ResourceManager 的状态：',
           )
         : say(
             'Check that a NameNode and its failover controller (zkfc) are running. To show the state of each:',
-            '请检查 NameNode 及其故障转移控制器（zkfc）是否运行。此命令显示各自的状态：',
+            '请检查 NameNode 和对应的 ZKFC 是否在运行。查看各 NameNode 的状态：',
           ),
       since: null,
       command: harmless(`${tool} -getAllServiceState`, always),
@@ -166,7 +166,7 @@ export async function electionReport(
   findings.push(
     ...lockFindings(
       reader,
-      say(`The active ${service} of ${name}`, `${name} 的活跃 ${service}`),
+      say(`The active ${service} of ${name}`, `${name} 的 Active ${service}`),
       lock && holderOf(active?.id ?? '', lock),
     ),
   );
@@ -176,7 +176,7 @@ export async function electionReport(
       { name: 'service', label: say('Service', '服务'), value: isYarn ? 'YARN' : 'HDFS' },
       {
         name: 'active',
-        label: say(`Active ${service}`, `活跃的 ${service}`),
+        label: say(`Active ${service}`, `Active ${service}`),
         value: !hasActive
           ? say('none', '无')
           : `${shorten(active?.id ?? '')}${(active?.host ?? '') === '' ? '' : ` (${shorten(active!.host!)})`}`,

@@ -42,7 +42,7 @@ export async function storeReport(reader: LensReader, root: string): Promise<Rep
             ),
             next: say(
               'Each failover reads all of them. Lower this setting, and restart the ResourceManagers:',
-              '每次故障转移都会读取全部应用。请降低此设置，并重启 ResourceManager：',
+              '每次故障转移都要读取全部应用。请调小以下配置，并重启 ResourceManager：',
             ),
             since: null,
             command: destructive(
@@ -75,7 +75,7 @@ export async function storeReport(reader: LensReader, root: string): Promise<Rep
         tone: 'danger',
         text: say(
           'A ResourceManager that starts or takes over reads its applications and tokens here. Any that are missing are terminated. YARN’s own tool can remove an application while all ResourceManagers are stopped.',
-          '启动或接管的 ResourceManager 会在此读取应用和令牌，缺少的应用会终止。在所有 ResourceManager 都已停止时，YARN 的工具可以移除应用。',
+          'ResourceManager 启动或接管时，从这里读取应用和令牌，缺失的会被终止。如需移除应用，可在所有 ResourceManager 停止后使用 YARN 自带的工具。',
         ),
         command: null,
       },

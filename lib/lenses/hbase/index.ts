@@ -24,7 +24,7 @@ const switches = [
     name: 'balancer',
     field: 'balancer_on',
     en: 'The balancer',
-    zh: '负载均衡器',
+    zh: '负载均衡',
     line: 'balance_switch true',
     dataLoss: null,
   },
@@ -32,7 +32,7 @@ const switches = [
     name: 'normalizer',
     field: 'normalizer_on',
     en: 'The normalizer',
-    zh: 'normalizer',
+    zh: 'Region 规整（Normalizer）',
     line: 'normalizer_switch true',
     dataLoss: null,
   },
@@ -40,7 +40,7 @@ const switches = [
     name: 'switch/split',
     field: 'enabled',
     en: 'Region splitting',
-    zh: 'region 拆分',
+    zh: 'Region 分裂',
     line: "splitormerge_switch 'SPLIT', true",
     dataLoss: null,
   },
@@ -48,7 +48,7 @@ const switches = [
     name: 'switch/merge',
     field: 'enabled',
     en: 'Region merging',
-    zh: 'region 合并',
+    zh: 'Region 合并',
     line: "splitormerge_switch 'MERGE', true",
     dataLoss: null,
   },
@@ -60,7 +60,7 @@ const switches = [
     line: 'snapshot_cleanup_switch true',
     dataLoss: say(
       'HBase then deletes all snapshots whose TTL has passed.',
-      'HBase 随后会删除所有已超过 TTL 的快照。',
+      '开启后，HBase 会删除所有超过 TTL 的快照。',
     ),
   },
 ] as const;
@@ -81,7 +81,7 @@ async function switchFindings(reader: LensReader, root: string, needs: Precondit
       is: say(`${en} is disabled`, `${zh}已关闭`),
       next: say(
         'Enable it when maintenance is over. In the HBase shell:',
-        '维护结束后请打开它。在 HBase shell 中：',
+        '维护结束后请重新开启。在 HBase shell 中执行：',
       ),
       since,
       command: { line, dataLoss, needs },
@@ -114,7 +114,7 @@ function stateFindings({ root, master, hasMaster, backups, servers, isRunning, m
         kind: 'running',
         tone: 'danger',
         is: say('HBase is shut down', 'HBase 已关闭'),
-        next: say('Start it:', '请启动它：'),
+        next: say('Start it:', '请启动 HBase：'),
         command: harmless('start-hbase.sh', always),
         path: root,
         ...common,
@@ -125,16 +125,16 @@ function stateFindings({ root, master, hasMaster, backups, servers, isRunning, m
     findings.push({
       kind: 'master',
       tone: 'danger',
-      is: say('HBase has no active master', 'HBase 没有活跃的 master'),
+      is: say('HBase has no active master', 'HBase 没有 Active Master'),
       next:
         backups.length > 0
           ? say(
               `No backup master has taken over. Read the log of ${listSome(backups.map(hostOf)).en}.`,
-              `没有备用 master 接管。请查看 ${listSome(backups.map(hostOf)).zh} 的日志。`,
+              `备用 Master 没有接管。请查看 ${listSome(backups.map(hostOf)).zh} 的日志。`,
             )
           : say(
               'Regions of a failed server are not moved, and tables cannot be changed. Start a master:',
-              '故障服务器的 region 不会被移走，表也无法更改。请启动一个 master：',
+              '故障 RegionServer 上的 Region 不会迁移，也无法修改表。请启动 Master：',
             ),
       command: harmless('hbase-daemon.sh start master', { 'no master is running': backups.length === 0 }),
       path: root,
@@ -144,8 +144,8 @@ function stateFindings({ root, master, hasMaster, backups, servers, isRunning, m
     findings.push({
       kind: 'servers',
       tone: 'danger',
-      is: say('No region server is running', '没有正在运行的 region server'),
-      next: say('Start them on their hosts:', '请在各主机上启动它们：'),
+      is: say('No region server is running', '没有正在运行的 RegionServer'),
+      next: say('Start them on their hosts:', '请在各主机上启动 RegionServer：'),
       command: harmless('hbase-daemon.sh start regionserver', always),
       path: joinPath(root, 'rs'),
       ...common,
@@ -161,15 +161,15 @@ function stateFindings({ root, master, hasMaster, backups, servers, isRunning, m
       is: isGone
         ? say(
             `The region hbase:meta is on ${shorten(metaHost)}, ${fate.en}, so clients cannot find any table`,
-            `region hbase:meta 所在的 ${shorten(metaHost)} ${fate.zh}，客户端找不到任何表`,
+            `hbase:meta 所在的 ${shorten(metaHost)} ${fate.zh}，客户端找不到任何表`,
           )
         : say(
             `The region hbase:meta is in the state ${shorten(meta.state)}, so clients cannot find any table`,
-            `region hbase:meta 的状态为 ${shorten(meta.state)}，客户端找不到任何表`,
+            `hbase:meta 的 Region 处于 ${shorten(meta.state)} 状态，客户端找不到任何表`,
           ),
       next: say(
         'An active master normally assigns it to a running region server. If it does not, assign it with HBCK2:',
-        '活跃的 master 通常会将其分配给正在运行的 region server。如果没有，请用 HBCK2 分配：',
+        'Active Master 通常会把它分配给运行中的 RegionServer。如果一直没有分配，请用 HBCK2 手动分配：',
       ),
       command: harmless('hbase hbck -j hbase-hbck2.jar assigns 1588230740', {
         'a master is active': hasMaster,
@@ -191,7 +191,7 @@ function unlocatedMeta({ root, hasMaster, hasMeta, servers }: State): Finding[] 
       is: say('The location of hbase:meta is not in ZooKeeper', 'ZooKeeper 中没有 hbase:meta 的位置'),
       next: say(
         'Clients that look it up here cannot find any table. The master’s log shows whether it is still initializing.',
-        '在此查找它的客户端找不到任何表。master 的日志会说明它是否仍在初始化。',
+        '通过 ZooKeeper 定位 hbase:meta 的客户端找不到任何表。可从 Master 的日志查看是否仍在初始化。',
       ),
       since: null,
       command: null,
@@ -209,7 +209,7 @@ function warningsOf(root: string, needs: Preconditions): Warning[] {
       tone: 'danger',
       text: say(
         'Without this znode, the master treats the region server as dead and moves its regions, and the server aborts. To stop it gracefully, run on its host:',
-        '没有此 znode，master 会认为该 region server 已下线并移走其 region，该服务器会自行终止。要有序停止，请在那里执行：',
+        '一旦缺少此节点，Master 会判定 RegionServer 宕机并迁走 Region，RegionServer 也会异常退出。如需平滑停止，请在所在主机上执行：',
       ),
       command: harmless('graceful_stop.sh HOST', needs),
     },
@@ -218,7 +218,7 @@ function warningsOf(root: string, needs: Preconditions): Warning[] {
       tone: 'danger',
       text: say(
         'Without this znode, another master becomes active while the current one may keep working. Stop it on its host instead:',
-        '没有此 znode，另一个 master 会变为活跃，而当前的可能仍在运行。请改为在其主机上停止它：',
+        '一旦缺少此节点，其他 Master 会切换为 Active，而原 Master 可能仍在工作。请改为在所在主机上停止 Master：',
       ),
       command: harmless('hbase-daemon.sh stop master', needs),
     },
@@ -227,7 +227,7 @@ function warningsOf(root: string, needs: Preconditions): Warning[] {
       tone: 'danger',
       text: say(
         'Without this znode, all region servers stop. To stop HBase:',
-        '没有此 znode，所有 region server 都会停止。要停止 HBase：',
+        '一旦缺少此节点，所有 RegionServer 都会停止。如需停止 HBase，请执行：',
       ),
       command: harmless('stop-hbase.sh', needs),
     },
@@ -236,18 +236,21 @@ function warningsOf(root: string, needs: Preconditions): Warning[] {
       tone: 'danger',
       text: say(
         'Without these znodes, pending edits never reach the other clusters. To stop replication, run in the HBase shell:',
-        '没有这些 znode，尚未发送到其他集群的数据会在那里丢失。要结束复制，请在 HBase shell 中执行：',
+        '一旦缺少这些节点，待复制的数据将永远无法到达对端集群。如需停止复制，请在 HBase shell 中执行：',
       ),
       command: destructive(
         "remove_peer 'ID'",
-        say('Pending edits never reach the peer.', '尚未发送到该 peer 的修改将永远不会到达。'),
+        say('Pending edits never reach the peer.', '待复制的数据将永远无法到达这个 Peer。'),
         needs,
       ),
     },
     {
       at: `${root}/**`,
       tone: 'danger',
-      text: say('HBase keeps its state here. Its data is in HDFS.', 'HBase 在此保存其状态，数据在 HDFS 中。'),
+      text: say(
+        'HBase keeps its state here. Its data is in HDFS.',
+        '这里保存着 HBase 的状态，数据本身在 HDFS 中。',
+      ),
       command: null,
     },
   ];
@@ -264,24 +267,24 @@ function factsOf(
   return [
     {
       name: 'master',
-      label: say('Active master', '活跃的 master'),
+      label: say('Active master', 'Active Master'),
       value: hasMaster ? master!.text : none,
       path: at(master === null ? 'backup-masters' : 'master'),
       since: hasMaster ? masterSince! : undefined,
     },
     {
       name: 'backupMasters',
-      label: say('Backup masters', '备用 master'),
+      label: say('Backup masters', '备用 Master'),
       value: String(backups.length),
       path: at('backup-masters'),
     },
-    { name: 'servers', label: say('Region servers', 'Region server'), value: figure(total), path: at('rs') },
+    { name: 'servers', label: say('Region servers', 'RegionServer'), value: figure(total), path: at('rs') },
     {
       name: 'meta',
       label: say('hbase:meta', 'hbase:meta'),
       value: isServed ? meta.server.text : meta === null ? '' : none,
     },
-    { name: 'peers', label: say('Replication peers', '复制 peer'), value: String(peers) },
+    { name: 'peers', label: say('Replication peers', '复制 Peer'), value: String(peers) },
   ];
 }
 
@@ -326,7 +329,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       ...unlocatedMeta(state),
       ...lockFindings(
         reader,
-        say('The active master', '活跃的 master'),
+        say('The active master', 'Active Master'),
         masterNode && holderOf(state.master!.text, masterNode),
       ),
       ...(await serverFindings(reader, root, servers, state.master)),
@@ -336,8 +339,8 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
     tables: [
       {
         name: 'servers',
-        label: say('Region servers', 'Region server'),
-        columns: [say('Server', '服务器'), say('Started', '启动时间')],
+        label: say('Region servers', 'RegionServer'),
+        columns: [say('Server', 'RegionServer'), say('Started', '启动时间')],
         total,
         rows: (servers ?? []).slice(0, 200).map((name): Cell[] => [
           { text: hostOf(name), path: joinPath(at('rs'), name) },

@@ -98,11 +98,11 @@ function orphanFindings({ peers, queues }: Replication): Finding[] {
       tone: 'warn',
       is: say(
         `Replication queues belong to a peer that does not exist: ${names.en}`,
-        `复制队列属于不存在的 peer：${names.zh}`,
+        `复制队列所属的 Peer 不存在：${names.zh}`,
       ),
       next: say(
         'Their logs are never sent, and stay in oldWALs. The replication check of HBCK2 can remove such queues.',
-        '其日志永远不会被发送，并会留在 oldWALs 中。HBCK2 的 replication 检查可以移除此类队列。',
+        '队列中的日志永远不会发出，会一直留在 oldWALs 中。可用 HBCK2 的 replication 检查清理这类队列。',
       ),
       since: null,
       command: null,
@@ -121,18 +121,18 @@ export function replicationFindings(
   const unclaimed = queues.filter(({ isServerUp, logs }) => !isServerUp && logs > 0);
   const [first] = unclaimed;
   if (first !== undefined) {
-    const fate = fateOf(serverNamed(first.server), servers) ?? say('which is down', '已停止');
+    const fate = fateOf(serverNamed(first.server), servers) ?? say('which is down', '已离线');
     const logs = unclaimed.reduce((sum, queue) => sum + queue.logs, 0);
     findings.push({
       kind: 'unclaimed',
       tone: 'warn',
       is: say(
         `No server took over the replication queue of ${shorten(hostOf(first.server))}, ${fate.en}. ${counted(logs, 'log is pending', 'logs are pending')}`,
-        `${shorten(hostOf(first.server))} ${fate.zh}，其复制队列无人接管，有 ${figure(logs).zh} 个日志等待`,
+        `${shorten(hostOf(first.server))} ${fate.zh}，复制队列无人接管，积压 ${figure(logs).zh} 个日志`,
       ),
       next: say(
         'A running region server normally takes it over within minutes. If none does, read their logs. To list all queues:',
-        '正在运行的 region server 通常会在几分钟内接管。如果没有，请查看它们的日志。此命令列出所有队列：',
+        '运行中的 RegionServer 通常会在几分钟内接管。如果一直没有接管，请查看各 RegionServer 的日志。列出所有队列：',
       ),
       since: null,
       command: harmless(
@@ -152,11 +152,11 @@ export function replicationFindings(
         tone: 'warn',
         is: say(
           `Replication to the peer ${shorten(peer.id)} is disabled, and ${counted(logs, 'log is pending', 'logs are pending')}`,
-          `到 peer ${shorten(peer.id)} 的复制已禁用，有 ${figure(logs).zh} 个日志等待`,
+          `到 Peer ${shorten(peer.id)} 的复制已禁用，积压 ${figure(logs).zh} 个日志`,
         ),
         next: say(
           'The logs stay in HDFS until they are sent, and fill it. Enable the peer, or remove it, in the HBase shell:',
-          '日志在发送之前会留在 HDFS 中并占用空间。请在 HBase shell 中启用或移除该 peer：',
+          '日志发出之前会一直留在 HDFS 中，逐渐占满空间。请在 HBase shell 中启用或移除这个 Peer：',
         ),
         since: peer.changedAt,
         command: harmless(`enable_peer '${peer.id.replace(/['\\]/g, '\\$&')}'`, needs),
@@ -169,11 +169,11 @@ export function replicationFindings(
         tone: 'warn',
         is: say(
           `Replication to the peer ${shorten(peer.id)} is lagging: ${counted(logs, 'log is pending', 'logs are pending')}`,
-          `到 peer ${shorten(peer.id)} 的复制滞后：有 ${figure(logs).zh} 个日志等待`,
+          `到 Peer ${shorten(peer.id)} 的复制有延迟：积压 ${figure(logs).zh} 个日志`,
         ),
         next: say(
           'Check the other cluster and the network to it. In the HBase shell:',
-          '请检查对端集群及其网络。在 HBase shell 中：',
+          '请检查对端集群，以及两个集群之间的网络。在 HBase shell 中执行：',
         ),
         since: null,
         command: harmless("status 'replication'", needs),
@@ -189,7 +189,7 @@ export function replicationTable({ queues }: Replication): Report['tables'][numb
   return {
     name: 'replication',
     label: say('Replication queues', '复制队列'),
-    columns: [say('Queue', '队列'), say('Region server', 'Region server'), say('Pending logs', '等待的日志')],
+    columns: [say('Queue', '队列'), say('Region server', 'RegionServer'), say('Pending logs', '积压日志')],
     total: queues.length,
     rows: sorted
       .slice(0, 100)

@@ -33,19 +33,19 @@ export function serverIn(value: unknown): Server | null {
 export function fateOf({ text, startCode }: Server, live: readonly string[] | null): LocalizedText | null {
   if (live === null) return null;
   const codes = live.filter((name) => hostOf(name).toLowerCase() === text.toLowerCase()).map(startCodeOf);
-  if (codes.length === 0) return say('which is down', '已停止');
+  if (codes.length === 0) return say('which is down', '已离线');
   const newest = Math.max(...codes.map((code) => code ?? 0));
   if (startCode === null || startCode <= 0 || newest === 0 || startCode === newest) return null;
   return say(
     `which has restarted since (start code ${startCode}, now ${newest})`,
-    `此后已重启（start code 原为 ${startCode}，现为 ${newest}）`,
+    `已重启过（start code 原为 ${startCode}，现为 ${newest}）`,
   );
 }
 
 const common = { tone: 'warn', since: null, command: null, isBrief: true } as const;
 const readMasterLog = say(
   'The master’s log shows why this does not finish.',
-  'master 的日志会说明为何一直未完成。',
+  '迟迟未完成的原因见 Master 的日志。',
 );
 
 async function valuesBelow(reader: LensReader, parent: string) {
@@ -79,11 +79,11 @@ async function ownerFindings(
       index < splits.length
         ? say(
             `The WAL split task ${name} is owned by ${host}, ${fate.en}`,
-            `WAL 拆分任务 ${name} 所属的 ${host} ${fate.zh}`,
+            `负责 WAL 切分任务 ${name} 的 ${host} ${fate.zh}`,
           )
         : say(
             `The region ${name} is in transition on ${host}, ${fate.en}`,
-            `region ${name} 正在 ${host} 上转换状态，而该服务器${fate.zh}`,
+            `Region ${name} 在 ${host} 上处于 RIT 状态，但这个 RegionServer ${fate.zh}`,
           );
     return [{ ...common, kind: `owner ${path}`, is, next: readMasterLog, path }];
   });
@@ -114,10 +114,10 @@ async function drainingFindings(
     {
       ...common,
       kind: 'draining',
-      is: say('All region servers are marked as draining', '所有 region server 都被标记为 draining'),
+      is: say('All region servers are marked as draining', '所有 RegionServer 都标记为 draining'),
       next: say(
         'The master assigns no region to them. If maintenance is over, recommission them.',
-        'master 不会向它们分配 region。如果维护已结束，请重新启用它们。',
+        'Master 不会向它们分配 Region。如果维护已结束，请重新上线（recommission）。',
       ),
       path,
     },
@@ -134,7 +134,7 @@ async function registrationFindings(
   const twice = [...groupBy(ephemeral, ({ name }) => hostOf(name))].filter(([, own]) => own.length > 1);
   const names = listSome(twice.map(([host]) => host));
   return [
-    ...persistentFindings(say('A region server', '有 region server'), holders),
+    ...persistentFindings(say('A region server', '有 RegionServer'), holders),
     ...loopbackFindings(
       holders.map(({ name, path }) => ({ name: hostOf(name), address: hostOf(name), path })),
       'hbase.regionserver.hostname',
@@ -144,11 +144,11 @@ async function registrationFindings(
       kind: 'twice',
       is: say(
         `Region servers are registered with two start codes: ${names.en}`,
-        `region server 以两个 start code 注册：${names.zh}`,
+        `RegionServer 用两个 start code 重复注册：${names.zh}`,
       ),
       next: say(
         'After a restart, the old entry is removed when its session expires. If it stays, two servers announce the same address.',
-        '重启之后，旧条目会在其会话过期后消失。如果它一直存在，则有两个服务器公布了相同的地址。',
+        '重启后，旧的注册信息会随会话过期而删除。如果一直不消失，说明两个 RegionServer 注册了同一地址。',
       ),
       path: own[0]!.path,
     })),

@@ -39,11 +39,11 @@ export function controllerFindings(reader: LensReader, { root, controller, isGon
         tone: 'note',
         is: say(
           `This Kafka cluster is migrating to KRaft: controller ${kraft} is active`,
-          `此 Kafka 集群正在迁移到 KRaft：由 controller ${kraft} 负责`,
+          `此 Kafka 集群正在迁移到 KRaft：当前由 Controller ${kraft} 管理`,
         ),
         next: say(
           'Do not change its znodes. To show the state of the controllers:',
-          '不要在 ZooKeeper 中修改它。此命令显示 controller 的状态：',
+          '请勿修改它在 ZooKeeper 中的节点。查看各 Controller 的状态：',
         ),
         since: null,
         command: harmless(
@@ -66,11 +66,11 @@ export function controllerFindings(reader: LensReader, { root, controller, isGon
         tone: 'danger',
         is: say(
           `Kafka has no controller: its znode names broker ${id}, which is not registered`,
-          `Kafka 没有 controller：其 znode 指向未注册的 broker ${id}`,
+          `Kafka 没有 Controller：记录 Controller 的节点指向未注册的 Broker ${id}`,
         ),
         next: say(
           `No other broker can become controller until the session that holds the znode ends. Check whether broker ${id} is still running, and read its controller.log.`,
-          `在持有该 znode 的会话结束之前，其他 broker 无法成为 controller。请检查 broker ${id} 是否仍在运行，并查看其 controller.log。`,
+          `持有该节点的会话结束之前，其他 Broker 无法成为 Controller。请检查 Broker ${id} 是否仍在运行，并查看它的 controller.log。`,
         ),
         since: null,
         command: null,
@@ -83,10 +83,10 @@ export function controllerFindings(reader: LensReader, { root, controller, isGon
     {
       kind: 'controller',
       tone: 'danger',
-      is: say('Kafka has no controller', 'Kafka 没有 controller'),
+      is: say('Kafka has no controller', 'Kafka 没有 Controller'),
       next: say(
         'Partition leaders cannot change until a broker becomes controller. Check that the brokers are running, and read their controller.log.',
-        '在某个 broker 成为 controller 之前，分区的 Leader 不会变化。请检查 broker 是否运行，并查看其 controller.log。',
+        '选出 Controller 之前，分区无法切换 Leader。请检查各 Broker 是否在运行，并查看 controller.log。',
       ),
       since: null,
       command: null,
@@ -119,16 +119,16 @@ export async function deletionFindings(
     {
       kind: 'deletion',
       tone: reader.now - since < deletionMs && gone.length === 0 ? 'note' : 'warn',
-      is: say(`Topics are pending deletion: ${shown.en}`, `等待删除的 topic：${shown.zh}`),
+      is: say(`Topics are pending deletion: ${shown.en}`, `Topic 等待删除：${shown.zh}`),
       next:
         gone.length > 0
           ? say(
               `Kafka deletes a topic only when all brokers with its replicas are running. Start broker ${brokers.en}.`,
-              `只有拥有其副本的 broker 全部运行时，Kafka 才会删除 topic。请启动 broker ${brokers.zh}。`,
+              `副本所在的 Broker 全部在线，Kafka 才会删除 Topic。请启动 Broker ${brokers.zh}。`,
             )
           : say(
               'If the deletion does not finish, read controller.log on the controller.',
-              '如果删除一直未完成，请查看 controller 上的 controller.log。',
+              '如果迟迟删除不掉，请查看 Controller 上的 controller.log。',
             ),
       since,
       command: null,
@@ -152,7 +152,7 @@ export async function diskFindings(reader: LensReader, cluster: Cluster): Promis
       is: say(`Broker ${broker} reports a failed disk`, `Broker ${broker} 报告磁盘故障`),
       next: say(
         'Replicas on this disk are offline. Replace it, and restart the broker. To show the log directories:',
-        '此磁盘上的副本已离线。请更换磁盘并重启 broker。此命令显示目录：',
+        '这块磁盘上的副本已离线。请更换磁盘并重启 Broker。查看日志目录：',
       ),
       since: createdAt(znode.stat),
       command: harmless(
@@ -184,11 +184,11 @@ export async function oldRequests(reader: LensReader, { root, isGone }: Cluster)
         gone.length > 0
           ? say(
               `The reassignment needs broker ${brokers.en}, which is not registered. Start that broker.`,
-              `重新分配需要 broker ${brokers.zh}，但它未注册。请启动该 broker。`,
+              `分区重分配需要的 Broker ${brokers.zh} 未注册，请先启动。`,
             )
           : say(
               'The controller deletes the request when it is done. Read controller.log on the controller.',
-              '完成后 controller 会删除该请求。请查看 controller 上的 controller.log。',
+              '处理完成后，Controller 会删除请求。请查看 Controller 上的 controller.log。',
             ),
       since: createdAt(znode.stat),
       command: null,
@@ -209,11 +209,11 @@ export async function backlogFindings(reader: LensReader, { root }: Cluster): Pr
       tone: 'warn',
       is: say(
         `${figure(count).en} ISR change notifications are waiting for the controller`,
-        `${figure(count).zh} 条 ISR 变更通知在等待 controller`,
+        `${figure(count).zh} 条 ISR 变更通知等待 Controller 处理`,
       ),
       next: say(
         'Clients may get outdated metadata. Read controller.log on the controller.',
-        '客户端可能获得过时的元数据。请查看 controller 上的 controller.log。',
+        '客户端可能拿到过时的元数据。请查看 Controller 上的 controller.log。',
       ),
       since: null,
       command: null,

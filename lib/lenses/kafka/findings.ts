@@ -32,7 +32,7 @@ function impossibleMinimum({ topics }: Cluster): Finding[] {
       ),
       next: say(
         'Older Kafka releases reject all writes with acks=all to such a topic. Add replicas, or lower the setting.',
-        '较旧的 Kafka 版本会拒绝对此类 topic 的所有 acks=all 写入。请增加副本，或调低该设置。',
+        '旧版 Kafka 会拒绝这类 Topic 上所有 acks=all 的写入。请增加副本，或调小此配置。',
       ),
       since: null,
       command: null,
@@ -54,11 +54,11 @@ function underReplicated(cluster: Cluster): Finding[] {
       tone: 'danger',
       is: say(
         `${counted(below.length, 'partition has', 'partitions have')} fewer replicas in sync than min.insync.replicas: ${listSome(below.map(partitionName)).en}`,
-        `${figure(below.length).zh} 个分区的同步副本少于 min.insync.replicas：${listSome(below.map(partitionName)).zh}`,
+        `${figure(below.length).zh} 个分区的 ISR 副本数低于 min.insync.replicas：${listSome(below.map(partitionName)).zh}`,
       ),
       next: say(
         'Producers with acks=all cannot write to these partitions. Start the missing brokers. To list the partitions:',
-        'acks=all 的生产者无法写入。请启动缺少的 broker。此命令列出这些分区：',
+        'acks=all 的生产者无法写入这些分区。请启动离线的 Broker。列出这些分区：',
       ),
       since: oldestChange(below),
       command: harmless(list('--under-min-isr-partitions'), toRead(cluster)),
@@ -71,11 +71,11 @@ function underReplicated(cluster: Cluster): Finding[] {
       tone: 'warn',
       is: say(
         `${counted(atMinimum.length, 'partition has', 'partitions have')} only min.insync.replicas in sync: ${listSome(atMinimum.map(partitionName)).en}`,
-        `${figure(atMinimum.length).zh} 个分区的同步副本仅剩 min.insync.replicas 个：${listSome(atMinimum.map(partitionName)).zh}`,
+        `${figure(atMinimum.length).zh} 个分区的 ISR 副本数已降至 min.insync.replicas：${listSome(atMinimum.map(partitionName)).zh}`,
       ),
       next: say(
         'If one more replica fails, producers with acks=all cannot write to these partitions. To list them:',
-        '再失去一个副本，acks=all 的生产者就无法写入。此命令列出这些分区：',
+        '再有一个副本故障，acks=all 的生产者就无法写入这些分区。列出这些分区：',
       ),
       since: oldestChange(atMinimum),
       command: harmless(list('--at-min-isr-partitions'), toRead(cluster)),
@@ -92,7 +92,7 @@ function underReplicated(cluster: Cluster): Finding[] {
       ),
       next: say(
         'A broker is down or too slow to keep up. To list the partitions:',
-        '有 broker 停止或跟不上。此命令列出这些分区：',
+        '有 Broker 离线，或同步跟不上。列出这些分区：',
       ),
       since: oldestChange(under),
       command: harmless(list('--under-replicated-partitions'), toRead(cluster)),
@@ -137,18 +137,18 @@ async function missing(reader: LensReader, cluster: Cluster): Promise<Finding[]>
     tone: brokers.length === 0 ? 'danger' : 'warn',
     is: say(
       `Broker ${id} is not registered. It has replicas of ${counted(replicas, 'partition')}`,
-      `Broker ${id} 未注册。它拥有 ${figure(replicas).zh} 个分区的副本`,
+      `Broker ${id} 未注册。该 Broker 上有 ${figure(replicas).zh} 个分区的副本`,
     ),
     next: joinSentences(
       unused.length === 0
         ? null
         : say(
             `Broker ${others.en} is registered, but has no replica. If that is the same server with a new id, set its id back to ${id} (broker.id and meta.properties).`,
-            `Broker ${others.zh} 已注册，但没有副本。如果它是换了 id 的同一台服务器，请将其 id 改回 ${id}（broker.id 和 meta.properties）。`,
+            `Broker ${others.zh} 已注册，但没有任何副本。如果是同一个 Broker 换了 ID，请把 ID 改回 ${id}（broker.id 和 meta.properties）。`,
           ),
       say(
         `If broker ${id} is running, its log shows why it cannot reach ZooKeeper. If it is stopped, start it on its host:`,
-        `如果 broker ${id} 正在运行，其日志会说明为何无法连接 ZooKeeper。如果它已停止，请在其主机上启动它：`,
+        `如果 Broker ${id} 在运行，可从日志查看为何连不上 ZooKeeper。如果已停止，请在所在主机上启动：`,
       ),
     ),
     since,
@@ -166,7 +166,7 @@ function registrations({ brokers }: Cluster): Finding[] {
     address === null ? [] : [{ name: `broker ${id}`, address, path, session }],
   );
   return [
-    ...persistentFindings(say('A broker', '有 broker'), named),
+    ...persistentFindings(say('A broker', '有 Broker'), named),
     ...addressFindings(named, 'advertised.listeners'),
   ];
 }
@@ -180,11 +180,11 @@ function staleSessions(reader: LensReader, { brokers }: Cluster): Finding[] {
       tone: 'warn',
       is: say(
         `Broker ${id} is registered by a session that has no connection`,
-        `Broker ${id} 由一个没有连接的会话注册`,
+        `注册 Broker ${id} 的会话已断开连接`,
       ),
       next: say(
         'The broker stopped or lost its network. Until the session expires, a restarted broker cannot register. The Clients page shows when it expires.',
-        '该 broker 已停止或失去网络。在会话过期前，重启的 broker 无法注册。“客户端”页显示过期时间。',
+        'Broker 已停止或网络中断。会话过期之前，Broker 即使重启也无法注册。过期时间见“客户端”页面。',
       ),
       since: null,
       command: null,
@@ -210,11 +210,11 @@ function notPreferred(cluster: Cluster): Finding[] {
       tone: 'note',
       is: say(
         `${figure(moved.length).en} of ${counted(led.length, 'partition')} are not led by their preferred broker`,
-        `${figure(led.length).zh} 个分区中有 ${figure(moved.length).zh} 个的 Leader 不是首选 broker`,
+        `${figure(led.length).zh} 个分区中，有 ${figure(moved.length).zh} 个的 Leader 不是优先副本`,
       ),
       next: say(
         'The load may be uneven. To restore the preferred leaders:',
-        '负载可能不均衡。此命令将 Leader 移回：',
+        '负载可能不均衡。把 Leader 切回优先副本：',
       ),
       since: oldestChange(moved),
       command: harmless(
@@ -239,16 +239,16 @@ function reassignments(cluster: Cluster): Finding[] {
     {
       kind: 'reassignment',
       tone: gone.length > 0 ? 'warn' : 'note',
-      is: say(`Partitions of ${names.en} are being reassigned`, `正在重新分配 ${names.zh} 的分区`),
+      is: say(`Partitions of ${names.en} are being reassigned`, `${names.zh} 正在执行分区重分配`),
       next:
         gone.length > 0
           ? say(
               `The reassignment cannot finish, because broker ${targets.en} is not registered. Start that broker, or cancel the reassignment. To list it:`,
-              `Broker ${targets.zh} 未注册，因此重新分配无法完成。请启动该 broker，或取消重新分配。此命令列出它：`,
+              `Broker ${targets.zh} 未注册，重分配无法完成。请启动该 Broker，或取消重分配。查看重分配任务：`,
             )
           : say(
               'It ends when the new replicas are in sync. To show the progress:',
-              '新副本同步后即告完成。此命令显示剩余部分：',
+              '新副本完成同步后，重分配就会结束。查看进度：',
             ),
       since: moving.reduce((least, { changedAt }) => Math.min(least, changedAt), Infinity),
       command: harmless(

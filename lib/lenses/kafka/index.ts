@@ -38,11 +38,11 @@ function tooManyTopics(cluster: Cluster, total: number): Finding {
     tone: 'note',
     is: say(
       `Kafka has ${figure(total).en} topics. That is too many to list, so their partitions were not checked`,
-      `Kafka 有 ${figure(total).zh} 个 topic。控制台不会列出这么多，因此未检查其分区`,
+      `Kafka 有 ${figure(total).zh} 个 Topic。数量过多，无法列出，因此没有检查分区`,
     ),
     next: say(
       'Kafka’s own tools can check them. To list partitions with a problem:',
-      'Kafka 的工具可以检查它们。此命令列出有问题的分区：',
+      '可用 Kafka 自带的工具检查。列出异常分区：',
     ),
     since: null,
     command: harmless(
@@ -62,7 +62,7 @@ function brokerTable(cluster: Cluster): Table {
     { text: String(id), path },
     { text: address ?? '' },
     id === controller.id
-      ? { text: say('controller', 'controller'), tone: 'good', session }
+      ? { text: say('controller', 'Controller'), tone: 'good', session }
       : { text: say('registered', '已注册'), tone: 'good', session },
     { text: figure(leads.get(id) ?? 0) },
     { text: rack ?? '' },
@@ -83,7 +83,7 @@ function brokerTable(cluster: Cluster): Table {
       say('Broker', 'Broker'),
       say('Address', '地址'),
       say('State', '状态'),
-      say('Partitions led', '领导的分区'),
+      say('Partitions led', 'Leader 分区数'),
       say('Rack', '机架'),
       say('Registered', '注册时间'),
     ],
@@ -97,11 +97,11 @@ function partitionTable(partitions: readonly Partition[]): Table {
   const found = [...offline, ...partitions.filter(isUnderReplicated)];
   return {
     name: 'partitions',
-    label: say('Partitions with a problem', '有问题的分区'),
+    label: say('Partitions with a problem', '异常分区'),
     columns: [
       say('Partition', '分区'),
       say('Leader', 'Leader'),
-      say('In sync', '同步中'),
+      say('In sync', 'ISR'),
       say('Replicas', '副本'),
       say('Changed', '变更时间'),
     ],
@@ -122,16 +122,16 @@ function migrationFacts({ root, brokers: { length }, controller: { kraft, isCopi
   if (kraft === null) return [];
   const copied =
     length === 0
-      ? say('metadata copied; no broker uses ZooKeeper', '元数据已复制；没有 broker 使用 ZooKeeper')
+      ? say('metadata copied; no broker uses ZooKeeper', '元数据已迁移；没有 Broker 使用 ZooKeeper')
       : say(
           `metadata copied; ${counted(length, 'broker still uses', 'brokers still use')} ZooKeeper`,
-          `元数据已复制；仍有 ${length} 个 broker 使用 ZooKeeper`,
+          `元数据已迁移；仍有 ${length} 个 Broker 使用 ZooKeeper`,
         );
-  const value = isCopied ? copied : say('metadata not copied yet', '元数据尚未复制');
+  const value = isCopied ? copied : say('metadata not copied yet', '元数据尚未迁移');
   return [
     {
       name: 'migration',
-      label: say('KRaft migration', '迁移到 KRaft'),
+      label: say('KRaft migration', 'KRaft 迁移'),
       value,
       path: joinPath(root, 'migration'),
     },
@@ -179,7 +179,7 @@ function factsOf(cluster: Cluster, topics: number, partitions: number): Fact[] {
     { name: 'partitions', label: say('Partitions', '分区'), value: `${figure(partitions).en}${ofAll}` },
     {
       name: 'offline',
-      label: say('Without a leader', '没有 Leader'),
+      label: say('Without a leader', '无 Leader'),
       value: figure(cluster.partitions.filter(isOffline).length),
     },
     {

@@ -23,16 +23,13 @@ function withoutInSync(cluster: Cluster, partition: Partition): Pick<Finding, 'n
       inSync.length > 0
         ? say(
             `Start broker ${start.en}, which has the newest data.`,
-            `请启动拥有最新数据的 broker ${start.zh}。`,
+            `Broker ${start.zh} 的数据最新，请将其启动。`,
           )
-        : say(
-            `No replica is in sync. Check broker ${start.en}.`,
-            `没有处于同步状态的副本。请检查 broker ${start.zh}。`,
-          ),
-      hasOther ? null : say('No registered broker has a replica.', '已注册的 broker 都没有其副本。'),
+        : say(`No replica is in sync. Check broker ${start.en}.`, `ISR 为空。请检查 Broker ${start.zh}。`),
+      hasOther ? null : say('No registered broker has a replica.', '已注册的 Broker 上都没有此分区的副本。'),
       say(
         'Elect another replica only if that broker is permanently lost:',
-        '仅当它永久丢失时，才选举其他副本：',
+        '只有确定该 Broker 无法恢复，才选举其他副本：',
       ),
     ),
     command: destructive(
@@ -52,11 +49,11 @@ function adviceFor(cluster: Cluster, partition: Partition): Pick<Finding, 'next'
       live(replicas).length > 0
         ? say(
             'The controller has not written its state. Read controller.log on the controller.',
-            'Controller 尚未写入其状态。请查看 controller 上的 controller.log。',
+            'Controller 还没有写入分区状态。请查看 Controller 上的 controller.log。',
           )
         : say(
             `It has no state, and gets none until broker ${brokers.en} is registered.`,
-            `它没有状态，在 broker ${brokers.zh} 注册之前也不会有。`,
+            `分区还没有状态，要等 Broker ${brokers.zh} 注册后才会生成。`,
           );
     return { next, command: null };
   }
@@ -66,7 +63,7 @@ function adviceFor(cluster: Cluster, partition: Partition): Pick<Finding, 'next'
   return {
     next: say(
       `Broker ${ready.en} is in sync, but no controller has made it the leader. Read controller.log on the brokers. To elect the preferred replica:`,
-      `Broker ${ready.zh} 处于同步状态，但没有 controller 让它成为 Leader。请查看各 broker 的 controller.log。此命令选举首选副本：`,
+      `Broker ${ready.zh} 在 ISR 中，但没有 Controller 将它选为 Leader。请查看各 Broker 的 controller.log。选举优先副本：`,
     ),
     command: harmless(electLine(cluster, partition, 'preferred'), {
       ...toChange(cluster),
@@ -94,13 +91,13 @@ function offline(cluster: Cluster): Finding[] {
       next: joinSentences(
         say(
           'Kafka clients cannot produce to or consume from an offline partition.',
-          'Kafka 客户端无法读写这些分区。',
+          '分区离线时，Kafka 客户端无法生产和消费。',
         ),
-        found.length > 1 ? say(`The following applies to ${name.en}.`, `以下内容针对 ${name.zh}。`) : null,
+        found.length > 1 ? say(`The following applies to ${name.en}.`, `以下说明针对 ${name.zh}。`) : null,
         isStale(first)
           ? say(
               `Its state still names broker ${first.namedLeader}, which is not registered.`,
-              `其状态仍指向未注册的 broker ${first.namedLeader}。`,
+              `分区状态仍指向未注册的 Broker ${first.namedLeader}。`,
             )
           : null,
         next,
@@ -126,11 +123,11 @@ function newerEpochs({ root, controller: { epoch }, partitions, isMigrating }: C
       tone: 'danger',
       is: say(
         `The controller epoch is ${epoch}, but the state of ${names.en} was written in epoch ${highest}`,
-        `Controller epoch 为 ${epoch}，但 ${names.zh} 的状态写于 epoch ${highest}`,
+        `Controller epoch 为 ${epoch}，但 ${names.zh} 的状态是在 epoch ${highest} 写入的`,
       ),
       next: say(
         `The controller cannot change these leaders until controller_epoch is at least ${highest}. Check whether that znode was deleted or restored.`,
-        `在 controller_epoch 达到 ${highest} 之前，controller 无法更改这些 Leader。请检查该 znode 是否曾被删除或恢复。`,
+        `controller_epoch 达到 ${highest} 之前，Controller 无法切换这些分区的 Leader。请检查该节点是否曾被删除或恢复。`,
       ),
       since: null,
       command: null,
@@ -150,10 +147,10 @@ function strayLeaders({ partitions }: Cluster): Finding[] {
     {
       kind: 'strayLeader',
       tone: 'warn',
-      is: say(`The leader of ${names.en} is not one of its replicas`, `${names.zh} 的 Leader 不是其副本之一`),
+      is: say(`The leader of ${names.en} is not one of its replicas`, `${names.zh} 的 Leader 不在副本列表中`),
       next: say(
         'The topic’s znode and the partition’s state disagree. Check whether one of them was edited or restored, and read controller.log.',
-        'Topic 的 znode 与分区的状态不一致。请检查其中之一是否曾被编辑或恢复，并查看 controller.log。',
+        'Topic 节点与分区状态不一致。请检查其中之一是否曾被修改或恢复，并查看 controller.log。',
       ),
       since: null,
       command: null,

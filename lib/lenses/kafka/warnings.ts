@@ -11,7 +11,7 @@ function kraftWarning(root: string, kraft: number): Warning {
     tone: 'danger',
     text: say(
       `The KRaft controller ${kraft} is in charge of this Kafka cluster. It overwrites changes made here, or fails because of them.`,
-      `此 Kafka 集群由 KRaft controller ${kraft} 负责。它会覆盖此处的更改，或因其而停止。`,
+      `此 Kafka 集群由 KRaft Controller ${kraft} 管理。在这里做的修改会被覆盖，或导致 Controller 出错。`,
     ),
     command: null,
   };
@@ -26,7 +26,7 @@ function brokerWarnings({ brokers, partitions }: Cluster): Warning[] {
       tone: 'danger',
       text: say(
         `Broker ${id} is running. Without this znode, Kafka treats it as dead: ${counted(leads, 'partition gets', 'partitions get')} another leader or none, and the broker does not register again until it restarts. To stop it, run on its host:`,
-        `Broker ${id} 正在运行。没有此 znode，Kafka 会认为它已下线：${figure(leads).zh} 个分区会更换或失去 Leader，且该 broker 重启前不会再次注册。要停止它，请在其主机上执行：`,
+        `Broker ${id} 正在运行。一旦缺少此节点，Kafka 会判定它宕机：${figure(leads).zh} 个分区将切换或失去 Leader，Broker 也要重启后才会重新注册。如需停止 Broker，请在所在主机上执行：`,
       ),
       command: harmless('kafka-server-stop.sh', always),
     };
@@ -38,7 +38,7 @@ function deleteTopic(cluster: Cluster, topic: string): Command {
   const pattern = topic.replaceAll('.', '\\.');
   return destructive(
     shell`kafka-topics.sh --bootstrap-server ${cluster.address} --delete --topic ${pattern}`,
-    say('It deletes all messages of the topic.', '它会删除该 topic 的所有消息。'),
+    say('It deletes all messages of the topic.', '执行后会删除 Topic 的所有消息。'),
     toChange(cluster),
   );
 }
@@ -50,7 +50,7 @@ function alterConfig(cluster: Cluster, type: string, name: string): Command {
     line,
     say(
       'A shorter retention or another cleanup policy deletes messages.',
-      '缩短保留期限或更改清理策略会删除消息。',
+      '缩短保留时间或更换清理策略会删除消息。',
     ),
     toRead(cluster),
   );
@@ -76,7 +76,7 @@ export function warningsOf(cluster: Cluster): Warning[] {
       tone: 'warn',
       text: say(
         `This znode names broker ${id ?? '?'} as the controller. Without it, the brokers elect another one at once, which reads the state of all partitions.`,
-        `此 znode 指定 broker ${id ?? '?'} 为 controller。没有此 znode，各 broker 会立即选举新的 controller，并重新读取所有分区的状态。`,
+        `此节点表示 Broker ${id ?? '?'} 是 Controller。一旦缺少此节点，各 Broker 会立即重新选举，新的 Controller 要读取所有分区的状态。`,
       ),
       command: null,
     },
@@ -85,7 +85,7 @@ export function warningsOf(cluster: Cluster): Warning[] {
       tone: 'danger',
       text: say(
         'Kafka stores each topic’s replicas and leaders here. Deleting them breaks the topic and leaves its data on the brokers. To delete a topic:',
-        'Kafka 在此保存 topic 的副本和 Leader。删除会把数据留在 broker 上并损坏 topic。请用以下命令删除 topic：',
+        '这里保存着 Kafka 各 Topic 的副本和 Leader。直接删除会损坏 Topic，数据也会残留在 Broker 上。如需删除 Topic，请执行：',
       ),
       command: deleteTopic(cluster, topic),
       commandAt: (path) => deleteTopic(cluster, namesBelow(at('brokers/topics'), path)[0] ?? topic),
@@ -96,7 +96,7 @@ export function warningsOf(cluster: Cluster): Warning[] {
       tone: 'warn',
       text: say(
         'Brokers do not notice changes that are made here. Use Kafka’s own tool:',
-        'Broker 不会注意到在此处所做的更改。请使用 Kafka 的工具：',
+        '在这里修改，Broker 感知不到。请使用 Kafka 自带的工具：',
       ),
       command: alterConfig(cluster, 'topics', topic),
       commandAt: (path) => alterConfigAt(cluster, at('config'), path),
@@ -107,7 +107,7 @@ export function warningsOf(cluster: Cluster): Warning[] {
       tone: 'danger',
       text: say(
         'These are Kafka’s ACLs. Change them with Kafka’s own tool. To list them:',
-        '这些是 Kafka 用户的权限。请用 Kafka 的工具更改。此命令列出它们：',
+        '这些是 Kafka 的 ACL，请用 Kafka 自带的工具修改。列出 ACL：',
       ),
       command: harmless(shell`kafka-acls.sh --bootstrap-server ${cluster.address} --list`, toRead(cluster)),
     },
@@ -117,14 +117,14 @@ export function warningsOf(cluster: Cluster): Warning[] {
       tone: 'danger',
       text: say(
         'Brokers reject a controller with a lower epoch. A wrong number here leaves the cluster without a controller.',
-        'Broker 会拒绝 epoch 更低的 controller。此处数字错误会使集群没有 controller。',
+        'Broker 不接受 epoch 更小的 Controller。这个数字一旦写错，Kafka 集群就会没有 Controller。',
       ),
       command: null,
     },
     {
       at: at('brokers/**'),
       tone: 'danger',
-      text: say('Kafka keeps its brokers and topics here.', 'Kafka 在此保存其 broker 和 topic。'),
+      text: say('Kafka keeps its brokers and topics here.', '这里保存着 Kafka 的 Broker 和 Topic 信息。'),
       command: null,
     },
   ];

@@ -72,11 +72,11 @@ function findingsOf(
             next: isRunning
               ? say(
                   'NiFi is running, but no node is taking part in this election. Check in nifi-app.log whether the nodes have joined the cluster.',
-                  'NiFi 正在运行，但没有实例参与此选举。请在 nifi-app.log 中检查各实例是否已加入集群。',
+                  'NiFi 正在运行，但没有实例参与这项选举。请查看 nifi-app.log，确认各实例是否已加入集群。',
                 )
               : say(
                   'No node is taking part in the election. Start NiFi on its nodes:',
-                  '没有节点参与选举。请在各节点上启动 NiFi：',
+                  '没有实例参与选举。请启动各 NiFi 实例：',
                 ),
             since: null,
             command: harmless('bin/nifi.sh start', { 'no node is running': !isRunning }),
@@ -91,10 +91,10 @@ function findingsOf(
     leaderless.push({
       kind: 'elections',
       tone: 'warn',
-      is: say('No NiFi node is taking part in an election here', '没有 NiFi 节点在此参与选举'),
+      is: say('No NiFi node is taking part in an election here', '没有 NiFi 实例在这里参与选举'),
       next: say(
         'Unless NiFi elects its leaders elsewhere, all nodes are down. Start NiFi on them:',
-        '除非 NiFi 在别处选举 Leader，否则所有节点都已停止。请在各节点上启动 NiFi：',
+        '除非 NiFi 在别处选举 Leader，否则说明所有实例都已离线。请启动各 NiFi 实例：',
       ),
       since: null,
       command: harmless('bin/nifi.sh start', always),
@@ -109,11 +109,11 @@ function findingsOf(
       tone: 'warn',
       is: say(
         `The state of a NiFi component is ${bytes(znode.data.length)}`,
-        `NiFi 某组件的状态有 ${bytes(znode.data.length)}`,
+        `NiFi 组件的状态数据达 ${bytes(znode.data.length)}`,
       ),
       next: say(
         'Above 1 MB, NiFi cannot store it. Stop the processor, and clear its state under View state.',
-        '超过 1 MB 后 NiFi 无法保存它。请停止该处理器，并在 View state 菜单中清除其状态。',
+        '超过 1 MB，NiFi 就无法保存。请停止 Processor，并在 View state 中清除状态。',
       ),
       since: changedAt(znode.stat),
       command: null,
@@ -158,7 +158,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
       { name: 'primary', label: say('Primary Node', 'Primary Node'), value: leaderOf(1) },
       {
         name: 'nodes',
-        label: say('Nodes in the election', '参与选举的节点'),
+        label: say('Nodes in the election', '参与选举的实例'),
         value: String(coordinators?.length ?? 0),
       },
       {
@@ -184,7 +184,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
         tone: 'danger',
         text: say(
           'This is a processor’s position, such as the last file or offset. Without it, the processor starts over and may read everything twice. Stop it before you change this.',
-          '这里记录处理器的进度，例如最后的文件或偏移量。没有它，处理器会重新开始，可能重复读取所有数据。更改前请先停止该处理器。',
+          '这里记录着 Processor 的进度，例如最后处理的文件或偏移量。一旦缺少此节点，Processor 会从头开始，可能重复读取所有数据。修改前请先停止 Processor。',
         ),
         command: null,
       },
@@ -193,7 +193,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
         tone: 'warn',
         text: say(
           'Without this znode, NiFi elects another leader.',
-          '没有此 znode，NiFi 会选举另一个 Leader。',
+          '一旦缺少此节点，NiFi 会重新选举 Leader。',
         ),
         command: null,
       },

@@ -45,11 +45,11 @@ function stateFindings(cluster: Cluster, member: Member): Finding[] {
       next: hasData(member)
         ? say(
             'Read the PostgreSQL log there. To start it again:',
-            '请查看那里的 PostgreSQL 日志。此命令重新启动它：',
+            '请查看该实例的 PostgreSQL 日志。重新启动实例：',
           )
         : say(
             'Its data directory is empty. Patroni’s log there shows why it has no copy yet.',
-            '其数据目录为空。那里的 Patroni 日志会说明它为何还没有副本。',
+            '数据目录为空。还没有同步到数据的原因见该实例的 Patroni 日志。',
           ),
       command: restart,
       ...common,
@@ -60,9 +60,9 @@ function stateFindings(cluster: Cluster, member: Member): Finding[] {
       tone: 'note',
       is: say(
         `${scope}: ${name} needs a restart to use new settings`,
-        `${scope}：${name} 需要重启才能使用新设置`,
+        `${scope}：${name} 需要重启，新配置才能生效`,
       ),
-      next: say('Until then it uses the old ones. To restart it:', '在此之前它仍使用旧设置。此命令重启它：'),
+      next: say('Until then it uses the old ones. To restart it:', '重启前仍使用旧配置。重启实例：'),
       command: restart,
       ...common,
     });
@@ -82,7 +82,7 @@ function replicationFindings(cluster: Cluster, member: Member): Finding[] {
     shell`patronictl reinit ${scope} ${member.name}`,
     say(
       'It empties the member’s data directory. After a failover, that may hold the only copy of the last commits. Copy the directory first.',
-      '它会清空该成员的数据目录。故障转移之后，那里可能保存着最后提交的唯一副本。请先复制该目录。',
+      '执行后会清空实例的数据目录。故障转移后，最后提交的事务可能只存在于这个目录中。请先备份目录。',
     ),
     { 'the leader is running': leader !== null && isRunning(leader) },
   );
@@ -96,7 +96,7 @@ function replicationFindings(cluster: Cluster, member: Member): Finding[] {
       ),
       next: say(
         'Read the PostgreSQL log there. If it does not follow soon, reinitialize it:',
-        '请查看那里的 PostgreSQL 日志。如果它不能很快跟上，请重新初始化它：',
+        '请查看该实例的 PostgreSQL 日志。如果迟迟没有跟上，请重新初始化：',
       ),
       command: rebuild,
       ...common,
@@ -111,7 +111,7 @@ function replicationFindings(cluster: Cluster, member: Member): Finding[] {
       ),
       next: say(
         'Check its disk, its network and long queries. If it does not catch up, reinitialize it:',
-        '请检查其磁盘、网络和长时间查询。如果它无法追上，请重新初始化它：',
+        '请检查磁盘、网络和长查询。如果一直追不上，请重新初始化：',
       ),
       command: rebuild,
       ...common,
@@ -122,9 +122,9 @@ function replicationFindings(cluster: Cluster, member: Member): Finding[] {
       tone: 'warn',
       is: say(
         `${scope}: ${name} is running, but not streaming from the leader`,
-        `${scope}：${name} 正在运行，但没有从 Leader 进行流复制`,
+        `${scope}：${name} 正在运行，但没有与 Leader 建立流复制`,
       ),
-      next: say('The PostgreSQL log there shows why.', '那里的 PostgreSQL 日志会说明原因。'),
+      next: say('The PostgreSQL log there shows why.', '原因见该实例的 PostgreSQL 日志。'),
       command: null,
       ...common,
     });
@@ -143,17 +143,17 @@ export function missingMembers({ root, scope, members, missing }: Cluster): Find
     {
       kind: 'missing',
       tone: 'warn',
-      is: say(`${scope}: ${shown.en} left`, `${scope}：${shown.zh} 已离开`),
+      is: say(`${scope}: ${shown.en} left`, `${scope}：${shown.zh} 已离开集群`),
       next: say(
         'Start Patroni there, or check its connection to ZooKeeper.',
-        '请在那里启动 Patroni，或检查它到 ZooKeeper 的连接。',
+        '请启动对应主机上的 Patroni，或检查它与 ZooKeeper 的连接。',
       ),
       since: null,
       command: destructive(
         'systemctl start patroni',
         say(
           'If the member was the leader, Patroni may rewind it and discard commits that only it has. Copy its data directory first.',
-          '如果该成员曾是 Leader，Patroni 可能会回退它，并丢弃只有它才有的提交。请先复制其数据目录。',
+          '如果该实例曾是 Leader，Patroni 可能将它回退（rewind），丢弃只在它上面提交的事务。请先备份数据目录。',
         ),
         always,
       ),
@@ -181,7 +181,7 @@ export async function modeFindings(reader: LensReader, cluster: Cluster): Promis
       ),
       next: say(
         'Pause is meant for maintenance. When that is over, resume it:',
-        '暂停仅用于维护。维护结束后，请恢复它：',
+        '暂停模式用于维护。维护结束后，请取消暂停：',
       ),
       since: configChangedAt,
       command: harmless(shell`patronictl resume ${scope}`, hasMember),
@@ -202,11 +202,11 @@ export async function modeFindings(reader: LensReader, cluster: Cluster): Promis
       next: isStrict
         ? say(
             'Writes wait until there is one (synchronous_mode_strict). Start a replica.',
-            '在出现同步备库之前写入会等待（synchronous_mode_strict）。请启动一个副本。',
+            '同步备库就绪之前，写入会一直等待（synchronous_mode_strict）。请启动备库。',
           )
         : say(
             'A failover now can lose the last writes. Start a replica.',
-            '此时故障转移可能丢失最近的写入。请启动一个副本。',
+            '此时发生故障转移，可能丢失最近的写入。请启动备库。',
           ),
       since: sync.standbys.length === 0 ? sync.changedAt : null,
       command: null,
@@ -219,9 +219,9 @@ export async function modeFindings(reader: LensReader, cluster: Cluster): Promis
       tone: 'note',
       is: say(
         `${scope}: a switchover is scheduled for ${shorten(planned)}`,
-        `${scope}：已计划在 ${shorten(planned)} 切换`,
+        `${scope}：计划在 ${shorten(planned)} 切换主备`,
       ),
-      next: say('The leader changes at that time. To cancel it:', '届时将更换 Leader。此命令取消它：'),
+      next: say('The leader changes at that time. To cancel it:', '届时会切换 Leader。如需取消，请执行：'),
       since: failover === null ? null : changedAt(failover.stat),
       command: harmless(shell`patronictl flush ${scope} switchover`, hasMember),
       path: joinPath(root, 'failover'),
@@ -241,11 +241,11 @@ export function warningsOf(cluster: Cluster): Warning[] {
       text: hasLeader
         ? say(
             `${shorten(leader)} leads ${scope} and writes this znode again. If it stops before that, a member with an empty data directory can create a new, empty database.`,
-            `${shorten(leader)} 是 ${scope} 的 Leader，会重新写入此 znode。如果它在此之前停止，数据目录为空的成员可能会创建一个新的空数据库。`,
+            `${shorten(leader)} 是 ${scope} 的 Leader，会重新写入此节点。如果它在写入前停止，数据目录为空的实例可能新建一个空库。`,
           )
         : say(
             `${scope} has no leader now. Without this znode, a member with an empty data directory creates a new, empty database, and members with the old data refuse to start (“system ID mismatch”).`,
-            `${scope} 目前没有 Leader。没有此 znode，数据目录为空的成员会创建一个新的空数据库，而拥有旧数据的成员将拒绝启动（“system ID mismatch”）。`,
+            `${scope} 目前没有 Leader。一旦缺少此节点，数据目录为空的实例会新建一个空库，保有旧数据的实例则会拒绝启动（“system ID mismatch”）。`,
           ),
       command: null,
     },
@@ -254,7 +254,7 @@ export function warningsOf(cluster: Cluster): Warning[] {
       tone: 'danger',
       text: say(
         `The leader of ${scope} steps down or takes this lock again, and a failover can follow. To move the leader:`,
-        `${scope} 的 Leader 会降级或重新获取此锁，随后可能发生故障转移。要更换 Leader：`,
+        `${scope} 的 Leader 会降级或重新抢锁，可能引发故障转移。如需切换 Leader，请执行：`,
       ),
       command: harmless(shell`patronictl switchover ${scope}`, {
         'there is a leader': hasLeader,
@@ -267,7 +267,7 @@ export function warningsOf(cluster: Cluster): Warning[] {
       tone: 'warn',
       text: say(
         `These are the settings of ${scope}. Change them with:`,
-        `这是 ${scope} 的设置。请用以下命令更改：`,
+        `这是 ${scope} 的配置。请用以下命令修改：`,
       ),
       command: harmless(shell`patronictl edit-config ${scope}`, always),
     },
@@ -276,13 +276,13 @@ export function warningsOf(cluster: Cluster): Warning[] {
       tone: 'danger',
       text: say(
         `Patroni keeps the state of ${scope} here, and needs it to agree on a leader. To remove a cluster that is permanently stopped:`,
-        `Patroni 在此保存 ${scope} 的状态，并依靠它确定 Leader。要移除永久停用的集群：`,
+        `这里保存着 ${scope} 的状态，Patroni 靠它确定 Leader。如需移除已永久停用的集群，请执行：`,
       ),
       command: destructive(
         shell`patronictl remove ${scope}`,
         say(
           'It deletes the cluster’s settings and history from ZooKeeper. A member with an empty data directory can then create a new, empty database.',
-          '它会从 ZooKeeper 删除该集群的设置和历史。之后，数据目录为空的成员可能会创建一个新的空数据库。',
+          '执行后会从 ZooKeeper 中删除集群的配置和历史。之后，数据目录为空的实例可能新建一个空库。',
         ),
         { 'no member is running': members.length === 0 },
       ),

@@ -79,15 +79,15 @@ function memberTable(cluster: Cluster): Report['tables'][number] {
   const { members, leader } = cluster;
   return {
     name: 'members',
-    label: say('Members', '成员'),
+    label: say('Members', '实例'),
     columns: [
-      say('Member', '成员'),
+      say('Member', '实例'),
       say('Host', '主机'),
       say('Role', '角色'),
       say('State', '状态'),
       say('Timeline', '时间线'),
-      say('Behind', '落后'),
-      say('Since', '自'),
+      say('Behind', '落后量'),
+      say('Since', '起始时间'),
     ],
     total: members.length,
     rows: members.map((member): Cell[] => [
@@ -166,7 +166,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       },
       {
         name: 'members',
-        label: say('Members', '成员'),
+        label: say('Members', '实例'),
         value: String(members.length),
         path: joinPath(root, 'members'),
       },
@@ -177,7 +177,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       },
       {
         name: 'failovers',
-        label: say('Leader changes', 'Leader 更换次数'),
+        label: say('Leader changes', 'Leader 切换次数'),
         value: String(failovers.length),
         path: joinPath(root, 'history'),
       },
@@ -185,7 +185,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
     findings: [
       ...leaderFindings(reader, cluster),
       ...missingMembers(cluster),
-      ...persistentFindings(say('A member', '有成员'), members),
+      ...persistentFindings(say('A member', '有 Patroni 实例'), members),
       ...addressFindings(
         members.map((one) => ({ ...one, address: one.host })),
         'postgresql.connect_address',

@@ -24,16 +24,16 @@ const namesOf = (members: readonly Member[]): LocalizedText => listSome(members.
 function allStopped({ root, scope }: Cluster): Finding {
   return {
     ...common,
-    is: say(`No member of ${scope} is running`, `${scope} 没有正在运行的成员`),
+    is: say(`No member of ${scope} is running`, `${scope} 没有正在运行的实例`),
     next: say(
       'Start Patroni on the members, the last leader first.',
-      '请在各成员上启动 Patroni，先启动最后的 Leader。',
+      '请启动各 Patroni 实例，先启动上一任 Leader。',
     ),
     command: destructive(
       'systemctl start patroni',
       say(
         'If a member with older data starts first, it can become leader, and the last commits are lost.',
-        '如果数据较旧的成员先启动，它可能成为 Leader，最后的提交将会丢失。',
+        '数据较旧的实例如果先启动，可能成为 Leader，导致最后提交的事务丢失。',
       ),
       always,
     ),
@@ -48,26 +48,26 @@ function withoutData({ root, scope, members, missing, isInitialized }: Cluster):
     busy.length > 0
       ? say(
           `${names.en} is creating its data directory. Wait for it.`,
-          `${names.zh} 正在创建数据目录。请等待其完成。`,
+          `${names.zh} 正在创建数据目录，请等待。`,
         )
       : isInitialized
         ? say(
             'While the initialize znode exists, the members wait for a leader and create no new database. Start a member that still has the data, or restore a backup. Only to start again with an empty database, remove the cluster:',
-            '只要 initialize znode 存在，各成员就会等待 Leader，而不会创建新数据库。请启动仍有数据的成员，或恢复备份。仅当要从空数据库重新开始时，才移除该集群：',
+            '只要 initialize 节点还在，各实例就会等待 Leader，不会新建数据库。请启动仍有数据的实例，或从备份恢复。只有打算从空库重新开始，才移除集群：',
           )
         : say(
             'Patroni’s logs show why no member bootstraps the database.',
-            'Patroni 的日志会说明为何没有成员初始化数据库。',
+            '没有实例初始化数据库，原因见 Patroni 的日志。',
           );
   return {
     ...common,
-    is: say(`${scope} has no leader, and no member has data`, `${scope} 没有 Leader，也没有成员拥有数据`),
+    is: say(`${scope} has no leader, and no member has data`, `${scope} 没有 Leader，所有实例也都没有数据`),
     next,
     command: destructive(
       shell`patronictl remove ${scope}`,
       say(
         'The members then create a new, empty database. A member with the old data can no longer join.',
-        '各成员随后会创建一个新的空数据库。拥有旧数据的成员将无法再加入。',
+        '各实例随后会新建一个空库，保有旧数据的实例将无法再加入。',
       ),
       {
         'initialize exists': isInitialized,
@@ -84,13 +84,13 @@ function whyNoElection(cluster: Cluster): LocalizedText {
   const running = members.filter(isRunning);
   const candidates = members.filter(isCandidate);
   if (running.length === 0)
-    return say('PostgreSQL is not running on any member.', '没有成员在运行 PostgreSQL。');
+    return say('PostgreSQL is not running on any member.', '所有实例上的 PostgreSQL 都没有运行。');
   if (candidates.length === 0) {
     const names = namesOf(running);
-    return say(`The tag nofailover excludes ${names.en}.`, `标签 nofailover 排除了 ${names.zh}。`);
+    return say(`The tag nofailover excludes ${names.en}.`, `${names.zh} 带有 nofailover 标签，不参与选举。`);
   }
   if (isTrue(config['pause']))
-    return say('Patroni is paused, so it elects none.', 'Patroni 已暂停，因此不会选举。');
+    return say('Patroni is paused, so it elects none.', 'Patroni 已暂停，不会选举。');
   const allowed = [sync.leader, ...sync.standbys];
   const isSync = sync.isOn && sync.leader !== '' && config['synchronous_mode'] !== 'quorum';
   const eligible = candidates.filter(({ name }) => !isSync || allowed.includes(name.toLowerCase()));
@@ -98,15 +98,18 @@ function whyNoElection(cluster: Cluster): LocalizedText {
     const names = listSome(allowed);
     return say(
       `In synchronous mode, Patroni elects only one of these, and none of them is available: ${names.en}.`,
-      `在同步模式下，Patroni 只会从以下成员中选举，而它们都不可用：${names.zh}。`,
+      `同步模式下，Patroni 只从以下实例中选举，但它们都不可用：${names.zh}。`,
     );
   }
   if (eligible.some((one) => isPrimary(one) || lagOf(cluster, one) <= lagMaxOf(cluster)))
-    return say('Patroni’s logs show why it has not elected one.', 'Patroni 的日志会说明为何尚未选出。');
+    return say(
+      'Patroni’s logs show why it has not elected one.',
+      '尚未选出 Leader 的原因见 Patroni 的日志。',
+    );
   const names = namesOf(eligible);
   return say(
     `Patroni elects none, because ${names.en} ${eligible.length === 1 ? 'is' : 'are'} too far behind (maximum_lag_on_failover). Start the last leader if you can.`,
-    `${names.zh} 落后过多（maximum_lag_on_failover），因此 Patroni 不会选举。如有可能，请启动最后的 Leader。`,
+    `${names.zh} 落后太多（maximum_lag_on_failover），Patroni 不会选举。请尽量启动上一任 Leader。`,
   );
 }
 
@@ -130,11 +133,14 @@ function leaderless(cluster: Cluster): Finding {
           ),
     next: joinSentences(
       whyNoElection(cluster),
-      say('To choose a leader yourself:', '此命令手动选择 Leader：'),
+      say('To choose a leader yourself:', '如需手动指定 Leader，请执行：'),
     ),
     command: destructive(
       shell`patronictl failover ${scope}`,
-      say('Commits that the chosen member has not received are lost.', '所选成员尚未收到的提交将会丢失。'),
+      say(
+        'Commits that the chosen member has not received are lost.',
+        '已提交但所选实例还没收到的事务会丢失。',
+      ),
       {
         'a running member may lead': members.some(isCandidate),
         'no member runs as primary': primaries.length === 0,
@@ -158,11 +164,11 @@ export function leaderFindings(reader: LensReader, cluster: Cluster): Finding[] 
         ...common,
         is: say(
           `${scope} has no leader: the lock names ${name}, which is not a member`,
-          `${scope} 没有 Leader：锁指向的 ${name} 不是成员`,
+          `${scope} 没有 Leader：锁指向的 ${name} 不在集群中`,
         ),
         next: say(
           `No member can take over until the session that holds the lock ends. Check whether Patroni is still running on ${name}.`,
-          `在持有锁的会话结束之前，没有成员能够接管。请检查 ${name} 上的 Patroni 是否仍在运行。`,
+          `持有锁的会话结束之前，其他实例无法接管。请检查 ${name} 上的 Patroni 是否仍在运行。`,
         ),
         command: null,
         path,
@@ -181,7 +187,7 @@ export function leaderFindings(reader: LensReader, cluster: Cluster): Finding[] 
       ),
       next: say(
         'Writes that reach it are not replicated to the leader (split brain). Keep clients away from it, and read its Patroni log.',
-        '写入它的数据不会复制到 Leader（脑裂）。请阻止客户端连接它，并查看其 Patroni 日志。',
+        '写入该实例的数据不会复制到 Leader（脑裂）。请阻止客户端访问该实例，并查看它的 Patroni 日志。',
       ),
       command: null,
       path: others[0]!.path,

@@ -20,7 +20,7 @@ import { ledgerFindings, readStorage, storageTable } from './storage';
 const deleteTopic = (topic: string, needs: Preconditions): Command =>
   destructive(
     shell`bin/pulsar-admin topics delete ${topic}`,
-    say('It deletes all messages and subscriptions of the topic.', '它会删除该 topic 的所有消息和订阅。'),
+    say('It deletes all messages and subscriptions of the topic.', '执行后会删除 Topic 的所有消息和订阅。'),
     needs,
   );
 
@@ -47,8 +47,8 @@ async function findingsOf(
     findings.push({
       kind: 'brokers',
       tone: 'danger',
-      is: say('No Pulsar broker is running', '没有正在运行的 Pulsar broker'),
-      next: say('Start the brokers:', '请启动 broker：'),
+      is: say('No Pulsar broker is running', '没有正在运行的 Pulsar Broker'),
+      next: say('Start the brokers:', '请启动 Broker：'),
       since: null,
       command: harmless('bin/pulsar-daemon start broker', always),
       path: joinPath(root, 'loadbalance/brokers'),
@@ -60,17 +60,17 @@ async function findingsOf(
       tone: 'warn',
       is: say(
         'Pulsar has no leader broker, so load is not balanced',
-        '没有 Pulsar broker 担任 Leader，负载不会均衡',
+        'Pulsar 没有 Leader Broker，无法均衡负载',
       ),
       next:
         leader !== null
           ? say(
               `The leader’s znode names ${shorten(leader)}, which is not registered. Check whether that broker is still running.`,
-              `Leader 的 znode 指向未注册的 ${shorten(leader)}。请检查该 broker 是否仍在运行。`,
+              `记录 Leader 的节点指向未注册的 ${shorten(leader)}。请检查该 Broker 是否仍在运行。`,
             )
           : say(
               'The brokers elect one within seconds. If they do not, read their logs.',
-              '各 broker 会在数秒内选举。如果没有，请查看其日志。',
+              '各 Broker 会在几秒内选出 Leader。如果没有选出，请查看 Broker 的日志。',
             ),
       since: null,
       command: null,
@@ -83,9 +83,9 @@ async function findingsOf(
       tone: 'warn',
       is: say(
         'Pulsar policies cannot be changed: the policies-readonly flag is set',
-        '无法更改 Pulsar 的策略：已设置标志 policies-readonly',
+        'Pulsar 的策略无法修改：已设置 policies-readonly 标志',
       ),
-      next: say('If maintenance is over, delete this znode.', '如果维护已结束，请删除此 znode。'),
+      next: say('If maintenance is over, delete this znode.', '如果维护已结束，请删除此节点。'),
       since: createdAt(readOnly),
       command: null,
       path: flag,
@@ -107,7 +107,7 @@ function warningsOf(root: string, needs: Preconditions): Report['warnings'] {
       tone: 'danger',
       text: say(
         'Pulsar records where each topic’s messages are stored here. Without this znode, they are lost. To delete a topic:',
-        '这里记录 topic 的消息位置。没有它，消息会丢失。要删除 topic：',
+        '这里记录着 Pulsar 各 Topic 消息的存储位置。一旦缺少此节点，消息就会丢失。如需删除 Topic，请执行：',
       ),
       command: deleteTopic('TOPIC', needs),
       commandAt: (path) => deleteTopic(topicAt(root, path) ?? 'TOPIC', needs),
@@ -118,7 +118,7 @@ function warningsOf(root: string, needs: Preconditions): Report['warnings'] {
       tone: 'danger' as const,
       text: say(
         'Pulsar’s brokers use this znode. Change policies with Pulsar’s own tool. To show them:',
-        'Pulsar 的 broker 使用此 znode。请用 Pulsar 的工具更改策略。此命令显示它们：',
+        'Pulsar 的 Broker 会使用此节点。请用 Pulsar 自带的工具修改策略。查看策略：',
       ),
       command: harmless('bin/pulsar-admin namespaces policies NAMESPACE', needs),
     })),
@@ -181,10 +181,10 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       ...(await findingsOf(reader, root, names.length, leader, isLeaderGone)),
       ...lockFindings(
         reader,
-        say('The leader broker', 'Leader broker'),
+        say('The leader broker', 'Leader Broker'),
         leaderNode && holderOf(leader ?? '', leaderNode),
       ),
-      ...persistentFindings(say('A broker', '有 broker'), holders),
+      ...persistentFindings(say('A broker', '有 Broker'), holders),
       ...addressFindings(holders, 'advertisedAddress'),
       ...(await bundleFindings(reader, root, registered)),
       ...(await ledgerFindings(reader, root, namespaces)),

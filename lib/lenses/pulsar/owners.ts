@@ -59,7 +59,7 @@ export async function bundleFindings(
     (one) => one.fields['disabled'] === true && reader.now - one.changedAt > unloadMs,
   );
   const findings = persistentFindings(
-    say('The owner of a bundle', '有 bundle 的所有者'),
+    say('The owner of a bundle', '有 Bundle 的所有者'),
     bundles.map((one) => ({ ...one, name: `${one.name} (${addressesIn(one.fields)[0] ?? '?'})` })),
   );
   const common = { since: null, command: null, isBrief: true } as const;
@@ -72,11 +72,11 @@ export async function bundleFindings(
       tone: 'danger',
       is: say(
         `Bundles are owned by ${owners.en}, which is not a registered broker: ${names.en}`,
-        `bundle 的所有者 ${owners.zh} 不是已注册的 broker：${names.zh}`,
+        `Bundle 归属于未注册的 Broker ${owners.zh}：${names.zh}`,
       ),
       next: say(
         'Clients of their topics are sent there until its session ends. Check whether that broker is still running, or is being shut down.',
-        '在其会话结束之前，这些 topic 的客户端都会被引向那里。请检查该 broker 是否仍在运行或正在关闭。',
+        '该 Broker 的会话结束之前，相关 Topic 的客户端仍会路由过去。请检查它是仍在运行，还是正在关闭。',
       ),
       path: orphans[0]!.path,
     });
@@ -87,10 +87,10 @@ export async function bundleFindings(
       ...common,
       kind: 'unloading',
       tone: 'warn',
-      is: say(`Bundles have not finished unloading: ${names.en}`, `bundle 尚未完成卸载：${names.zh}`),
+      is: say(`Bundles have not finished unloading: ${names.en}`, `Bundle 尚未卸载完成：${names.zh}`),
       next: say(
         'Lookups of their topics fail. Read the log of their owner.',
-        '对其 topic 的查找会失败。请查看其所有者的日志。',
+        '相关 Topic 的 Lookup 会失败。请查看所属 Broker 的日志。',
       ),
       path: unloading[0]!.path,
     });

@@ -88,11 +88,11 @@ export async function ledgerFindings(
       tone: 'danger',
       is: say(
         `Topics refer to ledgers that do not exist: ${names.en}`,
-        `topic 引用了不存在的 ledger：${names.zh}`,
+        `Topic 引用的 Ledger 不存在：${names.zh}`,
       ),
       next: say(
         'Consumers stop at such a ledger, and the topic may fail to load. Restore the ledger’s znode if it was deleted by mistake.',
-        '消费者会停在此类 ledger 处，topic 也可能无法加载。如果 ledger 的 znode 是被误删的，请恢复它。',
+        '消费者会卡在这样的 Ledger 上，Topic 也可能无法加载。如果是误删，请恢复 Ledger 的节点。',
       ),
       since: null,
       command: null,
@@ -105,11 +105,11 @@ export async function ledgerFindings(
 export function storageTable(namespaces: readonly Namespace[]): Report['tables'][number] {
   return {
     name: 'namespaces',
-    label: say('Storage by namespace', '各命名空间的存储'),
+    label: say('Storage by namespace', '各命名空间的存储量'),
     columns: [
       say('Namespace', '命名空间'),
-      say('Stored in closed ledgers', '已关闭 ledger 的存储量'),
-      say('Topics read', '已读取的 topic'),
+      say('Stored in closed ledgers', '已关闭 Ledger 的存储量'),
+      say('Topics read', '已读取的 Topic'),
     ],
     total: namespaces.length,
     rows: namespaces.slice(0, 100).map(({ name, path, topics, read, bytes: sum }): Cell[] => [

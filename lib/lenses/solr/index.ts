@@ -52,11 +52,11 @@ function nodeFindings(root: string, entries: readonly ShardReplica[]): Finding[]
     tone: 'warn',
     is: say(
       `The node ${shorten(hostOf(node))} is not live. It has ${counted(replicas, 'replica')}`,
-      `节点 ${shorten(hostOf(node))} 不在线。它有 ${figure(replicas).zh} 个副本`,
+      `实例 ${shorten(hostOf(node))} 已离线。该实例上有 ${figure(replicas).zh} 个副本`,
     ),
     next: say(
       `Check that Solr is running there and can reach ZooKeeper. ${sameZooKeeper.en}`,
-      `请检查那里的 Solr 是否在运行，以及能否连接 ZooKeeper。${sameZooKeeper.zh}`,
+      `请检查对应主机上的 Solr 是否在运行、能否连接 ZooKeeper。${sameZooKeeper.zh}`,
     ),
     since: null,
     command: null,
@@ -81,11 +81,11 @@ function replicaFindings(entries: readonly ShardReplica[]): Finding[] {
       next: isRecovering
         ? say(
             'If it does not become active, read the Solr log there.',
-            '如果它一直未变为 active，请查看那里的 Solr 日志。',
+            '如果迟迟没有变为 active，请查看该实例的 Solr 日志。',
           )
         : say(
             'Read the Solr log there. To make it copy from the leader again:',
-            '请查看那里的 Solr 日志。此命令让它重新从 Leader 复制：',
+            '请查看该实例的 Solr 日志。让副本重新从 Leader 同步：',
           ),
       since: null,
       command: isRecovering
@@ -94,7 +94,7 @@ function replicaFindings(entries: readonly ShardReplica[]): Finding[] {
             curl(`${url}/admin/cores?action=REQUESTRECOVERY&core=${encodeURIComponent(core)}`),
             say(
               'The leader’s index can replace this one. Documents that only this replica has are lost.',
-              'Leader 的索引可能会替换此索引。只有此副本才有的文档将会丢失。',
+              'Leader 的索引可能覆盖此副本的索引，只存在于此副本的文档会丢失。',
             ),
             { 'its address is known': url !== '' },
           ),
@@ -137,16 +137,19 @@ async function overseerFindings(
     findings.push({
       kind: 'overseer',
       tone: 'warn',
-      is: say('Solr has no overseer, so collections cannot be changed', 'Solr 没有 overseer，无法更改集合'),
+      is: say(
+        'Solr has no overseer, so collections cannot be changed',
+        'Solr 没有 Overseer，无法修改 Collection',
+      ),
       next:
         znode !== null
           ? say(
               `The overseer’s znode names ${host}, which is not live. No other node can take over until its session ends. Check whether Solr is still running there.`,
-              `Overseer 的 znode 指向不在线的 ${host}。在其会话结束之前，其他 Solr 实例无法接管。请检查那里的 Solr 是否仍在运行。`,
+              `记录 Overseer 的节点指向已离线的 ${host}。它的会话结束之前，其他实例无法接管。请检查对应主机上的 Solr 是否仍在运行。`,
             )
           : say(
               'Check that Solr is running, and read the logs of its nodes.',
-              '请检查 Solr 是否运行，并查看各节点的日志。',
+              '请检查 Solr 是否在运行，并查看各实例的日志。',
             ),
       since: null,
       command: null,
@@ -159,11 +162,11 @@ async function overseerFindings(
       tone: 'danger',
       is: say(
         `${figure(waiting).en} messages are waiting for Solr’s overseer`,
-        `${figure(waiting).zh} 条消息在等待 Solr 的 overseer`,
+        `${figure(waiting).zh} 条消息等待 Solr 的 Overseer 处理`,
       ),
       next: say(
         `Changes to replicas and collections are queued behind them. ${isActive ? `Read the Solr log on ${host}.` : 'They wait until there is an overseer.'}`,
-        `副本和集合的更改在其后等待。${isActive ? `请查看 ${host} 上的 Solr 日志。` : '它们会一直等到出现 overseer。'}`,
+        `副本和 Collection 的变更都排在这些消息之后。${isActive ? `请查看 ${host} 上的 Solr 日志。` : '选出 Overseer 后才会处理。'}`,
       ),
       since: null,
       command: null,
@@ -191,7 +194,7 @@ async function collectionFindings(
           `The config set ${shorten(config!)} of ${shorten(name)} is missing`,
           `${shorten(name)} 的配置集 ${shorten(config!)} 不存在`,
         ),
-        next: say('Its cores cannot start again. Upload it:', '其 core 无法再次启动。请上传它：'),
+        next: say('Its cores cannot start again. Upload it:', '相关的 Core 将无法再次启动。请上传配置集：'),
         since: null,
         command: harmless(
           shell`bin/solr zk upconfig -n ${config!} -d FOLDER -z ${`HOST:PORT${root === '/' ? '' : root}`}`,
@@ -208,11 +211,11 @@ async function collectionFindings(
         tone: 'warn',
         is: say(
           `The state of ${shorten(one.name)} is ${bytes(one.bytes)}`,
-          `${shorten(one.name)} 的状态有 ${bytes(one.bytes)}`,
+          `${shorten(one.name)} 的状态数据达 ${bytes(one.bytes)}`,
         ),
         next: say(
           'Above jute.maxbuffer, Solr cannot change the collection. Use fewer shards, or per-replica states. To switch to those:',
-          '超过 jute.maxbuffer 后，Solr 无法更改该集合。请减少分片，或使用 per-replica states。此命令切换到后者：',
+          '超过 jute.maxbuffer，Solr 就无法修改这个 Collection。请减少分片，或改用 per-replica states。切换到 per-replica states：',
         ),
         since: null,
         command: harmless(
@@ -253,7 +256,7 @@ function warningsOf(root: string, api: string, toChange: Preconditions): Warning
   const deleteCollection = (name: string) =>
     destructive(
       curl(`${api}/admin/collections?action=DELETE&name=${name}`),
-      say('It deletes all documents of the collection.', '它会删除该集合的所有文档。'),
+      say('It deletes all documents of the collection.', '执行后会删除 Collection 的所有文档。'),
       toChange,
     );
   return [
@@ -262,7 +265,7 @@ function warningsOf(root: string, api: string, toChange: Preconditions): Warning
       tone: 'danger',
       text: say(
         'Without this znode, Solr treats the node as dead and moves its leaders. The node does not register again until it restarts. To stop it, run on its host:',
-        '没有此 znode，Solr 会认为该节点已下线并移走其 Leader。该节点重启前不会再次注册。要停止它，请在那里执行：',
+        '一旦缺少此节点，Solr 会判定实例宕机，并切走上面的 Leader。实例要重启后才会重新注册。如需停止实例，请在所在主机上执行：',
       ),
       command: harmless('bin/solr stop -p PORT', always),
     },
@@ -271,7 +274,7 @@ function warningsOf(root: string, api: string, toChange: Preconditions): Warning
       tone: 'danger',
       text: say(
         'Solr keeps its collections here. Delete one with:',
-        'Solr 在此保存集合。请用以下命令删除集合：',
+        '这里保存着 Solr 的 Collection。如需删除 Collection，请执行：',
       ),
       command: deleteCollection('COLLECTION'),
       commandAt: (path) => deleteCollection(namesBelow(at('collections'), path)[0] ?? 'COLLECTION'),
@@ -282,7 +285,7 @@ function warningsOf(root: string, api: string, toChange: Preconditions): Warning
       tone: 'warn',
       text: say(
         'Collections use this config set after they are reloaded. To reload one:',
-        '集合重新加载后会使用此配置集。此命令重新加载一个集合：',
+        'Collection 重新加载后才会使用此配置集。重新加载 Collection：',
       ),
       command: harmless(curl(`${api}/admin/collections?action=RELOAD&name=COLLECTION`), toChange),
     },
@@ -290,7 +293,7 @@ function warningsOf(root: string, api: string, toChange: Preconditions): Warning
       (path): Warning => ({
         at: at(path),
         tone: 'danger',
-        text: say('All Solr nodes use this znode.', 'Solr 的所有节点都使用此 znode。'),
+        text: say('All Solr nodes use this znode.', '所有 Solr 实例都会使用此节点。'),
         command: null,
       }),
     ),
@@ -331,7 +334,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
     facts: [
       {
         name: 'nodes',
-        label: say('Live nodes', '在线节点'),
+        label: say('Live nodes', '在线实例'),
         value: String(nodes.length),
         path: joinPath(root, 'live_nodes'),
       },
@@ -343,13 +346,13 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       },
       {
         name: 'collections',
-        label: say('Collections', '集合'),
+        label: say('Collections', 'Collection'),
         value: figure(all?.numChildren ?? 0),
         path: joinPath(root, 'collections'),
       },
       {
         name: 'leaderless',
-        label: say('Shards without a leader', '没有 Leader 的分片'),
+        label: say('Shards without a leader', '无 Leader 的分片'),
         value: String(noLeader.size),
       },
     ],

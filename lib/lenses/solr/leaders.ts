@@ -31,13 +31,13 @@ function conflictOf(
   marked: Replica | undefined,
 ): LocalizedText | null {
   const holds = (en: string, zh: string) =>
-    say(`${name} holds the leader’s znode, but ${en}`, `${name} 持有 Leader 的 znode，但${zh}`);
+    say(`${name} holds the leader’s znode, but ${en}`, `${name} 持有记录 Leader 的节点，但${zh}`);
   if (znode.stat.ephemeralOwner === 0n)
-    return say(`the leader’s znode of ${name} is persistent`, `${name} 的 Leader znode 是持久 znode`);
-  if (holder === undefined) return holds('is not a replica of the shard', '它不是该分片的副本');
-  if (!holder.isLive) return holds('its node is not live', '其 Solr 实例不在线');
+    return say(`the leader’s znode of ${name} is persistent`, `${name} 的 Leader 记录是持久节点`);
+  if (holder === undefined) return holds('is not a replica of the shard', '不是此分片的副本');
+  if (!holder.isLive) return holds('its node is not live', '所在实例已离线');
   if (!isUp(holder))
-    return holds(`is in the state “${shorten(holder.state)}”`, `其状态为“${shorten(holder.state)}”`);
+    return holds(`is in the state “${shorten(holder.state)}”`, `状态为“${shorten(holder.state)}”`);
   if (holder.isLeader) return null;
   return marked === undefined
     ? holds('state.json marks no leader', ' state.json 未标记 Leader')
@@ -104,17 +104,17 @@ function outdatedAdvice(shard: Shard, start: LocalizedText, hasCandidate: boolea
   const isMarked = shard.replicas.some(({ isLeader, state }) => isLeader && state === 'active');
   const query = `collection=${encodeURIComponent(shard.collection)}&shard=${encodeURIComponent(shard.name)}`;
   return {
-    reason: say('no running replica has the newest data', '正在运行的副本都没有最新数据'),
+    reason: say('no running replica has the newest data', '运行中的副本都没有最新数据'),
     next: joinSentences(
       start,
       say(
         'After leaderVoteWait (3 minutes by default), a replica with older data may take the lead, which loses the newer documents. Force an election only if none does and the newest data is permanently lost:',
-        '超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 Leader，其缺少的文档将会丢失。仅当没有副本接任且最新数据永久丢失时，才强制选举：',
+        '超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 Leader，较新的文档随之丢失。只有始终无副本接任，且确定最新数据无法找回，才强制选举：',
       ),
     ),
     command: destructive(
       curl(`${api}/admin/collections?action=FORCELEADER&${query}`),
-      say('Documents that the new leader does not have are lost.', '新 Leader 缺少的文档将会丢失。'),
+      say('Documents that the new leader does not have are lost.', '新 Leader 上没有的文档会丢失。'),
       { 'no active replica is marked as leader': !isMarked, 'a replica waits in the election': hasCandidate },
     ),
   };
@@ -127,11 +127,11 @@ async function adviceFor(
   api: string,
 ): Promise<Advice> {
   const { replicas, collection, name } = shard;
-  const readLogs = say('Read the Solr logs of the shard’s nodes.', '请查看该分片所在 Solr 实例的日志。');
+  const readLogs = say('Read the Solr logs of the shard’s nodes.', '请查看此分片所在各实例的 Solr 日志。');
   if (conflict !== null) {
     const remove = say(
       'No replica can replace that znode. Delete it, so that they can elect a leader.',
-      '没有副本能够替换该 znode。请删除它，以便选举 Leader。',
+      '副本都无法替换该节点。请删除节点，以便重新选举 Leader。',
     );
     return plain(znode?.stat.ephemeralOwner === 0n ? remove : readLogs, conflict);
   }
@@ -139,11 +139,11 @@ async function adviceFor(
     return plain(
       say(
         'Add an NRT or TLOG replica, or restore the shard from a backup.',
-        '请添加 NRT 或 TLOG 副本，或从备份恢复该分片。',
+        '请添加 NRT 或 TLOG 副本，或从备份恢复分片。',
       ),
       replicas.length === 0
-        ? say('it has no replica', '它没有副本')
-        : say('it has only PULL replicas', '它只有 PULL 副本'),
+        ? say('it has no replica', '分片没有副本')
+        : say('it has only PULL replicas', '分片只有 PULL 副本'),
     );
   const hosts = [...new Set(replicas.filter(({ isLive }) => !isLive).map(({ node }) => hostOf(node)))];
   const down = listSome(hosts);
@@ -161,9 +161,9 @@ async function adviceFor(
   const state = hasCandidate
     ? say(
         'An election is under way, and can take leaderVoteWait (3 minutes by default).',
-        '选举正在进行，可能需要 leaderVoteWait（默认 3 分钟）。',
+        '正在选举，耗时可能达到 leaderVoteWait（默认 3 分钟）。',
       )
-    : say('No replica is taking part in its election.', '没有副本参与其选举。');
+    : say('No replica is taking part in its election.', '没有副本参与此分片的选举。');
   return plain(joinSentences(state, start));
 }
 

@@ -25,11 +25,11 @@ async function aliasFindings(reader: LensReader, root: string, names: readonly s
         tone: 'warn',
         is: say(
           `The alias ${shorten(alias)} points to a collection that does not exist: ${shown.en}`,
-          `别名 ${shorten(alias)} 指向不存在的集合：${shown.zh}`,
+          `别名 ${shorten(alias)} 指向的 Collection 不存在：${shown.zh}`,
         ),
         next: say(
           'Requests to the alias fail. Create the collection, or change the alias.',
-          '对该别名的请求会失败。请创建该集合，或更改别名。',
+          '访问此别名的请求会失败。请创建 Collection，或修改别名。',
         ),
         path,
         ...common,
@@ -55,11 +55,11 @@ async function statelessFindings(
             tone: 'warn',
             is: say(
               `The collection ${shorten(name)} has no state.json`,
-              `集合 ${shorten(name)} 没有 state.json`,
+              `Collection ${shorten(name)} 缺少 state.json`,
             ),
             next: say(
               'Solr cannot find the collection. If it should exist, restore that znode before any node restarts: older releases delete the cores of unknown collections.',
-              'Solr 找不到该集合。如果它应当存在，请在任何 Solr 实例重启之前恢复该 znode：较旧的版本会删除未知集合的 core。',
+              'Solr 找不到这个 Collection。如果仍需要它，请在任何实例重启之前恢复该节点：旧版本会删除未知 Collection 的 Core。',
             ),
             path: paths[index]!,
             ...common,
@@ -79,7 +79,7 @@ function rangeFinding({ name, path, uncovered }: Collection): Finding {
     ),
     next: say(
       'Documents in that range cannot be written or found. Check in the overseer’s log whether a shard split failed.',
-      '该范围内的文档无法写入或查询。请在 overseer 的日志中检查分片拆分是否失败。',
+      '这个范围内的文档无法写入和查询。请查看 Overseer 的日志，确认分片拆分是否失败。',
     ),
     path,
     ...common,

@@ -50,7 +50,7 @@ test('pages get the command and advice separately, and the application name appe
     command: finding.command!.line,
     dataLoss: finding.command!.dataLoss!.zh,
   });
-  const named = { en: 'Kafka has no controller', zh: 'Kafka 没有 controller' };
+  const named = { en: 'Kafka has no controller', zh: 'Kafka 没有 Controller' };
   expect(
     [problemOf('Kafka'), problemOf('Kafka', named), problemOf('Kafka (/k)', named)].map((one) =>
       sentenceOf(one),

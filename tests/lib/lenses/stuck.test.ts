@@ -104,7 +104,7 @@ test.each<[string, string, Tree, Tree]>([
 test('omits the sentence that introduces a command when the command is omitted', async () => {
   const { next } = findingOf(await onlySeen(offline([2], [1], -1, [1])), 'offline')!;
   expect(next.en).toMatch(/newest data\. No registered broker has a replica\.$/);
-  expect(next.zh).toMatch(/已注册的 broker 都没有其副本。$/);
+  expect(next.zh).toMatch(/已注册的 Broker 上都没有此分区的副本。$/);
 });
 
 test('ClickHouse: reports one problem when all replicas are lost', async () => {
