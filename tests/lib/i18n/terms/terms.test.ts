@@ -77,6 +77,20 @@ test('search ranks name matches first, and returns all terms for an empty query'
 });
 
 test.each([
+  ['节点', 'znode'],
+  ['znode', 'znode'],
+  ['监听', 'watch'],
+  ['watch', 'watch'],
+  ['多数派', 'quorum'],
+  ['法定人数', 'quorum'],
+  ['成员', 'ensemble'],
+  ['单机服务器', 'standalone'],
+  ['服务器编号', 'serverId'],
+])('the Chinese search for %s finds the term %s first', (typed, id) => {
+  expect(findTerms(allTerms(zhCN), typed)[0]?.terms[0]?.id).toBe(id);
+});
+
+test.each([
   ['tickTime', 'cfg.tickTime'],
   ['zookeeper.snapCount', 'cfg.snapCount'],
   ['server.12', 'cfg.server.N'],
