@@ -3,9 +3,9 @@ import type { Translation } from '../../shape';
 
 export const lenses: Translation<typeof source> = {
   notRead: '无法读取：{why}',
-  partlyRead: '仅读取了 {total, number} 个中的 {read, number} 个',
+  partlyRead: '共 {total, number} 个，仅读取了 {read, number} 个',
   rootBelow: '{name} 的数据保存在 {root}。删除此节点会一并删除这些数据。',
   command: '{next} {line}',
   destructiveCommand: '{next}（警告：此命令可能丢失数据。{dataLoss}）{line}',
-  aclUsed: '{name} 正在使用 {root} 中的这些节点，失去访问权限会导致其出错。',
+  aclUsed: '{name} 使用 {root} 下的这些节点，失去访问权限后会出错。',
 };
