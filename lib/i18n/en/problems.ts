@@ -156,7 +156,8 @@ export const problems = {
     sequenceNearEnd: 'Sequence numbers are running out: {value} of {against}',
     certificateNearEnd:
       '{whose, select, console {The console’s TLS certificate} other {The TLS certificate of {member}}} {over, select, yes {has expired} other {expires in {value}}}',
-    answerNearLimit: 'A response is {value}, and clients accept at most {against} by default',
+    answerNearLimit:
+      '{why, select, value {The value of {path}} children {The child list of {path}} other {A response{hasPath, select, yes { for {path}} other {}}}} is {value}, and clients accept at most {against} by default',
     quotaZnodesNearLimit:
       'A quota is {share, select, more {exceeded} all {used up} other {nearly used up}}: {value} of {against} znodes',
     quotaDataNearLimit:

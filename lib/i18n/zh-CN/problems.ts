@@ -10,7 +10,7 @@ export const targetFailure =
   '{why, select, status {返回 HTTP 状态码 {code}} refused {端口拒绝连接} noAddress {主机名无法解析} timeout {响应超时} tls {TLS 连接失败（{code}）} login {邮件服务器拒绝登录} rejected {邮件服务器拒收（{code}）} proxyFailed {无法使用代理 {proxy}（{code}）} proxyRefused {代理 {proxy} 拒绝了请求，HTTP 状态码 {code}} proxyOrTarget {目标或代理 {proxy} 返回 HTTP 状态码 {code}} other {连接失败（{code}）}}';
 
 const beforeStart =
-  '{start, select, compare {这台服务器上可能有在线服务器缺少的写入。启动或修复前，请按恢复向导备份它的数据目录并做对比。} rebuild {不要启动或修复这台服务器：在线的服务器已丢失数据，它可能存有唯一的副本。} inspect {启动或修复前，请按恢复向导备份并检查所有服务器的数据目录。} other {}}';
+  '{start, select, compare {这台服务器上可能有一些写入，是正在提供服务的服务器所没有的。启动或修复前，请按恢复向导备份它的数据目录并做对比。} rebuild {不要启动或修复这台服务器：正在提供服务的服务器已丢失数据，它可能存有唯一的副本。} inspect {启动或修复前，请按恢复向导备份并检查所有服务器的数据目录。} other {}}';
 
 const task = {
   is: '后台任务 {target} {how, select, hanging {已卡住} other {持续失败{cause, select, stored {：无法读取已存储的数据（{what}）} code {（{what}）} other {}}}}',
@@ -81,7 +81,7 @@ export const problems: Translation<typeof source> = {
       '{of, select, disk {{member} 已有 {value}没有完成事务日志写入} other {{member} 上的请求已等待 {value}}}',
     crashLoop: '{member} 在 {against}内崩溃或重启了 {value} 次',
     memberDown: `{known, select, no {${unreached}} other {{how, select, noAddress {${unreached}} noRoute {${unreached}} moved {${unreached}} certificate {${unreached}} ownCertificate {${unreached}} foreign {${unreached}} other {{member} 已离线}}}}${how}`,
-    outOfReach: `{member} {known, select, no {} session {仍在正常工作，但} other {仍在多数派中，但}}控制台无法连接${how}`,
+    outOfReach: `{known, select, no {${unreached}} session {{member} 仍在正常工作，但控制台无法连接} other {{member} 仍在多数派中，但控制台无法连接}}${how}`,
     heavyReads:
       '{what, select, value {{path} 的数据达 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} children {{path} 的子节点列表达 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} below {响应较大：{who, select, client {{client} } console {本控制台} other {客户端}}每秒从 {path} 下读取 {value}} other {响应较大：{who, select, client {{client} } console {本控制台} other {客户端}}每秒从 {member} 读取 {value}}}',
     passingSessions:
@@ -93,8 +93,8 @@ export const problems: Translation<typeof source> = {
       '到 {member} 的网络较慢：每次响应耗时 {value}{compared, select, yes {（其他服务器为 {against}）} other {}}',
     hangs: '请求可能延迟：{member} 响应耗时 {value}{leads, select, yes {，而且它是 Leader} other {}}',
     slowWrites:
-      '写入缓慢：{whose, select, member {{member} 上} other {}}{timed, select, sync {每次 sync 要等待 {value}} other {每次写入耗时 {value}}}',
-    slowReads: '读取缓慢：{member} 上每次读取耗时 {value}',
+      '写入缓慢：{whose, select, member {{member} 上，} other {}}{timed, select, sync {sync 要等待 {value}} other {写入耗时 {value}}}',
+    slowReads: '读取缓慢：{member} 上读取耗时 {value}',
     notJoined:
       '{member} {after, select, start {在 {value}前重启，至今未加入集群} other {正在运行，但未加入集群}}',
     notServing:
@@ -152,7 +152,8 @@ export const problems: Translation<typeof source> = {
     sequenceNearEnd: '顺序节点的序号即将用尽：已用 {value}，上限 {against}',
     certificateNearEnd:
       '{whose, select, console {控制台的 TLS 证书} other {{member} 的 TLS 证书}}{over, select, yes {已过期} other {将在 {value}后过期}}',
-    answerNearLimit: '有一个响应的大小为 {value}，而客户端默认最多接受 {against}',
+    answerNearLimit:
+      '{why, select, value {{path} 的数据} children {{path} 的子节点列表} other {{hasPath, select, yes {读取 {path} 的响应} other {某次响应的大小}}}}达 {value}，而客户端默认最多接收 {against}',
     quotaZnodesNearLimit:
       '{share, select, more {已超出配额} all {配额已用尽} other {配额即将用尽}}：已有 {value} 个节点，上限 {against} 个',
     quotaDataNearLimit:

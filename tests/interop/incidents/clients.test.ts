@@ -94,10 +94,10 @@ test('reports a large value that is read constantly, and its reader', async () =
     expect(english).toMatch(
       /^\/reports\/all is 977 KiB, and 127\.0\.0\.61 reads it \d+ times a second \(\d[\d.]* MiB\/s\)\. /,
     );
-    expect(chinese).toMatch(/^\/reports\/all 大小为 977 KiB，127\.0\.0\.61 每秒读取 \d+ 次（/);
+    expect(chinese).toMatch(/^\/reports\/all 的数据达 977 KiB，127\.0\.0\.61 每秒读取 \d+ 次（/);
   }
   for (const { english } of await linesWith('answerNearLimit', hosts.reader))
-    expect(english).toContain('The znode is /reports/all. 127.0.0.61 reads it');
+    expect(english).toMatch(/^The value of \/reports\/all is 977 KiB, .* 127\.0\.0\.61 reads it/);
 });
 
 test('reports a client that keeps opening and closing sessions', async () => {
@@ -105,7 +105,7 @@ test('reports a client that keeps opening and closing sessions', async () => {
     expect(english).toMatch(
       /^127\.0\.0\.62 opens and closes \d+ sessions a second at 127\.0\.0\.1:\d+\. Each session costs two writes\./,
     );
-    expect(chinese).toMatch(/^127\.0\.0\.62 在 127\.0\.0\.1:\d+ 每秒打开并关闭 \d+ 个会话。/);
+    expect(chinese).toMatch(/^127\.0\.0\.62 每秒在 127\.0\.0\.1:\d+ 上建立并关闭 \d+ 个会话。/);
   }
 });
 
@@ -113,7 +113,7 @@ test('reports a client whose connection keeps breaking', async () => {
   for (const { english, chinese } of await linesWith('breakingConnections', hosts.breaker)) {
     expect(english).toMatch(/^127\.0\.0\.63 keeps losing its connection: \d+ times in the last minute\. /);
     expect(english).toContain('A request larger than the members’ jute.maxbuffer is a common cause');
-    expect(chinese).toMatch(/^127\.0\.0\.63 的连接反复中断：最近一分钟内 \d+ 次。/);
+    expect(chinese).toMatch(/^127\.0\.0\.63 的连接反复中断：最近 1 分钟内 \d+ 次。/);
   }
 });
 
@@ -132,7 +132,7 @@ test('reports a value near the size limit that is read only once', async () => {
   await client.read('/archive/2025/all');
   const { english } = await lineWith('shop', 'answerNearLimit', '/archive/2025/all');
   expect(english).toMatch(
-    /^A response is 1,006 KiB, and clients accept at most 1,024 KiB by default\. The znode is /,
+    /^The value of \/archive\/2025\/all is 1,006 KiB, and clients accept at most 1,024 KiB by default\. /,
   );
   await client.close();
 });
@@ -146,7 +146,7 @@ test('reports a session whose ephemeral paths approach jute.maxbuffer, until it 
   expect(english).toMatch(
     /^The ephemeral znodes of one session \(127\.0\.0\.1:\d+\) below \/segments have 787 KiB of paths, and jute\.maxbuffer is 1,024 KiB\./,
   );
-  expect(chinese).toContain('临时节点路径共 787 KiB');
+  expect(chinese).toContain('临时节点路径总长达 787 KiB');
   expect(problem.tone).toBe('warn');
   await owner.close();
   await untilGone('shop', 'largeSession');
@@ -164,6 +164,6 @@ test('reports a subtree that grows by thousands of znodes, and its writer', asyn
   expect(english).toMatch(
     /^Znodes grew quickly from \d+ to [\d,]+\. About [\d,]+ new znodes are below \/import\. 127\.0\.0\.60:\d+ (probably )?writes there\./,
   );
-  expect(chinese).toMatch(/^节点数快速增长：从 \d+ 个增加到 [\d,]+ 个。\/import 下新增了约 [\d,]+ 个节点。/);
+  expect(chinese).toMatch(/^节点数从 \d+ 快速增加到 [\d,]+。\/import 下新增了约 [\d,]+ 个节点。/);
   await importing.stop();
 });

@@ -74,6 +74,7 @@ function znodes({ znodes: all }: LimitFacts): ProblemOf<LimitKind>[] {
       isCertain: true,
       value: near.value,
       against: near.limit,
+      ...(kind === 'answerNearLimit' && { words: { why: near.kind } }),
       ...atPath(near.path),
     });
   const isSequence = ({ kind }: NearLimit) => kind === 'sequence';

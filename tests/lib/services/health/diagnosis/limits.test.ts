@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { nextSequence, sequenceMax } from '@/lib/base/sequence-numbers';
 import { jutemaxbufferDefault } from '@/lib/client/session-client';
+import { problems as chinese } from '@/lib/i18n/zh-CN/problems';
 import { createdStat } from '@/lib/protocol/data';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { LargeZnodes } from '@/lib/services/core/clusters/large-znodes';
@@ -68,6 +69,30 @@ describe('znodes near a limit', () => {
     large.note('/list', { ...stat, numChildren: 10 }, null);
     large.drop('/locks');
     expect(large.list()).toEqual([]);
+  });
+});
+
+describe('the headline of a response near the limit', () => {
+  const atZnode = (kind: 'value' | 'children') =>
+    problems({
+      znodes: [{ path: '/misc/big', kind, value: 998_400, limit: jutemaxbufferDefault, since: now }],
+    })[0]!;
+  const atMember = () => problems({}, [trail({ largestAnswer: 400 }, { largestAnswer: 998_400 })])[0]!;
+  const { words: _words, ...storedEarlier } = atZnode('value');
+
+  test.each([
+    ['names a value', atZnode('value'), 'The value of /misc/big', '/misc/big 的数据'],
+    ['names a child list', atZnode('children'), 'The child list of /misc/big', '/misc/big 的子节点列表'],
+    ['names no znode if a member reported only the size', atMember(), 'A response', '某次响应的大小'],
+    [
+      'names the path that an earlier release stored',
+      storedEarlier,
+      'A response for /misc/big',
+      '读取 /misc/big 的响应',
+    ],
+  ])('%s', (_title, problem, en, zh) => {
+    expect(sentenceOf(problem)).toBe(`${en} is 975 KiB, and clients accept at most 1,024 KiB by default`);
+    expect(sentenceOf(problem, chinese)).toBe(`${zh}达 975 KiB，而客户端默认最多接收 1,024 KiB`);
   });
 });
 
