@@ -42,7 +42,7 @@ export const load: Translation<typeof source> = {
     rates: '读 {reads}/s · 写 {writes}/s',
     source: '数据来自 mntr，按整个子树统计，不含 /zookeeper。读请求包括本控制台发出的。',
     none: '没有节点读写',
-    noneVisible: '只列出您有权读取整个子树的顶层节点',
+    noneVisible: '只列出您可完整读取的顶层节点',
     filtered: '只列出并统计您有权读取的子树。',
     gaps: {
       refused: '{members} 当时未开放 mntr，缺少相应的读请求。',

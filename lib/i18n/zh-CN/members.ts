@@ -109,7 +109,7 @@ export const members: Translation<typeof source> = {
     title: 'Kerberos',
     test: '测试 Kerberos',
     running: '正在测试…',
-    about: '逐台登录服务器，找出失败的步骤。',
+    about: '在每台服务器上测试 Kerberos 登录，找出失败的步骤。',
     works: '所有服务器的 Kerberos 登录均正常',
     stops: 'Kerberos 登录失败',
     steps: '登录步骤',

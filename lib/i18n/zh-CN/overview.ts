@@ -51,8 +51,8 @@ export const overview: Translation<typeof source> = {
         '{canLose, plural, =0 {不能容忍任何投票服务器故障} other {可容忍 # 台投票服务器故障}}，前提是：{assumes}。',
       weighted: '再有 1 台投票服务器故障，就可能无法写入。',
       leaderless: '有响应的服务器都不接受写入，但不排除其他投票服务器已形成多数派。',
-      dataLost: '集群原有的数据已经不在了。',
-      stalled: 'ZooKeeper 仍在运行，但客户端会一直等待或断开连接。',
+      dataLost: '集群中的数据已不是原来的数据。',
+      stalled: 'ZooKeeper 仍在运行，但客户端在等待响应，或连接中断。',
       refusing: 'ZooKeeper 仍在运行，但客户端无法建立会话。',
       intermittent: 'ZooKeeper 时好时坏，客户端会等待或断开连接。',
       recovered: '最近 5 分钟内服务曾中断。',
@@ -139,9 +139,9 @@ export const overview: Translation<typeof source> = {
       noSessionTried:
         '控制台和客户端都还没有建立会话。启用 latencyProbe 后，控制台会在每台服务器上各建立一个会话。',
       // Tolerance
-      listsAllow: '按各服务器配置的服务器列表，可容忍 1 台投票服务器故障。',
+      listsAllow: '按各服务器配置的服务器列表，至少可容忍 1 台投票服务器故障。',
       disksAssumed:
-        '按各服务器配置的服务器列表，可容忍 1 台投票服务器故障。这里假定 Leader 的磁盘正常，只有 mntr 才能确认（ZooKeeper 3.6 及以上）。',
+        '按各服务器配置的服务器列表，至少可容忍 1 台投票服务器故障。这里假定 Leader 的磁盘正常，只有 mntr 才能确认（ZooKeeper 3.6 及以上）。',
       listsAssumed:
         '在线的投票服务器数量充足。此版本不上报服务器列表和磁盘状态，因此假定各服务器的列表一致，且 Leader 的磁盘正常。',
       singleServer: '单机模式本身没有冗余。',
@@ -286,7 +286,7 @@ export const overview: Translation<typeof source> = {
       '配置的端口上的 AdminServer 似乎属于另一台服务器，因此没有使用。请修改集群的 adminServer。同一主机上有多台服务器时，要逐个列出端口，例如 :8081,8082,8083。',
     notServing: '服务器有响应，但不在多数派中，因此不处理请求。',
     tried: '控制台尝试的地址是 {address}。',
-    enable: '在 zoo.cfg 中添加这行配置，然后重启服务器：',
+    enable: '在 zoo.cfg 中添加这行配置，然后重启 ZooKeeper：',
   },
   guide: {
     title: '看看 ZooKeeper 如何工作',

@@ -54,7 +54,7 @@ export const problems: Translation<typeof source> = {
     identityUnknown:
       '控制台无法判断这是不是某个已知的集群{paused, select, yes {，已暂停为那个集群配置的备份和记录} other {}}',
     loginFailed:
-      '{method, select, kerberos {控制台的 Kerberos 登录失败} other {控制台登录服务器失败}}{reason, select, no {} other {：{reason}}}',
+      '{method, select, kerberos {控制台的 Kerberos 登录失败} other {控制台登录 ZooKeeper 失败}}{reason, select, no {} other {：{reason}}}',
     strangers:
       '{alone, select, yes {{members} 以单机模式运行，没有和其他服务器组成集群} several {以下服务器各自以单机模式运行，没有组成集群：{members}} other {以下服务器不属于同一集群：{members}}}',
     dataLost:
@@ -93,8 +93,8 @@ export const problems: Translation<typeof source> = {
       '到 {member} 的网络较慢：每次响应耗时 {value}{compared, select, yes {（其他服务器为 {against}）} other {}}',
     hangs: '请求可能延迟：{member} 响应耗时 {value}{leads, select, yes {，而且它是 Leader} other {}}',
     slowWrites:
-      '写入缓慢：{whose, select, member {{member} 上，} other {}}{timed, select, sync {sync 要等待 {value}} other {写入耗时 {value}}}',
-    slowReads: '读取缓慢：{member} 上读取耗时 {value}',
+      '{whose, select, member {{member} } other {}}写入缓慢：{timed, select, sync {sync 要等待 {value}} other {耗时 {value}}}',
+    slowReads: '{member} 读取缓慢：耗时 {value}',
     notJoined:
       '{member} {after, select, start {在 {value}前重启，至今未加入集群} other {正在运行，但未加入集群}}',
     notServing:
@@ -193,7 +193,7 @@ export const problems: Translation<typeof source> = {
     mayWrite: '写入很可能来自 <subject></subject>：它每秒发送 {count} 个请求，在有写入的客户端中最多。',
     session: '这个会话属于 <subject></subject>。',
     mayWatch:
-      '这些监听很可能是 <subject></subject> 注册的：它每秒发送 {count} 个请求，其他主机都没有这么大的请求量。',
+      '这些监听很可能是 <subject></subject> 注册的：它每秒发送 {count} 个请求，其他主机的请求量都不足以产生这么多监听。',
     owns: '其中 {count} 个属于 <subject></subject>。',
     reads: '<subject></subject> 每秒读取 {count} 次。',
   },
@@ -232,7 +232,7 @@ export const problems: Translation<typeof source> = {
     recurringStalls:
       '{why, select, paused {请排查这些时间点是否有长时间 GC、swap 或 CPU 限流。} disk {请排查这些时间点还有哪些程序在使用事务日志所在的存储。} other {请对照这些时间点，排查各服务器的 GC 和磁盘 I/O。}}',
     recentOutage: '详细经过见“时间线”。',
-    clientsGone: '控制台自己的会话正常，不代表客户端也正常。请查看任一应用的日志，并排查当时有什么变更。',
+    clientsGone: '控制台自己的会话不能反映客户端的情况。请查看任一应用的日志，并排查当时有什么变更。',
     hostAtLimit: '服务器会拒绝这台主机的新连接。请找出主机上泄漏连接的程序，或调大 maxClientCnxns。',
     memberStalled:
       '{of, select, disk {这台服务器不再返回 ACK，写入只能依靠其他投票服务器。请检查它的磁盘。} other {连到这台服务器的客户端要切换到其他服务器才能恢复。重启前，请先导出线程栈。}}',

@@ -25,7 +25,7 @@ export const evidence: Translation<typeof source> = {
     zxidStill: '{member} 的 zxid 已有 {seconds, number} 秒没有变化',
     outstanding: '{member} 有 {count, plural, other {#}} 个待处理请求',
     probeWaits: '控制台对 {member} 的延迟探测已有 {seconds, number} 秒无响应',
-    noLogWrites: '{member} 在 {seconds, number} 秒内一直在处理写入，却没有完成一次 fsync',
+    noLogWrites: '{member} 在 {seconds, number} 秒内一直在处理写入，却一次 fsync 都没有完成',
     zxidBack: 'zxid 从 {from} 回退到 {to}',
     emptied: '节点数从 {from, number} 降至 {to, number}，相当于空树',
     differsAtZxid:
