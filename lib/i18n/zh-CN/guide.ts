@@ -2,10 +2,10 @@ import type { guide as source } from '../en/guide';
 import type { Translation } from '../shape';
 
 export const guide: Translation<typeof source> = {
-  title: 'ZooKeeper 动手演示',
+  title: '看看 ZooKeeper 如何工作',
   intro:
     '每个场景不到一分钟：在本机运行的服务器上触发一个事件，到真实页面上观察现象，再了解它的用途。结束后自动还原。',
-  close: '关闭演示',
+  close: '关闭引导',
   all: '全部场景',
   goTo: { overview: '打开“概览”', tree: '打开“数据树”', locks: '打开“锁”' },
   more: '示例客户端运行时还有两个场景：锁的交接和配置推送。可在“概览”页启动示例客户端。',
