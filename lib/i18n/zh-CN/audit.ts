@@ -81,6 +81,8 @@ export const audit = {
     clusterRemove: '移除集群',
     snapshotOpen: '打开快照',
     snapshotClose: '关闭快照',
+    bundledStart: '启动内置服务器',
+    bundledStop: '停止内置服务器',
     connectionTest: '测试连接',
     userAdd: '添加用户',
     userEdit: '修改用户',
@@ -139,6 +141,8 @@ export const audit = {
     clusterRemove: '尝试移除集群',
     snapshotOpen: '尝试打开快照',
     snapshotClose: '尝试关闭快照',
+    bundledStart: '尝试启动内置服务器',
+    bundledStop: '尝试停止内置服务器',
     connectionTest: '尝试测试连接',
   },
   requests: {
