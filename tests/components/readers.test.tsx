@@ -28,7 +28,7 @@ function reportOf(
 test('shows no count until the watches are loaded after the change', () => {
   expect(reportOf(null)).toContain('The watches have not been loaded since this change');
   expect(reportOf(null)).not.toContain('0 of 0');
-  expect(reportOf(null, [], 'zh-CN')).toContain('此变更之后尚未读取监听');
+  expect(reportOf(null, [], 'zh-CN')).toContain('变更后还未读取过监听列表');
 });
 
 test('the count is marked as incomplete if a member did not list its watches, before or after the change', () => {

@@ -74,12 +74,12 @@ async function isForEveryone(
 async function openCreate(page: Page, cluster: string): Promise<void> {
   await page.goto(pageUrl(console.url, cluster, 'tree', '/'));
   await page
-    .getByRole('button', { name: /^(Create child|创建子节点)$/ })
+    .getByRole('button', { name: /^(Create child|新建子节点)$/ })
     .first()
     .click();
   await page
     .getByRole('dialog')
-    .getByRole('combobox', { name: /^(Mode|模式)$/ })
+    .getByRole('combobox', { name: /^(Mode|节点类型)$/ })
     .waitFor();
 }
 
@@ -130,7 +130,7 @@ test('a create whose reply was lost shows its actual outcome', async () => {
       const dialog = page.getByRole('dialog');
       await dialog.getByLabel(/^(Name|名称)$/).fill('taken');
       proxy.cutAtReplyTo(ops.create2.code);
-      await dialog.getByRole('button', { name: /^(Create|创建)$/ }).click();
+      await dialog.getByRole('button', { name: /^(Create|新建)$/ }).click();
       await dialog.getByText(/^(Nothing was created, because|未创建：)/).waitFor();
     },
     [/504/],
@@ -216,7 +216,7 @@ test('the quota form is accessible and fits a phone', async () => {
 async function openMembers(page: Page, cluster: string): Promise<void> {
   await page.goto(pageUrl(console.url, cluster, 'members'));
   await page.getByRole('button', { name: /^(More actions|更多操作)$/ }).click();
-  await page.getByRole('menuitem', { name: /^(Change members|更改成员)…$/ }).click();
+  await page.getByRole('menuitem', { name: /^(Change members|调整服务器)…$/ }).click();
   await page.getByRole('dialog').waitFor();
 }
 
@@ -262,11 +262,11 @@ test('the members dialog previews the effect on the quorum, and reconfigures the
 test('the members form is accessible and fits a phone', async () => {
   await isForEveryone(async (page) => {
     await openMembers(page, 'voters');
-    await page.getByRole('button', { name: /^(Add a member|添加成员)$/ }).click();
-    await page.getByLabel(/^(Id \(myid\)|编号（myid）)$/).fill('4');
+    await page.getByRole('button', { name: /^(Add a member|添加服务器)$/ }).click();
+    await page.getByLabel(/^(Id \(myid\)|ID（myid）)$/).fill('4');
     await page.getByLabel(/^(Host|主机)$/).fill('zk4');
-    await page.getByRole('button', { name: /^(Remove server 2|移除 server 2)$/ }).click();
-    await page.getByText(/^(Result|变更结果)$/).waitFor();
+    await page.getByRole('button', { name: /^(Remove server 2|移除 server\.2)$/ }).click();
+    await page.getByText(/^(Result|调整结果)$/).waitFor();
   });
 });
 

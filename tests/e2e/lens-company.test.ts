@@ -45,7 +45,7 @@ describe.each([
     ask: 'Show owner',
     refusal: 'does not allow the four-letter words',
   },
-  { locale: 'zh-CN', providers: '提供者', ask: '查看所有者', refusal: '未开放四字命令' },
+  { locale: 'zh-CN', providers: '提供者', ask: '查看所属会话', refusal: '未开放四字命令' },
 ])('in $locale', ({ locale, providers, ask, refusal }) => {
   test('Applications lists all services of a host in view, and keeps the search in its address', () =>
     inPage(pagePaths.systems('mall'), locale, async (page) => {

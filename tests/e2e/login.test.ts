@@ -39,8 +39,8 @@ const words = {
     wrong: '用户名或密码错误',
     menu: '已登录：ann',
     rights: '我的权限',
-    no: '不可以，没有角色允许此操作',
-    isOut: '您已退出登录',
+    no: '无权限：没有角色允许此操作',
+    isOut: '已退出登录',
   },
 } as const;
 const locales = ['en-GB', 'zh-CN'] as const;

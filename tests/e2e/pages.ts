@@ -56,7 +56,7 @@ export async function replaceValue(page: Page, path: string, text: string): Prom
 
 /** Chooses an item of the value's menu. Several names lead through a submenu. */
 export async function chooseForValue(page: Page, ...names: readonly string[]): Promise<void> {
-  await page.getByRole('button', { name: /^(More value actions|值的更多操作)$/ }).click();
+  await page.getByRole('button', { name: /^(More value actions|更多数据操作)$/ }).click();
   for (const name of names) await page.getByRole('menu').getByText(name, { exact: true }).click();
 }
 

@@ -190,7 +190,7 @@ test('finds pages and actions by their Chinese names, and paths too', async () =
       expect(latin).toEqual([]);
       await page.keyboard.press('Escape');
       await dialog.waitFor({ state: 'detached' });
-      await choose('创建子', '创建子节点');
+      await choose('新建子', '新建子节点');
       await page.getByRole('dialog').getByRole('textbox').and(page.locator(':focus')).waitFor();
       await page.keyboard.press('Escape');
       await choose('会话', '会话');

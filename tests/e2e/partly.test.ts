@@ -88,7 +88,7 @@ test('a hidden path looks the same as one that does not exist', async () => {
   for (const name of ['xmark', 'other']) {
     const { page, close } = await openPageAs(browser, running, 'ann', { locale: 'zh-CN' }, [/status of 403/]);
     await page.goto(address(`/app/${name}`));
-    await page.getByText('您没有查看此路径的权限').waitFor();
+    await page.getByText('没有查看该路径的权限').waitFor();
     const pane = page.getByRole('region', { name: `/app/${name}`, exact: true });
     texts.push((await pane.innerText()).replaceAll(name, ''));
     await close();

@@ -116,7 +116,7 @@ test('a bookmark over the limit is rejected with the reason, and the list shows 
 });
 
 test.each(screens)('bookmarks are accessible in $locale at $viewport.width pixels', async (screen) => {
-  const title = screen.locale === 'zh-CN' ? '书签与最近路径' : 'Bookmarks and recent paths';
+  const title = screen.locale === 'zh-CN' ? '书签与最近访问' : 'Bookmarks and recent paths';
   const { page, faults, close } = await scene.open(screen);
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/'));
   await page.getByRole('region', { name: '/', exact: true }).waitFor();

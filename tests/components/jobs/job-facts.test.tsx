@@ -165,7 +165,7 @@ test.each(['done', 'failed'] as const)(
       state,
     });
     expect(renderedText(<JobProgress view={view} />, 'en')).toContain('40 of 41 changes were made.');
-    expect(renderedText(<JobProgress view={view} />, 'zh-CN')).toContain('已完成 40 / 41 项变更');
+    expect(renderedText(<JobProgress view={view} />, 'zh-CN')).toContain('已完成 40 / 41 条变更');
   },
 );
 
@@ -194,7 +194,7 @@ test('the review names each step and each counter that stays too low, in both la
     /1 znode stays too low: too many numbers to skip \/far .*NodeExists.* reuse old numbers .* \/lock .* to 1,207 \/queue .* \/frozen Until then, anyone/,
   );
   expect(textOf('zh-CN', view)).toMatch(
-    /编号过多 \/far .*NodeExists.* \/lock .* 到 1,207 \/queue .* \/frozen 在此之前，任何人/,
+    /序号过多 \/far .*NodeExists.* \/lock .* 推进到 1,207 \/queue .* \/frozen 在此之前，任何人/,
   );
 });
 

@@ -61,7 +61,7 @@ function pretend(fields: () => Partial<SavedWatch>, ofList: Partial<SavedWatches
 
 test('without a watch, the page says so in Chinese too', async () => {
   open(url, page, 'zh-CN');
-  expect(await screen.findByText('还没有监听')).toBeDefined();
+  expect(await screen.findByText('暂无监听')).toBeDefined();
 });
 
 test('another client’s change is listed with its old and new value, and opens its difference', async () => {

@@ -75,7 +75,7 @@ test('reports failed TLS handshakes with the member and a likely cause', async (
         ),
       );
       expect(line.chinese).toMatch(
-        new RegExp(`^127\\.0\\.0\\.1:${port} 在最近一分钟内拒绝了 \\d+ 个 TLS 连接。`),
+        new RegExp(`^127\\.0\\.0\\.1:${port} 最近 1 分钟内拒绝了 \\d+ 个 TLS 连接。`),
       );
     }),
   );
@@ -88,5 +88,5 @@ test('reports rejected logins on the bundled server, which counts them', async (
   expect(english).toMatch(
     /^127\.0\.0\.1:\d+ rejected \d+ logins in the last minute\. A client keeps retrying with a wrong user name/,
   );
-  expect(chinese).toMatch(/^127\.0\.0\.1:\d+ 在最近一分钟内拒绝了 \d+ 次登录。/);
+  expect(chinese).toMatch(/^127\.0\.0\.1:\d+ 最近 1 分钟内拒绝了 \d+ 次登录。/);
 });

@@ -37,7 +37,7 @@ test('reports each member that is killed, and then the lost quorum', async () =>
   expect(down.english).toContain(
     `${one!.address} is down: its port refuses connections. It serves no clients at its listed address. Possible causes: (1) The process has stopped.`,
   );
-  expect(down.chinese).toContain(`${one!.address} 不可用：其端口拒绝连接`);
+  expect(down.chinese).toContain(`${one!.address} 已离线：端口拒绝连接`);
   await other!.kill();
   const lost = await until('both are missed', async () => {
     const line = await untilFirst('shop', 'noLeader');

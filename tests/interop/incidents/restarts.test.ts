@@ -45,7 +45,7 @@ test('reports a member that cannot join with its data, and clears after the data
   );
   expect(line.problem.tone).toBe('warn');
   expect(line.english).not.toContain('move its data away');
-  expect(line.chinese).toContain('此后一直没有加入其他成员');
+  expect(line.chinese).toContain('至今未加入集群');
   expect((await linesOf('shop')).map(({ problem }) => problem.kind)).toEqual(['notJoined']);
   await follower.halt();
   await rm(data, { recursive: true });
@@ -70,7 +70,7 @@ test('a crash-looping member is one problem, whether it is running or not', asyn
   expect(line.english).toMatch(
     new RegExp(`^${follower.address} crashed or restarted [3-5] times in .*Check its log`),
   );
-  expect(line.chinese).toMatch(/退出并重新启动了 [3-5] 次/);
+  expect(line.chinese).toMatch(/崩溃或重启了 [3-5] 次/);
   await follower.kill();
   await until('the console reads it while it is down', async () => {
     const [first, ...rest] = await linesOf('shop');

@@ -85,7 +85,7 @@ test('reports stuck and ownerless locks with their holders, but not an election'
   expect(stuck.english).toMatch(
     /^ledger-0 at 127\.0\.0\.1 holds \/ledger\/close-of-day, and 5 clients are waiting for it\. Check what the holder is doing/,
   );
-  expect(stuck.chinese).toContain('127.0.0.1 上的 ledger-0 持有 /ledger/close-of-day，5 个客户端在等待');
+  expect(stuck.chinese).toContain('127.0.0.1 上的 ledger-0 持有锁 /ledger/close-of-day，5 个客户端在等待');
   expect(stuck.problem).toMatchObject({ tone: 'warn', origin: { place: { path: '/ledger/close-of-day' } } });
 
   // The Locks page marks the same lock, with the same start time.
@@ -101,7 +101,7 @@ test('reports stuck and ownerless locks with their holders, but not an election'
   expect(blocked.english).toContain(
     `No client can acquire /stock/reorder: the persistent znode ${name} is first in line, and 1 client is waiting. No session owns this znode`,
   );
-  expect(blocked.chinese).toContain(`没有客户端能获得 /stock/reorder：持久节点 ${name} 排在队首`);
+  expect(blocked.chinese).toContain(`所有客户端都拿不到锁 /stock/reorder：持久节点 ${name} 排在队首`);
   for (const { english } of await linesOf('shop')) expect(english).not.toContain('/billing');
 
   await client!.delete(persists, -1);
@@ -145,7 +145,7 @@ test('reports a growing queue that has no consumer, and its producer', async () 
   expect(reported.english).toMatch(
     /^No client is consuming \/jobs\/render: \d+ entries are waiting, and [\d,]+ more arrive each minute\. 127\.0\.0\.1:\d+ (probably )?writes there\./,
   );
-  expect(reported.chinese).toContain('没有客户端消费 /jobs/render：');
+  expect(reported.chinese).toContain('/jobs/render 没有客户端消费：');
   await worker!.delete(first, -1);
   await untilOver('stuckQueue');
   isOver = true;

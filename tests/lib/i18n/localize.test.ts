@@ -5,7 +5,7 @@ import { reason } from '@/lib/services/ensemble/restarts/reasons';
 test('a localized argument is inserted in the language of the message', () => {
   expect(localize('checks.unreadable', { path: '/a', why: localize('checks.why.masked') })).toEqual({
     en: '/a cannot be read: its value is masked',
-    zh: '无法读取 /a：它的值已脱敏',
+    zh: '无法读取 /a：数据已脱敏',
   });
 });
 

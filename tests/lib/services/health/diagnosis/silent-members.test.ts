@@ -37,14 +37,14 @@ function lineOf(then: Partial<ProbeReading>, isCounted: boolean) {
 const down = { up: false, role: 'down', quorumSize: null } as const;
 
 test.each<[Silence, string, string]>([
-  ['refused', 'zk3.shop:2181 is down: its port refuses connections.', '其端口拒绝连接'],
-  ['unreachable', 'zk3.shop:2181 is down: nothing answers at its address.', '其地址没有任何应答'],
-  ['hangs', 'zk3.shop:2181 is down: it accepts connections but does not answer.', '它接受连接但不应答'],
-  ['noAddress', 'cannot reach zk3.shop:2181: its host name does not resolve.', '其主机名无法解析'],
-  ['noRoute', 'cannot reach zk3.shop:2181: there is no route to its address.', '没有到其地址的路由'],
-  ['certificate', 'cannot reach zk3.shop:2181: its TLS certificate is not trusted.', '其 TLS 证书不受信任'],
-  ['ownCertificate', 'it does not accept the console’s TLS certificate.', '它不接受控制台的 TLS 证书'],
-  ['foreign', 'cannot reach zk3.shop:2181: another program answers on its port.', '在其端口应答的是其他程序'],
+  ['refused', 'zk3.shop:2181 is down: its port refuses connections.', '端口拒绝连接'],
+  ['unreachable', 'zk3.shop:2181 is down: nothing answers at its address.', '地址无响应'],
+  ['hangs', 'zk3.shop:2181 is down: it accepts connections but does not answer.', '能建立连接，但无响应'],
+  ['noAddress', 'cannot reach zk3.shop:2181: its host name does not resolve.', '主机名无法解析'],
+  ['noRoute', 'cannot reach zk3.shop:2181: there is no route to its address.', '没有到这个地址的路由'],
+  ['certificate', 'cannot reach zk3.shop:2181: its TLS certificate is not trusted.', 'TLS 证书不受信任'],
+  ['ownCertificate', 'it does not accept the console’s TLS certificate.', '服务器不接受控制台的 TLS 证书'],
+  ['foreign', 'cannot reach zk3.shop:2181: another program answers on its port.', '端口上响应的是其他程序'],
 ])('describes the failure %s in both languages', (silence, english, inChinese) => {
   const lost = lineOf({ ...down, silence }, false);
   expect(lost.problem.kind).toBe('memberDown');
