@@ -106,7 +106,7 @@ export const frame = {
     members: '{count, plural, one {# member} other {# members}}',
     unknownTitle: 'No cluster called “{id}” is configured',
     unknownNext:
-      'It may have been removed or be disabled because a secret is missing, you may not have access to it, or the link may come from another console.',
+      'It may have been removed or stopped, or be disabled because a secret is missing, you may not have access to it, or the link may come from another console.',
   },
   standby: {
     replaced:
@@ -299,8 +299,8 @@ export const frame = {
   },
   notFound: {
     title: 'Page not found',
-    next: 'Check the address, or start from the overview.',
-    home: 'Go to the overview',
+    next: 'Check the address, or return to the console.',
+    home: 'Return to the console',
   },
   crashed: {
     title: 'This page has crashed',

@@ -541,7 +541,7 @@ export const jobs = {
       duringPlan: 'It changed while the plan was made.',
       stopped: 'The job was stopped during its deletion.',
       notRestorable:
-        'It is too large for one transaction, and the console could not restore {znode} after a change. Use Delete subtree instead.',
+        'It is too large for one transaction, and the console could not restore {znode} after a change. Delete it in the tree instead.',
       failed: '{znode} could not be deleted.',
     },
     restored: '{count, plural, one {# deleted znode was} other {# deleted znodes were}} restored.',

@@ -81,7 +81,7 @@ export const restore = {
       'The clocks of the leader and the console differed, so the time may be off by {margin}. A zxid is exact.',
     next: 'Next steps',
     steps:
-      'The archive has the folders {folders} with epoch {epoch}. Stop all members, and move their dataDir and dataLogDir contents aside. Copy each folder into its member’s dataDir, owned by the server’s user. Then start all members.',
+      'The archive has the folders {folders} with epoch {epoch}. Stop all members, and move their dataDir and dataLogDir contents aside. Copy each folder’s contents into its member’s dataDir, owned by the server’s user. Then start all members.',
     command: 'command',
     guide: 'Open the steps to install these folders',
     secrets: 'The archive has all values and password digests, regardless of ACLs. The download is audited.',

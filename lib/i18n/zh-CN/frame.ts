@@ -116,7 +116,7 @@ export const frame: Translation<typeof source> = {
     noRightHint: '您的角色无权修改该集群。',
     members: '{count, number} 台服务器',
     unknownTitle: '未配置名为“{id}”的集群',
-    unknownNext: '可能的原因：集群已移除、因缺少密钥而停用、您无权访问，或链接来自其他控制台。',
+    unknownNext: '可能的原因：集群已移除或停止、因缺少密钥而停用、您无权访问，或链接来自其他控制台。',
   },
   standby: {
     replaced:
@@ -309,8 +309,8 @@ export const frame: Translation<typeof source> = {
   },
   notFound: {
     title: '页面不存在',
-    next: '请检查地址，或返回概览。',
-    home: '返回概览',
+    next: '请检查地址，或返回控制台。',
+    home: '返回控制台',
   },
   crashed: {
     title: '页面出错了',

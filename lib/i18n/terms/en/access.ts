@@ -47,7 +47,7 @@ export const access = {
   world: [
     'world',
     'The scheme world stands for everyone; its only id is anyone.',
-    'Example: `world:anyone:cdrwa` is an open znode. Every client that reaches a member can read, change and delete it.',
+    'Example: `world:anyone:cdrwa` is an open znode. Every client that reaches a member can read and change it, and delete its children.',
     'Even clients that have not logged in match this entry.',
   ],
   auth: [

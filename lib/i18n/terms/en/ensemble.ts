@@ -73,7 +73,7 @@ export const ensemble = {
     'In an election the voters choose one of them as the leader.',
     'It happens when the ensemble starts and when voters lose their leader. The voter with the newest data wins: first the epoch counts, then the zxid, then the server id.',
     'An election usually takes less than a second. Noticing that the leader is gone can take longer, up to `syncLimit` ticks.',
-    'A member that only restarts causes no election. It joins the leader that the others already follow.',
+    'A follower that only restarts causes no election. It joins the leader that the others already follow.',
   ],
   epoch: [
     'Epoch',

@@ -6,7 +6,7 @@ export const basics: SettingTexts['basics'] = {
   entries: {
     dataDir: [
       'The folder for snapshots and for the file `myid`, and for the transaction log unless `dataLogDir` is set.',
-      'If it points to a wrong, empty folder, the server starts without data. `datadir.autocreate=false` prevents this.',
+      'If it points to a wrong, empty folder, the server starts without data. `datadir.autocreate=false` prevents this if the folder is missing.',
     ],
     dataLogDir: [
       'The folder for the transaction log.',

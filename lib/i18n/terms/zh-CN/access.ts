@@ -48,7 +48,7 @@ export const access: Translation<typeof source> = {
   world: [
     'world',
     'world 模式代表所有人，只有 anyone 这一个 id。',
-    '例如：`world:anyone:cdrwa` 表示节点完全开放，能连上服务器的客户端都可以读取、修改和删除。',
+    '例如：`world:anyone:cdrwa` 表示节点完全开放，能连上服务器的客户端都可以读写这个节点，也可以删除它的子节点。',
     '未认证的客户端也匹配这条 ACL。',
   ],
   auth: [

@@ -60,7 +60,7 @@ export const ensemble: Translation<typeof source> = {
     'Observer 同步数据，也为客户端提供服务，但不参与投票。',
     'Observer 不计入多数派，写入不必等待它，所以可用来承载更多客户端。Observer 故障也不影响集群的容错能力。',
     '例如：三台投票服务器在一个机房，Observer 部署在另一个机房，供那里的客户端就近读取。',
-    '配置 Observer 时，在 server 行末尾加上角色：`server.4=zoo4:2888:3888:observer`。',
+    '配置 Observer 时，在 server.N 配置末尾加上角色：`server.4=zoo4:2888:3888:observer`。',
   ],
   quorum: [
     '多数派（Quorum）',
@@ -74,7 +74,7 @@ export const ensemble: Translation<typeof source> = {
     '投票服务器通过选举，从中选出一台作为 Leader。',
     '集群启动或失去 Leader 时会发起选举。数据最新的服务器胜出：先比 epoch，再比 zxid，最后比服务器 ID。',
     '选举通常不到一秒。发现 Leader 失联可能更耗时，最长为 `syncLimit` 个 tick。',
-    '服务器只是重启后重新加入，不会触发选举，而是直接跟随现有的 Leader。',
+    'Follower 重启后重新加入，不会触发选举，而是直接跟随现有的 Leader。',
   ],
   epoch: [
     'epoch',

@@ -2,7 +2,7 @@ import type { SettingTexts } from '../text';
 
 export const members: SettingTexts['members'] = {
   title: '集群的服务器',
-  about: ['各服务器的 server 行、时限和 tick 必须一致，否则可能找不到对方，或互不接受。'],
+  about: ['各服务器的 server.N 配置、时限和 tick 必须一致，否则可能找不到对方，或互不接受。'],
   entries: {
     'server.N': [
       '定义集群中的一台服务器：地址、两个集群内部端口和角色。',
@@ -33,14 +33,14 @@ export const members: SettingTexts['members'] = {
     ],
     peerType: [
       '本服务器是否参与投票：`participant` 参与，`observer` 不参与。',
-      '与 server 行中的角色不一致时，以 server 行为准。',
+      '与 server.N 配置中的角色不一致时，以 server.N 配置为准。',
     ],
     safeResizeEnabled: [
       '防止修改 zoo.cfg 中的服务器列表时丢失写入。',
       '新 Leader 还必须得到原列表中足够多服务器的投票。仅内置服务器支持此配置项。',
     ],
     standaloneEnabled: [
-      '只有一个 server 行时，是否允许以单机模式运行。',
+      '只有一个 server.N 配置时，是否允许以单机模式运行。',
       '设为 `false` 时，以只有一台服务器的集群运行，之后无需重启就能添加服务器。',
     ],
     reconfigEnabled: [
@@ -48,7 +48,7 @@ export const members: SettingTexts['members'] = {
       '实际以 Leader 的配置为准，所以各服务器请保持一致。只有对 `/zookeeper/config` 有写权限的用户才能调整。',
     ],
     dynamicConfigFile: [
-      '开启 `reconfigEnabled` 后，保存 server 行的文件。',
+      '开启 `reconfigEnabled` 后，保存 server.N 配置的文件。',
       '每次动态重配置后，ZooKeeper 会自动写入此文件。服务器运行期间请勿手动编辑。',
     ],
     leaderServes: [
@@ -60,8 +60,8 @@ export const members: SettingTexts['members'] = {
       '仅用于恰好有两台投票服务器的集群，三台时不需要。',
     ],
     quorumListenOnAllIPs: [
-      '在本机所有地址上接受其他服务器的连接，而不限于 server 行中的地址。',
-      '适合容器环境，因为 server 行中的地址在容器内可能不存在。',
+      '在本机所有地址上接受其他服务器的连接，而不限于 server.N 配置中的地址。',
+      '适合容器环境，因为 server.N 配置中的地址在容器内可能不存在。',
     ],
     'multiAddress.enabled': [
       '允许一台服务器配置多个地址，用 `|` 分隔。',

@@ -6,7 +6,7 @@ export const basics: SettingTexts['basics'] = {
   entries: {
     dataDir: [
       '存放快照和 `myid` 文件的目录；未配置 `dataLogDir` 时，也存放事务日志。',
-      '如果误指向空目录，服务器会以空数据启动。配置 `datadir.autocreate=false` 可以避免。',
+      '如果误指向空目录，服务器会以空数据启动。配置 `datadir.autocreate=false` 后，目录不存在时会拒绝启动。',
     ],
     dataLogDir: ['存放事务日志的目录。', '每次写入都要等日志落盘。使用独立的磁盘，写入更快、更稳定。'],
     clientPort: [

@@ -60,7 +60,7 @@ export const connectionTest: Translation<typeof source> = {
     standalone:
       '{members} {count, plural, other {以单机模式运行}}，与其他地址不属于同一个集群。请只列出一台单机服务器，或同一个集群的成员。',
     servers:
-      '{member} 与 {others} 的 server 行没有任何相同的地址，很可能属于不同的集群。请分别添加各个集群。',
+      '{member} 与 {others} 的 server.N 配置没有任何相同的地址，很可能属于不同的集群。请分别添加各个集群。',
     sameId:
       '{members} 报告了相同的 ID {id}。它们可能是同一个成员的多个名称，也可能是 myid 文件相同。每个成员只需列出一次。',
     leaders: '{members} 都报告自己是 Leader。它们可能属于不同的集群，也可能是同一个成员被列出了两次。',
