@@ -9,9 +9,9 @@ export interface EnsembleDraft {
   peerType: LearnerType;
   standaloneEnabled: boolean;
   safeResizeEnabled: boolean;
-  /** 0 if not set, as for the next two. */
   initLimit: number;
   syncLimit: number;
+  /** 0 if not set. */
   connectToLearnerMasterLimit: number;
   leaderConnectDelayDuringRetryMs: number;
   cnxTimeoutMs: number;
@@ -41,8 +41,9 @@ export function ensembleDefaults(): EnsembleDraft {
     peerType: 'participant',
     standaloneEnabled: true,
     safeResizeEnabled: false,
-    initLimit: 0,
-    syncLimit: 0,
+    // The values of Apache's sample file. Its server has no defaults.
+    initLimit: 10,
+    syncLimit: 5,
     connectToLearnerMasterLimit: 0,
     leaderConnectDelayDuringRetryMs: 100,
     cnxTimeoutMs: 5000,

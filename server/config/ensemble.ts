@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { addressesShared, addressesUsedTwice } from '@/server/quorum/addresses';
-import type { HostPort, QuorumConfig, ServerId } from '@/server/quorum/contract';
+import type { HostPort, QuorumConfig } from '@/server/quorum/contract';
 import {
   isHierarchical,
   isQuorumKey,
@@ -10,6 +10,7 @@ import {
 import type { EnsembleConfig } from './ensemble-config';
 import type { EnsembleDraft } from './ensemble-keys';
 import type { ConfigErrors } from './errors';
+import { readMyId } from './myid';
 import { PropertiesError, propertyPairs, repeatedKeys } from '@/lib/base/properties';
 import { makeQuorumTls, makeSasl, type SecurityDraft } from './security-keys';
 import { readTextFile } from '@/lib/store/files/text-file';
@@ -51,7 +52,7 @@ export function makeEnsemble(source: EnsembleSource, faults: ConfigErrors): Ense
   checkMembers(initial, draft, faults);
   // A standalone server would serve its data without asking the earlier voters.
   const isEnsemble = initial.voters.size > 1 || !draft.standaloneEnabled || draft.safeResizeEnabled;
-  const serverId = readMyId(source.dataDir, isEnsemble, faults);
+  const serverId = readMyId({ ...source, members: initial }, isEnsemble, faults);
   if (serverId === null) return noParts;
   const server = initial.servers.get(serverId);
   const clientAddress = server?.clientAddress ?? null;
@@ -198,31 +199,9 @@ function checkMembers(config: QuorumConfig, draft: EnsembleDraft, faults: Config
     faults.add('The server list has one participant and observers; that needs standaloneEnabled=false.');
 }
 
-/** Returns null if the file is missing, which is an error only for an ensemble member. */
-function readMyId(dataDir: string, isEnsemble: boolean, faults: ConfigErrors): ServerId | null {
-  const file = path.join(dataDir, 'myid');
-  let text: string;
-  try {
-    // Only the first line counts, as in Apache. Whitespace around the number is allowed.
-    text = readTextFile(file)
-      .split(/\r\n|\n|\r/, 1)[0]!
-      .trim();
-  } catch (error) {
-    const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT';
-    if (!isMissing) faults.add(`${file} cannot be read: ${(error as Error).message}.`);
-    else if (isEnsemble)
-      faults.add(`${file} is missing: it must hold this server's number, the N of its server.N line.`);
-    return null;
-  }
-  const serverId = /^\+?\d{1,15}$/.test(text) ? Number(text) : NaN;
-  if (serverId >= 0 && serverId <= 255) return serverId;
-  faults.add(`${file} holds "${text.slice(0, 40)}": it must be one whole number from 0 to 255.`);
-  return null;
-}
-
 function checkLimits(draft: EnsembleDraft, faults: ConfigErrors): void {
   for (const key of ['initLimit', 'syncLimit'] as const) {
-    if (draft[key] === 0) faults.add(`${key} is not set: members of an ensemble need it, in ticks.`);
+    if (draft[key] === 0) faults.add(`${key}=0: must be at least 1 tick for a member of an ensemble.`);
   }
   const { minNotificationIntervalMs: least, maxNotificationIntervalMs: most } = draft;
   if (least > most)

@@ -1,7 +1,15 @@
+// A member without these did not start, and a standalone server does not use them.
+const limits = [
+  'default of zoo.cfg ensemble initLimit changed from 0 to 10',
+  'default of zoo.cfg ensemble syncLimit changed from 0 to 5',
+];
+
 /** The differences from each stored surface that are intended. Give a reason for each, and name it in the changelog. */
 export const acceptedBreaks: Readonly<Record<string, readonly string[]>> = {
   '0.6.0-programs': [
     // Batching delayed locks on busy sessions. Releases before 0.6.0 did not batch.
     'default of zoo.cfg server readBatching changed from true to false',
+    ...limits,
   ],
+  '0.7.0-programs': limits,
 };

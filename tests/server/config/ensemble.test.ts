@@ -22,6 +22,8 @@ const write = (name: string, text: string): void => fs.writeFileSync(at(name), t
 const read = (name: string): string => fs.readFileSync(at(name), 'utf8');
 const myid = (text: string): void => write('myid', text);
 const three = 'server.1=h1:1:2\nserver.2=h2:1:2\nserver.3=h3:1:2\n';
+const chooseId =
+  ' Each member needs its own dataDir, and the number of the line with its address and ports (1, 2, 3). Run this with that number for N: echo N > ~/myid';
 const limits = 'initLimit=10\nsyncLimit=5\n';
 
 function load(text: string, flags: readonly string[] = []): ParsedConfig {
@@ -210,12 +212,12 @@ test('clientPort=0 counts as unset, and clientPortAddress requires a port', () =
 });
 
 test.each([
-  ['', '~/myid holds "": it must be one whole number from 0 to 255.'],
-  ['one', '~/myid holds "one": it must be one whole number from 0 to 255.'],
-  ['-1', '~/myid holds "-1": it must be one whole number from 0 to 255.'],
-  ['256', '~/myid holds "256": it must be one whole number from 0 to 255.'],
-  ['1 2', '~/myid holds "1 2": it must be one whole number from 0 to 255.'],
-  ['\n1', '~/myid holds "": it must be one whole number from 0 to 255.'],
+  ['', `~/myid holds "": it must be one whole number from 0 to 255.${chooseId}`],
+  ['one', `~/myid holds "one": it must be one whole number from 0 to 255.${chooseId}`],
+  ['-1', `~/myid holds "-1": it must be one whole number from 0 to 255.${chooseId}`],
+  ['256', `~/myid holds "256": it must be one whole number from 0 to 255.${chooseId}`],
+  ['1 2', `~/myid holds "1 2": it must be one whole number from 0 to 255.${chooseId}`],
+  ['\n1', `~/myid holds "": it must be one whole number from 0 to 255.${chooseId}`],
   ['7', '~/myid says 7, but the server list has only 1, 2, 3: add a line server.7, or correct myid.'],
 ])('reports myid %j as an error and writes no files', (text, fault) => {
   myid(text);
@@ -244,18 +246,16 @@ test('does not report a missing client port if myid is missing, since the server
 test('reports a missing myid', () => {
   fs.rmSync(at('myid'));
   expect(faultsOf(`clientPort=2181\n${limits}${three}`)).toEqual([
-    "~/myid is missing: it must hold this server's number, the N of its server.N line.",
+    `~/myid is missing: it must hold this server's number, the N of its server.N line.${chooseId}`,
   ]);
 });
 
+test('initLimit and syncLimit default to 10 and 5 ticks', () => {
+  const { config } = load(`clientPort=2181\ntickTime=1000\n${three}`);
+  expect(config.ensemble).toMatchObject({ initLimitMs: 10_000, syncLimitMs: 5000 });
+});
+
 test.each([
-  [
-    `${three}`,
-    [
-      'initLimit is not set: members of an ensemble need it, in ticks.',
-      'syncLimit is not set: members of an ensemble need it, in ticks.',
-    ],
-  ],
   [`${limits}${three}server.2=h9:1:2\n`, ['server.2 is set more than once.']],
   [`${limits}${three}server.4=h4:1:2;h4:1\n`, ['server.4 uses h4:1 twice.']],
   [
@@ -277,7 +277,7 @@ test.each([
       'fastleader.minNotificationInterval (70000 ms) must not be above fastleader.maxNotificationInterval (60000 ms).',
     ],
   ],
-  [`${limits}${three}initLimit=0\n`, ['initLimit is not set: members of an ensemble need it, in ticks.']],
+  [`${limits}${three}initLimit=0\n`, ['initLimit=0: must be at least 1 tick for a member of an ensemble.']],
   [`${limits}${three}peerType=leader\n`, ['peerType=leader: must be participant or observer.']],
   [
     `${limits}${three}snapshotSizeFactor=many\n`,
