@@ -9,6 +9,7 @@ import { tuneHeapGrowth } from './runtime/heap-growth';
 import { createLog, type Log } from './runtime/log';
 import { stopOnSignals } from './runtime/stop-signals';
 import { FailureInjector } from './node/failure-injector';
+import { portHolderLines } from './tools/running-servers';
 
 /**
  * The server process: `main.js [-Dname=value …] zoo.cfg`. It exits with 0 after SIGTERM or SIGINT. The other exit codes
@@ -51,7 +52,8 @@ function exitWith(error: unknown): never {
   const systemCode = (error as NodeJS.ErrnoException).code;
   const text =
     known || systemCode !== undefined ? (error as Error).message : ((error as Error).stack ?? String(error));
-  process.stderr.write(`${explain(text, systemCode)}\n`);
+  const lines = [explain(text, systemCode), ...portHolderLines(error, process.env)];
+  process.stderr.write(`${lines.join('\n')}\n`);
   if (error instanceof ServerFailure) process.exit(error.exitCode);
   if (error instanceof ConfigError || isHostUnknown(systemCode)) process.exit(exitConfiguration);
   process.exit(error instanceof StorageError ? exitDataFolder : exitUnexpected);

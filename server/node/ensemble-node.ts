@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { zxidNone } from '@/lib/protocol/zxid';
 import { ElectionConnections } from '@/server/election/connections';
 import type { Notification } from '@/server/election/notification';
@@ -102,6 +103,8 @@ export class EnsembleNode extends ServerNode {
       peer.start(nowMs);
       this.checkFirstStart();
     });
+    // A taken election port is then logged before the line that `zkServer start` waits for.
+    await nextTurn();
   }
 
   private notified(from: ServerId, notification: Notification, nowMs: number): void {

@@ -4,12 +4,19 @@ import fs from 'node:fs';
 /** `ps` reports whole seconds, and some file systems store times with a resolution of two seconds. */
 const toleranceSeconds = 3;
 const timeoutMs = 10_000;
+/** A list of processes includes the class path of every JVM. */
+const outputBytesMax = 64 << 20;
 
 /** Returns a command's output, or null if the command is missing, fails or times out. */
-type RunCommand = (command: string, ...args: string[]) => string | null;
+export type RunCommand = (command: string, ...args: string[]) => string | null;
 
-const runCommand: RunCommand = (command, ...args) => {
-  const options = { encoding: 'utf8', timeout: timeoutMs, windowsHide: true } as const;
+export const runCommand: RunCommand = (command, ...args) => {
+  const options = {
+    encoding: 'utf8',
+    timeout: timeoutMs,
+    maxBuffer: outputBytesMax,
+    windowsHide: true,
+  } as const;
   const { status, stdout } = spawnSync(command, args, options);
   return status === 0 ? stdout : null;
 };

@@ -3,6 +3,7 @@ import { homedir } from 'node:os';
 import path from 'node:path';
 import { userDataDir } from '@/lib/launch/user-data';
 import { replaceFile } from '@/lib/store/files/durable-file';
+import { zkServerLine } from './running-servers';
 
 /**
  * The zoo.cfg that zkServer uses if none is named or found. It is in the user's data folder, because an installed
@@ -28,17 +29,25 @@ const configText = (dataDir: string): string => `\
 # The unit of time, in milliseconds. Session timeouts are between 2 and 20 ticks.
 tickTime=2000
 
+# For an ensemble, in ticks: the time in which a member must join the leader, and in which it must answer.
+initLimit=10
+syncLimit=5
+
 # Snapshots, transaction logs, and the server's log (zkServer.out).
 dataDir=${dataDir.replaceAll('\\', '\\\\')}
 
-# Clients need no password. Set up ACLs or a firewall before you change the address.
+# Clients need no password. Before you change or remove the address, set up ACLs or a firewall, and shorten the list
+# of four-letter words below.
 clientPort=2181
 clientPortAddress=127.0.0.1
 
-# These four-letter words change nothing, and list no znodes or session ids. Try: echo ruok | nc localhost 2181
-4lw.commands.whitelist=conf,dirs,envi,isro,mntr,ruok,srvr,stat,wchs
+# All four-letter words are allowed. Try: echo ruok | nc localhost 2181
+# Some list znodes and session ids, or reset statistics. If other machines can connect, replace * with:
+# conf,dirs,envi,isro,mntr,ruok,srvr,stat,wchs
+4lw.commands.whitelist=*
 
-# If enabled, the AdminServer answers at http://127.0.0.1:8080/commands.
+# If enabled, the AdminServer answers at http://127.0.0.1:8080/commands. Each server on a machine needs its own
+# admin.serverPort.
 admin.enableServer=false
 admin.serverAddress=127.0.0.1
 `;
@@ -95,7 +104,7 @@ export function defaultConfig(invocation: Invocation): { readonly file: string; 
   const places = [...new Set(searched)].map((one) => path.join(one, 'conf')).join(' or ');
   const missing = (reason: string): Error =>
     new Error(
-      `No zoo.cfg was found in ${places}.\n${reason}\nTo use your own file, run: zkServer ${command} /path/to/zoo.cfg`,
+      `No zoo.cfg was found in ${places}.\n${reason}\nTo use your own file, run: zkServer ${command || 'start'} /path/to/zoo.cfg`,
     );
   const folder = defaultFolder(invocation);
   if (folder === null) throw missing('This user has no home folder for a default one.');
@@ -106,7 +115,7 @@ export function defaultConfig(invocation: Invocation): { readonly file: string; 
     throw missing(`The default ${file} is not ${isNew ? 'written' : 'used'}, because ${sign}.`);
   if (!isNew) return { file, isNew };
   if (command !== 'start' && command !== 'start-foreground')
-    throw missing('"zkServer start" writes one for a standalone server.');
+    throw missing(`"zkServer start" writes one for a standalone server: ${file}`);
   try {
     fs.mkdirSync(folder, { recursive: true, mode: 0o700 });
     replaceFile(file, configText(path.join(folder, 'data')), `${file}.${process.pid}.tmp`);
@@ -114,4 +123,29 @@ export function defaultConfig(invocation: Invocation): { readonly file: string; 
     throw missing(`The default ${file} cannot be written (${(error as NodeJS.ErrnoException).code}).`);
   }
   return { file, isNew };
+}
+
+/**
+ * Looks for a named file that does not exist. Returns a copy beside the default zoo.cfg if `named` is its bare name.
+ * For a file of that name in another usual folder, it throws an error that suggests it. Otherwise it returns null.
+ */
+export function findNamedConfig(named: string, invocation: Invocation): string | null {
+  const { command, env, searched } = invocation;
+  const name = path.basename(named);
+  const folder = defaultFolder(invocation);
+  const folders = [
+    ...searched.map((one) => path.join(one, 'conf')),
+    ...searched,
+    ...(folder ? [folder] : []),
+  ];
+  const file = folders
+    .map((one) => path.join(one, name))
+    .find((one) => fs.existsSync(one) && fs.statSync(one).isFile());
+  if (file === undefined) return null;
+  // Most installations have a zoo.cfg, so that name probably means another one.
+  const isCopy = path.dirname(file) === folder && named === name && name !== 'zoo.cfg';
+  if (isCopy && signOfAccident(invocation, folder) === null) return file;
+  throw new Error(
+    `${path.resolve(named)} cannot be read: it does not exist.\nIf you mean ${file}, run: ${zkServerLine(env, command, file)}`,
+  );
 }

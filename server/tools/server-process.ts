@@ -20,11 +20,13 @@ export interface ServerFiles {
   readonly host: string;
   /** The server's key store, which also serves as the client certificate. Null without TLS. */
   readonly keyStore: StoreConfig | null;
+  /** Whether the file describes a member of an ensemble. Null if its dynamic file cannot be read. */
+  readonly isMember: boolean | null;
   readonly pidFile: string;
   readonly outFile: string;
 }
 
-type Environment = Readonly<Record<string, string | undefined>>;
+export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Throws if the file cannot be read, or sets no dataDir. */
 export function locateServer(configFile: string, env: Environment): ServerFiles {
@@ -40,7 +42,8 @@ export function locateServer(configFile: string, env: Environment): ServerFiles 
   }
   const dataDir = findDataFolder(text, 'dataDir')?.path;
   if (dataDir === undefined) throw new Error(`${configFile} does not set dataDir.`);
-  const own = ownServer(settings, dataDir);
+  const lines = serverLines(settings);
+  const own = lines === null ? null : ownServer(lines, dataDir);
   const plain = own?.clientAddress ?? clientAddress(settings, 'clientPort');
   const secure = own?.secureClientAddress ?? clientAddress(settings, 'secureClientPort');
   const isSecure = plain === null && secure !== null;
@@ -52,6 +55,7 @@ export function locateServer(configFile: string, env: Environment): ServerFiles 
     clientPort: port,
     host: isWildcard ? 'localhost' : host,
     keyStore: isSecure ? keyStoreOf(settings, env) : null,
+    isMember: lines === null ? null : isMember(settings, lines),
     pidFile: env.ZOOPIDFILE ?? path.join(dataDir, 'zookeeper_server.pid'),
     outFile: path.join(env.ZOO_LOG_DIR ?? dataDir, 'zkServer.out'),
   };
@@ -91,11 +95,25 @@ function clientAddress(settings: ReadonlyMap<string, string>, key: string): Host
   return port > 0 ? { host: host.replace(/^\[(.*)\]$/, '$1'), port } : null;
 }
 
-/** Returns the server's own line from zoo.cfg or the dynamic file, or null. */
-function ownServer(settings: ReadonlyMap<string, string>, dataDir: string): QuorumServer | null {
+/** Returns the settings that have the server lines: those of zoo.cfg, or of its dynamic file. */
+function serverLines(settings: ReadonlyMap<string, string>): ReadonlyMap<string, string> | null {
   const dynamicFile = settings.get('dynamicConfigFile')?.trim();
   try {
-    const lines = dynamicFile === undefined ? settings : parseProperties(readTextFile(dynamicFile));
+    return dynamicFile === undefined ? settings : parseProperties(readTextFile(dynamicFile));
+  } catch {
+    return null;
+  }
+}
+
+function isMember(settings: ReadonlyMap<string, string>, lines: ReadonlyMap<string, string>): boolean {
+  const count = [...lines.keys()].filter((key) => key.startsWith('server.')).length;
+  const is = (key: string, value: string): boolean => settings.get(key)?.trim().toLowerCase() === value;
+  return count > 1 || (count === 1 && (is('standaloneEnabled', 'false') || is('safeResizeEnabled', 'true')));
+}
+
+/** Returns the server's own line, or null. */
+function ownServer(lines: ReadonlyMap<string, string>, dataDir: string): QuorumServer | null {
+  try {
     const serverId = Number(readTextFile(path.join(dataDir, 'myid')).trim());
     const server = parseServer(serverId, lines.get(`server.${serverId}`) ?? '');
     return typeof server === 'string' ? null : server;

@@ -7,7 +7,8 @@ import { fileURLToPath } from 'node:url';
 import { versionText } from '@/server/admin/version';
 import { keyOptions } from '@/server/transport/tls-stores';
 import { askFourLetterWord } from './ask';
-import { defaultConfig } from './default-config';
+import { defaultConfig, findNamedConfig, type Invocation } from './default-config';
+import { otherServerAnswered, sharedPidFile } from './other-server';
 import { isRunning, locateServer, runningPid, type ServerFiles } from './server-process';
 
 /**
@@ -17,6 +18,9 @@ import { isRunning, locateServer, runningPid, type ServerFiles } from './server-
 
 const usage =
   'Usage: zkServer [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd} [zoo.cfg]';
+
+/** Has no effect, but lets `ps -ef | grep zookeeper` find the server. The script passes it too. */
+const processLabel = '-Dproc_zookeeper';
 
 const startWaitMsMax = 15_000;
 const stopWaitMsMax = 60_000;
@@ -28,17 +32,25 @@ const complain = (text: string): void => void process.stderr.write(`${text}\n`);
 
 function serverCommand(files: ServerFiles): string[] {
   const flags = (process.env.SERVER_NODE_FLAGS ?? '').split(/\s+/).filter((flag) => flag !== '');
-  return [process.execPath, ...flags, fileURLToPath(new URL('./main.js', import.meta.url)), files.configFile];
+  const program = fileURLToPath(new URL('./main.js', import.meta.url));
+  return [process.execPath, ...flags, program, processLabel, files.configFile];
 }
 
-async function queryMode({ host, keyStore }: ServerFiles, clientPort: number): Promise<string | null> {
+/** Returns '' if nothing answers. */
+async function askSrvr({ host, keyStore }: ServerFiles, clientPort: number): Promise<string> {
   try {
     const keys = keyStore === null ? null : keyOptions('ssl.', keyStore);
-    const text = await askFourLetterWord(host, clientPort, 'srvr', askTimeoutMs, keys);
-    return /^Mode: .*$/m.exec(text)?.[0] ?? null;
+    return await askFourLetterWord(host, clientPort, 'srvr', askTimeoutMs, keys);
   } catch {
-    return null;
+    return '';
   }
+}
+
+/** Returns whether the process was started with another file. */
+function noteSharedPidFile(files: ServerFiles, pid: number): boolean {
+  const note = sharedPidFile(files, pid, process.env);
+  if (note !== null) complain(note);
+  return note !== null;
 }
 
 /** Returns the server's output from the byte offset `from` on. */
@@ -56,6 +68,7 @@ async function start(files: ServerFiles): Promise<number> {
   const running = runningPid(files);
   if (running !== null) {
     say(`Starting zookeeper ... already running as process ${running}.`);
+    noteSharedPidFile(files, running);
     return 1;
   }
   fs.mkdirSync(path.dirname(files.outFile), { recursive: true });
@@ -81,10 +94,14 @@ async function start(files: ServerFiles): Promise<number> {
   // As in Apache, a server that is still loading a large snapshot after this time counts as started.
   while (Date.now() < stopMs && child.exitCode === null && child.signalCode === null) {
     // Check the server's own output: if the port is in use, another server would answer a probe.
-    if (outputSince(files, outFrom).includes('Serving clients at ')) break;
+    const output = outputSince(files, outFrom);
+    // A member that cannot bind its election port tries again for a few seconds, and then exits.
+    if (output.includes('Serving clients at ') && !output.includes(' is not bound yet ')) break;
     await delay(pollMs);
   }
   if (child.exitCode === null && child.signalCode === null) {
+    const warnings = outputSince(files, outFrom).match(/(?<=^\S+ )WARN .*/gm);
+    if (warnings !== null) complain(lastLines(warnings.join('\n')));
     say('Starting zookeeper ... STARTED');
     return 0;
   }
@@ -103,6 +120,7 @@ async function stop(files: ServerFiles): Promise<number> {
     fs.rmSync(files.pidFile, { force: true });
     return 0;
   }
+  noteSharedPidFile(files, pid);
   process.kill(pid, 'SIGTERM');
   const stopMs = Date.now() + stopWaitMsMax;
   while (isRunning(pid) && Date.now() < stopMs) await delay(pollMs);
@@ -122,18 +140,24 @@ async function status(files: ServerFiles): Promise<number> {
   }
   const isSecure = files.keyStore !== null;
   say(`Client port found: ${files.clientPort}. Client address: ${files.host}. Client SSL: ${isSecure}.`);
-  const mode = await queryMode(files, files.clientPort);
-  if (mode !== null) {
-    say(mode);
+  const answer = await askSrvr(files, files.clientPort);
+  const mode = /^Mode: (.*)$/m.exec(answer)?.[1] ?? null;
+  const other = answer === '' ? null : await otherServerAnswered(files, files.clientPort, mode, process.env);
+  if (other === null && mode !== null) {
+    say(`Mode: ${mode}`);
     return 0;
   }
-  const pid = runningPid(files);
-  say(
-    pid === null
-      ? 'Error contacting service. It is probably not running.'
-      : `Error contacting service: process ${pid} runs, but does not answer srvr.`,
-  );
+  say(other ?? whyNoMode(files, answer));
   return 1;
+}
+
+function whyNoMode(files: ServerFiles, answer: string): string {
+  if (answer.includes('not currently serving requests') && files.isMember === true)
+    return 'Error contacting service: the member runs, but does not serve clients. It needs a leader, so more than half of the voters must run.';
+  const pid = runningPid(files);
+  return pid === null || noteSharedPidFile(files, pid)
+    ? 'Error contacting service. It is probably not running.'
+    : `Error contacting service: process ${pid} runs, but does not answer srvr.`;
 }
 
 function printCommand(files: ServerFiles): number {
@@ -142,25 +166,43 @@ function printCommand(files: ServerFiles): number {
   return 0;
 }
 
-/** For the script, which then loads the environment files beside this zoo.cfg. */
-function printDefaultConfig([command = '', installation = '', scriptPid = '']: readonly string[]): number {
+function invocationOf([command = '', installation = '', scriptPid = '']: readonly string[]): Invocation {
   const searched = [path.resolve(installation), process.cwd()];
-  const hasTerminal = isatty(0) || isatty(2);
-  const { file, isNew } = defaultConfig({ command, env: process.env, searched, scriptPid, hasTerminal });
+  return { command, env: process.env, searched, scriptPid, hasTerminal: isatty(0) || isatty(2) };
+}
+
+/** For the script, which then loads the environment files beside this zoo.cfg. */
+function printDefaultConfig(invocation: Invocation): number {
+  const { command } = invocation;
+  const { file, isNew } = defaultConfig(invocation);
   if (isNew) complain(`No zoo.cfg was found. Wrote ${file} for a standalone server at 127.0.0.1:2181.`);
   else if (command === 'start-foreground') complain(`Using config: ${file}`);
   say(file);
   return 0;
 }
 
+/** For the script, if the named file does not exist. Prints nothing if no other folder has it. */
+function printNamedConfig(named: string, invocation: Invocation): number {
+  const file = findNamedConfig(named, invocation);
+  if (file === null) return 0;
+  if (invocation.command === 'start-foreground') complain(`Using config: ${file}`);
+  say(file);
+  return 0;
+}
+
 async function main(argv: readonly string[]): Promise<number> {
   const [command = '', named = ''] = argv;
-  if (command === 'default-config' && argv.length === 4) return printDefaultConfig(argv.slice(1));
+  if (command === 'default-config' && argv.length === 4)
+    return printDefaultConfig(invocationOf(argv.slice(1)));
+  if (command === 'named-config' && argv.length === 5)
+    return printNamedConfig(named, invocationOf(argv.slice(2)));
   if (command === 'version') {
     say(`ZooKeeper server of Zoodeck, version: ${versionText}`);
     return 0;
   }
   if (!['start', 'stop', 'restart', 'status', 'print-cmd'].includes(command)) {
+    if (command === '' && named !== '')
+      complain(`Using config: ${path.resolve(named)}${fs.existsSync(named) ? '' : ' (does not exist)'}`);
     complain(usage);
     return 2;
   }

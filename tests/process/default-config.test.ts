@@ -39,13 +39,14 @@ async function run(line: string, env?: Record<string, string>) {
 
 test('the first start writes a zoo.cfg that the other commands find, and logs a refused word once', async () => {
   expect(await run('zkServer start')).toEqual([0, expect.stringContaining(`Wrote ${inDefault('zoo.cfg')}`)]);
+  fs.appendFileSync(inDefault('zoo.cfg'), '4lw.commands.whitelist=ruok\n');
+  expect(await run('zkServer restart')).toEqual([0, expect.stringMatching(/^Using.*\n.*STOPPED\n.*STARTED/)]);
   for (const word of ['dump', 'dump'])
     expect(await fourLetter(2181, word)).toBe('dump is not executed because it is not in the whitelist.\n');
   expect(await fourLetter(2181, 'ruok')).toBe('imok');
   const log = fs.readFileSync(inDefault('data/zkServer.out'), 'utf8');
   expect(log.match(/\w+(?= was refused.*4lw\.commands\.whitelist)/g)).toEqual(['dump']);
   expect(await run('zkServer.sh status')).toEqual([0, expect.stringContaining('Mode: standalone')]);
-  expect(await run('zkServer restart')).toEqual([0, expect.stringMatching(/^Using.*\n.*STOPPED\n.*STARTED/)]);
   fs.writeFileSync(inDefault('java.env'), 'JVMFLAGS=-Xmx4g');
   expect(await run('zkServer print-cmd')).toEqual([0, expect.stringContaining('old-space-size=4096')]);
   expect(await run('zkServer stop')).toEqual([0, expect.stringContaining('STOPPED')]);

@@ -1,10 +1,11 @@
+import { once } from 'node:events';
 import fs from 'node:fs';
-import { createServer, type AddressInfo } from 'node:net';
+import { connect, createServer, type AddressInfo } from 'node:net';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { versionText } from '@/server/admin/version';
 import { oldestNode } from '@/lib/launch/node-version.mjs';
-import { startChild } from '../support/child';
+import { runToEnd, startChild, type Child } from '../support/child';
 import { fourLetter } from '../support/four-letter';
 import { root, zooCfg } from '../support/member';
 import { freePort, freePorts } from '../support/ports';
@@ -138,6 +139,130 @@ test('start fails if another server holds the client port', async () => {
   });
 });
 
+const holdsPort = 'Each server on a machine needs its own ports.';
+
+/** Writes a copy of zoo.cfg with more lines, which override the earlier ones. */
+function copyWith(name: string, lines: string): string {
+  fs.writeFileSync(path.join(home, name), `${fs.readFileSync(configFile, 'utf8')}${lines}\n`);
+  return path.join(home, name);
+}
+
+/** The lines that make a server the only member of an ensemble. */
+async function memberLines(): Promise<string> {
+  const [quorum, election] = await freePorts(2);
+  return `standaloneEnabled=false\nserver.1=127.0.0.1:${quorum}:${election}`;
+}
+
+async function serving(command: string, args: readonly string[]): Promise<Child> {
+  const child = startChild(command, args, { cwd: home });
+  onTestFinished(async () => void (await child.stop()));
+  await until('it serves', async () => (await fourLetter(port, 'srvr')).includes('Mode') || undefined);
+  return child;
+}
+
+test('a foreground server is listed by ps, and is the server of its own file, even if that is edited or copied', async () => {
+  const { pid } = await serving(script, ['start-foreground', 'zoo.cfg']);
+  expect(await runToEnd('ps', ['-ww', '-o', 'args=', '-p', String(pid)])).toContain('zookeeper');
+  const other = copyWith('other.cfg', `dataDir=${home}/other`);
+  const holder = `Zoodeck's server (process ${pid}), started with ${configFile}.`;
+  const advice = `Stop it in the terminal or service that started it, or run: kill ${pid}\n`;
+  expect(await run('start-foreground', other)).toEqual({
+    code: 1,
+    output: expect.stringContaining(`Port ${port} is held by ${holder} ${holdsPort}\n${advice}`),
+  });
+  expect(await run('status', other)).toEqual({ code: 1, output: expect.stringContaining(holder) });
+  const standalone = { code: 0, output: expect.stringContaining('Mode: standalone') };
+  expect(await run('status', copyWith('same.cfg', 'maxClientCnxns=5'))).toEqual(standalone);
+  fs.appendFileSync(configFile, `dataDir=${home}/moved\n${await memberLines()}`);
+  expect(await run('status', configFile)).toEqual(standalone);
+});
+
+test('a server with the command line of release 0.7.0 is named, reported and stopped', async () => {
+  const server = await serving(process.execPath, [`${root}/dist/server/main.js`, configFile]);
+  fs.writeFileSync(pidFile(), `${server.pid}\n`);
+  expect((await run('start', copyWith('other.cfg', `dataDir=${home}/other`))).output).toContain(
+    `zkServer stop ${configFile}\n`,
+  );
+  expect(await run('status', configFile)).toMatchObject({ code: 0 });
+  expect(await run('stop', configFile)).toMatchObject({ code: 0 });
+  expect(await server.exited).toBe(0);
+});
+
+test('status reports a server that Apache’s script started, but not for another file', async () => {
+  fs.appendFileSync(configFile, 'admin.enableServer=false\n');
+  const { pid } = await serving('/usr/share/zookeeper/bin/zkServer.sh', ['start-foreground', configFile]);
+  expect(await run('status', configFile)).toEqual({
+    code: 0,
+    output: expect.stringContaining('Mode: standalone'),
+  });
+  expect(await run('status', copyWith('other.cfg', `dataDir=${home}/other`))).toEqual({
+    code: 1,
+    output: expect.stringContaining(`Apache ZooKeeper (process ${pid}), started with ${configFile}.`),
+  });
+});
+
+test('behind a forwarded port, as of a container, no process is named, and status compares the mode', async () => {
+  expect(await run('start', configFile)).toMatchObject({ code: 0 });
+  const forwarded = await freePort();
+  const forwarder = createServer({ allowHalfOpen: true }, (socket) => {
+    socket.pipe(connect(port, '127.0.0.1')).pipe(socket);
+  });
+  await once(forwarder.listen(forwarded, '127.0.0.1'), 'listening');
+  onTestFinished(() => void forwarder.close());
+  const outside = `dataDir=${home}/outside\nclientPort=${forwarded}`;
+  expect((await run('start', copyWith('a.cfg', outside))).output).toMatch(/taken by another program.*\n$/);
+  expect(await run('status', 'a.cfg')).toEqual({
+    code: 0,
+    output: expect.stringContaining('Mode: standalone'),
+  });
+  expect(await run('status', copyWith('b.cfg', `${outside}\n${await memberLines()}`))).toEqual({
+    code: 1,
+    output: expect.stringContaining(
+      'it is a standalone server, but this file describes a member of an ensemble.',
+    ),
+  });
+});
+
+test('servers at different addresses may use the same port', async () => {
+  const other = copyWith('other.cfg', `dataDir=${home}/other\nclientPortAddress=127.0.0.2`);
+  try {
+    for (const file of [configFile, other]) expect(await run('start', file)).toMatchObject({ code: 0 });
+    for (const file of [configFile, other]) expect(await run('status', file)).toMatchObject({ code: 0 });
+    const third = copyWith('third.cfg', `dataDir=${home}/third\nclientPortAddress=127.0.0.2`);
+    expect((await run('start', third)).output).toContain(`started with ${other}.`);
+  } finally {
+    await run('stop', other);
+  }
+});
+
+test('a taken AdminServer port names its holder, and start shows the warning of a member that runs without it', async () => {
+  const [admin, second] = await freePorts(2);
+  fs.appendFileSync(
+    configFile,
+    `admin.enableServer=true\nadmin.serverAddress=127.0.0.1\nadmin.serverPort=${admin}\n`,
+  );
+  expect(await run('start', configFile)).toMatchObject({ code: 0 });
+  const other = copyWith('other.cfg', `dataDir=${home}/other\nclientPort=${second}`);
+  expect((await run('start', other)).output).toContain(`Port ${admin} is held by Zoodeck's server`);
+  fs.writeFileSync(path.join(home, 'other/myid'), '1');
+  fs.appendFileSync(other, await memberLines());
+  const started = await run('start', other);
+  await run('stop', other);
+  expect(started).toEqual({ code: 0, output: expect.stringMatching(/^WARN The AdminServer cannot listen/m) });
+});
+
+test('files that share ZOOPIDFILE are pointed out', async () => {
+  fs.writeFileSync(path.join(home, 'zookeeper-env.sh'), `ZOOPIDFILE=${home}/shared.pid`);
+  expect(await run('start', configFile)).toMatchObject({ code: 0 });
+  const other = copyWith('other.cfg', `dataDir=${home}/other\nclientPort=${await freePort()}`);
+  const note = expect.stringContaining(
+    `another file, ${configFile}. Both use ZOOPIDFILE=${home}/shared.pid.`,
+  );
+  expect(await run('start', other)).toEqual({ code: 1, output: note });
+  expect(await run('status', other)).toEqual({ code: 1, output: note });
+  expect(await run('stop', other)).toEqual({ code: 0, output: note });
+});
+
 test.each([
   ['no.such.host.invalid', 2, 'clientPortAddress names a host that is not found'],
   // An address reserved for documentation (RFC 5737), which no machine has.
@@ -192,7 +317,7 @@ test('zoo.cfg is found in --config, and print-cmd shows the command that runs th
   const { code, output } = await run('--config', home, 'print-cmd');
   expect(code).toBe(0);
   expect(output).toBe(
-    `Using config: ${configFile}\n"${process.execPath}" "--max-semi-space-size=32" "${root}/dist/server/main.js" "${configFile}" > "${home}/data/zkServer.out" 2>&1 < /dev/null\n`,
+    `Using config: ${configFile}\n"${process.execPath}" "--max-semi-space-size=32" "${root}/dist/server/main.js" "-Dproc_zookeeper" "${configFile}" > "${home}/data/zkServer.out" 2>&1 < /dev/null\n`,
   );
 });
 

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { loadConfig } from '@/server/config/load';
-import { defaultConfig, type Invocation } from '@/server/tools/default-config';
+import { defaultConfig, findNamedConfig, type Invocation } from '@/server/tools/default-config';
 import { removeDir, tempDir } from '../../support/temp';
 
 let home: string;
@@ -12,15 +12,15 @@ afterEach(() => removeDir(home));
 const at = (name: string): string => path.join(home, name);
 const file = (): string => at('zoodeck-server/zoo.cfg');
 
-const invoke = ({ env, ...rest }: Partial<Invocation> = {}) =>
-  defaultConfig({
-    command: 'start',
-    searched: [at('server'), at('cwd')],
-    scriptPid: '7',
-    hasTerminal: false,
-    env: { XDG_DATA_HOME: home, ...env },
-    ...rest,
-  });
+const invocationWith = ({ env, ...rest }: Partial<Invocation> = {}): Invocation => ({
+  command: 'start',
+  searched: [at('server'), at('cwd')],
+  scriptPid: '7',
+  hasTerminal: false,
+  env: { XDG_DATA_HOME: home, ...env },
+  ...rest,
+});
+const invoke = (invocation?: Partial<Invocation>) => defaultConfig(invocationWith(invocation));
 
 function touch(name: string): void {
   fs.mkdirSync(path.dirname(at(name)), { recursive: true });
@@ -88,4 +88,28 @@ test('only a start writes the default, and reports if it cannot', () => {
     expect(() => invoke({ command })).toThrow('"zkServer start" writes one');
   touch('zoodeck-server');
   expect(() => invoke()).toThrow(`${file()} cannot be written`);
+});
+
+test('the default has the limits that Apache’s members need, and allows all words on loopback only', () => {
+  const written = invoke().file;
+  expect(fs.readFileSync(written, 'utf8')).toContain('\ninitLimit=10\nsyncLimit=5\n');
+  expect(loadConfig([written], {}).config).toMatchObject({
+    fourLetterWords: 'all',
+    clientPortAddress: '127.0.0.1',
+  });
+});
+
+test('only the bare name of a copy beside the default is used, and other matches are suggested', () => {
+  invoke();
+  touch('zoodeck-server/zk1.cfg');
+  touch('server/conf/zk2.cfg');
+  const find = (named: string, invocation?: Partial<Invocation>) =>
+    findNamedConfig(named, invocationWith(invocation));
+  const copy = at('zoodeck-server/zk1.cfg');
+  expect(find('zk1.cfg')).toBe(copy);
+  expect(find('zk3.cfg')).toBeNull();
+  expect(() => find('conf/zk1.cfg')).toThrow(`zkServer start ${copy}`);
+  expect(() => find('zk1.cfg', { env: { INVOCATION_ID: 'a' } })).toThrow(`If you mean ${copy}`);
+  expect(() => find('zoo.cfg', { command: 'stop' })).toThrow(`zkServer stop ${file()}`);
+  expect(() => find('conf/zk2.cfg')).toThrow(`If you mean ${at('server/conf/zk2.cfg')}`);
 });

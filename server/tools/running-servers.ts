@@ -1,0 +1,105 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { shellLine } from '@/lib/base/shell-line';
+import {
+  isSameFile,
+  overlap,
+  processTable,
+  type ProcessEntry,
+  type ProcessTable,
+} from '@/server/runtime/processes';
+import { locateServer, runningPid, type Environment, type ServerFiles } from './server-process';
+
+/** Recognizes the ZooKeeper servers that run on this machine, so that a message can name one and say how to stop it. */
+
+export interface ServerProcess {
+  readonly pid: number;
+  /** `bundled`: the console started it. */
+  readonly kind: 'zoodeck' | 'bundled' | 'apache';
+  /** The file that it was started with. Null if it has none, or if that is unknown. */
+  readonly configFile: string | null;
+}
+
+const apacheMain = /^org\.apache\.zookeeper\.server\.(quorum\.QuorumPeerMain|ZooKeeperServerMain)$/;
+
+/** Many Node programs have a server/main.js. */
+const isOurMain = (word: string): boolean =>
+  /^\/.*\/server\/main\.js$/.test(word) && fs.existsSync(path.join(path.dirname(word), 'zk-server.js'));
+
+function recognize({ pid, words }: ProcessEntry, table: ProcessTable): ServerProcess[] {
+  const at = words.findIndex((word) => apacheMain.test(word) || isOurMain(word));
+  if (at < 1) return [];
+  const [named, ...more] = words.slice(at + 1).filter((word) => !word.startsWith('-D'));
+  const file = named === undefined || more.length > 0 ? null : table.fileOf(pid, named);
+  const isBundled = words.slice(0, at).some((word) => word.endsWith('/launch/follow-parent.js'));
+  const ours = isBundled ? 'bundled' : 'zoodeck';
+  return [{ pid, kind: apacheMain.test(words[at]!) ? 'apache' : ours, configFile: file }];
+}
+
+export const runningServers = (table: ProcessTable = processTable()): ServerProcess[] =>
+  table
+    .list()
+    .filter(({ pid }) => pid !== process.pid)
+    .flatMap((entry) => recognize(entry, table));
+
+/** Returns those of `servers` that have a listening socket on the port, at one of the IP addresses. */
+export function listeningAt(
+  servers: readonly ServerProcess[],
+  addresses: readonly string[],
+  port: number,
+  table: ProcessTable = processTable(),
+): ServerProcess[] {
+  if (servers.length === 0) return [];
+  const pids = servers.map(({ pid }) => pid);
+  const sockets = table
+    .listeners(pids, port)
+    .filter((socket) => addresses.some((address) => overlap(socket.address, address)));
+  return servers.filter(({ pid }) => sockets.some((socket) => socket.pid === pid));
+}
+
+/** Returns the settings in the server's file, or null if it has none that can be read. */
+export function filesOf({ configFile }: ServerProcess, env: Environment): ServerFiles | null {
+  try {
+    return configFile === null ? null : locateServer(configFile, env);
+  } catch {
+    return null;
+  }
+}
+
+export function describeServer({ pid, kind, configFile }: ServerProcess): string {
+  const name = kind === 'apache' ? 'Apache ZooKeeper' : "Zoodeck's server";
+  return `${name} (process ${pid})${configFile === null ? '' : `, started with ${configFile}`}`;
+}
+
+/** The command line that runs this installation's script: with its bare name if the PATH leads to it. */
+export function zkServerLine(env: Environment, ...words: string[]): string {
+  const script = path.resolve(process.argv[1] ?? '', '../../../server/bin/zkServer');
+  const first = (env.PATH ?? '')
+    .split(path.delimiter)
+    .map((folder) => path.join(folder, 'zkServer'))
+    .find((file) => fs.existsSync(file));
+  return shellLine([first !== undefined && isSameFile(first, script) ? 'zkServer' : script, ...words]);
+}
+
+/** Suggests `zkServer stop` only if the pid file that it would read names this process. */
+export function howToStop(server: ServerProcess, env: Environment): string {
+  if (server.kind === 'bundled') return 'The console started it, and stops it when you stop the console.';
+  const files = filesOf(server, env);
+  if (files !== null && runningPid(files) === server.pid)
+    return `To stop it, run: ${zkServerLine(env, 'stop', files.configFile)}`;
+  return `Stop it in the terminal or service that started it, or run: kill ${server.pid}`;
+}
+
+/** Returns lines that name the server that holds the port of a failed `listen`, or none if no such server is found. */
+export function portHolderLines(error: unknown, env: Environment): string[] {
+  if (!(error instanceof Error)) return [];
+  const { code, address, port } = error as NodeJS.ErrnoException & { address?: string; port?: number };
+  if (code !== 'EADDRINUSE' || address === undefined || port === undefined)
+    return portHolderLines(error.cause, env);
+  const [holder] = listeningAt(runningServers(), [address], port);
+  if (holder === undefined) return [];
+  return [
+    `Port ${port} is held by ${describeServer(holder)}. Each server on a machine needs its own ports.`,
+    howToStop(holder, env),
+  ];
+}
