@@ -41,6 +41,7 @@ const needOwnNetwork = globs(
   'process/default-config',
   'process/faults',
   'process/ipv6',
+  'process/local-ensemble',
 );
 const inBrowser = globs('e2e/*', 'install/installed');
 
