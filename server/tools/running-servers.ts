@@ -83,7 +83,8 @@ export function zkServerLine(env: Environment, ...words: string[]): string {
 
 /** Suggests `zkServer stop` only if the pid file that it would read names this process. */
 export function howToStop(server: ServerProcess, env: Environment): string {
-  if (server.kind === 'bundled') return 'The console started it, and stops it when you stop the console.';
+  if (server.kind === 'bundled')
+    return 'It belongs to the bundled ensemble. Stop that on its Overview page, or stop the console.';
   const files = filesOf(server, env);
   if (files !== null && runningPid(files) === server.pid)
     return `To stop it, run: ${zkServerLine(env, 'stop', files.configFile)}`;
