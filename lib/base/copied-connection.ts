@@ -23,7 +23,8 @@ export interface CopiedConnection {
 }
 
 /** Full-width punctuation from Chinese keyboards. */
-const fullWidth: Readonly<Record<string, string>> = { '：': ':', '，': ',', '、': ',', '；': ';' };
+const fullWidth: Readonly<Record<string, string>> = { '：': ':', '，': ',', '、': ',', '；': ';', '。': '.' };
+const beforeChroot = /^(?:[^/]*\/\/)?[^/]*/;
 /** Must not match `zookeeper:2181`, which is a host and its port. */
 const scheme =
   /^(?:metadata-store:)?(?:zk|zookeeper|tcp)(?:\+[a-z]+)?:(?:\/\/|(?=(?:\[[^\]]+\]|[^:,;/\s]+):\d))/i;
@@ -98,7 +99,7 @@ export function copiedConnection(given: string, isPasted = false): CopiedConnect
     return { text: '', fault: 'this names Kafka brokers; use zookeeper.connect from their configuration' };
   const { value, isOpenEnded } = copiedValue(given, isPasted);
   const converted = inOwnForm(
-    value.replace(/^[^/]*/, (hosts) => hosts.replace(/[：，、；]/g, (mark) => fullWidth[mark]!)),
+    value.replace(beforeChroot, (hosts) => hosts.replace(/[：，、；。]/g, (mark) => fullWidth[mark]!)),
   );
   const beforeWords = isOpenEnded
     ? /^[^/]*\/\S*(?=\s+(?![\w.-]+:\d)\S)/.exec(converted.text)?.[0]
