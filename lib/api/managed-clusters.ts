@@ -2,6 +2,7 @@ import { union, z } from 'zod';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { parseSshTarget } from '@/lib/base/ssh-target';
 import { clusterColors, clusterLabels, clusterSource } from './clusters';
+import { znodePath } from './common';
 
 /**
  * /api/settings/clusters and /api/settings/connection-test. A request has the keys of the configuration file's cluster
@@ -261,6 +262,31 @@ export const memberTest = z.object({
 });
 export type MemberTest = z.infer<typeof memberTest>;
 
+/** A member of the ensemble that `connect` does not name. */
+export const checkedMember = z.object({
+  /** N of its line `server.N`. */
+  id: z.string(),
+  /** `host:port`, or null with the state `unknown`. */
+  member: z.string().nullable(),
+  /** The configuration does not have this port. */
+  isGuessed: z.boolean(),
+  /**
+   * `confirmed`: it answers with this id and the ensemble's server lines. `unconfirmed`: ZooKeeper answers, but does not
+   * show them. `foreign`: another server or program answers. `unknown`: no address was found or checked.
+   */
+  state: z.enum(['confirmed', 'unconfirmed', 'noAnswer', 'unresolved', 'notAllowed', 'foreign', 'unknown']),
+});
+export type CheckedMember = z.infer<typeof checkedMember>;
+
+export const connectionTestQuery = z.object({
+  checkOthers: z
+    .enum(['true', 'false'])
+    .optional()
+    .describe('Also contacts the members that `connect` does not name, without `auth` and `sasl`'),
+  path: znodePath.optional().describe('The step `login` checks that the credentials can read this znode'),
+});
+export type ConnectionTestQuery = z.output<typeof connectionTestQuery>;
+
 /** POST /api/settings/connection-test */
 export const connectionTestResponse = z.object({
   /** No step of any member failed. */
@@ -272,6 +298,8 @@ export const connectionTestResponse = z.object({
   isPortGuessed: z.boolean().default(false),
   /** How many more members the ensemble has, whose addresses are unknown, not allowed or do not resolve. */
   missingMembers: z.int().default(0),
+  /** With `checkOthers`, the members that `connect` does not name, and what answers at their addresses. */
+  checkedMembers: z.array(checkedMember).default([]),
   /** Why the addresses do not seem to be different members of one ensemble. */
   warnings: z.array(z.object({ en: z.string(), zh: z.string() })).default([]),
   /** `connect` with the other members added, or null if there are none. */

@@ -1,5 +1,5 @@
 import { useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
-import type { ClusterRequest, IdentityAnswer } from '@/lib/api/managed-clusters';
+import type { ClusterRequest, ConnectionTestQuery, IdentityAnswer } from '@/lib/api/managed-clusters';
 import { api, apiKey, apiQuery, invalidate } from './api';
 import { clusterQuery } from './clusters';
 
@@ -57,10 +57,10 @@ export function useIdentityAnswer(id: string) {
   });
 }
 
-export const useConnectionTest = () =>
+export const useConnectionTest = (query: ConnectionTestQuery) =>
   useMutation({
     mutationFn: (body: ClusterRequest) =>
-      api('POST settings/connection-test', { body, timeoutMs: connectionTestTimeoutMs }),
+      api('POST settings/connection-test', { query, body, timeoutMs: connectionTestTimeoutMs }),
   });
 
 /** Also refetches the clusters when the console has loaded a changed file. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { defaultLabel, draftOf, emptyDraft, requestOf } from '@/components/settings/form/draft';
+import { defaultLabel, draftOf, emptyDraft, requestOf, withMembers } from '@/components/settings/form/draft';
 import { draftErrors, serverErrors } from '@/components/settings/form/field-errors';
-import { findingsOf, needsAttention, summaryOf } from '@/components/settings/form/test-outcome';
+import { causeOf, findingsOf, needsAttention, summaryOf } from '@/components/settings/form/test-outcome';
 import { ApiError } from '@/lib/api/errors';
 import { clusterRequest, connectionTestResponse, type ManagedCluster } from '@/lib/api/managed-clusters';
 import { parsed } from '@/lib/services/http';
@@ -48,11 +48,46 @@ test('a connection string alone is valid, and gives the cluster its label', () =
   };
   expect(draftErrors(pasted, [])).toEqual({});
   expect(clusterRequest.parse(requestOf(pasted)).label).toBe('zk1.example.org/kafka');
-  expect(['[::1]:2182', `${'a'.repeat(100)}:1`, 'a:b'].map(defaultLabel)).toEqual([
-    '[::1]:2182',
-    'a'.repeat(60),
-    undefined,
-  ]);
+});
+
+test.each([
+  ['zk1', [], 'zk1'],
+  ['127.0.0.1', [], '127.0.0.1:2181'],
+  ['[::1]:2182', [], '[::1]:2182'],
+  ['zk1/app', ['zk1/app', 'zk1/app (2)'], 'zk1/app (3)'],
+  [`${'a'.repeat(100)}:1`, ['a'.repeat(60)], `${'a'.repeat(56)} (2)`],
+  ['a:b', [], undefined],
+])('the default name of %s beside %j is %s', (connect, taken, expected) => {
+  expect(defaultLabel({ ...emptyDraft, connect }, taken)).toBe(expected);
+});
+
+test('a server on a jump host is named after that host', () => {
+  const far = { ...emptyDraft, connect: 'localhost', ssh: true, 'ssh.jump': 'ops@bastion:22' };
+  expect(defaultLabel(far, [])).toBe('bastion:2181');
+});
+
+test('offered members are added before the chroot of a pasted line', () => {
+  expect(withMembers('zookeeper.connect=a/kafka # prod', ['b:2182'])).toBe('a:2181,b:2182/kafka');
+});
+
+test.each([
+  ['a b c:x', 'member', 'a b c:x'],
+  ['a:2888:3888', 'peerPorts', 'a:2888:3888'],
+  ['fe80::1', 'ipv6', 'fe80::1'],
+  ['a:70000', 'port', 'a:70000'],
+  ['a/x/../y', 'chroot', '/x/../y'],
+  ['a:1/x,b:2/y', 'chrootOnce', 'a:1,b:2/x'],
+  ['zookeeper.connect=a:1/x y', 'chrootSpaces', '', 'a:1/x'],
+  [Array.from({ length: 101 }, (_, index) => `m${index}`).join(), 'tooMany', '101'],
+  ['a,a:2181', 'twice', 'a:2181'],
+  ['zookeeper://ann:s3cret@a:1', 'password', '', 'a:1'],
+  ['kafka-topics.sh --bootstrap-server a:9092', 'brokers', ''],
+  ['nacos://a:8848', 'scheme', 'nacos://', 'a:8848'],
+  ['/app', 'other', ''],
+])('the error in %.40s has its own text in the catalogue', (connect, kind, value, suggestion = undefined) => {
+  expect(draftErrors({ ...emptyDraft, connect }, [])).toEqual({
+    connect: { kind: `connect.${kind}`, value, suggestion },
+  });
 });
 
 test('an incomplete digest credential is an error, even if a secret is stored', () => {
@@ -83,6 +118,7 @@ test('server errors appear at their fields', () => {
     error = thrown;
   }
   expect(Object.keys(serverErrors(error) ?? {}).sort()).toEqual(Object.keys(wrong).sort());
+  expect(Object.values(serverErrors(error)!).filter(({ detail }) => detail !== undefined)).toEqual([]);
   expect(serverErrors(new ApiError('BAD_REQUEST', '', { faults: ['ssh: needs a key'] }))).toBeNull();
 });
 
@@ -114,6 +150,11 @@ test('a missing chroot, a login warning or mismatched addresses need attention b
   ];
   expect(results.map(summaryOf)).toEqual(['chroot', 'login', 'mismatch', 'all']);
   expect(results.map(needsAttention)).toEqual([true, true, true, false]);
+});
+
+test('advice on four-letter words is never the cause of a failure', () => {
+  expect(causeOf(testResult({ mntr: 'line', conf: 'line' }))).toBeUndefined();
+  expect(causeOf(testResult({ mntr: 'line', session: null }))!.steps[0]!.step).toBe('session');
 });
 
 test('a line of zoo.cfg is shown once for all steps and members that need it', () => {

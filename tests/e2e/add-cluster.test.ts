@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { ManagedClustersResponse } from '@/lib/api/managed-clusters';
 import { permissions } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
 import { startApacheEnsemble, type Ensemble } from '../support/ensemble';
@@ -8,7 +9,7 @@ import { axeFaults, axeFaultsLightAndDark } from './axe';
 import { replaceValue } from './pages';
 import { setStage, type Stage } from './scene';
 
-// A console with an empty data folder and no configuration, and three Apache members with a znode that needs credentials.
+// A console with an empty data folder and no configuration, and a tutorial's three Apache members, with a znode that needs credentials.
 const password = 'digest-password';
 const patience = { timeout: 60_000 };
 let ensemble: Ensemble;
@@ -16,7 +17,7 @@ let stage: Stage;
 let owner: ReturnType<typeof connectTo>;
 beforeAll(async () => {
   [ensemble, stage] = await Promise.all([
-    startApacheEnsemble(3, { listsClientPorts: true }),
+    startApacheEnsemble(3, { hasAdjacentPorts: true, isStock: true }),
     setStage([], {}),
   ]);
   const credentials = [{ scheme: 'digest', auth: Buffer.from(`ann:${password}`) }];
@@ -40,38 +41,42 @@ afterAll(async () => {
 
 test('a newcomer adds three Apache members with digest credentials, first with a typo, and edits a znode', async () => {
   const { page, faults, close } = await stage.open();
-  await page.goto(stage.console.url);
-  await page.getByRole('heading', { name: 'Overview' }).waitFor();
-  await page.getByRole('main').getByRole('link', { name: 'Add cluster' }).click();
+  await page.goto(`${stage.console.url}${pagePaths.addCluster()}`);
   const connect = page.getByRole('textbox', { name: 'Connection string' });
   const [first, second] = ensemble.members.map(({ address }) => address);
   const typo = `127.0.0.1:${await freePort()}`;
-  await connect.fill(`${first},${second},${typo}`);
+  await connect.fill(`${first},${typo}`);
+  await page.getByRole('button', { name: 'Password, SSH, TLS and more' }).click();
   await page.getByRole('textbox', { name: 'Name', exact: true }).fill('Orders');
-  await page.getByRole('switch', { name: 'Digest authentication' }).click();
   await page.getByLabel('User name').fill('ann');
   await page.keyboard.press('Enter');
   await page.getByText('This field is required.').waitFor();
-  await page.getByLabel('Password', { exact: true }).fill(password);
+  await page.keyboard.type(password);
   await page.keyboard.press('Enter');
-  await page.getByText('Connected to 2 of 3 members').waitFor();
+  await page.getByText('Connected to 1 of 2 members').waitFor();
+  expect(await page.getByRole('main').innerText()).not.toContain('4lw');
+  await page.getByRole('button', { name: 'Show details' }).click();
   const row = page.getByRole('row').filter({ hasText: typo });
   expect((await row.getByRole('cell').allTextContents())[2]).toContain('Failed');
-  await page.getByRole('button', { name: 'Add cluster anyway' }).waitFor();
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Add anyway' }).click();
+  await page.getByRole('button', { name: 'Only these 2' }).waitFor();
 
   await connect.fill(`${first},${first!.replace('127.0.0.1', 'localhost')}`);
   await connect.press('Enter');
   await page.getByText('Connected, but check the connection string').waitFor();
   await page.getByText(/report the same id/).waitFor();
 
-  await connect.fill(first!);
-  await page.getByRole('button', { name: 'Test connection' }).click();
-  await page.getByRole('button', { name: 'Use all members' }).click();
-  await page.getByText('Connected to all 3 members').waitFor();
-  expect((await connect.inputValue()).split(',').sort()).toEqual(ensemble.address.split(',').sort());
+  await connect.fill(`dubbo.registry.address=zookeeper://${second}`);
   await connect.press('Enter');
-  await page.waitForURL(`**${pagePaths.overview('orders')}`);
+  await page.getByRole('button', { name: 'Add all 3' }).and(page.locator(':focus')).waitFor();
+  expect(await axeFaultsLightAndDark(page)).toEqual([]);
+  await page.keyboard.press('Enter');
+  await page.waitForURL(`**${pagePaths.tree('orders')}`);
+  const listed = await fetch(`${stage.console.url}/api/settings/clusters`);
+  const { clusters } = (await listed.json()) as ManagedClustersResponse;
+  const stored = clusters.find(({ id }) => id === 'orders')!.connect;
+  expect(stored.split(',').sort()).toEqual(ensemble.address.split(',').sort());
   await page.getByRole('button', { name: 'Cluster: Orders. Switch cluster' }).waitFor();
 
   await page.goto(`${stage.console.url}${pagePaths.tree('orders', '/config')}`);

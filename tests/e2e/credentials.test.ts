@@ -21,8 +21,8 @@ async function createClosed(port: number, users: readonly string[]): Promise<voi
 
 async function enterCredentials(page: Page, user: string): Promise<void> {
   await page.getByRole('link', { name: 'Add credentials' }).click();
-  await page.locator('[data-digest-user]:focus').fill(user);
-  await page.locator('[type=password]').last().fill('hunter2');
+  await page.getByLabel('User name').and(page.locator(':focus')).fill(user);
+  await page.getByLabel('Password').fill('hunter2');
 }
 
 test('added credentials unlock protected znodes on the bundled server, one user after another', async () => {
@@ -35,6 +35,7 @@ test('added credentials unlock protected znodes on the bundled server, one user 
   await page.goBack();
   await page.getByRole('link', { name: 'Add credentials' }).click();
   await page.getByText('Your unsaved input was restored.').waitFor();
+  expect(await axeFaults(page)).toEqual([]);
   expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain('hunter2');
   await page.keyboard.press('Enter');
   await page.getByText('value of ann').waitFor();

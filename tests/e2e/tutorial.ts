@@ -43,15 +43,11 @@ const znode = '/zoodeck-sample/config/features.json';
 async function connect({ page, setup, label, control, picture }: Reader): Promise<void> {
   await control('link', 'Add cluster', page.getByRole('main')).click();
   await control('textbox', 'Connection string').pressSequentially(setup.ownEnsemble);
+  await control('button', 'Password, SSH, TLS and more').click();
   await control('textbox', 'Name').pressSequentially('Orders');
-  await control('button', 'Test connection').click();
-  await page
-    .getByText(/^(Connected to (all|the)|已连接全部)/)
-    .first()
-    .scrollIntoViewIfNeeded();
   await picture('connect.png');
-  await control('button', 'Add cluster').click();
-  await page.waitForURL('**/c/orders**');
+  await control('button', 'Connect').click();
+  await page.waitForURL('**/c/orders/tree**');
   await page.getByRole('banner').getByRole('button', { name: 'Orders' }).click();
   await page.getByText(label('Bundled ensemble'), { exact: true }).click();
   await page.waitForURL('**/c/local**');

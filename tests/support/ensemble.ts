@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { freePorts } from './ports';
+import { ensemblePorts, freePorts } from './ports';
 import { startMember, type Member, type MemberOptions, type ServerKind } from './member';
 import { removeDir, tempDir } from './temp';
 
@@ -17,15 +17,26 @@ interface ApacheEnsembleOptions extends Pick<MemberOptions, 'flags' | 'heapMb' |
   readonly release?: Exclude<ServerKind, 'zoodeck'>;
   /** The `server.N` lines end with the client address, so that clients can discover the members. */
   readonly listsClientPorts?: boolean;
+  /** The client ports of up to four members ascend with their ids, as in tutorials. */
+  readonly hasAdjacentPorts?: boolean;
 }
 
 /** Starts `size` members together, since none serves before a majority is up. */
 export async function startApacheEnsemble(
   size: number,
-  { release = 'apache', listsClientPorts = false, ...options }: ApacheEnsembleOptions = {},
+  {
+    release = 'apache',
+    listsClientPorts = false,
+    hasAdjacentPorts = false,
+    ...options
+  }: ApacheEnsembleOptions = {},
 ): Promise<Ensemble> {
   const home = await tempDir('ensemble');
   const ports = await freePorts(size * 3);
+  if (hasAdjacentPorts) {
+    const first = await ensemblePorts();
+    for (let index = 0; index < size; index += 1) ports[index * 3] = first + index;
+  }
   const servers = Object.fromEntries(
     Array.from({ length: size }, (_, index) => [
       `server.${index + 1}`,

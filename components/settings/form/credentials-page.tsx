@@ -1,7 +1,7 @@
 'use client';
 
 import { useQueryClient } from '@tanstack/react-query';
-import { useRouter } from 'next/navigation';
+import { useRouter, useSearchParams } from 'next/navigation';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Panel, Skeleton } from '@/components/ui/panel';
@@ -14,7 +14,8 @@ import { ConfigurationPanel } from '../clusters/configuration-panel';
 import { SettingsPage } from '../settings-page';
 import { YamlBlock } from '../yaml-block';
 import { ClusterForm } from './cluster-form';
-import { draftOf, emptyCredential, labelLengthMax } from './draft';
+import { CredentialsForm } from './credentials-form';
+import { draftOf, freeLabel } from './draft';
 import { ManageOff } from './manage-off';
 
 /** Adds credentials where the cluster is defined, and then returns to the znode that needs them. */
@@ -22,32 +23,30 @@ export function CredentialsPage({ id, path }: { readonly id: string; readonly pa
   const t = useTranslations('settings');
   const readable = useReadablePath();
   const query = useManagedClusters();
+  const isFull = useSearchParams().get('form') === 'full';
   const cluster = query.data?.clusters.find((one) => one.id === id && one.inactive !== 'overridden');
   return (
     <SettingsPage title={t('credentials.title', { name: cluster?.label ?? id })} query={query}>
-      {({ block, hosts }) => {
+      {({ block, hosts, clusters }) => {
         if (!query.isFetchedAfterMount) return <Skeleton className="h-48" />;
         if (cluster === undefined) return <EmptyState title={t('form.unknown')} />;
         const isEditable = cluster.source === 'form';
         if (isEditable && block !== null) return <ManageOff block={block} />;
         if (cluster.source === 'file' || block !== null) return <FileSteps cluster={cluster} path={path} />;
-        const stored = draftOf(cluster);
-        const label = t('credentials.copyName', { name: cluster.label }).slice(0, labelLengthMax);
-        const start = {
-          ...stored,
-          auth: [...stored.auth, emptyCredential],
-          ...(!isEditable && { id: '', label }),
-        };
+        const taken = clusters.map(({ label }) => label);
+        const label = freeLabel(t('credentials.copyName', { name: cluster.label }), taken);
+        const start = { ...draftOf(cluster), ...(!isEditable && { id: '', label }) };
+        const target = { cluster: isEditable ? cluster : null, unlock: { cluster: id, path, start } };
         return (
           <>
             <p className="max-w-prose wrap-anywhere text-ink-2">
               {t('credentials.form', { path: readable(path) })} {!isEditable && t('credentials.copy')}
             </p>
-            <ClusterForm
-              cluster={isEditable ? cluster : null}
-              hosts={hosts}
-              unlock={{ cluster: id, path, start }}
-            />
+            {isFull ? (
+              <ClusterForm {...target} hosts={hosts} />
+            ) : (
+              <CredentialsForm {...target} fullFormUrl={`${pagePaths.addCredentials(id, path)}&form=full`} />
+            )}
           </>
         );
       }}

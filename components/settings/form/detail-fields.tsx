@@ -7,6 +7,7 @@ import { Button, IconButton } from '@/components/ui/button';
 import { Input } from '@/components/ui/input';
 import { Switch } from '@/components/ui/switch';
 import type { ManagedCluster } from '@/lib/api/managed-clusters';
+import { memberUrls } from './draft';
 import { Section, TextField, twoColumns, useFieldError, type FieldsProps } from './fields';
 
 const colors: readonly ManagedCluster['color'][] = [
@@ -20,12 +21,7 @@ const colors: readonly ManagedCluster['color'][] = [
 ];
 const flags = ['production', 'readOnly', 'requireReason'] as const;
 const tuning = ['sessionTimeoutMs', 'juteMaxBuffer', 'adminServer', 'metricsProvider'] as const;
-const examples = {
-  sessionTimeoutMs: '30000',
-  juteMaxBuffer: '1048575',
-  adminServer: 'http://{host}:8080/commands',
-  metricsProvider: 'http://{host}:7000/metrics',
-};
+const examples = { sessionTimeoutMs: '30000', juteMaxBuffer: '1048575', ...memberUrls };
 const legendClass = 'mb-1 text-xs font-medium text-ink-2';
 
 /** The settings that a new cluster can do without. */

@@ -1,5 +1,7 @@
 import type { ClusterRequest, ManagedCluster } from '@/lib/api/managed-clusters';
 import { memberName, parseConnectionString } from '@/lib/base/connection-string';
+import { isLoopback } from '@/lib/base/loopback';
+import { parseSshTarget } from '@/lib/base/ssh-target';
 
 /** The form's values as the user typed them, and their conversion from a stored cluster and to a request. */
 
@@ -96,14 +98,45 @@ export function draftOf(cluster: ManagedCluster): Draft {
   };
 }
 
+export const memberUrls = {
+  adminServer: 'http://{host}:8080/commands',
+  metricsProvider: 'http://{host}:7000/metrics',
+};
+
 export const labelLengthMax = 60;
 
+/** Returns the name, with a number if another cluster has it. */
+export function freeLabel(name: string, taken: readonly string[]): string {
+  for (let count = 1; ; count += 1) {
+    const suffix = count === 1 ? '' : ` (${count})`;
+    const label = name.slice(0, labelLengthMax - suffix.length) + suffix;
+    if (!taken.includes(label)) return label;
+  }
+}
+
 /** The name of a cluster whose user gave it none: its first member, and its chroot. */
-export function defaultLabel(connect: string): string | undefined {
-  const connection = parseConnectionString(connect, { isPasted: true });
+export function defaultLabel(draft: Draft, taken: readonly string[]): string | undefined {
+  const connection = parseConnectionString(draft.connect, { isPasted: true });
   const first = typeof connection === 'string' ? undefined : connection.members[0];
   if (typeof connection === 'string' || first === undefined) return undefined;
-  return (memberName(first).replace(/:2181$/, '') + connection.chroot).slice(0, labelLengthMax);
+  // Only the port distinguishes the servers of this computer. Behind a jump host, loopback is that host.
+  const isLocal = isLoopback(first.host);
+  const host = (isLocal && draft.ssh && parseSshTarget(draft['ssh.jump'])?.host) || first.host;
+  const name = memberName({ ...first, host });
+  return freeLabel((isLocal ? name : name.replace(/:2181$/, '')) + connection.chroot, taken);
+}
+
+/** Sets the digest credential at `index`, which is the last one. An empty one is left out. */
+export function withCredential({ auth }: Draft, index: number, credential: CredentialDraft): Partial<Draft> {
+  const isEmpty = credential.user === '' && credential.secret === '';
+  return { auth: [...auth.slice(0, index), ...(isEmpty ? [] : [credential])] };
+}
+
+/** Appends members to a valid connection string, before its chroot. */
+export function withMembers(connect: string, added: readonly string[]): string {
+  const connection = parseConnectionString(connect, { isPasted: true });
+  if (typeof connection === 'string' || added.length === 0) return connect;
+  return [...connection.members.map(memberName), ...added].join(',') + connection.chroot;
 }
 
 const trimmed = (text: string): string | undefined => text.trim() || undefined;
@@ -146,12 +179,12 @@ export function connectionOf(draft: Draft): ClusterRequest {
   };
 }
 
-export function requestOf(draft: Draft): ClusterRequest {
+export function requestOf(draft: Draft, takenLabels: readonly string[] = []): ClusterRequest {
   const labels = draft.labels.map(([name, value]) => [name.trim(), value.trim()] as const);
   return {
     ...connectionOf(draft),
     id: trimmed(draft.id),
-    label: trimmed(draft.label) ?? defaultLabel(draft.connect),
+    label: trimmed(draft.label) ?? defaultLabel(draft, takenLabels),
     color: draft.color ?? undefined,
     labels: Object.fromEntries(labels.filter(([name]) => name !== '')),
     production: draft.production,

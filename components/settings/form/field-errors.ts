@@ -1,11 +1,35 @@
 import { isApiError } from '@/lib/api/errors';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { parseSshTarget } from '@/lib/base/ssh-target';
-import { emptyDraft, type Draft } from './draft';
+import { type ConnectError, connectErrorOf } from './connect-error';
+import { emptyDraft, memberUrls, type Draft } from './draft';
+
+/** The fields whose rule the catalogue explains, by the key of that text. */
+const ruleKeys = {
+  id: 'id',
+  labels: 'labels',
+  'tls.ca': 'certificate',
+  'tls.cert': 'certificate',
+  'tls.key': 'tlsKey',
+  'tls.servername': 'hostName',
+  'ssh.key': 'sshKey',
+  'ssh.hostKey': 'hostKey',
+  sessionTimeoutMs: 'sessionTimeoutMs',
+  juteMaxBuffer: 'juteMaxBuffer',
+} as const;
 
 export interface FieldError {
-  readonly kind: 'required' | 'invalid' | 'secretAgain' | 'connect' | 'jump' | 'number' | 'labels' | 'colon';
-  /** In English. */
+  /** A key below `settings.form.errors`. */
+  readonly kind:
+    | ('required' | 'invalid' | 'secretAgain' | 'jump' | 'number' | 'labels' | 'colon')
+    | ('hostNotAllowed' | 'idTaken' | 'bypass' | 'rules.memberUrl')
+    | `rules.${(typeof ruleKeys)[keyof typeof ruleKeys]}`
+    | `connect.${ConnectError['kind']}`;
+  /** The text that the message names. */
+  readonly value?: string;
+  /** The connection string that the user probably meant. */
+  readonly suggestion?: string | undefined;
+  /** In English, if the catalogue has no explanation. */
   readonly detail?: string;
 }
 
@@ -20,7 +44,10 @@ export function draftErrors(draft: Draft, stored: readonly string[]): FieldError
   };
   const connection = parseConnectionString(draft.connect, { isPasted: true });
   check('connect', draft.connect.trim() !== '');
-  if (typeof connection === 'string') errors['connect'] ??= { kind: 'connect', detail: connection };
+  if (typeof connection === 'string') {
+    const error = connectErrorOf(connection);
+    errors['connect'] ??= { ...error, kind: `connect.${error.kind}` };
+  }
   draft.auth.forEach(({ scheme, user, secret }, index) => {
     if (user === '' && secret === '' && stored.includes(`auth.${index}.secret`)) return;
     check(`auth.${index}.user`, scheme !== 'digest' || user.trim() !== '');
@@ -45,6 +72,18 @@ function fieldOf(path: string): string | null {
   return typeof emptyDraft[path as keyof Draft] === 'string' ? path : null;
 }
 
+function explained(error: unknown, field: string, detail: string): FieldError {
+  if (isApiError(error, 'SECRET_REQUIRED')) return { kind: 'secretAgain' };
+  if (isApiError(error, 'HOST_NOT_ALLOWED'))
+    return { kind: 'hostNotAllowed', value: String(error.details['host']) };
+  if (isApiError(error, 'CLUSTER_EXISTS'))
+    return field === 'id' ? { kind: 'idTaken' } : { kind: 'bypass', value: String(error.details['cluster']) };
+  if (field === 'adminServer' || field === 'metricsProvider')
+    return { kind: 'rules.memberUrl', value: memberUrls[field] };
+  if (!Object.hasOwn(ruleKeys, field)) return { kind: 'invalid', detail };
+  return { kind: `rules.${ruleKeys[field as keyof typeof ruleKeys]}` };
+}
+
 /** Assigns the server's errors to fields. Returns null if one of them belongs to no field. */
 export function serverErrors(error: unknown): FieldErrors | null {
   const faults = isApiError(error) ? error.details['faults'] : undefined;
@@ -54,10 +93,7 @@ export function serverErrors(error: unknown): FieldErrors | null {
     const [, path = '', message = ''] = /^(.+?): (.*)$/s.exec(String(fault)) ?? [];
     const field = fieldOf(path);
     if (field === null) return null;
-    const detail = field === path ? message : String(fault);
-    errors[field] ??= isApiError(error, 'SECRET_REQUIRED')
-      ? { kind: 'secretAgain' }
-      : { kind: 'invalid', detail };
+    errors[field] ??= explained(error, field, field === path ? message : String(fault));
   }
   return errors;
 }

@@ -18,7 +18,9 @@ export function useFieldError(): (error: FieldError | undefined) => ReactNode {
   return (error) =>
     error && (
       <span className="wrap-anywhere">
-        {t(error.kind)} {error.detail !== undefined && <span lang="en">{error.detail}</span>}
+        {t(error.kind, { value: error.value ?? '' })}{' '}
+        {error.suggestion !== undefined && t('suggestion', { value: error.suggestion })}
+        {error.detail !== undefined && <span lang="en">{error.detail}</span>}
       </span>
     );
 }

@@ -1,20 +1,16 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
-import { Field, Input } from '@/components/ui/input';
-import { emptyCredential, type CredentialDraft } from './draft';
-import { Option, secretInput, TextField, twoColumns, useFieldError, type FieldsProps } from './fields';
+import { Option, secretInput, TextField, twoColumns, type FieldsProps } from './fields';
 
 const certificateStart = '-----BEGIN CERTIFICATE-----';
 
-/** The credentials and the transport. */
+/** SASL and the transport. */
 export function SecurityFields({ form }: FieldsProps) {
   const t = useTranslations('settings.form');
   const { draft, change } = form;
   return (
     <>
-      <DigestOption form={form} />
       <Option title={t('sasl.title')} isOn={draft.sasl} onChange={(sasl) => change({ sasl })}>
         <div className={twoColumns}>
           <TextField form={form} name="sasl.username" label={t('sasl.user')} />
@@ -87,63 +83,5 @@ export function SecurityFields({ form }: FieldsProps) {
         />
       </Option>
     </>
-  );
-}
-
-function DigestOption({ form }: FieldsProps) {
-  const t = useTranslations('settings.form');
-  const credentials = useTranslations('settings.credentials');
-  const { draft, change } = form;
-  return (
-    <Option
-      title={t('digest.title')}
-      isOn={draft.auth.length > 0}
-      onChange={(isOn) => change({ auth: isOn ? [emptyCredential] : [] })}
-    >
-      {draft.auth.map((credential, index) => (
-        <CredentialFields key={index} form={form} credential={credential} index={index} />
-      ))}
-      {/* Stored secrets are matched by position, so only the last entry can be removed. */}
-      {draft.auth.length > 1 && (
-        <Button className="self-start" onClick={() => change({ auth: draft.auth.slice(0, -1) })}>
-          {credentials('remove')}
-        </Button>
-      )}
-    </Option>
-  );
-}
-
-interface CredentialFieldsProps extends FieldsProps {
-  readonly credential: CredentialDraft;
-  readonly index: number;
-}
-
-/** Only the API adds schemes other than `digest`. The form shows them, so that saving does not drop them. */
-function CredentialFields({ form, credential, index }: CredentialFieldsProps) {
-  const t = useTranslations('settings.form');
-  const errorText = useFieldError();
-  const { scheme } = credential;
-  const placeholder = form.storedSecrets.includes(`auth.${index}.secret`) ? t('unchanged') : undefined;
-  const field = (key: 'user' | 'secret', label: string) => (
-    <Field label={label} error={errorText(form.errors[`auth.${index}.${key}`])} className="min-w-0">
-      <Input
-        {...(key === 'secret' ? secretInput : { 'data-digest-user': true })}
-        autoCapitalize="none"
-        placeholder={placeholder}
-        value={credential[key]}
-        onChange={({ target: { value } }) =>
-          form.change({
-            auth: form.draft.auth.map((one, at) => (at === index ? { ...one, [key]: value } : one)),
-          })
-        }
-      />
-    </Field>
-  );
-  if (scheme !== 'digest') return field('secret', t('digest.otherScheme', { scheme }));
-  return (
-    <div className={twoColumns}>
-      {field('user', t('digest.user'))}
-      {field('secret', t('digest.password'))}
-    </div>
   );
 }

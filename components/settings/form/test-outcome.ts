@@ -1,4 +1,9 @@
-import type { ConnectionStep, ConnectionTestResponse, MemberTest } from '@/lib/api/managed-clusters';
+import type {
+  CheckedMember,
+  ConnectionStep,
+  ConnectionTestResponse,
+  MemberTest,
+} from '@/lib/api/managed-clusters';
 import { groupBy } from '@/lib/base/group-by';
 
 /** Without `mntr` and `conf` the console shows less about a member, but it can use the cluster. */
@@ -12,10 +17,12 @@ const warnsAt = ({ members }: ConnectionTestResponse, name: ConnectionStep['step
     steps.some(({ step, status, isAdvisory }) => step === name && status === 'warning' && !isAdvisory),
   );
 
+const isFailedLogin = ({ step, status }: ConnectionStep): boolean => step === 'login' && status === 'failed';
+
 /** Returns the worst finding, as a key below `settings.test.summary`. */
 export function summaryOf(result: ConnectionTestResponse) {
   const usable = result.members.filter(isUsable).length;
-  if (usable === 0) return 'none';
+  if (usable === 0) return result.members.some(({ steps }) => steps.some(isFailedLogin)) ? 'denied' : 'none';
   if (usable < result.members.length) return 'some';
   if (result.warnings.length > 0) return 'mismatch';
   if (warnsAt(result, 'session')) return 'chroot';
@@ -46,3 +53,23 @@ export function findingsOf({ members }: ConnectionTestResponse): Finding[] {
     }
   return [...findings.values()];
 }
+
+/** Returns the finding that explains best why the result needs attention. Advice on four-letter words never does. */
+export function causeOf(result: ConnectionTestResponse): Finding | undefined {
+  const findings = findingsOf(result);
+  return (
+    findings.find(({ steps }) => steps.some(isFailedLogin)) ??
+    findings.find(({ steps }) => steps.some((step) => !isOptional(step) && !step.isAdvisory))
+  );
+}
+
+/** Whether no member accepted the credentials, or one has doubts. A member that is down does not count. */
+export const doubtsLogin = (result: ConnectionTestResponse): boolean =>
+  !result.members.some(isUsable) || warnsAt(result, 'login');
+
+export const canBeAdded = ({ state }: CheckedMember): boolean =>
+  state !== 'notAllowed' && state !== 'foreign' && state !== 'unknown';
+
+/** A guess counts only if the server there has confirmed it. */
+export const isRecommended = ({ state, isGuessed }: CheckedMember): boolean =>
+  state === 'confirmed' || (state === 'unconfirmed' && !isGuessed);

@@ -1,7 +1,6 @@
 'use client';
 
 import { CircleCheck, CircleX, Minus, TriangleAlert } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
@@ -29,7 +28,7 @@ export function TestSummary({ result }: { readonly result: ConnectionTestRespons
   const count = result.members.length;
   const usable = result.members.filter(isUsable).length;
   const kind = summaryOf(result);
-  const status = kind === 'none' ? 'failed' : kind === 'all' ? 'ok' : 'warning';
+  const status = usable === 0 ? 'failed' : kind === 'all' ? 'ok' : 'warning';
   return (
     <span className={cx('flex items-center gap-2 font-medium', marks[status].color)}>
       <Mark status={status} />
@@ -38,25 +37,11 @@ export function TestSummary({ result }: { readonly result: ConnectionTestRespons
   );
 }
 
-interface TestResultProps {
-  readonly result: ConnectionTestResponse;
-  /** Changes the form and tests again. Null while the result does not describe the form's values. */
-  readonly onAccept: ((changes: Partial<Draft>) => void) | null;
-}
-
-/** Shows each step for each member, explains the failures, and offers what the test discovered. */
-export function TestResult({ result, onAccept }: TestResultProps) {
-  const t = useTranslations('settings.test');
+/** Shows each step for each member, and explains the failures and warnings. */
+export function TestResult({ result }: { readonly result: ConnectionTestResponse }) {
   const locale = useLocale();
-  const { members, otherMembers, missingMembers, suggestedConnect, hostKey } = result;
-  const warnings = [
-    ...result.warnings.map((warning) => inLanguage(warning, locale)),
-    ...(missingMembers > 0 ? [t('missingMembers', { count: missingMembers })] : []),
-  ];
-  const offer = [
-    t('otherMembers', { count: otherMembers.length }),
-    ...(result.isPortGuessed ? [t('guessedPorts')] : []),
-  ];
+  const { members } = result;
+  const warnings = result.warnings.map((warning) => inLanguage(warning, locale));
   return (
     <>
       <StepGrid members={members} />
@@ -75,16 +60,6 @@ export function TestResult({ result, onAccept }: TestResultProps) {
           />
         ))}
       </ul>
-      {onAccept !== null && hostKey !== null && (
-        <Offer title={t('hostKey')} detail={hostKey.fingerprint}>
-          <Button onClick={() => onAccept({ 'ssh.hostKey': hostKey.key })}>{t('trust')}</Button>
-        </Offer>
-      )}
-      {onAccept !== null && suggestedConnect !== null && (
-        <Offer title={offer.join(' ')} detail={otherMembers.join(', ')}>
-          <Button onClick={() => onAccept({ connect: suggestedConnect })}>{t('useAll')}</Button>
-        </Offer>
-      )}
     </>
   );
 }
@@ -111,7 +86,9 @@ function StepGrid({ members }: { readonly members: readonly MemberTest[] }) {
         <span className="flex flex-col py-0.5">
           <span className="font-mono text-xs wrap-anywhere">{member}</span>
           <span className="text-xs text-ink-3">
-            {[role, version].filter((fact) => fact !== null).join(' · ')}
+            {[role && t('role', { role: role.replace('-', '') }), version]
+              .filter((fact) => fact !== null)
+              .join(' · ')}
           </span>
         </span>
       ),
@@ -167,14 +144,20 @@ function FindingRow({
   );
 }
 
-function Offer(props: { readonly title: string; readonly detail: string; readonly children: ReactNode }) {
+interface HostKeyOfferProps {
+  readonly hostKey: NonNullable<ConnectionTestResponse['hostKey']>;
+  readonly onTrust: (changes: Partial<Draft>) => void;
+}
+
+export function HostKeyOffer({ hostKey, onTrust }: HostKeyOfferProps) {
+  const t = useTranslations('settings.test');
   return (
     <div className="flex flex-wrap items-center gap-x-3 gap-y-2 border-t border-line bg-accent-soft px-3 py-2">
-      <div className="min-w-48 grow basis-0">
-        <p>{props.title}</p>
-        <p className="font-mono text-xs wrap-anywhere text-ink-2">{props.detail}</p>
+      <div role="status" className="min-w-48 grow basis-0">
+        <p>{t('hostKey')}</p>
+        <p className="font-mono text-xs wrap-anywhere text-ink-2">{hostKey.fingerprint}</p>
       </div>
-      {props.children}
+      <Button onClick={() => onTrust({ 'ssh.hostKey': hostKey.key })}>{t('trust')}</Button>
     </div>
   );
 }

@@ -1,12 +1,12 @@
 'use client';
 
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { ConnectionTestResponse, ManagedCluster } from '@/lib/api/managed-clusters';
-import { useClusterSave, useConnectionTest } from '@/lib/queries/settings';
-import { connectionOf, draftOf, emptyDraft, requestOf, type Draft } from './draft';
+import { useClusterSave, useConnectionTest, useManagedClusters } from '@/lib/queries/settings';
+import { connectionOf, defaultLabel, draftOf, emptyDraft, requestOf, type Draft } from './draft';
 import { draftErrors, serverErrors, withoutFields, type FieldErrors } from './field-errors';
-import { needsAttention } from './test-outcome';
 import { useKeptInput } from './use-kept-input';
+import { useLanding } from './use-landing';
 
 /** The znode for which the form adds credentials, and the values that the form starts with. */
 export interface Unlock {
@@ -21,7 +21,17 @@ export interface FieldsState {
   /** The secrets that the server keeps if their fields stay empty. */
   readonly storedSecrets: readonly string[];
   readonly isNew: boolean;
+  readonly defaultLabel: string | undefined;
   readonly change: (changes: Partial<Draft>) => void;
+}
+
+interface FormOptions {
+  readonly kind: 'connect' | 'credentials' | 'full';
+  /** Null adds a cluster. */
+  readonly cluster: ManagedCluster | null;
+  readonly unlock?: Unlock | undefined;
+  /** Whether the user must see this result before the cluster is saved. */
+  readonly stopsAt: (result: ConnectionTestResponse) => boolean;
 }
 
 interface Failure {
@@ -34,6 +44,8 @@ interface FinishedTest {
   readonly result: ConnectionTestResponse;
 }
 
+type Action = 'test' | 'save' | 'testAndSave';
+
 const connectionKey = (draft: Draft): string => JSON.stringify(connectionOf(draft));
 
 /** The server replaces an SSH key and its passphrase together. */
@@ -42,62 +54,41 @@ function keptSecrets(stored: readonly string[], draft: Draft): readonly string[]
   return replacesSsh ? stored.filter((path) => !path.startsWith('ssh.')) : stored;
 }
 
-/** The state of the form. Saving tests a new connection first, and stops once if that finds a problem. */
-export function useClusterForm(
-  cluster: ManagedCluster | null,
-  unlock: Unlock | undefined,
-  onSaved: (saved: ManagedCluster, otherMembers: number) => Promise<void>,
-) {
+/** The names of the other clusters. */
+function useTakenLabels(ownId: string | undefined) {
+  const { data, refetch } = useManagedClusters();
+  const labelsIn = (list: typeof data): string[] =>
+    list?.clusters.flatMap(({ id, label }) => (id === ownId ? [] : [label])) ?? [];
+  return { known: labelsIn(data), load: async () => labelsIn(data ?? (await refetch()).data) };
+}
+
+/** The state of a form that tests and saves a cluster. */
+export function useClusterForm({ kind, cluster, unlock, stopsAt }: FormOptions) {
   const [initial] = useState(() => unlock?.start ?? (cluster === null ? emptyDraft : draftOf(cluster)));
-  const { draft, setDraft, ...input } = useKeptInput(`${cluster?.id} ${unlock?.cluster}`, initial);
+  const { draft, setDraft, ...input } = useKeptInput(`${cluster?.id} ${unlock?.cluster}`, kind, initial);
+  const latest = useRef(draft);
+  useEffect(() => void (latest.current = draft), [draft]);
+  const element = useRef<HTMLFormElement>(null);
   const [failure, setFailure] = useState<Failure | null>(null);
   /** Changes with each rejected attempt, but not when the user fixes a field. */
   const [rejections, setRejections] = useState(0);
+  useEffect(
+    () => element.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus(),
+    [rejections],
+  );
   const [tested, setTested] = useState<FinishedTest | null>(null);
-  const [busy, setBusy] = useState<'test' | 'save' | null>(null);
-  const connectionTest = useConnectionTest();
+  const [busy, setBusy] = useState<Action | null>(null);
+  const connectionTest = useConnectionTest(
+    unlock === undefined ? { checkOthers: 'true' } : { path: unlock.path },
+  );
   const saving = useClusterSave(cluster?.id ?? null);
+  const land = useLanding(cluster === null, unlock?.path);
+  const labels = useTakenLabels(cluster?.id);
   const storedSecrets = keptSecrets(cluster?.storedSecrets ?? [], draft);
-  const current = tested?.connection === connectionKey(draft) ? tested.result : null;
 
   const reject = (fields: FieldErrors, error: unknown): void => {
     setFailure({ fields, error });
     setRejections((count) => count + 1);
-  };
-  const attempt = async (
-    kind: 'test' | 'save',
-    values: Draft,
-    work: () => Promise<unknown>,
-  ): Promise<void> => {
-    if (busy !== null) return;
-    const invalid = draftErrors(values, storedSecrets);
-    if (Object.keys(invalid).length > 0) return reject(invalid, null);
-    setFailure(null);
-    setBusy(kind);
-    try {
-      await work();
-    } catch (error) {
-      const fields = serverErrors(error);
-      reject(fields ?? {}, fields === null ? error : null);
-    } finally {
-      setBusy(null);
-    }
-  };
-  const runTest = async (values: Draft): Promise<ConnectionTestResponse> => {
-    const result = await connectionTest.mutateAsync({ ...connectionOf(values), id: cluster?.id });
-    setTested({ connection: connectionKey(values), result });
-    return result;
-  };
-  const save = async (): Promise<void> => {
-    const isUntested = current === null && connectionKey(draft) !== connectionKey(initial);
-    const result = isUntested ? await runTest(draft) : current;
-    if (isUntested && result !== null && needsAttention(result)) return;
-    const saved = await saving.mutateAsync(requestOf(draft));
-    input.forget();
-    await onSaved(
-      saved,
-      isUntested && result !== null ? result.otherMembers.length + result.missingMembers : 0,
-    );
   };
   const change = (changes: Partial<Draft>): void => {
     setDraft((before) => ({ ...before, ...changes }));
@@ -105,28 +96,53 @@ export function useClusterForm(
       (before) => before && { ...before, fields: withoutFields(before.fields, Object.keys(changes)) },
     );
   };
+  /** Returns whether the cluster was saved. */
+  const perform = async (action: Action, values: Draft): Promise<boolean> => {
+    if (action !== 'save') {
+      const connection = connectionKey(values);
+      const result = await connectionTest.mutateAsync({ ...connectionOf(values), id: cluster?.id });
+      setTested({ connection, result });
+      // The user may have typed during the test.
+      if (action === 'test' || stopsAt(result) || connectionKey(latest.current) !== connection) return false;
+    }
+    const request = requestOf(action === 'save' ? values : latest.current, await labels.load());
+    const saved = await saving.mutateAsync(request);
+    input.forget();
+    await land(saved);
+    return true;
+  };
+  const run = (action: Action, changes: Partial<Draft> = {}): void => {
+    if (busy !== null) return;
+    const values = { ...draft, ...changes };
+    change(changes);
+    const invalid = draftErrors(values, storedSecrets);
+    if (Object.keys(invalid).length > 0) return reject(invalid, null);
+    setFailure(null);
+    setBusy(action);
+    perform(action, values).then(
+      // A saved form stays busy until the next page opens.
+      (isSaved) => isSaved || setBusy(null),
+      (error: unknown) => {
+        const fields = serverErrors(error);
+        reject(fields ?? {}, fields === null ? error : null);
+        setBusy(null);
+      },
+    );
+  };
   const fields: FieldsState = {
-    draft,
-    errors: failure?.fields ?? {},
-    storedSecrets,
+    ...{ draft, storedSecrets, change, errors: failure?.fields ?? {} },
     isNew: cluster === null,
-    change,
+    defaultLabel: defaultLabel(draft, labels.known),
   };
   return {
-    fields,
-    input,
-    busy,
-    rejections,
+    ...{ element, fields, input, busy, rejections, run },
     /** An error that belongs to no field. */
     error: failure?.error ?? null,
     result: tested?.result ?? null,
     isTesting: connectionTest.isPending,
-    isResultCurrent: current !== null,
-    save: () => void attempt('save', draft, save),
-    test: (changes: Partial<Draft> = {}): void => {
-      const values = { ...draft, ...changes };
-      change(changes);
-      void attempt('test', values, () => runTest(values));
-    },
+    isResultCurrent: tested?.connection === connectionKey(draft),
+    isConnectionChanged: connectionKey(draft) !== connectionKey(initial),
   };
 }
+
+export type ClusterFormState = ReturnType<typeof useClusterForm>;

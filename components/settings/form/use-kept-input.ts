@@ -11,9 +11,13 @@ function askBeforeUnload(event: BeforeUnloadEvent): void {
   if (kept.size > 0) event.preventDefault();
 }
 
-/** Holds a form's values, and restores the changed ones when the user returns to its page. */
-export function useKeptInput(form: string, initial: Draft) {
-  const key = JSON.stringify([useVisitor().person?.name, form]);
+/**
+ * Holds a form's values, and restores the changed ones when the user returns to its page. The forms for one `task` have
+ * their own values, and forget them together.
+ */
+export function useKeptInput(task: string, form: string, initial: Draft) {
+  const prefix = JSON.stringify([useVisitor().person?.name, task]);
+  const key = prefix + form;
   const [draft, setDraft] = useState<Draft>(() => ({ ...initial, ...kept.get(key) }));
   const [isRestored, setRestored] = useState(() => kept.has(key));
   useEffect(() => {
@@ -28,7 +32,9 @@ export function useKeptInput(form: string, initial: Draft) {
     draft,
     setDraft,
     isRestored,
-    forget: (): void => void kept.delete(key),
+    forget: (): void => {
+      for (const one of kept.keys()) if (one.startsWith(prefix)) kept.delete(one);
+    },
     discard: (): void => {
       setDraft(initial);
       setRestored(false);

@@ -184,7 +184,10 @@ export const settings = {
   form: {
     add: {
       submit: 'Add cluster',
-      anyway: 'Add cluster anyway',
+      placeholder: 'zk1:2181,zk2:2181 or a line of your application’s settings',
+      connect: 'Connect',
+      more: 'Password, SSH, TLS and more',
+      anyway: 'Add anyway',
       done: 'Added {name}',
     },
     edit: {
@@ -202,8 +205,6 @@ export const settings = {
     name: 'Name',
     optional: 'Optional',
     unchanged: 'Unchanged',
-    otherMembers:
-      'The ensemble has {count, plural, one {# more member} other {# more members}}. The console monitors only those in the connection string.',
     digest: {
       title: 'Digest authentication',
       user: 'User name',
@@ -232,7 +233,8 @@ export const settings = {
       secret: 'Passphrase or password',
       secretHelp: 'The passphrase of the key. Without a key, the user’s password.',
       hostKey: 'Host key',
-      hostKeyHelp: 'Paste the output of ssh-keyscan, or test the connection to see the key.',
+      hostKeyHelp:
+        'Paste the output of ssh-keyscan, or leave this empty to see the key when the console connects.',
     },
     details: 'Colour, labels and safeguards',
     color: 'Colour',
@@ -284,7 +286,42 @@ export const settings = {
       required: 'This field is required.',
       invalid: 'Not accepted:',
       secretAgain: 'Enter this secret. A stored one is never sent to a new address.',
-      connect: 'This is not a valid connection string:',
+      hostNotAllowed: '{value} is not among the allowed hosts (manage.hosts).',
+      idTaken: 'Another cluster has this ID.',
+      bypass:
+        'The cluster {value} has the same members, and this entry would bypass its access rules. Use that cluster, or add this one to the configuration file.',
+      suggestion: 'Use this address: {value}',
+      connect: {
+        member: '“{value}” is not a valid address. Enter host:port, such as zk1:2181.',
+        peerPorts:
+          '“{value}” has the quorum and election ports. Enter the clientPort, which is usually 2181.',
+        ipv6: '“{value}” is not a valid address. Put an IPv6 address in brackets, as in [::1]:2181.',
+        port: 'The port of “{value}” must be between 1 and 65535.',
+        chroot: 'The chroot “{value}” has an empty or relative name (//, . or ..).',
+        chrootOnce: 'The chroot must appear only once, at the end: {value}',
+        chrootSpaces: 'A chroot with spaces needs quotes around the address.',
+        tooMany: 'This names {value} members, and at most 100 are allowed.',
+        twice: '{value} is listed twice.',
+        password: 'Enter the user name and the password in their own fields.',
+        brokers: 'These are Kafka brokers. Enter zookeeper.connect from their configuration.',
+        scheme: '{value} is not a ZooKeeper address.',
+        other: 'Enter a connection string, such as zk1:2181,zk2:2181/app.',
+      },
+      rules: {
+        id: 'Use up to 60 lower-case letters, digits and hyphens, and begin with a letter or digit.',
+        labels:
+          'Use up to 20 labels. A key has up to 63 letters, digits and _ . / -, and a value up to 100 characters.',
+        certificate: 'Paste the whole text of a certificate in PEM format, not a file name.',
+        tlsKey: 'Paste the private key of the client certificate in PEM format, without encryption.',
+        hostName: 'Enter a host name, such as zk.example.org.',
+        sshKey: 'The key cannot be read. Paste its whole text, and check its passphrase.',
+        hostKey:
+          'Paste a public host key or the output of ssh-keyscan, or leave this empty and test the connection.',
+        sessionTimeoutMs: 'Enter a number from 4000 to 600000.',
+        juteMaxBuffer: 'Enter a number from 16384 to 2147483647.',
+        memberUrl:
+          'Enter false, or the URL {value} with another scheme or port. List one port, or one for each member.',
+      },
       jump: 'Enter a user and a host, such as ops@bastion:22.',
       number: 'Enter a whole number.',
       labels: 'Each label needs its own key.',
@@ -303,6 +340,10 @@ export const settings = {
   credentials: {
     title: 'Add credentials for {name}',
     form: 'Enter credentials that may read {path}.',
+    submit: 'Add credentials',
+    anyway: 'Add anyway',
+    fullForm: 'Use SASL or a client certificate',
+    otherError: 'Another setting of this cluster is missing or invalid. Edit the cluster to correct it.',
     copy: 'This cluster comes from the console’s start options, so the credentials are saved as a second connection to it.',
     copyName: '{name} (authenticated)',
     remove: 'Remove these credentials',
@@ -328,6 +369,7 @@ export const settings = {
       login: 'Connected, but check the credentials',
       chroot: 'Connected, but the chroot does not exist',
       mismatch: 'Connected, but check the connection string',
+      denied: 'Authentication failed',
       none: 'Could not connect to the cluster',
     },
     grid: 'Steps for each member',
@@ -351,12 +393,29 @@ export const settings = {
       failed: 'Failed',
       skipped: 'Skipped',
     },
-    otherMembers:
-      'The ensemble has {count, plural, one {# more member} other {# more members}}. The console monitors only those in the connection string.',
-    guessedPorts: 'The ports are a guess, and will be tested when you use these addresses.',
-    missingMembers:
-      'The ensemble has {count, plural, one {# more member} other {# more members}} that the console cannot offer. To monitor all members, add their client addresses to the connection string.',
-    useAll: 'Use all members',
+    role: '{role, select, leader {Leader} follower {Follower} observer {Observer} standalone {Standalone} readonly {Read-only} other {{role}}}',
+    showDetails: 'Show details',
+    hideDetails: 'Hide details',
+    others: {
+      title: 'This ensemble has {count, plural, one {# more member} other {# more members}}.',
+      why: 'The console monitors only the members that you add.',
+      states: {
+        confirmed:
+          '{guessed, select, true {The port was guessed, and the member confirmed it.} other {Reachable.}}',
+        unconfirmed:
+          '{guessed, select, true {The port is a guess. } other {}}ZooKeeper answers there, but its ensemble could not be verified.',
+        noAnswer: '{guessed, select, true {The port is a guess. } other {}}It does not answer from here.',
+        unresolved:
+          '{guessed, select, true {The port is a guess. } other {}}Its name does not resolve from here.',
+        foreign: '{guessed, select, true {The port is a guess. } other {}}Another server answers there.',
+        notAllowed: 'Its host is not allowed, so it was not contacted.',
+        unknown: 'Its client address is unknown. You can add it to the connection string.',
+      },
+      addAll: '{count, plural, =2 {Add both} other {Add all #}}',
+      addSome: 'Add {count, number} members',
+      only: '{count, plural, one {Only this one} other {Only these #}}',
+      use: 'Use selected members',
+    },
     hostKey: 'The jump host presented this key. Compare the fingerprint with the one from its administrator.',
     trust: 'Trust host key',
   },

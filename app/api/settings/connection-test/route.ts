@@ -1,5 +1,5 @@
 import { settingsRoute } from '@/lib/services/http';
-import { clusterRequest, connectionTestResponse } from '@/lib/api/managed-clusters';
+import { clusterRequest, connectionTestQuery, connectionTestResponse } from '@/lib/api/managed-clusters';
 import { testConnection } from '@/lib/services/entry/managed-clusters/connection-test';
 import { requireManageOn } from '@/lib/services/entry/managed-clusters/hosts';
 
@@ -8,8 +8,9 @@ export const POST = settingsRoute(
     act: 'connectionTest',
     worksOnStandby: true,
     requires: requireManageOn,
+    query: connectionTestQuery,
     body: clusterRequest,
     reply: connectionTestResponse,
   },
-  ({ body }) => testConnection(body),
+  ({ body, query }) => testConnection(body, query),
 );

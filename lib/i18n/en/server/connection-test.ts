@@ -10,6 +10,7 @@ export const connectionTest = {
       'Nothing listens on port {port}. Correct the port in the connection string, or check why the member has stopped.',
     timeout:
       'The host does not answer. Check the address, and the firewalls between the console and the member.',
+    noCode: 'the connection was not allowed or not forwarded',
     unreachable: 'The host cannot be reached ({code}). Check the address and the network.',
   },
   tls: {
@@ -37,6 +38,7 @@ export const connectionTest = {
   login: {
     none: 'No credentials were entered.',
     accepted: 'The member accepted the credentials.',
+    canRead: 'These credentials can read {path}.',
     confirmed: 'The password matches an ACL in this cluster.',
     unconfirmed:
       'The password could not be verified. ZooKeeper accepts any digest password, and no ACL names this user ({checked, plural, one {# znode} other {# znodes}} checked).',
@@ -54,7 +56,7 @@ export const connectionTest = {
       'The member rejected the credentials. Check the scheme, and that the member has a provider for it.',
     saslRefused: 'The member rejected the SASL user or password.',
     noSasl:
-      'The member does not offer SASL with a password. It needs this line, and a JAAS file with a Server section.',
+      'The member does not offer SASL with a password. It needs the SASL authProvider, and a JAAS file with a Server section.',
     lost: 'The session was lost before the first read was answered. Check the member’s log.',
   },
   endpoint: {

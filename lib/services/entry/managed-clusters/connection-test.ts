@@ -1,6 +1,6 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import type { ConnectionTestResponse } from '@/lib/api/managed-clusters';
+import type { ConnectionTestQuery, ConnectionTestResponse } from '@/lib/api/managed-clusters';
 import { formatConnectionString, type Member, memberName } from '@/lib/base/connection-string';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { dialerOver } from '@/lib/client/dialer';
@@ -12,13 +12,16 @@ import { localize } from '@/lib/i18n/localize';
 import { currentAuditContext } from '@/lib/services/core/audit/context';
 import { allowedDirectly, allowedThrough } from '@/lib/services/core/clusters/allowed-hosts';
 import { tlsOf } from '@/lib/services/core/clusters/dialer';
-import { checkedRequest, type ClusterInput, withStoredSecrets } from './changes';
+import { requirePath } from '@/lib/services/core/clusters/views';
+import { checkedRequest, type ClusterInput, noteAudit, withStoredSecrets } from './changes';
 import { formClusterSettings } from './cluster-settings';
 import { addressesOf } from '@/lib/services/core/clusters/addresses';
 import { isHostAllowed } from './hosts';
 import { type TestedMember, testMember } from './member-test';
 import { mismatchesOf } from './mismatches';
 import { otherMembersOf } from './other-members';
+import { checkOtherMembers } from './other-members-test';
+import type { TestContext } from './session-test';
 import { clusterStore } from './store';
 
 /** Tests a cluster from the form without saving it. It opens one short session on each member, and only reads. */
@@ -30,24 +33,16 @@ const beginWithinMs = 15_000;
 
 const runningTests = singleton('connectionTests', () => ({ count: 0 }));
 
-async function testMembers(cluster: ClusterSettings): Promise<TestedMember[]> {
-  const direct = allowedDirectly(cluster);
-  const tunnels = cluster.ssh === null ? null : new Tunnels(cluster, direct);
-  const transport = tunnels === null ? direct : allowedThrough(cluster, tunnels.transport);
-  const context = { cluster, dialer: dialerOver(transport, { tls: tlsOf(cluster) }) };
+async function testMembers(context: TestContext): Promise<TestedMember[]> {
   const until = performance.now() + beginWithinMs;
-  const waiting = cluster.members.entries();
+  const waiting = context.cluster.members.entries();
   const tested: TestedMember[] = [];
   const work = async (): Promise<void> => {
     for (const [index, member] of waiting)
       tested[index] = await testMember(context, member, performance.now() > until);
   };
-  try {
-    await Promise.all(Array.from({ length: concurrentMembers }, work));
-    return tested;
-  } finally {
-    tunnels?.close();
-  }
+  await Promise.all(Array.from({ length: concurrentMembers }, work));
+  return tested;
 }
 
 /** Keeps the members whose hosts are allowed and resolve. A jump host resolves names itself. */
@@ -76,29 +71,28 @@ async function sharedWarning(
     : localize('connectionTest.mismatch.shared', { address });
 }
 
-async function run(request: ClusterInput): Promise<ConnectionTestResponse> {
-  const split = await checkedRequest(request, request.id ?? 'test');
-  const stored = clusterStore().find(request.id);
-  const context = currentAuditContext();
-  context.cluster = stored?.stored.entry.id ?? null;
-  const cluster = formClusterSettings(withStoredSecrets(split, stored));
-  const tested = await testMembers(cluster);
+async function resultOf(context: TestContext, checksOthers: boolean): Promise<ConnectionTestResponse> {
+  const { cluster } = context;
+  const tested = await testMembers(context);
   const shared = await Promise.all(
     tested.filter(({ isShared }) => isShared).map((one) => sharedWarning(cluster, one)),
   );
   const warnings = shared.length > 0 ? shared : mismatchesOf(tested);
   // Until the addresses belong together, it is unknown which ensemble is meant.
-  const { found, count } = otherMembersOf(cluster, warnings.length === 0 ? tested : []);
-  const others = await usable(cluster, found);
+  const sources = warnings.length === 0 ? tested : [];
+  const { found, count } = otherMembersOf(cluster, sources);
+  const [others, checkedMembers] = await Promise.all([
+    usable(cluster, found),
+    checksOthers ? checkOtherMembers(context, sources) : [],
+  ]);
   const key = tested.find(({ hostKey }) => hostKey !== null)?.hostKey ?? null;
-  const ok = tested.every(({ view }) => view.ok);
-  context.details = { ...context.details, ok };
   return {
-    ok,
+    ok: tested.every(({ view }) => view.ok),
     members: tested.map(({ view }) => view),
     otherMembers: others.map(memberName),
     isPortGuessed: others.some(({ isPortGuessed }) => isPortGuessed),
     missingMembers: Math.max(0, count - others.length),
+    checkedMembers,
     warnings,
     suggestedConnect:
       others.length === 0
@@ -111,7 +105,30 @@ async function run(request: ClusterInput): Promise<ConnectionTestResponse> {
   };
 }
 
-export async function testConnection(request: ClusterInput): Promise<ConnectionTestResponse> {
+async function run(request: ClusterInput, query: ConnectionTestQuery): Promise<ConnectionTestResponse> {
+  const { path } = query;
+  if (path !== undefined) requirePath(path);
+  const split = await checkedRequest(request, request.id ?? 'test');
+  const stored = clusterStore().find(request.id);
+  currentAuditContext().cluster = stored?.stored.entry.id ?? null;
+  const cluster = formClusterSettings(withStoredSecrets(split, stored));
+  const direct = allowedDirectly(cluster);
+  const tunnels = cluster.ssh === null ? null : new Tunnels(cluster, direct);
+  const transport = tunnels === null ? direct : allowedThrough(cluster, tunnels.transport);
+  const dialer = dialerOver(transport, { tls: tlsOf(cluster) });
+  try {
+    const result = await resultOf({ cluster, dialer, path }, query.checkOthers === 'true');
+    noteAudit({ ok: result.ok });
+    return result;
+  } finally {
+    tunnels?.close();
+  }
+}
+
+export async function testConnection(
+  request: ClusterInput,
+  query: ConnectionTestQuery,
+): Promise<ConnectionTestResponse> {
   const running = runningTests();
   if (running.count >= testsMax)
     throw new ApiError(
@@ -120,7 +137,7 @@ export async function testConnection(request: ClusterInput): Promise<ConnectionT
     );
   running.count += 1;
   try {
-    return await run(request);
+    return await run(request, query);
   } finally {
     running.count -= 1;
   }

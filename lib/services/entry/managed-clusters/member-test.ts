@@ -129,10 +129,11 @@ class MemberTester {
       const key = this.context.cluster.tls === null ? 'clientPort' : 'secureClientPort';
       outcomes.tcp = failed(localize('connectionTest.tcp.refused', { port }), `${key}=${port}`);
     } else if (opened.code === 'ETIMEDOUT') outcomes.tcp = failed(localize('connectionTest.tcp.timeout'));
-    else
-      outcomes.tcp = failed(
-        localize('connectionTest.tcp.unreachable', { code: opened.code || opened.message }),
-      );
+    else {
+      // Without a code, the only reason is an English message of another program.
+      const code = opened.code || { ...localize('connectionTest.tcp.noCode'), en: opened.message };
+      outcomes.tcp = failed(localize('connectionTest.tcp.unreachable', { code }));
+    }
     return outcomes.tcp?.status === 'ok';
   }
 

@@ -35,6 +35,8 @@ export interface SessionTest {
 export interface TestContext {
   readonly cluster: ClusterSettings;
   readonly dialer: Dialer;
+  /** The znode that the credentials are meant to open. */
+  readonly path?: string | undefined;
   /** The members have the same ACLs, so one of them is asked. */
   evidence?: Promise<LoginEvidence>;
 }
@@ -60,9 +62,23 @@ function digestOutcome({ checked, denied, isConfirmed, hasOtherPassword }: Login
   return { status: 'warning', isAdvisory: denied === 0, message };
 }
 
+/** Returns null if the znode does not exist, and so proves nothing. */
+async function readOutcome(client: ZooKeeperClient, path: string): Promise<Outcome | null> {
+  try {
+    await client.getData(path);
+    return { status: 'ok', message: localize('connectionTest.login.canRead', { path }) };
+  } catch (error) {
+    if (isKeeperError(error, 'NONODE')) return null;
+    if (!isKeeperError(error, 'NOAUTH')) throw error;
+    return { status: 'failed', message: localize('connectionTest.login.rootDenied', { path }) };
+  }
+}
+
 async function loginOutcome(context: TestContext, client: ZooKeeperClient): Promise<Outcome> {
   const { credentials, sasl, chroot } = context.cluster;
   const hasLogin = credentials.length > 0 || sasl !== null;
+  const read = hasLogin && context.path !== undefined ? await readOutcome(client, context.path) : null;
+  if (read !== null) return read;
   try {
     await client.getData('/');
   } catch (error) {

@@ -9,7 +9,7 @@ import { openAcl, permissions } from '@/lib/protocol/data';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { mismatchesOf } from '@/lib/services/entry/managed-clusters/mismatches';
-import { otherMembersOf } from '@/lib/services/entry/managed-clusters/other-members';
+import { otherMembersOf, unlistedServersOf } from '@/lib/services/entry/managed-clusters/other-members';
 import { connectTo } from '../../../../support/connect';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
 import { serverJaasText } from '../../../../support/jaas';
@@ -129,6 +129,21 @@ test('the login step reports only what the ACLs can verify', async () => {
   );
 });
 
+test('with a path, the login step reports whether the credentials open that znode', async () => {
+  await startConsole();
+  const login = async (path: string, ...secrets: string[]) => {
+    const auth = secrets.map((secret) => ({ scheme: 'digest', secret }));
+    const { body } = await form.test({ connect, auth, adminServer: false }, { path });
+    const { status, message } = body.members[0]!.steps.find(({ step }) => step === 'login')!;
+    return `${status}: ${message!.en}`;
+  };
+  expect(await login('/private/a', 'app:right')).toBe('ok: These credentials can read /private/a.');
+  expect(await login('/private/a', 'app:wrong', 'app:right')).toMatch(/^ok/);
+  expect(await login('/private/a', 'other:right')).toMatch(/^failed: .*no access to \/private\/a/);
+  expect(await login('/deleted', 'app:wrong')).toMatch(/^failed: .*another password/);
+  expect(codeOf(await form.test({ connect }, { path: 'private' }))).toBe('BAD_PATH');
+});
+
 test('the TLS step reports the cause of a failure', async () => {
   await startConsole();
   const tls = { ca: pem.caPem, cert: pem.clientPem, key: pem.clientKey };
@@ -235,6 +250,22 @@ test.each([
   const { found, count } = otherMembersOf({ members: [member], tls: null }, [{ member, config }]);
   expect([found.map(memberName).join(), count]).toEqual([expected, 1]);
   for (const { isPortGuessed } of found) expect(isPortGuessed).toBe(!second.includes(';'));
+});
+
+test.each([
+  ['one host', 'server.1=a:2888:3888\nserver.2=a:2889:3889', 'alias', 'alias:2182'],
+  ['containers', 'server.1=0.0.0.0:1:2;2181\nserver.3=zoo3:1:2;2181', 'localhost', 'localhost:2183'],
+  ['several hosts', 'server.1=a:2888:3888\nserver.2=b:2888:3888', 'a', ''],
+  ['listed client ports', 'server.1=127.0.0.1:1:2;2181\nserver.2=127.0.0.1:3:4;9000', '127.0.0.1', ''],
+  ['a quorum port there', 'server.1=a:2182:3888\nserver.2=a:2889:3889', 'a', ''],
+  ['an election port there', 'server.1=a:2888:3888\nserver.2=a:2889:2182', 'a', ''],
+  ['distant ids', 'server.1=a:2888:3888\nserver.20=a:2889:3889', 'a', ''],
+])('a neighbouring port is guessed only where it is likely and harmless: %s', (_, text, host, expected) => {
+  const tested = { member: { host, port: 2181 }, config: { text, serverId: '1' } };
+  const { servers } = unlistedServersOf(false, [tested])!;
+  expect(servers.map(({ neighbour }) => (neighbour === null ? '' : memberName(neighbour)))).toEqual([
+    expected,
+  ]);
 });
 
 test('a standalone server under two names gets a warning', async () => {

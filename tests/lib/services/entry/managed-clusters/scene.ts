@@ -4,7 +4,7 @@ import { onTestFinished, vi } from 'vitest';
 import { DELETE, PUT } from '@/app/api/settings/clusters/[id]/route';
 import { GET, POST } from '@/app/api/settings/clusters/route';
 import { POST as TEST } from '@/app/api/settings/connection-test/route';
-import type { ManagedCluster } from '@/lib/api/managed-clusters';
+import type { ConnectionTestQuery, ManagedCluster } from '@/lib/api/managed-clusters';
 import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
 import type { ClusterSettings, ConsoleSettings } from '@/lib/config/settings';
@@ -53,7 +53,8 @@ export const formAs = (headers: Readonly<Record<string, string>> = {}) => ({
   edit: (id: string, body: BodyOf<typeof PUT>) =>
     callRoute(PUT, 'PUT', '', { headers, body, params: { id } }),
   remove: (id: string) => callRoute(DELETE, 'DELETE', '', { headers, params: { id } }),
-  test: (body: BodyOf<typeof TEST>) => callRoute(TEST, 'POST', '', { headers, body }),
+  test: (body: BodyOf<typeof TEST>, query: ConnectionTestQuery = {}) =>
+    callRoute(TEST, 'POST', '', { headers, body, query }),
 });
 export const form = formAs();
 
@@ -72,13 +73,14 @@ export interface Listener {
 export async function listen(
   onSocket: (socket: net.Socket) => void = () => {},
   host = '127.0.0.1',
+  wantedPort = 0,
 ): Promise<Listener> {
   const sockets: net.Socket[] = [];
   const server = net.createServer((socket) => {
     sockets.push(socket.on('error', () => {}));
     onSocket(socket);
   });
-  await new Promise<void>((resolve) => server.listen(0, host, resolve));
+  await new Promise<void>((resolve) => server.listen(wantedPort, host, resolve));
   onTestFinished(() => {
     for (const socket of sockets) socket.destroy();
     server.close();
