@@ -81,6 +81,9 @@ test('a guess is confirmed only if it leads to that member, and it never gets th
       `127.0.0.1:${port + 2} guessed noAnswer`,
     ]);
   }
+  // A member without a quorum cannot say who it is.
+  serve = (client) => client.end('This ZooKeeper instance is not currently serving requests\n');
+  expect((await checked(body))[0]).toBe(`${guessed.address} guessed unconfirmed`);
   expect(received).toContain('/zookeeper/config');
   expect(received).not.toMatch(/hunter2|mntr/);
 });

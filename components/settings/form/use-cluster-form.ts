@@ -54,6 +54,30 @@ function keptSecrets(stored: readonly string[], draft: Draft): readonly string[]
   return replacesSsh ? stored.filter((path) => !path.startsWith('ssh.')) : stored;
 }
 
+/** The errors of the last attempt. Each rejection moves the focus to the first invalid field of `element`. */
+function useFailure() {
+  const element = useRef<HTMLFormElement>(null);
+  const [failure, setFailure] = useState<Failure | null>(null);
+  /** Changes with each rejected attempt, but not when the user fixes a field. */
+  const [rejections, setRejections] = useState(0);
+  useEffect(
+    () => element.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus(),
+    [rejections],
+  );
+  return {
+    element,
+    failure,
+    rejections,
+    reject: (fields: FieldErrors, error: unknown): void => {
+      setFailure({ fields, error });
+      setRejections((count) => count + 1);
+    },
+    clear: (): void => setFailure(null),
+    clearFields: (names: readonly string[]): void =>
+      setFailure((before) => before && { ...before, fields: withoutFields(before.fields, names) }),
+  };
+}
+
 /** The names of the other clusters. */
 function useTakenLabels(ownId: string | undefined) {
   const { data, refetch } = useManagedClusters();
@@ -68,14 +92,7 @@ export function useClusterForm({ kind, cluster, unlock, stopsAt }: FormOptions) 
   const { draft, setDraft, ...input } = useKeptInput(`${cluster?.id} ${unlock?.cluster}`, kind, initial);
   const latest = useRef(draft);
   useEffect(() => void (latest.current = draft), [draft]);
-  const element = useRef<HTMLFormElement>(null);
-  const [failure, setFailure] = useState<Failure | null>(null);
-  /** Changes with each rejected attempt, but not when the user fixes a field. */
-  const [rejections, setRejections] = useState(0);
-  useEffect(
-    () => element.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus(),
-    [rejections],
-  );
+  const { element, failure, rejections, reject, clear, clearFields } = useFailure();
   const [tested, setTested] = useState<FinishedTest | null>(null);
   const [busy, setBusy] = useState<Action | null>(null);
   const connectionTest = useConnectionTest(
@@ -86,15 +103,9 @@ export function useClusterForm({ kind, cluster, unlock, stopsAt }: FormOptions) 
   const labels = useTakenLabels(cluster?.id);
   const storedSecrets = keptSecrets(cluster?.storedSecrets ?? [], draft);
 
-  const reject = (fields: FieldErrors, error: unknown): void => {
-    setFailure({ fields, error });
-    setRejections((count) => count + 1);
-  };
   const change = (changes: Partial<Draft>): void => {
     setDraft((before) => ({ ...before, ...changes }));
-    setFailure(
-      (before) => before && { ...before, fields: withoutFields(before.fields, Object.keys(changes)) },
-    );
+    clearFields(Object.keys(changes));
   };
   /** Returns whether the cluster was saved. */
   const perform = async (action: Action, values: Draft): Promise<boolean> => {
@@ -117,7 +128,7 @@ export function useClusterForm({ kind, cluster, unlock, stopsAt }: FormOptions) 
     change(changes);
     const invalid = draftErrors(values, storedSecrets);
     if (Object.keys(invalid).length > 0) return reject(invalid, null);
-    setFailure(null);
+    clear();
     setBusy(action);
     perform(action, values).then(
       // A saved form stays busy until the next page opens.
@@ -130,12 +141,20 @@ export function useClusterForm({ kind, cluster, unlock, stopsAt }: FormOptions) 
     );
   };
   const fields: FieldsState = {
-    ...{ draft, storedSecrets, change, errors: failure?.fields ?? {} },
+    draft,
+    storedSecrets,
+    change,
+    errors: failure?.fields ?? {},
     isNew: cluster === null,
     defaultLabel: defaultLabel(draft, labels.known),
   };
   return {
-    ...{ element, fields, input, busy, rejections, run },
+    element,
+    fields,
+    input,
+    busy,
+    rejections,
+    run,
     /** An error that belongs to no field. */
     error: failure?.error ?? null,
     result: tested?.result ?? null,

@@ -82,6 +82,7 @@ export async function checkOtherMembers(
     return address;
   };
   const servers = unlisted.servers
+    .toSorted((one, other) => Number(one.id) - Number(other.id))
     .slice(0, membersMax - members.length)
     .map(({ id, address, neighbour }, index) =>
       index < checkedMax
