@@ -4,6 +4,7 @@ import { permissions } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
 import { startApacheEnsemble, type Ensemble } from '../support/ensemble';
 import { connectTo } from '../support/connect';
+import { ConsoleApi } from '../support/console-api';
 import { freePort } from '../support/ports';
 import { axeFaults, axeFaultsLightAndDark } from './axe';
 import { replaceValue } from './pages';
@@ -88,6 +89,25 @@ test('a newcomer adds three Apache members with digest credentials, first with a
     .toBe('new');
   expect(faults).toEqual([]);
   await close();
+});
+
+test('a new address in the full form stops once, to offer the other members', async () => {
+  const { page, faults, close } = await stage.open();
+  const [first, second] = ensemble.members.map(({ address }) => address);
+  const api = new ConsoleApi(stage.console.url);
+  await api.send('POST', '/settings/clusters', { id: 'moved', connect: first });
+  await page.goto(`${stage.console.url}${pagePaths.editCluster('moved')}`);
+  const connect = page.getByRole('textbox', { name: 'Connection string' });
+  await connect.fill(second!);
+  await connect.press('Enter');
+  await page.getByRole('button', { name: 'Use selected members' }).click();
+  await page.getByText('Connected to all 3 members').waitFor();
+  expect((await connect.inputValue()).split(',').sort()).toEqual(ensemble.address.split(',').sort());
+  await connect.press('Enter');
+  await page.waitForURL(`**${pagePaths.clusterSettings()}`);
+  expect(faults).toEqual([]);
+  await close();
+  await api.send('DELETE', '/settings/clusters/moved');
 });
 
 test('the cluster is edited without entering its password again, copied as YAML and removed', async () => {

@@ -54,7 +54,7 @@ export function ConnectCard({ hosts, title, isPrimary }: ConnectCardProps) {
   return (
     <form ref={element} method="post" noValidate onSubmit={submit}>
       <Panel flush>
-        <div className="flex flex-col gap-2 px-4 pt-4 pb-2">
+        <div className="flex flex-col gap-2 px-3 pt-3 pb-2">
           {title !== undefined && <h2 className="text-sm">{title}</h2>}
           {form.input.isRestored && <RestoredNote onDiscard={form.input.discard} />}
           <ConnectField form={form} hosts={hosts} autoFocus={isPrimary} isPrimary={isPrimary && !offered} />
@@ -180,7 +180,7 @@ function MoreFields({
   }
   return (
     <>
-      <div className={isBelowBand ? 'px-4 py-2' : 'px-4 pb-2'}>
+      <div className={isBelowBand ? 'px-3 py-2' : 'px-3 pb-2'}>
         <button
           type="button"
           aria-expanded={isOpen}
@@ -193,7 +193,7 @@ function MoreFields({
       </div>
       {isOpen && (
         <>
-          <div className="flex flex-col gap-3 px-4 pb-4">
+          <div className="flex flex-col gap-3 px-3 pb-3">
             <NewCredential form={fields} index={0} />
             <NameField form={fields} />
           </div>

@@ -40,7 +40,7 @@ export function CredentialsForm({ cluster, unlock, fullFormUrl }: CredentialsFor
   return (
     <form ref={element} method="post" noValidate onSubmit={submit} className="max-w-155">
       <Panel flush>
-        <div className="flex flex-col gap-3 p-4">
+        <div className="flex flex-col gap-3 p-3">
           {form.input.isRestored && <RestoredNote onDiscard={form.input.discard} />}
           <NewCredential form={fields} index={index} autoFocus />
           {hidden !== undefined && (

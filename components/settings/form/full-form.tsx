@@ -17,7 +17,7 @@ import { withMembers } from './draft';
 import { TextField, type FieldsProps } from './fields';
 import { MemberOffer, useMemberChoice } from './member-offer';
 import { SecurityFields } from './security-fields';
-import { canBeAdded, needsAttention } from './test-outcome';
+import { canBeAdded, isRecommended, needsAttention } from './test-outcome';
 import { HostKeyOffer, TestResult, TestSummary } from './test-result';
 import { useClusterForm, type ClusterFormState, type Unlock } from './use-cluster-form';
 
@@ -28,12 +28,18 @@ interface FullFormProps {
   readonly unlock: Unlock | undefined;
 }
 
-/** Saving tests a changed connection first, and stops once if that finds a problem. */
+/** Saving tests a changed connection first, and stops once for a problem, or for members that a new address lacks. */
 export function FullForm({ cluster, hosts, unlock }: FullFormProps) {
   const t = useTranslations('settings.form');
   const common = useTranslations('common');
   const mode = cluster === null ? 'add' : 'edit';
-  const form = useClusterForm({ kind: 'full', cluster, unlock, stopsAt: needsAttention });
+  const form = useClusterForm({
+    kind: 'full',
+    cluster,
+    unlock,
+    stopsAt: (tested, { connect }) =>
+      needsAttention(tested) || (connect !== cluster?.connect && tested.checkedMembers.some(isRecommended)),
+  });
   const { element, fields, busy, result } = form;
   const back =
     unlock === undefined ? pagePaths.clusterSettings() : pagePaths.tree(unlock.cluster, unlock.path);

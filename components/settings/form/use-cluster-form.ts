@@ -31,7 +31,7 @@ interface FormOptions {
   readonly cluster: ManagedCluster | null;
   readonly unlock?: Unlock | undefined;
   /** Whether the user must see this result before the cluster is saved. */
-  readonly stopsAt: (result: ConnectionTestResponse) => boolean;
+  readonly stopsAt: (result: ConnectionTestResponse, values: Draft) => boolean;
 }
 
 interface Failure {
@@ -114,7 +114,8 @@ export function useClusterForm({ kind, cluster, unlock, stopsAt }: FormOptions) 
       const result = await connectionTest.mutateAsync({ ...connectionOf(values), id: cluster?.id });
       setTested({ connection, result });
       // The user may have typed during the test.
-      if (action === 'test' || stopsAt(result) || connectionKey(latest.current) !== connection) return false;
+      if (action === 'test' || stopsAt(result, values) || connectionKey(latest.current) !== connection)
+        return false;
     }
     const request = requestOf(action === 'save' ? values : latest.current, await labels.load());
     const saved = await saving.mutateAsync(request);

@@ -1,6 +1,8 @@
 import { writeFile } from 'node:fs/promises';
+import net from 'node:net';
 import path from 'node:path';
 import { act, cleanup, screen, waitFor } from '@testing-library/react';
+import ssh2 from 'ssh2';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { ClusterForm } from '@/components/settings/form/cluster-form';
 import { CredentialsPage } from '@/components/settings/form/credentials-page';
@@ -8,7 +10,7 @@ import type { Locale } from '@/lib/i18n/locale';
 import { openAcl } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
 import { digestId } from '@/lib/services/core/acls/digest';
-import { form, inUse, listed, resolveNames } from '../../lib/services/entry/managed-clusters/scene';
+import { form, inUse, listed, listen, resolveNames } from '../../lib/services/entry/managed-clusters/scene';
 import { pageScene } from '../../support/dom/page-scene';
 import { fourLetter } from '../../support/four-letter';
 import { startInProcess } from '../../support/in-process';
@@ -121,6 +123,29 @@ test('members that do not answer are offered but not selected, so Enter adds onl
   expect(await added()).toEqual([]);
   await user.keyboard('{Enter}');
   expect((await landed()).connect).toBe(`127.0.0.1:${port}`);
+});
+
+test('trusting the key of a jump host continues the test, and adds the cluster', async () => {
+  const key = ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 });
+  const sshd = new ssh2.Server({ hostKeys: [key.private] }, (client) => {
+    client.on('error', () => {});
+    client.on('authentication', (login) => (login.method === 'password' ? login.accept() : login.reject()));
+    client.on('tcpip', (accept) => {
+      const channel = accept().on('error', () => {});
+      channel.pipe(net.connect(scene.server.port, '127.0.0.1').on('error', () => {})).pipe(channel);
+    });
+  });
+  const jumpHost = await listen((socket) => sshd.injectSocket(socket));
+  const user = openCard();
+  await user.keyboard('zk.test');
+  await user.click(await button('Password, SSH, TLS and more'));
+  await user.click(screen.getByRole('switch', { name: 'SSH jump host' }));
+  await user.type(screen.getByLabelText('User and host'), `ops@${jumpHost.address}`);
+  await user.type(screen.getByLabelText('Passphrase or password'), 'pw{Enter}');
+  const trust = await button('Trust host key');
+  expect(screen.queryByRole('button', { name: 'Add anyway' })).toBeNull();
+  await user.click(trust);
+  expect((await landed()).ssh?.hostKey).toBe(key.public.trim());
 });
 
 test('Add credentials notices a wrong password on a deep znode, and keeps all other settings', async () => {

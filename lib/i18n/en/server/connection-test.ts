@@ -6,8 +6,7 @@ export const connectionTest = {
       'The name {host} does not resolve. Check its spelling. The console’s server looks it up, not your browser.',
   },
   tcp: {
-    refused:
-      'Nothing listens on port {port}. Correct the port in the connection string, or check why the member has stopped.',
+    refused: 'Nothing listens on port {port}. Check the port, and that ZooKeeper is running.',
     timeout:
       'The host does not answer. Check the address, and the firewalls between the console and the member.',
     noCode: 'the connection was not allowed or not forwarded',

@@ -8,7 +8,7 @@ export const connectionTest: Translation<typeof source> = {
     notFound: '无法解析主机名 {host}，请检查拼写。解析在控制台所在的机器上完成，与浏览器无关。',
   },
   tcp: {
-    refused: '端口 {port} 上没有服务。请检查连接地址中的端口，或确认 ZooKeeper 是否在运行。',
+    refused: '端口 {port} 上没有服务。请检查端口，并确认 ZooKeeper 正在运行。',
     timeout: '主机无响应。请检查地址，以及控制台到服务器之间的防火墙。',
     noCode: '连接被禁止或转发失败',
     unreachable: '无法连接主机（{code}）。请检查地址和网络。',
@@ -60,7 +60,7 @@ export const connectionTest: Translation<typeof source> = {
     sharedBy: '{address} 背后有多台服务器（如负载均衡），无法显示角色、速率和选举。请改填：{members}',
     standalone:
       '{members} {count, plural, other {以单机模式运行}}，与其他地址不属于同一集群。请只填一台单机服务器，或同一集群的各台服务器。',
-    servers: '{member} 与 {others} 的 server 配置中没有相同的地址，很可能属于不同集群。请分别添加。',
+    servers: '{member} 与 {others} 的 server.N 配置中没有相同的地址，很可能属于不同集群。请分别添加。',
     sameId:
       '{members} 的 ID 都是 {id}：要么是同一台服务器的不同地址，要么 myid 重复。每台服务器只需填写一次。',
     leaders: '{members} 都是 Leader：要么属于不同集群，要么同一台服务器填了两次。',
