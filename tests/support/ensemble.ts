@@ -15,8 +15,6 @@ export interface Ensemble {
 interface ApacheEnsembleOptions extends Pick<MemberOptions, 'flags' | 'heapMb' | 'isStock' | 'env'> {
   /** Another release than the usual one. */
   readonly release?: Exclude<ServerKind, 'zoodeck'>;
-  /** The `server.N` lines end with the client address, so that clients can discover the members. */
-  readonly listsClientPorts?: boolean;
   /** The client ports of up to four members ascend with their ids, as in tutorials. */
   readonly hasAdjacentPorts?: boolean;
 }
@@ -24,12 +22,7 @@ interface ApacheEnsembleOptions extends Pick<MemberOptions, 'flags' | 'heapMb' |
 /** Starts `size` members together, since none serves before a majority is up. */
 export async function startApacheEnsemble(
   size: number,
-  {
-    release = 'apache',
-    listsClientPorts = false,
-    hasAdjacentPorts = false,
-    ...options
-  }: ApacheEnsembleOptions = {},
+  { release = 'apache', hasAdjacentPorts = false, ...options }: ApacheEnsembleOptions = {},
 ): Promise<Ensemble> {
   const home = await tempDir('ensemble');
   const ports = await freePorts(size * 3);
@@ -40,8 +33,7 @@ export async function startApacheEnsemble(
   const servers = Object.fromEntries(
     Array.from({ length: size }, (_, index) => [
       `server.${index + 1}`,
-      `127.0.0.1:${ports[index * 3 + 1]}:${ports[index * 3 + 2]}` +
-        (listsClientPorts ? `;127.0.0.1:${ports[index * 3]}` : ''),
+      `127.0.0.1:${ports[index * 3 + 1]}:${ports[index * 3 + 2]}`,
     ]),
   );
   const starting = Array.from({ length: size }, async (_, index) => {
