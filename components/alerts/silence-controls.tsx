@@ -23,7 +23,7 @@ function useSilenceChange(cluster: string) {
   const t = useTranslations('alerts.silences');
   const { mutateAsync } = useSilence(cluster);
   const toast = useToast();
-  const report = (error: Error) => toast({ tone: 'danger', title: t('failed'), detail: error.message });
+  const report = (error: Error) => toast({ tone: 'danger', title: t('failed'), error });
   return (silence: Silence, before: number, title: string): void => {
     const undo = () => void mutateAsync({ ...silence, until: before }).catch(report);
     mutateAsync(silence).then(() => toast({ title, action: { label: t('undo'), onClick: undo } }), report);

@@ -8,6 +8,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { Link } from '@/components/ui/link';
 import { Skeleton } from '@/components/ui/panel';
 import { ReadablePath } from '@/components/ui/readable-path';
+import { useReasonText } from '@/components/ui/server-text';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -38,6 +39,7 @@ export function LineDialog({ line, onWho, onClose, valueChange }: LineDialogProp
     textOf(line, 'job'),
     line.who ?? line.from,
   ] as const;
+  const reasonText = useReasonText();
   const differing = differingChangeOf(line);
   const more = [...(line.path === null && subject !== null ? [subject] : []), ...facts];
   const rows = {
@@ -51,7 +53,7 @@ export function LineDialog({ line, onWho, onClose, valueChange }: LineDialogProp
       </Link>
     ),
     result: t(`results.${line.result}`),
-    reason: line.reason !== null && <VisibleText text={line.reason} />,
+    reason: line.reason !== null && <VisibleText text={reasonText(line.reason)} />,
     more: more.length > 0 && <VisibleText text={more.join(' · ')} />,
   } satisfies Record<string, ReactNode>;
   const footer = (

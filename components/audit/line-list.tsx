@@ -6,6 +6,7 @@ import { ChangeEffect, hasEffect } from '@/components/change-row/change-detail';
 import { usePreviewWords } from '@/components/change-row/use-preview-words';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { ChangeRow, ChangeRows } from '@/components/ui/change-row';
+import { useReasonText } from '@/components/ui/server-text';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { AuditLineView } from '@/lib/api/audit';
 import { useChangePreview } from '@/lib/queries/change-previews';
@@ -41,12 +42,18 @@ export const LineList = memo(function LineList({ lines, onOpen }: LineListProps)
 function LineRow({ line, onOpen }: { readonly line: AuditLineView; readonly onOpen: () => void }) {
   const actionOf = useAuditAction();
   const resultOf = useResultText();
+  const reasonText = useReasonText();
   const { who, cluster, subject, facts } = useLineTexts()(line);
   const clusters = useClusters().data?.clusters ?? [];
   const isKnown = clusters.some(({ id }) => id === line.cluster);
   const preview = useChangePreview(line.cluster ?? '', isKnown ? differingChangeOf(line) : null);
   const effect = usePreviewWords()(line.act, preview);
-  const notes = [...(effect.notes ?? []), clusters.length > 1 ? cluster : null, line.reason, ...facts];
+  const notes = [
+    ...(effect.notes ?? []),
+    clusters.length > 1 ? cluster : null,
+    reasonText(line.reason),
+    ...facts,
+  ];
   const words = { ...effect, notes: notes.filter((note) => note !== null) };
   return (
     <ChangeRow

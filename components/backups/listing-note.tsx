@@ -12,7 +12,11 @@ export function ListingNote({
 }) {
   const t = useTranslations('backups.bucket');
   if (fault !== null)
-    return <p className="border-t border-line px-3 py-2 wrap-anywhere text-warn-text">{fault}</p>;
+    return (
+      <p lang="en" className="border-t border-line px-3 py-2 wrap-anywhere text-warn-text">
+        {fault}
+      </p>
+    );
   return (
     loading && (
       <p role="status" className="border-t border-line px-3 py-2 text-ink-2">

@@ -77,7 +77,11 @@ function ProblemLine({ problem }: { readonly problem: NonNullable<BackupSchedule
       <CircleAlert aria-hidden size={15} className="mt-0.5 shrink-0 text-danger-text" />
       <div className="min-w-0">
         <p className="font-medium text-danger-text">{t(kind, { name })}</p>
-        {message !== null && <p className="break-words">{message}</p>}
+        {message !== null && (
+          <p lang="en" className="break-words">
+            {message}
+          </p>
+        )}
         <p className="text-ink-2">{t(`${kind}Next`)}</p>
       </div>
     </div>
@@ -90,7 +94,7 @@ function ScheduleActions({ cluster, schedule, onEdit }: Omit<SchedulePanelProps,
   const toast = useToast();
   const { id, name, paths, when, timeZone, folder, destination, keep } = schedule;
   const settings = { name, paths, when, timeZone, folder, destination, keep };
-  const failed = (error: Error): void => toast({ tone: 'danger', title: name, detail: error.message });
+  const failed = (error: Error): void => toast({ tone: 'danger', title: name, error });
   // Uses `mutateAsync`, because the panel has unmounted by then and the callbacks of `mutate` would not run.
   const undo = (): void => void step.mutateAsync({ step: 'add', settings }).catch(failed);
   const remove = (): void =>

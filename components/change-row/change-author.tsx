@@ -3,6 +3,7 @@
 import { Plug, UserRound } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
+import { useReasonText } from '@/components/ui/server-text';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { EventRow } from '@/lib/queries/live-feed';
@@ -29,10 +30,12 @@ const iconClass = 'mr-1.5 inline align-[-2px] text-ink-3';
 /** Shows who made a change, and the reason that they gave. */
 export function ChangeAuthor({ cluster, change }: ChangeAuthorProps) {
   const t = useTranslations('changes.author');
+  const reasonText = useReasonText();
   // The details of the change say why a client has no name.
   if (!isByConsole(change))
     return change.session ? <RecordedClient cluster={cluster} change={change} /> : null;
-  const { name, address, reason } = change;
+  const { name, address } = change;
+  const reason = reasonText(change.reason);
   const who = name ?? t('console');
   const purpose = purposeOf(change);
   const text = purpose === null ? who : t(purpose, { who });

@@ -7,6 +7,7 @@ import { ChangeDifference } from '@/components/change-row/change-difference';
 import { OutcomeBadge, UndoneLink } from '@/components/change-row/change-status';
 import { actionKindOf, useChangeAction } from '@/components/ui/change-kinds';
 import { Link } from '@/components/ui/link';
+import { ServerMessage, useReasonText } from '@/components/ui/server-text';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { Time } from '@/components/ui/time';
 import { CopyId } from '@/components/ui/values';
@@ -49,7 +50,7 @@ export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
               <span className="text-ink-2">{status('uncertainWhy')}</span>
             )}
             {change.message !== null && (
-              <span className="font-mono text-xs wrap-anywhere text-ink-2">{change.message}</span>
+              <ServerMessage text={change.message} className="wrap-anywhere text-ink-2" />
             )}
           </Fact>
         )}
@@ -86,6 +87,7 @@ function Person({ cluster, change }: ChangeAuthorProps) {
   const t = useTranslations('journal');
   const author = useTranslations('changes.author');
   const actionOf = useChangeAction();
+  const reasonText = useReasonText();
   const { name, address, reason, job, jobKind, items } = change;
   const hasApproval = (useCluster(cluster)?.approvalPaths.length ?? 0) > 0;
   const requests = useApprovalRequests(cluster, change.path, hasApproval && job !== null).data?.jobs;
@@ -98,7 +100,7 @@ function Person({ cluster, change }: ChangeAuthorProps) {
       </Fact>
       {reason !== null && (
         <Fact name={t('reason')}>
-          <span className="wrap-anywhere">{reason}</span>
+          <span className="wrap-anywhere">{reasonText(reason)}</span>
         </Fact>
       )}
       {decided?.how === 'approved' && (

@@ -10,6 +10,7 @@ import { useDisplay } from '@/components/ui/display';
 import { Panel } from '@/components/ui/panel';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { Segmented } from '@/components/ui/segmented';
+import { ErrorLine } from '@/components/ui/server-text';
 import { SpeedNote } from '@/components/ui/speed-note';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -72,7 +73,7 @@ function Progress({ view, onStop }: { readonly view: ComparisonView; readonly on
     return (
       <Panel>
         <p role="alert" className="text-danger-text">
-          {error?.message ?? t(partial === null ? 'stopped' : 'incomplete')}
+          {error ? <ErrorLine error={error} /> : t(partial === null ? 'stopped' : 'incomplete')}
         </p>
       </Panel>
     );

@@ -45,7 +45,7 @@ export function RulesFields({ rules, fault, onRules }: RulesFieldsProps) {
     const lines = rules[list].split('\n').flatMap((text, index) => (text.trim() === '' ? [] : [index + 1]));
     return (
       <span role="alert" className="wrap-anywhere">
-        {t('invalid', { line: lines[fault.index] ?? 1 })} {fault.message}
+        {t('invalid', { line: lines[fault.index] ?? 1 })} <span lang="en">{fault.message}</span>
       </span>
     );
   };

@@ -110,7 +110,9 @@ function LastResult({ saved: { last, running } }: { readonly saved: SavedView })
     return (
       <span className="flex flex-wrap items-center gap-1.5">
         <Badge tone="danger">{t('failed')}</Badge>
-        <span className="text-xs text-ink-2">{last.fault}</span>
+        <span lang="en" className="text-xs text-ink-2">
+          {last.fault}
+        </span>
       </span>
     );
   const { left, right, different } = last.counts;

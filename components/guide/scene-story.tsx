@@ -43,7 +43,10 @@ export function SceneStory({ run, texts }: { readonly run: SceneRun; readonly te
       {run.state === 'ended' && <p className="mt-2 text-ink-2">{texts.ended}</p>}
       {run.state === 'failed' && (
         <p className="mt-2 text-danger-text">
-          {texts.failed} <span className="text-xs text-ink-2">{run.fault}</span>
+          {texts.failed}{' '}
+          <span lang="en" className="text-xs text-ink-2">
+            {run.fault}
+          </span>
         </p>
       )}
     </>

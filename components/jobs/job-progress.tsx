@@ -10,6 +10,7 @@ import { formatNumber } from '@/lib/base/format';
 import { useCodeText } from '@/components/ui/use-code-text';
 import type { JobView } from '@/lib/api/jobs';
 import { ProgressBar } from '@/components/ui/progress-bar';
+import { needsMessage, ServerMessage } from '@/components/ui/server-text';
 import { endedPartly, isPartialCopy } from './job-subject';
 import { useFaultText } from './use-fault-text';
 
@@ -42,8 +43,13 @@ export function JobProgress({ view }: { readonly view: JobView }) {
           role="alert"
           tone="danger"
           text={view.error.storable === true ? t('storable') : (codeText(view.error.code) ?? t('unfinished'))}
-          next={view.error.message}
-        />
+        >
+          <ServerMessage
+            text={view.error.message}
+            isNeeded={codeText(view.error.code) === null || needsMessage(view.error)}
+            className="text-ink-2"
+          />
+        </Note>
       )}
       {isPartialCopy(view) && !view.isUndone && <Note text={t('partialCopy')} />}
       {view.items > 0 && (

@@ -7,6 +7,7 @@ import { routeOf, useChangeAction } from '@/components/ui/change-kinds';
 import { ChangeRow } from '@/components/ui/change-row';
 import { useDisplay } from '@/components/ui/display';
 import { useNow } from '@/components/ui/now';
+import { useErrorLine, useReasonText } from '@/components/ui/server-text';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { JobState, JobView } from '@/lib/api/jobs';
 import { formatTime } from '@/lib/base/format';
@@ -53,6 +54,7 @@ function useDetail(view: JobView): string {
   const archived = useTranslations('jobs.archived');
   const changeAction = useChangeAction();
   const undoneText = useUndoneText();
+  const reasonText = useReasonText();
   const { zone } = useDisplay();
   const now = useNow();
   const { kind, undoes, restoredTo, items, done, total, faultCount, approval, proposal, by } = view;
@@ -72,7 +74,7 @@ function useDetail(view: JobView): string {
     view.archivedAt !== undefined && view.state !== 'done' && archived('row'),
     (view.skipped?.children ?? 0) > 0 && t('skipped', { count: view.skipped!.children }),
     faultCount > 0 && t('faults', { count: faultCount }),
-    approval?.asked.note ?? by.reason ?? proposal?.note,
+    approval?.asked.note ?? reasonText(by.reason) ?? proposal?.note,
   ]
     .filter(Boolean)
     .join(' · ');
@@ -94,6 +96,7 @@ function Who({ view: { by, approval } }: { readonly view: JobView }) {
 
 function Status({ view, onOpen }: { readonly view: JobView; readonly onOpen: () => void }) {
   const t = useTranslations('jobs.list');
+  const errorLine = useErrorLine();
   const { state, error, isUndone, mayDecide } = view;
   if (mayDecide)
     return (
@@ -106,7 +109,11 @@ function Status({ view, onOpen }: { readonly view: JobView; readonly onOpen: () 
     return <Badge tone="warn">{t('share', { done: view.done, total: view.total })}</Badge>;
   if (state === 'done') return <span className="text-ink-3">{t('states.done')}</span>;
   return (
-    <Badge tone={tones[state]} icon={state === 'running' ? LoaderCircle : undefined} title={error?.message}>
+    <Badge
+      tone={tones[state]}
+      icon={state === 'running' ? LoaderCircle : undefined}
+      title={error ? errorLine(error) : undefined}
+    >
       {t(`states.${state}`)}
     </Badge>
   );

@@ -1,6 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { useErrorLine } from '@/components/ui/server-text';
 
 const explained = [
   ...(['CHANGED', 'BADVERSION', 'NODEEXISTS', 'NONODE', 'RECREATED_DURING_WRITE'] as const),
@@ -8,11 +9,12 @@ const explained = [
   ...(['DEPENDS', 'NOTEMPTY', 'NOAUTH', 'QUOTAEXCEEDED'] as const),
 ];
 
-/** Says why a job skips a znode. Rare reasons keep the server's English sentence. */
+/** Says why a job skips a znode. */
 export function useFaultText(): (fault: { readonly code: string; readonly message: string }) => string {
   const t = useTranslations('jobs.conflicts');
+  const errorLine = useErrorLine();
   return ({ code, message }) => {
     const known = explained.find((one) => one === code);
-    return known === undefined ? message : t(known === 'BADVERSION' ? 'CHANGED' : known);
+    return known === undefined ? errorLine({ code, message }) : t(known === 'BADVERSION' ? 'CHANGED' : known);
   };
 }

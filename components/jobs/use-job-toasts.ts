@@ -2,7 +2,7 @@
 
 import { useQueryClient, type QueryClient } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
-import { useTranslations } from 'use-intl';
+import { useLocale, useTranslations } from 'use-intl';
 import { useToast } from '@/components/ui/toast';
 import { isApiError } from '@/lib/api/errors';
 import { confirmOf, undoCoverage } from '@/lib/api/job-risk';
@@ -38,6 +38,7 @@ async function runUnattended(client: QueryClient, job: JobView, scope: ReviewSco
 export function useJobToasts() {
   const t = useTranslations('jobs');
   const errors = useTranslations('errors');
+  const isEnglish = useLocale() === 'en';
   const toast = useToast();
   const client = useQueryClient();
   const router = useRouter();
@@ -49,7 +50,10 @@ export function useJobToasts() {
       id,
       tone: 'danger',
       title,
-      detail: isApiError(error) ? `${errors(`${error.code}.title`)} · ${error.message}` : error.message,
+      // In other languages, the error's line begins with its title anyway.
+      ...(isEnglish && isApiError(error)
+        ? { detail: `${errors(`${error.code}.title`)} · ${error.message}` }
+        : { error }),
     });
 
   function showUnfinished(view: JobView, id = view.id): void {
@@ -60,7 +64,7 @@ export function useJobToasts() {
       id,
       tone: isFailed && !endedPartly(view) ? 'danger' : 'info',
       title,
-      detail: view.error?.message,
+      error: view.error,
       action,
     });
   }

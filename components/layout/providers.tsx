@@ -15,6 +15,7 @@ import { TooltipLayer } from '@/components/ui/tooltip';
 import type { Locale, Theme, ZoneChoice } from '@/lib/i18n/locale';
 import type { Messages } from '@/lib/i18n/messages';
 import { newQueryClient } from '@/lib/queries/client';
+import { BundledLabels } from './bundled-labels';
 import { routerReadyEvent } from './navigation-guard';
 import { PreferencesProvider } from './preferences';
 
@@ -51,6 +52,7 @@ export function Providers(props: ProvidersProps) {
                   {children}
                   <LoginAgain />
                 </VisitorProvider>
+                <BundledLabels />
                 <Toaster />
                 <TooltipLayer />
               </PreferencesProvider>

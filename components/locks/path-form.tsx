@@ -2,7 +2,7 @@
 
 import { Search } from 'lucide-react';
 import { useState, type FormEvent } from 'react';
-import { useTranslations } from 'use-intl';
+import { useLocale, useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Input } from '@/components/ui/input';
 import { pathError } from '@/lib/protocol/path';
@@ -16,6 +16,9 @@ export interface PathFormProps {
 
 export function PathForm({ initial, searching, onShow, onScan }: PathFormProps) {
   const t = useTranslations('locks');
+  const errors = useTranslations('errors.BAD_PATH');
+  // The exact reason is known only in English.
+  const isEnglish = useLocale() === 'en';
   const [text, setText] = useState(initial);
   const [submitted, setTried] = useState(false);
   const path = text.trimStart();
@@ -45,7 +48,7 @@ export function PathForm({ initial, searching, onShow, onScan }: PathFormProps) 
         />
         {submitted && fault !== null && (
           <p role="alert" className="mt-0.5 text-xs text-danger-text">
-            {t('pathFault', { fault })}
+            {isEnglish ? t('pathFault', { fault }) : errors('next')}
           </p>
         )}
       </div>

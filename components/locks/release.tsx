@@ -23,6 +23,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { useJobEnd, usePlannedJob } from '@/lib/queries/planned-job';
 import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
+import { useErrorLine } from '@/components/ui/server-text';
 import { deleteCommands } from '@/lib/shell/changes';
 
 /** A request to take a lock away from its holder. */
@@ -184,10 +185,11 @@ function foundNothing({ state, items, leftCount, error }: JobView): boolean {
 
 function Problems(props: { readonly errors: readonly (Error | null)[]; readonly view: JobView | undefined }) {
   const jobs = useTranslations('jobs');
+  const errorLine = useErrorLine();
   const { error = null, faults = [], left = [] } = props.view ?? {};
   const lines = [
-    ...(error === null ? [] : [error.message]),
-    ...faults.map(({ message }) => message),
+    ...(error === null ? [] : [errorLine(error)]),
+    ...faults.map(errorLine),
     ...left.map(({ why }) => `${jobs('left', { count: 1 })} ${jobs(`why.${why}`)}`),
   ];
   return (

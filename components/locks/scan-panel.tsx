@@ -102,7 +102,11 @@ function ScanNotes({ cluster, scan }: { readonly cluster: string; readonly scan:
       {scan.deadlocks.map((cycle) => (
         <Deadlock cluster={cluster} key={cycle.map(({ session }) => session).join()} cycle={cycle} />
       ))}
-      {scan.fault !== null && <p className="px-3 py-1.5 text-sm text-danger-text">{scan.fault}</p>}
+      {scan.fault !== null && (
+        <p lang="en" className="px-3 py-1.5 text-sm text-danger-text">
+          {scan.fault}
+        </p>
+      )}
       {scan.limited && <p className="bg-warn-soft px-3 py-1.5 text-xs text-warn-text">{t('limited')}</p>}
       {scan.skipped > 0 && (
         <p className="px-3 py-1.5 text-xs text-ink-2">{t('skipped', { count: scan.skipped })}</p>

@@ -3,6 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { MemberName } from '@/components/ui/member-name';
 import { MembersLink } from '@/components/ui/members-link';
+import { FaultText } from '@/components/ui/server-text';
 import { CopyLine } from '@/components/ui/values';
 import type { BlindGroup } from '@/lib/api/blind-spots';
 
@@ -28,9 +29,14 @@ export function BlindSpots({ groups, isBrief = false }: BlindSpotsProps) {
             ))}{' '}
             <span>{t(what)}</span>
           </p>
-          {[...details, ...endpoints.map((address) => t('tried', { address }))].map((detail) => (
-            <p key={detail} className="text-xs text-ink-2">
-              {detail}
+          {details.map(({ message, faultCode }) => (
+            <p key={message} className="text-xs text-ink-2">
+              <FaultText fault={message} code={faultCode} />
+            </p>
+          ))}
+          {endpoints.map((address) => (
+            <p key={address} className="text-xs text-ink-2">
+              {t('tried', { address })}
             </p>
           ))}
           {!isBrief && enableWith !== null && (

@@ -25,7 +25,5 @@ export function useCopyValue(cluster: string): (path: string) => void {
     toast({ id, tone: 'good', title: t(isText ? 'text' : 'base64') });
   };
   return (path) =>
-    void copy(path).catch((error: Error) =>
-      toast({ id, tone: 'danger', title: t('failed'), detail: error.message }),
-    );
+    void copy(path).catch((error: Error) => toast({ id, tone: 'danger', title: t('failed'), error }));
 }

@@ -26,7 +26,7 @@ export function IntendedLossButton({
     // A disabled button would lose the focus.
     if (change.isPending) return;
     change.mutate(isAcknowledged ? null : Number(lossAt), {
-      onError: (error) => toast({ tone: 'danger', title: label, detail: error.message }),
+      onError: (error) => toast({ tone: 'danger', title: label, error }),
     });
   };
   return (

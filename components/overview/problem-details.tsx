@@ -11,6 +11,7 @@ import { Link } from '@/components/ui/link';
 import { useProblemText } from '@/components/ui/problem-text';
 import { ReadablePath } from '@/components/ui/readable-path';
 import { RecoveryLink } from '@/components/ui/recovery-link';
+import { FaultText } from '@/components/ui/server-text';
 import { CopyLine } from '@/components/ui/values';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { originSentences, problemCommand, type OriginSentence } from '@/lib/api/problem-figures';
@@ -57,7 +58,9 @@ export function ProblemDetails({ cluster, problem, overview, whatChanged }: Prob
       </p>
       <ReasoningView reasoning={problem} />
       {member?.up === false && member.fault !== null && (
-        <p className="font-mono text-xs text-ink-3">{member.fault}</p>
+        <p className="font-mono text-xs text-ink-3">
+          <FaultText fault={member.fault} code={member.faultCode} />
+        </p>
       )}
       {line !== undefined && <CopyLine line={line} what={common('configLine')} />}
       {command && <CommandLine {...command} />}

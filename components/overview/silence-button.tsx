@@ -27,7 +27,7 @@ export function SilenceButton({ cluster, problem, silences }: SilenceButtonProps
   const press = (): void =>
     change.mutate(
       { kind, member, until: isSilenced ? 0 : Date.now() + hours * 3_600_000 },
-      { onError: (error) => toast({ tone: 'danger', title: label, detail: error.message }) },
+      { onError: (error) => toast({ tone: 'danger', title: label, error }) },
     );
   return (
     <Button icon={isSilenced ? Bell : BellOff} disabled={change.isPending} onClick={press}>

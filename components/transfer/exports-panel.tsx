@@ -11,6 +11,7 @@ import { SpeedNote } from '@/components/ui/speed-note';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { MissingParts } from '@/components/ui/missing-parts';
 import { ReadablePath } from '@/components/ui/readable-path';
+import { ErrorLine } from '@/components/ui/server-text';
 import { toastArea } from '@/components/ui/toast-area';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
 import type { ExportView } from '@/lib/api/transfer';
@@ -67,7 +68,7 @@ function ExportRow({ item }: { readonly item: FollowedExport }) {
           <>
             <p className="text-xs text-ink-2">{t('incomplete')}</p>
             <p className="font-mono text-xs break-words text-ink-3">
-              {view?.error?.message ?? error?.message ?? ''}
+              <ErrorLine error={view?.error ?? error} />
             </p>
             <Button
               className="mt-2"

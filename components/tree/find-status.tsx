@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
+import { useErrorLine } from '@/components/ui/server-text';
 import type { SearchResult } from '@/lib/api/searches';
 import { clockOf } from '@/lib/base/format';
 import { ancestorPaths, parentPath, pathError } from '@/lib/protocol/path';
@@ -71,6 +72,7 @@ function useFoundPaths({ view, isRunning }: LiveSearch, text: string): readonly 
 function WordStatus({ cluster, start, text, matches, onFound, onSearchValues }: FindStatusProps) {
   const t = useTranslations('tree.find');
   const isPast = usePointInTime() !== null;
+  const errorLine = useErrorLine();
   const search = useLiveSearch(cluster, isPast ? null : { path: start, text, places: ['name'] });
   const paths = useFoundPaths(search, text);
   useReport(paths, onFound);
@@ -89,8 +91,10 @@ function WordStatus({ cluster, start, text, matches, onFound, onSearchValues }: 
   }
   const again = { label: t('again'), run: search.searchAll };
   if (view === undefined || view.state !== 'done') {
-    const reason = search.error?.message ?? view?.error?.message;
-    return <Line text={t('incomplete', counts)} title={reason} action={again} />;
+    const error = search.error ?? view?.error;
+    return (
+      <Line text={t('incomplete', counts)} title={error ? errorLine(error) : undefined} action={again} />
+    );
   }
   if (view.limited) {
     const label = view.expected === null ? t('all') : t('allOf', { total: view.expected });

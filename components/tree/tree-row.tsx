@@ -20,6 +20,7 @@ import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { PendingMark } from '@/components/ui/row-mark';
+import { useErrorLine } from '@/components/ui/server-text';
 import { SiblingName } from '@/components/ui/sibling-name';
 import type { PendingChange } from '@/components/ui/znode-commands';
 import type { RowStat } from '@/lib/queries/row-stats';
@@ -201,6 +202,7 @@ export interface NoteRowProps {
 export const TreeNoteRow = memo(function TreeNoteRow({ id, row, active, top, index }: NoteRowProps) {
   const t = useTranslations('tree');
   const text = useNoteText(row);
+  const errorLine = useErrorLine();
   const fault = row.note === 'fault';
   const busy = row.note === 'loading' || row.note === 'loadingMore';
   return (
@@ -210,7 +212,7 @@ export const TreeNoteRow = memo(function TreeNoteRow({ id, row, active, top, ind
       aria-level={row.level}
       aria-selected={false}
       data-index={index}
-      title={row.fault?.message}
+      title={row.fault ? errorLine(row.fault) : undefined}
       style={{ transform: `translateY(${top}px)`, height: rowHeightPx, ...indent(row.level) }}
       className={cx(
         'absolute top-0 left-0 flex w-full items-center gap-1.5 pr-2 text-xs',

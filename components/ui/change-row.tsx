@@ -255,7 +255,11 @@ export function OldNew({ more = 0, moreInText = 0, ...change }: OldNewProps) {
   const { field } = change;
   const count = more + moreInText;
   return (
-    <span title={changeText(change)} className="flex min-w-0 items-center gap-1 font-mono text-xs">
+    <span
+      translate="no"
+      title={changeText(change)}
+      className="flex min-w-0 items-center gap-1 font-mono text-xs"
+    >
       {field !== undefined && (
         // The end of a field's name says the most, so it is cut at the start.
         <span className="min-w-0 shrink-[3] truncate text-left text-ink-2 [direction:rtl]">

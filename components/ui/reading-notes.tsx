@@ -9,6 +9,7 @@ import { groupBy } from '@/lib/base/group-by';
 import { useDisplay } from './display';
 import { useMemberNames } from './member-names';
 import { MembersLink } from './members-link';
+import { useFaultSentence } from './server-text';
 
 interface ReadingNotesProps {
   readonly sources: readonly ReadingSource[];
@@ -25,6 +26,7 @@ export function ReadingNotes({ sources, coverage, withAdvice = false, title }: R
   const { locale } = useDisplay();
   const t = useTranslations('common.readingNotes');
   const common = useTranslations('common');
+  const sentence = useFaultSentence();
   const failed = sources.filter(({ fault }) => fault !== null);
   const truncations = sources.flatMap(({ truncated, member, asked }) =>
     truncated ? [t('truncated', { member, asked })] : [],
@@ -37,7 +39,9 @@ export function ReadingNotes({ sources, coverage, withAdvice = false, title }: R
     return t('refused', { member, count: words.length, words: formatList(words, locale) });
   });
   // An unreachable member fails every query with the same message.
-  const faults = failed.flatMap(({ fault, enableWith }) => (enableWith === null ? [fault!] : []));
+  const faults = failed
+    .filter(({ enableWith }) => enableWith === null)
+    .map(({ fault, faultCode }) => (faultCode === undefined ? fault! : sentence(faultCode)));
   const notes = [...new Set([...refusals, ...faults, ...truncations, ...(gap === null ? [] : [t(gap)])])];
   const failedCount = new Set(failed.map(({ member }) => member)).size;
   const lines = withAdvice ? [...new Set(refused.map(({ enableWith }) => enableWith!))] : [];

@@ -17,6 +17,7 @@ import { PlanOffer } from './plan-offer';
 import { cx } from './cx';
 import { ReadablePath, useReadablePath, useReadableText } from './readable-path';
 import { scrollInDialog } from './scroll-in-dialog';
+import { faultCodeIn, needsMessage, ServerMessage, useFaultSentence } from './server-text';
 import { CopyLine } from './values';
 
 export { EmptyState } from './empty-state';
@@ -59,9 +60,7 @@ export function ErrorState({ error, subject, onRetry, actions, className }: Erro
       )}
       <p className="max-w-prose text-sm text-balance text-ink-2">{errorText.next}</p>
       {errorText.enableWith !== null && <CopyLine line={errorText.enableWith} what={t('configLine')} />}
-      {errorText.detail !== null && (
-        <p className="max-w-prose font-mono text-xs break-words text-ink-3">{errorText.detail}</p>
-      )}
+      <ErrorDetail errorText={errorText} className="max-w-prose text-ink-3" />
       <div className="mt-1 flex flex-wrap justify-center gap-2">
         {onRetry !== undefined && (
           <Button icon={RotateCw} onClick={onRetry}>
@@ -72,6 +71,14 @@ export function ErrorState({ error, subject, onRetry, actions, className }: Erro
         {actions}
       </div>
     </div>
+  );
+}
+
+function ErrorDetail(props: { readonly errorText: ErrorText; readonly className: string }) {
+  const { detail, isDetailNeeded, cause } = props.errorText;
+  if (cause !== undefined) return <p className={cx('text-xs break-words', props.className)}>{cause}</p>;
+  return (
+    detail !== null && <ServerMessage text={detail} isNeeded={isDetailNeeded} className={props.className} />
   );
 }
 
@@ -120,11 +127,9 @@ export function ErrorNote({ error, subject, onRetry, actions, className }: Error
         </p>
         <p className="text-ink-2">{errorText.next}</p>
         {errorText.enableWith !== null && <CopyLine line={errorText.enableWith} what={t('configLine')} />}
-        {errorText.detail !== null && (
-          <Detail unless={!selfExplanatory.some((code) => isApiError(error, code))}>
-            <p className="mt-0.5 font-mono text-xs break-words text-ink-2">{errorText.detail}</p>
-          </Detail>
-        )}
+        <Detail unless={!selfExplanatory.some((code) => isApiError(error, code))}>
+          <ErrorDetail errorText={errorText} className="mt-0.5 text-ink-2" />
+        </Detail>
       </div>
       {onRetry !== undefined && <Button onClick={onRetry}>{t('retry')}</Button>}
       <WhyLink error={error} />
@@ -139,6 +144,10 @@ export interface ErrorText {
   readonly next: string;
   /** The server's message, in English. */
   readonly detail: string | null;
+  /** Only `detail` names the cause or the limit. */
+  readonly isDetailNeeded?: boolean;
+  /** Why a member failed. It replaces `detail` in other languages than English. */
+  readonly cause?: string | undefined;
   /** A configuration line that would allow the refused request. */
   readonly enableWith: string | null;
 }
@@ -150,6 +159,7 @@ export function useErrorText(error: unknown): ErrorText {
   const readable = useReadablePath();
   const past = useTranslations('recorder.certainty');
   const { locale, zone } = useDisplay();
+  const sentence = useFaultSentence();
   const check = outcomeCheckOf(error);
   if (check !== null) {
     const { found, why, path } = check;
@@ -174,16 +184,19 @@ export function useErrorText(error: unknown): ErrorText {
   }
   if (error instanceof ApiError) {
     const line = error.details['enableWith'];
+    const fault = locale === 'en' || typeof line === 'string' ? undefined : faultCodeIn(error);
     return {
       title: t(`${error.code}.title`),
       next: t(`${error.code}.next`),
       // The message would only repeat the configuration line.
       detail: error.message === '' || typeof line === 'string' ? null : readableText(error.message),
+      isDetailNeeded: needsMessage(error),
+      cause: fault && sentence(fault),
       enableWith: typeof line === 'string' ? line : null,
     };
   }
   const unreachable = error instanceof Error && error.name === 'ConsoleUnreachableError';
   const key = unreachable ? 'consoleUnreachable' : 'unexpected';
   const detail = error instanceof Error && !unreachable ? error.message : null;
-  return { title: t(`${key}.title`), next: t(`${key}.next`), detail, enableWith: null };
+  return { title: t(`${key}.title`), next: t(`${key}.next`), detail, isDetailNeeded: true, enableWith: null };
 }

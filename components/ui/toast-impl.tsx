@@ -6,6 +6,7 @@ import { useEffect, useRef, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from './button';
 import { cx } from './cx';
+import { ErrorLine, type Failure } from './server-text';
 import { shortcutOf } from './shortcuts';
 import { toastArea } from './toast-area';
 import { usePhone } from './use-phone';
@@ -18,6 +19,8 @@ export interface ToastOptions {
   readonly tone?: ToastTone;
   readonly title: string;
   readonly detail?: ReactNode;
+  /** Replaces `detail`, in the page's language. */
+  readonly error?: Failure | null | undefined;
   /** With `isUndo`, the undo key runs the action while its toast is the newest one. */
   readonly action?: { readonly label: string; readonly onClick: () => void; readonly isUndo?: boolean };
 }
@@ -31,7 +34,7 @@ const toastsOnPhoneMax = 2;
 
 const manager = Base.createToastManager();
 
-export function show({ id, tone = 'info', title, detail, action }: ToastOptions): void {
+export function show({ id, tone = 'info', title, detail, error, action }: ToastOptions): void {
   let isUsed = false;
   const act = (): void => {
     // The second click of a double click arrives while the toast fades out.
@@ -43,7 +46,7 @@ export function show({ id, tone = 'info', title, detail, action }: ToastOptions)
   const shown = manager.add({
     id,
     title,
-    description: detail,
+    description: error ? <ErrorLine error={error} /> : detail,
     type: tone,
     timeout: tone === 'danger' ? 0 : action === undefined ? shownMs : shownWithActionMs,
     priority: tone === 'danger' ? 'high' : 'low',

@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { NoAccess } from '@/components/editing/no-access';
 import { usePageReading } from '@/components/ui/page-reading';
 import { Page, Skeleton } from '@/components/ui/panel';
+import { ErrorLine } from '@/components/ui/server-text';
 import { SpeedNote } from '@/components/ui/speed-note';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { isApiError } from '@/lib/api/errors';
@@ -59,7 +60,8 @@ export function UsagePage({ cluster }: { readonly cluster: string }) {
         {run !== null && !isRunning && (
           <p role="status" className="rounded-base bg-warn-soft px-4 py-2 wrap-anywhere">
             {t(`run.${run.state === 'failed' ? 'failed' : 'stopped'}`, { read: run.read })}{' '}
-            {run.state === 'failed' && run.error?.message} {result?.isComplete === true && t('run.earlier')}
+            {run.state === 'failed' && <ErrorLine error={run.error} />}{' '}
+            {result?.isComplete === true && t('run.earlier')}
           </p>
         )}
         {isOffered && <Offer cluster={cluster} view={view} isStarting={start.isPending} onStart={measure} />}

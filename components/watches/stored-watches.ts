@@ -11,6 +11,7 @@ export interface StoredWatch extends WatchFilter {
 }
 
 export interface UploadFailure {
+  readonly code?: string;
   readonly message: string;
   readonly isRefusal: boolean;
 }

@@ -27,7 +27,11 @@ export function updatesFor(existing: readonly StoredWatch[], added: readonly Sto
 function failureOf(error: unknown): UploadFailure {
   const isRefusal =
     error instanceof ApiError && errorStatus[error.code] < 500 && errorStatus[error.code] !== 401;
-  return { message: (error as Error).message, isRefusal };
+  return {
+    message: (error as Error).message,
+    ...(error instanceof ApiError && { code: error.code }),
+    isRefusal,
+  };
 }
 
 /** Returns the failures by path, and never rejects. The console has all other watches. */

@@ -37,7 +37,7 @@ export function useLinkedWatches(cluster: string): boolean {
       const [first] = failures;
       if (first !== undefined) {
         const title = t('linkFailed', { path: readable(first[0]), others: failures.size - 1 });
-        toast({ tone: 'danger', title, detail: first[1].message });
+        toast({ tone: 'danger', title, error: first[1] });
       }
       // Other pages have a `path` of their own. After a temporary failure, a reload tries again.
       const isDone = [...failures.values()].every(({ isRefusal }) => isRefusal);

@@ -35,7 +35,7 @@ export function useWatchList(cluster: string): WatchList {
         () => true,
         (error: Error) => {
           const title = t(failure, { path: readable(path) });
-          toast({ id: `watch ${path}`, tone: 'danger', title, detail: error.message });
+          toast({ id: `watch ${path}`, tone: 'danger', title, error });
           return false;
         },
       );

@@ -6,6 +6,7 @@ import { useTranslations } from 'use-intl';
 import { useStorageOwner } from '@/components/account/visitor';
 import { Button } from '@/components/ui/button';
 import { ReadablePath } from '@/components/ui/readable-path';
+import { useErrorLine } from '@/components/ui/server-text';
 import { useStoredWatchActions } from './carry-over';
 import { useStoredWatches, type StoredWatch } from './stored-watches';
 import { useWatchList } from './use-watch-list';
@@ -76,6 +77,7 @@ export function WatchNotes({ cluster, watches }: WatchedScope) {
 export function StoredWatchNotes({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('watches');
   const common = useTranslations('common');
+  const errorLine = useErrorLine();
   const { upload, discard } = useStoredWatchActions(cluster);
   const failed = useStoredWatches(useStorageOwner(cluster)).filter(({ failure }) => failure !== undefined);
   const [busyPath, setBusyPath] = useState<string | null>(null);
@@ -91,7 +93,11 @@ export function StoredWatchNotes({ cluster }: { readonly cluster: string }) {
       className="mb-3 max-h-36 shrink-0 overflow-y-auto rounded-base border-x border-t border-line"
     >
       {failed.map((watch) => (
-        <Note key={watch.path} path={watch.path} text={t('stored.note', { reason: watch.failure!.message })}>
+        <Note
+          key={watch.path}
+          path={watch.path}
+          text={t('stored.note', { reason: errorLine(watch.failure!) })}
+        >
           <Button busy={busyPath === watch.path} onClick={() => void retry(watch)}>
             {common('retry')}
           </Button>

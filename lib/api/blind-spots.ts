@@ -1,12 +1,12 @@
-import type { MemberView, OverviewResponse } from './overview';
+import type { BlindSpot, MemberView, OverviewResponse } from './overview';
 
 /** The members that share a reason for missing data, with the configuration line that fixes it. */
 export interface BlindGroup {
   readonly what: MemberView['blindSpots'][number]['what'] | 'unlisted' | 'noConfig' | 'noIds';
   readonly enableWith: string | null;
   readonly members: readonly string[];
-  /** The original error messages, if no configuration line fixes the problem. */
-  readonly details: readonly string[];
+  /** The original errors, if no configuration line fixes the problem. */
+  readonly details: readonly Pick<BlindSpot, 'message' | 'faultCode'>[];
   /** The addresses of the AdminServers that were tried. */
   readonly endpoints?: readonly string[];
 }
@@ -17,11 +17,13 @@ export const isSharedAddress = ({ blindSpots }: Pick<MemberView, 'blindSpots'>):
 export function blindGroups(members: readonly MemberView[]): BlindGroup[] {
   const groups = new Map<string, BlindGroup>();
   for (const { name, blindSpots } of members) {
-    for (const { what, enableWith, message, endpoint } of blindSpots) {
+    for (const { what, enableWith, message, faultCode, endpoint } of blindSpots) {
       const key = `${what} ${enableWith ?? ''}`;
       const group = groups.get(key);
       const isExplained = enableWith !== null || what === 'sharedAddress' || endpoint !== undefined;
-      const details = [...new Set([...(group?.details ?? []), ...(isExplained ? [] : [message])])];
+      const earlier = group?.details ?? [];
+      const isNew = !isExplained && earlier.every((one) => one.message !== message);
+      const details = isNew ? [...earlier, { message, faultCode }] : earlier;
       const tried = endpoint !== undefined && {
         endpoints: [...new Set([...(group?.endpoints ?? []), endpoint])],
       };

@@ -3,6 +3,7 @@ import { standby } from './archive';
 import { availabilityFigure } from './availability';
 import { rolePermissions } from '@/lib/access/permissions';
 import { epochMs, hexId } from './common';
+import { faultCode } from './fault-code';
 import { criterionNames } from './health-criteria';
 import { currentLatency, probeMode } from './latency';
 import { problem } from './problems';
@@ -34,6 +35,7 @@ export const sessionView = z.object({
   zxid: hexId,
   /** Why it is not connected, and when the next attempt is due. */
   fault: z.string().nullable(),
+  faultCode: faultCode.optional(),
   nextAttemptAt: epochMs.nullable(),
 });
 export type SessionView = z.infer<typeof sessionView>;

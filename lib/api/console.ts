@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { sessionState } from './clusters';
+import { clusterSource, sessionState } from './clusters';
 import { epochMs } from './common';
 import { problem } from './problems';
 
@@ -32,6 +32,7 @@ const requestCost = z.object({
 export const clusterCost = z.object({
   id: z.string(),
   label: z.string(),
+  source: clusterSource.optional(),
   session: sessionState,
   sessions: z.int(),
   /** The sessions of the latency probe, which `sessions` leaves out. */

@@ -1,7 +1,7 @@
 /**
  * The error codes and the body of every failed request. The UI branches on `code`, and has its own text for each.
  * `message` is an English sentence that names the thing, the limit and the value; the UI shows it as a detail.
- * `details` has the data that the UI needs to offer the next step.
+ * `details` has the data that the UI needs to offer the next step, and `details.faultCode` why a member failed.
  */
 export const errorStatus = {
   BAD_REQUEST: 400,

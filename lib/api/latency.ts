@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { epochMs } from './common';
+import { faultCode } from './fault-code';
 
 /** The current latency of members, as the Overview and the list of clusters report it. */
 
@@ -33,6 +34,7 @@ export const memberLatency = currentLatency.extend({
   networkMs: z.number().nullable(),
   /** Why the probe has no session, or null. */
   probeFault: z.string().nullable(),
+  probeFaultCode: faultCode.optional(),
 });
 export type MemberLatency = z.infer<typeof memberLatency>;
 

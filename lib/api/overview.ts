@@ -4,6 +4,7 @@ import { backupProblem } from './backups';
 import { difference, problem, silence } from './problems';
 import { epochMs, hexId } from './common';
 import { reasoning } from './evidence';
+import { faultCode } from './fault-code';
 import { criterionNames, criterionReasons, criterionStates, type CriterionReason } from './health-criteria';
 import { memberLatency } from './latency';
 import { restartProgress } from './restarts';
@@ -43,6 +44,8 @@ export const blindSpot = z.object({
     'sharedAdminServer',
   ]),
   message: z.string(),
+  /** Set if the message says more than `what`. */
+  faultCode: faultCode.optional(),
   enableWith: z.string().nullable(),
   /** The host and port of the AdminServer that the message is about. */
   endpoint: z.string().optional(),
@@ -104,6 +107,7 @@ export const memberView = z.object({
   openFilesMax: z.number().nullable(),
   probeMs: z.number(),
   fault: z.string().nullable(),
+  faultCode: faultCode.optional(),
   blindSpots: z.array(blindSpot),
 });
 export type MemberView = z.infer<typeof memberView>;

@@ -60,6 +60,7 @@ export function problemFigures(problem: Problem, locale: string, as: 'page' | 'p
     intended: 'no',
     stalls: 'no',
     ...words,
+    ...(isChinese && words?.['reasonZh'] !== undefined && { reason: words['reasonZh'] }),
     finding: words?.[isChinese ? 'zh' : 'en'] ?? '',
     advice: step ?? words?.[isChinese ? 'nextZh' : 'nextEn'] ?? '',
     member: member ?? '',

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { epochMs } from './common';
+import { faultCode } from './fault-code';
 
 /**
  * A reading is data that is fetched from the members only on demand, because its cost grows with the number of sessions
@@ -18,6 +19,7 @@ export const readingSource = z.object({
   truncated: z.boolean(),
   /** The error message, or null on success. */
   fault: z.string().nullable(),
+  faultCode: faultCode.optional(),
   /** The zoo.cfg line that would allow the rejected command. */
   enableWith: z.string().nullable(),
 });

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { clusterSource } from './clusters';
 import { epochMs } from './common';
 
 /** The disk budget covers the first three. */
@@ -31,6 +32,8 @@ const clusterStorage = z.object({
   /** The cluster's id, with a suffix if another ensemble has taken that id since. */
   key: z.string(),
   label: z.string(),
+  /** Only for an active cluster. */
+  source: clusterSource.optional(),
   members: z.array(z.string()),
   /** `inactive`: no cluster uses the data now, but a disabled or unidentified one may own it. */
   state: z.enum(['active', 'inactive', 'removed']),

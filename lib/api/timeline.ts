@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { copyEndpoints, changeRow } from './changes';
 import { epochMs, hexId } from './common';
+import { faultCode } from './fault-code';
 import { noteLengthMax } from './limits';
 import { metricsQuery } from './metrics';
 import { leaderTerm } from './overview';
@@ -106,7 +107,12 @@ export const timelineEntry = z.discriminatedUnion('kind', [
   }),
   z.object({ ...when, kind: z.literal('backup'), name: z.string(), fault: z.string() }),
   /** The console had no session. */
-  z.object({ ...when, kind: z.literal('console'), fault: z.string().nullable() }),
+  z.object({
+    ...when,
+    kind: z.literal('console'),
+    fault: z.string().nullable(),
+    faultCode: faultCode.optional(),
+  }),
   z.object({ ...when, kind: z.literal('note'), note }),
 ]);
 export type TimelineEntry = z.infer<typeof timelineEntry>;

@@ -6,6 +6,7 @@ import {
   type QueryKey,
   type SkipToken,
 } from '@tanstack/react-query';
+import { withBundledLabel } from './bundled-label';
 import { request, type RequestOptions } from './fetcher';
 import { basePath, withQuery, type Query } from './paths';
 import type {
@@ -42,7 +43,7 @@ function urlOf(route: string, input: Checked = {}): string {
 
 function send(route: string, input: Checked = {}): Promise<unknown> {
   const method = route.slice(0, route.indexOf(' ')) as RequestOptions['method'];
-  return request(urlOf(route, input), { ...input, method });
+  return request(urlOf(route, input), { ...input, method }).then((reply) => withBundledLabel(route, reply));
 }
 
 function keyOf(route: string, scope: Checked = {}): QueryKey {

@@ -30,7 +30,9 @@ test('groups members that have the same blind spot', () => {
     { what: 'mntr', enableWith: spot.enableWith, members: ['a', 'b'], details: [] },
   ]);
   const down = { what: 'unreachable', message: 'a speaks HTTP.', enableWith: null } as const;
-  expect(blindGroups([member('a', 'down', { blindSpots: [down] })])[0]!.details).toEqual(['a speaks HTTP.']);
+  expect(blindGroups([member('a', 'down', { blindSpots: [down] })])[0]!.details).toEqual([
+    { message: 'a speaks HTTP.' },
+  ]);
 });
 
 test('reports ensemble-wide blind spots: unlisted servers, missing ids, missing config', () => {

@@ -65,7 +65,7 @@ describe('an upload', () => {
       saved.push(...paths);
     });
     const failures = await uploadWatches('upload', requests, watches);
-    expect([...failures]).toEqual([['/refused', { message: 'No.', isRefusal: true }]]);
+    expect([...failures]).toEqual([['/refused', { code: 'FORBIDDEN', message: 'No.', isRefusal: true }]]);
     expect(saved).toEqual(['/a', '/b', '/c']);
   });
 

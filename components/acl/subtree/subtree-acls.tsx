@@ -7,6 +7,7 @@ import { cx } from '@/components/ui/cx';
 import { Skeleton } from '@/components/ui/panel';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { saveText } from '@/components/ui/save-text';
+import { ErrorLine } from '@/components/ui/server-text';
 import { SpeedNote } from '@/components/ui/speed-note';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
@@ -74,7 +75,7 @@ export function SubtreeAcls({ cluster, node, subtreeRefusal, onChangeSubtree }: 
       {isRunning && <Progress view={view} />}
       {view?.state === 'failed' && (
         <p role="alert" className="text-sm text-danger-text">
-          {view.error?.message}
+          <ErrorLine error={view.error} />
         </p>
       )}
       {view !== undefined && view.znodes > 0 && (

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useMemberNames } from '@/components/ui/member-names';
+import { FaultText } from '@/components/ui/server-text';
 import { Time } from '@/components/ui/time';
 import { CopyId, Duration } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
@@ -17,7 +18,11 @@ export function SessionFacts({ cluster }: { readonly cluster: ClusterView }) {
       <h3 className="mb-1 text-sm">{t('label')}</h3>
       {session.state === 'idle' && <p className="mb-2 text-ink-2">{t('idleNote')}</p>}
       <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-1 text-sm">
-        {session.fault !== null && <Fact name={t('fault')}>{session.fault}</Fact>}
+        {session.fault !== null && (
+          <Fact name={t('fault')}>
+            <FaultText fault={session.fault} code={session.faultCode} />
+          </Fact>
+        )}
         {session.nextAttemptAt !== null && (
           <Fact name={t('nextAttempt')}>
             <Time at={session.nextAttemptAt} />

@@ -7,6 +7,7 @@ import { useDisplay } from '@/components/ui/display';
 import { Hint } from '@/components/ui/hint';
 import { unmeasuredReason, useLatencyTexts } from '@/components/ui/latency-value';
 import { Panel } from '@/components/ui/panel';
+import { FaultText } from '@/components/ui/server-text';
 import type { MemberView } from '@/lib/api/overview';
 import { formatMeasure } from '@/lib/base/format';
 import { useCluster } from '@/lib/queries/clusters';
@@ -30,7 +31,8 @@ export function MemberLatency({
   const unmeasured =
     reason === 'probeFails' ? (
       <span className="text-warn-text">
-        {t('member.probeFault')} <span lang="en">{latency?.probeFault}</span>
+        {t('member.probeFault')}{' '}
+        <FaultText fault={latency?.probeFault ?? ''} code={latency?.probeFaultCode} />
       </span>
     ) : (
       t(`unmeasured.${reason}`)

@@ -11,6 +11,7 @@ import { useNow } from '@/components/ui/now';
 import { phoneRowClass } from '@/components/ui/phone-row';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { PendingMark, ProtectedMark } from '@/components/ui/row-mark';
+import { useErrorLine } from '@/components/ui/server-text';
 import { SiblingName } from '@/components/ui/sibling-name';
 import { Time } from '@/components/ui/time';
 import { Bytes, Num } from '@/components/ui/values';
@@ -167,6 +168,7 @@ function NameCell({ path, around, columns, row, instance, isDeleted, isProtected
 function ValueCell({ cluster, path, row, listed, columns, pending, isDeleted, onExit }: ChildRowProps) {
   const t = useTranslations('node.children');
   const readable = useReadablePath();
+  const errorLine = useErrorLine();
   const kept = useDraft(cluster, path, 'value', isValueRecord);
   const record = kept.value;
   const [node, stat] = [listed?.node ?? null, row?.stat ?? null];
@@ -177,7 +179,7 @@ function ValueCell({ cluster, path, row, listed, columns, pending, isDeleted, on
     <span
       role="gridcell"
       data-value
-      title={row?.fault?.message}
+      title={row?.fault ? errorLine(row.fault) : undefined}
       className={cx(
         'relative flex h-6 min-w-0 flex-1 cursor-text items-center gap-1 rounded-base px-1.5 max-sm:-ml-1.5',
         !columns.keepsFigures && pending === undefined && wideValueClass,

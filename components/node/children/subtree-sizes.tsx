@@ -6,6 +6,7 @@ import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Menu, MenuItem } from '@/components/ui/menu';
+import { ErrorLine } from '@/components/ui/server-text';
 import { SpeedNote } from '@/components/ui/speed-note';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
@@ -55,7 +56,7 @@ export function SubtreeSizes({ sizes }: { readonly sizes: Sizes }) {
       {view?.state === 'done' && <Total view={view} />}
       {view?.state === 'failed' && (
         <p role="alert" className="w-full text-sm text-danger-text">
-          {view.error?.message}
+          <ErrorLine error={view.error} />
         </p>
       )}
       {start.error !== null && <ErrorNote error={start.error} className="w-full" />}

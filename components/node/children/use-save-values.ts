@@ -50,7 +50,7 @@ function useReview({ cluster, keys, onClose }: SaveValuesProps) {
     });
   const begin = useEffectEvent(() =>
     read().then(setReview, (error: Error) => {
-      toast({ id: 'review', title: t('reviewFailed'), detail: error.message });
+      toast({ id: 'review', title: t('reviewFailed'), error });
       onClose();
     }),
   );

@@ -34,7 +34,7 @@ export function ValueText({ value, bytes }: { readonly value: CellValue; readonl
   const text = value.text.slice(0, listedValueBytesMax);
   const line = text.replace(/(\r\n?|\n)\s*/g, '↵');
   return (
-    <span title={text} className="truncate font-mono text-xs">
+    <span translate="no" title={text} className="truncate font-mono text-xs">
       <VisibleText text={line} to={Math.min(line.length, shownCharactersMax)} />
     </span>
   );

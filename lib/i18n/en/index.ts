@@ -1,6 +1,7 @@
 import { account } from './account';
 import { alerts } from './alerts';
 import { apiDocs } from './api-docs';
+import { apiTexts } from './api-texts';
 import { audit } from './audit';
 import { tokens } from './tokens';
 import { backups } from './backups';
@@ -19,6 +20,7 @@ import { editing } from './editing';
 import { editor } from './editor';
 import { errors } from './errors';
 import { currentLatency } from './current-latency';
+import { faults } from './faults';
 import { fleet } from './fleet';
 import { frame } from './frame';
 import { journal } from './journal';
@@ -56,11 +58,13 @@ export const en = {
   account,
   alerts,
   apiDocs,
+  apiTexts,
   audit,
   tokens,
   roles,
   members,
   errors,
+  faults,
   currentLatency,
   fleet,
   frame,

@@ -7,6 +7,7 @@ import { logs } from './logs';
 import { restarts } from './restarts';
 import { snapshot } from './snapshot';
 import { tunnel } from './tunnel';
+import { unread } from './unread';
 
 /** The texts that the server formats (lib/i18n/localize.ts). Browsers never load them. */
 export const en = {
@@ -20,4 +21,5 @@ export const en = {
   restarts,
   snapshot,
   tunnel,
+  unread,
 } as const;

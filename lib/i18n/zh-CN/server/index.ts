@@ -7,6 +7,7 @@ import { logs } from './logs';
 import { restarts } from './restarts';
 import { snapshot } from './snapshot';
 import { tunnel } from './tunnel';
+import { unread } from './unread';
 
 export const zhCN = {
   explanation: '{is}。{next}',
@@ -19,4 +20,5 @@ export const zhCN = {
   restarts,
   snapshot,
   tunnel,
+  unread,
 };

@@ -5,6 +5,7 @@ import { isKeeperError, type ErrorName, type KeeperError } from '@/lib/protocol/
 import { isTooLongList } from './long-lists';
 import type { ClusterSession } from './sessions';
 import { asDiskRefusal } from '../disk/refusal';
+import { faultCodeOf } from '../four-letter/fault-codes';
 
 /** Maps ZooKeeper error codes to API errors. Any other code indicates a bug. */
 const mappings: Partial<Record<ErrorName, readonly [ApiErrorCode, (path: string) => string]>> = {
@@ -65,7 +66,8 @@ function fromConnectionError(fault: ConnectionFault, session: ClusterSession, pa
     tooLarge: 'This is too large to send or to show',
     busy: 'The console has too many pending requests on this cluster; nothing was sent',
   }[fault.kind];
-  const details = { path, state, nextAttemptAt, size: fault.size, limit: fault.limit };
+  const faultCode = faultCodeOf(fault.message);
+  const details = { path, state, nextAttemptAt, size: fault.size, limit: fault.limit, faultCode };
   return new ApiError(errorCodes[fault.kind], `${what}: ${fault.message}.`, details, { cause: fault });
 }
 

@@ -14,6 +14,7 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { KerberosClient } from '@/lib/sasl/kerberos-client';
 import { countRequest } from '../meter/meter';
 import { noteOwnSession, noteUnjournaledWrite } from '../databases/own-sessions';
+import { faultCodeOf } from '../four-letter/fault-codes';
 import { clusterDialer } from './dialer';
 import { largeZnodes } from './large-znodes';
 import { lineageOf, type Lineage } from './lineage';
@@ -234,6 +235,7 @@ export class ClusterSession {
       state: status.state === 'closed' ? 'idle' : status.state,
       sessionId: status.sessionId === null ? null : formatSessionId(status.sessionId),
       zxid: formatZxid(client.lastZxid),
+      faultCode: faultCodeOf(status.fault),
     };
   }
 

@@ -1,3 +1,4 @@
+import type { FaultCode } from '@/lib/api/fault-code';
 import { supportsWord, type FourLetterWord } from '@/lib/api/four-letter-words';
 
 /** Distinguishes a real reply to a four-letter word from the two error texts that servers send instead. */
@@ -37,13 +38,13 @@ const keeperDefaults = [
 export function keeperRefusal(
   member: string,
   words: readonly FourLetterWord[],
-): { readonly message: string; readonly enableWith: string | null } {
+): { readonly faultCode: FaultCode; readonly enableWith: string | null } {
   const known = words.filter((word) => supportsWord(true, word));
   if (known.length === 0)
-    return { message: `${member} is ClickHouse Keeper, which has no ${words.join(', ')}.`, enableWith: null };
+    return { faultCode: { code: 'keeperLacks', member, detail: words.join(', ') }, enableWith: null };
   const list = [...new Set([...keeperDefaults, ...known])].join(',');
   return {
-    message: `${member} does not allow ${known.join(', ')}. The configuration of ClickHouse Keeper can allow it.`,
+    faultCode: { code: 'keeperRefuses', member, detail: known.join(', ') },
     enableWith: `<four_letter_word_allow_list>${list}</four_letter_word_allow_list>`,
   };
 }

@@ -1,12 +1,16 @@
 import 'server-only';
 import type { Duplex } from 'node:stream';
+import type { FaultCode } from '@/lib/api/fault-code';
 import type { FourLetterWord } from '@/lib/api/four-letter-words';
 import { type Member, memberName } from '@/lib/base/connection-string';
 import { type DialFault, isDialFault } from '@/lib/client/dial-fault';
 import type { Dialer } from '@/lib/client/dialer';
 import { foreignAnswer } from '@/lib/client/foreign';
+import { isHopError } from '@/lib/connect/tunnel/hop-error';
+import { explanation } from '@/lib/i18n/localize';
 import { Stopwatch } from '../meter/lateness';
 import { countWord } from '../meter/meter';
+import { faultCodeOf, faultMessage, kindsByErrorCode } from './fault-codes';
 
 /**
  * All four-letter words are sent from here, each on its own connection. One deadline covers connecting and reading, so
@@ -41,11 +45,11 @@ export class WordError extends Error {
 
   constructor(
     readonly kind: WordErrorKind,
-    message: string,
+    readonly faultCode: FaultCode,
     options?: ErrorOptions,
     readonly accepted = false,
   ) {
-    super(message, options);
+    super(faultMessage(faultCode), options);
   }
 
   /** Whether the console lacked file descriptors or memory for the connection. */
@@ -60,15 +64,6 @@ export class WordError extends Error {
   }
 }
 
-/** Messages by Node error code. Other errors are reported with their code. */
-const reasons: Readonly<Record<string, string>> = {
-  ECONNREFUSED: 'refuses connections',
-  ENOTFOUND: 'has a host name that does not resolve',
-  EAI_AGAIN: 'has a host name whose DNS lookup failed',
-  EHOSTUNREACH: 'has no route to it',
-  ENETUNREACH: 'has no route to it',
-};
-
 export const isNoTls = (code: string): boolean => /^(EPROTO|ERR_SSL_(?!.*ALERT))/.test(code);
 export const isClientCertificateError = (code: string): boolean =>
   /ALERT_.*(CERTIFICATE|UNKNOWN_CA)/.test(code);
@@ -78,23 +73,19 @@ function unreachable(member: Member, error: NodeJS.ErrnoException): WordError {
   const { step = null, address = null } = isDialFault(error) ? error : {};
   const name = memberName(member);
   const options = { cause: error };
-  if (step === 'hop') return new WordError('unreachable', message, options);
-  if (isNoTls(code))
-    return new WordError(
-      'foreign',
-      `${name} does not speak TLS: name its secureClientPort, or remove tls for this cluster.`,
-      options,
-    );
-  const reason =
-    reasons[code] ??
+  if (isHopError(error))
+    return new WordError('unreachable', { code: 'hop', text: explanation(error.explained) }, options);
+  if (isNoTls(code)) return new WordError('foreign', { code: 'noTls', member: name }, options);
+  const kind =
+    kindsByErrorCode[code] ??
     (step === 'certificate'
-      ? `has a certificate that the console does not trust (${code})`
+      ? 'certificate'
       : isClientCertificateError(code)
-        ? `does not accept the console’s certificate (${code})`
-        : `cannot be reached (${code || message})`);
+        ? 'ownCertificate'
+        : 'unreachable');
   // Show the address only if it differs from the host name.
   const at = address === null || address === member.host ? '' : ` (${address})`;
-  return new WordError('unreachable', `${name}${at} ${reason}.`, options);
+  return new WordError('unreachable', { code: kind, member: name + at, detail: code || message }, options);
 }
 
 /**
@@ -102,19 +93,24 @@ function unreachable(member: Member, error: NodeJS.ErrnoException): WordError {
  * port receives plain text.
  */
 function silent(member: Member, cause?: NodeJS.ErrnoException): WordError {
-  const isTls = isDialFault(cause) && cause.step === 'tls';
-  const message =
-    `${memberName(member)} accepts connections and closes them without an answer: it may be looking for a leader, have ` +
-    `reached maxClientCnxns, or ${isTls ? 'not speak' : 'expect'} TLS.`;
-  return new WordError('silent', message, { cause }, true);
+  const code = isDialFault(cause) && cause.step === 'tls' ? 'closesTls' : 'closesPlain';
+  return new WordError('silent', { code, member: memberName(member) }, { cause }, true);
 }
 
 function timedOut(member: Member, accepted: boolean, timeoutMs: number, cause?: DialFault): WordError {
-  const within = `within ${timeoutMs} ms`;
-  const what = accepted
-    ? `accepted the connection but did not answer ${within}: it hangs, or speaks another protocol (TLS, HTTP)`
-    : `did not accept a connection ${within}`;
-  return new WordError('timeout', `${memberName(member)} ${what}.`, { cause }, accepted);
+  const facts = { member: memberName(member), detail: String(timeoutMs) };
+  return new WordError(
+    'timeout',
+    { code: accepted ? 'hangs' : 'notAccepted', ...facts },
+    { cause },
+    accepted,
+  );
+}
+
+/** `what` is a result of `foreignAnswer`. */
+function foreign(member: Member, what: string): WordError {
+  const name = memberName(member);
+  return new WordError('foreign', faultCodeOf(`${name} ${what}`) ?? { code: 'foreignBytes', member: name });
 }
 
 /** A reset implies that the connection was accepted, even if it arrives before the connect event. */
@@ -185,8 +181,8 @@ function exchange(
     deadline.onExpired = expire;
     const answer = (truncated: boolean) => {
       const kept = (chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks)).subarray(0, options.bytesMax);
-      const foreign = foreignAnswer(kept);
-      if (foreign !== null) settle(new WordError('foreign', `${memberName(member)} ${foreign}.`));
+      const other = foreignAnswer(kept);
+      if (other !== null) settle(foreign(member, other));
       else settle({ text: kept.toString('utf8'), bytes: kept.length, truncated, firstByteMs });
     };
     const onEnd = () => {

@@ -30,10 +30,7 @@ const isKnownReply = (word: FourLetterWord, text: string): boolean =>
   anyWordReply.test(text) || beginnings[word]?.test(text) === true;
 
 export function notZooKeeperError(member: Member, word: string): WordError {
-  const message =
-    `${memberName(member)} answers ${word} with text that is not a ZooKeeper reply: something else may listen ` +
-    'there; name the clientPort instead.';
-  return new WordError('foreign', message);
+  return new WordError('foreign', { code: 'foreignText', member: memberName(member), detail: word });
 }
 
 /** Like `sendFourLetterWord`, but throws unless the reply, or the peer's reply to srvr, is ZooKeeper's. */

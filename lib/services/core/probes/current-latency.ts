@@ -5,6 +5,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { faultCodeOf } from '../four-letter/fault-codes';
 import { ensembleHistoryOf } from './prober';
 import { probeSessionOf } from '../latency/cluster-probe';
 import { latencyOf } from './latency-figures';
@@ -21,12 +22,14 @@ export function currentLatencyOf(cluster: ClusterSettings, member: string): Memb
   const resultsOf = (kind: ProbeKind) =>
     kind === 'write' && mode !== 'writes' ? [] : (probe?.measurements(kind) ?? []);
   const { read, write, sync } = latencyOf(readings, resultsOf, timing);
+  const probeFault = probe === undefined ? null : probeSessionOf(probe).fault;
   return {
     read,
     write,
     sync,
     networkMs: sync === null ? null : probe!.roundTrip.ms,
-    probeFault: probe === undefined ? null : probeSessionOf(probe).fault,
+    probeFault,
+    probeFaultCode: faultCodeOf(probeFault),
   };
 }
 

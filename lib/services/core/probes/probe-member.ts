@@ -1,4 +1,5 @@
 import 'server-only';
+import type { FaultCode } from '@/lib/api/fault-code';
 import type { BlindSpot } from '@/lib/api/overview';
 import { memberName } from '@/lib/base/connection-string';
 import { isAtLeast, kindOfVersion } from '@/lib/client/capabilities';
@@ -10,6 +11,7 @@ import { notZooKeeperError } from '../four-letter/verified';
 import { reportedKeys, withoutAliases } from '../command-output/monitor-keys';
 import { mntrReader, parseSrvr, type SrvrAnswer } from '../command-output/state';
 import { keeperRefusal, replyKind, whitelistLine } from '../command-output/refusals';
+import { faultFields, faultMessage } from '../four-letter/fault-codes';
 import type { AddressWatch } from './address-watch';
 import { type AdminTarget, proofOf, unprovenMonitor } from './admin-server';
 import { seriesReader, srvrReader } from './ask-srvr';
@@ -78,8 +80,8 @@ async function askOnce(target: ProbeTarget, word: 'mntr' | 'srvr'): Promise<Word
     return { kind, text, firstByteMs };
   } catch (error) {
     if (error instanceof WordError) return error;
-    const message = `${memberName(target.member)} cannot be dialled (${(error as Error).message}).`;
-    return new WordError('unreachable', message, { cause: error });
+    const facts = { member: memberName(target.member), detail: (error as Error).message };
+    return new WordError('unreachable', { code: 'notDialled', ...facts }, { cause: error });
   }
 }
 
@@ -222,7 +224,7 @@ function inconclusive({ member }: ProbeTarget, error: WordError): ReadingParts {
     up: false,
     role: 'unknown',
     source: 'none',
-    fault: `The console is too busy to read ${memberName(member)}.`,
+    ...faultFields({ code: 'consoleBusy', member: memberName(member) }),
     inconclusive: error.isExhaustion ? 'exhausted' : 'late',
     blindSpots: [],
   };
@@ -232,14 +234,25 @@ function isNotServing(result: WordResult): boolean {
   return !(result instanceof WordError) && result.kind === 'notServing';
 }
 
+/** A blind spot that no configuration line fixes. */
+const spotOf = (what: BlindSpot['what'], faultCode: FaultCode): BlindSpot => ({
+  what,
+  message: faultMessage(faultCode),
+  faultCode,
+  enableWith: null,
+});
+
+const failure = (what: BlindSpot['what'], faultCode: FaultCode) => ({
+  ...faultFields(faultCode),
+  blindSpots: [spotOf(what, faultCode)],
+});
+
 function notServing({ member }: ProbeTarget): ReadingParts {
-  const message = `${memberName(member)} runs but serves no requests: it has no quorum, or is still starting.`;
   return {
     up: true,
     role: 'looking',
     source: 'srvr',
-    fault: message,
-    blindSpots: [{ what: 'notServing', message, enableWith: null }],
+    ...failure('notServing', { code: 'notServing', member: memberName(member) }),
   };
 }
 
@@ -249,9 +262,8 @@ function down(fault: WordError): ReadingParts {
     up: false,
     role: silent.silence === 'hop' ? 'unknown' : 'down',
     source: 'none',
-    fault: fault.message,
     ...silent,
-    blindSpots: [{ what: 'unreachable', message: fault.message, enableWith: null }],
+    ...failure('unreachable', fault.faultCode),
   };
 }
 
@@ -261,9 +273,8 @@ function sessionOnly(fault: WordError): ReadingParts {
     up: true,
     role: 'unknown',
     source: 'client',
-    fault: fault.message,
     ...silenceOf(fault),
-    blindSpots: [{ what: 'unreachable', message: fault.message, enableWith: null }],
+    ...failure('unreachable', fault.faultCode),
   };
 }
 
@@ -271,8 +282,8 @@ function sessionOnly(fault: WordError): ReadingParts {
 function mntrBlindSpot(name: string, mntr: WordResult, productName: string | null): BlindSpot {
   // ClickHouse Keeper refuses a word by closing the connection.
   if (mntr instanceof WordError && mntr.kind === 'silent' && productName === 'ClickHouse Keeper')
-    return { what: 'mntr', message: keeperRefusal(name, ['mntr']).message, enableWith: null };
-  if (mntr instanceof WordError) return { what: 'mntrUnanswered', message: mntr.message, enableWith: null };
+    return spotOf('mntr', keeperRefusal(name, ['mntr']).faultCode);
+  if (mntr instanceof WordError) return spotOf('mntrUnanswered', mntr.faultCode);
   const message = `${name} refuses the word mntr: percentiles, watches, data size and open files come from it.`;
   return { what: 'mntr', message, enableWith: whitelistLine() };
 }
@@ -339,11 +350,8 @@ async function withoutMntr(
   }
   if (srvr !== null) return [{ ...serving, source: 'srvr', blindSpots }, fromSrvr(srvr)];
   const known = { up: true, role: 'unknown', source: 'client' } as const;
-  if (fault !== null) {
-    // The word was not refused but unanswered, so no configuration change is suggested.
-    const closes: BlindSpot = { what: 'closes', message: fault.message, enableWith: null };
-    return [{ ...known, fault: fault.message, blindSpots: [closes] }];
-  }
+  // The word was not refused but unanswered, so no configuration change is suggested.
+  if (fault !== null) return [{ ...known, ...failure('closes', fault.faultCode) }];
   const noSrvr: BlindSpot = {
     what: 'srvr',
     message: `${name} refuses the word srvr.`,

@@ -1,4 +1,5 @@
 import 'server-only';
+import type { FaultCode } from '@/lib/api/fault-code';
 import type { FourLetterWord } from '@/lib/api/four-letter-words';
 import type { ReadingSource } from '@/lib/api/reading';
 import { memberName, type Member } from '@/lib/base/connection-string';
@@ -8,6 +9,7 @@ import { sendVerifiedWord } from '../four-letter/verified';
 import { keeperRefusal, replyKind, whitelistLine } from '../command-output/refusals';
 import { clusterDialer } from '../clusters/dialer';
 import { isKeeper } from '../clusters/member-versions';
+import { faultFields } from '../four-letter/fault-codes';
 import { adminReply, adminTarget } from './admin-server';
 import { clusterProber } from './prober';
 
@@ -58,7 +60,7 @@ export async function queryMember<Answer>(
     source: { ...head, ...rest, tookMs: Math.round(performance.now() - startedAt) },
     answer,
   });
-  let refusal: string | null = null;
+  let refusal: FaultCode | null = null;
   const allWords = query.words.map(({ word }) => word);
   const keeper = isKeeper(cluster.id, head.member) ? keeperRefusal(head.member, allWords) : null;
   const limits = {
@@ -75,24 +77,23 @@ export async function queryMember<Answer>(
       if (error.kind === 'silent' && query.silence !== undefined)
         return result(query.silence, { asked: word });
       if (error.kind === 'silent' && keeper !== null) continue;
-      refusal = error.message;
+      refusal = error.faultCode;
       break;
     }
     const { text, bytes, truncated } = reply;
     const kind = replyKind(text);
     if (kind === 'answer') return result(read(text, truncated), { asked: word, bytes, truncated });
-    if (kind === 'notServing') {
-      const fault = `${head.member} serves no requests: it has no quorum, or is still starting.`;
-      return result(null, { asked: word, fault });
-    }
+    if (kind === 'notServing')
+      return result(null, { asked: word, ...faultFields({ code: 'notServingWord', member: head.member }) });
   }
   const { command, read } = query.admin;
   const target = adminTarget(cluster, member);
   const reply = await adminReply(target, command, limits);
   if (reply !== null) return result(read(reply.value), { asked: `/${command}`, bytes: reply.bytes });
   const asked = query.words[0]!.word;
-  if (refusal !== null) return result(null, { asked, fault: refusal });
-  if (keeper !== null) return result(null, { asked, fault: keeper.message, enableWith: keeper.enableWith });
-  const fault = `${head.member} does not allow the word ${asked}, and no AdminServer of its own answers.`;
-  return result(null, { asked, fault, enableWith: whitelistLine() });
+  if (refusal !== null) return result(null, { asked, ...faultFields(refusal) });
+  if (keeper !== null)
+    return result(null, { asked, ...faultFields(keeper.faultCode), enableWith: keeper.enableWith });
+  const fault = faultFields({ code: 'wordRefused', member: head.member, detail: asked });
+  return result(null, { asked, ...fault, enableWith: whitelistLine() });
 }

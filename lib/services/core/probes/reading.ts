@@ -1,10 +1,12 @@
 import { LRUCache } from 'lru-cache';
+import type { FaultCode } from '@/lib/api/fault-code';
 import { counters, gauges, type CounterName, type GaugeName } from '@/lib/api/measures';
 import type { BlindSpot, MemberRole, MemberView, ProbeSource } from '@/lib/api/overview';
 import type { Explained } from '@/lib/base/localized-text';
 import { kindOfVersion } from '@/lib/client/capabilities';
 import type { MovedName } from '@/lib/client/dial-fault';
 import { numberOf, type SrvrAnswer } from '../command-output/state';
+import { faultFields } from '../four-letter/fault-codes';
 import type { Silence } from './silence';
 
 /** The result of one probe of one member, built from mntr's keys (AdminServer's monitor uses the same) and srvr. */
@@ -88,6 +90,7 @@ export interface ProbeReading extends Measured, EnsemblePart, ClientCounts, OwnP
   /** Set if the console caused the failure, or may have. Such a reading says nothing about the member. */
   readonly inconclusive?: 'late' | 'exhausted';
   readonly fault: string | null;
+  readonly faultCode?: FaultCode | undefined;
   /** Why the member did not answer. Absent if it answered. */
   readonly silence?: Silence | undefined;
   /** Set if `silence` is `moved`. */
@@ -156,7 +159,7 @@ export const unread: ProbeReading = {
   switchedAt: null,
   stalledSince: null,
   blindSpots: [],
-  fault: 'It is being read for the first time.',
+  ...faultFields({ code: 'firstReading' }),
 };
 
 type Time = 'at' | 'probeMs';
@@ -173,7 +176,7 @@ export function readingOf(
   fields: ReadingParts,
   measured = nothingMeasured,
 ): ProbeReading {
-  return Object.assign({ ...unread }, measured, fields, time);
+  return Object.assign({ ...unread, faultCode: undefined }, measured, fields, time);
 }
 
 export const isShared = ({ sharedAt = null }: Pick<ProbeReading, 'sharedAt'>): boolean => sharedAt !== null;

@@ -16,6 +16,7 @@ import { sendVerifiedWord } from '@/lib/services/core/four-letter/verified';
 import { keeperRefusal, replyKind, whitelistLine } from '@/lib/services/core/command-output/refusals';
 import { tableOf } from '@/lib/services/core/command-output/tables';
 import { currentPermissions, requireAllowed } from '@/lib/services/core/access/decide';
+import { faultMessage } from '@/lib/services/core/four-letter/fault-codes';
 
 /** Runs a four-letter word on a configured member, on request. Words that change the member are journaled. */
 
@@ -77,11 +78,11 @@ async function bounded<T>(cluster: ClusterSettings, work: () => Promise<T>): Pro
 function failure(error: unknown): unknown {
   if (!(error instanceof WordError)) return error;
   const code = error.kind === 'timeout' ? 'TIMEOUT' : 'MEMBER_UNREACHABLE';
-  return new ApiError(code, error.message, {}, { cause: error });
+  return new ApiError(code, error.message, { faultCode: error.faultCode }, { cause: error });
 }
 
-function refused({ message, enableWith }: ReturnType<typeof keeperRefusal>): ApiError {
-  return new ApiError('WORD_REFUSED', message, { enableWith });
+function refused({ faultCode, enableWith }: ReturnType<typeof keeperRefusal>): ApiError {
+  return new ApiError('WORD_REFUSED', faultMessage(faultCode), { enableWith, faultCode });
 }
 
 const emptyAnswer: WordAnswer = { text: '', bytes: 0, truncated: false };
@@ -146,7 +147,7 @@ async function ask(
   if (replyKind(text) === 'refused') {
     const enableWith = whitelistLine(word);
     const message = `${request.member} does not allow ${word}. To allow it, add this line to its zoo.cfg: ${enableWith}`;
-    throw refused({ message, enableWith });
+    throw new ApiError('WORD_REFUSED', message, { enableWith });
   }
   return {
     member: request.member,

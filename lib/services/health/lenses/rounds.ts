@@ -2,6 +2,7 @@ import 'server-only';
 import pMap from 'p-map';
 import { isApiError } from '@/lib/api/errors';
 import { hourMs } from '@/lib/base/duration';
+import type { LocalizedText } from '@/lib/base/localized-text';
 import { isConnectionFault } from '@/lib/client/faults';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { clock } from '@/lib/config/clock';
@@ -9,7 +10,7 @@ import { perCluster } from '@/lib/config/per-cluster';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { LensRoot } from '@/lib/lenses/find-roots';
-import { HiddenZnodeError, ifAllowed } from '@/lib/lenses/hidden';
+import { ifAllowed } from '@/lib/lenses/hidden';
 import type { Finding, LensReader, Memory, Report } from '@/lib/lenses/lens';
 import { readReport } from '@/lib/lenses/read-report';
 import { rememberSecretRoots } from '@/lib/services/core/redaction/system-secrets';
@@ -29,6 +30,7 @@ import { LensZnodeCache } from './znode-cache';
 import { RecordedChanges } from './recorded';
 import { msPerRead, ScanSchedule } from './scan-schedule';
 import type { SeenLists } from './seen-lists';
+import { TooManyReads, whyUnread } from './why-unread';
 
 /**
  * Finds the systems of a cluster and reads their state, in rounds. The more a round reads, the later the next one
@@ -62,16 +64,9 @@ export interface SeenRoot extends LensRoot {
   /** The system is new, or a transient finding was seen once. The next reading decides. */
   readonly isPending: boolean;
   readonly memory: Memory | undefined;
-  readonly fault: string | null;
+  readonly fault: LocalizedText | string | null;
   readonly at: number;
 }
-
-class TooManyReads extends Error {}
-
-const messageOf = (error: unknown): string =>
-  error instanceof HiddenZnodeError || error instanceof TooManyReads
-    ? error.message
-    : String((error as Error).message ?? error);
 
 export class ClusterLenses {
   private seen = new Map<string, SeenRoot>();
@@ -321,7 +316,7 @@ export class ClusterLenses {
       return { lens, path, report, findings, isPending, memory: report.memory, fault: null, at: now };
     } catch (error) {
       if (this.isStopped) return null;
-      const [memory, fault] = [before?.memory, messageOf(error)];
+      const [memory, fault] = [before?.memory, whyUnread(error)];
       return { lens, path, report: null, findings: [], isPending: false, memory, fault, at: now };
     }
   }
@@ -352,7 +347,7 @@ export class ClusterLenses {
     let left = readsMax;
     const spend = (count: number): void => {
       left -= count;
-      if (left < 0) throw new TooManyReads(`This needs more than ${readsMax} reads.`);
+      if (left < 0) throw new TooManyReads(readsMax);
     };
     const stats = async (paths: readonly string[]) => {
       spend(paths.length);

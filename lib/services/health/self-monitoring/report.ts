@@ -41,6 +41,7 @@ function clusterCost(cluster: ClusterSettings): ConsoleResponse['clusters'][numb
   return {
     id: cluster.id,
     label: cluster.label,
+    source: cluster.source,
     session: clusterSession(cluster).view().state,
     ...consoleCost(cluster),
     probeSessions: openProbeSessions(cluster),

@@ -128,16 +128,17 @@ export async function clusterStorage(): Promise<ClusterStorageResponse> {
   const folders = await recorderFolders();
   const recorded = new Map(folders.map((one) => [one.key, one.changes.bytes + one.restore.bytes]));
   const folderNames = new Map(folders.map(({ key, folder }) => [key, path.basename(folder)]));
-  const labels = new Map(consoleHost().settings.clusters.map(({ id, label }) => [id, label]));
+  const active = new Map(consoleHost().settings.clusters.map((cluster) => [cluster.id, cluster]));
   const members = new Map(ensembleRegistry().ensembles.map((one) => [one.key, one.members]));
   const isRemoved = removalTest();
-  const keys = new Set([labels, members, metrics, history, recorded].flatMap((byKey) => [...byKey.keys()]));
+  const keys = new Set([active, members, metrics, history, recorded].flatMap((byKey) => [...byKey.keys()]));
   for (const key of keys) if (key === '' || (isKeyOfFolder(key) && !recorded.get(key))) keys.delete(key);
   const clusters = [...keys].map((key): ClusterStorage => ({
     key,
-    label: labels.get(key) ?? (idInKey(key) || (folderNames.get(key) ?? key)),
+    label: active.get(key)?.label ?? (idInKey(key) || (folderNames.get(key) ?? key)),
+    source: active.get(key)?.source,
     members: [...(members.get(key) ?? [])],
-    state: labels.has(key) ? 'active' : isRemoved(key) ? 'removed' : 'inactive',
+    state: active.has(key) ? 'active' : isRemoved(key) ? 'removed' : 'inactive',
     metrics: metrics.get(key) ?? 0,
     history: history.get(key) ?? 0,
     recorder: recorded.get(key) ?? 0,

@@ -1,5 +1,6 @@
 import type { ClusterEvent, LeaderTerm } from '@/lib/api/overview';
 import type { TimelineEntry } from '@/lib/api/timeline';
+import { faultCodeOf } from '@/lib/services/core/four-letter/fault-codes';
 
 /** Pairs events into outages: a member that was down, or the console without a session. Pure. */
 
@@ -12,7 +13,8 @@ const instant = (at: number) => ({ at, until: null, lasts: false });
 export function outageEntriesOf(events: readonly ClusterEvent[]): TimelineEntry[] {
   const entries: TimelineEntry[] = [];
   const down = new Map<string, { readonly at: number; readonly role: string | null }>();
-  let sessionless: { readonly at: number; readonly fault: string | null } | null = null;
+  let sessionless: Pick<Extract<TimelineEntry, { kind: 'console' }>, 'at' | 'fault' | 'faultCode'> | null =
+    null;
   for (const { at, kind, member, from, to } of events) {
     const key = member ?? '';
     const entry = (what: Extract<TimelineEntry, { kind: 'member' }>['what'], role: string | null) =>
@@ -27,7 +29,7 @@ export function outageEntriesOf(events: readonly ClusterEvent[]): TimelineEntry[
     else if (kind === 'setBack' || kind === 'lossAcknowledged' || kind === 'lossReopened') entry(kind, null);
     else if (kind === 'roleChanged') {
       if (!electionRoles.includes(from) || !electionRoles.includes(to)) entry('role', to);
-    } else if (kind === 'sessionLost') sessionless = { at, fault: from };
+    } else if (kind === 'sessionLost') sessionless = { at, fault: from, faultCode: faultCodeOf(from) };
     else {
       if (sessionless !== null) entries.push({ kind: 'console', ...sessionless, until: at, lasts: false });
       sessionless = null;

@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { LensesResponse, LensWarnings } from '@/lib/api/lenses';
+import { unread } from '@/lib/i18n/zh-CN/server/unread';
 import { openAcl } from '@/lib/protocol/data';
 import { clusterLenses } from '@/lib/services/health/lenses/rounds';
 import { cluster } from '../../../support/console-host';
@@ -75,8 +76,9 @@ describe('existing systems', () => {
     expect(kafka!.findings[0]!.since).toBeGreaterThan(Date.now() - 60_000);
     expect(clickhouse!.findings[0]!.command).toBe(`SYSTEM DROP REPLICA 'r2' FROM ZKPATH '${table}'`);
     expect(clickhouse!.findings[0]!.dataLoss).toMatch(/^The table loses the parts/);
-    const [chinese] = await lensesFor('operator', { 'accept-language': 'zh-CN' });
+    const [chinese, hidden] = await lensesFor('operator', { 'accept-language': 'zh-CN' });
     expect(chinese!.findings[0]!.text).toMatch(/^1 个分区没有 Leader：orders-0。/);
+    expect(hidden!.findings[0]!.text).toContain(unread.hidden.replace('{path}', `${closed}/metadata`));
   });
 
   test('shows a system only to users who may read all of it', async () => {

@@ -28,7 +28,7 @@ test('parses cons lines that have no ops field after the address', () => {
 test('recognises the not-serving message, and explains how to enable a rejected word', () => {
   expect(replyKind('This instance is not currently serving requests')).toBe('notServing');
   expect(keeperRefusal('k:9181', ['hash'])).toEqual({
-    message: 'k:9181 is ClickHouse Keeper, which has no hash.',
+    faultCode: { code: 'keeperLacks', member: 'k:9181', detail: 'hash' },
     enableWith: null,
   });
   expect(keeperRefusal('k:9181', ['dump']).enableWith).toMatch(/^<four_letter_word_allow_list>.*,dump</);

@@ -214,9 +214,11 @@ describe('a member that misbehaves', () => {
       {
         what: 'mntrUnanswered',
         message: expect.stringContaining('did not answer') as string,
+        faultCode: { code: 'hangs', member: `127.0.0.1:${fake.member.port}`, detail: '2000' },
         enableWith: null,
       },
     ]);
+    expect(reported.faultCode).toBeUndefined();
   });
 
   test('times out on a response that trickles in and never ends', async () => {

@@ -1,10 +1,16 @@
+import { faultCodeOf, localizeFault } from '@/lib/services/core/four-letter/fault-codes';
 import type { ProblemDetector } from '../../facts/facts';
 
 /** Probes need no login, so the members can look healthy while the console can read no znode. Pure. */
 export const failedLogin: ProblemDetector<'loginFailed'> = ({ failedLogin: login }) => {
   if (login === null) return [];
   const { since, reason, method } = login;
-  const words = { method, reason: reason?.replace(/\.$/, '') ?? 'no' };
+  const code = faultCodeOf(reason);
+  const words = {
+    method,
+    reason: reason?.replace(/\.$/, '') ?? 'no',
+    ...(code && { reasonZh: localizeFault(code).zh.replace(/。$/, '') }),
+  };
   return [
     {
       kind: 'loginFailed',

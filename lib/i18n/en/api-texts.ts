@@ -1,0 +1,13 @@
+/** Texts that are English in the API and in stored data, and that the pages translate. */
+export const apiTexts = {
+  bundledEnsemble: 'Bundled ensemble',
+  bundledServer: 'Bundled server',
+  reasons: {
+    startSample: 'start the sample',
+    removeSample: 'remove the sample',
+    emergency: 'Emergency: {reason}',
+  },
+  /** Only other languages show these two, around the server's English message. */
+  original: 'Details (in English)',
+  titled: '{title}: {detail}',
+} as const;

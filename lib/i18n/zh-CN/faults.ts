@@ -1,0 +1,55 @@
+import type { faults as source } from '../en/faults';
+import type { Translation } from '../shape';
+
+const useClientPort = '请改用 clientPort。';
+const notServing = '可能不足多数派，或仍在启动。';
+
+export const faults: Translation<typeof source> = {
+  refused: '{member} 拒绝连接。',
+  noAddress: '{member} 的主机名无法解析。',
+  lookupFailed: '{member} 的 DNS 查询失败。',
+  noRoute: '没有到 {member} 的路由。',
+  unreachable: '无法连接 {member}（{detail}）。',
+  notDialled: '无法向 {member} 发起连接（{detail}）。',
+  hop: '{detail}',
+  notAccepted: '连接 {member} 超时（{detail} 毫秒）。',
+  hangs: '{member} 已接受连接，但 {detail} 毫秒内无响应：可能已卡死，或使用其他协议（TLS、HTTP）。',
+  closesPlain:
+    '{member} 接受连接后直接断开：可能正在选举 Leader、连接数已达 maxClientCnxns，或要求使用 TLS。',
+  closesTls: '{member} 接受连接后直接断开：可能正在选举 Leader、连接数已达 maxClientCnxns，或不支持 TLS。',
+  noTls: '{member} 不支持 TLS。请改用 secureClientPort，或去掉集群的 tls 配置。',
+  certificate: '控制台不信任 {member} 的证书（{detail}）。',
+  ownCertificate: '{member} 不接受控制台的证书（{detail}）。',
+  speaksHttp: `{member} 使用 HTTP 而不是 ZooKeeper 协议，可能是 AdminServer 或指标端口。${useClientPort}`,
+  speaksTls: '{member} 使用 TLS，可能是 secureClientPort。请改用 clientPort，或为集群配置 tls。',
+  speaksSsh: `{member} 使用 SSH 而不是 ZooKeeper 协议。${useClientPort}`,
+  foreignBytes: `{member} 返回的数据不符合 ZooKeeper 协议，端口上可能是其他程序。${useClientPort}`,
+  foreignText: `{member} 对 {detail} 的响应不是 ZooKeeper 的格式，端口上可能是其他程序。${useClientPort}`,
+  notServing: `{member} 正在运行，但不处理请求：${notServing}`,
+  notServingWord: `{member} 不处理请求：${notServing}`,
+  wordRefused: '{member} 未开放四字命令 {detail}，也没有可用的 AdminServer。',
+  keeperLacks: '{member} 是 ClickHouse Keeper，不支持 {detail}。',
+  keeperRefuses: '{member} 未开放 {detail}，可在 ClickHouse Keeper 的配置中开放。',
+  consoleBusy: '控制台繁忙，未能读取 {member}。',
+  firstReading: '正在首次读取。',
+  closed: '{member} 断开了连接。',
+  closedEarly:
+    '{member} 未建立会话就断开了连接：可能要求使用 TLS、连接数已达 maxClientCnxns，或数据落后于本会话见过的最新 zxid。',
+  silent: '{member} 已有 {detail} 毫秒未发来数据。',
+  unanswered: '{member} 已有 {detail} 毫秒无响应。',
+  noSession: '{member} 未在 {detail} 毫秒内建立会话。',
+  sessionEnded: '{member} 已结束会话。',
+  expired: '会话已过期，正在建立新会话。',
+  behind: '{member} 的数据落后于本会话见过的最新 zxid，正在建立新会话。',
+  seeksWritable: '正在查找可写入的服务器。',
+  noLocalSessions: '{member} 不足多数派，需要设置 localSessionsEnabled=true 才能建立只读会话。',
+  notReached: '尚未连上任何服务器。',
+  notReachedInTime: '未能及时连上任何服务器。',
+  credentials: '{member} 拒绝了控制台的认证信息。',
+  saslRefused: '{member} 拒绝了 SASL 用户名或密码。',
+  noSasl: '{member} 未启用 SASL 认证。',
+  loginRequired: '{member} 要求客户端认证（sessionRequireClientSASLAuth、enforce.auth.schemes）。',
+  ticketRefused: '{member} 拒绝了 {detail} 的票据，原因见服务器日志。',
+  noKerberos: '{member} 未启用 Kerberos。请检查服务器的 JAAS 文件和 zoo.cfg 中的 authProvider.1。',
+  kerberosFailed: 'Kerberos 登录失败，无法访问 {member}：{detail}。',
+};
