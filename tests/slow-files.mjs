@@ -2,7 +2,8 @@
 // The services of the tree, roles, charts, watches and ACLs stay in `npm test` even so, as do the simulations.
 export const slowFiles = {
   api: '*',
-  components: 'editing/model editing/stored-style pages/job-reviews pages/registry pages/reviews',
+  components:
+    'editing/model editing/stored-style pages/add-cluster pages/job-reviews pages/registry pages/reviews',
   fuzz: 'fuzz',
   'lib/config': 'live-settings',
   'lib/data': `

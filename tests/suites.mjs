@@ -28,7 +28,7 @@ export const suites = {
       e2e: `
         tree editing bundled metrics watches acl-change acl-summary pages confirm create-parents fields
         children-table company-* find imports backups compare history approval terminal forms
-        first-minute`,
+        first-minute chinese`,
       interop: 'console-znodes console-live cleanup conformance/conformance ensemble-mixed recovery',
       process: 'durability releases',
       install: 'installed',
@@ -55,7 +55,7 @@ export const suites = {
       e2e: `
         add-cluster display everyday-pages first-start fleet frame guide hostile-pages living palette
         returning shortcuts terms tutorial`,
-      interop: 'living local-ensembles',
+      interop: 'living local-ensembles other-members',
     },
   },
   firefox: {

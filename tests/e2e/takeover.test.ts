@@ -149,7 +149,7 @@ archive: { destination: offsite, key: { secretEnv: KEY } }
     const opened = await openPageAs(browser, second, 'ann', screen);
     await opened.page.goto(`${second.url}/settings/clusters`);
     await opened.page
-      .getByText(/The data folder was restored at .* archive of \d{4}-.* old|该归档保存于 \d{4}-.*比恢复早/)
+      .getByText(/The data folder was restored at .* archive of \d{4}-.* old|归档保存于 \d{4}-.*比恢复时间早/)
       .waitFor();
     expect([await axeFaults(opened.page), await overflowOf(opened.page), opened.faults]).toEqual([[], 0, []]);
   }

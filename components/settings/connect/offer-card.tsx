@@ -14,7 +14,7 @@ export function OfferCard({ mark, title, detail, actions, children }: OfferCardP
   return (
     <section
       aria-label={title}
-      className="flex flex-col gap-3 rounded-base border border-line bg-surface p-4"
+      className="flex flex-col gap-3 rounded-base border border-line bg-surface p-3"
     >
       <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
         {mark}
