@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
@@ -163,7 +163,7 @@ test('the three members of a tutorial are one offer, with a leader and two follo
   await button('Open tree').click();
   await row('zookeeper').waitFor();
   await page.getByRole('link', { name: 'Overview', exact: true }).click();
-  await page.getByRole('heading', { name: 'Healthy' }).waitFor();
+  await page.getByRole('region', { name: 'Health' }).getByText('Healthy', { exact: true }).waitFor();
   const { members } = await api('http://127.0.0.1:3000', 'clusters/localhost-2181/overview');
   expect(members.map(({ role }: any) => role).sort()).toEqual(['follower', 'follower', 'leader']);
 });
@@ -213,7 +213,7 @@ test('members whose folder is in use, or whose file is the user’s own, do not 
   writeFileSync(path.join(folder, 'zookeeper_server.pid'), String(process.pid));
   expect(await failure()).toEqual({ reason: 'folderInUse', folder, pid: process.pid });
 
-  await removeDir(path.join(folder, 'zookeeper_server.pid'));
+  rmSync(path.join(folder, 'zookeeper_server.pid'));
   writeFileSync(config, readFileSync(config, 'utf8').replace(/^#.*\n/, ''));
   await page.goto(url);
   await button('Start').click();
