@@ -53,6 +53,9 @@ export const chartsQuery = metricsQuery.extend({
   sparse: flag.describe(
     'Omits percentiles that are based on too few requests, and series for which nothing is stored.',
   ),
+  early: flag.describe(
+    'Adds the samples that a new cluster gets each second of its first minute, and asks for more of them.',
+  ),
   key: z.string().min(1).max(400).optional().describe('Any mntr key, such as `zk_proposal_count`.'),
   keys: flag.describe('Lists the numeric mntr keys that the members report.'),
 });
@@ -76,6 +79,16 @@ export const metricsResponse = z.object({
   stepMs: z.number(),
   /** Times of the points, shared by all series. */
   times: z.array(epochMs),
+  hasEarlySamples: z
+    .boolean()
+    .optional()
+    .describe(
+      'Only with `early`: `times` are not evenly spaced. Rates and means still cover up to `stepMs`.',
+    ),
+  isSamplingEarly: z
+    .boolean()
+    .optional()
+    .describe('Only with `early`: another sample is due within a second.'),
   members: z.array(
     z.object({
       name: z.string(),

@@ -1,7 +1,9 @@
 import 'server-only';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Span } from '@/lib/api/availability';
 import type { MemberRole } from '@/lib/api/overview';
 import { memberName, type Member } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
 import { onClusterChange } from '@/lib/config/live-settings';
 import { perCluster } from '@/lib/config/per-cluster';
 import { probeModeOf } from '@/lib/config/probe-mode';
@@ -70,16 +72,14 @@ export interface Turn {
   readonly onOverdue?: () => void;
 }
 
-async function connect(target: Target): Promise<void> {
-  target.holding.isOpening = true;
-  target.connection = await target.holding.session.connected();
-  target.holding.isOpening = false;
-}
-
 class ClusterProbe {
   private isEnded = false;
   private zxids = '';
   private sampleAt = 0;
+  /** From the first sample's readings until it has opened the sessions. */
+  private setUp: Span | null = null;
+  private sampling: Promise<void> = Promise.resolve();
+  private extraRound: Promise<void> | null = null;
 
   constructor(private readonly cluster: ClusterSettings) {}
 
@@ -94,8 +94,43 @@ class ClusterProbe {
     const zxids = [...readings.values()].map(({ zxid }) => zxid).join();
     const isSpread = probeModeOf(this.cluster) === 'reads' && !isLargeFleet();
     const traffic = !isSpread ? 'unknown' : zxids === this.zxids ? 'reads' : 'writes';
+    // The sync between two samples may not have been sent yet.
+    const isEarly = turn.at - this.sampleAt < turn.everyMs;
     [this.zxids, this.sampleAt] = [zxids, turn.at];
-    await waitAtMost(Math.min(turn.everyMs / 2, 5 * stepWaitMs), this.timeAll(targets, turn, traffic));
+    const timed = this.timeAll(targets, turn, traffic, isEarly);
+    this.sampling = waitAtMost(Math.min(turn.everyMs / 2, 5 * stepWaitMs), timed);
+    await this.sampling;
+  }
+
+  /**
+   * Whether a reading of this time may precede the end of the console's first logins. Members count each as a write,
+   * so a mean that starts there would show the console's own set-up.
+   */
+  precedesSetUp(at: number): boolean {
+    return this.setUp !== null && at >= this.setUp.from && at < this.setUp.to;
+  }
+
+  /**
+   * Times one more request of each kind on the open sessions, for `MemberProbe.timeExtra`. These requests and those of
+   * the samples take turns, or they would wait for each other in the members.
+   */
+  async runExtra(): Promise<void> {
+    await this.sampling;
+    if (this.isEnded || probeModeOf(this.cluster) === 'off') return;
+    await (this.extraRound = this.timeExtras().finally(() => (this.extraRound = null)));
+  }
+
+  private async timeExtras(): Promise<void> {
+    const time = async (kind: ProbeKind, probe: MemberProbe) => {
+      const connection = holdings().get(probe)?.session.open ?? null;
+      if (connection === null || probe.isWaiting || !this.allows(kind)) return;
+      meter().request(this.cluster.id, 'probe');
+      await waitAtMost(stepWaitMs, probe.timeExtra(kind, connection, this.sampleAt));
+    };
+    const probes = [...memberProbes(this.cluster).values()];
+    await waitAtMost(stepWaitMs, Promise.all(probes.map(({ ending }) => ending)));
+    for (const kind of ['sync', 'read'] as const) await Promise.all(probes.map((probe) => time(kind, probe)));
+    for (const probe of probes) await time('write', probe);
   }
 
   /** Sends an extra sync to each member. Only those that stall are kept, so that the samples remain comparable. */
@@ -125,6 +160,16 @@ class ClusterProbe {
     return holding.isOpening ? null : { probe, holding, timesRead, connection: holding.session.open };
   }
 
+  /** A session's first request may wait for its login, and the round trip is not known yet. So it is not a result. */
+  private async connect(target: Target, turn: Turn): Promise<void> {
+    const { holding, probe } = target;
+    holding.isOpening = true;
+    target.connection = await holding.session.connected();
+    holding.isOpening = false;
+    if (target.connection !== null && this.allows('sync'))
+      await this.watched(turn, probe.time('sync', target.connection, turn.at, overdueMs));
+  }
+
   /**
    * Opening a session is a write, and so is the write probe. Nothing is timed beside them, or it would wait for them.
    * While clients write, each member gets a second sync, and all are spread out, so that some of them meet a write. One
@@ -134,12 +179,16 @@ class ClusterProbe {
     targets: readonly Target[],
     turn: Turn,
     traffic: 'writes' | 'reads' | 'unknown',
+    isEarly: boolean,
   ): Promise<void> {
     // The last member's write must begin well before the next sample.
     const stepMs = Math.min(stepWaitMs, turn.everyMs / (2 * targets.length + 2));
     const closed = targets.filter(({ connection }) => connection === null);
-    const opening = new Map(closed.map((target) => [target, connect(target)]));
+    const opening = new Map(closed.map((target) => [target, this.connect(target, turn)]));
+    const isSettingUp = this.setUp === null && opening.size > 0;
+    if (isSettingUp) this.setUp = { from: clock.now() - turn.everyMs, to: clock.now() + stepMs };
     if (opening.size > 0) await waitAtMost(stepMs, Promise.all(opening.values()));
+    if (isSettingUp) this.setUp = { ...this.setUp!, to: clock.now() };
     const gapMs = Math.min(syncGapMs, stepMs / 3);
     // The members take even shares of that part, and each gets another time in each sample.
     const shift = Math.random();
@@ -160,7 +209,7 @@ class ClusterProbe {
           this.time('sync', { ...target, connection: target.holding.session.open }, turn),
         );
       if (traffic === 'writes') await slotOf((index + Math.random()) * gapMs);
-      if (traffic !== 'reads' || isFirst) await this.time('sync', target, turn);
+      if (traffic !== 'reads' || isFirst || isEarly) await this.time('sync', target, turn);
       if (target.timesRead) await this.time('read', target, turn);
     });
     if (probeModeOf(this.cluster) !== 'writes') return void (await Promise.all(timed));
@@ -173,15 +222,24 @@ class ClusterProbe {
   }
 
   private async time(kind: ProbeKind, { probe, holding, connection }: Target, turn: Turn): Promise<void> {
+    if (this.extraRound !== null) await waitAtMost(stepWaitMs, this.extraRound);
     const last = holding.turns[kind];
     const isDone = last !== undefined && last.by !== this && Math.abs(turn.at - last.at) < turn.everyMs;
-    const isAllowed = !this.isEnded && (kind !== 'write' || probeModeOf(this.cluster) === 'writes');
-    if (connection === null || isDone || !isAllowed || probe.isWaiting) return;
+    if (connection === null || isDone || !this.allows(kind) || probe.isWaiting) return;
     holding.turns[kind] = { by: this, at: turn.at };
+    await this.watched(turn, probe.time(kind, connection, turn.at));
+  }
+
+  /** Counts a request, and reports when it is overdue. */
+  private async watched({ onOverdue }: Turn, request: Promise<unknown>): Promise<void> {
     meter().request(this.cluster.id, 'probe');
-    const timer = turn.onOverdue && setTimeout(turn.onOverdue, overdueMs + overdueSlackMs).unref();
-    await probe.time(kind, connection, turn.at);
+    const timer = onOverdue && setTimeout(onOverdue, overdueMs + overdueSlackMs).unref();
+    await request;
     clearTimeout(timer);
+  }
+
+  private allows(kind: ProbeKind): boolean {
+    return !this.isEnded && (kind !== 'write' || probeModeOf(this.cluster) === 'writes');
   }
 
   private own(): Holding[] {

@@ -45,7 +45,11 @@ export class MemberProbe implements SessionLedger {
   readonly roundTrip = new RoundTrip();
   private readonly results: Record<ProbeKind, readonly Measurement[]> = { read: [], sync: [], write: [] };
   /** Resolves when `zxids` has the write that is on its way. */
-  writing: Promise<void> | null = null;
+  writing: Promise<Measurement | null> | null = null;
+  /** Resolves when the request that is on its way has ended. */
+  ending: Promise<unknown> = Promise.resolve();
+  private readonly extras: Partial<Record<ProbeKind, Measurement>> = {};
+  private readonly endedLast: Partial<Record<ProbeKind, Measurement>> = {};
   private pending: Request | null = null;
   private check: 0 | 1 = 0;
 
@@ -59,6 +63,20 @@ export class MemberProbe implements SessionLedger {
     return overdue === null ? this.results[kind] : [...this.results[kind], overdue];
   }
 
+  /** The last result of `timeExtra`, and the stalls that kept it from running. */
+  extraMeasurements(kind: ProbeKind): readonly Measurement[] {
+    const stalls = this.measurements(kind).filter(({ ms }) => ms >= overdueMs);
+    const extra = this.extras[kind];
+    return extra === undefined ? stalls : [...stalls, extra];
+  }
+
+  /** Like `measurements`, but a later result of `timeExtra` replaces them. */
+  newest(kind: ProbeKind): readonly Measurement[] {
+    const [all, extra] = [this.measurements(kind), this.extras[kind]];
+    const isOverdue = all !== this.results[kind];
+    return extra !== undefined && this.endedLast[kind] === extra && !isOverdue ? [extra] : all;
+  }
+
   private overdue(): Measurement | null {
     const { sample, from, timer } = this.pending!;
     const ms = memberMs(timer.read(), this.roundTrip.ms ?? 0) ?? 0;
@@ -69,13 +87,24 @@ export class MemberProbe implements SessionLedger {
 
   /**
    * Does nothing while an earlier request is waiting, because the member answers them in order. A result below `keptFromMs`
-   * is dropped.
+   * is returned, but not kept.
    */
-  async time(kind: ProbeKind, connection: ProbeConnection, sample: number, keptFromMs = 0): Promise<void> {
-    if (this.pending !== null) return;
-    const measured = this.measure(kind, connection, sample, keptFromMs);
+  async time(
+    kind: ProbeKind,
+    connection: ProbeConnection,
+    sample: number,
+    keptFromMs = 0,
+  ): Promise<Measurement | null> {
+    if (this.pending !== null) return null;
+    const measured = (this.ending = this.measure(kind, connection, sample, keptFromMs));
     if (kind === 'write') this.writing = measured.finally(() => (this.writing = null));
-    await (this.writing ?? measured);
+    return this.writing ?? measured;
+  }
+
+  /** The diagnosis counts `measurements`, so this result joins them only if it shows a stall. */
+  async timeExtra(kind: ProbeKind, connection: ProbeConnection, sample: number): Promise<void> {
+    const result = await this.time(kind, connection, sample, overdueMs);
+    if (result !== null) this.extras[kind] = this.endedLast[kind] = result;
   }
 
   private async measure(
@@ -83,15 +112,17 @@ export class MemberProbe implements SessionLedger {
     connection: ProbeConnection,
     sample: number,
     keptFromMs: number,
-  ): Promise<void> {
+  ): Promise<Measurement | null> {
     const body = kind === 'write' ? checks[this.check] : kind === 'read' ? read : sync;
     const request = (this.pending = { kind, sample, from: clock.now(), timer: new RequestTimer() });
     const reply = await connection.request(codes[kind], body);
     const result = reply === null ? this.overdue() : this.answered(request, reply);
     request.timer.stop();
     this.pending = null;
-    if (result !== null && result.ms >= keptFromMs)
-      this.results[kind] = withMeasurement(this.results[kind], result);
+    if (result === null || result.ms < keptFromMs) return result;
+    this.results[kind] = withMeasurement(this.results[kind], result);
+    this.endedLast[kind] = result;
+    return result;
   }
 
   private answered({ kind, sample, from, timer }: Request, reply: ProbeReply): Measurement | null {

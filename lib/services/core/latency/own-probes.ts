@@ -41,5 +41,5 @@ export function hasOnlyProbeWrites(cluster: ClusterSettings, from: bigint, to: b
 }
 
 /** Another session can see the zxid of a write probe before the probe has its reply. */
-export const pendingProbeWrites = (cluster: ClusterSettings): Promise<void>[] =>
+export const pendingProbeWrites = (cluster: ClusterSettings): Promise<unknown>[] =>
   [...memberProbes(cluster).values()].flatMap(({ writing }) => writing ?? []);

@@ -7,7 +7,7 @@ import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { faultCodeOf } from '../four-letter/fault-codes';
 import { ensembleHistoryOf } from './prober';
-import { probeSessionOf } from '../latency/cluster-probe';
+import { clusterProbe, probeSessionOf } from '../latency/cluster-probe';
 import { latencyOf } from './latency-figures';
 import type { ProbeKind } from '../latency/measurements';
 import { memberProbes } from '../latency/own-probes';
@@ -17,10 +17,14 @@ export function currentLatencyOf(cluster: ClusterSettings, member: string): Memb
   const mode = probeModeOf(cluster);
   const probe = mode === 'off' ? undefined : memberProbes(cluster).get(member);
   const readings = ensembleHistoryOf(cluster).trailOf(member).list();
-  const timing = { now: clock.now(), everyMs: consoleHost().settings.sampleEveryMs };
+  const timing = {
+    now: clock.now(),
+    everyMs: consoleHost().settings.sampleEveryMs,
+    precedesSetUp: (at: number) => clusterProbe.made(cluster.id)?.precedesSetUp(at) === true,
+  };
   // The write probes of another cluster with this member are not shown, because this one may be read-only.
   const resultsOf = (kind: ProbeKind) =>
-    kind === 'write' && mode !== 'writes' ? [] : (probe?.measurements(kind) ?? []);
+    kind === 'write' && mode !== 'writes' ? [] : (probe?.newest(kind) ?? []);
   const { read, write, sync } = latencyOf(readings, resultsOf, timing);
   const probeFault = probe === undefined ? null : probeSessionOf(probe).fault;
   return {

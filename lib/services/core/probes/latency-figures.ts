@@ -8,6 +8,8 @@ import type { Measurement, ProbeKind } from '../latency/measurements';
 interface Timing {
   readonly now: number;
   readonly everyMs: number;
+  /** Whether the writes after a reading of this time include the console's first logins. */
+  readonly precedesSetUp?: (at: number) => boolean;
 }
 
 /** Readings are a little earlier or later than planned. */
@@ -34,6 +36,7 @@ function meanOf(
     const isReset = before[sum] > after[sum]! || before[count] > after[count]!;
     if (isReset || isSwitchBetween(before, last)) break;
     if (last.at - before.at > currentForMs(timing) + timing.everyMs) break;
+    if (span === 'update' && timing.precedesSetUp?.(before.at) === true) break;
     const requests = last[count] - before[count];
     const ms = (last[sum] - before[sum]) / requests;
     if (requests > 0)

@@ -160,10 +160,19 @@ export class Prober {
     this.pause();
   }
 
+  /** Like `refresh`, but only for the members that answered last time, so that it does not wait for a known failure. */
+  refreshAnswering(ageMaxMs: number): Promise<ReadonlyMap<string, ProbeReading>> {
+    const answers = (member: Member) => this.rows.get(memberName(member))?.reading?.up === true;
+    return this.refresh(ageMaxMs, this.options.members.filter(answers));
+  }
+
   /** Returns a reading of each member that is no older than `ageMaxMs`. */
-  async refresh(ageMaxMs: number): Promise<ReadonlyMap<string, ProbeReading>> {
+  async refresh(
+    ageMaxMs: number,
+    members = this.options.members,
+  ): Promise<ReadonlyMap<string, ProbeReading>> {
     const readings = await Promise.all(
-      this.options.members.map(async (member) => {
+      members.map(async (member) => {
         const name = memberName(member);
         const last = this.rows.get(name)?.reading ?? null;
         // A reading from the future means that the clock was set back.

@@ -5,6 +5,8 @@ import {
   findings,
   gaugeNames,
   gauges,
+  spanNames,
+  spans,
   type CounterName,
   type FindingName,
   type GaugeName,
@@ -65,6 +67,21 @@ export function sampleOf(
   return Object.assign(sample, found, timed, { countedAt: reading.countedAt ?? reading.at });
 }
 
+/** The console's logins are writes, and pass through each of these. */
+const writeSpans = spanNames.filter((name) => name !== 'read');
+
+/** Removes what would show the console's first logins as the latency of writes. */
+export function withoutSetUp(
+  sample: Sample,
+  { isBefore, follows }: { isBefore: boolean; follows: boolean },
+): Sample {
+  for (const name of writeSpans) {
+    if (isBefore) delete sample[spans[name].sum];
+    if (isBefore || follows) delete sample[`${name}Worst`];
+  }
+  return sample;
+}
+
 /** Merges several values of a metric. Returns null for an empty list. */
 export function merge(field: LevelName, values: readonly number[]): number | null {
   if (values.length === 0) return null;
@@ -93,6 +110,12 @@ export function mergeRows(rows: readonly SampleRow[]): Sample {
   for (const field of [...counterNames, 'ownRequests', 'countedAt', 'switchedAt'] as const) {
     const last = rows.findLast((row) => row.sample[field] !== undefined)?.sample[field];
     if (last !== undefined) merged[field] = last;
+  }
+  // A sum and its count must be of one reading, and a console's first row has only the count.
+  for (const name of writeSpans) {
+    const { sum, count } = spans[name];
+    const paired = rows.findLast((row) => row.sample[sum] !== undefined)?.sample[count];
+    if (paired !== undefined) merged[count] = paired;
   }
   return merged;
 }

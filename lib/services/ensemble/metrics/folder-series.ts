@@ -1,5 +1,5 @@
 import { folderSeries, type FolderSeries } from '@/lib/api/measures';
-import type { Grid } from './series';
+import { countOf, pointOf, type Points } from './series';
 import { readingGapMs, type FolderRow } from '../folders/folder-store';
 
 /**
@@ -8,17 +8,17 @@ import { readingGapMs, type FolderRow } from '../folders/folder-store';
  */
 export function folderSeriesOf(
   rows: readonly FolderRow[],
-  { first, stepMs, count }: Grid,
+  points: Points,
   isGap: (point: number) => boolean,
 ): Partial<Record<FolderSeries, (number | null)[]>> {
   if (rows.length === 0) return {};
-  const pointOf = (at: number) => Math.floor((at - first) / stepMs);
+  const count = countOf(points);
   const seriesOf = (name: FolderSeries) => {
     const values = Array.from({ length: count }, (): number | null => null);
     rows.forEach((row, index) => {
       const until = Math.min(row.seen + readingGapMs, rows[index + 1]?.at ?? Infinity);
-      const last = Math.min(count - 1, pointOf(until - 1));
-      for (let point = Math.max(0, pointOf(row.at)); point <= last; point += 1)
+      const last = Math.min(count - 1, pointOf(points, until - 1));
+      for (let point = Math.max(0, pointOf(points, row.at)); point <= last; point += 1)
         if (!isGap(point)) values[point] = Math.max(values[point] ?? 0, row[name]);
     });
     return values;

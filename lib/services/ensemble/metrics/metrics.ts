@@ -13,6 +13,8 @@ import { TermStore } from '@/lib/services/core/databases/terms';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { groupBy } from '@/lib/base/group-by';
 import { minuteMs } from '@/lib/base/duration';
+import { withEarlyRounds, type EarlyRound } from './early-rounds';
+import { earlySampler } from './early-sampler';
 import { folderSeriesOf } from './folder-series';
 import { FolderStore, readingGapMs } from '../folders/folder-store';
 import { folderStates } from '../folders/folder-watch';
@@ -99,21 +101,25 @@ export async function readMetrics(
   query: ChartsQuery,
   timing: Timing,
   sharedAddresses: readonly string[] = [],
+  early: readonly EarlyRound[] = [],
 ): Promise<MetricsResponse> {
   const store = new SampleStore(db);
   const { sampleEveryMs, now } = timing;
-  const oldest = store.oldest(cluster.id);
+  // A member that hangs delays the first stored sample.
+  const oldest = store.oldest(cluster.id) ?? early[0]?.at ?? null;
   const { from, to } = rangeOf(query, oldest, timing);
   const asSampled =
     to - from <= sampledRangeMaxMs && from >= now - samplesKeptMs && !lacksSamplesAfter(db, from);
   const keptEveryMs = from >= now - minutesKeptMs ? minuteMs : coarseMs;
   const rowEveryMs = asSampled ? sampleEveryMs : Math.max(keptEveryMs, sampleEveryMs);
   const gapMs = rowEveryMs * gapIntervals;
-  const grid = gridOf(from, to, rowEveryMs);
-  const rows =
+  const even = gridOf(from, to, rowEveryMs);
+  const stored =
     query.series === ''
       ? []
       : await store.read(asSampled ? 'samples' : 'minutes', cluster.id, from - gapMs, to);
+  const uneven = asSampled ? withEarlyRounds(stored, early, { from, to }, sampleEveryMs) : null;
+  const [rows, grid] = [uneven?.rows ?? stored, uneven?.points ?? even];
   const slice = new TimeSlice();
   const byMember = groupBy(rows, (row) => row.member);
   const sizes = query.series === '' ? [] : new FolderStore(db).list(cluster.id, from - readingGapMs, to);
@@ -141,7 +147,8 @@ export async function readMetrics(
     from,
     to,
     ...(allowances().metrics.isLimiting && { isLimitedByBudget: true }),
-    stepMs: grid.stepMs,
+    stepMs: uneven === null ? even.stepMs : sampleEveryMs,
+    ...(uneven !== null && { hasEarlySamples: true }),
     times,
     members,
     marks: events
@@ -190,7 +197,10 @@ function ownMetrics(cluster: ClusterSettings, query: ChartsQuery): Promise<Metri
   const folders = folderStates(cluster);
   const rows = clusterProber.made(cluster.id)?.list() ?? [];
   const sharedAddresses = rows.flatMap(({ name, sharedAt }) => (sharedAt === null ? [] : [name]));
+  const early = query.early === 'true' ? earlySampler(cluster).view() : null;
   const version = JSON.stringify([
+    early?.rounds.length,
+    early?.isRunning,
     isShort && sampledAt(cluster.id),
     Math.floor(timing.now / everyMs),
     folders,
@@ -205,9 +215,11 @@ function ownMetrics(cluster: ClusterSettings, query: ChartsQuery): Promise<Metri
     query.fit,
     query.series,
     query.sparse,
+    query.early,
   ]);
   return answers.get(key, version, async () => ({
-    ...(await readMetrics(metricsDatabase(), cluster, query, timing, sharedAddresses)),
+    ...(await readMetrics(metricsDatabase(), cluster, query, timing, sharedAddresses, early?.rounds)),
+    ...(early?.isRunning === true && { isSamplingEarly: true }),
     folders,
     sharedAddresses,
   }));
@@ -217,7 +229,7 @@ async function seriesMetrics(cluster: ClusterSettings, query: ChartsQuery): Prom
   const { prometheus } = cluster;
   if (prometheus === null) return ownMetrics(cluster, query);
   // Prometheus may have what precedes the first sample.
-  const own = await ownMetrics(cluster, { ...query, fit: undefined });
+  const own = await ownMetrics(cluster, { ...query, fit: undefined, early: undefined });
   const known = { ...own, longHistory: true };
   if (query.series === '' || !beginsBefore(own)) return known;
   const grid = { first: own.times[0] ?? own.from, stepMs: own.stepMs, count: own.times.length };

@@ -23,7 +23,8 @@ import { memberName } from '@/lib/base/connection-string';
 import { minuteMs } from '@/lib/base/duration';
 import { retentionEnd, retentionNow } from '@/lib/config/retention-clock';
 import { FolderStore } from '../folders/folder-store';
-import { sampleOf } from './fields';
+import { earlySampler } from './early-sampler';
+import { sampleOf, withoutSetUp } from './fields';
 import { KeyStore } from './key-store';
 import { keepKeys } from './keys';
 import { ProbeCursor, type ProbeFindings } from './probe-findings';
@@ -43,6 +44,8 @@ export interface Sampled {
     readings: ReadonlyMap<string, ProbeReading>,
     turn: Turn,
   ) => Promise<ReadonlyMap<string, ProbeFindings>>;
+  /** Whether the writes after a reading of this time include the console's first logins. */
+  readonly precedesSetUp?: (at: number) => boolean;
   /** Returns the length of a stall that the member had since its last sample. */
   readonly stallOf?: (member: string, reading: ProbeReading) => number | undefined;
   readonly onRound?: (at: number, readings: ReadonlyMap<string, ProbeReading>) => void;
@@ -59,6 +62,8 @@ interface Entry {
   readonly phase: number;
   /** The scheduled time of its next or running round. */
   due: number;
+  /** The time of its last round, or null before the first. */
+  last: number | null;
 }
 
 /**
@@ -96,7 +101,7 @@ export class Sampler {
       };
       const delayMs = Math.floor(index / firstGroup) * turnMs;
       const phase = (start + index / clusters.length) % 1;
-      const entry: Entry = { loop: every('sampling', pause, work), phase, due: now + delayMs };
+      const entry: Entry = { loop: every('sampling', pause, work), phase, due: now + delayMs, last: null };
       entry.loop.runIn(delayMs);
       this.entries.set(cluster.id, entry);
     });
@@ -132,15 +137,24 @@ export class Sampler {
 
   /** `sampledTo` has the time of the reading in each member's last sample. */
   private async sample(cluster: Sampled, entry: Entry, sampledTo: Map<string, number>): Promise<void> {
-    const { id, prober, trailOf, timeRequests, stallOf, onRound } = cluster;
-    const at = entry.due;
-    const readings = await prober.refresh(this.everyMs / 2);
+    const { id, prober, trailOf, timeRequests, precedesSetUp, stallOf, onRound } = cluster;
+    const { due, last } = entry;
+    entry.last = due;
+    // The second round may follow the first at once, and must not repeat its readings.
+    const readings = await prober.refresh(Math.min(this.everyMs, Math.abs(due - (last ?? Infinity))) / 2);
     if (this.entries.get(id) !== entry) return;
-    const timed = await timeRequests?.(readings, { at, everyMs: this.everyMs });
+    const timed = await timeRequests?.(readings, { at: due, everyMs: this.everyMs });
     if (this.entries.get(id) !== entry) return;
+    // A first round that lasts into the next interval takes its place, or the charts would begin with a gap.
+    const at = last === null ? Math.max(due, clock.now() - (clock.now() % this.everyMs)) : due;
     const rows = [...readings].flatMap(([member, reading]) => {
       if (reading.inconclusive !== undefined) return [];
-      const sample = sampleOf(reading, trailOf(member), sampledTo.get(member) ?? 0, timed?.get(member));
+      const [trail, since] = [trailOf(member), sampledTo.get(member) ?? 0];
+      const sample = sampleOf(reading, trail, since, timed?.get(member));
+      // The trail may have dropped the last sample's reading, so that an interval starts before it.
+      const start = trail.findLast((one) => one.at <= since)?.at ?? trail[0]?.at ?? since;
+      if (sample !== null && precedesSetUp !== undefined)
+        withoutSetUp(sample, { isBefore: precedesSetUp(reading.at), follows: precedesSetUp(start) });
       sampledTo.set(member, reading.at);
       const stallMs = stallOf?.(member, reading);
       if (stallMs !== undefined) return [{ at, member, sample: { ...sample, stallMs } }];
@@ -190,6 +204,7 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
   prober: {
     refresh(ageMaxMs) {
       harmWatch(cluster);
+      earlySampler(cluster).allow();
       return clusterProber(cluster).refresh(ageMaxMs);
     },
   },
@@ -202,6 +217,7 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
       probed.map(([member, cursor]) => [member, cursor.next(turn.at - 2 * turn.everyMs, mode === 'writes')]),
     );
   },
+  precedesSetUp: (at) => clusterProbe(cluster).precedesSetUp(at),
   stallOf: (member, reading) =>
     stallCursors(cluster).get(member)?.next(harmRecordOf(cluster).episodes, reading),
   onRound(at, readings) {

@@ -13,6 +13,22 @@ export interface Grid {
   readonly count: number;
 }
 
+/** Points at the times of their rows. Rates and means cover the `windowMs` until each point, as on a grid of that step. */
+export interface UnevenPoints {
+  readonly times: readonly number[];
+  readonly windowMs: number;
+}
+
+export type Points = Grid | UnevenPoints;
+
+export const countOf = (points: Points): number => ('times' in points ? points.times.length : points.count);
+
+/** Returns the index of the point that a time belongs to. It may be outside the points. */
+export const pointOf = (points: Points, at: number): number =>
+  'times' in points
+    ? points.times.findLastIndex((time) => time <= at)
+    : Math.floor((at - points.first) / points.stepMs);
+
 /** Rows further apart than this many intervals have a gap between them. */
 export const gapIntervals = 2.5;
 
@@ -29,7 +45,8 @@ export function gridOf(from: number, to: number, rowEveryMs: number): Grid {
   return { first, stepMs, count: Math.max(1, Math.floor((to - first) / stepMs) + 1) };
 }
 
-export function timesOf(grid: Grid): number[] {
+export function timesOf(grid: Points): number[] {
+  if ('times' in grid) return [...grid.times];
   return Array.from({ length: grid.count }, (_, index) => grid.first + index * grid.stepMs);
 }
 
@@ -96,40 +113,60 @@ function significantLevelOf(sample: Sample, field: LevelName): number | undefine
   return needed !== undefined && (sample[needed[0]] ?? Infinity) < needed[1] ? undefined : sample[field];
 }
 
-/** Each grid point merges the values in `[time, time + step)`. */
+/** Each point merges the values from its time until the next point. */
 function onGrid<Value>(
-  grid: Grid,
+  grid: Points,
   values: Iterable<{ readonly at: number; readonly value: Value }>,
   mergeValues: (values: readonly Value[]) => number | null,
 ): (number | null)[] {
-  const buckets = Array.from({ length: grid.count }, (): Value[] => []);
-  for (const { at, value } of values) buckets[Math.floor((at - grid.first) / grid.stepMs)]?.push(value);
+  const buckets = Array.from({ length: countOf(grid) }, (): Value[] => []);
+  for (const { at, value } of values) buckets[pointOf(grid, at)]?.push(value);
   return buckets.map(mergeValues);
+}
+
+/** Like `onGrid`, for values that each cover the time since the previous row. A point without such a value stays a gap. */
+function overIntervals<Value>(
+  grid: Points,
+  values: readonly { readonly at: number; readonly value: Value }[],
+  mergeValues: (values: readonly Value[]) => number | null,
+): (number | null)[] {
+  if (!('times' in grid)) return onGrid(grid, values, mergeValues);
+  return grid.times.map((time) => {
+    const recent = values.filter(({ at }) => at <= time && at > time - grid.windowMs);
+    return recent.at(-1)?.at === time ? mergeValues(recent.map(({ value }) => value)) : null;
+  });
 }
 
 function average(values: readonly number[]): number | null {
   return values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
+function weightedRate(rates: readonly Delta[]): number | null {
+  const totalMs = rates.reduce((sum, { elapsedMs }) => sum + elapsedMs, 0);
+  return totalMs === 0 ? null : rates.reduce((sum, one) => sum + one.value * (one.elapsedMs / totalMs), 0);
+}
+
 type Series = Partial<Record<SeriesName, (number | null)[]>>;
 
 /** Returns the durations at each grid point: the overall mean, and the median of its intervals' means. */
-function spansOf(rows: readonly SampleRow[], grid: Grid, gapMs: number): Series {
+function spansOf(rows: readonly SampleRow[], grid: Points, gapMs: number): Series {
   const series: Series = {};
   for (const name of spanNames) {
     const { sum, count } = spans[name];
     if (!rows.some(({ sample }) => sample[count] !== undefined)) continue;
-    const sums = new Map(deltasOf(rows, sum, gapMs).map(({ at, value }) => [at, value]));
-    const intervals = deltasOf(rows, count, gapMs).flatMap(({ at, value: times }) => {
+    const sums = new Map(deltasOf(rows, sum, gapMs).map((delta) => [delta.at, delta]));
+    const intervals = deltasOf(rows, count, gapMs).flatMap(({ at, value: times, elapsedMs }) => {
       const added = sums.get(at);
-      return added === undefined || times === 0 ? [] : [{ at, value: { added, times } }];
+      // A console's first row has the count without the sum.
+      if (added?.elapsedMs !== elapsedMs) return [];
+      return [{ at, value: { added: times === 0 ? 0 : added.value, times } }];
     });
-    series[`${name}Mean`] = onGrid(grid, intervals, (bucket) => {
+    series[`${name}Mean`] = overIntervals(grid, intervals, (bucket) => {
       const times = bucket.reduce((all, one) => all + one.times, 0);
       return times === 0 ? null : bucket.reduce((all, one) => all + one.added, 0) / times;
     });
-    series[`${name}Median`] = onGrid(grid, intervals, (bucket) =>
-      median(bucket.map(({ added, times }) => added / times)),
+    series[`${name}Median`] = overIntervals(grid, intervals, (bucket) =>
+      median(bucket.filter(({ times }) => times > 0).map(({ added, times }) => added / times)),
     );
   }
   return series;
@@ -140,7 +177,7 @@ function spansOf(rows: readonly SampleRow[], grid: Grid, gapMs: number): Series 
  * Series that the member never reported are omitted. Rows further apart than `gapMs` leave a gap. `isSparse` is
  * `sparse` of the API.
  */
-export function seriesOf(rows: readonly SampleRow[], grid: Grid, gapMs: number, isSparse = false): Series {
+export function seriesOf(rows: readonly SampleRow[], grid: Points, gapMs: number, isSparse = false): Series {
   const series = spansOf(rows, grid, gapMs);
   for (const field of levelNames) {
     // `flatMap` takes several times as long for a week of rows.
@@ -162,7 +199,14 @@ export function seriesOf(rows: readonly SampleRow[], grid: Grid, gapMs: number, 
   for (const [name, field] of counters) {
     if (!rows.some((row) => row.sample[field] !== undefined)) continue;
     const rates = field === 'packetsReceived' ? clientRatesOf(rows, gapMs) : ratesOf(rows, field, gapMs);
-    series[name] = onGrid(grid, rates, average);
+    series[name] =
+      'times' in grid
+        ? overIntervals(
+            grid,
+            rates.map((rate) => ({ at: rate.at, value: rate })),
+            weightedRate,
+          )
+        : onGrid(grid, rates, average);
   }
   return series;
 }

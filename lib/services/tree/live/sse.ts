@@ -3,6 +3,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { callerValidator } from '@/lib/services/core/access/caller';
 import { requireCurrent } from '@/lib/services/core/clusters/require-current';
+import { earlySampler } from '@/lib/services/ensemble/metrics/early-sampler';
 import { liveHub } from './feeds';
 import { HeldStreams } from './held-streams';
 import type { LiveStream, StreamSink } from './stream';
@@ -55,7 +56,9 @@ export function eventStream(
         request.signal.addEventListener('abort', detach, { once: true });
         try {
           requireCurrent(cluster);
-          stream = liveHub(cluster).open(sink, lastEventId);
+          const hub = liveHub(cluster);
+          stream = hub.open(sink, lastEventId);
+          earlySampler(cluster).follow(hub);
         } catch (error) {
           release?.();
           throw error;

@@ -36,3 +36,30 @@ test('staggers the sampling of clusters across each interval', async () => {
   ]);
   db.close();
 });
+
+test.each([
+  ['just before the end of an interval', 0, [1_009_900, 1_010_000, 1_020_000]],
+  ['in a round that lasts into the next interval', 300, [1_010_000, 1_020_000]],
+])('a cluster that is added %s has a reading of its own for each point', async (_when, probeMs, times) => {
+  vi.useFakeTimers({ now: 1_009_900 });
+  onTestFinished(() => void vi.useRealTimers());
+  let znodes = 0;
+  const probe = async () => {
+    const reading = { ...unread, up: true, at: Date.now(), znodes: (znodes += 1) };
+    if (probeMs > 0) await new Promise((resolve) => setTimeout(resolve, probeMs));
+    return reading;
+  };
+  const members = [{ host: 'zk1', port: 2181 }];
+  const prober = new Prober({ cluster: 'a', members, probe, onEvents: () => undefined });
+  const db = openDatabase(':memory:');
+  const store = new SampleStore(db);
+  const sampler = new Sampler(10_000, store, []);
+  sampler.add([{ id: 'a', prober, trailOf: () => [] }]);
+  await vi.advanceTimersByTimeAsync(15_000);
+  sampler.stop();
+  const rows = store.samples('a', 0, Date.now());
+  expect(rows.map(({ at, sample }) => [at, sample.znodes])).toEqual(
+    times.map((at, index) => [at, index + 1]),
+  );
+  db.close();
+});
