@@ -5,7 +5,7 @@ import { latencyPoints, latencySeries, type LatencyKind } from '@/components/ui/
 import { useMemberNames } from '@/components/ui/member-names';
 import { Sparkline } from '@/components/ui/sparkline';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import { useMetrics } from '@/lib/queries/metrics';
+import { useEvenMetrics } from '@/lib/queries/metrics';
 
 const trendPointsMax = 60;
 
@@ -21,7 +21,7 @@ export function downsample(values: readonly (number | null)[], pointsMax: number
 }
 
 export const useLatencyHistory = (cluster: string) =>
-  useMetrics(cluster, { range: '15m', to: null }, latencySeries).data;
+  useEvenMetrics(cluster, { range: '15m', to: null }, latencySeries).data;
 
 interface LatencyTrendProps {
   readonly history: MetricsResponse | undefined;

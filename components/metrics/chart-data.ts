@@ -59,12 +59,26 @@ export interface TimeRange {
   readonly to: number;
 }
 
+/** The shortest range in which a new cluster's first seconds are drawn. */
+const earlyRangeMs = 5 * secondMs;
+
 /** Returns the range to draw. It starts at the first value if the history begins within the range. */
-export function drawnRange({ from, to, oldest, stepMs, times, members }: MetricsResponse): TimeRange {
+export function drawnRange(metrics: MetricsResponse): TimeRange {
+  const { from, to, oldest, stepMs, times, members, hasEarlySamples = false } = metrics;
   if (oldest !== null && oldest < from) return { from, to };
   const all = members.flatMap(({ series }) => Object.values(series));
   const first = times.find((_, index) => all.some((values) => values[index] !== null)) ?? from;
-  return { from: first, to: Math.max(to, first + stepMs) };
+  return { from: first, to: Math.max(to, first + (hasEarlySamples ? earlyRangeMs : stepMs)) };
+}
+
+/** Returns the time that is nearer to a point than to its neighbours, and at most half a step away. */
+export function reachOf(times: readonly number[], index: number, stepMs: number): TimeRange {
+  const at = times[index]!;
+  const middle = (other: number | undefined) => (other === undefined ? null : (at + other) / 2);
+  return {
+    from: Math.max(at - stepMs / 2, middle(times[index - 1]) ?? -Infinity),
+    to: Math.min(at + stepMs / 2, middle(times[index + 1]) ?? Infinity),
+  };
 }
 
 /** Returns the points with a gap on both sides, which a line cannot show. */

@@ -1,5 +1,6 @@
 import type { MetricsResponse } from '@/lib/api/metrics';
 import type { TimelineEntry } from '@/lib/api/timeline';
+import { reachOf } from './chart-data';
 import type { StallBand } from './stalls';
 
 /**
@@ -12,17 +13,18 @@ export function withOutages(
   entries: readonly TimelineEntry[],
   { times, members, stepMs }: Pick<MetricsResponse, 'times' | 'members' | 'stepMs'>,
 ): StallBand[] {
-  const gaps = times.filter((_, index) =>
-    members.every(({ series }) => (series.znodes?.[index] ?? null) === null),
+  const gaps = times.flatMap((at, index) =>
+    members.every(({ series }) => (series.znodes?.[index] ?? null) === null)
+      ? { at, ...reachOf(times, index, stepMs) }
+      : [],
   );
   const outages = entries.flatMap((entry) => {
     const outage = entry.kind === 'problem' ? entry.problem.kind : null;
     if (outage !== 'noLeader' && outage !== 'noneAnswers') return [];
     const bands: StallBand[] = [];
-    for (const at of gaps.filter((one) => one >= entry.at && one <= (entry.until ?? Infinity))) {
-      const start = at - stepMs / 2;
-      const from = bands.at(-1)?.to === start ? bands.pop()!.from : start;
-      bands.push({ from, to: at + stepMs / 2, members: [], outage });
+    for (const gap of gaps.filter(({ at }) => at >= entry.at && at <= (entry.until ?? Infinity))) {
+      const from = bands.at(-1)?.to === gap.from ? bands.pop()!.from : gap.from;
+      bands.push({ from, to: gap.to, members: [], outage });
     }
     return bands;
   });

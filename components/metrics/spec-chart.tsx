@@ -48,6 +48,9 @@ export function SpecChart({ spec, metrics, view, tabs }: SpecChartProps) {
       notes={[
         t(`notes.${source === 'probe' ? (spec.probe?.note ?? spec.note) : spec.note}`),
         isScraped ? t('viaPrometheus', { source: sourceText }) : sourceText,
+        metrics.hasEarlySamples === true &&
+          source !== 'folders' &&
+          t('early', { step: formatDuration(metrics.stepMs, locale) }),
         ownValue !== null && t('own', { value: valueText(ownValue, spec, locale) }),
         hasStalls && spec.inStall === 'peak' && t('stall.note'),
       ]}

@@ -1,5 +1,5 @@
 import type { MetricsResponse } from '@/lib/api/metrics';
-import type { TimeRange, Values } from './chart-data';
+import { reachOf, type TimeRange, type Values } from './chart-data';
 
 /** A recorded stall is always inside a band, and the main latency line has a peak or a gap there. */
 
@@ -22,7 +22,8 @@ export function stallBands(
       const waitedMs = series.probeMs?.[index] ?? 0;
       // A stall may be recognized late. Its length counts back from the end of the point's last sample.
       const began = at + stepMs - sampleEveryMs + waitedMs - ms;
-      return { from: Math.min(began, at - stepMs / 2), to: at + waitedMs + stepMs / 2, members: [name] };
+      const reach = reachOf(times, index, stepMs);
+      return { from: Math.min(began, reach.from), to: reach.to + waitedMs, members: [name] };
     }),
   );
   const bands: typeof spans = [];

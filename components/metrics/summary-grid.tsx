@@ -3,22 +3,24 @@
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { lacksWriteProbe, WriteProbeAdvice } from '@/components/account/write-probe-advice';
-import { shownLatency } from '@/components/ui/current-latency';
 import { useDisplay } from '@/components/ui/display';
 import { unmeasuredReason, useLatencyTexts } from '@/components/ui/latency-value';
 import { useMemberNames } from '@/components/ui/member-names';
 import { Popover } from '@/components/ui/popover';
 import { ErrorState } from '@/components/ui/states';
 import type { MetricsResponse } from '@/lib/api/metrics';
+import type { CurrentLatency } from '@/lib/api/latency';
+import { formatDuration } from '@/lib/base/format';
 import { slowestLatency } from '@/lib/base/slowest-latency';
 import { Store } from '@/lib/base/store';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { useTimeline } from '@/lib/queries/timeline';
 import { drawnRange, figureOf, hasValue } from './chart-data';
+import { latencyTrace, type LatencyTrace } from './latency-trace';
 import { withOutages } from './outages';
 import { stallBands } from './stalls';
-import { combined, isMarked, reportingMembers, slowestWrites, type MemberState } from './summary-data';
+import { combined, isMarked, reportingMembers, type MemberState } from './summary-data';
 import { Tile, type TileProps } from './tile';
 import { valueText } from './value-axis';
 
@@ -39,9 +41,10 @@ const counts = [
 ] as const;
 
 export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }: SummaryGridProps) {
-  const t = useTranslations('metrics.summary');
+  const t = useTranslations('metrics');
   const [cursor] = useState(() => new Store<number | null>(null));
   const { styleOf } = useMemberNames();
+  const { locale } = useDisplay();
   const timeline = useTimeline(cluster, { range: '1h', to: null });
   if (metrics === undefined)
     return (
@@ -51,23 +54,31 @@ export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }
   const members = metrics.members.filter(isShown);
   const events = timeline.data?.entries.filter((entry) => isMarked(entry, member)) ?? [];
   const isYoung = metrics.oldest === null || metrics.to - metrics.oldest < 3 * metrics.stepMs;
+  const shown = states.filter(isShown);
+  const latency = slowestLatency(shown.map((state) => state.latency));
+  const trace = latencyTrace({ ...metrics, members }, latency);
+  const { from, to } = drawnRange(metrics);
   const shared: SharedProps = {
     members,
-    states: states.filter(isShown),
+    states: shown,
+    period:
+      metrics.hasEarlySamples === true
+        ? t('early', { step: formatDuration(metrics.stepMs, locale) })
+        : t('summary.period'),
     color: member === undefined ? 'var(--accent-text)' : styleOf(member).color,
     times: metrics.times,
-    range: drawnRange(metrics),
+    range: { from, to: Math.max(to, trace.times.at(-1) ?? to) },
     cursor,
     href: pagePaths.metrics(cluster, { member, range: '1h' }),
     marks: events,
     // Only the first tile names the events. The others keep the same room above their charts.
     events: [],
     stalls: withOutages(stallBands({ ...metrics, members }), timeline.data?.entries ?? [], metrics),
-    empty: t(isYoung ? 'waiting' : 'noValues'),
+    empty: t(isYoung ? 'summary.waiting' : 'summary.noValues'),
   };
   return (
     <>
-      <LatencyTile {...shared} cluster={cluster} events={events} />
+      <LatencyTile {...shared} cluster={cluster} events={events} latency={latency} trace={trace} />
       {counts.map((count) => (
         <CountTile key={count.id} {...shared} count={count} />
       ))}
@@ -79,6 +90,8 @@ interface SharedProps extends Omit<TileProps, 'title' | 'figure' | 'notes' | 'li
   readonly members: MetricsResponse['members'];
   readonly states: readonly MemberState[];
   readonly color: string;
+  /** The last note of each tile. */
+  readonly period: string;
 }
 
 /** Says that some or all members are missing from a figure. */
@@ -125,7 +138,7 @@ function CountTile({
           t(isSummed ? 'own' : 'summary.data', {
             value: valueText(more, { unit: isSummed ? unit : 'bytes' }, locale),
           }),
-        t('summary.period'),
+        props.period,
       ]}
       lines={[{ label: title, color, values, isFilled: true }]}
       empty={hasValue(values) ? undefined : empty}
@@ -133,16 +146,20 @@ function CountTile({
   );
 }
 
+interface LatencyTileProps extends SharedProps {
+  readonly cluster: string;
+  readonly latency: CurrentLatency;
+  readonly trace: LatencyTrace;
+}
+
 /** The slowest member's writes. If none was measured, the sync takes their place under its own name. */
-function LatencyTile({ cluster, ...props }: SharedProps & { readonly cluster: string }) {
+function LatencyTile({ cluster, latency, trace, ...props }: LatencyTileProps) {
   const { members, states, color, stalls = [], empty } = props;
   const t = useTranslations('metrics');
   const words = useTranslations('currentLatency');
   const texts = useLatencyTexts();
   const view = useCluster(cluster);
-  const latency = slowestLatency(states.map((state) => state.latency));
-  const { kind, figure } = shownLatency(latency, 'write');
-  const { writes, syncs } = slowestWrites(members);
+  const { kind, figure, times, writes, syncs } = trace;
   const lines = [
     { label: t('tabs.updates'), color, values: writes },
     { label: t('tabs.syncs'), color, values: syncs, dash: hasValue(writes) ? '3 3' : undefined },
@@ -155,11 +172,12 @@ function LatencyTile({ cluster, ...props }: SharedProps & { readonly cluster: st
       {...props}
       title={t(kind === 'sync' ? 'charts.syncs' : 'charts.updates')}
       unit="ms"
+      times={times}
       figure={figure === null ? '–' : `${texts.number(figure)} ms`}
       caveat={
         <>
           <Coverage {...props} reporting={measured.length} />
-          {latency.write === null && lacksWriteProbe(view) && (
+          {(kind === 'sync' || figure === null) && lacksWriteProbe(view) && (
             <Popover
               title={words('advice.open')}
               trigger={
@@ -179,11 +197,11 @@ function LatencyTile({ cluster, ...props }: SharedProps & { readonly cluster: st
       notes={[
         figure === null
           ? words(`unmeasured.${unmeasuredReason(view?.probes, states)}`)
-          : texts.full(kind, figure) + texts.syncNote(kind),
+          : ('at' in figure ? texts.point(kind, figure) : texts.full(kind, figure)) + texts.syncNote(kind),
         members.length > 1 && t('figure.most'),
         latency.read !== null && t('summary.reads', { value: `${texts.number(latency.read)} ms` }),
         stalls.length > 0 && t('stall.note'),
-        t('summary.period'),
+        props.period,
       ]}
       lines={lines}
       empty={lines.length > 0 || stalls.length > 0 ? undefined : empty}

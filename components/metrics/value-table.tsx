@@ -56,7 +56,7 @@ export function ValueTable({ metrics, view: { held, state } }: ValueTableProps) 
     <Panel
       flush
       title={held === null ? unpinned : t.rich('table.at', { time: () => <Time at={held} /> })}
-      note={`${t('every', resolution)} ${t('table.hint')}`}
+      note={`${t(metrics.hasEarlySamples === true ? 'everyEarly' : 'every', resolution)} ${t('table.hint')}`}
     >
       <Table label={t('table.label')} columns={columns} rows={rows} rowKey={(series) => series} />
     </Panel>

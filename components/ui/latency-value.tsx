@@ -27,6 +27,7 @@ export function useLatencyTexts() {
   const { locale, zone } = useDisplay();
   const periodOf = ({ from, to }: LatencyFigure) =>
     formatDuration(Math.round((to - from) / 1000) * 1000, locale);
+  const timeOf = (at: number) => clockOf(zone)(at).slice(-'00:00:00'.length);
   return {
     number: ({ ms, source, atLeast = false }: LatencyPoint & { readonly atLeast?: boolean }): string => {
       if (atLeast) return `≥ ${formatMeasure(ms, locale)}`;
@@ -35,11 +36,14 @@ export function useLatencyTexts() {
       return ms < 0.1 ? `< ${formatMeasure(0.1, locale)}` : formatMeasure(ms, locale);
     },
     full: (kind: LatencyKind, figure: LatencyFigure): string => {
-      const time = clockOf(zone)(figure.to).slice(-'00:00:00'.length);
+      const time = timeOf(figure.to);
       if (figure.source === 'member')
         return t('full.member', { kind, time, count: figure.count, period: periodOf(figure) });
       return t(figure.atLeast ? 'full.pending' : 'full.probe', { kind, time });
     },
+    /** Takes the place of `full` for a figure that is a point of a chart. */
+    point: (kind: LatencyKind, { at, source }: LatencyPoint & { readonly at: number }): string =>
+      t(`point.${source}`, { kind, time: timeOf(at) }),
     /** Follows `full` for a sync that takes the place of a write. */
     syncNote: (kind: LatencyKind): string => (kind === 'sync' ? ` ${t('syncInstead')}` : ''),
   };

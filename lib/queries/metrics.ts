@@ -24,15 +24,19 @@ export const metricsPollMs: Readonly<Record<MetricRange, number>> = {
   '30d': 300_000,
 };
 
+const earlyPollMs = 1_000;
+
 /** A young cluster has finer points than its range suggests, and is polled as often as it gets one. */
 function chartsPollMs(range: MetricRange, metrics: MetricsResponse | undefined): number {
+  if (metrics?.isSamplingEarly === true) return earlyPollMs;
+  if (metrics?.oldest === null) return metricsPollMs['5m'];
   return Math.min(metricsPollMs[range], Math.max(metricsPollMs['5m'], metrics?.stepMs ?? Infinity));
 }
 
 function useMetricsRoute(
   cluster: string,
   { range, from, to }: MetricsOptions,
-  selection: Pick<RouteQuery<'GET clusters/[cluster]/metrics'>, 'series' | 'key' | 'keys'>,
+  selection: Pick<RouteQuery<'GET clusters/[cluster]/metrics'>, 'series' | 'key' | 'keys' | 'early'>,
 ) {
   const isActive = !usePaused();
   const query = {
@@ -51,9 +55,14 @@ function useMetricsRoute(
   });
 }
 
-/** Without `series`, it loads all of them. */
+/** Without `series`, it loads all of them. The times of a new cluster are not evenly spaced. */
 export function useMetrics(cluster: string, options: MetricsOptions, series?: readonly SeriesName[]) {
-  return useMetricsRoute(cluster, options, { series: series?.join(',') });
+  return useMetricsRoute(cluster, options, { series: series?.join(','), early: 'true' });
+}
+
+/** For charts without a time axis. */
+export function useEvenMetrics(cluster: string, options: MetricsOptions, series: readonly SeriesName[]) {
+  return useMetricsRoute(cluster, options, { series: series.join(',') });
 }
 
 /** The reply's `key` has the history of one mntr key. */

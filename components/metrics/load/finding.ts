@@ -1,6 +1,6 @@
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { median } from '@/lib/base/median';
-import type { TimeRange, Values } from '../chart-data';
+import { reachOf, type TimeRange, type Values } from '../chart-data';
 import { mainValues, type ChartSpec } from '../chart-specs';
 
 type Finding =
@@ -22,7 +22,9 @@ export function findingIn(
   spec: ChartSpec,
   { from, to }: TimeRange,
 ): Finding | null {
-  const isInside = times.map((at) => at >= from - stepMs / 2 && at <= to + stepMs / 2);
+  const isInside = times
+    .map((_, index) => reachOf(times, index, stepMs))
+    .map((reach) => reach.to >= from && reach.from <= to);
   const part = (values: Values, inside: boolean) =>
     values.flatMap((value, index) => (isInside[index] === inside ? (value ?? []) : []));
   const stalls = members.map(({ series }) => part(series.stallMs ?? [], true));

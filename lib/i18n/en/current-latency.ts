@@ -11,6 +11,11 @@ export const currentLatency = {
     pending:
       'A lower bound: the console’s {kind, select, read {read} write {write} other {sync}} probe had no reply yet at {time}.',
   },
+  point: {
+    member: 'The average of the writes that the member counted, at the chart’s point of {time}.',
+    probe:
+      'The console’s {kind, select, write {write} other {sync}} probe at the chart’s point of {time}, without the network round trip.',
+  },
   syncInstead:
     'No write was measured. A sync is not written to disk, so it can be fast while writes are slow.',
   unmeasured: {

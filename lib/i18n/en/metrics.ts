@@ -19,6 +19,8 @@ export const metrics = {
   viaPrometheus: '{source} · via Prometheus',
   withConsole: 'Includes the console until {time}',
   every: 'One sample every {sample}, one point every {step}.',
+  everyEarly: 'One sample every {sample}, and one every second while the cluster is new.',
+  early: 'A new cluster gets one point per second for a minute. Rates and means cover up to {step}',
   last: 'Last {span}',
   more: 'More actions',
   follow: 'Back to now',

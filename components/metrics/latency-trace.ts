@@ -1,0 +1,54 @@
+import { shownLatency, type LatencyKind, type LatencyPoint } from '@/components/ui/current-latency';
+import type { CurrentLatency, LatencyFigure } from '@/lib/api/latency';
+import type { MetricsResponse } from '@/lib/api/metrics';
+import type { Values } from './chart-data';
+import { slowestWrites } from './summary-data';
+
+/** The figure and the lines of the latency tile. The figure is always the last point of its line. */
+
+export interface LatencyTrace {
+  readonly times: readonly number[];
+  readonly writes: Values;
+  readonly syncs: Values;
+  readonly kind: LatencyKind;
+  /** The members' current figure, or a point of the samples. */
+  readonly figure: LatencyFigure | (LatencyPoint & { readonly at: number }) | null;
+}
+
+type Samples = Pick<MetricsResponse, 'times' | 'members' | 'stepMs' | 'sampleEveryMs' | 'isSamplingEarly'>;
+
+/** A line does not bridge more steps than this, and an older write is no longer current. */
+const stepsMax = 2.5;
+/** A mean that covers more intervals had no request in the last one, so the chart has its requests already. */
+const intervalsMax = 1.5;
+
+const lastIndexOf = (values: Values): number => values.findLastIndex((value) => value !== null);
+
+/** The current figure can be newer than the last sample. It then extends its line, at the time of its measurement. */
+export function latencyTrace(samples: Samples, current: CurrentLatency): LatencyTrace {
+  const { times, members, stepMs, sampleEveryMs, isSamplingEarly = false } = samples;
+  const { writes, syncs } = slowestWrites(members);
+  const { kind, figure } = shownLatency(current, 'write');
+  const last = Math.max(lastIndexOf(writes), lastIndexOf(syncs));
+  const lastAt = times[last] ?? -Infinity;
+  if (figure === null) return { times, writes, syncs, kind, figure };
+  // Early samples are newer than the current figure, except for the moment until they are loaded.
+  const isNewer =
+    !isSamplingEarly && figure.to > lastAt && figure.to - figure.from <= intervalsMax * sampleEveryMs;
+  if (isNewer || figure.atLeast || last === -1) {
+    const gap = last !== -1 && figure.to - lastAt > stepsMax * stepMs ? [lastAt + stepMs] : [];
+    const kept = [...times.slice(0, last + 1), ...gap];
+    const extended = (values: Values, own: LatencyKind) => [
+      ...kept.map((_, index) => values[index] ?? null),
+      own === kind ? figure.ms : null,
+    ];
+    const lines = { writes: extended(writes, 'write'), syncs: extended(syncs, 'sync') };
+    return { times: [...kept, Math.max(figure.to, lastAt + 1)], ...lines, kind, figure };
+  }
+  const hasWrite = lastAt - (times[lastIndexOf(writes)] ?? -Infinity) <= stepsMax * stepMs;
+  const index = hasWrite ? lastIndexOf(writes) : last;
+  const ms = (hasWrite ? writes : syncs)[index]!;
+  const isCounted = hasWrite && members.some(({ series }) => series.updateMean?.[index] === ms);
+  const point = { ms, source: isCounted ? 'member' : 'probe', at: times[index]! } as const;
+  return { times, writes, syncs, kind: hasWrite ? 'write' : 'sync', figure: point };
+}
