@@ -280,6 +280,7 @@ describe('a company’s clusters', () => {
     await untilProblem('mall', 'memberDown');
     await walkHealth(walk, 'mall', company.member.address);
     await walkData(walk, 'mall', '/kafka');
+    await walk.visit(pagePaths.metrics('mall', { view: 'timeline' }));
     const { english, text } = walk.finish();
     expect(english).toEqual({});
     expect(text).toContain(refuses(company.member.address));

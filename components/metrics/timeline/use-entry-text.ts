@@ -5,6 +5,7 @@ import { actionKindOf, routeOf, useChangeAction, type ChangeAction } from '@/com
 import { useDisplay } from '@/components/ui/display';
 import { useMemberNames } from '@/components/ui/member-names';
 import { useProblemText } from '@/components/ui/problem-text';
+import { useFaultSentence } from '@/components/ui/server-text';
 import { itemUnitOf } from '@/lib/api/job-kinds';
 import { leaderChangeValues } from '@/lib/api/departure-figures';
 import type { LeaderTerm, MemberRole } from '@/lib/api/overview';
@@ -40,6 +41,7 @@ function useEntryParts(): (entry: TimelineEntry) => Parts {
   const { nameOf } = useMemberNames();
   const { is } = useProblemText();
   const author = useTranslations('changes.author');
+  const faultSentence = useFaultSentence();
   const changeAction = useChangeAction();
   const memberParts = useMemberParts();
   const departureText = useDepartureText();
@@ -96,7 +98,7 @@ function useEntryParts(): (entry: TimelineEntry) => Parts {
         return {
           action: action(t('labels.console'), 'danger'),
           ...sentence(t('is.console')),
-          detail: entry.fault,
+          detail: entry.faultCode ? faultSentence(entry.faultCode) : entry.fault,
         };
       case 'note': {
         const { text, name, address } = entry.note;
