@@ -17,6 +17,7 @@ import { fourLetter } from '../support/four-letter';
 import { Browser } from '../support/live-browser';
 import { startMember, type Member } from '../support/member';
 import { installTestClock } from '../support/test-clock.mjs';
+import { until } from '../support/wait';
 
 /** A new cluster's first minute, with Apache's members and the console's default interval. */
 
@@ -27,6 +28,11 @@ beforeAll(async () => {
     startMember('apache', { isStock: true }),
     startMember('apache'),
   ]);
+  // Members keep real time, so an uptime below the clock's jumps would count as a restart.
+  await until('the member is older than an interval', async () => {
+    const uptime = /^zk_uptime\t(\d+)/m.exec(await fourLetter(members.mntr.port, 'mntr'))![1];
+    return Number(uptime) > 10_000 || undefined;
+  });
 });
 afterAll(() => Promise.all(Object.values(members).map((member) => member.stop())));
 
