@@ -22,7 +22,7 @@ export const slowFiles = {
   'lib/services/core': `
     access/hidden-names journal/broken-changes parser-pool/limits probes/address-watch probes/kept-readings
     probes/member-limits`,
-  'lib/services/ensemble': 'agreement/comparison folders/folder-watch restarts/rolling',
+  'lib/services/ensemble': 'agreement/comparison folders/folder-watch metrics/early-rounds restarts/rolling',
   'lib/services/entry': `
     assistant-answer assistants login/oidc managed-clusters/connection-test snapshots/upload users/users`,
   'lib/services/health': `

@@ -99,8 +99,8 @@ export const suites = {
     share: 2,
     needs: ['cCompiler', 'prometheus'],
     files: {
-      e2e: 'current-latency load metrics-latency prometheus',
-      interop: 'chart-stalls charts grafana-dashboard latency-probe load metrics',
+      e2e: 'current-latency first-charts load metrics-latency prometheus',
+      interop: 'chart-stalls charts early-charts grafana-dashboard latency-probe load metrics',
     },
   },
   members: {
