@@ -8,6 +8,7 @@ import { listedClusters } from '@/lib/config/listed-clusters';
 import { setBundledCluster } from '@/lib/config/live-settings';
 import { bundledClusterId } from '@/lib/config/resolve';
 import type { ClusterSettings, ConsoleSettings } from '@/lib/config/settings';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { startBundledEnsemble } from './bundled-ensemble';
 import { choosePorts, planAt, type PortFailure, usesPort } from './bundled-ports';
 import { type BundledServers, startBundledServer } from './bundled-server';
@@ -156,7 +157,7 @@ export class BundledRunner implements BundledSwitch {
 
   yieldPortsTo(cluster: ClusterSettings): void {
     if (this.state === 'stopped' && usesPort(this.plan, localPortsOf(cluster)))
-      this.store({ ...this.stored, isStopped: true, hasYielded: true });
+      tryWrite(() => this.store({ ...this.stored, isStopped: true, hasYielded: true }));
   }
 
   /** Stops them with the console. They start with it again. */

@@ -133,8 +133,9 @@ export async function addCluster(request: ClusterInput): Promise<ManagedCluster>
   if (configured.length + clusterStore().clusters.length >= clustersMax)
     throw new ApiError('TOO_MANY', `A console can have at most ${clustersMax} clusters. Remove one first.`);
   const whole = withStoredSecrets(split, undefined);
+  const added = await save(whole);
   bundledSwitch()?.yieldPortsTo(formClusterSettings(whole));
-  return save(whole);
+  return added;
 }
 
 function notEditable({ id, source }: ClusterSettings): ApiError {
