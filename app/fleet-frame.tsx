@@ -1,6 +1,7 @@
 import { FleetPage } from '@/components/fleet/fleet-page';
 import { HomeBar } from '@/components/layout/home-bar';
 import { LiveIndicator } from '@/components/layout/live/live-indicator';
+import { StartRedirect } from '@/components/layout/start-redirect';
 
 /** On wide screens only the table scrolls, so its header and the filters stay in view. */
 export function FleetFrame({ isHome = false }: { readonly isHome?: boolean }) {
@@ -9,7 +10,9 @@ export function FleetFrame({ isHome = false }: { readonly isHome?: boolean }) {
       <HomeBar hasSettings>
         <LiveIndicator />
       </HomeBar>
-      <FleetPage isHome={isHome} />
+      <StartRedirect isHome={isHome}>
+        <FleetPage />
+      </StartRedirect>
     </div>
   );
 }

@@ -22,22 +22,20 @@ import { usePolling } from '@/lib/queries/refresh';
 import { FleetFilters } from './fleet-filters';
 import { filtered, stateFilters, worstFirst, type FleetRow } from './fleet-rows';
 import { FleetTable } from './fleet-table';
-import { useLanding } from './use-landing';
 
-/** All clusters, worst first. As the start page, it may lead to another page instead. */
-export function FleetPage({ isHome = false }: { readonly isHome?: boolean }) {
+/** All clusters, worst first. */
+export function FleetPage() {
   const t = useTranslations('fleet');
-  const { data, error, isError, isFetching, refetch } = useQuery({
+  const { data, error, isError, refetch } = useQuery({
     ...clustersQuery,
     ...usePolling(clustersPollMs),
   });
-  const isLeaving = useLanding(isHome, data?.clusters, isFetching);
   const rows = useMemo(() => data && worstFirst(data.clusters, isError), [data, isError]);
   return (
     <main className="flex min-h-0 flex-col px-3 py-4 sm:px-5">
       {rows === undefined && isError ? (
         <ErrorState error={error} onRetry={() => void refetch()} />
-      ) : rows === undefined || isLeaving ? (
+      ) : rows === undefined ? (
         <>
           <Skeleton className="mb-3 h-7 w-48" />
           <Skeleton className="mb-3 h-10" />

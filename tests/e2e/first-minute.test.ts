@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import type { ClusterView } from '@/lib/api/clusters';
 import { openAcl } from '@/lib/protocol/data';
 import { launchBrowser, openPage } from '../support/browser';
 import { type Child, startChild } from '../support/child';
@@ -71,7 +72,7 @@ async function occupy(port: number): Promise<() => Promise<unknown>> {
 const api = async (url: string, route: string, method = 'GET') =>
   (await fetch(`${url}/api/${route}`, { method, headers: { origin: url } })).json();
 const clustersOf = async (url: string) =>
-  (await api(url, 'clusters')).clusters.map(({ id, members }: any) => `${id} ${members[0]}`);
+  (await api(url, 'clusters')).clusters.map(({ id, members }: ClusterView) => `${id} ${members[0]}`);
 const isServing = (port: number) =>
   fourLetter(port, 'srvr').then(
     (text) => text.includes('Mode:'),
@@ -165,7 +166,11 @@ test('the three members of a tutorial are one offer, with a leader and two follo
   await page.getByRole('link', { name: 'Overview', exact: true }).click();
   await page.getByRole('region', { name: 'Health' }).getByText('Healthy', { exact: true }).waitFor();
   const { members } = await api('http://127.0.0.1:3000', 'clusters/localhost-2181/overview');
-  expect(members.map(({ role }: any) => role).sort()).toEqual(['follower', 'follower', 'leader']);
+  expect(members.map(({ role }: { role: string }) => role).sort()).toEqual([
+    'follower',
+    'follower',
+    'leader',
+  ]);
 });
 
 test('other programs on 2181 and 3000 move the console and the bundled ensemble, but no named port', async () => {
