@@ -33,12 +33,14 @@ describe('the catalogues', () => {
   const english = flat(messagesFor('en') as unknown as Words);
   const chinese = flat(messagesFor('zh-CN') as unknown as Words);
   test('put a space between a Chinese character and a number or a time', () => {
-    const words = ['day', 'what'];
+    // These arguments hold Chinese words.
+    const words =
+      / (day|what)$|^acl\.denied permission$|ButOpen kept$|retyped\.null type$|^quota\.above\w+ limit$/;
     for (const [key, message] of chinese)
       for (const [, name] of message.matchAll(
         /\p{Script=Han}\{(\w+)(?:\}|, plural, (?:=\d \{[^}]*\} )*other \{#)/gu,
       ))
-        expect(words, key).toContain(name);
+        expect(`${key} ${name}`).toMatch(words);
   });
   test('have no empty message and none that ends with an exclamation mark', () => {
     const mayBeEmpty = /^metrics\.units\./;

@@ -24,12 +24,12 @@ export const access: Translation<typeof source> = {
   permissionWrite: [
     'WRITE（写）',
     'WRITE 允许客户端修改节点数据。',
-    '不包括读取数据、修改 ACL 和创建子节点。',
+    '不包括读取数据、修改 ACL 和新建子节点。',
     '例如：程序只有 WRITE 时，读不到数据，却可以覆盖数据。',
   ],
   permissionCreate: [
     'CREATE（创建）',
-    'CREATE 允许客户端创建子节点。',
+    'CREATE 允许客户端新建子节点。',
     '子节点的 ACL 由创建它的客户端指定，可以禁止其他任何人访问，包括父节点的所有者。',
     '例如：一组 Worker 对 `/workers` 有 CREATE 权限，各自在下面创建自己的节点。',
   ],
