@@ -51,6 +51,10 @@ async function connect({ page, setup, label, control, picture }: Reader): Promis
   await page.getByRole('banner').getByRole('button', { name: 'Orders' }).click();
   await page.getByText(label('Bundled ensemble'), { exact: true }).click();
   await page.waitForURL('**/c/local**');
+  await page
+    .getByRole('banner')
+    .getByRole('button', { name: label('Bundled ensemble') })
+    .waitFor();
 }
 
 async function save({ page, control }: Reader): Promise<void> {
@@ -145,7 +149,9 @@ export async function followTutorial(browser: Browser, setup: TutorialSetup): Pr
     control: (role, english, within) =>
       (within ?? page).getByRole(role, { name: text.label(english), exact: true }),
     open: async (english) => {
-      await reader.control('link', english, page.getByRole('navigation').first()).click();
+      const link = reader.control('link', english, page.getByRole('navigation').first());
+      // A click on the current page resets it, which would undo the next step if the answer came late.
+      if ((await link.getAttribute('aria-current')) !== 'page') await link.click();
       await page.getByRole('heading', { level: 1, name: text.label(english) }).waitFor();
     },
     picture: async (file) => {
