@@ -3,19 +3,16 @@
 import { useQuery } from '@tanstack/react-query';
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { buttonClass } from '@/components/ui/button';
-import { Link } from '@/components/ui/link';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { startKeyBuffer } from '@/components/ui/key-buffer';
-import { EmptyState } from '@/components/ui/states';
 import { clusterQuery } from '@/lib/queries/clusters';
-import { pagePaths } from '@/lib/queries/paths';
 import { clusterCookie, railCookie, setCookie } from './cookies';
 import { PageRecorder } from './page-memory';
 import { PermissionGate } from './permission-gate';
 import { Rail } from './rail';
 import { SettingsTabs } from './settings-tabs';
 import { TopBar } from './top-bar';
+import { UnknownCluster } from './unknown-cluster';
 import { useShortcuts } from './use-shortcuts';
 import { useTabStatus } from './use-tab-status';
 
@@ -73,18 +70,7 @@ export function Frame({ cluster: clusterId, railCollapsed, activity, children }:
         <Rail cluster={clusterId} collapsed={collapsed} onCollapse={collapse} onShortcuts={openSheet} />
         <main id="content" tabIndex={-1} className="relative min-w-0 grow overflow-auto outline-none">
           {data !== undefined && cluster === undefined ? (
-            <EmptyState
-              heading="h1"
-              title={t('cluster.unknownTitle', { id: clusterId })}
-              className="wrap-anywhere"
-              actions={
-                <Link href={pagePaths.fleet()} className={buttonClass('primary')}>
-                  {t('pages.fleet')}
-                </Link>
-              }
-            >
-              {t('cluster.unknownNext')}
-            </EmptyState>
+            <UnknownCluster id={clusterId} />
           ) : (
             <>
               <SettingsTabs cluster={clusterId} />

@@ -185,8 +185,11 @@ export const managedCluster = z.object({
    * Why a cluster is not in use, or null. `overridden`: the file has the same id, and both entries are
    * listed. `secretsLost`: the key file is missing or was replaced. `duplicate`: it has members of a configured cluster
    * whose roles, masks or approval rules it would bypass. `secretMissing`: a cluster of the file lacks a secret.
+   * `bundledStopped`: it is a second connection to the bundled servers, which do not run.
    */
-  inactive: z.enum(['overridden', 'hostNotAllowed', 'secretsLost', 'duplicate', 'secretMissing']).nullable(),
+  inactive: z
+    .enum(['overridden', 'hostNotAllowed', 'secretsLost', 'duplicate', 'secretMissing', 'bundledStopped'])
+    .nullable(),
   /** With `secretMissing`, one message for each missing file or variable. */
   missing: z.array(z.string()).optional(),
   /** The entry for the configuration file, with references in place of secrets. Null unless it is from the form. */

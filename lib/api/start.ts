@@ -31,6 +31,8 @@ export const bundledStatus = z.object({
   connect: z.string(),
   /** Whether a start uses other ports if these are taken. */
   mayMove: z.boolean(),
+  /** Whether they have run in this data folder. */
+  hasData: z.boolean(),
 });
 export type BundledStatus = z.infer<typeof bundledStatus>;
 

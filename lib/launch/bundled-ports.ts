@@ -4,6 +4,7 @@ import type { BundledFailure } from '@/lib/api/start';
 import { bundledAddresses, type BundledPlan, ensembleMembers, peerPortOffset } from '@/lib/config/bundled';
 import { defaults } from '@/lib/config/resolve';
 import { memberFolder } from './bundled-ensemble';
+import { singleFolder } from './bundled-server';
 import { suggestedPortOffset, takenPortOf } from './ports';
 import { pidName } from './server-process';
 import { keepsItsPorts } from './zoo-cfg';
@@ -47,6 +48,15 @@ function usedFolder(folders: readonly string[]): PortFailure | null {
     if (isRunning(pid)) return { reason: 'folderInUse', folder, pid };
   }
   return null;
+}
+
+/** Returns the first client port with which the servers last ran in this data folder, or null if they never have. */
+export function lastServerPort(plan: BundledPlan, dataDir: string): number | null {
+  const folder =
+    plan.kind === 'single' ? singleFolder(dataDir) : memberFolder(dataDir, ensembleMembers(plan)[0]!);
+  const config = textOf(path.join(folder, 'zoo.cfg'));
+  // A reconfiguration moves the port to a file of its own, and then it cannot change.
+  return config === null ? null : Number(/^clientPort=(\d+)/m.exec(config)?.[1] ?? plan.serverPort);
 }
 
 export interface PortChoice {

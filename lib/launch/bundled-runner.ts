@@ -1,5 +1,5 @@
 import type { BundledStatus } from '@/lib/api/start';
-import { memberName } from '@/lib/base/connection-string';
+import { type Member, memberName } from '@/lib/base/connection-string';
 import { bundledAddresses, type BundledPlan, ensembleMembers, localPortsOf } from '@/lib/config/bundled';
 import { installBundledControl } from '@/lib/config/bundled-control';
 import type { BundledSwitch } from '@/lib/config/bundled-switch';
@@ -10,7 +10,7 @@ import { bundledClusterId } from '@/lib/config/resolve';
 import type { ClusterSettings, ConsoleSettings } from '@/lib/config/settings';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { startBundledEnsemble } from './bundled-ensemble';
-import { choosePorts, planAt, type PortFailure, usesPort } from './bundled-ports';
+import { choosePorts, lastServerPort, planAt, type PortFailure, usesPort } from './bundled-ports';
 import { type BundledServers, startBundledServer } from './bundled-server';
 import { type BundledState, readBundledState, writeBundledState } from './bundled-state';
 import { takenPortOf } from './ports';
@@ -48,22 +48,24 @@ function describeFailure(failure: PortFailure): string {
 }
 
 export class BundledRunner implements BundledSwitch {
+  isListed = false;
   private stored: BundledState;
   private plan: BundledPlan;
   private state: BundledStatus['state'] = 'stopped';
   private servers: BundledServers | null = null;
-  /** Whether the settings have their cluster. */
-  private isListed = false;
   /** Their cluster as the configuration describes it. */
   private configured: ClusterSettings | undefined;
   /** The port that kept them from starting with the console. */
   private takenPort: number | null = null;
+  /** Null if they have never run. */
+  private lastPort: number | null;
   private queue: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly options: RunnerOptions) {
     this.stored = readBundledState(options.dataDir, options.printLine);
     const { serverPort } = this.stored;
     this.plan = options.mayMove && serverPort !== null ? planAt(serverPort) : options.plan;
+    this.lastPort = lastServerPort(this.plan, options.dataDir);
   }
 
   /** Returns the servers that start with the console, or null. `launch` starts them. */
@@ -77,7 +79,7 @@ export class BundledRunner implements BundledSwitch {
   async launch(plan = this.plan): Promise<BundledServers> {
     this.state = 'starting';
     this.servers = await startServers({ ...this.options, plan });
-    this.plan = plan;
+    [this.plan, this.lastPort] = [plan, plan.serverPort];
     if (this.isListed) this.state = 'running';
     return this.servers;
   }
@@ -102,22 +104,33 @@ export class BundledRunner implements BundledSwitch {
   status(): BundledStatus {
     const { plan, state, options } = this;
     const connect = bundledAddresses(plan).map(memberName).join(',');
-    return { kind: plan.kind, state, cluster: bundledClusterId, connect, mayMove: options.mayMove };
+    const hasData = this.lastPort !== null;
+    return { kind: plan.kind, state, cluster: bundledClusterId, connect, mayMove: options.mayMove, hasData };
   }
 
-  start(): ReturnType<BundledSwitch['start']> {
+  isConnection(cluster: ClusterSettings): boolean {
+    const { plan, lastPort, stored } = this;
+    const [own, ports] = [bundledAddresses(plan), localPortsOf(cluster)];
+    const hasAddresses =
+      cluster.members.length === own.length && own.every(({ port }) => ports.includes(port));
+    return hasAddresses && lastPort === plan.serverPort && !stored.yieldedTo.includes(cluster.id);
+  }
+
+  start(onMove: (members: readonly Member[]) => void): ReturnType<BundledSwitch['start']> {
     return this.enqueue(async () => {
       if (this.servers !== null) return null;
       const { dataDir, mayMove, printLine } = this.options;
       const reserved = listedClusters(consoleHost().settings).flatMap(localPortsOf);
-      const { hasYielded, serverPort } = this.stored;
-      const plan = await choosePorts({ plan: this.plan, dataDir, mayMove, hasYielded, reserved });
+      const { yieldedTo, serverPort } = this.stored;
+      const [before, hasYielded] = [this.plan, yieldedTo.length > 0];
+      const plan = await choosePorts({ plan: before, dataDir, mayMove, hasYielded, reserved });
       if ('reason' in plan) return { failure: plan, message: describeFailure(plan) };
       try {
         const { summary } = await this.launch(plan);
+        if (plan.serverPort !== before.serverPort) onMove(bundledAddresses(plan));
         this.store({
           isStopped: false,
-          hasYielded: false,
+          yieldedTo: [],
           serverPort: mayMove ? plan.serverPort : serverPort,
         });
         this.isListed = true;
@@ -156,8 +169,10 @@ export class BundledRunner implements BundledSwitch {
   }
 
   yieldPortsTo(cluster: ClusterSettings): void {
-    if (this.state === 'stopped' && usesPort(this.plan, localPortsOf(cluster)))
-      tryWrite(() => this.store({ ...this.stored, isStopped: true, hasYielded: true }));
+    if (this.state !== 'stopped' || !usesPort(this.plan, localPortsOf(cluster))) return;
+    const yieldedTo = [...new Set([...this.stored.yieldedTo, cluster.id])];
+    this.stored = { ...this.stored, isStopped: true, yieldedTo };
+    tryWrite(() => this.store(this.stored));
   }
 
   /** Stops them with the console. They start with it again. */

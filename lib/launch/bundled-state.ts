@@ -10,8 +10,8 @@ const storedState = z.object({
   isStopped: z.boolean().default(false),
   /** The first client port, if the ensemble has moved away from the default. An option overrides it. */
   serverPort: z.int().min(1).max(60_000).nullable().default(null),
-  /** Another cluster has been added on their ports, so they start elsewhere even while it is down. */
-  hasYielded: z.boolean().default(false),
+  /** The clusters that were added on their ports while they did not run. They start elsewhere even while those are down. */
+  yieldedTo: z.array(z.string()).default([]),
 });
 export type BundledState = z.output<typeof storedState>;
 

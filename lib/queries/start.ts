@@ -25,9 +25,10 @@ export function useLocalEnsembles() {
   return query;
 }
 
-export const useBundled = () =>
+export const useBundled = (enabled = true) =>
   useQuery({
     ...apiQuery('GET settings/bundled', {}),
+    enabled,
     refetchOnMount: 'always',
     refetchInterval: ({ state }) =>
       /^(starting|stopping)$/.test(state.data?.bundled?.state ?? '') ? switchingPollMs : false,

@@ -69,8 +69,10 @@ async function occupy(port: number): Promise<() => Promise<unknown>> {
   return free;
 }
 
-const api = async (url: string, route: string, method = 'GET') =>
-  (await fetch(`${url}/api/${route}`, { method, headers: { origin: url } })).json();
+const api = async (url: string, route: string, method = 'GET', body?: object) => {
+  const headers = { origin: url, ...(body && { 'content-type': 'application/json' }) };
+  return (await fetch(`${url}/api/${route}`, { method, headers, body: body && JSON.stringify(body) })).json();
+};
 const clustersOf = async (url: string) =>
   (await api(url, 'clusters')).clusters.map(({ id, members }: ClusterView) => `${id} ${members[0]}`);
 const isServing = (port: number) =>
@@ -98,7 +100,9 @@ test('with free ports the bundled ensemble starts, and once stopped it stays sto
   await page.getByRole('link', { name: 'Overview', exact: true }).click();
   await button('Stop ensemble').click();
   await page.getByRole('alertdialog').getByRole('button', { name: 'Stop' }).click();
-  await page.getByRole('heading', { name: 'Try the bundled ensemble' }).waitFor();
+  await page.getByRole('heading', { name: 'The bundled ensemble is stopped' }).waitFor();
+  await page.goBack();
+  await page.getByRole('link', { name: 'Start it under Add cluster' }).waitFor();
   expect(await Promise.all([2181, 2182, 2183, 2184].map(isServing))).not.toContain(true);
   const stored = await api(console.url, 'settings/storage/clusters');
   expect(stored.clusters).toMatchObject([{ state: 'inactive' }]);
@@ -134,6 +138,10 @@ test('a server on 2181 is offered, one click opens its tree, and it keeps its po
   await row('dubbo').click();
   await page.waitForURL(/path=(%2F|\/)dubbo/);
   expect(await api(console.url, 'settings/local-ensembles')).toEqual({ ensembles: [] });
+
+  await page.goto(`${console.url}/settings/add-cluster`);
+  await page.getByRole('textbox', { name: 'Connection string' }).fill('zookeeper://localhost:2181');
+  await page.getByText('This address has already been added as localhost:2181.').waitFor();
 
   // The next morning, the console starts before the developer's own server.
   await company.close();
@@ -226,4 +234,32 @@ test('members whose folder is in use, or whose file is the user’s own, do not 
   await free();
   expect(await failure()).toBeUndefined();
   expect(await clustersOf(url)).toEqual(['local 127.0.0.1:2181']);
+});
+
+test('a second connection to the bundled ensemble stops and moves with it, and never shows another server', async () => {
+  let console = await start();
+  const { connect } = (await api(console.url, 'settings/bundled')).bundled;
+  const auth = [{ scheme: 'digest', secret: 'ann:pw' }];
+  await api(console.url, 'settings/clusters', 'POST', { id: 'ann', connect, auth });
+  await api(console.url, 'settings/bundled/stop', 'POST');
+  expect(await api(console.url, 'clusters')).toEqual({ clusters: [], version: expect.any(String) });
+  await api(console.url, 'settings/bundled/start', 'POST');
+  expect(await clustersOf(console.url)).toEqual(['local 127.0.0.1:2181', 'ann 127.0.0.1:2181']);
+
+  await console.stop(20_000);
+  const own = await startMember('zoodeck', { port: 2181 });
+  cleanups.push(() => own.stop());
+  console = await start();
+  expect(await clustersOf(console.url)).toEqual([]);
+  expect((await api(console.url, 'settings/local-ensembles')).ensembles).toMatchObject([
+    { connect: own.address },
+  ]);
+  // The user's own cluster may have the very same addresses.
+  await api(console.url, 'settings/clusters', 'POST', { id: 'own', connect });
+  expect(await clustersOf(console.url)).toEqual(['own 127.0.0.1:2181']);
+  await api(console.url, 'settings/bundled/start', 'POST');
+  const moved = ['local 127.0.0.1:2281', 'ann 127.0.0.1:2281', 'own 127.0.0.1:2181'];
+  expect(await clustersOf(console.url)).toEqual(moved);
+  const { clusters, questions } = await api(console.url, 'settings/clusters');
+  expect([clusters[1].storedSecrets, questions]).toEqual([['auth.0.secret'], []]);
 });

@@ -47,7 +47,8 @@ interface StoppedCardProps {
   readonly starting: ReturnType<typeof useBundledSwitch>;
 }
 
-function StoppedCard({ bundled: { kind, state, mayMove, connect, cluster }, starting }: StoppedCardProps) {
+function StoppedCard({ bundled, starting }: StoppedCardProps) {
+  const { kind, state, mayMove, hasData, connect, cluster } = bundled;
   const t = useTranslations('connect.bundled');
   const [router, client] = [useRouter(), useQueryClient()];
   const isStarting = starting.isPending || state === 'starting';
@@ -61,8 +62,8 @@ function StoppedCard({ bundled: { kind, state, mayMove, connect, cluster }, star
   const where = () => <Addresses connect={connect} />;
   return (
     <OfferCard
-      title={t('title', { kind })}
-      detail={mayMove ? t('onFreePorts') : t.rich('onPorts', { kind, where })}
+      title={t(hasData ? 'isStopped' : 'title', { kind })}
+      detail={hasData ? t('keptData') : mayMove ? t('onFreePorts') : t.rich('onPorts', { kind, where })}
       actions={
         <Button busy={isStarting} onClick={() => void start()}>
           {t(isStarting ? 'starting' : 'start')}

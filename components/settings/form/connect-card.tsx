@@ -13,6 +13,7 @@ import { AllowedHosts, NameField, pasteLines } from './address-fields';
 import { DetailFields } from './detail-fields';
 import { NewCredential } from './digest-fields';
 import { emptyDraft, withMembers } from './draft';
+import { ExistingNote } from './existing-note';
 import { useFieldError } from './fields';
 import { MemberOffer, useMemberChoice, type MemberChoice } from './member-offer';
 import { SecurityFields } from './security-fields';
@@ -118,6 +119,7 @@ function ConnectField({ form: { fields, busy }, hosts, autoFocus, isPrimary }: C
       </div>
       <div id={noteId} className="text-xs *:mt-1">
         {error !== undefined && <p className="text-danger-text">{error}</p>}
+        {busy === null && <ExistingNote connect={fields.draft.connect} hasTunnel={fields.draft.ssh} />}
         {hosts !== null && (
           <p className="text-ink-3">
             <AllowedHosts hosts={hosts} />

@@ -2,12 +2,13 @@
 
 import type { FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
+import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { RestoredNote } from '@/components/ui/restored-note';
 import { ErrorNote } from '@/components/ui/states';
 import type { ManagedCluster } from '@/lib/api/managed-clusters';
+import { pagePaths } from '@/lib/queries/paths';
 import { NewCredential } from './digest-fields';
 import { emptyCredential } from './draft';
 import { useFieldError } from './fields';
@@ -26,6 +27,7 @@ interface CredentialsFormProps {
 /** Adds one digest credential to a cluster, and keeps all its other settings. */
 export function CredentialsForm({ cluster, unlock, fullFormUrl }: CredentialsFormProps) {
   const t = useTranslations('settings.credentials');
+  const common = useTranslations('common');
   const errorText = useFieldError();
   const form = useClusterForm({ kind: 'credentials', cluster, unlock, stopsAt: doubtsLogin });
   const { element, fields, busy, run } = form;
@@ -55,6 +57,13 @@ export function CredentialsForm({ cluster, unlock, fullFormUrl }: CredentialsFor
             <SubmitButton tone="primary" busy={busy !== null}>
               {t('submit')}
             </SubmitButton>
+            <Link
+              href={pagePaths.tree(unlock.cluster, unlock.path)}
+              onNavigate={form.input.forget}
+              className={buttonClass('quiet')}
+            >
+              {common('cancel')}
+            </Link>
             <Link href={fullFormUrl} className="link">
               {t('fullForm')}
             </Link>

@@ -20,7 +20,8 @@ export function useLanding(
   return async ({ id, label }) => {
     forgetReads(client, id);
     const opensTree = (isNew || path !== undefined) && (await preloadCluster(client, id));
-    if (opensTree) return router.push(pagePaths.tree(id, path));
+    // Back must not return to a form whose credentials are saved.
+    if (opensTree) return router[path === undefined ? 'push' : 'replace'](pagePaths.tree(id, path));
     toast({ tone: 'good', title: t(isNew ? 'add.done' : 'edit.done', { name: label }) });
     router.push(pagePaths.clusterSettings());
   };

@@ -3,6 +3,7 @@ export const connect = {
   title: 'Connect to ZooKeeper',
   own: 'Your cluster',
   another: 'Another cluster',
+  exists: 'This address has already been added as <link></link>.',
   local: {
     title: '{count, plural, one {A server is} other {An ensemble is}} running on this computer',
     open: 'Open tree',
@@ -21,6 +22,9 @@ export const connect = {
   },
   bundled: {
     title: 'Try the bundled {kind, select, single {server} other {ensemble}}',
+    isStopped: 'The bundled {kind, select, single {server} other {ensemble}} is stopped',
+    keptData: 'Its data is kept.',
+    whereToStart: 'Start it under Add cluster',
     onFreePorts: 'Three voters and an observer, on free ports.',
     onPorts:
       '{kind, select, single {One standalone server} other {Three voters and an observer}}, on <where></where>',

@@ -65,7 +65,7 @@ export const fleet = {
   noRole: 'Unknown: no member reports its role',
   empty: {
     title: 'You don’t have access to any cluster',
-    next: 'Ask an administrator for a role.',
+    next: 'Your roles cover no cluster that is in use. Ask an administrator.',
     rights: 'View my permissions',
   },
 } as const;

@@ -83,7 +83,8 @@ export const frame = {
     recovery: 'lost quorum, damaged, corrupt, disaster, rebuild',
     approvals: 'approve, reject, review, request',
     rights: 'role, access, group, account, user',
-    clusters: 'settings, configuration, reload, yaml, edit cluster, remove cluster',
+    clusters:
+      'settings, configuration, reload, yaml, edit cluster, remove cluster, start or stop bundled ensemble',
     addCluster: 'new cluster, connect, connection string, open snapshot, upload snapshot',
     access: 'login, users, roles, permissions, tokens, password',
     users: 'account, add user, reset password, group',

@@ -25,6 +25,7 @@ export const settings = {
     inactive: {
       overridden: 'Not in use: the configuration file has a cluster with the same ID.',
       hostNotAllowed: 'Not in use: manage.hosts does not allow one of its hosts.',
+      bundledStopped: 'Not in use: the bundled ensemble is stopped.',
       secretMissing: 'Not in use: a secret is missing.',
       secretsLost: 'Not in use: its secrets cannot be decrypted. Edit the cluster and enter them again.',
       duplicate:
@@ -344,7 +345,7 @@ export const settings = {
     anyway: 'Add anyway',
     fullForm: 'Use SASL or a client certificate',
     otherError: 'Another setting of this cluster is missing or invalid. Edit the cluster to correct it.',
-    copy: 'This cluster comes from the console’s start options, so the credentials are saved as a second connection to it.',
+    copy: 'This cluster cannot be edited, so the credentials are saved as a second connection to it.',
     copyName: '{name} (authenticated)',
     remove: 'Remove these credentials',
     secret:

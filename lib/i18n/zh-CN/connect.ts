@@ -5,6 +5,7 @@ export const connect: Translation<typeof source> = {
   title: '连接 ZooKeeper',
   own: '连接已有集群',
   another: '连接其他集群',
+  exists: '这个地址已经添加过：<link></link>',
   local: {
     title: '发现本机正在运行 ZooKeeper{count, plural, =1 {} other { 集群}}',
     open: '打开数据树',
@@ -23,6 +24,9 @@ export const connect: Translation<typeof source> = {
   },
   bundled: {
     title: '试用内置{kind, select, single {服务器} other {集群}}',
+    isStopped: '内置{kind, select, single {服务器} other {集群}}已停止',
+    keptData: '数据已保留。',
+    whereToStart: '前往“添加集群”启动',
     onFreePorts: '3 台投票服务器加 1 台 Observer，自动选用空闲端口。',
     onPorts:
       '{kind, select, single {单机模式} other {3 台投票服务器加 1 台 Observer}}，地址为 <where></where>',

@@ -63,7 +63,7 @@ export const fleet = {
   noRole: '未知：各服务器均未返回角色',
   empty: {
     title: '暂无可访问的集群',
-    next: '请联系管理员分配角色。',
+    next: '您的角色无权访问当前已启用的集群，请联系管理员。',
     rights: '查看我的权限',
   },
 } as const;

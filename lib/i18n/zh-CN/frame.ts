@@ -93,7 +93,7 @@ export const frame: Translation<typeof source> = {
     approvals: '批准, 驳回, 审核, approvals, approve, reject, review, request',
     rights: '角色, 访问, 用户, 账号, permissions, role, access, group, account, user',
     clusters:
-      '设置, 配置, 重新加载, 编辑集群, 移除集群, clusters, settings, configuration, reload, yaml, edit cluster, remove cluster',
+      '设置, 配置, 重新加载, 编辑集群, 移除集群, 启动内置集群, 停止内置集群, clusters, settings, configuration, reload, yaml, edit cluster, remove cluster',
     addCluster:
       '新建集群, 连接, 连接地址, 连接串, 连接字符串, add cluster, new cluster, connect, connection string, 打开快照, 上传快照, open snapshot, upload snapshot',
     access: '登录, 用户, 角色, 权限, 令牌, 密码, access, login, users, roles, permissions, tokens, password',

@@ -7,7 +7,7 @@ import { singleton } from '@/lib/config/singleton';
 export interface DisabledCluster {
   readonly id: string;
   /** A cluster that the configuration file overrides is still in use. */
-  readonly reason: Exclude<ManagedCluster['inactive'], 'overridden' | null>;
+  readonly reason: Exclude<ManagedCluster['inactive'], 'overridden' | 'bundledStopped' | null>;
   readonly since: number;
 }
 

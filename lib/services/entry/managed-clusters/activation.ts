@@ -1,5 +1,6 @@
 import 'server-only';
 import type { ManagedCluster } from '@/lib/api/managed-clusters';
+import { bundledSwitch } from '@/lib/config/bundled-switch';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { onSettingsChange, setFormClusters } from '@/lib/config/live-settings';
@@ -25,9 +26,10 @@ export interface FormClusterState extends FormCluster {
 export function formClusterStates(): FormClusterState[] {
   const clusters = listedClusters(consoleHost().settings);
   const configuredIds = new Set(clusters.flatMap(({ id, source }) => (source === 'form' ? [] : [id])));
-  const members = configuredMembers();
+  const [members, bundled] = [configuredMembers(), bundledSwitch()];
   const inactiveOf = (settings: ClusterSettings, hasSecrets: boolean): ManagedCluster['inactive'] => {
     if (configuredIds.has(settings.id)) return 'overridden';
+    if (bundled?.isListed === false && bundled.isConnection(settings)) return 'bundledStopped';
     if (!hasSecrets) return 'secretsLost';
     if (hasForbiddenHost(settings)) return 'hostNotAllowed';
     return bypassesByName(settings, members) ? 'duplicate' : null;
@@ -47,7 +49,9 @@ function noteDisabled(states: readonly FormClusterState[]): void {
     inactive: 'secretMissing' as const,
   }));
   known.disabled = [...ofFile, ...states].flatMap(({ settings: { id }, inactive: reason }) =>
-    reason === null || reason === 'overridden' ? [] : { id, reason, since: sinces.get(id) ?? clock.now() },
+    reason === null || reason === 'overridden' || reason === 'bundledStopped'
+      ? []
+      : { id, reason, since: sinces.get(id) ?? clock.now() },
   );
 }
 
@@ -71,7 +75,7 @@ export async function activateFormClusters(): Promise<FormClusterState[]> {
 async function activateAndLog(): Promise<void> {
   if (clusterStore().clusters.length === 0) return noteDisabled([]);
   for (const { settings, inactive } of await activateFormClusters()) {
-    if (inactive === null) continue;
+    if (inactive === null || inactive === 'bundledStopped') continue;
     const fields = { event: 'formClusterInactive', cluster: settings.id, reason: inactive };
     consoleHost().log.warn(fields, 'a cluster that was added in the browser is not in use');
   }

@@ -118,8 +118,9 @@ function freeId({ label, connect }: ClusterInput): string {
   }
 }
 
-async function save(split: SplitEntry): Promise<ManagedCluster> {
+async function save(split: SplitEntry, isNewAddress: boolean): Promise<ManagedCluster> {
   clusterStore().put(split);
+  if (isNewAddress) bundledSwitch()?.yieldPortsTo(formClusterSettings(split));
   const states = await activateFormClusters();
   return formView(states.find(({ settings }) => settings.id === split.entry.id)!);
 }
@@ -132,10 +133,7 @@ export async function addCluster(request: ClusterInput): Promise<ManagedCluster>
   const configured = listedClusters(consoleHost().settings).filter(({ source }) => source !== 'form');
   if (configured.length + clusterStore().clusters.length >= clustersMax)
     throw new ApiError('TOO_MANY', `A console can have at most ${clustersMax} clusters. Remove one first.`);
-  const whole = withStoredSecrets(split, undefined);
-  const added = await save(whole);
-  bundledSwitch()?.yieldPortsTo(formClusterSettings(whole));
-  return added;
+  return save(withStoredSecrets(split, undefined), true);
 }
 
 function notEditable({ id, source }: ClusterSettings): ApiError {
@@ -208,7 +206,7 @@ export async function editCluster(id: string, request: ClusterInput): Promise<Ma
     changed: [...changedKeys(entry, whole.entry), ...Object.keys(split.secrets)],
     ...(entry.connect !== whole.entry.connect && { connectBefore: entry.connect }),
   });
-  return save(whole);
+  return save(whole, entry.connect !== whole.entry.connect);
 }
 
 /** Also removes an entry that the file overrides. The cluster's history, backups and audit log stay. */
