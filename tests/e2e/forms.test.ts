@@ -131,7 +131,7 @@ test('a create whose reply was lost shows its actual outcome', async () => {
       await dialog.getByLabel(/^(Name|名称)$/).fill('taken');
       proxy.cutAtReplyTo(ops.create2.code);
       await dialog.getByRole('button', { name: /^(Create|新建)$/ }).click();
-      await dialog.getByText(/^(Nothing was created, because|未创建：)/).waitFor();
+      await dialog.getByText(/^Nothing was created, because|已存在，未创建节点/).waitFor();
     },
     [/504/],
   );
