@@ -2,6 +2,7 @@ import { isMainThread } from 'node:worker_threads';
 import { failureInjectionVariable } from '@/lib/base/injected-failures';
 import { ConfigError } from '@/server/config/errors';
 import { loadConfig } from '@/server/config/load';
+import type { ServerConfig } from '@/server/config/server-config';
 import { crcThread, runCrcThread } from '@/server/storage/crc-thread';
 import { StorageError } from '@/server/storage/errors';
 import { ServerFailure, startServer } from './node/node';
@@ -9,7 +10,7 @@ import { tuneHeapGrowth } from './runtime/heap-growth';
 import { createLog, type Log } from './runtime/log';
 import { stopOnSignals } from './runtime/stop-signals';
 import { FailureInjector } from './node/failure-injector';
-import { portHolderLines } from './tools/running-servers';
+import { portFailureLines } from './tools/port-failure';
 
 /**
  * The server process: `main.js [-Dname=value …] zoo.cfg`. It exits with 0 after SIGTERM or SIGINT. The other exit codes
@@ -29,7 +30,7 @@ async function main(): Promise<void> {
   tuneHeapGrowth();
   const crcHelper = crcThread(new URL(import.meta.url));
   signals.started(
-    await startServer(config, { log, faults, crcHelper, onFailure: (failure) => exitWith(failure) }),
+    await startServer(config, { log, faults, crcHelper, onFailure: (failure) => exitWith(failure, config) }),
   );
 }
 
@@ -46,13 +47,13 @@ const isHostUnknown = (systemCode: string | undefined): boolean =>
   systemCode === 'ENOTFOUND' || systemCode === 'EAI_AGAIN';
 
 /** Prints one sentence for an error that an operator can fix, and a stack trace for a bug. */
-function exitWith(error: unknown): never {
+function exitWith(error: unknown, config: ServerConfig | null = null): never {
   const known =
     error instanceof ConfigError || error instanceof StorageError || error instanceof ServerFailure;
   const systemCode = (error as NodeJS.ErrnoException).code;
   const text =
     known || systemCode !== undefined ? (error as Error).message : ((error as Error).stack ?? String(error));
-  const lines = [explain(text, systemCode), ...portHolderLines(error, process.env)];
+  const lines = [explain(text, systemCode), ...portFailureLines(error, config, process.env)];
   process.stderr.write(`${lines.join('\n')}\n`);
   if (error instanceof ServerFailure) process.exit(error.exitCode);
   if (error instanceof ConfigError || isHostUnknown(systemCode)) process.exit(exitConfiguration);

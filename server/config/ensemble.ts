@@ -29,6 +29,7 @@ export interface EnsembleSource {
   readonly settings: ReadonlyMap<string, string>;
   readonly repeatedKeys: readonly string[];
   readonly dataDir: string;
+  readonly dataDirWarning: string | null;
   readonly tickTimeMs: number;
   readonly draft: EnsembleDraft;
   readonly security: SecurityDraft;

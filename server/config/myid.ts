@@ -9,6 +9,8 @@ import type { ConfigErrors } from './errors';
 
 export interface MyIdSource {
   readonly dataDir: string;
+  /** Why dataDir is probably not the intended folder, or null. */
+  readonly dataDirWarning: string | null;
   readonly settings: ReadonlyMap<string, string>;
   readonly members: QuorumConfig;
 }
@@ -27,16 +29,24 @@ function onlyPossibleId({ settings, members }: MyIdSource): ServerId | null {
 
 /** The command comes last, so that it can be copied without punctuation. */
 function howToWrite(source: MyIdSource): string {
-  const { dataDir, members } = source;
+  const { dataDir, dataDirWarning, members } = source;
   if (dataDir === '') return '';
   if (dataDir.split(path.sep).includes('~'))
     return ' In dataDir, ~ does not mean your home folder: write the full path.';
+  if (dataDirWarning !== null) return ` ${dataDirWarning}`;
   const id = onlyPossibleId(source);
   const create = fs.existsSync(dataDir) ? '' : `mkdir -p ${shellWord(dataDir)} && `;
   const command = `${create}echo ${id ?? 'N'} > ${shellWord(path.join(dataDir, 'myid'))}`;
   if (id !== null) return ` Run: ${command}`;
   const ids = [...members.servers.keys()].sort((left, right) => left - right).join(', ');
   return ` Each member needs its own dataDir, and the number of the line with its address and ports (${ids}). Run this with that number for N: ${command}`;
+}
+
+/** Some editors add this extension, and some file managers hide it. */
+function howToRename(file: string): string | null {
+  const text = `${file}.txt`;
+  if (!fs.existsSync(text)) return null;
+  return ` The folder has myid.txt, but the name must have no extension. Run: mv ${shellWord(text)} ${shellWord(file)}`;
 }
 
 /** Returns null if the file is missing, which is an error only for an ensemble member. */
@@ -53,7 +63,7 @@ export function readMyId(source: MyIdSource, isEnsemble: boolean, faults: Config
     if (!isMissing) faults.add(`${file} cannot be read: ${(error as Error).message}.`);
     else if (isEnsemble)
       faults.add(
-        `${file} is missing: it must hold this server's number, the N of its server.N line.${howToWrite(source)}`,
+        `${file} is missing: it must hold this server's number, the N of its server.N line.${howToRename(file) ?? howToWrite(source)}`,
       );
     return null;
   }

@@ -27,6 +27,7 @@ import {
   metricsTlsKeys,
   type MetricsDraft,
 } from './metrics-keys';
+import { checkOwnPorts } from './own-ports';
 import { int31, type KeyReader } from './readers';
 import {
   makeLoginConfig,
@@ -47,6 +48,7 @@ import {
 } from './server-keys';
 import { makeThrottle, throttleDefaults, throttlePropertyKeys, type ThrottleDraft } from './throttle-keys';
 import { tlsDefaults, tlsKeys, type TlsDraft } from './tls-keys';
+import { commentWarning, folderWarning, otherCaseHint, withTypoHints } from './typos';
 import { classifyUnsupportedKey } from './unsupported-keys';
 
 /**
@@ -180,8 +182,11 @@ function systemProperties(readers: Readers, source: ConfigSource): ReadonlyMap<s
 }
 
 /** Fills in and checks the settings that depend on several keys. */
-function complete(draft: ServerDraft, faults: ConfigErrors): void {
-  if (draft.dataDir === '') faults.add('dataDir is not set: it must name the folder that holds the data.');
+function complete(draft: ServerDraft, { settings }: ConfigSource, faults: ConfigErrors): void {
+  if (draft.dataDir === '')
+    faults.add(
+      `dataDir is not set: it must name the folder that holds the data.${otherCaseHint(settings, 'dataDir')}`,
+    );
   if (draft.dataLogDir === '') draft.dataLogDir = draft.dataDir;
   const minGiven = draft.minSessionTimeoutMs;
   if (minGiven === -1) draft.minSessionTimeoutMs = Math.min(draft.tickTimeMs * 2, int31);
@@ -214,13 +219,17 @@ function readClientPort(draft: ServerDraft, { file, settings }: ConfigSource, fa
   if (isNone) draft.clientPort = noPort;
   if (settings.has('clientPort') && !isNone) return true;
   const { clientPortAddress: address } = draft;
-  if (address !== null) faults.add(`clientPortAddress=${address} needs clientPort, which is not set.`);
+  if (address !== null)
+    faults.add(
+      `clientPortAddress=${address} needs clientPort, which is not set.${otherCaseHint(settings, 'clientPort')}`,
+    );
   return address !== null;
 }
 
 /** The server's own line may set the client port, and zoo.cfg must not contradict it. */
 function completeClientPort(
   draft: ServerDraft,
+  { settings }: ConfigSource,
   isGiven: boolean,
   fromLine: HostPort | null,
   faults: ConfigErrors,
@@ -231,7 +240,9 @@ function completeClientPort(
     draft.clientPort = address.port;
     draft.clientPortAddress = address.host;
   } else if (!isGiven && (draft.clientTls?.securePort ?? null) === null) {
-    faults.add('clientPort is not set: it must be the port clients connect to, usually 2181.');
+    faults.add(
+      `clientPort is not set: it must be the port clients connect to, usually 2181.${otherCaseHint(settings, 'clientPort')}`,
+    );
   }
 }
 
@@ -241,6 +252,14 @@ function completeSecurePort(draft: ClientTlsDraft, fromLine: HostPort | null, fa
   if (address === null || fromLine === null) return;
   draft.securePort = address.port;
   draft.secureAddress = address.host;
+}
+
+/** Checks the common settings that accept any text. Returns the warning about dataDir, or null. */
+function warnOfTypos({ settings, text = '' }: ConfigSource, faults: ConfigErrors): string | null {
+  const folders = ['dataDir', 'dataLogDir'].map((key) => folderWarning(settings, text, key));
+  const others = ['clientPortAddress', '4lw.commands.whitelist'].map((key) => commentWarning(settings, key));
+  for (const warning of [...folders, ...others]) if (warning !== null) faults.warn(warning);
+  return folders[0] ?? null;
 }
 
 /** Throws a ConfigError that lists all errors. */
@@ -268,19 +287,32 @@ export function parseConfig(source: ConfigSource): ParsedConfig {
   server.systemProperties = systemProperties(readers, source);
   drafts.security.systemProperties = server.systemProperties;
   resolveDataFolders(server, source.text ?? '', faults);
-  complete(server, faults);
+  complete(server, source, faults);
+  const dataDirWarning = warnOfTypos(source, faults);
   const { dataDir, tickTimeMs } = server;
   const { file, settings, repeatedKeys = [] } = source;
   const { ensemble: draft, security, quorumTls } = drafts;
-  const parts = { file, settings, repeatedKeys, dataDir, tickTimeMs, draft, security, quorumTls };
+  const parts = {
+    file,
+    settings,
+    repeatedKeys,
+    dataDir,
+    dataDirWarning,
+    tickTimeMs,
+    draft,
+    security,
+    quorumTls,
+  };
   const faultsBefore = faults.list.length;
   const { ensemble, clientAddress, secureClientAddress } = makeEnsemble(parts, faults);
+  const isListValid = faults.list.length === faultsBefore;
   // If the server list is invalid, it is unknown whether the server's own line sets the port.
-  const isClientPortKnown = readClientPort(server, source, faults) || faults.list.length > faultsBefore;
+  const isClientPortKnown = readClientPort(server, source, faults) || !isListValid;
   completeSecurePort(drafts.clientTls, secureClientAddress, faults);
   server.clientTls = makeClientTls(drafts.clientTls, drafts.clientStores, faults);
-  completeClientPort(server, isClientPortKnown, clientAddress, faults);
+  completeClientPort(server, source, isClientPortKnown, clientAddress, faults);
   server.ensemble = ensemble;
+  if (isListValid) checkOwnPorts(server, faults);
   if (draft.safeResizeEnabled && server.reconfigEnabled)
     faults.add('safeResizeEnabled=true is for static server lists: remove it, or reconfigEnabled=true.');
   // A standalone server has no other voter to ask.
@@ -293,6 +325,10 @@ export function parseConfig(source: ConfigSource): ParsedConfig {
   server.adminServer = makeAdmin(drafts.admin, quorumTls, faults);
   server.prometheus = makePrometheus(drafts.metrics, drafts.metricsTls, faults);
   server.audit = makeAudit(drafts.audit, dataDir, faults);
-  if (faults.list.length > 0) throw new ConfigError(source.name, faults.list);
+  if (faults.list.length > 0)
+    throw new ConfigError(
+      source.name,
+      faults.list.map((fault) => withTypoHints(fault, settings)),
+    );
   return { config: Object.freeze(server), warnings: faults.warnings };
 }

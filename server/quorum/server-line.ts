@@ -1,5 +1,6 @@
 import { longIPv6 } from './ipv6';
 import type { HostPort, LearnerType, QuorumAddress, QuorumServer, ServerId } from './contract';
+import { typoHints } from './typos';
 
 /**
  * One server's line, as in zoo.cfg and in the text members exchange (Apache's QuorumPeer.QuorumServer):
@@ -18,7 +19,7 @@ interface Address {
 
 /** Returns an error message if the line is invalid. */
 export function parseServer(serverId: ServerId, value: string): QuorumServer | string {
-  const invalid = (reason: string): string => `server.${serverId}=${value}: ${reason}.`;
+  const invalid = (reason: string): string => `server.${serverId}=${value}: ${reason}.${typoHints(value)}`;
   const [quorum = '', client = '', secureClient = '', ...more] = value.split(';').map((part) => part.trim());
   if (more.some((part) => part !== '')) return invalid(`it has more than two ";", the form is ${form}`);
   const read: Address[] = [];

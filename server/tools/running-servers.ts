@@ -90,17 +90,3 @@ export function howToStop(server: ServerProcess, env: Environment): string {
     return `To stop it, run: ${zkServerLine(env, 'stop', files.configFile)}`;
   return `Stop it in the terminal or service that started it, or run: kill ${server.pid}`;
 }
-
-/** Returns lines that name the server that holds the port of a failed `listen`, or none if no such server is found. */
-export function portHolderLines(error: unknown, env: Environment): string[] {
-  if (!(error instanceof Error)) return [];
-  const { code, address, port } = error as NodeJS.ErrnoException & { address?: string; port?: number };
-  if (code !== 'EADDRINUSE' || address === undefined || port === undefined)
-    return portHolderLines(error.cause, env);
-  const [holder] = listeningAt(runningServers(), [address], port);
-  if (holder === undefined) return [];
-  return [
-    `Port ${port} is held by ${describeServer(holder)}. Each server on a machine needs its own ports.`,
-    howToStop(holder, env),
-  ];
-}

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { findDataFolder } from '@/server/config/data-folder';
 import { flagsIn, propertiesOf } from '@/server/config/jvm-flags';
 import { readPassword } from '@/server/config/password-file';
+import { otherCaseHint } from '@/server/config/typos';
 import type { StoreConfig } from '@/server/config/ensemble-config';
 import { parseProperties } from '@/lib/base/properties';
 import { isAsOldAs } from '@/server/runtime/process-age';
@@ -22,6 +23,8 @@ export interface ServerFiles {
   readonly keyStore: StoreConfig | null;
   /** Whether the file describes a member of an ensemble. Null if its dynamic file cannot be read. */
   readonly isMember: boolean | null;
+  /** The server line that `myid` selects, or null. */
+  readonly own: QuorumServer | null;
   readonly pidFile: string;
   readonly outFile: string;
 }
@@ -41,7 +44,8 @@ export function locateServer(configFile: string, env: Environment): ServerFiles 
     throw new Error(`${configFile} cannot be read: ${reason}`, { cause: error });
   }
   const dataDir = findDataFolder(text, 'dataDir')?.path;
-  if (dataDir === undefined) throw new Error(`${configFile} does not set dataDir.`);
+  if (dataDir === undefined)
+    throw new Error(`${configFile} does not set dataDir.${otherCaseHint(settings, 'dataDir')}`);
   const lines = serverLines(settings);
   const own = lines === null ? null : ownServer(lines, dataDir);
   const plain = own?.clientAddress ?? clientAddress(settings, 'clientPort');
@@ -56,6 +60,7 @@ export function locateServer(configFile: string, env: Environment): ServerFiles 
     host: isWildcard ? 'localhost' : host,
     keyStore: isSecure ? keyStoreOf(settings, env) : null,
     isMember: lines === null ? null : isMember(settings, lines),
+    own,
     pidFile: env.ZOOPIDFILE ?? path.join(dataDir, 'zookeeper_server.pid'),
     outFile: path.join(env.ZOO_LOG_DIR ?? dataDir, 'zkServer.out'),
   };

@@ -155,8 +155,13 @@ function whyNoMode(files: ServerFiles, answer: string): string {
   if (answer.includes('not currently serving requests') && files.isMember === true)
     return 'Error contacting service: the member runs, but does not serve clients. It needs a leader, so more than half of the voters must run.';
   const pid = runningPid(files);
-  return pid === null || noteSharedPidFile(files, pid)
-    ? 'Error contacting service. It is probably not running.'
+  const notRunning = 'Error contacting service. It is probably not running.';
+  if (pid === null)
+    return fs.existsSync(files.outFile)
+      ? `${notRunning}\nSee the end of its log: ${files.outFile}`
+      : notRunning;
+  return noteSharedPidFile(files, pid)
+    ? notRunning
     : `Error contacting service: process ${pid} runs, but does not answer srvr.`;
 }
 

@@ -111,6 +111,39 @@ test('a tutorial’s steps, with the usual mistakes, lead to a console with one 
   }
 });
 
+test('a mistake in a member’s own line is named, and a running member is not blamed', async () => {
+  await outputOf(0, 'zkServer start; zkServer stop');
+  await writeCopies(user, ports);
+  expect(await outputOf(1, 'zkServer status zk1.cfg')).toMatch(/It is probably not running\.\n$/);
+  await startCopy(user, 1);
+  const sameId = await outputOf(1, 'mkdir zk2; echo 1 > zk2/myid; zkServer start zk2.cfg', user.folder);
+  expect(sameId).toContain(`Both servers have myid 1, in ${at('zk2/myid')} and ${at('zk1/myid')}.`);
+  expect(sameId).not.toContain('zkServer stop');
+  fs.writeFileSync(at('zk2/myid'), '2');
+  const good = `${read('zk2.cfg')}electionPortBindRetry=1\n`;
+  const addressOf = (id: number): string => new RegExp(`^server\\.${id}=(.*)`, 'm').exec(good)![1]!;
+  const line = `the line server.2 in ${at('zk2.cfg')}`;
+  const startWith = (address: string): Promise<string> => {
+    fs.writeFileSync(at('zk2.cfg'), good.replace(addressOf(2), address));
+    return outputOf(1, 'zkServer start zk2.cfg');
+  };
+
+  expect(await startWith('127.0.0.1:2182:3889')).toContain(
+    'server.2 uses 2182 as its quorum port, but that is also its clientPort.',
+  );
+  const samePorts = await startWith(addressOf(1));
+  expect(samePorts).toContain(`Its line server.1 and ${line} both use that port.`);
+  const othersClientPort = await startWith('127.0.0.1:2889:2181');
+  expect(othersClientPort).toContain(`Check the number in ${at('zk2/myid')}, or change the port in ${line}`);
+  expect(samePorts + othersClientPort).not.toContain('zkServer stop');
+  expect(await startWith('192.0.2.2:2889:3889')).toContain(
+    `192.0.2.2 is not an address of this machine. Change ${line},`,
+  );
+  expect(await outputOf(1, 'zkServer status zk2.cfg')).toContain(
+    `It is probably not running.\nSee the end of its log: ${at('zk2/zkServer.out')}\n`,
+  );
+});
+
 function blocksOf(page: string): string[] {
   const text = fs.readFileSync(path.join(root, 'docs/server', page), 'utf8');
   return [...text.matchAll(/^```sh\n([^]*?)^```/gm)].map(([, block]) => block!);
