@@ -5,10 +5,18 @@ import type { ServerConfig } from './server-config';
 
 /**
  * Finds a client port that the member's own line also uses as its quorum or election port. Only a leader binds its
- * quorum port, so that mistake would otherwise end the member at some later election.
+ * quorum port, so that mistake ends the member at some later election. It works until then, so this only warns.
  */
 
 type Collision = 'certain' | 'possible' | 'none';
+
+const effects = {
+  quorum: {
+    certain: 'This member will exit when it is elected.',
+    possible: 'This member may be unable to lead.',
+  },
+  election: { certain: 'This member will exit.', possible: 'Elections may not reach this member.' },
+} as const;
 
 const anyIPv4 = '0.0.0.0';
 const anyAddress = longIPv6('::')!;
@@ -47,9 +55,9 @@ export function checkOwnPorts(
       const isQuorum = port === quorumPort;
       const fact = `server.${serverId} uses ${port} as its ${isQuorum ? 'quorum' : 'election'} port, but that is also its ${key}.`;
       const advice = `The two ports after the host are only for traffic between members, as in host:2888:3888. Change the line in every member's file.`;
-      const effect = isQuorum ? 'This member may be unable to lead.' : 'Elections may not reach this member.';
       const isFatal = collision === 'certain' && (isQuorum ? mayLead : electionPortBindRetry > 0);
-      if (isFatal) faults.add(`${fact} ${advice}`);
-      else faults.warn(`${fact} ${effect} ${advice}`);
+      faults.warn(
+        `${fact} ${effects[isQuorum ? 'quorum' : 'election'][isFatal ? 'certain' : 'possible']} ${advice}`,
+      );
     }
 }

@@ -115,6 +115,14 @@ test('a mistake in a member’s own line is named, and a running member is not b
   await outputOf(0, 'zkServer start; zkServer stop');
   await writeCopies(user, ports);
   expect(await outputOf(1, 'zkServer status zk1.cfg')).toMatch(/It is probably not running\.\n$/);
+  fs.writeFileSync(
+    at('clash.cfg'),
+    read('zk3.cfg').replace(/^server\.3=.*/m, 'server.3=127.0.0.1:2183:3890'),
+  );
+  const clash = 'mkdir zk3; echo 3 > zk3/myid; zkServer start clash.cfg; zkServer stop clash.cfg';
+  expect(await outputOf(0, clash, user.folder)).toContain(
+    'server.3 uses 2183 as its quorum port, but that is also its clientPort. This member will exit when it is elected.',
+  );
   await startCopy(user, 1);
   const sameId = await outputOf(1, 'mkdir zk2; echo 1 > zk2/myid; zkServer start zk2.cfg', user.folder);
   expect(sameId).toContain(`Both servers have myid 1, in ${at('zk2/myid')} and ${at('zk1/myid')}.`);
@@ -128,9 +136,6 @@ test('a mistake in a member’s own line is named, and a running member is not b
     return outputOf(1, 'zkServer start zk2.cfg');
   };
 
-  expect(await startWith('127.0.0.1:2182:3889')).toContain(
-    'server.2 uses 2182 as its quorum port, but that is also its clientPort.',
-  );
   const samePorts = await startWith(addressOf(1));
   expect(samePorts).toContain(`Its line server.1 and ${line} both use that port.`);
   const othersClientPort = await startWith('127.0.0.1:2889:2181');

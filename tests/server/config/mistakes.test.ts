@@ -45,9 +45,9 @@ test.each([
   [`${local}\nserver.1=127.0.0.1:2888:2181`, electionClash],
   [`${local}\nserver.1=127.0.0.1:2888:2181:observer\nserver.4=h4:1:2`, electionClash],
   ['clientPort=2181\nquorumListenOnAllIPs=true\nserver.1=h1:2181:3888', quorumClash],
-  ['server.1=h1:2181:3888;h1:2181', 'server.1 uses h1:2181 twice.'],
-])('a member that could not bind its own ports is refused: %j', (text, fault) => {
-  expect(read(`${text}\n${others}`).faults).toEqual([expect.stringContaining(fault)]);
+])('a member that cannot bind its own ports is warned that it will exit: %j', (text, clash) => {
+  const warnings = [expect.stringContaining(`${clash} This member will exit`)];
+  expect(read(`${text}\n${others}`)).toEqual({ faults: [], warnings });
 });
 
 test
@@ -57,7 +57,9 @@ test
     'server.1=10.0.0.1:2181:3888;2181',
     `${local}\nquorumListenOnAllIPs=true\nserver.1=10.0.0.1:2181:3888`,
   ])('on Linux, a port at all addresses collides with any address: %j', (text) => {
-  expect(read(`${text}\n${others}`).faults).toEqual([expect.stringContaining(quorumClash)]);
+  expect(read(`${text}\n${others}`).warnings).toEqual([
+    expect.stringContaining(`${quorumClash} This member will exit`),
+  ]);
 });
 
 test.each([
@@ -68,7 +70,7 @@ test.each([
 ])('a member that may work starts with a warning: %s', (_case, text, warning) => {
   expect(read(`${local}\n${text}\n${others}`)).toEqual({
     faults: [],
-    warnings: [expect.stringContaining(warning)],
+    warnings: [expect.stringMatching(`${warning} (This member|Elections) may `)],
   });
 });
 
