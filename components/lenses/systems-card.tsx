@@ -1,10 +1,12 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { ReadablePath } from '@/components/ui/readable-path';
 import type { LensView } from '@/lib/api/lenses';
+import { formatLabelled } from '@/lib/base/punctuation';
 import { useLenses } from '@/lib/queries/lenses';
 import { pagePaths } from '@/lib/queries/paths';
 import { ToneIcon } from './finding-list';
@@ -46,6 +48,7 @@ export function SystemsCard({ cluster }: { readonly cluster: string }) {
 
 function SystemRow({ cluster, lens }: { readonly cluster: string; readonly lens: LensView }) {
   const { system, root, facts, findings } = lens;
+  const { locale } = useDisplay();
   const [worst] = findings;
   const state = systemStateOf(lens);
   return (
@@ -59,7 +62,7 @@ function SystemRow({ cluster, lens }: { readonly cluster: string; readonly lens:
           {(worst && firstSentence(worst.text)) ??
             facts
               .slice(0, 4)
-              .map(({ label, value }) => `${label}: ${value}`)
+              .map(({ label, value }) => formatLabelled(label, value, locale))
               .join(' · ')}
         </p>
       </div>

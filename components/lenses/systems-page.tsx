@@ -8,7 +8,7 @@ import { SearchInput } from '@/components/ui/input';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { LensView } from '@/lib/api/lenses';
-import { formatAbsolute } from '@/lib/base/format';
+import { formatAbsolute, formatList } from '@/lib/base/format';
 import { registryFilterMax } from '@/lib/base/registry-filter';
 import { useLenses, useLensScan } from '@/lib/queries/lenses';
 import { usePermissions } from '@/lib/queries/permissions';
@@ -82,7 +82,7 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
       {data !== undefined && selected === undefined && (
         <Panel>
           <EmptyState icon={Boxes} title={t(readsAll ? 'none' : 'noneVisible')}>
-            {t('known', { names: systemNames.join(', ') })}
+            {t('known', { names: formatList(systemNames, locale) })}
           </EmptyState>
         </Panel>
       )}

@@ -2,7 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
-import { useMemberNames } from '@/components/ui/member-names';
+import { useMemberList, useMemberNames } from '@/components/ui/member-names';
 import { Panel } from '@/components/ui/panel';
 import { Switch } from '@/components/ui/switch';
 import { Time } from '@/components/ui/time';
@@ -17,12 +17,14 @@ export interface ComparisonPanelProps {
   readonly reading: MembersView;
   /** The members that do not answer now. */
   readonly down: readonly string[];
+  /** The configuration lines that the page shows further up. */
+  readonly shownLines: readonly string[];
   readonly url: MembersUrlState;
 }
 
 /** Says in one line each whether the members agree on data, ids, speed and settings, with evidence where they do not. */
-export function ComparisonPanel({ reading, down, url }: ComparisonPanelProps) {
-  const { nameOf } = useMemberNames();
+export function ComparisonPanel({ reading, down, shownLines, url }: ComparisonPanelProps) {
+  const listOf = useMemberList();
   const t = useTranslations('members.drift');
   const common = useTranslations('common');
   const { members, drift } = reading;
@@ -47,10 +49,8 @@ export function ComparisonPanel({ reading, down, url }: ComparisonPanelProps) {
       }
     >
       <ul className="py-1">
-        {down.length > 0 && (
-          <Line tone="unknown" title={t('down', { members: down.map(nameOf).join(', ') })} />
-        )}
-        <DataAgreement reading={reading} />
+        {down.length > 0 && <Line tone="unknown" title={t('down', { members: listOf(down) })} />}
+        <DataAgreement reading={reading} shownLines={shownLines} />
         <Findings reading={reading} />
         <Pace pace={reading.pace} />
         {differing.length > 0 ? (
@@ -61,7 +61,7 @@ export function ComparisonPanel({ reading, down, url }: ComparisonPanelProps) {
           <Line tone="unknown" title={t('unknown')} />
         )}
         {isCompared && missing.length > 0 && (
-          <Line tone="unknown" title={t('missing', { members: missing.map(nameOf).join(', ') })} />
+          <Line tone="unknown" title={t('missing', { members: listOf(missing) })} />
         )}
       </ul>
       {shown.length > 0 && <DriftTable members={members} rows={shown} />}
@@ -70,7 +70,7 @@ export function ComparisonPanel({ reading, down, url }: ComparisonPanelProps) {
 }
 
 function Findings({ reading: { findings, unjudged, members } }: { readonly reading: MembersView }) {
-  const { nameOf } = useMemberNames();
+  const listOf = useMemberList();
   const t = useTranslations('members.findings');
   if (findings.length > 0)
     return findings.map(({ kind, member, is, expected }) => (
@@ -81,7 +81,7 @@ function Findings({ reading: { findings, unjudged, members } }: { readonly readi
       />
     ));
   if (unjudged.length === 0) return <Line tone="good" title={t('none')} hint={t('noneNext')} />;
-  const note = t('unjudged', { members: unjudged.map(nameOf).join(', ') });
+  const note = t('unjudged', { members: listOf(unjudged) });
   const isChecked = unjudged.length < members.length;
   return <Line tone={isChecked ? 'good' : 'unknown'} title={t(isChecked ? 'none' : 'unknown')} note={note} />;
 }

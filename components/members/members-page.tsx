@@ -7,7 +7,7 @@ import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { ReadingNotes } from '@/components/ui/reading-notes';
 import { RecoveryLink } from '@/components/ui/recovery-link';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
-import { blindGroups, ensembleBlindGroups } from '@/lib/api/blind-spots';
+import { blindGroups, ensembleBlindGroups, type BlindGroup } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { useCluster } from '@/lib/queries/clusters';
 import { useOverview } from '@/lib/queries/overview';
@@ -115,12 +115,16 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
   );
 }
 
-function Unreadable({ overview }: { readonly overview: OverviewResponse }) {
-  const t = useTranslations('overview.blind');
+function blindGroupsOf(overview: OverviewResponse): BlindGroup[] {
   const expected = overview.members.filter(
     (member) => !['restarting', 'removed'].includes(memberStateOf(member, overview)),
   );
-  const groups = [...blindGroups(expected), ...ensembleBlindGroups(expected, overview.quorum)];
+  return [...blindGroups(expected), ...ensembleBlindGroups(expected, overview.quorum)];
+}
+
+function Unreadable({ overview }: { readonly overview: OverviewResponse }) {
+  const t = useTranslations('overview.blind');
+  const groups = blindGroupsOf(overview);
   if (groups.length === 0) return null;
   return (
     <Panel title={t('title')}>
@@ -138,6 +142,7 @@ interface ComparisonProps {
 function Comparison({ overview, members: { reading, error, refresh }, url }: ComparisonProps) {
   // The table already shows a member that is down.
   const isUp = (name: string) => overview.members.some((member) => member.name === name && member.up);
+  const shownLines = blindGroupsOf(overview).flatMap(({ enableWith }) => enableWith ?? []);
   return (
     <>
       {error !== null && <ErrorNote error={error} onRetry={refresh} />}
@@ -148,9 +153,14 @@ function Comparison({ overview, members: { reading, error, refresh }, url }: Com
           <ComparisonPanel
             reading={reading}
             down={overview.members.filter(({ role }) => role === 'down').map(({ name }) => name)}
+            shownLines={shownLines}
             url={url}
           />
-          <ReadingNotes withAdvice sources={reading.sources.filter(({ member }) => isUp(member))} />
+          <ReadingNotes
+            withAdvice
+            shownLines={[...shownLines, reading.digests.enableWith]}
+            sources={reading.sources.filter(({ member }) => isUp(member))}
+          />
         </>
       )}
     </>

@@ -87,7 +87,7 @@ function TermRow({ term, before, current }: TermRowProps) {
       </p>
       <p className="flex flex-wrap gap-x-2.5 pl-6 text-xs text-ink-3">
         <span className="whitespace-nowrap" title={fromExact ? undefined : t('seenHint')}>
-          {fromExact ? t('from') : t('seenFrom')} <Time at={from} />
+          {t.rich(fromExact ? 'from' : 'seenFrom', { time: () => <Time at={from} /> })}
         </span>
         {term.departure !== null && before !== null ? (
           <Departure departure={term.departure} before={before} />

@@ -8,6 +8,7 @@ import { originSentences } from '@/lib/api/problem-figures';
 import { problemKinds } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import { inLanguage } from '@/lib/base/localized-text';
+import { formatSentences } from '@/lib/base/punctuation';
 
 const namedMax = 3;
 
@@ -36,6 +37,6 @@ export function useOriginLine(): (problem: Problem) => string | undefined {
     const sentences = originSentences(problem, locale).map(({ key, values, subject }) =>
       t.markup(key, { ...values, subject: () => readable(subject.text) }),
     );
-    return sentences.join(' ') || undefined;
+    return formatSentences(sentences, locale) || undefined;
   };
 }

@@ -8,6 +8,7 @@ import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { leaderChangeValues } from '@/lib/api/departure-figures';
 import type { LeaderTerm, OverviewResponse } from '@/lib/api/overview';
+import { formatSentences } from '@/lib/base/punctuation';
 import { pagePaths } from '@/lib/queries/paths';
 
 /** An election explains errors that clients have just seen. Older ones are on the Members page. */
@@ -35,7 +36,8 @@ export function ElectionRow({
 }: Election & Disclosure & { readonly cluster: string }) {
   const { nameOf } = useMemberNames();
   const t = useTranslations('overview');
-  const { cause, writes } = leaderChangeValues(departure, nameOf(before), useDisplay().locale);
+  const { locale } = useDisplay();
+  const { cause, writes } = leaderChangeValues(departure, nameOf(before), locale);
   return (
     <ProblemRow
       {...disclosure}
@@ -44,7 +46,10 @@ export function ElectionRow({
       since={term.from}
     >
       <p className="text-ink-2">
-        {t(`terms.cause.${departure.cause}`, cause)} {writes !== null && t('terms.noWrites', writes)}
+        {formatSentences(
+          [t(`terms.cause.${departure.cause}`, cause), writes !== null && t('terms.noWrites', writes)],
+          locale,
+        )}
       </p>
       <Link href={pagePaths.members(cluster)} className={buttonClass()}>
         {t('problems.pages.members')}

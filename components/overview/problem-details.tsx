@@ -18,6 +18,7 @@ import { originSentences, problemCommand, type OriginSentence } from '@/lib/api/
 import { problemKinds } from '@/lib/api/problem-kinds';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Problem } from '@/lib/api/problems';
+import { sentenceGap } from '@/lib/base/punctuation';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { useRecorder } from '@/lib/queries/recorder';
@@ -126,7 +127,8 @@ function Origin({ cluster, problem }: { readonly cluster: string; readonly probl
           {t.rich(key, {
             ...values,
             subject: () => <Subject cluster={cluster} subject={subject} />,
-          })}{' '}
+          })}
+          {sentenceGap(locale)}
         </Fragment>
       ))}
     </p>

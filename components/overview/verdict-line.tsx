@@ -12,6 +12,7 @@ import { UncheckedCriteria } from '@/components/ui/unchecked-criteria';
 import { criteriaIn } from '@/lib/api/health-criteria';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { ensembleStatusOf, growthOf, verdictOf } from '@/lib/api/verdict';
+import { sentenceGap } from '@/lib/base/punctuation';
 
 const VerdictEvidence = dynamic(() => import('./verdict-evidence').then((module) => module.VerdictEvidence), {
   ssr: false,
@@ -79,7 +80,8 @@ export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
         <div className="min-w-0 text-ink-2">
           <p role="status" className="inline">
             <span className="block text-xl font-semibold text-ink">{t(title, counts)}</span>{' '}
-            <span>{t(`detail.${detail}`, counts)}</span>{' '}
+            <span>{t(`detail.${detail}`, counts)}</span>
+            {sentenceGap(locale)}
             {unchecked.length > 0 && (
               <span>
                 <UncheckedCriteria names={unchecked} />

@@ -4,7 +4,9 @@ import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Certainty } from '@/lib/api/certainty';
+import { formatSentences } from '@/lib/base/punctuation';
 import { cx } from './cx';
+import { useDisplay } from './display';
 
 export interface CertaintyProps {
   readonly certainty: Certainty | undefined;
@@ -38,9 +40,11 @@ export function CertaintyNote({
 
 /** The same note as an icon, for a table row. */
 export function CertaintyMark({ certainty, className }: CertaintyProps) {
+  const { locale } = useDisplay();
   const t = useTranslations('recorder.certainty');
   if (certainty === undefined || certainty.level === 'exact') return null;
-  const label = [t(certainty.level), ...certainty.reasons.map((reason) => t(`reasons.${reason}`))].join(' ');
+  const reasons = certainty.reasons.map((reason) => t(`reasons.${reason}`));
+  const label = formatSentences([t(certainty.level), ...reasons], locale);
   return (
     <span role="img" aria-label={label} title={label} className={cx('shrink-0 text-warn-text', className)}>
       <TriangleAlert aria-hidden size={12} />

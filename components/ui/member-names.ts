@@ -3,7 +3,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'next/navigation';
 import { useMemo } from 'react';
+import { useLocale } from 'use-intl';
 import type { ClustersResponse } from '@/lib/api/clusters';
+import { formatList } from '@/lib/base/format';
 import { clusterQuery } from '@/lib/queries/clusters';
 
 export interface MemberStyle {
@@ -53,4 +55,11 @@ export function useMemberNames(cluster?: string): MemberNames {
   const id = cluster ?? (shown && decodeURIComponent(shown));
   const { data } = useQuery({ ...clusterQuery(id), select, enabled: false });
   return useMemo(() => memberNamesOf(data), [data]);
+}
+
+/** Returns a function that lists members by their short names, in the page's language. */
+export function useMemberList(): (addresses: readonly string[]) => string {
+  const { nameOf } = useMemberNames();
+  const locale = useLocale();
+  return (addresses) => formatList(addresses.map(nameOf), locale);
 }

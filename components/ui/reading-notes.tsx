@@ -17,11 +17,19 @@ interface ReadingNotesProps {
   readonly coverage?: Coverage;
   /** Adds the configuration line that enables the data. Only for Members, and where the user asked for exactly this data. */
   readonly withAdvice?: boolean;
+  /** The configuration lines that the page shows further up. */
+  readonly shownLines?: readonly (string | null)[];
   readonly title?: string;
 }
 
 /** Explains which data is missing and why. */
-export function ReadingNotes({ sources, coverage, withAdvice = false, title }: ReadingNotesProps) {
+export function ReadingNotes({
+  sources,
+  coverage,
+  withAdvice = false,
+  shownLines = [],
+  title,
+}: ReadingNotesProps) {
   const { inText } = useMemberNames();
   const { locale } = useDisplay();
   const t = useTranslations('common.readingNotes');
@@ -45,6 +53,7 @@ export function ReadingNotes({ sources, coverage, withAdvice = false, title }: R
   const notes = [...new Set([...refusals, ...faults, ...truncations, ...(gap === null ? [] : [t(gap)])])];
   const failedCount = new Set(failed.map(({ member }) => member)).size;
   const lines = withAdvice ? [...new Set(refused.map(({ enableWith }) => enableWith!))] : [];
+  const newLines = lines.filter((line) => !shownLines.includes(line));
   return (
     <div role="status" className="flex items-start gap-2 rounded-base bg-warn-soft px-3 py-2 text-sm">
       <TriangleAlert aria-hidden size={15} className="mt-0.5 shrink-0 text-warn-text" />
@@ -61,7 +70,7 @@ export function ReadingNotes({ sources, coverage, withAdvice = false, title }: R
             </li>
           ))}
         </ul>
-        {lines.map((line) => (
+        {newLines.map((line) => (
           <div key={line} className="mt-1 text-xs text-ink-2">
             <p>{t('enable')}</p>
             <CopyLine line={line} what={common('configLine')} />

@@ -106,6 +106,7 @@ export function useReasonText(): <Reason extends string | null>(reason: Reason) 
   return (reason) => {
     if (reason === 'start the sample') return t('startSample');
     if (reason === 'remove the sample') return t('removeSample');
+    if (reason === 'guided scene') return t('guidedScene');
     return reason?.startsWith(emergency)
       ? t('emergency', { reason: reason.slice(emergency.length) })
       : reason;

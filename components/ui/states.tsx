@@ -7,6 +7,7 @@ import type { Certainty } from '@/lib/api/certainty';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import { formatAbsolute } from '@/lib/base/format';
+import { formatSentences } from '@/lib/base/punctuation';
 import { pagePaths } from '@/lib/queries/paths';
 import { Button, buttonClass } from './button';
 import { Detail } from './detail';
@@ -168,7 +169,10 @@ export function useErrorText(error: unknown): ErrorText {
   }
   const certainty = error instanceof ApiError && (error.details['certainty'] as Certainty | undefined);
   if (certainty) {
-    const next = certainty.reasons.map((reason) => past(`reasons.${reason}`)).join(' ');
+    const next = formatSentences(
+      certainty.reasons.map((reason) => past(`reasons.${reason}`)),
+      locale,
+    );
     return { title: past('unknownZnode'), next, detail: null, enableWith: null };
   }
   const gap =

@@ -1,6 +1,7 @@
 'use client';
 
 import { formatAbsolute, formatAge, formatTime } from '@/lib/base/format';
+import { inParentheses, sentenceGap } from '@/lib/base/punctuation';
 import { cx } from './cx';
 import { useDisplay } from './display';
 import { useNow } from './now';
@@ -29,10 +30,10 @@ export function Time({ at, precise = false, hidesSeconds = false, className, has
       <span className="whitespace-nowrap" suppressHydrationWarning>
         {hidesSeconds ? formatTime(at, now, zone).replace(/:\d\d$/, '') : formatTime(at, now, zone, precise)}
       </span>
-      {hasAge && ' '}
+      {hasAge && sentenceGap(locale)}
       {hasAge && (
         <span className="font-normal whitespace-nowrap" suppressHydrationWarning>
-          ({formatAge(at, now, locale)})
+          {inParentheses(formatAge(at, now, locale), locale)}
         </span>
       )}
     </time>

@@ -70,12 +70,19 @@ test('an error’s line is its message in English, and its title with the known 
 
 test('the console’s own reasons are translated, and those of users stay', () => {
   const Reason = ({ text }: { readonly text: string }) => useReasonText()(text);
-  const reasons = ['start the sample', 'remove the sample', 'Emergency: db {down}', 'restart the sample'];
+  const reasons = [
+    'start the sample',
+    'remove the sample',
+    'guided scene',
+    'Emergency: db {down}',
+    'restart the sample',
+  ];
   expect(reasons.map((text) => renderedText(<Reason text={text} />))).toEqual(reasons);
   const { startSample, removeSample, emergency } = zhCN.apiTexts.reasons;
   expect(reasons.map((text) => renderedText(<Reason text={text} />, 'zh-CN'))).toEqual([
     startSample,
     removeSample,
+    '引导场景',
     emergency.replace('{reason}', 'db {down}'),
     'restart the sample',
   ]);

@@ -4,17 +4,24 @@ import { CircleCheck, CircleHelp, TriangleAlert, type LucideIcon } from 'lucide-
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { useDisplay } from '@/components/ui/display';
 import { CopyLine } from '@/components/ui/values';
 import type { ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
+import { formatList } from '@/lib/base/format';
 import { commandOf, reconfigPlanOf, type Votes } from './plan';
 
 /** Shows how the change affects the quorum, whether a quorum would remain, and the equivalent command. */
 export function PlanView(props: { readonly config: ReconfigResponse; readonly request: ReconfigRequest }) {
   const { config, request } = props;
   const t = useTranslations('reconfig');
+  const { locale } = useDisplay();
   const plan = reconfigPlanOf(config, request);
   const votes = ({ quorum, voters }: Votes) => t('votes', { quorum: String(quorum), voters: String(voters) });
-  const names = (ids: readonly string[]) => ids.map((id) => `server.${id}`).join(', ');
+  const names = (ids: readonly string[]) =>
+    formatList(
+      ids.map((id) => `server.${id}`),
+      locale,
+    );
   const tolerated = ({ voters, quorum }: Votes) => voters - quorum;
   return (
     <section className="flex flex-col gap-2 rounded-base bg-sunken px-3 py-2 text-sm">

@@ -3,7 +3,7 @@
 import { Hourglass, ShieldAlert, ShieldCheck } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
-import { useMemberNames } from '@/components/ui/member-names';
+import { useMemberList, useMemberNames } from '@/components/ui/member-names';
 import type { RestartRefusal, RestartResponse } from '@/lib/api/members';
 import { StepRow } from './step-row';
 
@@ -52,8 +52,8 @@ export function RestartAdvice({ advice }: { readonly advice: RestartResponse }) 
 }
 
 function Refusal({ refusal }: { readonly refusal: RestartRefusal }) {
-  const { nameOf } = useMemberNames();
+  const listOf = useMemberList();
   const t = useTranslations('members.restart.why');
   const seconds = Math.ceil((refusal.waitMs ?? 0) / 1000);
-  return t(refusal.why, { members: refusal.members.map(nameOf).join(', '), seconds: String(seconds) });
+  return t(refusal.why, { members: listOf(refusal.members), seconds: String(seconds) });
 }

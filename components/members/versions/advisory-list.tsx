@@ -2,7 +2,8 @@
 
 import { Badge } from '@/components/ui/badge';
 import { useDisplay } from '@/components/ui/display';
-import { useMemberNames } from '@/components/ui/member-names';
+import { useMemberList } from '@/components/ui/member-names';
+import { formatList } from '@/lib/base/format';
 import { advisories as en } from '@/lib/i18n/en/advisories';
 import { advisories as zhCN } from '@/lib/i18n/zh-CN/advisories';
 import type { Assessment, CveStatus } from './assess';
@@ -52,7 +53,8 @@ export function AdvisoryList(props: { readonly assessment: Assessment; readonly 
 }
 
 function Cve({ status, memberCount }: { readonly status: CveStatus; readonly memberCount: number }) {
-  const { nameOf } = useMemberNames();
+  const listOf = useMemberList();
+  const { locale } = useDisplay();
   const texts = useTexts();
   const { id, verdict, findings } = status;
   return (
@@ -72,12 +74,12 @@ function Cve({ status, memberCount }: { readonly status: CveStatus; readonly mem
         <p>
           {texts.cves[id]}{' '}
           <span className="text-xs whitespace-nowrap text-ink-2">
-            {texts.fixedIn} {cves[id].fixedIn.join(', ')}
+            {texts.fixedIn} {formatList(cves[id].fixedIn, locale)}
           </span>
         </p>
         {findings.map(({ verdict: own, reason, settings, members }) => (
           <p key={members.join()} className="text-xs text-ink-2">
-            {members.length < memberCount && `${members.map(nameOf).join(', ')} · `}
+            {members.length < memberCount && `${listOf(members)} · `}
             {findings.length > 1 && `${texts.verdicts[own]} · `}
             {texts.reasons[reason]} {settings && <code className="font-mono">{settings.join(', ')}</code>}
           </p>

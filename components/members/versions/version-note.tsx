@@ -5,11 +5,13 @@ import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
-import { useMemberNames } from '@/components/ui/member-names';
+import { useDisplay } from '@/components/ui/display';
+import { useMemberList } from '@/components/ui/member-names';
 import { Skeleton } from '@/components/ui/panel';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { MembersView } from '@/lib/api/members';
 import type { OverviewResponse } from '@/lib/api/overview';
+import { withRemark } from '@/lib/base/punctuation';
 import { usePermissions } from '@/lib/queries/permissions';
 import { useRootAcl } from '@/lib/queries/root-acl';
 import { type Assessment, assessVersions, isTableOld, type VersionStatus } from './assess';
@@ -30,7 +32,7 @@ export interface VersionNoteProps {
 
 /** Support and CVEs of the members' versions. It is a note: no problem, alert or status depends on it. */
 export function VersionNote({ cluster, overview, reading, isLoading }: VersionNoteProps) {
-  const { nameOf } = useMemberNames();
+  const listOf = useMemberList();
   const t = useTranslations('members.versions');
   const [isOpen, setOpen] = useState(false);
   const mayReadRoot = usePermissions(cluster.id).at('read', '/') && ['', '/'].includes(cluster.chroot);
@@ -77,9 +79,7 @@ export function VersionNote({ cluster, overview, reading, isLoading }: VersionNo
             <span>{t('noCve')} </span>
           )}
           {recommended !== null && <span>{t('upgrade', { release: recommended })} </span>}
-          {unchecked.length > 0 && (
-            <span>{t('unchecked', { members: unchecked.map(nameOf).join(', ') })} </span>
-          )}
+          {unchecked.length > 0 && <span>{t('unchecked', { members: listOf(unchecked) })} </span>}
           {usesTable && (
             <span className="text-xs text-ink-2">{t(isOld ? 'old' : 'dated', { date: tableDate })}</span>
           )}
@@ -107,11 +107,12 @@ function Status({
   readonly status: VersionStatus;
   readonly showsMembers: boolean;
 }) {
-  const { nameOf } = useMemberNames();
+  const listOf = useMemberList();
   const t = useTranslations('members.versions');
   const { kind, endedOn, productName, members } = status;
   const name = kind === 'other' ? (productName ?? '') : `ZooKeeper ${status.version}`;
-  const subject = showsMembers ? `${name} (${members.map(nameOf).join(', ')})` : name;
+  const { locale } = useDisplay();
+  const subject = showsMembers ? withRemark(name, listOf(members), locale) : name;
   return (
     <span className={cx(kind === 'ended' && 'font-medium')}>
       {endedOn === null ? t(kind, { subject }) : t('endedOn', { subject, date: endedOn })}{' '}

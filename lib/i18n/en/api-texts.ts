@@ -5,6 +5,7 @@ export const apiTexts = {
   reasons: {
     startSample: 'start the sample',
     removeSample: 'remove the sample',
+    guidedScene: 'guided scene',
     emergency: 'Emergency: {reason}',
   },
   /** Only other languages show these two, around the server's English message. */

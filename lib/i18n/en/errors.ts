@@ -217,7 +217,7 @@ export const errors = {
     next: 'Free some space where the console keeps its data, then try again.',
   },
   BUNDLED_NOT_STARTED: {
-    title: 'The bundled servers did not start',
+    title: 'The bundled ensemble did not start',
     next: 'Fix the cause, and try again. Each server’s log is in its folder below the data folder.',
   },
   DISK_FULL: {
@@ -238,7 +238,7 @@ export const errors = {
   },
   OUTCOME_UNKNOWN: {
     title: 'The outcome is unknown',
-    next: 'The console sent the request but received no answer. Check the znode before you try again.',
+    next: 'The request was sent, but no answer arrived. Check whether it took effect before you try again.',
   },
   TIMEOUT: {
     title: 'The request timed out',

@@ -190,6 +190,8 @@ export const members = {
     none: 'A member has no digest yet. Members record one every 128 transactions, unless digest.enabled is off.',
     noCommon: 'The members have no digest at the same zxid yet. Members record one every 128 transactions.',
     oldest: 'Oldest zxid with a difference',
+    refusingSeeAbove:
+      'No digests from {members}. Digests need the whitelist line above, and digest.enabled=true (the default since 3.6).',
     refusing: 'No digests from {members}. Add these lines to zoo.cfg (the second is the default since 3.6):',
   },
   findings: {

@@ -243,8 +243,8 @@ export const overview = {
     epoch: 'epoch {epoch}',
     leads: 'leader for',
     led: 'was leader for',
-    from: 'elected',
-    seenFrom: 'first seen as leader',
+    from: 'elected <time></time>',
+    seenFrom: 'first seen as leader <time></time>',
     without: 'after {time} without a leader',
     withoutAtMost: 'after at most {time} without a leader',
     cause: {

@@ -7,6 +7,7 @@ export const apiTexts: Translation<typeof source> = {
   reasons: {
     startSample: '启动示例',
     removeSample: '移除示例',
+    guidedScene: '引导场景',
     emergency: '紧急变更：{reason}',
   },
   original: '错误详情（英文）',

@@ -33,7 +33,7 @@ export const console = {
   },
   columns: {
     cluster: '集群',
-    session: '会话',
+    session: '会话状态',
     sessions: '会话数',
     probeSessions: '探测会话数',
     watches: '监听数',

@@ -50,7 +50,10 @@ export const errors: Translation<typeof source> = {
   CLUSTER_NOT_EDITABLE: { title: '此集群不能在页面上修改', next: '请修改配置文件或命令行参数。' },
   UNKNOWN_QUESTION: { title: '此问题已无需确认', next: '已有人确认，或控制台已识别出集群。' },
   CLUSTER_EXISTS: { title: '集群已存在', next: '请使用已有的集群，或修改 ID 或地址。' },
-  CLUSTER_BUSY: { title: '集群正忙', next: '请等待任务和滚动重启结束，或手动停止。' },
+  CLUSTER_BUSY: {
+    title: '集群正忙',
+    next: '此集群上有任务或滚动重启正在执行。请等它结束，或先停止它，再重试。',
+  },
   SECRET_REQUIRED: { title: '缺少密码或密钥', next: '请填写。已保存的密码和密钥不会发往新地址。' },
   UNKNOWN_USER: { title: '用户不存在', next: removed },
   USER_EXISTS: { title: '用户名已存在', next: '请更换用户名。' },
@@ -112,7 +115,7 @@ export const errors: Translation<typeof source> = {
   },
   NOT_KEPT: { title: '控制台无法写入磁盘', next: freeSpace },
   BUNDLED_NOT_STARTED: {
-    title: '内置服务器启动失败',
+    title: '内置集群启动失败',
     next: '请排除原因后重试。各服务器的日志在数据目录下对应的子目录中。',
   },
   DISK_FULL: { title: '控制台的磁盘已满', next: `${unchanged}${freeSpace}` },
@@ -125,7 +128,10 @@ export const errors: Translation<typeof source> = {
     next: '请重新开始。如果记录器的数据不是最新的，控制台会改从服务器读取。',
   },
   DISCONNECTED: { title: '控制台未连接到集群', next: '请求未发出。控制台会不断重连，连接状态见顶栏。' },
-  OUTCOME_UNKNOWN: { title: '结果未知', next: '请求已发出，但没有收到响应。请先检查节点，再重试。' },
+  OUTCOME_UNKNOWN: {
+    title: '结果未知',
+    next: '请求已发出，但没有收到响应。请先确认操作是否已生效，再决定是否重试。',
+  },
   TIMEOUT: { title: '请求超时', next: '服务器响应缓慢或无响应。请重试，或到“概览”查看服务器状态。' },
   WORD_REFUSED: { title: '服务器未开放此命令', next: '如需开放，请在服务器配置中加入下面一行，然后重启：' },
   MEMBER_UNREACHABLE: {

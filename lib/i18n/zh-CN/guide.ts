@@ -23,7 +23,7 @@ export const guide: Translation<typeof source> = {
   scenes: {
     lock: {
       title: '停掉持锁的程序',
-      summary: '排在后面的自动获得锁。',
+      summary: '下一个排队的程序自动获得锁。',
       what: '三个示例 worker 要生成同一份报表，拿到锁的才能执行。如果它持锁期间挂了怎么办？点击按钮会终止持锁的 worker，模拟进程崩溃。',
       watch: 'nightly-report 这把锁：现在谁持有，下一个轮到谁？',
       act: '停掉持锁的程序',
@@ -62,7 +62,7 @@ export const guide: Translation<typeof source> = {
       moments: {
         stopped: {
           waits: '正在杀掉 Leader 进程',
-          done: '已杀掉 {member}（epoch {epoch} 的 Leader）。',
+          done: '已杀掉 Leader {member} 的进程（epoch {epoch}）。',
         },
         elected: {
           waits: '其余服务器正在选举',
@@ -100,10 +100,10 @@ export const guide: Translation<typeof source> = {
       title: '失去多数派',
       summary: '多数派恢复前，集群停止服务。',
       what: '三台投票服务器允许一台故障。如果两台同时故障呢？点击按钮会杀掉其中两台的进程，10 秒后重启。期间控制台和其他程序一样，也会断开连接。',
-      watch: '“概览”页顶部：会说明出了什么问题、如何处理。',
+      watch: '留意“概览”页顶部的故障说明和处理建议。',
       act: '停掉两台投票服务器',
       moments: {
-        stopped: { waits: '正在杀掉两台投票服务器的进程', done: '已杀掉 {first} 和 {second}。' },
+        stopped: { waits: '正在杀掉两台投票服务器的进程', done: '已杀掉 {first} 和 {second} 的进程。' },
         refuses: {
           waits: '等待剩下的投票服务器察觉',
           done: '{member} 仍在运行，但拒绝所有客户端连接：三台只剩一台，不足多数派。',
@@ -121,7 +121,7 @@ export const guide: Translation<typeof source> = {
       title: '让磁盘变慢',
       summary: '一块盘慢没有影响，两块盘慢拖累所有客户端。',
       what: '每台服务器都要先把变更写入磁盘再确认。点击按钮会让一台 Follower 的磁盘变慢 12 秒，再让第二台也变慢。期间控制台持续写入并测量耗时。',
-      watch: '“概览”页顶部：约 10 秒后会指出哪块磁盘慢。',
+      watch: '留意“概览”页顶部：约 10 秒后会指出哪块磁盘慢。',
       act: '让磁盘变慢',
       moments: {
         before: { waits: '正在测量写入耗时', done: '单次写入耗时 {ms}。' },

@@ -161,7 +161,7 @@ export const members: Translation<typeof source> = {
     packetsHint: '从服务器启动或重置统计时算起，含控制台的数据包',
     perHost: '单主机连接上限',
     noLimit: '不限',
-    outstanding: '待处理请求',
+    outstanding: '排队请求',
     received: '收包数',
     sent: '发包数',
     znodes: '节点数',
@@ -188,6 +188,8 @@ export const members: Translation<typeof source> = {
     none: '有服务器还没有生成 digest。只要没有关闭 digest.enabled，服务器每 128 个事务会记录一次。',
     noCommon: '各服务器还没有同一 zxid 上的 digest。服务器每 128 个事务记录一次。',
     oldest: '最早出现差异的 zxid',
+    refusingSeeAbove:
+      '{members} 未上报 digest。需要上方的白名单配置，以及 digest.enabled=true（从 3.6 起是默认值）。',
     refusing: '{members} 未上报 digest。请在 zoo.cfg 中添加以下配置（第二行从 3.6 起是默认值）：',
   },
   findings: {
@@ -210,7 +212,7 @@ export const members: Translation<typeof source> = {
       link: '{member} 网络较慢：磁盘不慢，但返回 ACK 耗时 {value} ms，其他服务器为 {others} ms。',
       queue: '{member} 接收较慢：Leader 上平均有 {value} 个数据包排队等待发给它。',
       behind: '{member} 比数据最新的服务器落后 {value}。',
-      outstanding: '{member} 有 {value} 个待处理请求。',
+      outstanding: '{member} 有 {value} 个请求在排队。',
     },
     fsyncColumn: 'fsync',
     fsyncHint: '事务日志刷盘的平均耗时',

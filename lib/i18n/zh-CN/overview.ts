@@ -44,7 +44,7 @@ export const overview: Translation<typeof source> = {
       standaloneUp: '只有这一台服务器，一旦故障，服务就会中断。',
       safe: '任意 {canLose, plural, other {#}} 台投票服务器故障，仍可正常写入。',
       noSpare: '再有 1 台投票服务器故障，就无法写入。',
-      degraded: '再有 {canLose, plural, other {#}} 台投票服务器故障，仍可正常写入。',
+      degraded: '即使再有 {canLose, plural, other {#}} 台投票服务器故障，仍可正常写入。',
       partly:
         '{canLose, plural, =0 {无法确定能容忍几台投票服务器故障} other {至少可容忍 # 台投票服务器故障}}。控制台{unknown, plural, =0 {无法逐一确认投票服务器} other {无法确认 # 台投票服务器}}的状态。',
       assumed:
@@ -91,15 +91,15 @@ export const overview: Translation<typeof source> = {
   },
   criteria: {
     label: '健康检查项',
-    notChecked: '未检查：{names}。',
+    notChecked: '尚未检查：{names}。',
     names: {
       progress: '请求处理',
-      agreement: '数据一致',
-      stability: '选举稳定',
+      agreement: '数据一致性',
+      stability: '选举稳定性',
       admission: '会话接入',
       tolerance: '容错能力',
     },
-    states: { met: '满足', failed: '不满足', unchecked: '未检查' },
+    states: { met: '正常', failed: '异常', unchecked: '未检查' },
     because: {
       problem: '详见下方的问题列表。',
       notRead: '部分服务器尚未响应。',
@@ -109,7 +109,7 @@ export const overview: Translation<typeof source> = {
       probeCompletes: '控制台的延迟探测能正常完成，说明写入没有卡住。',
       nothingWaits: '服务器上没有请求积压。',
       requestsWait: '有请求在排队，zxid 也没有增长。可通过延迟探测确认请求能否完成。',
-      queueUnread: '服务器都没有上报待处理请求数。可通过延迟探测确认请求能否完成。',
+      queueUnread: '服务器都没有上报排队请求数。可通过延迟探测确认请求能否完成。',
       // Agreement
       sameDigests: '在同一 zxid 上，各服务器的 digest 一致。',
       sameCounts:
@@ -236,20 +236,20 @@ export const overview: Translation<typeof source> = {
     epoch: 'epoch {epoch}',
     leads: '已担任',
     led: '任期',
-    from: '当选于',
-    seenFrom: '首次发现当选于',
+    from: '<time></time> 当选',
+    seenFrom: '<time></time> 首次观测到其为 Leader',
     without: '此前有 {time}没有 Leader',
     withoutAtMost: '此前最多有 {time}没有 Leader',
     cause: {
       ended: '{leader} 的进程已退出。',
-      restarted: '{leader} 发生了重启。',
-      hung: '{known, select, no {{leader} 卡住了。} range {{leader} 卡住了 {least}到 {most}。} other {{leader} 卡住了 {most}。}}',
+      restarted: '{leader} 重启过。',
+      hung: '{known, select, no {{leader} 卡住了。} range {{leader} 卡住了 {least}～{most}。} other {{leader} 卡住了 {most}。}}',
       cutOff:
-        '{known, select, no {{leader} 当时无法连接。} range {{leader} 有 {least}到 {most}无法连接。} other {{leader} 有 {most}无法连接。}}',
+        '{known, select, no {{leader} 当时无法连接。} range {{leader} 有 {least}～{most}无法连接。} other {{leader} 有 {most}无法连接。}}',
       lostQuorum: '{leader} 与多数派失去联系。',
     },
     noWrites:
-      '{known, select, exactly {写入中断 {most}。} least {写入中断至少 {least}。} most {写入中断最多 {most}。} other {写入中断 {least}到 {most}。}}',
+      '{known, select, exactly {写入中断 {most}。} least {写入至少中断 {least}。} most {写入最多中断 {most}。} other {写入中断 {least}～{most}。}}',
     measuredHint: '由新 Leader 测得',
     seenHint: '由控制台测得。在 Leader 上开放 mntr，可得到准确时间。',
   },

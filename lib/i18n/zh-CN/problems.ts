@@ -10,7 +10,7 @@ export const targetFailure =
   '{why, select, status {返回 HTTP 状态码 {code}} refused {端口拒绝连接} noAddress {主机名无法解析} timeout {响应超时} tls {TLS 连接失败（{code}）} login {邮件服务器拒绝登录} rejected {邮件服务器拒收（{code}）} proxyFailed {无法使用代理 {proxy}（{code}）} proxyRefused {代理 {proxy} 拒绝了请求，HTTP 状态码 {code}} proxyOrTarget {目标或代理 {proxy} 返回 HTTP 状态码 {code}} other {连接失败（{code}）}}';
 
 const beforeStart =
-  '{start, select, compare {这台服务器上可能有一些写入，是正在提供服务的服务器所没有的。启动或修复前，请按恢复向导备份它的数据目录并做对比。} rebuild {不要启动或修复这台服务器：正在提供服务的服务器已丢失数据，它可能存有唯一的副本。} inspect {启动或修复前，请按恢复向导备份并检查所有服务器的数据目录。} other {}}';
+  '{start, select, compare {这台服务器上可能有写入尚未同步到正在提供服务的服务器。启动或修复前，请按恢复向导备份它的数据目录并做对比。} rebuild {不要启动或修复这台服务器：正在提供服务的服务器已丢失数据，它可能存有唯一的副本。} inspect {启动或修复前，请按恢复向导备份并检查所有服务器的数据目录。} other {}}';
 
 const task = {
   is: '后台任务 {target} {how, select, hanging {已卡住} other {持续失败{cause, select, stored {：无法读取已存储的数据（{what}）} code {（{what}）} other {}}}}',

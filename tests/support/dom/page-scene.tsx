@@ -19,8 +19,8 @@ export interface PageScene {
  * Pages in jsdom whose requests and event stream reach the real routes, services and one of our servers, all in this
  * process. Give each file its own cluster id: the browser's modules keep some state by cluster.
  */
-export function pageScene(id: string, options?: HostOptions): PageScene {
-  const scene = serviceScene(id, (port) => [cluster(id, [port], options)]);
+export function pageScene(id: string, options?: HostOptions, morePorts = (): number[] => []): PageScene {
+  const scene = serviceScene(id, (port) => [cluster(id, [port, ...morePorts()], options)]);
   let routes: RouteServer;
   beforeAll(async () => {
     // The first render can block this process, and so the server, for longer than a handshake may take.

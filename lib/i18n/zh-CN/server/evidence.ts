@@ -23,7 +23,7 @@ export const evidence: Translation<typeof source> = {
     ownVoters: '{member} 配置的投票服务器：{voters}',
     zxidAdvanced: '{member} 的 zxid 从 {from} 增长到 {to}',
     zxidStill: '{member} 的 zxid 已有 {seconds, number} 秒没有变化',
-    outstanding: '{member} 有 {count, plural, other {#}} 个待处理请求',
+    outstanding: '{member} 有 {count, plural, other {#}} 个请求在排队',
     probeWaits: '控制台对 {member} 的延迟探测已有 {seconds, number} 秒无响应',
     noLogWrites: '{member} 在 {seconds, number} 秒内一直在处理写入，却一次 fsync 都没有完成',
     zxidBack: 'zxid 从 {from} 回退到 {to}',
@@ -302,7 +302,7 @@ export const evidence: Translation<typeof source> = {
       fix: '请修正地址或释放端口，再重启服务器。',
     },
     clientPort: {
-      name: '没有在这个地址上监听客户端连接',
+      name: '服务器未在这个地址监听客户端连接',
       check:
         '检查这台服务器 zoo.cfg 中的 clientPort、clientPortAddress，以及它的 server.N 配置中“;”之后的部分。在所在主机上执行“ss -ltn”，可列出正在监听的端口。',
       fix: '请修正 zoo.cfg 中的 clientPort 和 clientPortAddress，再重启服务器。',

@@ -8,7 +8,7 @@ export const figures: Translation<typeof source> = {
   approximate_data_size: '数据量',
   num_alive_connections: '连接数',
   global_sessions: '会话数',
-  outstanding_requests: '待处理请求数',
+  outstanding_requests: '排队请求数',
   open_file_descriptor_count: '打开文件数',
   synced_followers: '已同步的 Follower 数',
   synced_observers: '已同步的 Observer 数',
