@@ -28,7 +28,7 @@ type EnsemblePart = ComponentType<{ readonly cluster: string; readonly overview:
 
 /** The parts that belong to other pages. */
 export interface OverviewParts {
-  readonly Actions: ComponentType<{ readonly cluster: string }>;
+  readonly Actions: ComponentType<{ readonly cluster: string; readonly isCalm: boolean }>;
   readonly Restart: EnsemblePart;
   readonly Picture: EnsemblePart;
   readonly Members: EnsemblePart;
@@ -76,7 +76,7 @@ function OverviewBody({
     <>
       <div className="overflow-clip rounded-base border border-line bg-surface">
         <VerdictLine cluster={cluster} overview={overview}>
-          <parts.Actions cluster={cluster} />
+          {(isCalm) => <parts.Actions cluster={cluster} isCalm={isCalm} />}
         </VerdictLine>
         {overview.availability && (
           <AvailabilityStrip cluster={cluster} availability={overview.availability} />

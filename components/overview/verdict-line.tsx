@@ -29,8 +29,8 @@ const styles = {
 export interface VerdictLineProps {
   readonly cluster: string;
   readonly overview: OverviewResponse;
-  /** An action that gives way to any trouble. */
-  readonly children?: ReactNode;
+  /** Renders actions. Those that can wait give way to any trouble. */
+  readonly children?: (isCalm: boolean) => ReactNode;
 }
 
 /** ZooKeeper's own verdict: whether it works, and how many voters may fail. */
@@ -116,7 +116,7 @@ export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
         </p>
       )}
       <RecoveryLink cluster={cluster} problems={overview.problems} />
-      {box === '' && children}
+      {children?.(box === '')}
       {isOpen && <VerdictEvidence overview={overview} />}
     </section>
   );

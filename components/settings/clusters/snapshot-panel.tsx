@@ -16,6 +16,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { snapshotUploadBytesMax } from '@/lib/api/limits';
 import type { ManagedClustersResponse } from '@/lib/api/managed-clusters';
 import { formatBytes } from '@/lib/base/format';
+import { formatSentences } from '@/lib/base/punctuation';
 import { pagePaths } from '@/lib/queries/paths';
 import { preloadCluster } from '@/lib/queries/settings';
 import { snapshotId, useSnapshotClosing, useSnapshotUpload } from '@/lib/queries/snapshots';
@@ -66,7 +67,7 @@ export function SnapshotPanel({ clusters, block }: ManagedClustersResponse) {
               {open === undefined ? t('title') : t.rich('isOpen', { link })}
             </h2>
             <p className="text-xs text-ink-3">
-              {t(open === undefined ? 'what' : 'replaces', { limit })} {t('who')}
+              {formatSentences([t(open === undefined ? 'what' : 'replaces', { limit }), t('who')], locale)}
             </p>
           </div>
           {block !== 'turnedOff' && (

@@ -12,7 +12,7 @@ import { useBundled } from '@/lib/queries/start';
 import { StopBundled } from './stop-bundled';
 
 /** The next steps on the first page of a console that was started without a configuration file. */
-export function StarterActions({ cluster }: { readonly cluster: string }) {
+export function StarterActions({ cluster, isCalm }: { readonly cluster: string; readonly isCalm: boolean }) {
   const t = useTranslations('settings.clusters');
   const { mayChangeSettings } = useVisitor();
   const source = useCluster(cluster)?.source;
@@ -20,10 +20,12 @@ export function StarterActions({ cluster }: { readonly cluster: string }) {
   return (
     <>
       {source === 'bundled' && <StopAndLeave />}
-      <Link href={pagePaths.addCluster()} className={buttonClass()}>
-        <Plus aria-hidden size={14} />
-        {t('add')}
-      </Link>
+      {isCalm && (
+        <Link href={pagePaths.addCluster()} className={buttonClass()}>
+          <Plus aria-hidden size={14} />
+          {t('add')}
+        </Link>
+      )}
     </>
   );
 }

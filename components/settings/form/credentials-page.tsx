@@ -2,12 +2,13 @@
 
 import { useQueryClient } from '@tanstack/react-query';
 import { useRouter, useSearchParams } from 'next/navigation';
-import { useTranslations } from 'use-intl';
+import { useLocale, useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import type { ManagedCluster } from '@/lib/api/managed-clusters';
+import { formatSentences } from '@/lib/base/punctuation';
 import { pagePaths } from '@/lib/queries/paths';
 import { forgetReads, useConfigurationStatus, useManagedClusters, useReload } from '@/lib/queries/settings';
 import { ConfigurationPanel } from '../clusters/configuration-panel';
@@ -23,6 +24,7 @@ export function CredentialsPage({ id, path }: { readonly id: string; readonly pa
   const t = useTranslations('settings');
   const readable = useReadablePath();
   const query = useManagedClusters();
+  const locale = useLocale();
   const isFull = useSearchParams().get('form') === 'full';
   const cluster = query.data?.clusters.find((one) => one.id === id && one.inactive !== 'overridden');
   return (
@@ -40,7 +42,10 @@ export function CredentialsPage({ id, path }: { readonly id: string; readonly pa
         return (
           <>
             <p className="max-w-prose wrap-anywhere text-ink-2">
-              {t('credentials.form', { path: readable(path) })} {!isEditable && t('credentials.copy')}
+              {formatSentences(
+                [t('credentials.form', { path: readable(path) }), !isEditable && t('credentials.copy')],
+                locale,
+              )}
             </p>
             {isFull ? (
               <ClusterForm {...target} hosts={hosts} />

@@ -41,7 +41,7 @@ export const connect: Translation<typeof source> = {
       '已连接的客户端会断开，数据保留。重启控制台后也不会自动启动，需要时可在“添加集群”页面再次启动。',
     stopped: '内置{kind, select, single {服务器} other {集群}}已停止',
     failures: {
-      portTaken: '端口 {port} 已被其他程序占用，而内置服务器的端口不能更改。请停止占用端口的程序后重试。',
+      portTaken: '端口 {port} 已被其他程序占用，而内置集群的端口不能更改。请停止占用端口的程序后重试。',
       folderInUse: '另一台服务器（进程 {pid}）正在使用目录 {folder}。请先停止该进程再重试。',
     },
   },
