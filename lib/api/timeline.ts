@@ -43,10 +43,12 @@ export const noteReply = z.object({ note });
 
 const when = {
   at: epochMs,
-  /** Null for an instantaneous or ongoing event. */
+  /** Null for an instantaneous or ongoing event. See also `isEndUnknown`. */
   until: epochMs.nullable(),
   /** Whether the event is ongoing. */
   lasts: z.boolean(),
+  /** The console did not observe its end. `until` is then null, or the last time at which it was observed. */
+  isEndUnknown: z.boolean().optional(),
   /** The id of the rolling restart that caused the event. Pages list such events below that restart. */
   partOf: z.string().optional(),
 };

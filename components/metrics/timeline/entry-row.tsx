@@ -9,14 +9,13 @@ import { ClientName } from '@/components/clients/client-name';
 import { IconButton } from '@/components/ui/button';
 import { ChangeRow, ChangeRows } from '@/components/ui/change-row';
 import { cx } from '@/components/ui/cx';
-import { useDisplay } from '@/components/ui/display';
 import { useReadableText } from '@/components/ui/readable-path';
 import { VisibleText } from '@/components/ui/visible-text';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Note, TimelineEntry } from '@/lib/api/timeline';
-import { formatDuration } from '@/lib/base/format';
 import { useChangePreview } from '@/lib/queries/change-previews';
 import { pagePaths } from '@/lib/queries/paths';
+import { useDurationText } from './use-duration-text';
 import { useTimelineEntryText } from './use-entry-text';
 
 export interface EntryRowsProps {
@@ -79,14 +78,11 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
   const t = useTranslations('timeline');
   const readableText = useReadableText();
   const { cluster, pinnedAt } = list;
-  const { locale } = useDisplay();
   const { action, subject, detail, who } = useTimelineEntryText()(entry);
   const [isOpen, setOpen] = useState(false);
-  const { kind, at, until, lasts } = entry;
+  const { kind, at } = entry;
   const parts = kind === 'restart' ? partsOf(entry.restart.id, list.parts) : [];
-  const duration = lasts
-    ? t('lasts')
-    : until !== null && t('lastedFor', { duration: formatDuration(until - at, locale) });
+  const duration = useDurationText('row')(entry);
   const change = kind === 'change' ? entry.change : kind === 'deletion' ? entry.deletion : null;
   const isUndone = change !== null && change.undoneBy !== null;
   const isSentence = change === null && kind !== 'member';

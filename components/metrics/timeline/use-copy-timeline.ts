@@ -5,8 +5,9 @@ import { useDisplay } from '@/components/ui/display';
 import { useToast } from '@/components/ui/toast';
 import { copyText } from '@/components/ui/values';
 import type { TimelineResponse } from '@/lib/api/timeline';
-import { formatAbsolute, formatDuration } from '@/lib/base/format';
+import { formatAbsolute } from '@/lib/base/format';
 import { markdownLink, markdownTable } from './markdown';
+import { useDurationText } from './use-duration-text';
 import { useTimelineEntryText } from './use-entry-text';
 
 /** Copies the shown entries as Markdown, oldest first, with a link to the same range. */
@@ -17,14 +18,14 @@ export function useCopyTimeline(
   const t = useTranslations('timeline');
   const { locale, zone } = useDisplay();
   const describeEntry = useTimelineEntryText();
+  const durationOf = useDurationText('column');
   const toast = useToast();
   const clock = (at: number) => formatAbsolute(at, locale, zone).replace(/\.\d{3}(?!\d)/, '');
   const text = (): string => {
     const rows = [...entries].reverse().map((entry) => {
       const { what, detail, who } = describeEntry(entry);
-      const { at, until, lasts } = entry;
-      const duration = lasts ? t('lasts') : until === null ? '' : formatDuration(until - at, locale);
-      return [clock(at), duration, detail === null ? what : `${what} (${detail})`, who ?? ''];
+      const event = detail === null ? what : t('withDetail', { what, detail });
+      return [clock(entry.at), durationOf(entry) ?? '', event, who ?? ''];
     });
     const heads = [t('from'), t('lasted'), t('what'), t('who')];
     // Pin the end of the range, even if the page follows the current time.

@@ -5,7 +5,7 @@ import { actionKindOf, routeOf, useChangeAction, type ChangeAction } from '@/com
 import { useDisplay } from '@/components/ui/display';
 import { useMemberNames } from '@/components/ui/member-names';
 import { useProblemText } from '@/components/ui/problem-text';
-import { useFaultSentence } from '@/components/ui/server-text';
+import { useFaultSentence, useReasonText } from '@/components/ui/server-text';
 import { itemUnitOf } from '@/lib/api/job-kinds';
 import { leaderChangeValues } from '@/lib/api/departure-figures';
 import type { LeaderTerm, MemberRole } from '@/lib/api/overview';
@@ -112,11 +112,12 @@ function useEntryParts(): (entry: TimelineEntry) => Parts {
 function useDepartureText(): (term: LeaderTerm, before: string | null) => string | null {
   const { locale } = useDisplay();
   const t = useTranslations('overview.terms');
+  const own = useTranslations('timeline');
   return ({ departure }, before) => {
     if (departure === null || before === null) return null;
     const { cause, writes } = leaderChangeValues(departure, before, locale);
     const why = t(`cause.${departure.cause}`, cause);
-    return writes !== null ? `${why} ${t('noWrites', writes)}` : why;
+    return writes !== null ? own('sentences', { first: why, second: t('noWrites', writes) }) : why;
   };
 }
 
@@ -153,12 +154,13 @@ function useMemberParts(): (entry: MemberEntry) => Parts {
 
 function useChangeDetail(): (change: Change) => string | null {
   const t = useTranslations('timeline');
+  const reasonText = useReasonText();
   return ({ kind, outcome, items, undoes, reason, copy }) => {
     const notes = [
       items !== null && copy === undefined && t(itemUnitOf(kind), { count: items }),
       outcome !== 'done' && t(`change.${outcome}`),
       undoes !== null && t('change.undo'),
-      reason,
+      reasonText(reason),
     ];
     return notes.filter((note) => typeof note === 'string' && note !== '').join(' · ') || null;
   };

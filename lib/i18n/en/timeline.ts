@@ -25,6 +25,9 @@ export const timeline = {
   cut: 'Older events of these types are not shown: {kinds}. Choose a shorter range to see them.',
   lasts: 'Ongoing',
   lastedFor: 'Lasted {duration}',
+  lastedBriefly: 'Less than 1 s',
+  lastedAtLeast: 'Lasted at least {duration}',
+  endUnknown: 'End not observed',
   from: 'Start',
   lasted: 'Duration',
   what: 'Event',
@@ -35,6 +38,8 @@ export const timeline = {
   copied: 'Timeline copied',
   copyFailed: 'The browser blocked access to the clipboard',
   entry: '{action}: {subject}',
+  withDetail: '{what} ({detail})',
+  sentences: '{first} {second}',
   labels: {
     election: 'Election',
     away: 'Member down',
@@ -53,7 +58,7 @@ export const timeline = {
   },
   is: {
     elected: '{leader} became leader',
-    role: 'Now {role}',
+    role: 'Changed to {role}',
     setBack: 'The cluster’s zxid went backwards',
     lossAcknowledged: 'A user acknowledged the loss of data as intended',
     lossReopened: 'A user undid the acknowledgement of the loss of data',

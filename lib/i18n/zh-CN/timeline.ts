@@ -26,6 +26,9 @@ export const timeline: Translation<typeof source> = {
   cut: '以下类型的较早事件未显示：{kinds}。缩短时间范围即可查看。',
   lasts: '持续中',
   lastedFor: '持续 {duration}',
+  lastedBriefly: '不到 1 秒',
+  lastedAtLeast: '至少持续 {duration}',
+  endUnknown: '结束时间未知',
   from: '开始时间',
   lasted: '持续时间',
   what: '事件',
@@ -36,6 +39,8 @@ export const timeline: Translation<typeof source> = {
   copied: '已复制时间线',
   copyFailed: '浏览器不允许访问剪贴板',
   entry: '{action}：{subject}',
+  withDetail: '{what}（{detail}）',
+  sentences: '{first}{second}',
   labels: {
     election: '选举',
     away: '服务器离线',
@@ -54,11 +59,11 @@ export const timeline: Translation<typeof source> = {
   },
   is: {
     elected: '{leader} 当选 Leader',
-    role: '当前角色：{role}',
+    role: '变为：{role}',
     setBack: '集群的 zxid 发生回退',
     lossAcknowledged: '用户已确认此次数据丢失符合预期',
     lossReopened: '用户撤销了对数据丢失的确认',
-    console: '控制台当时没有会话',
+    console: '控制台连接中断',
   },
   restart: {
     running: '目前已重启 {done, number}/{total, number} 台服务器',

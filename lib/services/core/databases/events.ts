@@ -17,6 +17,18 @@ interface EventRow {
   readonly after: string | null;
 }
 
+/** `isEndUnknown` is set on the start of an outage whose end the console did not observe. */
+export type StoredEvent = ClusterEvent & { readonly isEndUnknown?: boolean };
+
+/** Stored as `after`, which the start of an outage does not use otherwise. */
+const endUnknown = 'endUnknown';
+const outageKinds = `kind IN ('memberDown', 'memberUp', 'sessionLost', 'sessionBack')`;
+
+const eventOf = ({ before, after, ...row }: EventRow): StoredEvent =>
+  after === endUnknown
+    ? { ...row, from: before, to: null, isEndUnknown: true }
+    : { ...row, from: before, to: after };
+
 export interface EventRange {
   readonly from: number;
   readonly to: number;
@@ -40,16 +52,55 @@ export class EventStore {
     }
   }
 
+  /** Returns the outages without an end: their row by member, or by null for the console's session. */
+  openOutages(cluster: string): Map<string | null, number> {
+    const rows = this.select<EventRow & { readonly id: number }>(
+      `SELECT max(rowid) AS id, kind, member, after FROM events WHERE cluster = ? AND ${outageKinds} GROUP BY member`,
+      [cluster],
+    );
+    const open = rows.filter(
+      ({ kind, after }) => (kind === 'memberDown' || kind === 'sessionLost') && after !== endUnknown,
+    );
+    return new Map(open.map(({ member, id }) => [member, id]));
+  }
+
+  /** Closes one of `openOutages` without giving it an end. */
+  markEndUnknown(row: number): void {
+    try {
+      reportedWrite('events', () =>
+        this.db.prepare('UPDATE events SET after = ? WHERE rowid = ?').run(endUnknown, row),
+      );
+    } catch (error) {
+      this.onError(error);
+    }
+  }
+
   /** Newest first. Returns an empty list after a database error. */
   list(cluster: string, range: EventRange): ClusterEvent[] {
+    return this.listStored(cluster, range).map(({ isEndUnknown: _, ...event }) => event);
+  }
+
+  /** Like `list`, with `isEndUnknown`. */
+  listStored(cluster: string, { from, to, limit }: EventRange): StoredEvent[] {
+    return this.select<EventRow>(
+      `SELECT at, kind, member, before, after FROM events
+       WHERE cluster = ? AND at >= ? AND at <= ? ORDER BY at DESC, rowid DESC LIMIT ?`,
+      [cluster, from, to, limit],
+    ).map(eventOf);
+  }
+
+  /** Returns the first start or end of an outage after `from`, for each member and for the console's session. */
+  nextOutageEvents(cluster: string, from: number, to: number): StoredEvent[] {
+    return this.select<EventRow>(
+      `SELECT min(at) AS at, kind, member, before, after FROM events
+       WHERE cluster = ? AND at > ? AND at <= ? AND ${outageKinds} GROUP BY member`,
+      [cluster, from, to],
+    ).map(eventOf);
+  }
+
+  private select<Row>(sql: string, values: readonly (string | number)[]): Row[] {
     try {
-      const rows = this.db
-        .prepare(
-          `SELECT at, kind, member, before, after FROM events
-           WHERE cluster = ? AND at >= ? AND at <= ? ORDER BY at DESC, rowid DESC LIMIT ?`,
-        )
-        .all(cluster, range.from, range.to, range.limit) as EventRow[];
-      return rows.map(({ before, after, ...row }) => ({ ...row, from: before, to: after }));
+      return this.db.prepare(sql).all(...values) as Row[];
     } catch (error) {
       this.onError(error);
       return [];

@@ -4,7 +4,7 @@ import { memberName, type Member } from '@/lib/base/connection-string';
 import { memberUrlOf } from '@/lib/base/member-url';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
-import { perCluster } from '@/lib/config/per-cluster';
+import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { waitAtMost } from '@/lib/config/wait-at-most';
 import { futureFrom } from '@/lib/config/retention-clock';
@@ -24,6 +24,7 @@ import { EventStore } from '../databases/events';
 import { TermStore } from '../databases/terms';
 import { AddressWatch } from './address-watch';
 import { EnsembleHistory } from './ensemble-history';
+import { settleInheritedOutages } from './inherited-outages';
 import { LastMinute } from './last-minute';
 import { listWatch } from './list-watch';
 import { advanceMemberRow, firstRow, type MemberRow } from './member-row';
@@ -253,6 +254,10 @@ function makeProber(settings: ClusterSettings): Prober {
       if (event.member !== null) logEvent(settings.id, event);
     }
   };
+  // The stored events of a cluster that has ended may be those of its successor.
+  const settleOutage = hasEnded(settings)
+    ? null
+    : settleInheritedOutages(events, settings.id, settings.members.map(memberName));
   const monitors = latestMonitors(settings);
   const history = ensembleHistoryOf(settings);
   const harm = harmRecordOf(settings);
@@ -308,6 +313,7 @@ function makeProber(settings: ClusterSettings): Prober {
     probe,
     onEvents: record,
     onReading: (member, reading) => {
+      settleOutage?.(member, reading);
       noteMemberVersion(settings.id, member, reading.version);
       history.add(member, reading);
       harm.addReading(member, reading);
@@ -317,11 +323,15 @@ function makeProber(settings: ClusterSettings): Prober {
     },
     onRead: (at) => readingListeners(settings.id).notify(at),
   });
-  noteSession(session, prober);
+  noteSession(session, prober, () => {
+    const row = hasEnded(settings) ? undefined : events.openOutages(settings.id).get(null);
+    if (row !== undefined) events.markEndUnknown(row);
+  });
   return prober;
 }
 
-function noteSession(session: ClusterSession, prober: Prober): void {
+/** `onGivenUp` is called when a lost session is closed, so that nothing observes the end of that outage. */
+function noteSession(session: ClusterSession, prober: Prober, onGivenUp: () => void): void {
   let connected: boolean | null = null;
   session.onChange((view) => {
     const state = view.state === 'connected' || view.state === 'readOnly';
@@ -334,6 +344,7 @@ function noteSession(session: ClusterSession, prober: Prober): void {
       prober.probeEarly();
     }
     if (regained) prober.note({ ...event, kind: 'sessionBack', from: null, to: view.member });
+    if (connected === false && view.state === 'idle') onGivenUp();
     if (state) connected = true;
     else if (lost) connected = false;
   });

@@ -1,6 +1,7 @@
+import { z } from 'zod';
 import { withoutReasoning } from '@/lib/api/causes';
 import { subjectOf } from '@/lib/api/problem-kinds';
-import { problem as storedProblem } from '@/lib/api/problems';
+import { problem as problemSchema } from '@/lib/api/problems';
 import { parseStored } from '@/lib/base/stored-json';
 
 import type { Period } from './periods';
@@ -19,10 +20,13 @@ interface PeriodRow {
   readonly problem: string;
 }
 
-const periodOf = ({ problem, ...row }: PeriodRow): Period => ({
-  ...row,
-  problem: parseStored(storedProblem, problem, 'problem'),
-});
+const storedProblem = problemSchema.extend({ isEndUnknown: z.boolean().optional() });
+
+function periodOf({ problem: text, ...row }: PeriodRow): Period {
+  const { isEndUnknown, ...problem } = parseStored(storedProblem, text, 'problem');
+  return { ...row, problem, ...(isEndUnknown === true && { isEndUnknown }) };
+}
+
 const columns = 'began, seen, ended, problem';
 
 export class PeriodStore {
@@ -39,7 +43,7 @@ export class PeriodStore {
        ON CONFLICT (cluster, began, kind, member) DO UPDATE SET
          seen = excluded.seen, ended = excluded.ended, problem = excluded.problem`,
     );
-    for (const { problem, began, seen, ended } of periods)
+    for (const { problem, began, seen, ended, isEndUnknown } of periods)
       statement.run(
         ...[
           cluster,
@@ -48,7 +52,7 @@ export class PeriodStore {
           subjectOf(problem) ?? '',
           seen,
           ended,
-          JSON.stringify(withoutReasoning(problem)),
+          JSON.stringify({ ...withoutReasoning(problem), isEndUnknown }),
         ],
       );
   }

@@ -12,6 +12,8 @@ export interface Period {
   readonly seen: number;
   /** When it was last found, set once a diagnosis no longer finds it. Null while it lasts. */
   readonly ended: number | null;
+  /** It was ongoing when the console stopped observing, so it may have lasted beyond `ended`. */
+  readonly isEndUnknown?: boolean;
 }
 
 /** A problem that comes back within this time continues its period. */
@@ -69,7 +71,7 @@ export function trackPeriods(
   const ongoing = found.map((problem): Period => {
     const before = known.get(keyOf(problem));
     if (before !== undefined)
-      return { ...before, problem: worse(before.problem, problem), seen: now, ended: null };
+      return { began: before.began, problem: worse(before.problem, problem), seen: now, ended: null };
     const began = problemKinds[problem.kind].since === 'baseline' ? now : Math.min(now, problem.since);
     return { problem, began, seen: now, ended: null };
   });
@@ -77,5 +79,10 @@ export function trackPeriods(
   const absent = tracked.filter(
     (period) => !continued.has(period) && (period.ended === null || isRecent(period)),
   );
-  return [...ongoing, ...absent.map((period) => ({ ...period, ended: period.seen }))];
+  const closed = absent.map((period) => ({
+    ...period,
+    ended: period.seen,
+    ...(period.ended === null && period.seen < startedAt && { isEndUnknown: true }),
+  }));
+  return [...ongoing, ...closed];
 }

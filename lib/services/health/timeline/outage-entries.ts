@@ -1,5 +1,6 @@
-import type { ClusterEvent, LeaderTerm } from '@/lib/api/overview';
+import type { LeaderTerm } from '@/lib/api/overview';
 import type { TimelineEntry } from '@/lib/api/timeline';
+import type { StoredEvent } from '@/lib/services/core/databases/events';
 import { faultCodeOf } from '@/lib/services/core/four-letter/fault-codes';
 
 /** Pairs events into outages: a member that was down, or the console without a session. Pure. */
@@ -9,37 +10,39 @@ const electionRoles: readonly (string | null)[] = ['leader', 'follower', 'lookin
 
 const instant = (at: number) => ({ at, until: null, lasts: false });
 
-/** `events` must be oldest first. An outage without an end is ongoing. */
-export function outageEntriesOf(events: readonly ClusterEvent[]): TimelineEntry[] {
+type Ending = Pick<TimelineEntry, 'until' | 'lasts' | 'isEndUnknown'>;
+const unobserved: Ending = { until: null, lasts: false, isEndUnknown: true };
+
+const outageOf = ({ at, member, from }: StoredEvent, ending: Ending): TimelineEntry =>
+  member === null
+    ? { kind: 'console', at, fault: from, faultCode: faultCodeOf(from), ...ending }
+    : { kind: 'member', what: 'away', member, at, role: from, ...ending };
+
+/** `events` must be oldest first. An outage without an end is ongoing, unless the console missed that end. */
+export function outageEntriesOf(events: readonly StoredEvent[]): TimelineEntry[] {
   const entries: TimelineEntry[] = [];
-  const down = new Map<string, { readonly at: number; readonly role: string | null }>();
-  let sessionless: Pick<Extract<TimelineEntry, { kind: 'console' }>, 'at' | 'fault' | 'faultCode'> | null =
-    null;
-  for (const { at, kind, member, from, to } of events) {
-    const key = member ?? '';
+  /** The console's session has the key null. */
+  const open = new Map<string | null, StoredEvent>();
+  const close = (member: string | null, ending: Ending): boolean => {
+    const start = open.get(member);
+    if (start !== undefined) entries.push(outageOf(start, ending));
+    return open.delete(member);
+  };
+  for (const event of events) {
+    const { at, kind, member, from, to } = event;
     const entry = (what: Extract<TimelineEntry, { kind: 'member' }>['what'], role: string | null) =>
       entries.push({ ...instant(at), kind: 'member', what, member, role });
-    if (kind === 'memberDown') down.set(key, { at, role: from });
-    else if (kind === 'memberUp') {
-      const since = down.get(key);
-      down.delete(key);
-      if (since === undefined) entry('back', to);
-      else entries.push({ kind: 'member', what: 'away', member, ...since, until: at, lasts: false });
+    if (kind === 'memberDown' || kind === 'sessionLost') {
+      close(member, unobserved);
+      open.set(member, event);
+      if (event.isEndUnknown === true) close(member, unobserved);
+    } else if (kind === 'memberUp' || kind === 'sessionBack') {
+      if (!close(member, { until: at, lasts: false }) && kind === 'memberUp') entry('back', to);
     } else if (kind === 'memberRestarted') entry('restarted', to);
-    else if (kind === 'setBack' || kind === 'lossAcknowledged' || kind === 'lossReopened') entry(kind, null);
-    else if (kind === 'roleChanged') {
-      if (!electionRoles.includes(from) || !electionRoles.includes(to)) entry('role', to);
-    } else if (kind === 'sessionLost') sessionless = { at, fault: from, faultCode: faultCodeOf(from) };
-    else {
-      if (sessionless !== null) entries.push({ kind: 'console', ...sessionless, until: at, lasts: false });
-      sessionless = null;
-    }
+    else if (kind !== 'roleChanged') entry(kind, null);
+    else if (!electionRoles.includes(from) || !electionRoles.includes(to)) entry('role', to);
   }
-  const open = { until: null, lasts: true };
-  for (const [member, since] of down)
-    entries.push({ kind: 'member', what: 'away', member, ...since, ...open });
-  if (sessionless !== null) entries.push({ kind: 'console', ...sessionless, ...open });
-  return entries;
+  return [...entries, ...[...open.values()].map((start) => outageOf(start, { until: null, lasts: true }))];
 }
 
 /** `terms` must be newest first. Each begins with an election, and the next term in the list has the previous leader. */

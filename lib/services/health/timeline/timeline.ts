@@ -105,12 +105,19 @@ function failedBackupsIn(
 
 function problemsIn(db: Db, cluster: string, range: Range, now: number, viewer: Viewer): TimelineEntry[] {
   const periods = new PeriodStore(db).list(cluster, { ...range, limit: perKindMax + 1 });
-  return periods.flatMap(({ problem: found, began, seen, ended }): TimelineEntry[] => {
+  return periods.flatMap(({ problem: found, began, seen, ended, isEndUnknown = false }): TimelineEntry[] => {
     const problem = problemWithin(found, viewer);
     if (problem === null) return [];
     // A problem that was ongoing when the console stopped has no recorded end.
     const lasts = ended === null && now - seen <= periodGapMaxMs;
-    return [{ kind: 'problem', problem, at: began, until: lasts ? null : (ended ?? seen), lasts }];
+    const entry = {
+      kind: 'problem',
+      problem,
+      at: began,
+      until: lasts ? null : (ended ?? seen),
+      lasts,
+    } as const;
+    return [isEndUnknown || (ended === null && !lasts) ? { ...entry, isEndUnknown: true } : entry];
   });
 }
 
@@ -144,11 +151,9 @@ export function readTimeline(
   const { reach } = viewer;
   const range = windowOf(query, now);
   const { to } = range;
-  const events = new EventStore(metrics).list(cluster, {
-    from: range.from - overlapMs,
-    to: Math.min(now, to + overlapMs),
-    limit: eventsMax,
-  });
+  const store = new EventStore(metrics);
+  const readTo = Math.min(now, to + overlapMs);
+  const events = store.listStored(cluster, { from: range.from - overlapMs, to: readTo, limit: eventsMax });
   const overlapsRange = ({ at, until, lasts }: TimelineEntry) =>
     at <= to && (lasts ? to : (until ?? at)) >= range.from;
   // Notes may name any znode.
@@ -157,7 +162,7 @@ export function readTimeline(
     : [];
   const entries: TimelineEntry[] = [
     ...electionsOf(new TermStore(metrics).list(cluster, termsMax).map(({ term }) => term)),
-    ...outageEntriesOf([...events].reverse()),
+    ...outageEntriesOf([...events.reverse(), ...store.nextOutageEvents(cluster, readTo, now)]),
     ...problemsIn(metrics, cluster, range, now, viewer),
     ...changesIn(journal, cluster, range, reach),
     ...(deletions?.entries ?? []),

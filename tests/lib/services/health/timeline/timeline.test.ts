@@ -16,6 +16,7 @@ import { EventStore } from '@/lib/services/core/databases/events';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { TermStore } from '@/lib/services/core/databases/terms';
 import { PeriodStore } from '@/lib/services/health/periods/period-store';
+import { trackPeriods } from '@/lib/services/health/periods/periods';
 import { outageEntriesOf } from '@/lib/services/health/timeline/outage-entries';
 import { readTimeline } from '@/lib/services/health/timeline/timeline';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
@@ -37,7 +38,13 @@ describe('members', () => {
   const reported = (events: readonly ClusterEvent[]) =>
     outageEntriesOf(events).map((entry) => {
       const what = entry.kind === 'member' ? entry.what : entry.kind;
-      const until = entry.lasts ? '…' : entry.until === null ? '' : `–${(entry.until - now) / minute}`;
+      const until = entry.lasts
+        ? '…'
+        : entry.until === null
+          ? entry.isEndUnknown
+            ? '?'
+            : ''
+          : `–${(entry.until - now) / minute}`;
       return `${what} ${(entry.at - now) / minute}${until}`;
     });
 
@@ -49,6 +56,12 @@ describe('members', () => {
       event(6, 'memberRestarted'),
     ];
     expect(reported(events)).toEqual(['away 1–5', 'restarted 6', 'away 2…']);
+  });
+
+  test('an outage that is followed by another one, without an end, is kept', () => {
+    const lost = (minutes: number) => event(minutes, 'sessionLost', { member: null });
+    const events = [event(1, 'memberDown'), lost(2), event(7, 'memberDown'), lost(8), event(9, 'memberUp')];
+    expect(reported(events)).toEqual(['away 1?', 'console 2?', 'away 7–9', 'console 8…']);
   });
 
   test('omits role changes during an election and reports the others', () => {
@@ -113,6 +126,31 @@ describe('combined timeline', () => {
       until: now - 5_000,
       lasts: false,
     });
+  });
+
+  test('a problem that the next console does not find has no known end, unless it finds it again', () => {
+    const both = databases();
+    const store = new PeriodStore(both.metrics);
+    const startedAt = now - minute;
+    let periods = trackPeriods([], [{ ...problem, since: now - 5 * minute }], now - 3 * minute);
+    const shownAfter = (found: readonly Problem[], at: number) => {
+      periods = trackPeriods(periods, found, at, startedAt);
+      store.put('main', periods);
+      const { until, lasts, isEndUnknown } = readTimeline(both, 'main', { range: '15m' }, at).entries[0]!;
+      return { until, lasts, isEndUnknown };
+    };
+    expect(shownAfter([], now)).toEqual({ until: now - 3 * minute, lasts: false, isEndUnknown: true });
+    expect(shownAfter([problem], now + 1_000)).toEqual({ until: null, lasts: true });
+    expect(shownAfter([], now + 2_000)).toEqual({ until: now + 1_000, lasts: false });
+  });
+
+  test('an outage that ended days after the range is not ongoing', () => {
+    const both = databases();
+    const events = new EventStore(both.metrics);
+    for (const one of [event(-5, 'memberDown'), event(4_000, 'memberUp'), event(4_100, 'memberDown')])
+      events.add('main', one);
+    const { entries } = readTimeline(both, 'main', { range: '15m', to: now }, now + 5_000 * minute);
+    expect(entries).toMatchObject([{ what: 'away', until: now + 4_000 * minute, lasts: false }]);
   });
 
   test('returns only the newest of very many changes, and reports that there are more', () => {
