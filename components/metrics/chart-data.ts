@@ -109,20 +109,44 @@ export function valueAt(
   return at === null ? latestValue(values) : (values?.[pointIndex(times, at) ?? -1] ?? null);
 }
 
+export const lastIndexOf = (values: Values): number => values.findLastIndex((value) => value !== null);
+
+/** A line does not bridge more steps than this. */
+export const bridgedStepsMax = 2.5;
+
+/** Appends a reading of the time `at` after the point `last`. `extend` gives a line of these times its new end. */
+export function withNewPoint(
+  { times, stepMs }: Pick<MetricsResponse, 'times' | 'stepMs'>,
+  last: number,
+  at: number,
+): { times: number[]; extend: (values: Values, end: number | null) => Values } {
+  const lastAt = times[last] ?? -Infinity;
+  const gap = last !== -1 && at - lastAt > bridgedStepsMax * stepMs ? [lastAt + stepMs] : [];
+  const kept = [...times.slice(0, last + 1), ...gap];
+  return {
+    times: [...kept, Math.max(at, lastAt + 1)],
+    extend: (values, end) => [...kept.map((_, index) => values[index] ?? null), end],
+  };
+}
+
 /** Returns the sum or the highest of the values, or null if there are none. */
 export function totalOf(known: readonly number[], isSummed: boolean): number | null {
   if (known.length === 0) return null;
   return isSummed ? known.reduce((sum, value) => sum + value, 0) : Math.max(...known);
 }
 
-/** Returns one figure for several lines, and the number of lines that have a value. */
+/** Returns one figure for several lines, and the number of lines that have a value. A sum is of a single point. */
 export function figureOf(
   times: readonly number[],
   lines: readonly Pick<PlotLine, 'values'>[],
   at: number | null,
   isSummed = false,
 ): { value: number | null; reporting: number } {
-  const known = lines.flatMap(({ values }) => valueAt(times, values, at) ?? []);
+  const newest = times
+    .slice(-latestPointsMax)
+    .findLast((time) => lines.some(({ values }) => valueAt(times, values, time) !== null));
+  const time = at ?? (isSummed ? (newest ?? null) : null);
+  const known = lines.flatMap(({ values }) => valueAt(times, values, time) ?? []);
   return { value: totalOf(known, isSummed), reporting: known.length };
 }
 

@@ -72,6 +72,9 @@ export function ChartPanel(props: ChartPanelProps) {
                   {t('summary.partial', { reporting, count: lines.length })}
                 </span>
               )}
+              {isSummed && value !== null && counted.length > 1 && (
+                <span className="text-xs text-ink-2">{t('total')} </span>
+              )}
               {valueText(value, axis, locale)}
             </p>
           )}

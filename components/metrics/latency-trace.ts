@@ -1,7 +1,7 @@
 import { shownLatency, type LatencyKind, type LatencyPoint } from '@/components/ui/current-latency';
 import type { CurrentLatency, LatencyFigure } from '@/lib/api/latency';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import type { Values } from './chart-data';
+import { bridgedStepsMax, lastIndexOf, withNewPoint, type Values } from './chart-data';
 import { slowestWrites } from './summary-data';
 
 /** The figure and the lines of the latency tile. The figure is always the last point of its line. */
@@ -17,12 +17,8 @@ export interface LatencyTrace {
 
 type Samples = Pick<MetricsResponse, 'times' | 'members' | 'stepMs' | 'sampleEveryMs' | 'isSamplingEarly'>;
 
-/** A line does not bridge more steps than this, and an older write is no longer current. */
-const stepsMax = 2.5;
 /** A mean that covers more intervals had no request in the last one, so the chart has its requests already. */
 const intervalsMax = 1.5;
-
-const lastIndexOf = (values: Values): number => values.findLastIndex((value) => value !== null);
 
 /** The current figure can be newer than the last sample. It then extends its line, at the time of its measurement. */
 export function latencyTrace(samples: Samples, current: CurrentLatency): LatencyTrace {
@@ -36,16 +32,13 @@ export function latencyTrace(samples: Samples, current: CurrentLatency): Latency
   const isNewer =
     !isSamplingEarly && figure.to > lastAt && figure.to - figure.from <= intervalsMax * sampleEveryMs;
   if (isNewer || figure.atLeast || last === -1) {
-    const gap = last !== -1 && figure.to - lastAt > stepsMax * stepMs ? [lastAt + stepMs] : [];
-    const kept = [...times.slice(0, last + 1), ...gap];
-    const extended = (values: Values, own: LatencyKind) => [
-      ...kept.map((_, index) => values[index] ?? null),
-      own === kind ? figure.ms : null,
-    ];
-    const lines = { writes: extended(writes, 'write'), syncs: extended(syncs, 'sync') };
-    return { times: [...kept, Math.max(figure.to, lastAt + 1)], ...lines, kind, figure };
+    const { times: longer, extend } = withNewPoint(samples, last, figure.to);
+    const endOf = (own: LatencyKind) => (own === kind ? figure.ms : null);
+    const lines = { writes: extend(writes, endOf('write')), syncs: extend(syncs, endOf('sync')) };
+    return { times: longer, ...lines, kind, figure };
   }
-  const hasWrite = lastAt - (times[lastIndexOf(writes)] ?? -Infinity) <= stepsMax * stepMs;
+  // An older write is no longer current.
+  const hasWrite = lastAt - (times[lastIndexOf(writes)] ?? -Infinity) <= bridgedStepsMax * stepMs;
   const index = hasWrite ? lastIndexOf(writes) : last;
   const ms = (hasWrite ? writes : syncs)[index]!;
   const isCounted = hasWrite && members.some(({ series }) => series.updateMean?.[index] === ms);

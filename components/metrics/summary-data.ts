@@ -40,11 +40,15 @@ export function slowestWrites(members: Members): { writes: Values; syncs: Values
 }
 
 /** A member's state as the Overview knows it, which is sooner than its samples do. */
-export type MemberState = Pick<MemberView, 'name' | 'role' | 'source' | 'latency'>;
+export type MemberState = Pick<
+  MemberView,
+  'name' | 'role' | 'source' | 'latency' | 'probedAt' | 'connections' | 'znodes'
+>;
+type Presence = Pick<MemberState, 'name' | 'role' | 'source'>;
 
 /** Leaves out the members that report no figures now. Their last samples are not current values. */
-export function reportingMembers(members: Members, states: readonly MemberState[]): Members {
-  const isSilent = ({ role, source }: MemberState) =>
+export function reportingMembers(members: Members, states: readonly Presence[]): Members {
+  const isSilent = ({ role, source }: Presence) =>
     role === 'looking' || source === 'none' || source === 'client';
   return members.filter(({ name }) => !states.some((state) => state.name === name && isSilent(state)));
 }

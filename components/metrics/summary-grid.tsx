@@ -17,10 +17,11 @@ import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { useTimeline } from '@/lib/queries/timeline';
 import { drawnRange, figureOf, hasValue } from './chart-data';
+import { countTrace, type CountTrace } from './count-trace';
 import { latencyTrace, type LatencyTrace } from './latency-trace';
 import { withOutages } from './outages';
 import { stallBands } from './stalls';
-import { combined, isMarked, reportingMembers, type MemberState } from './summary-data';
+import { isMarked, reportingMembers, type MemberState } from './summary-data';
 import { Tile, type TileProps } from './tile';
 import { valueText } from './value-axis';
 
@@ -57,6 +58,7 @@ export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }
   const shown = states.filter(isShown);
   const latency = slowestLatency(shown.map((state) => state.latency));
   const trace = latencyTrace({ ...metrics, members }, latency);
+  const traces = counts.map(({ series }) => countTrace({ ...metrics, members }, shown, series));
   const { from, to } = drawnRange(metrics);
   const shared: SharedProps = {
     members,
@@ -67,7 +69,7 @@ export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }
         : t('summary.period'),
     color: member === undefined ? 'var(--accent-text)' : styleOf(member).color,
     times: metrics.times,
-    range: { from, to: Math.max(to, trace.times.at(-1) ?? to) },
+    range: { from, to: Math.max(to, ...[trace, ...traces].map(({ times }) => times.at(-1) ?? to)) },
     cursor,
     href: pagePaths.metrics(cluster, { member, range: '1h' }),
     marks: events,
@@ -79,8 +81,8 @@ export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }
   return (
     <>
       <LatencyTile {...shared} cluster={cluster} events={events} latency={latency} trace={trace} />
-      {counts.map((count) => (
-        <CountTile key={count.id} {...shared} count={count} />
+      {counts.map((count, index) => (
+        <CountTile key={count.id} {...shared} count={count} trace={traces[index]!} />
       ))}
     </>
   );
@@ -107,29 +109,25 @@ function Coverage({ members, states, reporting }: SharedProps & { readonly repor
 }
 
 function CountTile({
-  count: { id, series, extra, unit },
+  count: { id, extra, unit },
+  trace,
   ...props
-}: SharedProps & { readonly count: (typeof counts)[number] }) {
+}: SharedProps & { readonly count: (typeof counts)[number]; readonly trace: CountTrace }) {
   const { members, states, times, color, empty } = props;
   const t = useTranslations('metrics');
   const { locale } = useDisplay();
   const isSummed = id !== 'znodes';
-  const current = (name: typeof series | typeof extra) => {
-    const lines = reportingMembers(members, states).map((member) => ({ values: member.series[name] ?? [] }));
-    return figureOf(times, lines, null, isSummed);
-  };
-  const [{ value, reporting }, more] = [current(series), current(extra).value];
-  const values = combined(
-    members.map((member) => member.series[series] ?? []),
-    isSummed,
-  );
+  const extras = reportingMembers(members, states).map(({ series }) => ({ values: series[extra] ?? [] }));
+  const more = figureOf(times, extras, null, isSummed).value;
+  const { values, figure, reporting } = trace;
   const title = t(`charts.${id}`);
   return (
     <Tile
       {...props}
       title={title}
       unit={unit}
-      figure={valueText(value, { unit }, locale)}
+      times={trace.times}
+      figure={valueText(figure, { unit }, locale)}
       caveat={<Coverage {...props} reporting={reporting} />}
       notes={[
         t(`notes.${id}`),

@@ -50,6 +50,7 @@ export const metrics = {
   tabs: { updates: 'Write', reads: 'Read', syncs: 'Sync', probes: 'Round trip' },
   dragHint: 'Drag across a spike to see its causes',
   figure: { sum: 'The figure is the sum of the members', most: 'The figure is the highest of any member' },
+  total: 'Total',
   own: 'Not included: {value} from the console',
   stall: {
     noLeader: 'No leader',

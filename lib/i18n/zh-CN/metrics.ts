@@ -49,8 +49,9 @@ export const metrics: Translation<typeof source> = {
   emptyRange: '所选时间范围内没有数据',
   emptyRangeNext: '请选择其他时间范围。最早的采样时间是 <time></time>。',
   tabs: { updates: '写', reads: '读', syncs: 'sync', probes: '往返' },
-  dragHint: '框选尖峰可查看原因',
+  dragHint: '框选毛刺可查看原因',
   figure: { sum: '显示的数值是各服务器之和', most: '显示的数值是各服务器中的最大值' },
+  total: '合计',
   own: '不含控制台自身（{value}）',
   stall: {
     noLeader: '无 Leader',
