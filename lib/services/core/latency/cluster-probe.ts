@@ -164,6 +164,7 @@ class ClusterProbe {
   private async connect(target: Target, turn: Turn): Promise<void> {
     const { holding, probe } = target;
     holding.isOpening = true;
+    probe.roundTrip.beginSession();
     target.connection = await holding.session.connected();
     holding.isOpening = false;
     if (target.connection !== null && this.allows('sync'))

@@ -15,6 +15,8 @@ export interface Measurement {
   readonly ms: number;
   /** It has no reply, so `ms` is a lower bound. */
   readonly atLeast: boolean;
+  /** An early estimate of the round trip has used up all of its time. It was quick, but `ms` is no figure to show. */
+  readonly isUnresolved?: boolean;
 }
 
 /** One member's results, oldest first. */

@@ -136,7 +136,11 @@ export class MemberProbe implements SessionLedger {
       this.slowSyncs.count += 1;
       this.slowSyncs.sumMs += ms;
     }
-    return { sample, from, to: clock.now(), ms, atLeast: false };
+    const result = { sample, from, to: clock.now(), ms, atLeast: false };
+    // A read or a sync can take no time in the member, but a write cannot.
+    return kind === 'write' && this.roundTrip.hides(ms, elapsed.totalMs)
+      ? { ...result, isUnresolved: true }
+      : result;
   }
 
   private wasWritten({ header, body }: ProbeReply): boolean {

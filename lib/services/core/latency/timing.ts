@@ -44,6 +44,10 @@ export function memberMs({ totalMs, stalledMs, activeMs }: Elapsed, networkMs: n
 
 /** A slower network is taken for the member's delay in fewer samples than a problem needs. */
 const samplesCompared = 2;
+/** Less is shown as 0. */
+const shownFromMs = 0.05;
+/** A request that is quicker than this in all is about 0 ms, whatever the network took. */
+const negligibleMs = 1;
 const leap = { factor: 1.5, ms: 30 };
 
 /**
@@ -55,15 +59,29 @@ export class RoundTrip {
 
   private wordMs: number | null = null;
 
+  /** Counted from the opening of the session. */
+  private samples = 0;
+
   /** `wordMs` is the time of this sample's `srvr`. If that has leapt, the network has changed, and the past is no guide. */
   beginSample(wordMs: number | null): void {
     const hasLeapt = wordMs !== null && this.wordMs !== null && wordMs > this.wordMs * leap.factor + leap.ms;
     this.wordMs = wordMs;
+    this.samples += 1;
     this.quickest = [...(hasLeapt ? [] : this.quickest.slice(1 - samplesCompared)), wordMs ?? Infinity];
+  }
+
+  /** Call this in the sample that opens a session. */
+  beginSession(): void {
+    this.samples = 1;
   }
 
   add(ms: number): void {
     this.quickest.push(Math.min(ms, this.quickest.pop() ?? Infinity));
+  }
+
+  /** Whether a request's `ms` is zero only because a session's first samples overestimate the network. */
+  hides(ms: number, totalMs: number): boolean {
+    return this.samples <= samplesCompared && ms < shownFromMs && totalMs >= negligibleMs;
   }
 
   get ms(): number | null {

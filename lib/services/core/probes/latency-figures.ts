@@ -61,6 +61,7 @@ export function latencyOf(
   const probed = (kind: ProbeKind): LatencyFigure | null => {
     const last = slowestOfLastSample(resultsOf(kind));
     if (last === undefined || timing.now - last.to > currentForMs(timing)) return null;
+    if (last.isUnresolved === true) return null;
     // The last reply of a member that has stopped serving says nothing about now.
     if (role === 'down' || role === 'looking' || role === 'readOnly') return null;
     return { ms: last.ms, source: 'probe', from: last.from, to: last.to, count: 1, atLeast: last.atLeast };

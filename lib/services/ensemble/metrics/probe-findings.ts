@@ -20,7 +20,8 @@ export class ProbeCursor {
       if (kind === 'write' && !hasWrites) continue;
       const fresh = this.probe.measurements(kind).filter((one) => one.to >= since && !this.taken.has(one));
       for (const one of fresh) this.taken.add(one);
-      if (fresh.length > 0) found[`${kind}ProbeMs`] = rounded(Math.max(...fresh.map(({ ms }) => ms)));
+      const times = fresh.flatMap(({ ms, isUnresolved }) => (isUnresolved === true ? [] : ms));
+      if (times.length > 0) found[`${kind}ProbeMs`] = rounded(Math.max(...times));
     }
     const { ms } = this.probe.roundTrip;
     if (ms !== null && Object.keys(found).length > 0) found.networkMs = rounded(ms);

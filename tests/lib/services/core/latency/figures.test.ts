@@ -194,6 +194,26 @@ test('the probe is used if the member counted no request, and old figures are dr
   expect(write(restarted, undefined)).toBeNull();
 });
 
+test('a first write that an overestimated round trip swallows is not shown as 0 ms', () => {
+  const roundTrip = new RoundTrip();
+  roundTrip.beginSample(16);
+  expect([roundTrip.hides(0, 12), roundTrip.hides(3, 19), roundTrip.hides(0, 0.4)]).toEqual([
+    true,
+    false,
+    false,
+  ]);
+  for (const wordMs of [2, 1]) roundTrip.beginSample(wordMs);
+  expect(roundTrip.hides(0, 12)).toBe(false);
+  roundTrip.beginSession();
+  expect(roundTrip.hides(0, 12)).toBe(true);
+
+  const resultsOf = (kind: string) => [{ ...measured(10_000, 0), isUnresolved: kind === 'write' }];
+  const cursor = new ProbeCursor({ measurements: resultsOf, roundTrip: new RoundTrip() });
+  expect(cursor.next(0, true)).toEqual({ readProbeMs: 0, syncProbeMs: 0 });
+  const current = latencyOf([reading(10_000, {})], resultsOf, { now: 10_000, everyMs: 10_000 });
+  expect(current).toMatchObject({ write: null, sync: { ms: 0 } });
+});
+
 test('each result of the probe goes into one sample, and few results are kept', () => {
   let all: readonly Measurement[] = [];
   const cursor = new ProbeCursor({
