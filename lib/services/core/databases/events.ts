@@ -22,7 +22,8 @@ export type StoredEvent = ClusterEvent & { readonly isEndUnknown?: boolean };
 
 /** Stored as `after`, which the start of an outage does not use otherwise. */
 const endUnknown = 'endUnknown';
-const outageKinds = `kind IN ('memberDown', 'memberUp', 'sessionLost', 'sessionBack')`;
+const scannedMax = 2_000;
+const outageKinds: readonly string[] = ['memberDown', 'memberUp', 'sessionLost', 'sessionBack'];
 
 const eventOf = ({ before, after, ...row }: EventRow): StoredEvent =>
   after === endUnknown
@@ -55,10 +56,13 @@ export class EventStore {
   /** Returns the outages without an end: their row by member, or by null for the console's session. */
   openOutages(cluster: string): Map<string | null, number> {
     const rows = this.select<EventRow & { readonly id: number }>(
-      `SELECT max(rowid) AS id, kind, member, after FROM events WHERE cluster = ? AND ${outageKinds} GROUP BY member`,
-      [cluster],
+      `SELECT rowid AS id, kind, member, after FROM events
+       WHERE cluster = ? ORDER BY at DESC, rowid DESC LIMIT ?`,
+      [cluster, scannedMax],
     );
-    const open = rows.filter(
+    const edges = rows.filter(({ kind }) => outageKinds.includes(kind));
+    const newest = new Map(edges.reverse().map((row) => [row.member, row]));
+    const open = [...newest.values()].filter(
       ({ kind, after }) => (kind === 'memberDown' || kind === 'sessionLost') && after !== endUnknown,
     );
     return new Map(open.map(({ member, id }) => [member, id]));
@@ -89,12 +93,12 @@ export class EventStore {
     ).map(eventOf);
   }
 
-  /** Returns the first start or end of an outage after `from`, for each member and for the console's session. */
-  nextOutageEvents(cluster: string, from: number, to: number): StoredEvent[] {
+  /** Returns the first events after `from`, oldest first. */
+  listAfter(cluster: string, from: number, to: number): StoredEvent[] {
     return this.select<EventRow>(
-      `SELECT min(at) AS at, kind, member, before, after FROM events
-       WHERE cluster = ? AND at > ? AND at <= ? AND ${outageKinds} GROUP BY member`,
-      [cluster, from, to],
+      `SELECT at, kind, member, before, after FROM events
+       WHERE cluster = ? AND at > ? AND at <= ? ORDER BY at, rowid LIMIT ?`,
+      [cluster, from, to, scannedMax],
     ).map(eventOf);
   }
 

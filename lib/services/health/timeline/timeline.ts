@@ -162,7 +162,7 @@ export function readTimeline(
     : [];
   const entries: TimelineEntry[] = [
     ...electionsOf(new TermStore(metrics).list(cluster, termsMax).map(({ term }) => term)),
-    ...outageEntriesOf([...events.reverse(), ...store.nextOutageEvents(cluster, readTo, now)]),
+    ...outageEntriesOf([...events.reverse(), ...store.listAfter(cluster, readTo, now)]),
     ...problemsIn(metrics, cluster, range, now, viewer),
     ...changesIn(journal, cluster, range, reach),
     ...(deletions?.entries ?? []),
