@@ -60,6 +60,8 @@ export function problemFigures(problem: Problem, locale: string, as: 'page' | 'p
     intended: 'no',
     stalls: 'no',
     ...words,
+    ...(isChinese &&
+      words?.['members'] !== undefined && { members: words['members'].replaceAll(', ', '、') }),
     ...(isChinese && words?.['reasonZh'] !== undefined && { reason: words['reasonZh'] }),
     finding: words?.[isChinese ? 'zh' : 'en'] ?? '',
     advice: step ?? words?.[isChinese ? 'nextZh' : 'nextEn'] ?? '',
