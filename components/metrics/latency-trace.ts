@@ -15,15 +15,33 @@ export interface LatencyTrace {
   readonly figure: LatencyFigure | (LatencyPoint & { readonly at: number }) | null;
 }
 
-type Samples = Pick<MetricsResponse, 'times' | 'members' | 'stepMs' | 'sampleEveryMs' | 'isSamplingEarly'>;
+type Samples = Pick<
+  MetricsResponse,
+  'times' | 'members' | 'stepMs' | 'sampleEveryMs' | 'isSamplingEarly' | 'hasEarlySamples'
+>;
 
 /** A mean that covers more intervals had no request in the last one, so the chart has its requests already. */
 const intervalsMax = 1.5;
 
+/** As in a regular sample, a slower write of the same interval replaces a sync. That would be a dot at 0 before the line. */
+function linesOf({ times, members, sampleEveryMs, hasEarlySamples }: Samples): {
+  writes: Values;
+  syncs: Values;
+} {
+  const { writes, syncs } = slowestWrites(members);
+  if (hasEarlySamples !== true) return { writes, syncs };
+  const isReplaced = (ms: number, at: number): boolean =>
+    times.some((time, index) => time > at && time <= at + sampleEveryMs && (writes[index] ?? -1) >= ms);
+  return {
+    writes,
+    syncs: syncs.map((ms, index) => (ms === null || isReplaced(ms, times[index]!) ? null : ms)),
+  };
+}
+
 /** The current figure can be newer than the last sample. It then extends its line, at the time of its measurement. */
 export function latencyTrace(samples: Samples, current: CurrentLatency): LatencyTrace {
   const { times, members, stepMs, sampleEveryMs, isSamplingEarly = false } = samples;
-  const { writes, syncs } = slowestWrites(members);
+  const { writes, syncs } = linesOf(samples);
   const { kind, figure } = shownLatency(current, 'write');
   const last = Math.max(lastIndexOf(writes), lastIndexOf(syncs));
   const lastAt = times[last] ?? -Infinity;

@@ -94,3 +94,14 @@ test('a point among close ones reaches only halfway to them', () => {
     { from: 25_000, to: 35_000 },
   ]);
 });
+
+test('the first seconds’ quick syncs give way to the writes that follow, but a stall and an idle time stay', () => {
+  const seconds = [0, 1_000, 2_000, 3_000, 20_000];
+  const syncsOf = (syncProbeMs: (number | null)[], updateMean: (number | null)[]) => {
+    const members = [{ name: 'zk1', series: { syncProbeMs, updateMean } }];
+    const samples = { times: seconds, members, stepMs: 10_000, sampleEveryMs: 10_000, hasEarlySamples: true };
+    return latencyTrace(samples, none).syncs;
+  };
+  expect(syncsOf([0, 900, 0.2, 0, 0.1], [null, null, null, 8, null])).toEqual([null, 900, null, null, 0.1]);
+  expect(syncsOf([0, 0.3, 0.2, 0, 0], [null, null, null, null, 8])).toEqual([0, 0.3, 0.2, 0, null]);
+});
