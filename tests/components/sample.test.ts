@@ -18,7 +18,9 @@ test('names the lock holder and the waiters, or says that the lock is free', () 
   expect(describeSampleActivity('worker', busy, en)).toBe(
     'worker-2 has the lock. Waiting: worker-1, worker-3.',
   );
-  expect(describeSampleActivity('worker', busy, zhCN)).toBe('worker-2 持有锁。排队等待：worker-1、worker-3。');
+  expect(describeSampleActivity('worker', busy, zhCN)).toBe(
+    'worker-2 持有锁。排队等待：worker-1、worker-3。',
+  );
   expect(describeSampleActivity('worker', actors('worker', 'rests'), en)).toBe('The lock is free.');
 });
 

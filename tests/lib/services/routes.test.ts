@@ -21,6 +21,8 @@ const harmless = [
   'PUT settings/clusters/[id]',
   'DELETE settings/clusters/[id]',
   'PUT settings/clusters/[id]/identity',
+  'POST settings/bundled/start',
+  'POST settings/bundled/stop',
   'PUT settings/snapshot',
   'DELETE settings/snapshot',
   'POST settings/connection-test',
