@@ -17,7 +17,7 @@ import { ExistingNote } from './existing-note';
 import { useFieldError } from './fields';
 import { MemberOffer, useMemberChoice, type MemberChoice } from './member-offer';
 import { SecurityFields } from './security-fields';
-import { SubmitButton } from './submit-button';
+import { ConnectButton } from './connect-button';
 import { TestFailure } from './test-failure';
 import { causeOf, needsAttention } from './test-outcome';
 import { HostKeyOffer } from './test-result';
@@ -113,9 +113,9 @@ function ConnectField({ form: { fields, busy }, hosts, autoFocus, isPrimary }: C
           onPaste={(event) => pasteLines(fields, event)}
           className="text-ellipsis"
         />
-        <SubmitButton tone={isPrimary ? 'primary' : 'default'} busy={busy !== null}>
+        <ConnectButton tone={isPrimary ? 'primary' : 'default'} busy={busy !== null}>
           {t('add.connect')}
-        </SubmitButton>
+        </ConnectButton>
       </div>
       <div id={noteId} className="text-xs *:mt-1">
         {error !== undefined && <p className="text-danger-text">{error}</p>}

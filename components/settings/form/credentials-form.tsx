@@ -12,7 +12,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { NewCredential } from './digest-fields';
 import { emptyCredential } from './draft';
 import { useFieldError } from './fields';
-import { SubmitButton } from './submit-button';
+import { ConnectButton } from './connect-button';
 import { TestFailure } from './test-failure';
 import { doubtsLogin } from './test-outcome';
 import { useClusterForm, type Unlock } from './use-cluster-form';
@@ -54,9 +54,9 @@ export function CredentialsForm({ cluster, unlock, fullFormUrl }: CredentialsFor
           )}
           {form.error !== null && <ErrorNote error={form.error} />}
           <div className="flex flex-wrap items-center gap-3">
-            <SubmitButton tone="primary" busy={busy !== null}>
+            <ConnectButton tone="primary" busy={busy !== null}>
               {t('submit')}
-            </SubmitButton>
+            </ConnectButton>
             <Link
               href={pagePaths.tree(unlock.cluster, unlock.path)}
               onNavigate={form.input.forget}
