@@ -207,7 +207,7 @@ backupFolders: ['${home}']
       .filter({ hasText: `:${second.port}` })
       .getByRole('link')
       .click();
-    await page.getByText(/took over at|已于/).waitFor();
+    await page.getByText(/took over at|控制台已于/).waitFor();
     expect([await axeFaults(page), await overflowOf(page), faults]).toEqual([[], 0, []]);
   }
   await first.advance(120_000);
