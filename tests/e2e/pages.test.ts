@@ -99,7 +99,7 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('against %s', (kind) => {
 
   test('metric charts are drawn and update', () =>
     visit(pageUrl(scene.console.url, kind, 'metrics'), async (page) => {
-      const lines = page.locator('svg.recharts-surface path.recharts-curve');
+      const lines = page.locator('svg.recharts-surface path.recharts-line-curve');
       await lines.first().waitFor({ state: 'attached' });
       await page.getByRole('button', { name: 'Range Last 15 min' }).waitFor();
       const before = await lines.first().getAttribute('d');
