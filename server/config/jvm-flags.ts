@@ -20,6 +20,9 @@ export function flagsIn(
   return all.flatMap((name) => shellWords(environment[name] ?? ''));
 }
 
+/** Lets `ps -ef | grep zookeeper` find the server. It is no property. The script `zkServer` passes it too. */
+export const processLabel = '-Dproc_zookeeper';
+
 /** A later flag overrides an earlier one. */
 export function propertiesOf(words: readonly string[]): Map<string, string> {
   const properties = new Map<string, string>();

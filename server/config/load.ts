@@ -1,5 +1,5 @@
 import { ConfigError } from './errors';
-import { flagsIn, monitoringWarnings, propertiesOf } from './jvm-flags';
+import { flagsIn, monitoringWarnings, processLabel, propertiesOf } from './jvm-flags';
 import { parseConfig, type ConfigSource, type ParsedConfig } from './parse';
 import { PropertiesError, propertyPairs, repeatedKeys } from '@/lib/base/properties';
 import { readTextFile } from '@/lib/store/files/text-file';
@@ -39,7 +39,10 @@ export function loadConfig(
   argv: readonly string[],
   env: Readonly<Record<string, string | undefined>>,
 ): ParsedConfig {
-  const words = [...flagsIn(env, 'SERVER_JVMFLAGS', 'JVMFLAGS'), ...argv];
+  const words = [
+    ...flagsIn(env, 'SERVER_JVMFLAGS', 'JVMFLAGS'),
+    ...argv.filter((word) => word !== processLabel),
+  ];
   const properties = propertiesOf(words);
   // Apache's scripts pass this variable as a property.
   if (env.ZOO_LOG_DIR && !properties.has(logDirKey)) properties.set(logDirKey, env.ZOO_LOG_DIR);

@@ -5,6 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 import { versionText } from '@/server/admin/version';
+import { processLabel } from '@/server/config/jvm-flags';
 import { keyOptions } from '@/server/transport/tls-stores';
 import { askFourLetterWord } from './ask';
 import { defaultConfig, findNamedConfig, type Invocation } from './default-config';
@@ -18,9 +19,6 @@ import { isRunning, locateServer, runningPid, type ServerFiles } from './server-
 
 const usage =
   'Usage: zkServer [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd} [zoo.cfg]';
-
-/** Has no effect, but lets `ps -ef | grep zookeeper` find the server. The script passes it too. */
-const processLabel = '-Dproc_zookeeper';
 
 const startWaitMsMax = 15_000;
 const stopWaitMsMax = 60_000;

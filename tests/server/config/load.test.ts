@@ -28,6 +28,13 @@ test('keeps a quote inside a property value, and gives JAVA_TOOL_OPTIONS the low
   });
 });
 
+test('the label that zkServer gives the process is no system property', () => {
+  withFile('dataDir=/data\nclientPort=2181\n', (file) => {
+    const { config } = loadConfig(['-Dproc_zookeeper', '-Dteam', file], {});
+    expect([...config.systemProperties.keys()]).toEqual(['team']);
+  });
+});
+
 test('reads zoo.cfg and -D flags; arguments override JVMFLAGS, which override SERVER_JVMFLAGS', () => {
   withFile('dataDir=/data\nclientPort=2181\n', (file) => {
     const env = {
