@@ -1,10 +1,12 @@
 import type { Standby } from '@/lib/api/archive';
 import { Listeners } from '@/lib/base/store';
+import { consoleHost } from './host';
 import { singleton } from './singleton';
 
 /**
- * A console on standby was replaced by another one, or runs as a rehearsal. It shows its clusters, but changes nothing,
- * runs no schedule and sends nothing. lib/services/bulk/archive/succession.ts decides this.
+ * A console on standby was replaced by another one, or runs as a rehearsal. It changes nothing, and runs no schedule.
+ * lib/services/bulk/archive/succession.ts decides this. A replaced console still records and alerts, because its
+ * successor may be gone.
  */
 
 interface StandbyState {
@@ -23,5 +25,8 @@ export const standbyState = singleton<StandbyState>('standby', () => ({
 
 export const isOnStandby = (): boolean => standbyState().reason !== null;
 
-/** Whether background work may act on anything outside the console. */
+/** A rehearsal also records and sends nothing. */
+export const isRehearsal = (): boolean => consoleHost().settings.isRehearsal === true;
+
+/** Whether schedules and other background writes may run. */
 export const isActive = (): boolean => !isOnStandby() && standbyState().firstCheck === null;

@@ -111,7 +111,7 @@ export const frame = {
   },
   standby: {
     replaced:
-      'This console is read-only: {successor, select, no {another console} other {the console on {successor}}} has replaced it. Backups, watches and alerts have stopped here.',
+      'This console is read-only: {successor, select, no {another console} other {the console on {successor}}} has replaced it. It still monitors and alerts, but makes no backups.',
     rehearsal: 'This console is a read-only rehearsal, without backups, watches or alerts.',
     details: 'Details',
   },

@@ -347,9 +347,9 @@ export const problems = {
     archiveSpaceLow:
       'Enlarge the volume, move backups off it, or limit the history with diskBudgetMegabytes.',
     consoleReplaced:
-      'Stop this console: it runs no schedules, and sends no further alerts. If the takeover was a mistake, choose Take over in Settings.',
+      'It still monitors and alerts, but makes no backups. If the other console is in use, stop this one. Otherwise, choose Take over in Settings.',
     consoleRestored:
-      'The console started with an empty data folder{hasAge, select, yes {, and the archive was then {value} old} other {}}. {skipped, select, 0 {} other {The console skipped newer archives that it could not use ({skipped}). }}Later changes to the console’s own data are lost. Remove again the users and tokens that were removed since, and make sure that the earlier console stays stopped.',
+      'The console started with an empty data folder{hasAge, select, yes {, and the archive was then {value} old} other {}}. {skipped, select, 0 {} other {The console skipped newer archives that it could not use ({skipped}). }}Later changes to the console’s own data are lost. Remove again the users and tokens that were removed since, and make sure that the earlier console stays stopped. Old backups are kept until you choose Apply retention on the Backups page.',
     configurationInvalid:
       '{errors, select, no {Users with the settings permission can see the errors.} other {{errors}}} Fix the file, and the console applies it within 10 seconds.',
     alertTargetFailing:

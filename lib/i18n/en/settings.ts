@@ -85,7 +85,7 @@ export const settings = {
     replacedUnknown: 'Another console has taken over.',
     shared: 'Another console has saved a newer archive.',
     readOnly:
-      'This one is read-only, and runs no schedules or alerts. Stop it, unless you want it to take over.',
+      'This one is read-only and runs no schedules, but still monitors and alerts. Stop it if the other one is in use. Otherwise, take over.',
     rehearsal: 'This is a rehearsal. The console is read-only, and runs no schedules or alerts.',
     takeover: {
       open: 'Take over…',

@@ -50,7 +50,7 @@ export const alerts: Translation<typeof source> = {
     states: { working: '正常', failing: '失败', paused: '已暂停', unused: '尚未发送' },
     every: '每 {seconds, number} 秒一次',
     failing: `自 <time></time> 起持续失败：${targetFailure}`,
-    paused: '只有探测和告警检查都在运行时，控制台才会发送心跳。',
+    paused: '只有探测和告警检查都在运行时，控制台才会发送心跳。已被接管或处于演练模式的控制台不发送心跳。',
     sent: '上次送达于 <time></time>',
   },
   targets: {

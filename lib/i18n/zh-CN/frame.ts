@@ -120,7 +120,7 @@ export const frame: Translation<typeof source> = {
   },
   standby: {
     replaced:
-      '本控制台已由{successor, select, no {其他控制台} other { {successor} 上的控制台}}接管，现为只读。这里的备份、监听和告警均已停止。',
+      '本控制台已由{successor, select, no {其他控制台} other { {successor} 上的控制台}}接管，现为只读。监控和告警照常运行，备份已停止。',
     rehearsal: '本控制台处于只读的演练模式，不运行备份、监听和告警。',
     details: '详情',
   },

@@ -327,9 +327,9 @@ export const problems: Translation<typeof source> = {
       '本控制台的数据较旧，磁盘回滚后就会出现这种情况。请停止本控制台，或用空的数据目录重启，恢复较新的归档。如需保留本控制台的数据，请在“设置”中点击“接管”。',
     archiveSpaceLow: '请扩容存储卷、把备份移到别处，或用 diskBudgetMegabytes 限制历史记录的大小。',
     consoleReplaced:
-      '请停止本控制台，它已不再执行定时任务，也不再发送告警。如果接管是误操作，请在“设置”中点击“接管”。',
+      '监控和告警照常运行，备份已停止。如果另一个控制台正在使用，请停止本控制台；否则请在“设置”中点击“接管”。',
     consoleRestored:
-      '控制台启动时数据目录为空{hasAge, select, yes {，当时距归档保存已过去 {value}} other {}}。{skipped, select, 0 {} other {有 {skipped} 个较新的归档无法使用，已跳过。}}归档之后对控制台自身数据的修改已丢失。此后删除过的用户和令牌请重新删除，并确保原控制台不再启动。',
+      '控制台启动时数据目录为空{hasAge, select, yes {，当时距归档保存已过去 {value}} other {}}。{skipped, select, 0 {} other {有 {skipped} 个较新的归档无法使用，已跳过。}}归档之后对控制台自身数据的修改已丢失。此后删除过的用户和令牌请重新删除，并确保原控制台不再启动。在“备份”页面点击“应用保留策略”之前，旧备份不会删除。',
     configurationInvalid:
       '{errors, select, no {有 settings 权限的用户可以查看具体错误。} other {{errors} }}改正后，配置会在 10 秒内生效。',
     alertTargetFailing:

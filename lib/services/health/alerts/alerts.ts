@@ -1,16 +1,13 @@
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import { problemPage } from '@/lib/api/problem-page';
-import type { Problem } from '@/lib/api/problems';
-import { minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { isFrozen } from '@/lib/config/snapshot';
-import { isActive } from '@/lib/config/standby';
-import { ownAddress } from '@/lib/services/bulk/archive/succession';
+import { isOnStandby, isRehearsal } from '@/lib/config/standby';
 import { every } from '@/lib/services/core/periodic/every';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { consoleProblems, recordConsoleProblems } from './console-problems';
@@ -69,30 +66,11 @@ function readSilences(now: number): ClusterSilence[] | undefined {
   }
 }
 
-/** The targets that know of each replacement, or are being informed. */
-const informed = singleton('replacementNotices', () => new Set<string>());
-
-/** A replaced console sends only this notice. Its other alerts and their resolutions would contradict its successor's. */
-function reportReplacement(own: readonly Problem[]): Promise<void>[] {
-  const problem = own.find(({ kind }) => kind === 'consoleReplaced' || kind === 'archiveShared');
-  if (problem === undefined || consoleHost().settings.isRehearsal === true) return [];
-  const condition = conditionOf(noCluster, problem, '/');
-  // Both consoles have the same name and the same public address.
-  const notice = { ...condition, text: `On ${ownAddress()}: ${condition.text}` };
-  return activeTargets().map(async ({ name, delivery }) => {
-    const key = `${problem.since} ${name}`;
-    if (informed().has(key)) return;
-    informed().add(key);
-    if (!(await delivery.notify(notice, clock.now())))
-      clock.after(minuteMs, () => void informed().delete(key));
-  });
-}
-
 /** Returns the deliveries in progress. They are not awaited here, because a slow target must not delay the others. */
 export async function runAlertRound(): Promise<Promise<void>[]> {
   const own = consoleProblems();
   recordConsoleProblems(own);
-  if (!isActive()) return reportReplacement(own);
+  if (isRehearsal()) return [];
   const targets = activeTargets();
   if (targets.length === 0) return [];
   const { clusters } = consoleHost().settings;
@@ -103,9 +81,12 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
   const silences = readSilences(now);
   const silenced = new Set(silences?.map(keyOf));
   const isSilenced = (condition: Condition): boolean => silenced.has(keyOf(condition));
+  const isReplaced = isOnStandby();
   const isConsoleOut = ongoingConsoleOutage(own);
   const isUnread = ({ cluster, kind }: Condition): boolean =>
     cluster !== noCluster && (!diagnosed.has(cluster) || (isOverloaded && !isApprovalKind(kind)));
+  // A replaced console makes no backups, so it cannot know that they work again.
+  const isUnattended = ({ kind }: Condition): boolean => kind === 'backupFailing' && isReplaced;
   return activeTargets().map(({ name, target: { clusters: named }, delivery }) => {
     // The pages that show the console's problems have a cluster in their address.
     const shownIn = (clusters.find(({ id }) => delivery.covers(id)) ?? clusters[0])?.id;
@@ -123,10 +104,11 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
       .map((one) => conditionOf(noCluster, one, shownIn === undefined ? '/' : problemPage(shownIn, one)));
     return delivery.deliver([...ofConsole, ...conditions], now, isSilenced, {
       lacksEvidence: (condition) =>
-        isUnread(condition) || (condition.kind === withheld?.kind && condition.target === name),
+        isUnread(condition) || isUnattended(condition) || (condition.kind === withheld?.kind && condition.target === name),
       isInOutage: (condition) =>
         isConsoleOut(condition) || diagnosed.get(condition.cluster)?.(condition) === true,
-      silences,
+      // Its outdated silences must not replace those of its successor in Alertmanager.
+      silences: isReplaced ? undefined : silences,
     });
   });
 }

@@ -14,6 +14,7 @@ import { Attempts } from './attempts';
 import { DeliveryResults, failureOf } from './results';
 import { AlertRounds, noCluster, type Absence, type Condition, type Notice } from './rounds';
 import { countThatFits, firstOfEachCluster, send, type Addressed, type MessageTarget } from './send';
+import { withSender } from './sender';
 import { saveSentAlerts, type Receiver, receiversOf, loadSentAlerts } from './sent-alerts';
 import { noteExpiredByUser, type ClusterSilence } from './silences';
 import { writeOrCatchUp } from '@/lib/services/core/disk/disk-state';
@@ -37,7 +38,7 @@ export interface RoundContext {
   readonly lacksEvidence?: (condition: Condition) => boolean;
   /** Whether an outage of its member or cluster has replaced the condition, or hides it. */
   readonly isInOutage?: (condition: Condition) => boolean;
-  /** Absent if they could not be read. */
+  /** If absent, the silences in Alertmanager stay as they are. */
   readonly silences?: readonly ClusterSilence[] | undefined;
 }
 
@@ -167,7 +168,7 @@ export class Delivery {
     const name = consoleName();
     const alerts = channel.rounds
       .sentAlerts()
-      .map((one) => postableAlert(one, this.namesOf(one.cluster), name));
+      .map((one) => postableAlert(withSender(one), this.namesOf(one.cluster), name));
     const silences = this.silences
       .filter(({ cluster }) => this.covers(cluster))
       .map((one) => ({
@@ -195,7 +196,7 @@ export class Delivery {
   }
 
   private postOnce(condition: Condition, now: number, isTest: boolean): Promise<(DeliveryFailure | null)[]> {
-    const alert = postableAlert(condition, this.namesOf(condition.cluster), consoleName());
+    const alert = postableAlert(withSender(condition), this.namesOf(condition.cluster), consoleName());
     // Without a label of its own, Alertmanager would take a second one for the first.
     const [label, value] = isTest
       ? ['test', new Date(now).toISOString()]
@@ -272,11 +273,14 @@ export class Delivery {
   private addressed(notice: Notice): Addressed {
     const { status, condition } = notice;
     const { label } = this.namesOf(condition.cluster);
-    if (status === 'firing') return { ...notice, label };
-    if (this.covers(condition.cluster))
-      return { ...notice, label, condition: withApprovalOutcome(condition) };
+    const sent = status === 'firing' ? condition : this.resolutionOf(condition);
+    return { ...notice, label, condition: withSender(sent) };
+  }
+
+  private resolutionOf(condition: Condition): Condition {
+    if (this.covers(condition.cluster)) return withApprovalOutcome(condition);
     const text = `The cluster was removed from the console or from this target, so the problem may still exist: ${condition.text}`;
-    return { ...notice, label, condition: { ...condition, text } };
+    return { ...condition, text };
   }
 
   private warn(error: unknown, more: Readonly<Record<string, string>> = {}): void {

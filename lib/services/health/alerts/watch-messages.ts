@@ -8,7 +8,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { isActive } from '@/lib/config/standby';
+import { isRehearsal } from '@/lib/config/standby';
 import { asActor, type Actor } from '@/lib/services/core/access/actor';
 import { mayChangeSettings } from '@/lib/services/core/access/person';
 import { presentActor } from '@/lib/services/core/access/still-valid';
@@ -160,7 +160,7 @@ async function settled(work: readonly Promise<void>[]): Promise<void> {
 }
 
 export const sendWatchMessages = (): Promise<void> =>
-  settled(isActive() ? consoleHost().settings.clusters.map(sendDue) : []);
+  settled(isRehearsal() ? [] : consoleHost().settings.clusters.map(sendDue));
 
 export function startWatchMessages(): void {
   onStop('work', every('watchMessages', roundMs, sendWatchMessages).stop);

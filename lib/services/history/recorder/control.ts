@@ -2,12 +2,12 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { RecorderRequest, RecorderView } from '@/lib/api/recorder';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, onStop } from '@/lib/config/host';
+import { onStop } from '@/lib/config/host';
 import { forEachCluster, onClusterChange } from '@/lib/config/live-settings';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isFrozen } from '@/lib/config/snapshot';
-import { isActive, standbyState } from '@/lib/config/standby';
+import { isRehearsal } from '@/lib/config/standby';
 import { resetBudget } from '@/lib/data/history/budget-file';
 import type { HistoryRoot } from '@/lib/data/history/reader';
 import { awaitsItsRows } from '@/lib/services/core/databases/ensembles';
@@ -54,7 +54,7 @@ function startIfWanted(cluster: ClusterSettings): void {
 
 /** A recorder that is about to start must find the history as it left it. */
 function runWatchesIfOff(cluster: ClusterSettings): void {
-  if (!isActive() || hasEnded(cluster) || isFrozen(cluster) || awaitsItsRows(cluster.id) || isWanted(cluster))
+  if (isRehearsal() || hasEnded(cluster) || isFrozen(cluster) || awaitsItsRows(cluster.id) || isWanted(cluster))
     return;
   clusterRecorder.made(cluster.id)?.runWatchesAlone();
 }
@@ -74,9 +74,6 @@ async function restart(cluster: ClusterSettings): Promise<void> {
 export function startRecorders(): void {
   const begin = (): void => {
     forEachCluster(startIfWanted);
-    standbyState().listeners.subscribe(() => {
-      for (const cluster of consoleHost().settings.clusters) void restart(cluster);
-    });
     onClusterChange(['history', 'juteMaxBuffer', 'ssh', 'socks5'], (cluster) => void restart(cluster));
     onClusterChange(['credentials', 'sasl', 'kerberos'], ({ id }) =>
       clusterRecorder.made(id)?.renewWatcher(),

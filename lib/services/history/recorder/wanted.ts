@@ -1,7 +1,7 @@
 import 'server-only';
 import { parseStored } from '@/lib/base/stored-json';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { isActive } from '@/lib/config/standby';
+import { isRehearsal } from '@/lib/config/standby';
 import { awaitsItsRows } from '@/lib/services/core/databases/ensembles';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { storedStrings } from '@/lib/services/core/databases/stored-values';
@@ -21,7 +21,7 @@ function chosen({ id }: ClusterSettings): Row | undefined {
 
 /** Recording is on by default for the bundled members, and off for others. */
 export function isWanted(cluster: ClusterSettings): boolean {
-  if (awaitsItsRows(cluster.id) || !isActive()) return false;
+  if (awaitsItsRows(cluster.id) || isRehearsal()) return false;
   const row = chosen(cluster);
   return cluster.history.recorder ?? (row === undefined ? cluster.bundled : row.wanted === 1);
 }
