@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Successor } from '@/lib/api/archive';
+import { isApiError } from '@/lib/api/errors';
 import { archivesAmong, isNewerThan, type StoredArchive } from './series';
 import { newClaim, type ArchiveState, type StateHolder } from './state';
 import type { ArchiveStore } from './store';
@@ -25,7 +26,7 @@ export interface Listing {
   readonly archives: readonly StoredArchive[];
   /** The highest generation. */
   readonly generation: number;
-  /** Null if that generation's record is missing or damaged. */
+  /** Null if that generation's record is missing, damaged or unreadable. */
   readonly record: GenerationRecord | null;
 }
 
@@ -51,7 +52,15 @@ async function readRecord(store: ArchiveStore, name: string): Promise<Generation
   }
 }
 
-async function list(store: ArchiveStore, installation: string): Promise<Listing> {
+/**
+ * The names alone show the generation. Only a takeover in progress depends on the record, which may be its own. A record
+ * in cold storage is too old for that.
+ */
+const needsRecord = ({ takeover }: ArchiveState, error: unknown): boolean =>
+  takeover !== null && !(isApiError(error, 'STORAGE_FAILED') && error.details['isCold'] === true);
+
+async function list(store: ArchiveStore, state: ArchiveState): Promise<Listing> {
+  const { installation } = state;
   const sizes = await store.list();
   const archives = archivesAmong(sizes);
   // Otherwise a console that started empty would become the one that the next restore finds.
@@ -63,11 +72,12 @@ async function list(store: ArchiveStore, installation: string): Promise<Listing>
   const generation = highestGeneration(sizes, installation);
   const name = recordName(installation, generation);
   const bytes = sizes.get(name) ?? 0;
-  return {
-    archives,
-    generation,
-    record: bytes > 0 && bytes <= recordBytesMax ? await readRecord(store, name) : null,
-  };
+  if (bytes === 0 || bytes > recordBytesMax) return { archives, generation, record: null };
+  const record = await readRecord(store, name).catch((error: unknown) => {
+    if (needsRecord(state, error)) throw error;
+    return null;
+  });
+  return { archives, generation, record };
 }
 
 /** Returns the newest archive if it has data that this console lacks. */
@@ -94,8 +104,10 @@ function hasLaterGeneration({ takeover, restored, ...own }: ArchiveState, listin
 /** Without a later generation, newer archives come from a copy of this console's disk, or from a predecessor that still runs. */
 function successorIn(state: ArchiveState, listing: Listing): Omit<Successor, 'since'> | null {
   const { generation, record } = listing;
-  if (hasLaterGeneration(state, listing))
-    return { generation, console: record?.console ?? null, at: record?.at ?? null };
+  if (hasLaterGeneration(state, listing)) {
+    const known = record ?? (state.replacedBy?.generation === generation ? state.replacedBy : null);
+    return { generation, console: known?.console ?? null, at: known?.at ?? null };
+  }
   if (state.takeover?.isForced === true || unknownArchive(state, listing) === null) return null;
   return { generation: null, console: null, at: null };
 }
@@ -112,12 +124,12 @@ export class Generations {
   /** Completes a takeover that waits, and sets `replacedBy` unless this console is current. Only a takeover clears that. */
   async check(mayBeEmpty = false): Promise<Listing> {
     const { holder } = this;
-    const listing = await this.claimIfDue(await list(this.store, holder.state.installation));
+    const listing = await this.claimIfDue(await list(this.store, holder.state));
     const { state } = holder;
     if (
       !mayBeEmpty &&
       listing.archives.length === 0 &&
-      listing.record === null &&
+      listing.generation === 0 &&
       state.last?.location === this.store.location
     )
       throw new Error(
@@ -135,7 +147,7 @@ export class Generations {
   /** Makes this console the current one, whatever data it lacks. It stays replaced if another one is faster. */
   async takeOver(): Promise<Listing> {
     const { holder } = this;
-    const { generation } = await list(this.store, holder.state.installation);
+    const { generation } = await list(this.store, holder.state);
     holder.update({ claim: newClaim(), takeover: { after: generation, isForced: true } });
     return this.check();
   }
@@ -154,7 +166,7 @@ export class Generations {
       name,
       JSON.stringify({ claim, pinned, ...this.self() } satisfies GenerationRecord),
     );
-    return list(this.store, installation);
+    return list(this.store, this.holder.state);
   }
 
   private becomeCurrent(listing: Listing): void {

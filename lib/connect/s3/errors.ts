@@ -9,8 +9,12 @@ import { textOf } from './xml';
 /** S3 rejects signatures from a clock that differs by more. */
 const skewMaxMs = 15 * minuteMs;
 
-export const storageError = ({ name }: Pick<BackupDestination, 'name'>, reason: string): ApiError =>
-  new ApiError('STORAGE_FAILED', `Destination ${name}: ${reason}.`, { destination: name });
+export const storageError = (
+  { name }: Pick<BackupDestination, 'name'>,
+  reason: string,
+  details: { readonly isCold?: true } = {},
+): ApiError =>
+  new ApiError('STORAGE_FAILED', `Destination ${name}: ${reason}.`, { destination: name, ...details });
 
 /** A failure that a repeated request may not have. `failure` is reported if no attempt succeeds. */
 export class TransientError extends Error {
@@ -90,7 +94,8 @@ function reasonOf(
 export function refusalError(destination: BackupDestination, method: string, refusal: Refusal): ApiError {
   if (refusal.code === 'NoSuchKey')
     return new ApiError('UNKNOWN_BACKUP', `The bucket ${destination.bucket} no longer has this backup.`);
-  return storageError(destination, `${reasonOf(destination, method, refusal)} (${detailOf(refusal)})`);
+  const reason = `${reasonOf(destination, method, refusal)} (${detailOf(refusal)})`;
+  return storageError(destination, reason, refusal.code === 'InvalidObjectState' ? { isCold: true } : {});
 }
 
 function networkCodeOf(error: unknown): string {
