@@ -8,7 +8,7 @@ import { ErrorNote } from '@/components/ui/states';
 import type { BackupSchedule } from '@/lib/api/backups';
 import { useBackupStep } from '@/lib/queries/backups';
 
-/** After a takeover, asks whether retention may delete the backups that the other console made. */
+/** After a restore or a takeover, asks whether retention may delete backups again. */
 export function HeldFiles({
   cluster,
   schedule,
@@ -19,11 +19,11 @@ export function HeldFiles({
   const t = useTranslations('backups.held');
   const [isOpen, setOpen] = useState(false);
   const step = useBackupStep(cluster);
-  const { id, keep, files, heldFiles: count = 0 } = schedule;
-  if (count === 0) return null;
+  const { id, keep, files, heldFiles = 0 } = schedule;
+  if (heldFiles === 0) return null;
   return (
     <div className="flex flex-wrap items-center justify-between gap-2 border-t border-line px-3 py-2">
-      <p className="text-ink-2">{t('note', { count })}</p>
+      <p className="text-ink-2">{t('note')}</p>
       <Button onClick={() => setOpen(true)}>{t('open')}</Button>
       <AlertDialog
         open={isOpen}

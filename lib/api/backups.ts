@@ -123,7 +123,7 @@ export const backupSchedule = backupSettings.extend({
   problem: backupProblem.nullable(),
   /** Newest first. */
   files: z.array(backupFile),
-  /** How many of the files another console wrote before a takeover. Retention ignores them until somebody confirms it. Absent during a backup. */
+  /** After a restore or a takeover, the number of files, until somebody confirms that retention may delete them. Otherwise 0. Absent during a backup. */
   heldFiles: z.int().optional(),
   /** Why the folder could not be read, or old backups could not be deleted. */
   folderFault: z.string().nullable(),

@@ -9,11 +9,11 @@ export const backups = {
   origin: 'From zoodeck.yaml',
   originHint: 'Edit it in the configuration file, in the backups section of this cluster.',
   held: {
-    note: 'Another console made {count, number} of these backups. Retention does not delete {count, plural, one {it} other {them}}.',
+    note: 'This console was restored or has taken over, so this schedule may be outdated. No backup is deleted until you apply retention.',
     open: 'Apply retention…',
-    title: 'Apply retention to all backups?',
+    title: 'Apply retention?',
     effect:
-      'This schedule keeps {keep, plural, one {# backup} other {# backups}}, so its next run deletes {count, plural, =0 {none} other {up to #}}. If the other console kept more, edit the schedule first.',
+      'This schedule keeps {keep, plural, one {# backup} other {# backups}}, so its next run deletes {count, plural, =0 {none} other {up to #}}. If that number was raised after the archive was saved, edit the schedule first.',
     confirm: 'Apply retention',
   },
   now: 'Back up now',

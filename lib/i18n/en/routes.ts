@@ -101,7 +101,7 @@ export const routes = {
     'POST clusters/[cluster]/backups/[id]': 'Runs a backup now',
     'DELETE clusters/[cluster]/backups/[id]': 'Removes a backup schedule',
     'POST clusters/[cluster]/backups/[id]/retention':
-      'Lets retention delete the backups that another console made before a takeover',
+      'Lets retention delete backups again after a restore or a takeover',
     'DELETE clusters/[cluster]/backups/[id]/run': 'Stops a running backup',
     'GET clusters/[cluster]/backups/[id]/files/[name]': 'Downloads a backup',
     'POST clusters/[cluster]/backups/[id]/files/[name]': 'Uses a backup as the source of a restore',

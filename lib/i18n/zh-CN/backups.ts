@@ -11,11 +11,11 @@ export const backups: Translation<typeof source> = {
   origin: '来自 zoodeck.yaml',
   originHint: '请在配置文件中此集群的 backups 下修改。',
   held: {
-    note: '其中 {count, number} 个备份由其他控制台生成，保留策略不会删除。',
+    note: '本控制台经历过恢复或接管，定时备份的设置可能已过时。应用保留策略之前，不会删除任何备份。',
     open: '应用保留策略…',
-    title: '对所有备份应用保留策略？',
+    title: '应用保留策略？',
     effect:
-      '此定时备份保留 {keep} 个备份，下次运行时{count, plural, =0 {不会删除任何备份} other {最多删除 # 个}}。如果原控制台保留得更多，请先修改定时备份。',
+      '此定时备份保留 {keep} 个备份，下次运行时{count, plural, =0 {不会删除任何备份} other {最多删除 # 个}}。如果归档之后调高过保留数量，请先修改定时备份。',
     confirm: '应用保留策略',
   },
   now: '立即备份',

@@ -6,6 +6,7 @@ import { Generations, type Listing } from '@/lib/archive/generation';
 import {
   newArchiveState,
   readArchiveState,
+  retentionHold,
   writeArchiveState,
   type ArchiveState,
   type StateHolder,
@@ -150,7 +151,7 @@ class Succession implements StateHolder {
   async takeOver(): Promise<void> {
     const { archive, isRehearsal } = this.host.settings;
     if (isRehearsal === true || this.state.replacedBy === null) return requireActiveConsole();
-    if (archive === undefined) return this.update({ replacedBy: null, confirmedSchedules: [] });
+    if (archive === undefined) return this.update({ replacedBy: null, ...retentionHold() });
     await this.run(archive, 'takeOver').catch((cause: Error) => {
       const next = this.state.takeover === null ? '' : ' The console keeps trying.';
       throw new ApiError('STORAGE_FAILED', cause.message + next, {}, { cause });

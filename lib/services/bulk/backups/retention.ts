@@ -10,6 +10,7 @@ import { keptForLosses } from '@/lib/data/backup/retention';
 import { applyRetention, type BackupSeries } from '@/lib/data/backup/series';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { succession } from '../archive/succession';
+import { isRetentionHeld } from './hold';
 import type { BucketFolder } from './s3/bucket-folder';
 import { backupStore, type Schedule } from './schedules';
 
@@ -28,24 +29,12 @@ export function keptFilesOf({ id }: Schedule, files: readonly StoredBackup[]): M
 /** Why the last backup of a schedule deleted no old ones, by the schedule's id. */
 export const retentionFaults = singleton('backupRetentionFaults', () => new Map<string, string>());
 
-/** Returns the files that another console wrote, if this one has taken over. That console may have kept more than this one's schedule says. */
-export function heldFilesOf(
-  { id, cluster, settings }: Schedule,
-  files: readonly StoredBackup[],
-): StoredBackup[] {
-  if (succession().state.confirmedSchedules?.includes(id) ?? true) return [];
+/** `made` is a new file, whose run is not stored yet. */
+export function isHeld({ id, cluster, settings }: Schedule, files: readonly StoredBackup[], made?: string): boolean {
   const known = backupStore().contents(cluster.id, settings.name);
-  return files.filter(({ name }) => !known.has(name));
+  return isRetentionHeld(id, files.some(({ name }) => name !== made && !known.has(name)));
 }
 
-/** From the next backup on, retention covers all files of the schedule. */
-export function confirmRetention({ id }: Schedule): void {
-  const { confirmedSchedules } = succession().state;
-  if (confirmedSchedules?.includes(id) === false)
-    succession().update({ confirmedSchedules: [...confirmedSchedules, id] });
-}
-
-/** `made` is the new file, whose run is not stored yet. */
 async function dropSurplus(
   schedule: Schedule,
   made: string,
@@ -56,9 +45,7 @@ async function dropSurplus(
   const { log } = consoleHost();
   try {
     const contents = backupStore().contents(cluster.id, settings.name);
-    const listed = await list();
-    const held = new Set(heldFilesOf(schedule, listed));
-    const files = listed.filter((file) => file.name === made || !held.has(file));
+    const files = await list();
     const newest = files[0] === undefined || contents.has(files[0].name) ? [] : [files[0].name];
     const series: BackupSeries = {
       files,
@@ -79,7 +66,8 @@ async function dropSurplus(
         log.info({ event: 'backupDropped', cluster: cluster.id, file }, 'an old backup was dropped');
       },
     };
-    await applyRetention(series, settings.keep);
+    // A held schedule still compares its two newest files, to report a loss of data.
+    await applyRetention(series, isHeld(schedule, files, made) ? Infinity : settings.keep);
     retentionFaults().delete(id);
   } catch (error) {
     const fields = { event: 'backupsNotDropped', cluster: cluster.id, schedule: settings.name, err: error };

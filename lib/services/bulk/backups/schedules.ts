@@ -15,6 +15,7 @@ import { awaitsItsRows } from '@/lib/services/core/databases/ensembles';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { BackupStore, type FileContent } from './backup-store';
 import { mayAccessBackup } from './access';
+import { confirmRetention } from './hold';
 import { destinations, findDestination, locationOf } from './s3/destinations';
 
 /** The schedules of a cluster: first those from the configuration file, then those created in the console. */
@@ -180,7 +181,11 @@ export function addSchedule(cluster: ClusterSettings, settings: BackupSettings):
     );
   if (all.length >= schedulesMax)
     throw new ApiError('TOO_MANY', `A cluster has at most ${schedulesMax} schedules; remove one first.`);
-  backupStore().put(cluster.id, validated(cluster, settings), clock.now());
+  const [store, now] = [backupStore(), clock.now()];
+  store.put(cluster.id, validated(cluster, settings), now);
+  const { mark, since } = store.markOf(cluster.id, settings.name, now);
+  // No other console can have written files with a new mark.
+  if (since === now) confirmRetention(mark);
 }
 
 function editableSchedule(cluster: ClusterSettings, id: string): Schedule {

@@ -19,7 +19,7 @@ import { dueAt, problemOf, type BackupRunHistory, type StoredBackupRun } from '.
 import { accessibleFiles } from './files';
 import { lastFolderListing, readFolder, type FolderListing } from './listings';
 import { mayAccessBackup } from './access';
-import { clusterReplacedAt, heldFilesOf, keptFilesOf, retentionFaults } from './retention';
+import { clusterReplacedAt, isHeld, keptFilesOf, retentionFaults } from './retention';
 import { bucketFolderOf } from './s3/bucket-folder';
 import { destinations, locationOf } from './s3/destinations';
 import { backupScheduler, type RunningBackup } from './scheduler';
@@ -86,6 +86,7 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
   const contents = contentsOf(schedule);
   const before = clusterReplacedAt(cluster.id);
   const kept = keptFilesOf(schedule, folder.files ?? []);
+  const files = accessibleFiles(schedule, folder);
   return {
     ...settings,
     paths: [...settings.paths],
@@ -105,7 +106,7 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
         : null,
     nextAt: isOnStandby() ? null : dueAt(calendar, history, changedAt, correctedAt),
     problem: problemView(schedule, history, folder),
-    files: accessibleFiles(schedule, folder).map((file) => ({
+    files: files.map((file) => ({
       ...file,
       root: commonAncestorOf(contents.get(file.name)?.paths ?? settings.paths),
       nodes: contents.get(file.name)?.nodes ?? null,
@@ -116,10 +117,7 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
       notUploaded: destination !== null && file.inBucket !== true,
     })),
     // The file of a running backup is not known yet.
-    heldFiles:
-      running !== null || isOnStandby()
-        ? undefined
-        : heldFilesOf(schedule, accessibleFiles(schedule, folder)).length,
+    heldFiles: running !== null || isOnStandby() ? undefined : isHeld(schedule, files) ? files.length : 0,
     // The folder need not exist before the first backup.
     folderFault:
       history.last === null && destination === null

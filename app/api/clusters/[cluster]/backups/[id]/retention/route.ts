@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { backupsResponse } from '@/lib/api/backups';
-import { confirmRetention } from '@/lib/services/bulk/backups/retention';
+import { confirmRetention } from '@/lib/services/bulk/backups/hold';
 import { findSchedule } from '@/lib/services/bulk/backups/schedules';
 import { backupsOf } from '@/lib/services/bulk/backups/views';
 
@@ -8,7 +8,7 @@ import { backupsOf } from '@/lib/services/bulk/backups/views';
 export const POST = clusterRoute(
   { params: ['id'], permission: 'backups', where: 'everywhere', act: 'arrange', reply: backupsResponse },
   (cluster, { params }) => {
-    confirmRetention(findSchedule(cluster, params.id));
+    confirmRetention(findSchedule(cluster, params.id).id);
     return backupsOf(cluster);
   },
 );
