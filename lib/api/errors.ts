@@ -34,6 +34,10 @@ export const errorStatus = {
   SECRET_REQUIRED: 400,
   READ_ONLY_CLUSTER: 403,
   READ_ONLY_CONSOLE: 403,
+  /** The console that replaced this one does not accept the caller as an administrator. */
+  TAKEOVER_DENIED: 403,
+  /** Its archive does not show whether it does. */
+  TAKEOVER_UNVERIFIED: 403,
   REASON_REQUIRED: 422,
   /** The change needs a second person's approval. Submit it as a job to request that. */
   APPROVAL_REQUIRED: 409,

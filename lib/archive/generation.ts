@@ -144,11 +144,15 @@ export class Generations {
     return listing;
   }
 
-  /** Makes this console the current one, whatever data it lacks. It stays replaced if another one is faster. */
-  async takeOver(): Promise<Listing> {
+  /**
+   * Makes this console the current one, whatever data it lacks, unless `approve` rejects. It stays replaced if another one
+   * is faster.
+   */
+  async takeOver(approve?: (listing: Listing) => Promise<void>): Promise<Listing> {
     const { holder } = this;
-    const { generation } = await list(this.store, holder.state);
-    holder.update({ claim: newClaim(), takeover: { after: generation, isForced: true } });
+    const listing = await list(this.store, holder.state);
+    await approve?.(listing);
+    holder.update({ claim: newClaim(), takeover: { after: listing.generation, isForced: true } });
     return this.check();
   }
 

@@ -6,11 +6,18 @@ import { restoredArchive, successor } from '@/lib/api/archive';
 import { parseStored } from '@/lib/base/stored-json';
 import { replaceFile } from '@/lib/store/files/durable-file';
 
-/** `console/archive.json`: what the console knows about its own archives. Each archive contains this file too. */
+/** `console/archive.json`: what the console knows about its own archives. Each archive begins with this file. */
 
 /** Counters that only grow, and a key that never changes, unless a file was lost. */
 const dataMarks = z.object({ changes: z.number(), audit: z.number(), clustersKey: z.string().nullable() });
 export type DataMarks = z.infer<typeof dataMarks>;
+
+/** Who could take over when an archive was saved: the entries of `who` that had `settings`, and the marks of all users and tokens. */
+export const archivedAccess = z.object({
+  administrators: z.array(z.string()),
+  accounts: z.array(z.string()),
+});
+export type ArchivedAccess = z.infer<typeof archivedAccess>;
 
 const archiveState = z.object({
   installation: z.string(),
@@ -25,6 +32,8 @@ const archiveState = z.object({
       keyId: z.string(),
       /** A checksum of the users and tokens. */
       accounts: z.string(),
+      /** The entries of `who` that had `settings`. */
+      administrators: z.array(z.string()).optional(),
       marks: dataMarks,
       content: z
         .object({ totalBytes: z.number(), largestBytes: z.number(), copyBytes: z.number() })
@@ -51,6 +60,8 @@ const archiveState = z.object({
     .nullable()
     .default(null),
   replacedBy: successor.nullable().default(null),
+  /** As of the last attempt. A replaced console reads it from its successor's archive. */
+  access: archivedAccess.optional(),
   /** After a restore or a takeover, only these backup schedules delete files. Null means all. */
   confirmedSchedules: z.array(z.string()).nullable().default(null),
   /** False if that was done by release 0.7.0, which held only the files of other consoles. */
@@ -70,7 +81,8 @@ export const retentionHold = (): Partial<ArchiveState> => ({ confirmedSchedules:
 
 export const newClaim = (): string => randomBytes(8).toString('hex');
 
-const fileOf = (dataDir: string): string => path.join(dataDir, 'console', 'archive.json');
+export const archiveStateName = 'console/archive.json';
+const fileOf = (dataDir: string): string => path.join(dataDir, archiveStateName);
 
 export const newArchiveState = (): ArchiveState => ({
   installation: randomBytes(4).toString('hex'),

@@ -33,6 +33,7 @@ The command open shows a snapshot, a data folder or a backup as a cluster (${sta
 Commands for a console with a login, also while it runs: user, token, access, audit (${start} user --help).
 The commands backup and restore save and restore the console's own data (${start} backup --help).
 The command archive-key creates the key for scheduled archives of that data.
+The command takeover makes a replaced console the current one again.
 The command kerberos tests a Kerberos login (${start} kerberos --help).
 The command mcp connects an assistant to a running console (${start} mcp --help).
 

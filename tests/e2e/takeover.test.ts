@@ -155,7 +155,7 @@ archive: { destination: offsite, key: { secretEnv: KEY } }
   }
 });
 
-test('a replaced console names its successor, sends one alert, and takes over again by keyboard', async () => {
+test('a replaced console names its successor, keeps recording, and only a current administrator takes over again', async () => {
   const [home, hook, browser] = await Promise.all([tempDir('takeover'), startWebhook(), sharedBrowser()]);
   onTestFinished(async () => void (await Promise.all([closePages(), hook.stop(), removeDir(home)])));
   mkdirSync(`${home}/zoodeck`);
@@ -173,7 +173,7 @@ backupFolders: ['${home}']
     );
   const first = await startConsole({ config, env });
   onTestFinished(() => first.stop());
-  await addUsers(first, { ann: [] });
+  await addUsers(first, { ann: [], bob: [] });
   const old = await loggedIn(first.url);
   await old.send('POST', 'backups', {
     name: 'all',
@@ -191,14 +191,20 @@ backupFolders: ['${home}']
   const next = await loggedIn(second.url);
   await next.send('POST', schedule);
   await backupsAre(next, 2);
+  zoodeck(['user', 'remove', 'bob', '--data', second.dataDir]);
   await second.child.stop();
+  hook.take();
 
   await first.advance(120_000);
-  await expect.poll(() => JSON.stringify(hook.take())).toContain(`:${first.port}: This console is read-only`);
+  await expect
+    .poll(() => hook.take())
+    .toMatchObject([
+      { kind: 'consoleReplaced', text: expect.stringContaining(`:${first.port}: This console is read-only`) },
+    ]);
   await expect(old.send('POST', '/tokens', { name: 'late', days: 90, can: ['read'] })).rejects.toThrow(
     'READ_ONLY_CONSOLE',
   );
-  expect(await old.get('recorder')).toMatchObject({ state: 'off' });
+  await old.when<{ state: string }>('recorder', ({ state }) => state === 'level');
   for (const screen of screens) {
     const { page, faults } = await openPageAs(browser, first, 'ann', screen);
     await page.goto(`${first.url}/c/local/backups`);
@@ -213,6 +219,12 @@ backupFolders: ['${home}']
   await first.advance(120_000);
   expect(hook.take()).toEqual([]);
 
+  const removed = (await openPageAs(browser, first, 'bob', {}, [/403/])).page;
+  await removed.goto(`${first.url}/settings/clusters`);
+  await removed.getByRole('button', { name: 'Take over…' }).click();
+  await removed.getByRole('alertdialog').getByRole('button', { name: 'Take over' }).click();
+  await removed.getByRole('alert').getByText('can run “zoodeck takeover”').waitFor();
+
   const { page } = await openPageAs(browser, first, 'ann');
   const confirm = async (name: string): Promise<void> => {
     await page.getByRole('button', { name: `${name}…` }).press('Enter');
@@ -222,9 +234,19 @@ backupFolders: ['${home}']
   await page.goto(`${first.url}/settings/clusters`);
   await confirm('Take over');
   await page.locator('button:focus', { hasText: 'Save archive' }).waitFor();
-  await old.when<{ state: string }>('recorder', ({ state }) => state !== 'off');
   await page.goto(`${first.url}/c/local/backups`);
-  await page.getByText('Another console made 1 of these backups').waitFor();
+  await page.getByText('No backup is deleted until you apply retention').waitFor();
   await confirm('Apply retention');
   expect((await backupsAre(old, 2)).schedules[0]!.heldFiles).toBe(0);
+  await first.advance(120_000);
+  await expect.poll(() => hook.take()).toMatchObject([{ kind: 'consoleReplaced', status: 'resolved' }]);
+
+  const command = () => zoodeck(['takeover', '--data', second.dataDir]);
+  expect(command).toThrow('No console runs in');
+  await second.killAndRestart();
+  await next.when<ArchiveStatus>('/settings/archive', ({ replacedBy }) => replacedBy !== null);
+  expect(command()).toContain('This console has taken over, as generation 3.');
+  expect(command()).toContain('nothing was changed');
+  const { lines } = await next.get<AuditPage>('/audit?format=json&act=consoleTakeover');
+  expect(lines).toMatchObject([{ result: 'done', details: { command: 'takeover' } }]);
 });

@@ -11,10 +11,12 @@ import { startRelay } from '../support/relay';
 import { s3Keys, startSeaweedFs } from '../support/seaweedfs';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
+import { startWebhook, type ReceivedAlert, type Webhook } from '../support/webhook';
 
 /**
  * Up to three real consoles share one destination, and are stopped, killed, restored and started again in a seeded order.
- * A model says which backups must exist, and which tokens must stay removed. `TAKEOVER_SEED=n` runs another story.
+ * A model says which backups must exist, which tokens must stay removed, and who must report an outage of the cluster.
+ * `TAKEOVER_SEED=n` runs another story.
  */
 
 interface Destination {
@@ -66,22 +68,38 @@ async function inBucket(): Promise<Destination> {
   };
 }
 
-/** What the model knows of a console's data, or of an archive. */
-interface Data {
-  keep: number;
-  readonly seen: Set<string>;
-  isConfirmed: boolean;
+/** Each console has its own webhook, which shows who has sent an alert. */
+interface Started {
+  readonly running: RunningConsole;
+  readonly hook: Webhook;
 }
 
-interface Machine extends Data {
-  readonly running: RunningConsole;
+interface Machine extends Started {
   readonly api: ConsoleApi;
+  keep: number;
+  isConfirmed: boolean;
   knowsItIsReplaced: boolean;
+}
+
+interface Stage {
+  readonly destination: Destination;
+  start(env?: Record<string, string>): Promise<Started>;
+  setClusterUp(isUp: boolean): void;
+}
+
+/** Advances the console's clock until it sends such an alert about the cluster. */
+async function nextAlert({ running, hook }: Started, wanted: Partial<ReceivedAlert>): Promise<ReceivedAlert> {
+  const matches = (alert: ReceivedAlert) =>
+    Object.entries({ ...wanted, cluster: 'local' }).every(([name, value]) => alert[name as 'kind'] === value);
+  return until(`the console on ${running.port} sends ${JSON.stringify(wanted)}`, async () => {
+    await running.advance(10_000);
+    return hook.take().find(matches);
+  });
 }
 
 class Story {
   private machines: Machine[] = [];
-  private archived: Data = { keep: 1, seen: new Set(), isConfirmed: false };
+  private archivedKeep = 1;
   private backups: string[] = [];
   private readonly tokens = ['first', 'second', 'third', 'fourth'];
   private schedule = '';
@@ -89,9 +107,12 @@ class Story {
 
   constructor(
     private readonly random: Random,
-    private readonly destination: Destination,
-    private readonly start: () => Promise<RunningConsole>,
+    private readonly stage: Stage,
   ) {}
+
+  private get destination(): Destination {
+    return this.stage.destination;
+  }
 
   private get current(): Machine {
     return this.machines.at(-1)!;
@@ -114,21 +135,22 @@ class Story {
 
   /** Waits for an archive after the one that was the last before `cause`. */
   private async archive(cause: () => unknown): Promise<void> {
-    const { api, keep, seen } = this.current;
+    const { api, keep } = this.current;
     const { last } = await api.get<ArchiveStatus>('/settings/archive');
     await cause();
     await api.when<ArchiveStatus>(
       '/settings/archive',
       (now) => !now.isSaving && now.last?.name !== last?.name,
     );
-    this.archived = { keep, seen: new Set(seen), isConfirmed: false };
+    this.archivedKeep = keep;
   }
 
   private async addMachine(): Promise<void> {
     if (this.machines.length === 3) await this.machines.shift()!.running.stop();
-    const running = await this.start();
-    const api = new ConsoleApi(running.url);
-    this.machines.push({ ...structuredClone(this.archived), running, api, knowsItIsReplaced: false });
+    const started = await this.stage.start();
+    const api = new ConsoleApi(started.running.url);
+    const isConfirmed = this.machines.length === 0;
+    this.machines.push({ ...started, api, keep: this.archivedKeep, isConfirmed, knowsItIsReplaced: false });
     await api.when<ArchiveStatus>('/settings/archive', ({ last, isSaving }) => last !== null && !isSaving);
   }
 
@@ -143,13 +165,12 @@ class Story {
     );
     this.schedule = `backups/${schedules[0]!.id}`;
     this.backups = await this.destination.backups();
-    this.current.seen.add(this.backups[0]!);
     await this.archive(() => api.send('POST', '/settings/archive'));
   }
 
   /** Returns false if the console refuses. Either way, the destination must have exactly the backups of the model. */
   private async backUp(machine: Machine, mayPrune: boolean): Promise<boolean> {
-    const { api, seen, keep, isConfirmed } = machine;
+    const { api, keep, isConfirmed } = machine;
     // Backups of the same second have the same name.
     const nextSecond = Math.ceil(Date.now() / 1_000) * 1_000;
     await until('the next second', () => Date.now() > nextSecond || undefined);
@@ -161,9 +182,8 @@ class Story {
     );
     const found = (await this.destination.backups()).sort();
     const added = found.filter((name) => !this.backups.includes(name));
-    for (const name of added) seen.add(name);
     const all = [...this.backups, ...added];
-    const surplus = mayPrune ? all.filter((name) => isConfirmed || seen.has(name)).slice(0, -keep) : [];
+    const surplus = mayPrune && isConfirmed ? all.slice(0, -keep) : [];
     this.backups = all.filter((name) => !surplus.includes(name));
     this.pruned += surplus.length;
     expect(found).toEqual(this.backups);
@@ -171,7 +191,38 @@ class Story {
     return refusal === null;
   }
 
+  /** Every console that runs must report the outage and its end. */
+  private async clusterOutage(rehearsal?: Started): Promise<void> {
+    const running = this.machines.filter((one) => one.running.child.running());
+    expect(running).not.toEqual([]);
+    for (const { hook } of running) hook.take();
+    this.stage.setClusterUp(false);
+    await rehearsal?.running.advance(120_000);
+    for (const machine of running) {
+      const { text } = await nextAlert(machine, { status: 'firing', tone: 'danger' });
+      const sender = new RegExp(`^From the replaced console on .*:${machine.running.port}: `);
+      expect(sender.test(text), text).toBe(machine !== this.current);
+    }
+    this.stage.setClusterUp(true);
+    for (const machine of running) {
+      await nextAlert(machine, { status: 'resolved', tone: 'danger' });
+      await until('the console has a session', () => machine.api.get('node?path=/'));
+    }
+  }
+
   readonly steps = {
+    clusterOutage: () => this.clusterOutage(),
+    /** As after the trial of a backup, only a replaced console runs. */
+    successorIsGone: async () => {
+      const old = this.random.pick(this.machines.slice(0, -1)).running;
+      if (!old.child.running()) await old.killAndRestart();
+      await this.current.running.child.kill();
+      const rehearsal = await this.stage.start({ ZOODECK_REHEARSAL: '1' });
+      await this.clusterOutage(rehearsal);
+      await rehearsal.running.stop();
+      expect(rehearsal.hook.take()).toEqual([]);
+      await this.current.running.killAndRestart();
+    },
     backUp: async () => {
       const { current, random } = this;
       current.keep = random.int(1, 4);
@@ -226,7 +277,7 @@ test.each([
   ['a folder', inFolder, 1],
   ['an S3 bucket', inBucket, 2],
 ])(
-  'consoles that replace each other on %s delete no kept backup, and revive no token',
+  'consoles that replace each other on %s delete no kept backup, revive no token, and miss no outage',
   async (_, destinationIn, seed) => {
     const home = await tempDir('takeovers');
     onTestFinished(() => removeDir(home));
@@ -234,21 +285,34 @@ test.each([
       destinationIn(home),
       startInProcess(path.join(home, 'server')),
     ]);
-    onTestFinished(() => server.close());
+    let isUp = true;
+    const relay = await startRelay(server.port, (socket, open) =>
+      isUp ? socket.pipe(open()).pipe(socket) : socket.destroy(),
+    );
+    onTestFinished(async () => void (await Promise.all([relay.stop(), server.close()])));
     const env = {
       KEY: zoodeck(['archive-key']),
       ID: s3Keys.admin.accessKeyId,
       SECRET: s3Keys.admin.secretAccessKey,
     };
     const config = JSON.stringify({
-      clusters: [{ id: 'local', connect: `127.0.0.1:${server.port}` }],
+      clusters: [{ id: 'local', connect: `127.0.0.1:${relay.port}` }],
+      alerts: [{ type: 'webhook', secretEnv: 'HOOK' }],
       ...destination.settings,
     });
     const random = new Random(Number(process.env.TAKEOVER_SEED ?? seed));
-    const story = new Story(random, destination, async () => {
-      const running = await startConsole({ config, env });
-      onTestFinished(() => running.stop());
-      return running;
+    const story = new Story(random, {
+      destination,
+      async start(more) {
+        const hook = await startWebhook();
+        const running = await startConsole({ config, env: { ...env, HOOK: hook.url, ...more } });
+        onTestFinished(async () => void (await Promise.all([running.stop(), hook.stop()])));
+        return { running, hook };
+      },
+      setClusterUp(value) {
+        isUp = value;
+        relay.cut();
+      },
     });
     await story.begin();
     await story.steps.replace();

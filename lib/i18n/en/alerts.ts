@@ -48,7 +48,8 @@ export const alerts = {
     states: { working: 'Working', failing: 'Failing', paused: 'Paused', unused: 'Not sent yet' },
     every: 'Every {seconds, number} seconds',
     failing: `Failing since <time></time>: ${targetFailure}`,
-    paused: 'The console sends it only while its probes and alert rounds are running. A replaced console or a rehearsal sends none.',
+    paused:
+      'The console sends it only while its probes and alert rounds are running. A replaced console or a rehearsal sends none.',
     sent: 'Last accepted at <time></time>',
   },
   targets: {

@@ -40,6 +40,14 @@ export const errors = {
     title: 'This console is read-only',
     next: 'It was replaced, or runs as a rehearsal. Make the change in the current console.',
   },
+  TAKEOVER_DENIED: {
+    title: 'Your account cannot take over',
+    next: 'On the other console it is missing, has another password or other groups, or lacks the permission settings. The operator of this machine can run “zoodeck takeover”.',
+  },
+  TAKEOVER_UNVERIFIED: {
+    title: 'Your account cannot be verified',
+    next: 'This console cannot tell whether the other one has removed it. The operator of this machine can run “zoodeck takeover”.',
+  },
   REASON_REQUIRED: {
     title: 'This cluster requires a reason',
     next: 'Nothing was changed. Enter a reason above the button and try again.',

@@ -28,6 +28,14 @@ export const errors: Translation<typeof source> = {
     title: '本控制台为只读',
     next: '本控制台已由新的控制台接替，或正用于演练。请到现用的控制台操作。',
   },
+  TAKEOVER_DENIED: {
+    title: '当前账号不能接管',
+    next: '在另一个控制台上，此账号不存在、密码或用户组不同，或者没有 settings 权限。可以请本机的运维人员运行“zoodeck takeover”。',
+  },
+  TAKEOVER_UNVERIFIED: {
+    title: '无法核实当前账号',
+    next: '无法确认另一个控制台是否已删除此账号。可以请本机的运维人员运行“zoodeck takeover”。',
+  },
   REASON_REQUIRED: { title: '此集群要求填写变更原因', next: `${unchanged}请在按钮上方填写原因后重试。` },
   APPROVAL_REQUIRED: { title: '此变更需要审批', next: `${unchanged}请提交申请，由他人审批。` },
   NO_AUTH: {

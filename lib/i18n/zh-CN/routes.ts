@@ -90,7 +90,7 @@ export const routes: Translation<typeof source> = {
     'PUT clusters/[cluster]/backups/[id]': '修改定时备份',
     'POST clusters/[cluster]/backups/[id]': '立即备份',
     'DELETE clusters/[cluster]/backups/[id]': '删除定时备份',
-    'POST clusters/[cluster]/backups/[id]/retention': '允许保留策略删除接管前由其他控制台生成的备份',
+    'POST clusters/[cluster]/backups/[id]/retention': '恢复或接管之后，允许保留策略继续删除旧备份',
     'DELETE clusters/[cluster]/backups/[id]/run': '停止正在运行的备份',
     'GET clusters/[cluster]/backups/[id]/files/[name]': '下载备份',
     'POST clusters/[cluster]/backups/[id]/files/[name]': '将备份用作恢复的来源',

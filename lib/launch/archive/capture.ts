@@ -11,6 +11,7 @@ import {
 } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { archiveStateName } from '@/lib/archive/state';
 import { formatBytes } from '@/lib/base/format';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { sqlText } from '@/lib/store/sqlite/text';
@@ -191,11 +192,13 @@ export function capturedFolders(dataDir: string): string[] {
 export function* captureData(options: CaptureOptions): Generator<void> {
   const { dataDir } = options;
   const capture = new Capture(options);
+  // A replaced console reads this file without downloading the rest.
+  yield capture.file(archiveStateName);
   const recorders = 'console/recorder';
   for (const name of namesIn(path.join(dataDir, recorders))) yield* capture.folder(`${recorders}/${name}`);
   const accounts = 'console/access.db';
   const files = filesAt(dataDir, 'console').filter(
-    (name) => !name.startsWith(`${recorders}/`) && name !== accounts,
+    (name) => !name.startsWith(`${recorders}/`) && name !== accounts && name !== archiveStateName,
   );
   for (const name of files.filter((one) => !isDatabase(one))) capture.file(name);
   for (const name of [...files.filter(isDatabase), accounts]) yield capture.file(name);

@@ -1,6 +1,7 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { Decrypter, Encrypter, identityToRecipient } from 'age-encryption';
+import { chunksOf, webStreamOf } from '@/lib/archive/web-streams';
 import type { Secret } from '@/lib/config/secret';
 import { StartupError } from '../startup-error';
 import { damaged } from './read';
@@ -12,23 +13,6 @@ export const encryptedStart = 'age-encryption.org/';
 /** The library's own error would quote the key. */
 const invalidKey = (): StartupError =>
   new StartupError('An archive key has a wrong checksum. Copy it again from where you keep it.');
-
-/** `Readable.toWeb` reads far ahead of a slow consumer. */
-function webStreamOf(chunks: AsyncIterable<Uint8Array>): ReadableStream<Uint8Array> {
-  const source = chunks[Symbol.asyncIterator]();
-  return new ReadableStream({
-    async pull(controller) {
-      const next = await source.next();
-      if (next.done === true) controller.close();
-      else controller.enqueue(next.value);
-    },
-  });
-}
-
-async function* chunksOf(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const reader = stream.getReader();
-  for (let next = await reader.read(); !next.done; next = await reader.read()) yield next.value;
-}
 
 export async function* encrypted(chunks: AsyncIterable<Uint8Array>, key: string): AsyncGenerator<Uint8Array> {
   const encrypter = new Encrypter();

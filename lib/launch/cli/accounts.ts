@@ -88,7 +88,7 @@ export function becomeOwner(dataDir: string): void {
   process.seteuid?.(owner.uid);
 }
 
-function systemUser(): string | null {
+export function systemUser(): string | null {
   try {
     return userInfo().username;
   } catch {

@@ -5,12 +5,24 @@ import { archiveKeyCommand, backupCommand, restoreCommand } from './archive';
 import { auditCommand } from './audit';
 import { kerberosCommand } from './kerberos';
 import { mcpCommand } from './mcp';
+import { takeoverCommand } from './takeover';
 import { tokenCommand } from './token';
 import { userCommand } from './user';
 
 /** The subcommands of `zoodeck`. Without one, it starts the console. */
 
-const names = ['user', 'token', 'access', 'audit', 'kerberos', 'mcp', 'backup', 'restore', 'archive-key'];
+const names = [
+  'user',
+  'token',
+  'access',
+  'audit',
+  'kerberos',
+  'mcp',
+  'backup',
+  'restore',
+  'archive-key',
+  'takeover',
+];
 
 export function isCommand([first]: readonly string[]): boolean {
   return first !== undefined && names.includes(first);
@@ -27,6 +39,7 @@ export async function runCommand(argv: readonly string[], context: CliContext): 
     .addCommand(mcpCommand(context))
     .addCommand(backupCommand(context))
     .addCommand(restoreCommand(context))
-    .addCommand(archiveKeyCommand());
+    .addCommand(archiveKeyCommand())
+    .addCommand(takeoverCommand(context));
   await program.parseAsync(argv, { from: 'user' });
 }

@@ -6,6 +6,7 @@ import { archiveName, archivesAmong } from '@/lib/archive/series';
 import { newArchiveState, readArchiveState, type ArchiveState } from '@/lib/archive/state';
 import type { ArchiveStore } from '@/lib/archive/store';
 import { Secret } from '@/lib/config/secret';
+import { refusalError } from '@/lib/connect/s3/errors';
 import { Random } from '../../sim/random';
 import { removeDir, tempDir } from '../../support/temp';
 
@@ -13,11 +14,18 @@ import { removeDir, tempDir } from '../../support/temp';
 
 const [installation, key] = ['0000abcd', new Secret('key')];
 const outage = new Error('outage');
+const inColdStorage = refusalError({ name: 'offsite', credentials: {} } as never, 'GET', {
+  status: 403,
+  code: 'InvalidObjectState',
+  headers: new Headers(),
+  body: Buffer.alloc(0),
+});
 
 /** Delays each request and each reply at random, and loses some of them. */
 class Store implements ArchiveStore {
   readonly location = 'memory';
   readonly files = new Map<string, string>();
+  readonly unreadable = new Map<string, Error>();
   lossRate = 0;
 
   constructor(
@@ -46,7 +54,15 @@ class Store implements ArchiveStore {
       if (!this.isConditional || !this.files.has(name)) this.files.set(name, text);
     });
 
+  /** A lifecycle rule reaches a record only long after its takeover. */
+  freezeRecords(): void {
+    for (const { generation } of archivesAmong(this.sizes()))
+      this.unreadable.set(`generation_${installation}_${generation}.json`, inColdStorage);
+  }
+
   async *read(name: string) {
+    const error = this.unreadable.get(name);
+    if (error !== undefined) throw error;
     yield Buffer.from(await this.request(() => this.files.get(name)!));
   }
 }
@@ -110,6 +126,7 @@ test('whatever the order of requests, one console at most is current, and no res
     store.lossRate = random.pick([0, 0.1]);
     const step = async (index: number): Promise<void> => {
       const machine = machines[index];
+      if (seed % 2 === 0 && random.chance(0.2)) store.freezeRecords();
       if (machine === undefined || random.chance(0.25))
         return void (machines[index] = await restore(store, contents));
       const before = [...archived];
@@ -177,6 +194,37 @@ test.each([null, '', '{"claim":'])(
     expect(old.state.replacedBy).toMatchObject({ generation: 1, console: null });
   },
 );
+
+test.each([inColdStorage, outage])('an unreadable record stops no check: %s', async (error) => {
+  const store = new Store();
+  const [old, informed] = [new Machine(store), new Machine(store)];
+  await old.save();
+  const next = await restore(store);
+  await next.save();
+  await informed.isCurrent();
+  store.unreadable.set(`generation_${installation}_1.json`, error);
+  expect([await old.isCurrent(), await informed.isCurrent(), await next.save()]).toEqual([
+    false,
+    false,
+    true,
+  ]);
+  expect([old.state.replacedBy, informed.state.replacedBy]).toMatchObject([
+    { generation: 1, console: null },
+    { generation: 1, console: 'host' },
+  ]);
+});
+
+test('a takeover passes a record in cold storage, and waits for its own', async () => {
+  const store = new Store();
+  await new Machine(store).save();
+  await (await restore(store)).save();
+  store.freezeRecords();
+  const third = await restore(store);
+  store.unreadable.set(`generation_${installation}_2.json`, outage);
+  for (const _ of ['creates it', 'finds it']) await expect(third.isCurrent()).rejects.toBe(outage);
+  store.unreadable.delete(`generation_${installation}_2.json`);
+  expect([await third.isCurrent(), third.state.generation]).toEqual([true, 2]);
+});
 
 test('a console that 0.6.0 restored gets a generation after the upgrade, and the one that it replaced does not', async () => {
   const home = await tempDir('generation');

@@ -2,6 +2,7 @@ import 'server-only';
 import { archiveStatus, type ArchiveShortage, type ArchiveStatus } from '@/lib/api/archive';
 import { ApiError } from '@/lib/api/errors';
 import { keyIdOf, keyUsesOf } from '@/lib/archive/series';
+import { removeTakeoverRequest } from '@/lib/archive/takeover-request';
 import { minuteMs } from '@/lib/base/duration';
 import type { ArchiveSettings } from '@/lib/config/archive-settings';
 import { BackupCalendar } from '@/lib/config/backup-calendar';
@@ -14,16 +15,20 @@ import { isOnStandby, standbyState } from '@/lib/config/standby';
 import { lastArchiveMs } from '@/lib/config/stop-hooks';
 import { waitAtMost } from '@/lib/config/wait-at-most';
 import { accounts } from '@/lib/services/core/access/accounts';
-import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
+import { asActor, backgroundActor, currentActor } from '@/lib/services/core/access/actor';
+import { needsLogin } from '@/lib/services/core/access/person';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { consoleFolder } from '@/lib/services/core/disk/disk-state';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { Task } from '@/lib/services/core/periodic/tasks';
 import { volumeOf } from '@/lib/store/files/reserve';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { archiveDueAt, type AccountsChange, type ArchiveFailure } from './due';
 import { dropSurplusArchives, saveArchive, type ArchiveCause } from './save';
 import { shortageOf } from './space';
 import { storeOf, succession } from './succession';
+import { administrators, requireSuccessorsAdministrator } from './takeover-access';
+import { answerTakeoverCommand } from './takeover-command';
 
 /** Saves the console's own archive when it is due or requested, one at a time. */
 
@@ -53,11 +58,14 @@ class Archiver {
     standbyState().listeners.subscribe(() => isOnStandby() && this.stopper.abort());
   }
 
-  /** A console without `archive` has no such tasks. */
+  /** A console without `archive` has no such tasks, unless it waits for a takeover. */
   private follow(): void {
-    if (configured() === undefined) return this.endTasks();
+    if (configured() === undefined && this.holder.state.replacedBy === null) return this.endTasks();
     if (this.tasks !== null) return;
-    const scheduling = every('archiveScheduling', dueEveryMs, () => this.startDue());
+    const scheduling = every('archiveScheduling', dueEveryMs, () => {
+      this.startDue();
+      return isOnStandby() ? answerTakeoverCommand() : undefined;
+    });
     scheduling.runIn(0);
     const generation = every('archiveGeneration', generationEveryMs, () => this.holder.check(), {
       hasOwnProblem: true,
@@ -75,14 +83,17 @@ class Archiver {
     this.tasks = this.failure = this.shortage = null;
   }
 
-  /** Compares the users and tokens with those in the last archive. A changed password or group counts as a removal. */
+  /** Compares the users, tokens and administrators with those in the last archive. A changed password or group counts as a removal. */
   private accountsChange(): AccountsChange {
     const { checksum, entries } = accounts().marks();
     const isSame = checksum === this.holder.state.last?.accounts;
     if (isSame) this.archivedAccounts ??= entries;
     if (this.archivedAccounts === null || [...this.archivedAccounts].some((one) => !entries.has(one)))
       return 'removed';
-    return isSame ? 'none' : 'added';
+    const now = administrators();
+    const before = this.holder.state.last?.administrators ?? now;
+    if (before.some((one) => !now.includes(one))) return 'removed';
+    return isSame && before.length === now.length ? 'none' : 'added';
   }
 
   private dueAt(settings: ArchiveSettings, change = this.accountsChange()): number | null {
@@ -161,7 +172,11 @@ class Archiver {
   }
 
   async takeOver(): Promise<void> {
-    await this.holder.takeOver();
+    const { person } = currentActor();
+    const hasAccount = person !== null && person !== 'console' && needsLogin();
+    await this.holder.takeOver(
+      hasAccount ? (listing) => requireSuccessorsAdministrator(person, listing) : undefined,
+    );
     asActor(backgroundActor, () => this.startDue());
   }
 
@@ -259,6 +274,8 @@ function auditRestore(): void {
 }
 
 export function startArchives(): void {
+  // A command that was interrupted long ago must not displace today's successor.
+  tryWrite(() => removeTakeoverRequest(consoleHost().settings.dataDir));
   succession().checkAtStart();
   archiver();
   auditRestore();

@@ -7,13 +7,14 @@ import { consoleHost } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { dataMarks, hasLostData } from './data-marks';
 import { storeOf, succession } from './succession';
+import { administrators } from './takeover-access';
 import { encryptedArchive } from './writer-process';
 
 /** Saves one archive, and deletes old ones. Both need proof that this console is the current one. */
 
 const attemptsKept = 20;
 
-/** `accounts`: only a change of users or tokens has made it due. */
+/** `accounts`: only a change of users, tokens or administrators has made it due. */
 export type ArchiveCause = 'schedule' | 'request' | 'accounts';
 
 export interface SaveOptions {
@@ -29,7 +30,8 @@ export async function saveArchive(settings: ArchiveSettings, { signal, cause }: 
   const isStored = (name: string): boolean => archives.some((one) => one.name === name);
   const { installation, generation, last, attempts, extras } = holder.state;
   const key = settings.keys[0]!;
-  const [at, marks, { checksum }] = [clock.now(), dataMarks(), accounts().marks()];
+  const [at, marks, { checksum, entries }] = [clock.now(), dataMarks(), accounts().marks()];
+  const access = { administrators: administrators(), accounts: [...entries] };
   const sequence = archives.reduce((max, one) => Math.max(max, one.sequence), last?.sequence ?? 0) + 1;
   const name = archiveName(sequence, at, installation, key, generation);
   const pinned = new Set(holder.state.pinned);
@@ -44,6 +46,7 @@ export async function saveArchive(settings: ArchiveSettings, { signal, cause }: 
     // An upload that seemed to fail may have arrived, and must never look like another console's.
     attempts: [name, ...attempts].filter((one, index) => index < attemptsKept || one === archives[0]?.name),
     pinned: [...pinned],
+    access,
     extras: [...extras.filter(isStored), ...(cause === 'accounts' ? [name] : [])],
   });
   let bytes = 0;
@@ -63,7 +66,18 @@ export async function saveArchive(settings: ArchiveSettings, { signal, cause }: 
   await holder.requireCurrent(settings);
   signal.throwIfAborted();
   holder.update({
-    last: { name, sequence, at, bytes, location, keyId: keyIdOf(key), accounts: checksum, marks, content },
+    last: {
+      name,
+      sequence,
+      at,
+      bytes,
+      location,
+      keyId: keyIdOf(key),
+      accounts: checksum,
+      administrators: access.administrators,
+      marks,
+      content,
+    },
   });
   log.info({ event: 'archiveSaved', location, name, bytes }, 'an archive of the console was saved');
 }

@@ -1,7 +1,7 @@
 import 'server-only';
 import os from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
-import { ApiError } from '@/lib/api/errors';
+import { ApiError, isApiError } from '@/lib/api/errors';
 import { Generations, type Listing } from '@/lib/archive/generation';
 import {
   newArchiveState,
@@ -35,6 +35,9 @@ export const storeOf = (settings: ArchiveSettings): ArchiveStore =>
 
 /** The setting `name` is the same on the old machine and the new one. */
 export const ownAddress = (): string => `${os.hostname()}:${consoleHost().settings.port}`;
+
+const isRefusal = (error: unknown): boolean =>
+  isApiError(error, 'TAKEOVER_DENIED') || isApiError(error, 'TAKEOVER_UNVERIFIED');
 
 class Succession implements StateHolder {
   private readonly host = consoleHost();
@@ -99,15 +102,19 @@ class Succession implements StateHolder {
     asActor(backgroundActor, () => this.standby.listeners.notify());
   }
 
-  private run(settings: ArchiveSettings, step: 'check' | 'takeOver', mayBeEmpty = false): Promise<Listing> {
+  private run(
+    settings: ArchiveSettings,
+    step: (generations: Generations) => Promise<Listing>,
+  ): Promise<Listing> {
     const store = storeOf(settings);
     const self = () => ({ console: ownAddress(), at: clock.now() });
     const result = this.queue.then(async () => {
       try {
-        const listing = await new Generations(store, this, self)[step](mayBeEmpty);
+        const listing = await step(new Generations(store, this, self));
         [this.listing, this.failure] = [{ ...listing, location: store.location }, null];
         return listing;
       } catch (error) {
+        if (isRefusal(error)) throw error;
         this.failure = { since: this.failure?.since ?? clock.now(), message: (error as Error).message };
         throw error;
       }
@@ -119,7 +126,7 @@ class Succession implements StateHolder {
   /** Rejects if the location cannot be read. A rehearsal never looks there, because it would take over. */
   async check(): Promise<void> {
     const { archive, isRehearsal } = this.host.settings;
-    if (archive !== undefined && isRehearsal !== true) await this.run(archive, 'check');
+    if (archive !== undefined && isRehearsal !== true) await this.run(archive, (one) => one.check());
   }
 
   checkAtStart(): void {
@@ -143,16 +150,21 @@ class Succession implements StateHolder {
     mayBeEmpty = false,
   ): Promise<Listing['archives']> {
     requireActiveConsole();
-    const listing = settings && (await this.run(settings, 'check', mayBeEmpty));
+    const listing = settings && (await this.run(settings, (one) => one.check(mayBeEmpty)));
     requireActiveConsole();
     return listing?.archives ?? [];
   }
 
-  async takeOver(): Promise<void> {
+  /** `approve` gets null if the console has no location. */
+  async takeOver(approve?: (listing: Listing | null) => Promise<void>): Promise<void> {
     const { archive, isRehearsal } = this.host.settings;
     if (isRehearsal === true || this.state.replacedBy === null) return requireActiveConsole();
-    if (archive === undefined) return this.update({ replacedBy: null, ...retentionHold() });
-    await this.run(archive, 'takeOver').catch((cause: Error) => {
+    if (archive === undefined) {
+      await approve?.(null);
+      return this.update({ replacedBy: null, ...retentionHold() });
+    }
+    await this.run(archive, (one) => one.takeOver(approve)).catch((cause: Error) => {
+      if (isRefusal(cause)) throw cause;
       const next = this.state.takeover === null ? '' : ' The console keeps trying.';
       throw new ApiError('STORAGE_FAILED', cause.message + next, {}, { cause });
     });

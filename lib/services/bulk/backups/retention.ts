@@ -30,9 +30,16 @@ export function keptFilesOf({ id }: Schedule, files: readonly StoredBackup[]): M
 export const retentionFaults = singleton('backupRetentionFaults', () => new Map<string, string>());
 
 /** `made` is a new file, whose run is not stored yet. */
-export function isHeld({ id, cluster, settings }: Schedule, files: readonly StoredBackup[], made?: string): boolean {
+export function isHeld(
+  { id, cluster, settings }: Schedule,
+  files: readonly StoredBackup[],
+  made?: string,
+): boolean {
   const known = backupStore().contents(cluster.id, settings.name);
-  return isRetentionHeld(id, files.some(({ name }) => name !== made && !known.has(name)));
+  return isRetentionHeld(
+    id,
+    files.some(({ name }) => name !== made && !known.has(name)),
+  );
 }
 
 async function dropSurplus(

@@ -2,7 +2,12 @@ import 'server-only';
 import { Audit } from '@/lib/access/accounts/audit';
 import { accountsFile, openAccounts } from '@/lib/access/accounts/database';
 import { Logins } from '@/lib/access/accounts/logins';
-import { accountMarks, type AccountMarks } from '@/lib/access/accounts/marks';
+import {
+  accountMarks,
+  marksOfAccount,
+  type AccountMarks,
+  type AccountName,
+} from '@/lib/access/accounts/marks';
 import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
 import { consoleHost, onStop } from '@/lib/config/host';
@@ -34,6 +39,7 @@ const opened = singleton('accounts', () => {
     tokens,
     audit: new Audit(db, settings.audit, retentionNow, futureFrom),
     marks: (): AccountMarks => accountMarks(db),
+    marksOf: (account: AccountName): string[] => marksOfAccount(db, account),
   };
 });
 

@@ -49,15 +49,18 @@ export function permissionsWithin({ can, clusters, paths }: TokenLimits): Readon
   return grantedPermissions(isScoped ? can.filter((permission) => permission !== 'settings') : can);
 }
 
+/** The roles that grant `settings`, which needs the whole console. */
+export const settingsRoles = (): Role[] =>
+  consoleHost().settings.access.roles.filter(
+    ({ can, clusters, paths }) => can.has('settings') && clusters === null && paths === null,
+  );
+
 export function mayChangeSettings(person: Person | 'console' | null): boolean {
   if (person === 'console' || !needsLogin()) return true;
   if (person === null) return false;
   if (person.limits !== null && !permissionsWithin(person.limits).has('settings')) return false;
   const names = roleSubjectsOf(person.claims);
-  return consoleHost().settings.access.roles.some(
-    (role) =>
-      role.can.has('settings') && role.clusters === null && role.paths === null && isAssignedTo(role, names),
-  );
+  return settingsRoles().some((role) => isAssignedTo(role, names));
 }
 
 function permissionsOfLimits(limits: TokenLimits, cluster: string): ClusterPermissions {

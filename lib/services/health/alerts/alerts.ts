@@ -104,7 +104,9 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
       .map((one) => conditionOf(noCluster, one, shownIn === undefined ? '/' : problemPage(shownIn, one)));
     return delivery.deliver([...ofConsole, ...conditions], now, isSilenced, {
       lacksEvidence: (condition) =>
-        isUnread(condition) || isUnattended(condition) || (condition.kind === withheld?.kind && condition.target === name),
+        isUnread(condition) ||
+        isUnattended(condition) ||
+        (condition.kind === withheld?.kind && condition.target === name),
       isInOutage: (condition) =>
         isConsoleOut(condition) || diagnosed.get(condition.cluster)?.(condition) === true,
       // Its outdated silences must not replace those of its successor in Alertmanager.

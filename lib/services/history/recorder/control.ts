@@ -54,7 +54,13 @@ function startIfWanted(cluster: ClusterSettings): void {
 
 /** A recorder that is about to start must find the history as it left it. */
 function runWatchesIfOff(cluster: ClusterSettings): void {
-  if (isRehearsal() || hasEnded(cluster) || isFrozen(cluster) || awaitsItsRows(cluster.id) || isWanted(cluster))
+  if (
+    isRehearsal() ||
+    hasEnded(cluster) ||
+    isFrozen(cluster) ||
+    awaitsItsRows(cluster.id) ||
+    isWanted(cluster)
+  )
     return;
   clusterRecorder.made(cluster.id)?.runWatchesAlone();
 }
