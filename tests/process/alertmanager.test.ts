@@ -1,14 +1,18 @@
 import { rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { alertEntry, alertTargetOf } from '@/lib/config/alert-targets';
 import { consoleHost } from '@/lib/config/host';
+import { setConfiguredSettings } from '@/lib/config/live-settings';
+import { succession } from '@/lib/services/bulk/archive/succession';
+import { runAlertRound } from '@/lib/services/health/alerts/alerts';
 import { Delivery, type RoundContext } from '@/lib/services/health/alerts/delivery';
 import type { Condition } from '@/lib/services/health/alerts/rounds';
 import { activeSilences, silence } from '@/lib/services/health/alerts/silences';
 import { startChild, type Child } from '../support/child';
 import { cluster, type ServicesHost, startServices } from '../support/console-host';
 import { freePorts } from '../support/ports';
+import { replaceConsole } from '../support/replacement';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 import { startWebhook, type Webhook } from '../support/webhook';
@@ -159,6 +163,27 @@ test('a console silence mutes a firing alert in Alertmanager until it ends, also
   expect(await stored.json()).toHaveLength(2);
   await restarted.round(0, both, { silences: [] });
   await expect.poll(states, soon).toEqual(['active', 'active']);
+});
+
+test('a replaced console leaves the silence that its successor has extended', async () => {
+  const [id, member, before] = ['extended', 'zk1:2181', consoleHost().settings];
+  const { clusters, round } = consoleFor(id);
+  const until = Date.now() + 3_600_000;
+  silence(clusters[0]!, { kind: 'memberDown', member, until });
+  await round(0, [], { silences: [{ cluster: id, kind: 'memberDown', member, until: until + 60_000 }] });
+  replaceConsole();
+  onTestFinished(async () => {
+    await setConfiguredSettings(before);
+    await succession().takeOver();
+  });
+  await setConfiguredSettings({ ...before, clusters, alerts: [targetFor(id)] });
+  await Promise.all(await runAlertRound());
+  const stored = await fetch(`${urlOf(0)}/api/v2/silences?filter=cluster="${id}"`, {
+    headers: { authorization },
+  });
+  expect(await stored.json()).toMatchObject([
+    { endsAt: new Date(until + 60_000).toISOString(), status: { state: 'active' } },
+  ]);
 });
 
 test('a lost silence returns before its alert, but one that a user expired does not', async () => {

@@ -253,6 +253,7 @@ export const dataAndConsoleProblems = {
       'Another console has [taken over](../deploy/takeover.md#only-one-console-is-current), so this one is read-only.',
     evidence: 'The archives’ location has a later generation.',
     severity: warning,
+    more: 'A takeover resolves it. If you stop this console instead, a webhook gets no resolution.',
   },
   consoleRestored: {
     subject: 'console',

@@ -18,6 +18,7 @@ import { setConfiguredSettings } from '@/lib/config/live-settings';
 import { logSettingsOf, logsEntry } from '@/lib/config/logs-schema';
 import { installReloader } from '@/lib/config/reloader';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { succession } from '@/lib/services/bulk/archive/succession';
 import { noteExhaustion, overload } from '@/lib/services/core/meter/overload';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { logFindings } from '@/lib/services/ensemble/logs/member-logs';
@@ -25,6 +26,7 @@ import { runAlertRound } from '@/lib/services/health/alerts/alerts';
 import { callRoute, cluster, type ServicesHost, startServices } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 import { freePorts } from '../../../../support/ports';
+import { replaceConsole } from '../../../../support/replacement';
 import { removeDir, tempDir } from '../../../../support/temp';
 import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
 import { startWebhook, webhookSecret, type Webhook } from '../../../../support/webhook';
@@ -298,4 +300,30 @@ test('an overloaded console raises an alert, and does not resolve alerts for lac
   expect(taken(good).filter((one) => one !== `firing a ${down}`)).toEqual(['firing  consoleOverloaded']);
   expect(kinds(await pageOf('app'))).toContain('consoleOverloaded');
   expect(await metrics('reader')).toContain('zoodeck_overloaded 1');
+});
+
+test('a replaced console keeps alerting and says so, until a takeover resolves that', async () => {
+  const down = await outage('a');
+  await reload([hook(good)], [a]);
+  replaceConsole();
+  await rounds(30);
+  const sent = good.take();
+  expect(sent.map(({ kind }) => kind).sort()).toEqual(['consoleReplaced', down].sort());
+  for (const { text } of sent) expect(text).toMatch(/^From the replaced console on \S+:\d+: /);
+  await rounds(120);
+  expect(good.take()).toEqual([]);
+  await succession().takeOver();
+  await rounds(70);
+  expect(good.take()).toMatchObject([
+    { status: 'resolved', kind: 'consoleReplaced', text: expect.stringMatching(/^This console/) },
+  ]);
+});
+
+test('a rehearsal sends nothing, even if its data is that of a replaced console', async () => {
+  await outage('a');
+  await setConfiguredSettings({ ...consoleHost().settings, isRehearsal: true });
+  await reload([hook(good)]);
+  replaceConsole();
+  await rounds(120);
+  expect(good.take()).toEqual([]);
 });

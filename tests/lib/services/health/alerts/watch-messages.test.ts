@@ -8,6 +8,7 @@ import { sendWatchMessages } from '@/lib/services/health/alerts/watch-messages';
 import { cluster } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
 import { plant } from '../../../../support/plant';
+import { replaceConsole } from '../../../../support/replacement';
 import { watchesOf } from '../../../../support/saved-watches';
 import { serviceScenePerTest } from '../../../../support/service-scene';
 import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
@@ -142,4 +143,10 @@ test('it needs the permission settings, when it is set and when it sends', async
   expect((await me.put({ path: '/config', target: null })).body.watches).toMatchObject([
     { targetFault: null },
   ]);
+});
+
+test('a replaced console keeps sending, and says that it is replaced', async () => {
+  replaceConsole();
+  await change('/config/n', '1');
+  expect(await messages()).toEqual([expect.stringMatching(/^From the replaced console on .*: 1 change in/)]);
 });
