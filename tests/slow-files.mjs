@@ -15,7 +15,7 @@ export const slowFiles = {
   'lib/recipes': 'examples groups locks',
   'lib/services': 'documented-limits request-limits routes terminal',
   'lib/services/bulk': `
-    backups/backups backups/restore backups/subtree compare/large-sides jobs/advice jobs/approval jobs/chunks
+    backups/backups backups/hold backups/restore backups/subtree compare/large-sides jobs/advice jobs/approval jobs/chunks
     jobs/cleanup jobs/cleanup-run jobs/interruptions jobs/large-plans jobs/no-loss jobs/plan-checks
     jobs/released-results jobs/restored-queues jobs/permissions
     jobs/shutdown jobs/wide-parent transfer/exports`,
