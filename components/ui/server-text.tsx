@@ -4,6 +4,7 @@ import { useLocale, useTranslations } from 'use-intl';
 import type { ApiErrorCode } from '@/lib/api/errors';
 import type { FaultCode } from '@/lib/api/fault-code';
 import { inLanguage } from '@/lib/base/localized-text';
+import { markdownFenceReason } from '@/lib/base/markdown-fence';
 import { cx } from './cx';
 import { useCodeText } from './use-code-text';
 
@@ -73,6 +74,14 @@ export function ErrorLine({ error }: { readonly error: Failure | null | undefine
   return error ? line(error) : null;
 }
 
+/** Translates the cause in an English message about a file, if it is a Markdown fence. */
+export function FenceCause({ message }: { readonly message: string }) {
+  const t = useTranslations('apiTexts');
+  const isEnglish = useLocale() === 'en';
+  if (isEnglish || !message.includes(markdownFenceReason)) return null;
+  return <p className="text-ink-2">{t('markdownFence')}</p>;
+}
+
 interface ServerMessageProps {
   readonly text: string;
   /** The translated text above does not say enough without it. */
@@ -91,10 +100,13 @@ export function ServerMessage({ text, isNeeded = false, className }: ServerMessa
   );
   if (isEnglish) return message;
   return (
-    <details open={isNeeded} className="max-w-full text-xs text-ink-2">
-      <summary className="cursor-pointer py-1">{t('original')}</summary>
-      {message}
-    </details>
+    <>
+      <FenceCause message={text} />
+      <details open={isNeeded} className="max-w-full text-xs text-ink-2">
+        <summary className="cursor-pointer py-1">{t('original')}</summary>
+        {message}
+      </details>
+    </>
   );
 }
 

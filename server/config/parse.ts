@@ -1,3 +1,4 @@
+import { markdownFenceReason, startsWithFence } from '@/lib/base/markdown-fence';
 import type { HostPort } from '@/server/quorum/contract';
 import { isQuorumKey } from '@/server/quorum/quorum-config';
 import { adminDefaults, adminKeys, makeAdmin, type AdminDraft } from './admin-keys';
@@ -135,6 +136,8 @@ function propertyReader({ property }: Readers, key: string): Apply | undefined {
 }
 
 function applyUnsupported(readers: Readers, key: string, shown: string, faults: ConfigErrors): void {
+  // Apache's server starts with such a file too.
+  if (startsWithFence(key)) return faults.warn(`${shown} is ignored: ${markdownFenceReason}.`);
   const found = classifyUnsupportedKey(key, [...readers.file.keys(), ...readers.property.keys()]);
   if (found.kind === 'unknown')
     faults.warn(

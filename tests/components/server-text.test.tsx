@@ -4,6 +4,7 @@ import { ReadingNotes } from '@/components/ui/reading-notes';
 import { ErrorLine, FaultText, useReasonText } from '@/components/ui/server-text';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { ApiError } from '@/lib/api/errors';
+import { markdownFenceReason } from '@/lib/base/markdown-fence';
 import { zhCN } from '@/lib/i18n/zh-CN';
 import { setBundledLabels, withBundledLabel } from '@/lib/queries/bundled-label';
 import { ConsoleUnreachableError } from '@/lib/queries/fetcher';
@@ -29,6 +30,14 @@ test('a member’s failure is translated by its code, and quoted without one', (
   );
   renderComponent(<FaultText fault="a rare failure" code={undefined} />, 'zh-CN');
   expect(screen.getByText('a rare failure').lang).toBe('en');
+});
+
+test('a Markdown fence is named once in each language', () => {
+  const note = (
+    <ErrorNote error={new ApiError('BAD_REQUEST', `a.csv has an error: ${markdownFenceReason}.`)} />
+  );
+  expect(renderedText(note).match(/Markdown/g)).toHaveLength(1);
+  expect(renderedText(note, 'zh-CN')).toContain(zhCN.apiTexts.markdownFence);
 });
 
 test.each([ErrorState, ErrorNote])(

@@ -1,3 +1,5 @@
+import { isApiError } from '@/lib/api/errors';
+import { markdownFenceFault } from '@/lib/base/markdown-fence';
 import { textOf } from './decode';
 import { parseJson } from './formats/json';
 import { parseProperties } from './formats/properties';
@@ -5,7 +7,7 @@ import { parseText } from './formats/text';
 import { rejectToml } from './formats/toml';
 import { parseYaml } from './formats/yaml';
 import { isZip, parseZip } from './formats/zip';
-import { checkedPath, importError, type ParsedImport } from './imported';
+import { checkedPath, importError, storeInsteadError, type ParsedImport } from './imported';
 import { exportedFormatOf, parseExported } from './text-export/notes';
 
 /** Parses other programs' files without blocking the event loop. Backups are streamed (`file-parts.ts`). */
@@ -37,6 +39,15 @@ export async function parseImport(
   }
   if (isZip(file)) return parseZip(Buffer.from(file), keepTop);
   const text = textOf(file, name);
+  try {
+    return await parseAnyText(text, name);
+  } catch (error) {
+    const fence = isApiError(error, 'BAD_REQUEST') ? markdownFenceFault(text) : null;
+    throw fence === null ? error : storeInsteadError(fence.reason, fence.line);
+  }
+}
+
+function parseAnyText(text: string, name: string): ParsedImport | Promise<ParsedImport> {
   if (text.trim() === '') throw importError('it is empty');
   const exported = exportedFormatOf(text);
   if (exported !== undefined) return parseExported(text, exported === 'yaml' ? parseYaml : parseProperties);

@@ -8,7 +8,9 @@ export const apiTexts = {
     guidedScene: 'guided scene',
     emergency: 'Emergency: {reason}',
   },
-  /** Only other languages show these two, around the server's English message. */
+  /** Only other languages show these, around the server's English message. */
+  markdownFence:
+    'The text is inside a Markdown code fence. Remove the fence lines (``` or ~~~) and any text outside them.',
   original: 'Details (in English)',
   titled: '{title}: {detail}',
 } as const;

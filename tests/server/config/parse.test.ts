@@ -332,6 +332,14 @@ test('accepts ensemble-only keys and settings of disabled features without a war
   expect(warnings).toEqual([]);
 });
 
+test('starts inside a Markdown fence, as Apache’s server does, and names it', () => {
+  const { warnings } = parse(`~~~properties\n${least}~~~\n`);
+  expect(warnings).toEqual([
+    expect.stringMatching(/^~~~properties is ignored: the text is inside a Markdown code fence/),
+    expect.stringMatching(/^~~~ is ignored: /),
+  ]);
+});
+
 test('warns about unknown keys, keys without effect and values raised to their minimum', () => {
   const { config, warnings } = parse(
     `${least}snapCuont=5\nnio.numWorkerThreads=4\nautopurge.snapRetainCount=1\nsnapCount=0\njute.maxbuffer=5\n4lw.commands.whitelist=ruok,nope\n`,

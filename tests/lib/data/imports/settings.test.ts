@@ -21,6 +21,34 @@ const faultOf = (file: string | Buffer, name?: string): Promise<string> =>
     (error: Error) => error.message,
   );
 
+test.each([
+  ['a.json', '{"a": 1}'],
+  ['a.yaml', 'a: 1'],
+  ['a.csv', 'path,value\n/a,1'],
+  ['a.csv', '/a,1\n/b,2'],
+  ['a.env', 'A=1'],
+  ['a.txt', 'a=1'],
+])('%s with %j is rejected inside a Markdown fence, with that cause', async (name, text) => {
+  const cause = (line: number) => `line ${line}: the text is inside a Markdown code fence`;
+  const fence = '```';
+  expect(await faultOf(`${fence}text\n${text}\n${fence}\n`, name)).toContain(cause(1));
+  expect(await faultOf(`\ufeff\r\n\r\n~~~\r\n${text}\r\n~~~`, name)).toContain(cause(3));
+  expect(await faultOf(`Here it is\n${fence}\n${text}\n${fence}\n`, name)).toContain(
+    cause(text.split('\n').length + 3),
+  );
+});
+
+test('Markdown in a value stays a value, and is not blamed for another error', async () => {
+  const value = '```sh\nls\n```';
+  const block = `a: |-\n${value.replaceAll(/^/gm, '  ')}\n`;
+  expect(await read(block, 'a.yaml')).toEqual({ '/a': value });
+  expect(await read(`path,value\n/a,"${value}"\n`, 'a.csv')).toEqual({ '/a': value });
+  expect(await faultOf(`b: [\n${block}`, 'a.yaml')).not.toMatch(/^read|Markdown/);
+  expect(await faultOf(`path,value\n/a,1\n/a,"${value}"\n`, 'a.csv')).toContain('appears twice');
+  const { nodes } = await parseImport(Buffer.from(value), { name: 'a.md', asItIs: true });
+  expect(nodes[0]!.data!.toString()).toBe(value);
+});
+
 test('numbers stay as they are written, in JSON and YAML, at any depth', async () => {
   const numbers = ['9007199254740993', '1.10', '-0.0', '2.0', '1e3', '1E-7', '0.1000'];
   const wanted = Object.fromEntries(numbers.map((number, at) => [`/a.b[${at}].c`, number]));
