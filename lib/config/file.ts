@@ -1,11 +1,23 @@
 import { parseDocument } from 'yaml';
 import { noBreakSpaceLine, tabIndentLine } from '@/lib/base/hidden-spaces';
+import { markdownFenceFault } from '@/lib/base/markdown-fence';
 import { keepCheckValuesAsWritten } from './check-values';
 import { ConfigError, type ConfigIssue, configIssuesOf } from './errors';
 import { configFile, type ConfigFile } from './file-schema';
+import { withoutQuotes } from './quoted-values';
 
 /** Parses a configuration file as YAML, which includes JSON. Throws `ConfigError`. */
 export function parseConfigFile(source: string, text: string): ConfigFile {
+  try {
+    return parseContent(source, text);
+  } catch (error) {
+    const fence = error instanceof ConfigError ? markdownFenceFault(text) : null;
+    if (fence === null) throw error;
+    throw new ConfigError([{ source, field: '', message: `line ${fence.line}: ${fence.reason}` }]);
+  }
+}
+
+function parseContent(source: string, text: string): ConfigFile {
   // The YAML parser does not accept a lone CR as a line ending.
   const document = parseDocument(text.replaceAll(/\r\n?/g, '\n'), { prettyErrors: true, uniqueKeys: true });
   if (document.errors.length > 0) {
@@ -21,7 +33,9 @@ export function parseConfigFile(source: string, text: string): ConfigFile {
     );
   }
   keepCheckValuesAsWritten(document);
-  const result = configFile.safeParse(document.toJS() ?? {}, { reportInput: true });
+  const result = configFile.safeParse(withoutQuotes(document.toJS() ?? {}, [configFile]), {
+    reportInput: true,
+  });
   if (result.success) return result.data;
   throw new ConfigError(
     result.error.issues.flatMap((issue): ConfigIssue[] =>

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { configFile } from '@/lib/config/file-schema';
+import { quotedBooleans, quotedNumber } from '@/lib/config/quoted-values';
 import { resolveConfig } from '@/lib/config/resolve';
 import { descriptions } from './settings-descriptions';
 
@@ -93,4 +94,23 @@ export function settingsSchema(): Schema {
     // An empty file is valid.
     type: ['object', 'null'],
   };
+}
+
+/** Adds the numbers and booleans in quotes that the console accepts. JSON Schema cannot check the limits of such a number. */
+export function withQuotedValues(schema: Schema): Schema {
+  const root = structuredClone(schema);
+  for (const form of settingsOf(root).flatMap((setting) => alternatives(setting.schema))) {
+    const { type, const: only } = form;
+    if (type === 'integer' || type === 'number')
+      Object.assign(form, { type: [type, 'string'], pattern: quotedNumber.source });
+    if (type !== 'boolean') continue;
+    const values = only === undefined ? [true, false] : [only];
+    const texts = [...quotedBooleans].filter(([, value]) => values.includes(value)).map(([text]) => text);
+    // An editor would offer every entry of an `enum` for completion.
+    Object.assign(form, { type: [type, 'string'], pattern: `^(${texts.join('|')})$` });
+    if (only === undefined) continue;
+    delete form.const;
+    form.not = { const: !only };
+  }
+  return root;
 }

@@ -9,14 +9,15 @@ import { parseConfigFile } from '@/lib/config/file';
 import { parseOptions } from '@/lib/launch/options';
 import { descriptions, startOptions } from '../docs/settings-descriptions';
 import { settingsReference } from '../docs/settings-reference';
-import { settingsOf, settingsSchema } from '../docs/settings-schema';
+import { settingsOf, settingsSchema, withQuotedValues } from '../docs/settings-schema';
 import { root } from '../support/project-files.mjs';
 import { sources } from '../support/sources';
 
 /** The settings reference and the JSON Schema match the console. `npm run docs:settings` runs this file with `--update` to write both. */
 
 const schema = settingsSchema();
-const validate = new AjvJsonSchemaValidator().getValidator(JSON.parse(JSON.stringify(schema)));
+const published = JSON.stringify(withQuotedValues(schema));
+const validate = new AjvJsonSchemaValidator().getValidator(JSON.parse(published));
 const schemaErrors = (text: string): string | undefined => validate(parse(text)).errorMessage;
 
 test('every setting has a description, and every description has a setting', () => {
@@ -38,7 +39,7 @@ test('the reference lists the options and variables of `zoodeck --help`', () => 
 
 test.each([
   ['docs/reference/settings.md', settingsReference(schema)],
-  ['docs/zoodeck.schema.json', JSON.stringify(schema)],
+  ['docs/zoodeck.schema.json', published],
 ])('%s is up to date (npm run docs:settings)', async (file, text) => {
   const filepath = path.join(root, file);
   const { code } = await format(filepath, text, formatting);
@@ -67,6 +68,7 @@ const inCheck = (expected: string): string =>
 test.each<readonly [string, string]>([
   ...examples,
   ['an empty file', '# nothing yet\n'],
+  ['values in quotes', `port: '3000'\nmcp: 'True'\n${inCluster("tls: 'true'\n    adminServer: 'false'")}`],
   ['jump hosts in one string', inCluster("ssh: { jump: 'ops@bastion,inner' }")],
   ['a SOCKS5 proxy as a string', inCluster('socks5: proxy:1080')],
   ['a webhook as a string', inCluster('restart: { webhook: https://example.org/restart }')],
@@ -86,6 +88,9 @@ test.each([
   ['a misspelled key where a short form exists', inCluster('socks5: { proxy: proxy, usrname: ops }')],
   ['a missing key', 'clusters: [{ id: a }]'],
   ['a number out of range', 'port: 70000'],
+  ['a number with a unit', "sampleEverySeconds: '14 days'"],
+  ['another word for true', "mcp: 'yes'"],
+  ...['false', "'false'"].map((value) => [`tls: ${value}`, inCluster(`tls: ${value}`)]),
   ['a wrong type', inCluster('socks5: 1080')],
 ])('the console and the JSON Schema reject %s', (_, text) => {
   expect(() => parseConfigFile('zoodeck.yaml', text)).toThrow();
