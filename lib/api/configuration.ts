@@ -8,6 +8,11 @@ export const configurationIssue = z.object({
   field: z.string(),
   message: z.string(),
 });
+export type ConfigurationIssue = z.infer<typeof configurationIssue>;
+
+/** A secret file that cannot be read, and whose last content stays in use. The issue is that of its first use. */
+const missingSecret = configurationIssue.extend({ file: z.string(), since: epochMs });
+export type MissingSecret = z.infer<typeof missingSecret>;
 
 /** The state of the configuration file. */
 export const configurationStatus = z.object({
@@ -19,5 +24,7 @@ export const configurationStatus = z.object({
   invalid: z.object({ since: epochMs, issues: z.array(configurationIssue) }).nullable(),
   /** The settings that changed in the file, but keep their values until a restart. */
   needsRestart: z.array(z.string()),
+  /** Absent if there are none. */
+  missingSecrets: z.array(missingSecret).optional(),
 });
 export type ConfigurationStatus = z.infer<typeof configurationStatus>;

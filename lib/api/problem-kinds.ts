@@ -340,7 +340,7 @@ const kinds = {
     subject: 'target',
     isOfConsole: true,
   },
-  /** The file in `target` was lost or damaged while the console was running, so the next start would lose clusters. */
+  /** The file in `target`, or some `secrets`, went missing while the console was running. The next start needs them. */
   clusterFileLost: {
     figure: 'count',
     page: 'settings',

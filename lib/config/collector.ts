@@ -4,12 +4,23 @@ import { type ConfigIssue, configIssuesOf } from './errors';
 /** Collects configuration errors, so that all of them are reported at once. */
 export class ConfigIssueCollector {
   readonly faults: ConfigIssue[] = [];
-  private readonly missing = new WeakSet<ConfigIssue>();
+  private readonly missing = new WeakMap<ConfigIssue, string | null>();
 
-  /** Records that a file or a variable is absent, empty or unreadable. */
-  addMissing(issue: ConfigIssue): void {
+  /** Records that a file is absent, empty or unreadable. `file` is null for a variable. */
+  addMissing(issue: ConfigIssue, file: string | null): void {
     this.faults.push(issue);
-    this.missing.add(issue);
+    this.missing.set(issue, file);
+  }
+
+  addAll(other: ConfigIssueCollector): void {
+    for (const issue of other.faults) {
+      if (other.missing.has(issue)) this.addMissing(issue, other.missingFileOf(issue));
+      else this.faults.push(issue);
+    }
+  }
+
+  missingFileOf(issue: ConfigIssue): string | null {
+    return this.missing.get(issue) ?? null;
   }
 
   get hasOnlyMissing(): boolean {
@@ -29,17 +40,14 @@ export class ConfigIssueCollector {
     return undefined;
   }
 
-  /** Returns the result of `read`. If it throws, records an error and returns null. */
-  attempt(source: string, field: string, read: () => string): string | null {
+  /** Returns the result of `read`. If it throws, records `file` as missing and returns null. */
+  attempt(source: string, field: string, file: string, read: () => string): string | null {
     try {
       return read();
     } catch (error) {
       const { code, message, path } = error as NodeJS.ErrnoException;
-      this.addMissing({
-        source,
-        field,
-        message: `${path === undefined ? '' : `${path} `}cannot be read (${code ?? message})`,
-      });
+      const text = `${path ?? file} cannot be read (${code ?? message})`;
+      this.addMissing({ source, field, message: text }, file);
       return null;
     }
   }

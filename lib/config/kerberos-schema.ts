@@ -9,6 +9,7 @@ import { loadKrb5Conf, loadTicketCache } from '@/lib/sasl/kerberos/sources';
 import { JaasSyntaxError, parseJaas } from '@/lib/sasl/jaas-file';
 import { isKerberosModule, JaasValueError, kerberosLoginOf, optionsOf } from '@/lib/sasl/jaas-modules';
 import { filePath } from './fields';
+import { isSameSetting } from './same-setting';
 
 /** `kerberos:` of a cluster in the configuration file: the console's credentials and the members' service names. */
 
@@ -75,7 +76,10 @@ function loginOf(entry: KerberosEntry, { absolutePath, readText }: Paths): Kerbe
 }
 
 /** A ticket cache may be missing for now, but a missing keytab is an error: the console could never log in. */
-function principalOf({ principal: named, secret, krb5Conf }: KerberosLogin): string {
+function principalOf(
+  { principal: named, secret, krb5Conf }: KerberosLogin,
+  lastKnown: string | null,
+): string {
   if (secret.kind === 'keytab') {
     const { defaultRealm } = loadKrb5Conf(krb5Conf);
     return formatPrincipal(keytabSecret(secret.path, named, defaultRealm).principal);
@@ -85,13 +89,17 @@ function principalOf({ principal: named, secret, krb5Conf }: KerberosLogin): str
       loadTicketCache(cacheFileOf({ name: secret.path, principal: named, krb5Conf })).principal,
     );
   } catch (error) {
-    if (error instanceof KerberosError) return named ?? 'the ticket cache';
+    if (error instanceof KerberosError) return lastKnown ?? named ?? 'the ticket cache';
     throw error;
   }
 }
 
-/** Returns the settings, or an error message. */
-export function kerberosSettingsOf(entry: KerberosEntry, paths: Paths): KerberosSettings | string {
+/** Returns the settings, or an error message. `last` keeps them the same while a ticket cache is being replaced. */
+export function kerberosSettingsOf(
+  entry: KerberosEntry,
+  paths: Paths,
+  last: KerberosSettings | null = null,
+): KerberosSettings | string {
   const { service, serverPrincipal = null, realm = null, canonicalize = null } = entry;
   try {
     for (const path of [entry.jaas, entry.krb5Conf]) if (path !== undefined) paths.onFile?.(path);
@@ -99,7 +107,8 @@ export function kerberosSettingsOf(entry: KerberosEntry, paths: Paths): Kerberos
     if (typeof login === 'string') return login;
     if (login.secret.kind === 'keytab') paths.onFile?.(login.secret.path);
     const naming = { service, principal: serverPrincipal, realm, canonicalize };
-    return { principal: principalOf(login), login, naming };
+    const lastKnown = last !== null && isSameSetting(last.login, login) ? last.principal : null;
+    return { principal: principalOf(login, lastKnown), login, naming };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (error instanceof JaasSyntaxError || error instanceof JaasValueError)

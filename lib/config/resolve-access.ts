@@ -6,6 +6,7 @@ import type { ConfigIssueCollector } from './collector';
 import type { ConfigFile } from './file-schema';
 import { normalizedFilter } from './ldap-filter';
 import { Secret } from './secret';
+import { ownedBy, readOrKeep } from './secret-memory';
 import { secretOf, type SecretInputs } from './secrets';
 
 /** Resolves login and roles with their secrets, and validates them against the rest of the configuration. */
@@ -66,8 +67,8 @@ function loginOf(entry: LoginEntry, inputs: AccessInputs, collect: ConfigIssueCo
   return {
     proxy: proxy === undefined ? null : { ...proxy, groupsHeader: proxy.groupsHeader ?? null },
     users,
-    oidc: oidc === undefined ? null : oidcOf(oidc, inputs, collect),
-    ldap: ldap === undefined ? null : ldapOf(ldap, inputs, collect),
+    oidc: oidc === undefined ? null : oidcOf(oidc, ownedBy(inputs, oidc), collect),
+    ldap: ldap === undefined ? null : ldapOf(ldap, ownedBy(inputs, ldap), collect),
   };
 }
 
@@ -114,13 +115,17 @@ function ldapOf(
     userFilter: normalizedFilter(userFilter, 'user'),
     groupFilter: normalizedFilter(groupFilter, 'group'),
     startTls,
-    ca:
-      ca === undefined
-        ? null
-        : collect.attempt(inputs.file?.name ?? '', 'login.ldap.ca', () => {
-            const text = inputs.readText(ca);
-            new X509Certificate(text);
-            return text;
-          }),
+    ca: ca === undefined ? null : ldapAuthorityOf(ca, inputs, collect),
   };
+}
+
+function ldapAuthorityOf(name: string, inputs: AccessInputs, collect: ConfigIssueCollector): string | null {
+  const field = 'login.ldap.ca';
+  return readOrKeep({ field, reference: name }, inputs, collect, ({ file, readText }, issues) =>
+    issues.attempt(file?.name ?? '', field, name, () => {
+      const text = readText(name);
+      new X509Certificate(text);
+      return text;
+    }),
+  );
 }

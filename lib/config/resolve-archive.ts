@@ -4,6 +4,7 @@ import { systemTimeZone } from './backup-calendar';
 import type { BackupDestination } from './backup-destinations';
 import type { ConfigIssueCollector } from './collector';
 import { Secret } from './secret';
+import { ownedBy } from './secret-memory';
 import { secretOf, type SecretInputs } from './secrets';
 
 interface ArchiveInputs extends SecretInputs {
@@ -37,7 +38,8 @@ export function archiveKeysOf(inputs: ArchiveInputs, collect: ConfigIssueCollect
     return [];
   }
   const reference = inputs.file?.content.archive?.key;
-  const text = reference && secretOf(reference, 'archive.key', inputs, collect, archiveKeysError);
+  const text =
+    reference && secretOf(reference, 'archive.key', ownedBy(inputs, 'archive'), collect, archiveKeysError);
   return parseArchiveKeys(text ?? '');
 }
 

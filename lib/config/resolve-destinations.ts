@@ -10,6 +10,7 @@ import {
 import type { ConfigIssueCollector } from './collector';
 import type { ConfigFile } from './file-schema';
 import { Secret } from './secret';
+import { ownedBy, readOrKeep } from './secret-memory';
 import { secretOf, type SecretInputs } from './secrets';
 import { pemOf } from './tls';
 
@@ -59,17 +60,23 @@ function withKeys(
   inputs: DestinationInputs,
   collect: ConfigIssueCollector,
 ): Connection {
-  const read = (key: Exclude<keyof AccessKeys, 'kind'>) =>
-    new Secret(secretOf(entry[key]!, `${field}.${key}`, inputs, collect, keyError) ?? '');
-  return {
-    region: namedRegion(entry) ?? defaultRegion,
-    credentials: {
-      kind: 'keys',
-      accessKeyId: read('accessKeyId'),
-      secretAccessKey: read('secretAccessKey'),
-      sessionToken: entry.sessionToken === undefined ? null : read('sessionToken'),
+  const reference = [entry.accessKeyId, entry.secretAccessKey, entry.sessionToken];
+  const credentials = readOrKeep(
+    { field: `${field}.keys`, reference },
+    inputs,
+    collect,
+    (own, issues): AccessKeys => {
+      const read = (key: Exclude<keyof AccessKeys, 'kind'>) =>
+        new Secret(secretOf(entry[key]!, `${field}.${key}`, own, issues, keyError) ?? '');
+      return {
+        kind: 'keys',
+        accessKeyId: read('accessKeyId'),
+        secretAccessKey: read('secretAccessKey'),
+        sessionToken: entry.sessionToken === undefined ? null : read('sessionToken'),
+      };
     },
-  };
+  );
+  return { region: namedRegion(entry) ?? defaultRegion, credentials };
 }
 
 /** Only a bucket at Amazon has a default, so that a token for another provider is never sent there. */
@@ -132,6 +139,7 @@ export function destinationsOf(
   return (inputs.file?.content.backupDestinations ?? []).map((entry, index) => {
     const field = `backupDestinations[${index}]`;
     const { name, bucket } = entry;
+    const owned = ownedBy(inputs, [name, entry.endpoint, bucket, entry.pathStyle, entry.webIdentity]);
     const { protocol, host } = new URL(entry.endpoint);
     const prefix = (entry.prefix ?? '').replace(/^\/|\/$/g, '');
     return {
@@ -139,8 +147,8 @@ export function destinationsOf(
       url: entry.pathStyle ? `${protocol}//${host}/${bucket}` : `${protocol}//${bucket}.${host}`,
       bucket,
       prefix: prefix === '' ? '' : `${prefix}/`,
-      ca: pemOf({ ca: entry.ca }, field, inputs, collect).ca,
-      ...(entry.accessKeyId === undefined ? withWebIdentity : withKeys)(entry, field, inputs, collect),
+      ca: pemOf({ ca: entry.ca }, field, owned, collect).ca,
+      ...(entry.accessKeyId === undefined ? withWebIdentity : withKeys)(entry, field, owned, collect),
       encryption: entry.encryption ?? null,
       kmsKeyId: entry.kmsKeyId ?? null,
       timeoutMs: entry.timeoutSeconds * 1_000,

@@ -16,7 +16,8 @@ import {
   defaultMemberCriticalAfterSeconds,
 } from './file-schema';
 import { defaultHistorySettings } from './history-schema';
-import { protobufSettingsOf, type ProtobufSettings } from './protobuf-schema';
+import type { ProtobufSettings } from './protobuf-schema';
+import { ownedBy, type SecretMemory } from './secret-memory';
 import { credentialsOf, prometheusOf, saslOf, secretOf } from './secrets';
 import { listedClusters } from './listed-clusters';
 import type { ClusterSettings, ClusterTls, ConsoleSettings, DisabledFileCluster } from './settings';
@@ -30,6 +31,7 @@ import { accessOf, openAccess } from './resolve-access';
 import { destinationsOf } from './resolve-destinations';
 import { historyOf } from './resolve-history';
 import { kerberosOf } from './resolve-kerberos';
+import { checkProtobufFiles, protobufOf } from './resolve-protobuf';
 import { socksOf, sshOf } from './resolve-tunnel';
 import { restartSettingsOf, defaultRestartSettings } from './restart-schema';
 import { logSettingsOf } from './logs-schema';
@@ -66,6 +68,8 @@ export interface ConfigInputs {
   readonly defaultDataDir?: (() => string) | undefined;
   /** The ids of the clusters that were added in the browser, which the file may name too. */
   readonly storedIds?: (dataDir: string) => readonly string[];
+  /** Receives the secrets of this load, and has those of the last one. */
+  readonly memory?: SecretMemory | undefined;
 }
 
 export interface Resolved {
@@ -216,8 +220,9 @@ function trustedProxiesOf({ env, file }: ConfigInputs, collect: ConfigIssueColle
 
 function alertsOf(inputs: ConfigInputs, collect: ConfigIssueCollector): ConsoleSettings['alerts'] {
   return (inputs.file?.content.alerts ?? []).flatMap((entry, index) => {
+    const owned = ownedBy(inputs, { ...entry, name: undefined, clusters: undefined, least: undefined });
     const target = alertTargetOf(entry, (reference, validate) =>
-      secretOf(reference, `alerts[${index}]`, inputs, collect, validate),
+      secretOf(reference, `alerts[${index}]`, owned, collect, validate),
     );
     return target === null ? [] : [target];
   });
@@ -343,7 +348,15 @@ export function connectedCluster(text: string, protobuf: ProtobufSettings): Clus
   };
 }
 
-/** A missing secret disables only its cluster. Any other error makes the file invalid. */
+/** The cluster's id, and the settings that decide where its secrets go and who can read them on the way. */
+function secretOwnerOf(entry: ClusterEntry): unknown {
+  const { id, tls, ssh, socks5, adminServer, prometheus, history } = entry;
+  const { members, chroot } = connectionOf(entry.connect);
+  const recorder = [history?.quorum ?? [], history?.tls];
+  return [id, members, chroot, tls, ssh, socks5, adminServer, prometheus?.url, recorder];
+}
+
+/** A missing secret that is not in memory disables only its cluster. Any other error makes the file invalid. */
 function fileClustersOf(
   inputs: ConfigInputs,
   collect: ConfigIssueCollector,
@@ -352,9 +365,10 @@ function fileClustersOf(
   const disabled: DisabledFileCluster[] = [];
   inputs.file?.content.clusters.forEach((entry, index) => {
     const own = new ConfigIssueCollector();
-    const cluster = clusterOf(entry, index, inputs, own);
+    const owned = ownedBy(inputs, secretOwnerOf(entry));
+    const cluster = clusterOf(entry, index, owned, own);
     if (own.faults.length === 0) usable.push(cluster);
-    else disabled.push({ cluster, missing: own.faults });
+    else disabled.push({ cluster, missing: [...own.faults, ...(inputs.memory?.forget(owned.owner) ?? [])] });
     if (!own.hasOnlyMissing) collect.faults.push(...own.faults);
   });
   return { usable, disabled };
@@ -410,29 +424,6 @@ function clusterOf(
     protobuf: protobufOf(entry.protobuf, inputs),
     history: historyOf(entry.history, `clusters[${index}].history`, inputs, collect),
   };
-}
-
-function protobufOf(own: ClusterEntry['protobuf'], { file, absolutePath }: ConfigInputs): ProtobufSettings {
-  return protobufSettingsOf([file?.content.protobuf, own], (name) => absolutePath(name, 'file'));
-}
-
-/** Without this check, a misspelled file name would only be noticed when a value is read. */
-function checkProtobufFiles({ file, readText }: ConfigInputs, collect: ConfigIssueCollector): void {
-  const { protobuf, clusters = [] } = file?.content ?? {};
-  const entries = [protobuf, ...clusters.map((cluster) => cluster.protobuf)];
-  entries.forEach((entry, at) =>
-    entry?.files.forEach((name, index) => {
-      const field = `${at === 0 ? '' : `clusters[${at - 1}].`}protobuf.files[${index}]`;
-      collect.attempt(file?.name ?? '', field, () => {
-        try {
-          return readText(name);
-        } catch (error) {
-          if ((error as NodeJS.ErrnoException).code === 'EISDIR') return '';
-          throw error;
-        }
-      });
-    }),
-  );
 }
 
 function tlsOf(

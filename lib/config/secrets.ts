@@ -2,23 +2,43 @@ import { isPlaceholder } from '@/lib/base/placeholder';
 import type { ConfigIssueCollector } from './collector';
 import type { ClusterEntry } from './file-schema';
 import { Secret } from './secret';
+import { type MemoryInputs, readOrKeep } from './secret-memory';
 import type { ClusterCredential, ClusterSasl, PrometheusSettings } from './settings';
 
 const secretBytesMax = 65_536;
 
-export interface SecretInputs {
+export interface SecretInputs extends MemoryInputs {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly file: { readonly name: string } | null;
-  readonly readText: (path: string) => string;
+}
+
+interface SecretReference {
+  readonly secretEnv?: string | undefined;
+  readonly secretFile?: string | undefined;
+  readonly scheme?: string | undefined;
+  readonly username?: string | undefined;
 }
 
 /** Returns the text of a referenced secret. If it is missing or invalid, records an error and returns null. */
 export function secretOf(
-  reference: { readonly secretEnv?: string | undefined; readonly secretFile?: string | undefined },
+  entry: SecretReference,
   field: string,
   inputs: SecretInputs,
   collect: ConfigIssueCollector,
   validate: (text: string) => string | null = () => null,
+): string | null {
+  const reference = [entry.secretEnv, entry.secretFile, entry.scheme, entry.username];
+  return readOrKeep({ field, reference }, inputs, collect, (own, issues) =>
+    readSecret(entry, field, own, issues, validate),
+  );
+}
+
+function readSecret(
+  reference: SecretReference,
+  field: string,
+  inputs: SecretInputs,
+  collect: ConfigIssueCollector,
+  validate: (text: string) => string | null,
 ): string | null {
   const source = inputs.file?.name ?? '';
   const name = reference.secretEnv !== undefined ? 'secretEnv' : 'secretFile';
@@ -26,8 +46,8 @@ export function secretOf(
     collect.faults.push({ source, field: `${field}.${name}`, message });
     return null;
   };
-  const addMissing = (message: string): null => {
-    collect.addMissing({ source, field: `${field}.${name}`, message });
+  const addMissing = (message: string, file: string | null = null): null => {
+    collect.addMissing({ source, field: `${field}.${name}`, message }, file);
     return null;
   };
   let text: string | null;
@@ -36,10 +56,10 @@ export function secretOf(
     if (text === null || text === '') return addMissing(`the variable ${reference.secretEnv} is not set`);
   } else {
     const path = reference.secretFile ?? '';
-    text = collect.attempt(source, `${field}.secretFile`, () => inputs.readText(path));
+    text = collect.attempt(source, `${field}.secretFile`, path, () => inputs.readText(path));
     if (text === null) return null;
     text = text.replace(/[\r\n]+$/, '');
-    if (text === '') return addMissing(`${path} is empty`);
+    if (text === '') return addMissing(`${path} is empty`, path);
   }
   if (Buffer.byteLength(text) > secretBytesMax) return addError(`is longer than ${secretBytesMax} bytes`);
   if (isPlaceholder(text)) return addError('contains a placeholder such as ${NAME} that was not expanded');
@@ -67,7 +87,7 @@ export function prometheusOf(
 }
 
 export function passwordOf(
-  entry: { readonly username: string } & Parameters<typeof secretOf>[0],
+  entry: { readonly username: string } & SecretReference,
   field: string,
   inputs: SecretInputs,
   collect: ConfigIssueCollector,

@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
 import type { ConfigIssueCollector } from './collector';
 import { Secret } from './secret';
+import { type MemoryInputs, readOrKeep } from './secret-memory';
 
 const certificateHeader = /-----BEGIN (TRUSTED )?CERTIFICATE-----/;
 const keyHeader = /-----BEGIN ([A-Z]+ )?PRIVATE KEY-----/;
@@ -19,9 +20,8 @@ export interface PemTexts {
   readonly key: Secret | null;
 }
 
-interface PemInputs {
+interface PemInputs extends MemoryInputs {
   readonly file: { readonly name: string } | null;
-  readonly readText: (path: string) => string;
 }
 
 export function pemOf(
@@ -30,15 +30,22 @@ export function pemOf(
   inputs: PemInputs,
   collect: ConfigIssueCollector,
 ): PemTexts {
+  const reference = [files.ca, files.cert, files.key];
+  return readOrKeep({ field, reference }, inputs, collect, (own, issues) =>
+    readPem(files, field, own, issues),
+  );
+}
+
+function readPem(files: PemFiles, field: string, inputs: PemInputs, collect: ConfigIssueCollector): PemTexts {
   const source = inputs.file?.name ?? '';
   const pem = (name: keyof PemFiles, header: RegExp): string | null => {
     const path = files[name];
     if (path === undefined) return null;
     const where = `${field}.${name}`;
-    const text = collect.attempt(source, where, () => inputs.readText(path).replaceAll(/\r\n?/g, '\n'));
+    const text = collect.attempt(source, where, path, () => inputs.readText(path).replaceAll(/\r\n?/g, '\n'));
     if (text === null || header.test(text)) return text;
     const issue = { source, field: where, message: `${path} holds no PEM text` };
-    if (text.trim() === '') collect.addMissing(issue);
+    if (text.trim() === '') collect.addMissing(issue, path);
     else collect.faults.push(issue);
     return null;
   };

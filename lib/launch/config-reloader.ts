@@ -1,5 +1,6 @@
 import { parseDocument } from 'yaml';
-import type { ConfigurationStatus } from '@/lib/api/configuration';
+import type { ConfigurationStatus, MissingSecret } from '@/lib/api/configuration';
+import { groupBy } from '@/lib/base/group-by';
 import { clock } from '@/lib/config/clock';
 import { ConfigError, type ConfigIssue } from '@/lib/config/errors';
 import { parseConfigFile } from '@/lib/config/file';
@@ -11,6 +12,7 @@ import type { Reloader } from '@/lib/config/reloader';
 import { resolveConfig, type ConfigInputs } from '@/lib/config/resolve';
 import { withoutRestartKeys } from '@/lib/config/restart-keys';
 import { isSameSetting } from '@/lib/config/same-setting';
+import { SecretMemory } from '@/lib/config/secret-memory';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import type { WatchedFiles } from './watched-files';
 
@@ -28,6 +30,8 @@ export interface ConfigSource {
   /** The inputs of the start. They read through `files`. */
   readonly inputs: ConfigInputs & { readonly file: NonNullable<ConfigInputs['file']> };
   readonly files: WatchedFiles;
+  /** The secrets that the start has read. */
+  readonly memory: SecretMemory;
   readonly hasBundled: boolean;
   /** What the command changes in the settings. */
   readonly adjust?: (settings: ConsoleSettings) => ConsoleSettings;
@@ -41,6 +45,8 @@ function isEmpty(text: string): boolean {
 export class ConfigReloader implements Reloader {
   status: ConfigurationStatus;
   private content: ConfigFile;
+  private memory: SecretMemory;
+  private readonly source: Omit<ConfigSource, 'memory'>;
   private reloading: Promise<unknown> = Promise.resolve();
   private seen = { version: '', forMs: 0 };
   private cancel: (() => void) | null = null;
@@ -49,7 +55,9 @@ export class ConfigReloader implements Reloader {
   /** What the start has decided: the console's port, and whether the bundled servers run. */
   adjustRunning = (settings: ConsoleSettings): ConsoleSettings => settings;
 
-  constructor(private readonly source: ConfigSource) {
+  constructor({ memory, ...source }: ConfigSource) {
+    this.source = source;
+    this.memory = memory;
     this.content = source.inputs.file.content;
     this.status = { file: source.path, loadedAt: clock.now(), invalid: null, needsRestart: [] };
   }
@@ -91,10 +99,19 @@ export class ConfigReloader implements Reloader {
         throw new ConfigError([{ source: path, field: '', message: 'The file is empty.' }]);
       const { content, needsRestart } = withoutRestartKeys(this.content, next);
       // Errors in the keys that wait are shown now, and not only when they prevent the next start.
-      if (needsRestart.length > 0) this.resolve(next);
-      const { added, removed, updated } = await setConfiguredSettings(this.resolve(content));
+      if (needsRestart.length > 0) this.resolve(next, new SecretMemory(this.memory));
+      const memory = new SecretMemory(this.memory);
+      const { added, removed, updated } = await setConfiguredSettings(this.resolve(content, memory));
       this.content = content;
-      this.status = { file: path, loadedAt: clock.now(), invalid: null, needsRestart };
+      this.memory = memory;
+      const missingSecrets = this.reportMissingSecrets(text);
+      this.status = {
+        file: path,
+        loadedAt: clock.now(),
+        invalid: null,
+        needsRestart,
+        ...(missingSecrets.length > 0 && { missingSecrets }),
+      };
       const counts = { added: added.length, removed: removed.length, changed: updated.length };
       log.info({ event: 'configReloaded', clusters: counts, needsRestart }, 'the configuration was reloaded');
     } catch (error) {
@@ -110,11 +127,33 @@ export class ConfigReloader implements Reloader {
     }
   }
 
+  /** Logs the files that began or ceased to be missing with this load, and returns all that are missing. */
+  private reportMissingSecrets(text: string): MissingSecret[] {
+    const { log } = consoleHost();
+    const before = new Map(this.status.missingSecrets?.map(({ file, since }) => [file, since]));
+    const byFile = groupBy(this.memory.missing, ({ file }) => file);
+    for (const file of before.keys())
+      if (!byFile.has(file))
+        log.info({ event: 'secretNoLongerKept', file }, 'a missing secret file is back, or no longer in use');
+    if (byFile.size === 0) return [];
+    const lineOf = issueLines(text);
+    return [...byFile].map(([file, uses]) => {
+      const { issue } = uses[0]!;
+      const { field, message } = issue;
+      if (!before.has(file))
+        log.warn(
+          { event: 'secretKept', file, field, reason: message },
+          'a secret file is missing, so its last content stays in use',
+        );
+      return { file, since: before.get(file) ?? clock.now(), line: lineOf(issue), field, message };
+    });
+  }
+
   /** The bundled servers neither start nor stop, whatever the file now says about clusters. */
-  private resolve(content: ConfigFile): ConsoleSettings {
+  private resolve(content: ConfigFile, memory: SecretMemory): ConsoleSettings {
     const { inputs, hasBundled, adjust = (same) => same } = this.source;
     const options = { ...inputs.options, withServer: hasBundled };
-    const { settings } = resolveConfig({ ...inputs, options, file: { ...inputs.file, content } });
+    const { settings } = resolveConfig({ ...inputs, options, memory, file: { ...inputs.file, content } });
     const clusters = settings.clusters.filter(({ bundled }) => hasBundled || !bundled);
     return this.adjustRunning(adjust({ ...settings, clusters }));
   }

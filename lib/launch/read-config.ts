@@ -5,6 +5,7 @@ import { ConfigIssueCollector } from '@/lib/config/collector';
 import { ConfigError } from '@/lib/config/errors';
 import { parseConfigFile } from '@/lib/config/file';
 import { resolveConfig, type CommandLine, type ConfigInputs, type Resolved } from '@/lib/config/resolve';
+import { SecretMemory } from '@/lib/config/secret-memory';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import { storedClusterIds } from '@/lib/config/stored-clusters';
 import { readTextFile } from '@/lib/store/files/text-file';
@@ -69,7 +70,8 @@ export function readConfig(
   const files = new WatchedFiles();
   const read = (file: string): string => files.read(file);
   const inputs = withoutStack(() => configInputs(options, env, workingDir, defaultDataDir, read));
-  const { settings, bundled } = withoutStack(() => resolveConfig(inputs));
+  const memory = new SecretMemory();
+  const { settings, bundled } = withoutStack(() => resolveConfig({ ...inputs, memory }));
   const movable = movablePorts(inputs, settings, isatty(0) || isatty(1));
   const resolved = { settings: adjust(settings), bundled, movable };
   const { file } = inputs;
@@ -78,6 +80,7 @@ export function readConfig(
     path: path.resolve(workingDir, file.name),
     inputs: { ...inputs, file },
     files,
+    memory,
     hasBundled: bundled !== null,
     adjust,
   });

@@ -1,5 +1,5 @@
 import { statSync, type BigIntStats } from 'node:fs';
-import { stat } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import { readTextFile } from '@/lib/store/files/text-file';
 
 /**
@@ -12,6 +12,8 @@ const versionOf = (stats: BigIntStats | undefined): string =>
 
 export class WatchedFiles {
   private versions = new Map<string, string>();
+  /** A read may fail and later succeed while the file stays the same, for example on a network file system. */
+  private readonly unreadable = new Set<string>();
   /** A pipe, as in `--config <(…)`, has its text only once. Reading it again would block. */
   private readonly piped = new Map<string, string>();
 
@@ -21,7 +23,7 @@ export class WatchedFiles {
 
   /** Identifies the content that was read. */
   get version(): string {
-    return [...this.versions.values()].join(' ');
+    return [...this.versions].map(([file, version]) => `${version},${this.unreadable.has(file)}`).join(' ');
   }
 
   /** A file that cannot be read is watched too, because it may appear. */
@@ -29,9 +31,12 @@ export class WatchedFiles {
     const piped = this.piped.get(file);
     if (piped !== undefined) return piped;
     this.versions.set(file, versionOf(undefined));
+    this.unreadable.delete(file);
     const stats = statSync(file, { bigint: true });
     this.versions.set(file, versionOf(stats));
+    if (stats.isFile()) this.unreadable.add(file);
     const text = readTextFile(file);
+    this.unreadable.delete(file);
     if (!stats.isFile()) {
       this.versions.delete(file);
       this.piped.set(file, text);
@@ -42,14 +47,19 @@ export class WatchedFiles {
   /** Starts a new set of files. */
   clear(): void {
     this.versions = new Map();
+    this.unreadable.clear();
   }
 
   /** Equals `version` if no file has changed. */
   async currentVersion(): Promise<string> {
     const versions: string[] = [];
     // One at a time, so that a hung mount does not occupy all of Node's threads.
-    for (const file of [...this.versions.keys()])
-      versions.push(versionOf(await stat(file, { bigint: true }).catch(() => undefined)));
+    for (const file of [...this.versions.keys()]) {
+      const stats = await stat(file, { bigint: true }).catch(() => undefined);
+      const isRetried = this.unreadable.has(file) && stats?.isFile() === true;
+      const isUnreadable = isRetried && (await readFile(file).catch(() => null)) === null;
+      versions.push(`${versionOf(stats)},${isUnreadable}`);
+    }
     return versions.join(' ');
   }
 }

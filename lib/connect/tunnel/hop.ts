@@ -4,12 +4,14 @@ import type { PastedSshLogin, SshSettings } from '@/lib/config/tunnel-schema';
 import { describeDirective, DirectiveError } from './config-lines';
 import type { SshOptions } from './config-options';
 import { knownName, type TrustedHost } from './known-hosts';
-import { expandHome } from './ssh-files';
+import { expandHome, readIfExists } from './ssh-files';
 
 /** How to log in at one host. The console's settings override the SSH configuration. */
 
 export interface KeySources {
   readonly keyFiles: readonly string[];
+  /** Reads one of `keyFiles`. Returns null if there is no such file. */
+  readonly readKey: (file: string) => string | null;
   /** Whether `keyFiles` are only the default names. */
   readonly hasDefaultKeys: boolean;
   readonly certificateFiles: readonly string[];
@@ -50,10 +52,28 @@ function agentOf({ agent, keyFile }: SshSettings, options: SshOptions): string |
   return options.path(options.first('identityagent')!);
 }
 
+/** A change of a cluster's `ssh` or of its address replaces the settings object, and so drops the key. */
+const lastKeys = new WeakMap<SshSettings, string>();
+
+/** While `keyFile` is missing, returns its last content. A reload warns of that, but does not watch names with `~`. */
+function readKey(settings: SshSettings, file: string): string | null {
+  if (file !== settings.keyFile) return readIfExists(file);
+  const last = lastKeys.get(settings);
+  try {
+    const text = readIfExists(file);
+    if (text === null || text.trim() === '') return last ?? text;
+    lastKeys.set(settings, text);
+    return text;
+  } catch (error) {
+    if (last === undefined) throw error;
+    return last;
+  }
+}
+
 function keySourcesOf(settings: SshSettings, options: SshOptions): KeySources {
   const { keyFile, pasted } = settings;
   if (pasted !== undefined) {
-    const none = { keyFiles: [], certificateFiles: [], otherLogins: [], agent: null };
+    const none = { keyFiles: [], certificateFiles: [], otherLogins: [], agent: null, readKey: () => null };
     return { ...none, hasDefaultKeys: false, identitiesOnly: true, pasted };
   }
   const why = 'excludes keys, and the console supports no other login method';
@@ -66,6 +86,7 @@ function keySourcesOf(settings: SshSettings, options: SshOptions): KeySources {
   const usable = (all: string[]): string[] => [...new Set(all)].filter((file) => !isNone(file));
   return {
     keyFiles: named.length > 0 ? usable(named) : defaultKeys.map(expandHome),
+    readKey: (file) => readKey(settings, file),
     hasDefaultKeys: named.length === 0,
     certificateFiles: usable(files('certificatefile')),
     agent: agentOf(settings, options),

@@ -103,7 +103,7 @@ export async function offersOf(
       return certificate;
     });
   for (const file of keyFiles) {
-    await choose(file, () => collector.load(readIfExists(file), readIfExists(`${file}.pub`)));
+    await choose(file, () => collector.load(sources.readKey(file), readIfExists(`${file}.pub`)));
     const certificate = `${file.replace(/\.pub$/, '')}-cert.pub`;
     await choose(certificate, () => readPublicKey(readIfExists(certificate) ?? ''));
   }

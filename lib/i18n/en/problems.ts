@@ -145,7 +145,8 @@ export const problems = {
     clusterTaskFailing: task.is,
     databaseDamaged:
       'The console’s database {target} {how, select, damaged {is damaged} removed {was removed or replaced while in use} missing {was lost, and has been replaced by an empty one} other {cannot be opened, so new data is only in memory}}',
-    clusterFileLost: 'The console’s file {target} is missing, damaged or replaced',
+    clusterFileLost:
+      '{what, select, secret {The secret file {target} is missing, empty or unreadable} secrets {The secret files {target} are missing, empty or unreadable} unnamed {A secret file of the console is missing, empty or unreadable} other {The console’s file {target} is missing, damaged or replaced}}',
     clustersDisabled:
       'The console does not monitor {clusters}: {why, select, secretMissing {a secret that zoodeck.yaml names is missing} secretsLost {clusters.key cannot decrypt the stored secrets} hostNotAllowed {manage.hosts does not allow the address} other {another cluster has the same members}}',
     taskFailing: task.is,
@@ -312,7 +313,7 @@ export const problems = {
     databaseDamaged:
       '{how, select, missing {If you did not remove it on purpose, stop the console, and put the file back or restore an archive from before the loss. This problem ends after a day.} other {{how, select, removed {New data is lost at the next start.} unopened {The console’s log has the error. Fix it and restart the console.} other {Check the disk.}} To replace the file, stop the console and restore an archive, or move the file away to start without its {what, select, metrics {metrics and events} access {users, tokens and audit log} other {change history, schedules and checks}}.}}',
     clusterFileLost:
-      '{what, select, key {The next start would disable the added clusters that have secrets. Put the file back, or save each of them again in Settings.} other {The next start would fail, or lose the added clusters. Put the file back, or save one of them again in Settings.}}',
+      '{what, select, key {The next start would disable the added clusters that have secrets. Put the file back, or save each of them again in Settings.} list {The next start would fail, or lose the added clusters. Put the file back, or save one of them again in Settings.} other {The console keeps using the last secret, but the next start would fail or disable its cluster. Put the file back, or remove it from zoodeck.yaml to end its use.}}',
     clustersDisabled:
       'Alerts, backups and recording have stopped there. {why, select, secretMissing {Provide the file or the variable that Settings names. A variable needs a restart.} secretsLost {Put console/clusters.key back into the data folder, or enter the secrets again in Settings.} hostNotAllowed {Allow the hosts in zoodeck.yaml, or remove the entry in Settings.} other {Change or remove the entry in Settings.}}',
     taskFailing: task.next,

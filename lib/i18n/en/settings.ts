@@ -172,6 +172,9 @@ export const settings = {
     invalid: 'The configuration file is invalid',
     invalidNext: 'Detected at <time></time>. The previous settings stay in force until you fix these errors:',
     line: 'Line {line}',
+    missingSecrets: '{count, plural, one {A secret file is} other {# secret files are}} missing',
+    missingSecretsNext:
+      'Detected at <time></time>. The console keeps using the last secret until it restarts. Put the file back, or remove it from the configuration to end its use:',
     needsRestart: 'Restart the console to apply the changes to <keys></keys>.',
   },
   off: {

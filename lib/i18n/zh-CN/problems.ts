@@ -141,7 +141,8 @@ export const problems: Translation<typeof source> = {
     clusterTaskFailing: task.is,
     databaseDamaged:
       '控制台的数据库 {target} {how, select, damaged {已损坏} removed {在使用中被删除或替换} missing {丢失，已换成空数据库} other {无法打开，新数据只保存在内存中}}',
-    clusterFileLost: '控制台的文件 {target} 丢失、损坏或被替换',
+    clusterFileLost:
+      '{what, select, secret {密钥文件 {target} 缺失、为空或无法读取} secrets {密钥文件 {target} 缺失、为空或无法读取} unnamed {控制台有密钥文件缺失、为空或无法读取} other {控制台的文件 {target} 丢失、损坏或被替换}}',
     clustersDisabled:
       '控制台没有监控 {clusters}：{why, select, secretMissing {缺少 zoodeck.yaml 引用的密码或密钥} secretsLost {clusters.key 无法解密已保存的密码或密钥} hostNotAllowed {地址不在 manage.hosts 允许的范围内} other {另一个集群使用了相同的服务器}}',
     taskFailing: task.is,
@@ -297,7 +298,7 @@ export const problems: Translation<typeof source> = {
     databaseDamaged:
       '{how, select, missing {如果不是有意删除，请停止控制台，再放回原文件，或恢复丢失前的归档。此问题会在 1 天后自动结束。} other {{how, select, removed {新数据会在下次启动时丢失。} unopened {具体错误见控制台日志，请解决后重启控制台。} other {请检查磁盘。}}如需替换这个文件，请停止控制台并恢复归档；也可以移走文件再启动，但会丢失其中的{what, select, metrics {指标和事件} access {用户、令牌和审计日志} other {变更历史、定时任务和检查}}。}}',
     clusterFileLost:
-      '{what, select, key {下次启动时，已添加的集群中带密码或密钥的会被停用。请放回原文件，或在“设置”中把这些集群逐个重新保存。} other {下次启动会失败，或丢失已添加的集群。请放回原文件，或在“设置”中重新保存其中任一集群。}}',
+      '{what, select, key {下次启动时，已添加的集群中带密码或密钥的会被停用。请放回原文件，或在“设置”中把这些集群逐个重新保存。} list {下次启动会失败，或丢失已添加的集群。请放回原文件，或在“设置”中重新保存其中任一集群。} other {控制台仍沿用上次读到的内容，但下次启动会失败，或停用相应的集群。请放回文件；如果不想再使用，请从 zoodeck.yaml 中删除对应配置。}}',
     clustersDisabled:
       '相应的告警、备份和记录都已停止。{why, select, secretMissing {请提供“设置”中列出的文件或环境变量，环境变量要重启后才生效。} secretsLost {请把 console/clusters.key 放回数据目录，或在“设置”中重新输入密码或密钥。} hostNotAllowed {请在 zoodeck.yaml 中允许这些主机，或在“设置”中移除这一项。} other {请在“设置”中修改或移除这一项。}}',
     taskFailing: task.next,

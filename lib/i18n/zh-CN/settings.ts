@@ -163,6 +163,9 @@ export const settings: Translation<typeof source> = {
     invalid: '配置文件有误',
     invalidNext: '发现于 <time></time>。修复以下错误之前，继续沿用原配置：',
     line: '第 {line} 行',
+    missingSecrets: '缺少 {count, number} 个密钥文件',
+    missingSecretsNext:
+      '发现于 <time></time>。控制台重启之前，继续沿用上次读到的内容。请放回文件；如果不想再使用，请删除对应配置：',
     needsRestart: '<keys></keys> 的修改需要重启控制台才能生效。',
   },
   off: {

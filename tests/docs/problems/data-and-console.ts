@@ -200,11 +200,12 @@ export const dataAndConsoleProblems = {
   },
   clusterFileLost: {
     subject: 'console',
-    meaning: 'The next start would lose [clusters that were added in the browser](../deploy/add-cluster.md).',
+    meaning:
+      'The next start would lose [clusters that were added in the browser](../deploy/add-cluster.md), or [a secret](../deploy/configuration.md#a-missing-secret).',
     evidence:
-      '`clusters.json` or `clusters.key` was lost, damaged or replaced while the console was running.',
+      'While the console was running, `clusters.json` or `clusters.key` was lost, damaged or replaced, or a secret file went missing. Only alerts and users with the `settings` permission get the names of secret files.',
     severity: warning,
-    cases: { '`clusters.json`': {}, '`clusters.key`': { what: 'key' } },
+    cases: { '`clusters.json`': { what: 'list' }, '`clusters.key`': { what: 'key' }, 'A secret file': {} },
   },
   clustersDisabled: {
     subject: 'console',
@@ -267,7 +268,7 @@ export const dataAndConsoleProblems = {
     subject: 'console',
     meaning: 'The changed configuration file is invalid, so the previous settings still apply.',
     evidence:
-      'A reload failed, for example because a secret file is missing. The alert names the line, but not the error.',
+      'A reload failed, for example because of a misspelled key. The alert names the line, but not the error.',
     severity: warning,
     values: { errors: 'no' },
   },

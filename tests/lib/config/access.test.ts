@@ -77,7 +77,7 @@ test.each([
     'login.ldap.base: must be a DN',
   ],
   ['a bind DN without a password', withLdap("bindDn: 'cn=x'"), 'must have both bindDn and secretEnv'],
-  ['a damaged CA certificate', withLdap('ca: damaged.pem'), 'login.ldap.ca: cannot be read'],
+  ['a damaged CA certificate', withLdap('ca: damaged.pem'), 'login.ldap.ca: damaged.pem cannot be read'],
   [
     'TLS twice',
     withLdap('startTls: true').replace('ldap://', 'ldaps://'),

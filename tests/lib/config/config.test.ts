@@ -327,7 +327,7 @@ alerts:
         '--port: must be a whole number (it is "x")',
         '--connect: must be host:port,host:port/chroot: "zk:a" is not host:port (it is "zk:a")',
         'ZOODECK_SERVER_PORT: must be at least 1 (it is 0)',
-        'zoodeck.yaml: clusters[0].tls.ca: cannot be read (ENOENT)',
+        'zoodeck.yaml: clusters[0].tls.ca: gone.pem cannot be read (ENOENT)',
         'zoodeck.yaml: clusters[0].auth[0].secretEnv: the variable NOT_SET is not set',
       ].sort(),
     );
@@ -432,7 +432,7 @@ clusters:
   const faults = (change: string) =>
     faultsOf(() => resolveConfig(inputs({ text: text.replace('secret', change) })));
   expect(faults('gone.proto')).toEqual([
-    'zoodeck.yaml: clusters[0].protobuf.files[0]: cannot be read (ENOENT)',
+    'zoodeck.yaml: clusters[0].protobuf.files[0]: gone.proto cannot be read (ENOENT)',
   ]);
   expect(
     faultsOf(() => resolveConfig(inputs({ text: text.replace('/a: shop.C', 'a: shop.C') })))[0],

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { kerberosEntry, kerberosSettingsOf } from '@/lib/config/kerberos-schema';
+import { kerberosEntry, kerberosSettingsOf, type KerberosSettings } from '@/lib/config/kerberos-schema';
 import { keytabBytes } from '@/lib/sasl/kerberos/keytab';
 import { readFileSync } from 'node:fs';
 import { entryOf } from '../../support/kerberos-tickets';
@@ -31,6 +31,15 @@ function settingsOf(entry: object): ReturnType<typeof kerberosSettingsOf> {
   const parsed = kerberosEntry.parse({ krb5Conf: 'krb5.conf', ...entry });
   return kerberosSettingsOf(parsed, { absolutePath: at, readText: (name) => readFileSync(at(name), 'utf8') });
 }
+
+test('a ticket cache that is being replaced keeps its principal, so that the session is not renewed', () => {
+  const paths = { absolutePath: at, readText: () => '' };
+  const entryFor = (ticketCache: string) => kerberosEntry.parse({ ticketCache });
+  const settings = kerberosSettingsOf(entryFor('gone'), paths) as KerberosSettings;
+  const last = { ...settings, principal: 'ann@EXAMPLE.COM' };
+  expect(kerberosSettingsOf(entryFor('gone'), paths, last)).toEqual(last);
+  expect(kerberosSettingsOf(entryFor('other'), paths, last)).toMatchObject({ principal: 'the ticket cache' });
+});
 
 test('reads the console’s principal from a keytab or a Java JAAS file', () => {
   expect(settingsOf({ keytab: 'one.keytab' })).toMatchObject({

@@ -1,13 +1,16 @@
 import { appendFileSync, mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { markdownFenceReason } from '@/lib/base/markdown-fence';
 import { consoleHost } from '@/lib/config/host';
+import { onSettingsChange } from '@/lib/config/live-settings';
 import { manageBlock } from '@/lib/config/manage';
+import { isSameSetting } from '@/lib/config/same-setting';
 import { readConfig } from '@/lib/launch/read-config';
 import { describeConfigIssue } from '@/lib/config/errors';
 import { keytabBytes } from '@/lib/sasl/kerberos/keytab';
 import { entryOf } from '../../support/kerberos-tickets';
-import { caPem, clientKey, clientPem } from '../../support/tls-certificates';
+import { caPem, clientKey, clientPem, memberKey, memberPem } from '../../support/tls-certificates';
 import { startServices } from '../../support/console-host';
 import { removeDir, tempDir } from '../../support/temp';
 
@@ -44,7 +47,7 @@ async function start(prepare: string | ((dir: string) => void)) {
     await removeDir(dir);
   });
   const reload = (text: string | Buffer) => (writeFileSync(file, text), reloader!.reload());
-  return { dir, file, reloader: reloader!, reload };
+  return { dir, file, host, reloader: reloader!, reload };
 }
 
 test('a file that is written in steps is applied only when it has stopped changing', async () => {
@@ -86,6 +89,7 @@ test.each([
   ['broken YAML', `${clusters('b')}   label: [x\n`, { line: 4, field: '' }],
   ['a tab', 'clusters:\r\n\t- id: b\r\n', { line: 2, message: expect.stringMatching(/^a tab is used/) }],
   ['an error in a key that needs a restart', `${clusters('b')}login:\n  users: true\n`, { field: 'roles' }],
+  ['a Markdown fence', `\n~~~yaml\n${clusters('b')}~~~\n`, { line: 2, message: markdownFenceReason }],
   ['nothing', '', { line: null, message: 'The file is empty.' }],
   ['only comments', '# clusters:\n', { message: 'The file is empty.' }],
   ['zero bytes from a crash', Buffer.alloc(100), {}],
@@ -124,6 +128,8 @@ const keytab = keytabBytes([entryOf('console')]);
 test.each([
   ['auth: [{ scheme: digest, secretFile: late }]', 'ann:word'],
   ['sasl: { username: ann, secretFile: late }', 'word'],
+  ["socks5: { proxy: '127.0.0.1:1', username: ann, secretFile: late }", 'word'],
+  ['ssh: { secretFile: late }', 'word'],
   ['tls: { ca: late }', caPem],
   ['tls: { cert: client.pem, key: late }', clientKey],
   ['ssh: { keyFile: late }', clientKey],
@@ -132,22 +138,42 @@ test.each([
   ['history: { sasl: { username: ann, secretFile: late } }', 'word'],
   ['kerberos: { keytab: late, krb5Conf: krb5.conf }', keytab],
   ['history: { kerberos: { keytab: late, krb5Conf: krb5.conf } }', keytab],
-])('only the cluster with %s is disabled while that file is missing', async (line, content) => {
-  const { dir, reloader } = await start((folder) => {
-    writeFileSync(path.join(folder, 'zoodeck.yaml'), `${clusters('a', 'b')}    ${line}\n`);
-    writeFileSync(path.join(folder, 'client.pem'), clientPem);
-    writeFileSync(path.join(folder, 'krb5.conf'), '[libdefaults]\ndefault_realm = EXAMPLE.COM\n');
-  });
-  const disabled = [null, ['a'], [expect.stringMatching(/clusters\[1\].*late cannot be read/)]];
-  const state = () => [reloader.status.invalid, ids(), missing()];
-  expect(state()).toEqual(disabled);
-  writeFileSync(path.join(dir, 'late'), content);
-  await seconds(4);
-  expect(state()).toEqual([null, ['a', 'b'], []]);
-  rmSync(path.join(dir, 'late'));
-  await seconds(4);
-  expect(state()).toEqual(disabled);
-});
+])(
+  'only the cluster with %s is disabled until that file appears, and then keeps it',
+  async (line, content) => {
+    const { dir, reloader } = await start((folder) => {
+      writeFileSync(path.join(folder, 'zoodeck.yaml'), `${clusters('a', 'b')}    ${line}\n`);
+      writeFileSync(path.join(folder, 'client.pem'), clientPem);
+      writeFileSync(path.join(folder, 'krb5.conf'), '[libdefaults]\ndefault_realm = EXAMPLE.COM\n');
+    });
+    const disabled = [null, ['a'], [expect.stringMatching(/clusters\[1\].*late cannot be read/)]];
+    const state = () => [reloader.status.invalid, ids(), missing()];
+    expect(state()).toEqual(disabled);
+    writeFileSync(path.join(dir, 'late'), content);
+    await seconds(4);
+    expect(state()).toEqual([null, ['a', 'b'], []]);
+    const changes: unknown[] = [];
+    onTestFinished(
+      onSettingsChange(({ added, removed, updated }) => changes.push(...added, ...removed, ...updated)),
+    );
+    const late = path.join(dir, 'late');
+    const losses = [() => rmSync(late), () => writeFileSync(late, ''), () => (rmSync(late), mkdirSync(late))];
+    for (const lose of losses) {
+      lose();
+      await seconds(4);
+      expect(state()).toEqual([null, ['a', 'b'], []]);
+      expect(reloader.status.missingSecrets).toMatchObject([
+        { file: expect.stringMatching(/late$/), line: 6 },
+      ]);
+      rmSync(late, { recursive: true, force: true });
+      writeFileSync(late, content);
+      await seconds(4);
+      expect(reloader.status.missingSecrets).toBeUndefined();
+    }
+    // Sessions, tunnels and recorders reconnect only for such a change.
+    expect(changes).toEqual([]);
+  },
+);
 
 test.each([
   ['sasl: { username: ann, secretEnv: GONE }', 'sasl.secretEnv: the variable GONE is not set'],
@@ -163,6 +189,90 @@ test.each([
     roles: [{ name: 'all' }],
     masked: [{ clusters: ['a'] }],
   });
+});
+
+const write = (dir: string, files: Record<string, string | Buffer>): void =>
+  Object.entries(files).forEach(([name, content]) => writeFileSync(path.join(dir, name), content));
+const bobsRole = "  - { name: gone, who: ['user:bob'], can: [edit] }\n";
+const bucket = "name: s3, endpoint: 'http://127.0.0.1:1', bucket: backups";
+const ldap = "url: 'ldaps://127.0.0.1:1', base: 'dc=a'";
+
+test.each([
+  ['a cluster', '    sasl: { username: ann, secretFile: late }', 'word'],
+  ['a target', 'alerts: [{ type: slack, secretFile: late }]', 'http://127.0.0.1:1'],
+  ['the heartbeat', 'heartbeat: { secretFile: late }', 'http://127.0.0.1:1'],
+  [
+    'the archive',
+    'archive: { folder: archives, key: { secretFile: late } }',
+    `AGE-SECRET-KEY-1${'Q'.repeat(58)}`,
+  ],
+  [
+    'a bucket',
+    `backupDestinations: [{ ${bucket}, accessKeyId: { secretFile: late }, secretAccessKey: { secretFile: late } }]`,
+    'word',
+  ],
+  ['LDAP', `  ldap: { ${ldap}, bindDn: 'cn=a', secretFile: late }`, 'word'],
+  ['LDAP’s authority', `  ldap: { ${ldap}, ca: late }`, caPem],
+  ['OpenID Connect', "  oidc: { issuer: 'https://127.0.0.1:1', clientId: a, secretFile: late }", 'word'],
+])('a role is removed while the secret of %s is missing', async (_, line, content) => {
+  const [inLogin, atEnd] = /^ {2}\w/.test(line) ? [`${line}\n`, ''] : ['', line];
+  const text = (role: string) =>
+    `publicUrl: https://zk.example\n${login.replace('roles:', `${inLogin}roles:`)}${role}${clusters('a')}${atEnd}`;
+  const { dir, reload, host } = await start((to) =>
+    write(to, { 'zoodeck.yaml': text(bobsRole), late: content }),
+  );
+  const before = consoleHost().settings;
+  rmSync(path.join(dir, 'late'));
+  const status = await reload(text(''));
+  expect(status).toMatchObject({ invalid: null, missingSecrets: [{ file: 'late' }] });
+  const access = { ...before.access, roles: before.access.roles.slice(0, 1) };
+  expect(isSameSetting(consoleHost().settings, { ...before, access })).toBe(true);
+  expect((await reload(text(''))).missingSecrets).toEqual(status.missingSecrets);
+  expect(host.warnings).toEqual(['secretKept']);
+});
+
+test('a kept password does not go to another mail server', async () => {
+  const text = (port: number) =>
+    `alerts: [{ type: email, to: [a@example.org], from: b@example.org, smtp: 'smtp://127.0.0.1:${port}', username: a, secretFile: late }]`;
+  const { dir, reload } = await start((to) => write(to, { 'zoodeck.yaml': text(1), late: 'word' }));
+  rmSync(path.join(dir, 'late'));
+  expect((await reload(text(2))).invalid!.issues).toMatchObject([{ field: 'alerts[0].secretFile' }]);
+  expect(consoleHost().settings.alerts).toMatchObject([{ smtp: 'smtp://127.0.0.1:1' }]);
+});
+
+test('a new certificate waits for its key', async () => {
+  const text = `${clusters('a')}    tls: { cert: cert, key: key }\n`;
+  const { dir, reloader } = await start((to) =>
+    write(to, { 'zoodeck.yaml': text, cert: clientPem, key: clientKey }),
+  );
+  const pair = () => consoleHost().settings.clusters.map(({ tls }) => [tls!.cert, tls!.key!.reveal()]);
+  write(dir, { cert: memberPem, key: '' });
+  await seconds(4);
+  expect([reloader.status.invalid, pair()]).toEqual([null, [[clientPem, clientKey]]]);
+  write(dir, { key: memberKey });
+  await seconds(4);
+  expect(pair()).toEqual([[memberPem, memberKey]]);
+});
+
+test('a keytab is not kept when the JAAS file names another', async () => {
+  const jaas = (file: string) =>
+    `Client { com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true keyTab="${file}" principal="console@EXAMPLE.COM"; };`;
+  const text = `${clusters('a')}    kerberos: { jaas: jaas.conf }\n`;
+  const { dir } = await start((to) =>
+    write(to, { 'zoodeck.yaml': text, old: keytab, 'jaas.conf': jaas(`${to}/old`) }),
+  );
+  expect(ids()).toEqual(['a']);
+  write(dir, { 'jaas.conf': jaas(`${dir}/new`) });
+  await seconds(4);
+  expect([ids(), missing()]).toEqual([[], [expect.stringContaining('new cannot be read')]]);
+});
+
+test('a cluster is disabled without its SSH configuration, which names the hosts', async () => {
+  const text = `${clusters('a')}    ssh: { config: config }\n`;
+  const { dir } = await start((to) => write(to, { 'zoodeck.yaml': text, config: 'ProxyJump gate' }));
+  rmSync(path.join(dir, 'config'));
+  await seconds(4);
+  expect([ids(), missing()]).toEqual([[], [expect.stringContaining('ssh.config')]]);
 });
 
 test('a reload never removes the login, its rules or the block on managing clusters', async () => {

@@ -26,6 +26,7 @@ import {
   databaseProblems,
   disabledAmong,
   disabledClusterProblems,
+  withoutSecretFileNames,
 } from './stored-data-problems';
 import { activeTargets, seesTarget } from './targets';
 import { taskProblem } from '../diagnosis/detectors/console/failed-tasks';
@@ -101,7 +102,10 @@ const consoleRules: { readonly [Kind in ConsoleKind]: ConsoleRule<Kind> } = {
   consoleDiskFilling: { detect: fillingDiskProblems, within: diskProblemWithin },
   consoleOverloaded: { detect: overloadProblems, within: (problem) => problem },
   databaseDamaged: { detect: databaseProblems, within: forReaders },
-  clusterFileLost: { detect: clusterFileProblems, within: forReaders },
+  clusterFileLost: {
+    detect: clusterFileProblems,
+    within: (problem, viewed) => forReaders(withoutSecretFileNames(problem), viewed),
+  },
   clustersDisabled: {
     detect: disabledClusterProblems,
     within: (problem) => disabledAmong(problem, (id) => currentPermissions(id).has('read')),

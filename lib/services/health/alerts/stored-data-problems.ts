@@ -1,6 +1,8 @@
 import 'server-only';
 import type { Problem, ProblemOf } from '@/lib/api/problems';
+import { shortened } from '@/lib/api/errors';
 import { groupBy } from '@/lib/base/group-by';
+import { reloader } from '@/lib/config/reloader';
 import { storedClusterState } from '@/lib/services/core/clusters/stored-cluster-state';
 import { metricsAreDurable } from '@/lib/services/core/databases/database';
 import { journalAccess, journalIsDurable } from '@/lib/services/core/databases/journal-database';
@@ -12,6 +14,8 @@ import { noCluster } from './rounds';
 
 const common = { member: null, value: 1, against: null, isCertain: true } as const;
 const namedMax = 10;
+const filesNamedMax = 3;
+const secretsTarget = 'secrets';
 
 /** A partial database is caused by a full disk, which is the problem then. */
 function databasesInMemory(): string[] {
@@ -38,7 +42,7 @@ export function databaseProblems(): ProblemOf<'databaseDamaged'>[] {
   }));
 }
 
-export const clusterFileProblems = (): ProblemOf<'clusterFileLost'>[] =>
+const storedFileProblems = (): ProblemOf<'clusterFileLost'>[] =>
   storedClusterState().lostFiles.map(({ name, since }) => ({
     ...common,
     kind: 'clusterFileLost',
@@ -47,6 +51,36 @@ export const clusterFileProblems = (): ProblemOf<'clusterFileLost'>[] =>
     since,
     words: { target: name, what: name === 'clusters.key' ? 'key' : 'list' },
   }));
+
+/** A volume may take hundreds of secret files with it, so they are one problem. */
+function secretFileProblems(): ProblemOf<'clusterFileLost'>[] {
+  const { missingSecrets = [] } = reloader().status;
+  if (missingSecrets.length === 0) return [];
+  const named = missingSecrets.slice(0, filesNamedMax).map(({ file }) => shortened(file, 300));
+  const files = [...named, ...(missingSecrets.length > filesNamedMax ? ['…'] : [])].join(', ');
+  return [
+    {
+      ...common,
+      kind: 'clusterFileLost',
+      tone: 'warn',
+      target: secretsTarget,
+      since: Math.min(...missingSecrets.map(({ since }) => since)),
+      value: missingSecrets.length,
+      words: { target: files, what: missingSecrets.length > 1 ? 'secrets' : 'secret' },
+    },
+  ];
+}
+
+export const clusterFileProblems = (): ProblemOf<'clusterFileLost'>[] => [
+  ...storedFileProblems(),
+  ...secretFileProblems(),
+];
+
+/** The names of secret files may reveal clusters that a user cannot see. */
+export const withoutSecretFileNames = (problem: Problem): Problem =>
+  problem.target === secretsTarget
+    ? { ...problem, value: 1, words: { target: secretsTarget, what: 'unnamed' } }
+    : problem;
 
 /** Returns the problem with only the accepted clusters, or null if it has none of them. */
 export function disabledAmong<One extends Problem>(

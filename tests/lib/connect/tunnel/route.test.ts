@@ -1,10 +1,12 @@
 import dns from 'node:dns';
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
+import ssh2 from 'ssh2';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { parseSshTarget } from '@/lib/base/ssh-target';
 import { defaultSshSettings } from '@/lib/config/tunnel-schema';
 import { configFiles } from '@/lib/connect/tunnel/config-reader';
+import { offersOf } from '@/lib/connect/tunnel/identities';
 import { knownKeys } from '@/lib/connect/tunnel/known-hosts';
 import { routeTo } from '@/lib/connect/tunnel/route';
 import { removeDir, tempDir } from '../../../support/temp';
@@ -34,6 +36,30 @@ test('the console’s settings override the SSH configuration', async () => {
   const text = 'Host zk*\nProxyJump other\nHost gate\nHostName %h.example\nPort 2200\nUser ann';
   expect(await labels(text, 'gate')).toEqual(['gate (ann@gate.example:2200)']);
   expect(await labels(text, 'ops@gate:22')).toEqual(['gate (ops@gate.example:22)']);
+});
+
+test('a login offers the last key while its file is missing or empty, but only with the same settings', async () => {
+  const keyFile = `${home}/rotated`;
+  const settings = { ...defaultSshSettings, config: null, keyFile, jump: [parseSshTarget('gate')!] };
+  const offered = async (from = settings) => {
+    const { jumps } = await routeTo(from, { user: null, host: 'zk1', port: null });
+    const { identities } = await offersOf(jumps[0]!, undefined, new AbortController().signal);
+    return identities.map(({ key }) => key.toString('base64'));
+  };
+  const rotate = () => {
+    const pair = ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 });
+    writeFileSync(keyFile, pair.private);
+    return [pair.public.split(' ')[1]];
+  };
+  const first = rotate();
+  expect(await offered()).toEqual(first);
+  writeFileSync(keyFile, '');
+  expect(await offered()).toEqual(first);
+  rmSync(keyFile);
+  expect(await offered()).toEqual(first);
+  expect(await offered({ ...settings })).toEqual([]);
+  const second = rotate();
+  expect(await offered()).toEqual(second);
 });
 
 test('only the first jump host follows its own ProxyJump', async () => {

@@ -266,6 +266,36 @@ test('an invalid file raises a console problem whose details need the settings p
   expect(JSON.stringify(list.body.clusters)).not.toContain('configurationInvalid');
 });
 
+test('missing secret files are one warning if that lasts, and readers do not see their names', async () => {
+  await reload([hook(good)]);
+  const setMissing = (...files: string[]) => {
+    const missingSecrets = files.map((file) => ({
+      file,
+      since: clock.now(),
+      line: 1,
+      field: '',
+      message: '',
+    }));
+    const status = { file: 'zoodeck.yaml', loadedAt: 0, invalid: null, needsRestart: [], missingSecrets };
+    installReloader({ status, reload: () => Promise.resolve(status) });
+  };
+  setMissing('payroll.txt');
+  await rounds(10);
+  setMissing();
+  await rounds(90);
+  expect(ofConsole(good)).toEqual([]);
+  setMissing('payroll.txt', 'b', 'c', 'd');
+  await rounds(30);
+  const text = expect.stringContaining('The secret files payroll.txt, b, c, … are missing');
+  expect(ofConsole(good)).toMatchObject([{ status: 'firing', kind: 'clusterFileLost', text }]);
+  expect(JSON.stringify(await pageOf('admin'))).toContain('payroll.txt');
+  expect(kinds(await pageOf('team'))).toContain('clusterFileLost');
+  expect(JSON.stringify(await pageOf('team')) + (await metrics('reader'))).not.toContain('payroll.txt');
+  setMissing();
+  await rounds(90);
+  expect(ofConsole(good)).toMatchObject([{ status: 'resolved', kind: 'clusterFileLost' }]);
+});
+
 test('an admin can silence a console problem for all clusters, but a team cannot', async () => {
   await reload([hook(good)]);
   setInvalid({ since: clock.now(), issues: [{ line: null, field: '', message: 'is empty' }] });
