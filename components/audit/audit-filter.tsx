@@ -52,7 +52,10 @@ export function AuditFilter({ query, isFiltered, set, clear }: AuditUrlState) {
         value={query.result ?? all}
         options={[
           { value: all, label: t('anyResult') },
-          ...results.map((result) => ({ value: result as string, label: t(`results.${result}`) })),
+          ...results.map((result) => ({
+            value: result as string,
+            label: result === 'failed' ? t('failedOrPartial') : t(`results.${result}`),
+          })),
         ]}
         onChange={(result) => set({ result: results.find((one) => one === result) ?? null })}
       />

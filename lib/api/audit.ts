@@ -33,7 +33,7 @@ export const auditQuery = z.object({
   cluster: filterText.optional(),
   /** Includes the descendants. */
   path: filterText.optional(),
-  result: z.enum(auditResults).optional(),
+  result: z.enum(auditResults).optional().describe('`failed` also lists the entries with `partial`.'),
   text: filterText.optional(),
   after: filterText.optional(),
   before: filterText.optional(),

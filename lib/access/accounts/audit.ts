@@ -45,6 +45,7 @@ export interface AuditFilter {
   readonly cluster?: string | undefined;
   /** Matches this znode and its descendants. */
   readonly path?: string | undefined;
+  /** `failed` also matches `partial`, so that a search for failures finds a job that failed halfway. */
   readonly result?: string | undefined;
   readonly text?: string | undefined;
 }
@@ -117,7 +118,8 @@ function conditionsOf(filter: AuditFilter): { readonly sql: string; readonly val
     parts.push(['(who IN (?, ?, ?) OR origin = ?)', who, `user:${who}`, `token:${who}`, who]);
   if (act !== undefined) parts.push(['act = ?', act]);
   if (cluster !== undefined) parts.push(['cluster = ?', cluster]);
-  if (result !== undefined) parts.push(['result = ?', result]);
+  if (result === 'failed') parts.push([`result IN ('failed', 'partial')`]);
+  else if (result !== undefined) parts.push(['result = ?', result]);
   if (path !== undefined && path !== '/')
     parts.push(['(path = ? OR substr(path, 1, ?) = ?)', path, [...path].length + 1, `${path}/`]);
   if (path === '/') parts.push(['path IS NOT NULL']);

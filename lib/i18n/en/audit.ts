@@ -8,6 +8,7 @@ export const audit = {
   anyAct: 'All actions',
   result: 'Result',
   anyResult: 'All results',
+  failedOrPartial: 'Failed or partly done',
   cluster: 'Cluster',
   anyCluster: 'All clusters',
   since: 'Time',

@@ -8,6 +8,7 @@ export const audit = {
   anyAct: '全部操作',
   result: '结果',
   anyResult: '全部结果',
+  failedOrPartial: '失败或部分完成',
   cluster: '集群',
   anyCluster: '全部集群',
   since: '时间',

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { Audit, type AuditEntry } from '@/lib/access/accounts/audit';
 import { accountMigrations } from '@/lib/access/accounts/database';
+import { auditResults } from '@/lib/api/audit';
 import { openDatabase } from '@/lib/store/sqlite/open';
 
 const bounds = { ageMs: 1e12, lines: 1e6 };
@@ -45,6 +46,15 @@ test('filters by user, action, text, time and path, including descendants', () =
   expect(paths({ text: 'ticket 100%' })).toEqual([null]);
   expect(paths({ from: 1_001 })).toEqual([null]);
   expect(paths({ to: 2_000 })).toHaveLength(3);
+});
+
+test('the filter `failed` also matches partial jobs, and the others match only their own result', () => {
+  const audit = new Audit(open(), bounds);
+  for (const result of auditResults) audit.note(entry({ result }));
+  for (const result of auditResults)
+    expect(all(audit, { result }).map((line) => line.result)).toEqual(
+      result === 'failed' ? ['partial', 'failed'] : [result],
+    );
 });
 
 test('rejects SQL statements that update or delete an entry', () => {

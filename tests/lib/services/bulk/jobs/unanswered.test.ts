@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import * as auditRoute from '@/app/api/audit/route';
 import * as itemsRoute from '@/app/api/clusters/[cluster]/jobs/[id]/items/route';
 import type { JobView } from '@/lib/api/jobs';
 import { accounts } from '@/lib/services/core/access/accounts';
@@ -65,6 +66,16 @@ test.each([
     isPartial: false,
   });
   expect(paths.filter((at) => world.main.tree.znodes.get(at)!.value !== 'good-host')).toEqual([]);
+});
+
+test('a search for failures in the audit log finds a job that failed halfway, in every format', async () => {
+  await crashed(replace);
+  for (const query of ['format=json', 'format=jsonl', 'format=csv', 'format=csv&limit=all']) {
+    const url = `http://127.0.0.1:3000/api/audit?result=failed&${query}`;
+    const request = new Request(url, { headers: { host: '127.0.0.1:3000' } });
+    const response = await auditRoute.GET(request, { params: Promise.resolve({}) });
+    expect(await response.text(), query).toMatch(/replaceText.*partial/);
+  }
 });
 
 test('a job that is too large for the history counts it too', async () => {
