@@ -1,16 +1,17 @@
 import { once } from 'node:events';
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parseConfigFile } from '@/lib/config/file';
+import { manageBlock } from '@/lib/config/manage';
 import { resolveConfig } from '@/lib/config/resolve';
 import { restartKeys } from '@/lib/config/restart-keys';
 import { loadConfig } from '@/server/config/load';
 import { runToEnd } from '../support/child';
-import { chart, helm, renderChart } from '../support/helm';
+import { chart, helm, renderChart, renderNotes } from '../support/helm';
 import {
   environmentOf,
   filesOf,
@@ -215,23 +216,39 @@ test('a network policy without peers allows no other pod', async () => {
   ]);
 });
 
-/** `helm template` does not print the notes, so a copy of the chart renders them as an object. */
-async function notes(values: object): Promise<string> {
-  const copy = path.join(folder, 'with-notes');
-  cpSync(chart, copy, { recursive: true });
-  const template = 'notes: {{ include "zoodeck/templates/NOTES.txt" . | toJson }}';
-  writeFileSync(path.join(copy, 'templates/show.yaml'), template);
-  const args = ['template', 'zoodeck', copy, '--show-only', 'templates/show.yaml'];
-  return parse(await helm(folder, args, values)).notes;
-}
+const sidecar = { service: { targetPort: 4180 }, extraContainers: [{ name: 'login', image: 'proxy:1' }] };
+const behind = { ...sidecar, loopbackOnly: true };
 
 test.each<readonly [string, object, string, string]>([
   ['by default', {}, '127.0.0.1', 'listens only inside its pod'],
   ['with a login', { config: login }, '::', 'zoodeck user add'],
   ['when it is open', { allowAnonymous: true }, '::', 'WARNING: The console has no login'],
+  ['beside a sidecar', { ...sidecar, allowAnonymous: true }, '::', 'Other pods can bypass the sidecar'],
+  ['behind a sidecar', { ...behind, config: login }, '127.0.0.1', 'through the sidecar at port 4180'],
+  [
+    'behind an open sidecar',
+    { ...behind, allowAnonymous: true },
+    '127.0.0.1',
+    'whom the sidecar lets through',
+  ],
+  [
+    'if its sidecar is missing',
+    { ...behind, extraContainers: [] },
+    '127.0.0.1',
+    'The values have no sidecar',
+  ],
+  ['on loopback alone', { loopbackOnly: true, config: login }, '127.0.0.1', 'listens only inside its pod'],
 ])('the notes say who can reach the console %s', async (_, console, host, sentence) => {
   expect(consoleSettings(await render({ console })).host).toBe(host);
-  expect(await notes({ console })).toContain(sentence);
+  expect(await renderNotes(folder, { console })).toContain(sentence);
+});
+
+test.each([
+  [{}, 'turnedOff'],
+  [{ manage: true }, null],
+])('an open console behind a sidecar does not count as personal, with %j', async (config, block) => {
+  const manifests = await render({ console: { ...behind, allowAnonymous: true, config } });
+  expect(manageBlock(consoleSettings(manifests))).toBe(block);
 });
 
 test('a variable cannot put a console without a login on the network', async () => {

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { writeFileSync } from 'node:fs';
+import { cpSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { stringify } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { runToEnd } from './child';
 import { type Manifest, parseManifests } from './kubernetes';
 import { root } from './member';
@@ -33,4 +33,14 @@ export async function renderChart(
   release = 'zoodeck',
 ): Promise<Manifest[]> {
   return parseManifests(await helm(home, ['template', release, chart, '--namespace', 'apps'], values));
+}
+
+/** `helm template` does not print the notes, so a copy of the chart renders them as an object. */
+export async function renderNotes(home: string, values: object): Promise<string> {
+  const copy = path.join(home, 'with-notes');
+  cpSync(chart, copy, { recursive: true });
+  const template = 'notes: {{ include "zoodeck/templates/NOTES.txt" . | toJson }}';
+  writeFileSync(path.join(copy, 'templates/show.yaml'), template);
+  const args = ['template', 'zoodeck', copy, '--show-only', 'templates/show.yaml'];
+  return parse(await helm(home, args, values)).notes;
 }

@@ -25,6 +25,9 @@ console:
   config: {}
   # Listen on the network without a login. Everyone who reaches the pod can then read and change all clusters.
   allowAnonymous: false
+  # Listen only on 127.0.0.1, even with a login or allowAnonymous. Other pods then reach the console only through the sidecar
+  # at service.targetPort.
+  loopbackOnly: false
   # More keys for the entry of this chart's ensemble in `clusters`, such as id, label, production or sasl.
   ensembleCluster: {}
   # Names of existing Secrets. Each key becomes the file /etc/zoodeck/secrets/NAME/KEY, for secretFile and tls.
@@ -44,7 +47,7 @@ console:
     # By default, a Service has only the cluster's first address family. PreferDualStack gives it both.
     ipFamilyPolicy: ''
     ipFamilies: []
-    # The port of a sidecar that gets the requests in place of the console, such as a login proxy.
+    # The port of a sidecar that gets the requests in place of the console, such as a login proxy. Set loopbackOnly too.
     targetPort: ''
     annotations: {}
   ingress:
@@ -87,6 +90,8 @@ console:
     seccompProfile: { type: RuntimeDefault }
   env: []
   envFrom: []
+  # These run first. One with `restartPolicy: Always` is a native sidecar.
+  initContainers: []
   # Sidecars.
   extraContainers: []
   extraVolumes: []
@@ -181,6 +186,8 @@ ensemble:
     seccompProfile: { type: RuntimeDefault }
   env: []
   envFrom: []
+  # These run first. One with `restartPolicy: Always` is a native sidecar.
+  initContainers: []
   # Sidecars.
   extraContainers: []
   extraVolumes: []

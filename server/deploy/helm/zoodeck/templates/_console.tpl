@@ -1,6 +1,7 @@
 {{/* Not empty if the console listens beyond its own pod. */}}
 {{- define "zoodeck.console.isExposed" -}}
-{{- if or .Values.console.config.login .Values.console.allowAnonymous }}true{{ end -}}
+{{- $console := .Values.console -}}
+{{- if and (or $console.config.login $console.allowAnonymous) (not $console.loopbackOnly) }}true{{ end -}}
 {{- end -}}
 
 {{- define "zoodeck.console.ensembleCluster" -}}
@@ -40,8 +41,12 @@ metricsProvider: false
 {{- end -}}
 {{- end -}}
 {{- /* A pod that still listens on the network must not restart with a newer file that has no login. */ -}}
-{{- if not $console.allowAnonymous -}}
+{{- if or $console.loopbackOnly (not $console.allowAnonymous) -}}
 {{- $_ := set $config "requireLogin" true -}}
+{{- end -}}
+{{- /* On loopback and without a login, the console would count as personal, and let everyone add clusters. */ -}}
+{{- if and $console.loopbackOnly $console.allowAnonymous (not $config.login) (not (hasKey $config "manage")) -}}
+{{- $_ := set $config "manage" false -}}
 {{- end -}}
 {{- if .Values.ensemble.enabled -}}
 {{- $cluster := mergeOverwrite (include "zoodeck.console.ensembleCluster" . | fromYaml) (deepCopy ($console.ensembleCluster | default dict)) -}}

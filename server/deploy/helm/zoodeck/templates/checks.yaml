@@ -20,13 +20,18 @@
 {{- if and $console.config.login (not $console.config.roles) -}}
 {{- fail "console.config.login needs console.config.roles, such as [{ name: operators, who: ['*'], can: [all] }]." -}}
 {{- end -}}
-{{- if not (include "zoodeck.console.isExposed" .) -}}
 {{- range $key, $isSet := dict "ingress" $console.ingress.enabled "serviceMonitor" $console.serviceMonitor.enabled "service.type" (ne $console.service.type "ClusterIP") -}}
-{{- if $isSet -}}
-{{- fail (printf "console.%s needs a console that listens on the network. Set console.config.login, or set console.allowAnonymous=true to let everyone who reaches it change all clusters." $key) -}}
+{{- if and $isSet $console.loopbackOnly (not $console.service.targetPort) -}}
+{{- fail (printf "console.%s cannot reach a console with console.loopbackOnly. Set console.service.targetPort to the port of a sidecar." $key) -}}
+{{- end -}}
+{{- if and $isSet (not (or $console.config.login $console.allowAnonymous)) -}}
+{{- $need := ternary "a console that listens on the network" "a login, because the chart cannot check that the sidecar has one" (empty $console.loopbackOnly) -}}
+{{- fail (printf "console.%s needs %s. Set console.config.login, or set console.allowAnonymous=true to let everyone who reaches it change all clusters." $key $need) -}}
 {{- end -}}
 {{- end -}}
-{{- end -}}
+{{- include "zoodeck.checkNativeSidecars" (list . "console") -}}
+{{- include "zoodeck.console.checkTargetPort" . -}}
+{{- if $console.loopbackOnly }}{{ include "zoodeck.console.checkLoopback" . }}{{ end -}}
 {{- $name := include "zoodeck.name" (list . "console") -}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
 {{- if eq (empty .spec.volumeClaimTemplates) (empty $console.persistence.existingClaim) -}}
@@ -45,6 +50,7 @@
 {{- if $ensemble.persistence.existingClaim -}}
 {{- fail (printf "ensemble.persistence must not have existingClaim: each member needs its own volume. Member N uses the claim data-%s-N if it exists." (include "zoodeck.name" (list . "ensemble"))) -}}
 {{- end -}}
+{{- include "zoodeck.checkNativeSidecars" (list . "ensemble") -}}
 {{- if $ensemble.service.targetPort -}}
 {{- fail "ensemble.service must not have targetPort: clients connect to the members' own ports." -}}
 {{- end -}}

@@ -34,8 +34,11 @@ spec:
             {{- with $console.env }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
+          {{- /* A port that no other pod can reach must not take the name `http` from a sidecar. */}}
+          {{- if not $console.loopbackOnly }}
           ports:
             - { name: http, containerPort: 3000 }
+          {{- end }}
           # With an empty volume, the console may restore its archive before it listens.
           startupProbe:
             exec: { command: [/healthcheck.sh] }
