@@ -1,17 +1,18 @@
 import { once } from 'node:events';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { connect } from 'node:net';
 import path from 'node:path';
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { ClustersResponse } from '@/lib/api/clusters';
 import { MemberNetwork } from '../faults/network';
+import { runToEnd } from '../support/child';
 import { composeServices } from '../support/compose';
 import { type Container, type ContainerOptions, ownHosts, startContainer } from '../support/container';
 import { chart, renderChart } from '../support/helm';
 import { type Image, ImageBuilder } from '../support/image';
 import { statefulSetOf } from '../support/kubernetes';
-import { type Pod, startPod } from '../support/pods';
+import { type Pod, startPod, startSidecars } from '../support/pods';
 import { commandOfUnit } from '../support/systemd-unit';
 import { removeDir, tempDir } from '../support/temp';
 import { newIssuer } from '../support/tls-secrets';
@@ -146,6 +147,13 @@ const certificateProgram = `const socket = require('tls').connect({ host: 'local
   socket.destroy();
 })`;
 
+const passes = (probe: Parameters<Pod['probe']>[0], { container, probe: ask }: Pod) =>
+  untilRuns(`the ${probe} passes`, container, async () => {
+    const { passed, output } = await ask(probe);
+    if (!passed) throw new Error(output);
+    return output;
+  });
+
 // tests/install/helm.test.ts compares the plain manifests with the chart.
 test('the Kubernetes probes distinguish a running member from a serving one', async () => {
   const hostsFile = path.join(folder, 'cluster-hosts');
@@ -174,12 +182,6 @@ test('the Kubernetes probes distinguish a running member from a serving one', as
     running.push(started.container);
     return started;
   };
-  const passes = (probe: Parameters<Pod['probe']>[0], { container, probe: ask }: Pod) =>
-    untilRuns(`the ${probe} passes`, container, async () => {
-      const { passed, output } = await ask(probe);
-      if (!passed) throw new Error(output);
-      return output;
-    });
 
   const first = pod(members, numbers[0]!, 1);
   await passes('startupProbe', first);
@@ -217,4 +219,91 @@ test('the Kubernetes probes distinguish a running member from a serving one', as
   first.update({ manifests, secrets: { ...secrets, members: issue('renewed', [`*.${domain}`]) } });
   await expect.poll(served, { timeout: 60_000, interval: 500 }).toMatch(/^renewed$/m);
   await expect.poll(inside, { timeout: 60_000, interval: 500 }).toContain('"label":"Renamed"');
+});
+
+/** A login proxy that knows one cookie, and passes all other requests without a user. */
+const proxyProgram = `const http = require('http');
+http.createServer((request, response) => {
+  const { 'x-forwarded-user': forged, ...headers } = request.headers;
+  if (headers.cookie === 'login=ann') headers['x-forwarded-user'] = 'ann';
+  const upstream = http.request('http://127.0.0.1:3000' + request.url, { method: request.method, headers });
+  upstream.on('response', (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers)));
+  request.pipe(upstream.on('error', () => response.destroy()));
+}).listen(4180);
+process.on('SIGTERM', () => process.exit());`;
+
+/** Prints the status and the body of a response, or the code of the error. */
+const requestProgram = `const { body, ...options } = JSON.parse(process.argv[1]);
+require('http').request(options, async (answer) => console.log(answer.statusCode, (await answer.toArray()).join('')))
+  .on('error', ({ code }) => console.log(code)).end(body);`;
+
+test.each([
+  ['IPv4', 'extraContainers', {}],
+  ['IPv6', 'initContainers', { restartPolicy: 'Always' }],
+])('with only %s, other pods reach a console on loopback only through its %s', async (family, list, more) => {
+  const pods = new MemberNetwork(2);
+  onTestFinished(() => pods.remove());
+  const runIn = (node: number, ...command: string[]): Promise<string> => {
+    const [program = '', ...args] = [...pods.wrap(node), ...command];
+    return runToEnd(program, args);
+  };
+  for (const node of family === 'IPv6' ? [1, 2] : []) {
+    await runIn(node, 'ip', '-4', 'addr', 'flush', 'dev', 'eth0');
+    await runIn(node, 'ip', 'addr', 'add', `fd00::${node}/64`, 'dev', 'eth0', 'nodad');
+  }
+  const host = family === 'IPv6' ? 'fd00::1' : pods.address(1);
+  const ask = (port: number, url: string, headers: object = {}, rest: object = {}): Promise<string> =>
+    runIn(
+      2,
+      process.execPath,
+      '-e',
+      requestProgram,
+      JSON.stringify({ host, port, path: url, headers, ...rest }),
+    );
+
+  const home = path.join(folder, family);
+  const manifests = await renderChart(folder, {
+    ensemble: { enabled: false },
+    console: {
+      loopbackOnly: true,
+      service: { targetPort: 4180 },
+      ingress: { enabled: true, host: 'zk.example.com', tlsSecret: 'web' },
+      [list]: [{ name: 'login', image: 'zoodeck', command: ['node', '-e', proxyProgram], ...more }],
+      config: {
+        login: { proxy: { userHeader: 'X-Forwarded-User' } },
+        trustedProxies: ['127.0.0.1'],
+        roles: [
+          { name: 'operators', who: ['user:ann'], can: ['all'] },
+          { name: 'prometheus', who: ['token:prometheus'], can: ['metrics'] },
+        ],
+        clusters: [{ id: 'main', connect: '127.0.0.1:2181' }],
+      },
+    },
+  });
+  const hostsFile = path.join(home, 'hosts');
+  mkdirSync(home);
+  writeFileSync(hostsFile, ownHosts);
+  const set = statefulSetOf(manifests, 'zoodeck');
+  const where = { home, network: pods, node: 1, hostsFile, sources: { manifests, secrets: {} } };
+  running.push(...startSidecars(image, set, where));
+  const pod = startPod(image, set, 0, where);
+  running.push(pod.container);
+  for (const probe of ['startupProbe', 'readinessProbe', 'livenessProbe'] as const) await passes(probe, pod);
+
+  const ann = { host: 'zk.example.com', cookie: 'login=ann' };
+  const forged = { host: 'zk.example.com', 'x-forwarded-user': 'ann' };
+  expect(await ask(3000, '/api/clusters', forged)).toBe('ECONNREFUSED\n');
+  expect(await ask(4180, '/api/clusters', ann)).toMatch(/^200 .*"id":"main"/);
+  expect(await ask(4180, '/api/clusters', forged)).toMatch(/^401 /);
+  expect(await ask(4180, '/api/clusters', { ...ann, host: 'other.example.org' })).toMatch(/^421 /);
+  const note = { method: 'POST', body: JSON.stringify({ at: Date.now(), text: 'deployed' }) };
+  const writeFrom = (origin: string): Promise<string> =>
+    ask(4180, '/api/clusters/main/notes', { ...ann, origin, 'content-type': 'application/json' }, note);
+  expect(await writeFrom('https://zk.example.com')).toMatch(/^200 /);
+  expect(await writeFrom('https://other.example.org')).toContain('BAD_ORIGIN');
+
+  // Prometheus names the pod's address in the Host header.
+  const { output } = await pod.container.exec('sh', '-c', 'zoodeck token add prometheus 2>/dev/null');
+  const authorization = `Bearer ${output.trim()}`;
+  expect(await ask(4180, '/api/metrics', { authorization })).toMatch(/^200 .*^zoodeck_/ms);
 });

@@ -21,6 +21,12 @@ interface PodContainer extends Readonly<Record<ProbeName, Probe>> {
   readonly volumeMounts: readonly { readonly name: string; readonly mountPath: string }[];
 }
 
+/** A container from the chart's values. */
+export interface Sidecar {
+  readonly name: string;
+  readonly command: readonly string[];
+}
+
 interface Volume {
   readonly name: string;
   readonly configMap?: { readonly name: string };
@@ -50,7 +56,8 @@ export interface StatefulSet {
           readonly runAsGroup: number;
           readonly fsGroup: number;
         };
-        readonly containers: readonly [PodContainer];
+        readonly initContainers?: readonly Sidecar[];
+        readonly containers: readonly [PodContainer, ...Sidecar[]];
         readonly volumes: readonly Volume[];
       };
     };

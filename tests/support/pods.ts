@@ -64,6 +64,19 @@ function project(folder: string, files: Files, group: number, mode = 0o644): voi
   renameSync(path.join(folder, '..data_tmp'), path.join(folder, '..data'));
 }
 
+/** Starts the containers from the chart's values in the pod's network. All use `image`, and none is awaited. */
+export function startSidecars(image: Image, set: StatefulSet, where: Placement): Container[] {
+  const { initContainers = [], containers, securityContext } = set.spec.template.spec;
+  const [, ...others] = containers;
+  return [...initContainers, ...others].map(({ name, command }) =>
+    startContainer(image, {
+      ...{ name, home: path.join(where.home, name), entrypoint: command, hostsFile: where.hostsFile },
+      wrap: where.network.wrap(where.node),
+      user: { uid: securityContext.runAsUser, gid: securityContext.runAsGroup },
+    }),
+  );
+}
+
 export function startPod(image: Image, set: StatefulSet, ordinal: number, where: Placement): Pod {
   const name = `${set.metadata.name}-${ordinal}`;
   const home = path.join(where.home, name);
