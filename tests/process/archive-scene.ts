@@ -12,6 +12,7 @@ import { archiver } from '@/lib/services/bulk/archive/archiver';
 import { consoleProblems } from '@/lib/services/health/alerts/console-problems';
 import { callRoute, startServices, type ServicesHost } from '../support/console-host';
 import { s3Keys } from '../support/seaweedfs';
+import { asUser } from '../support/people';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
@@ -73,10 +74,10 @@ export async function stop(): Promise<void> {
   host = null;
 }
 
-/** Saves an archive with a file that has this text. Returns why that failed, or null. */
+/** Saves an archive with a file that has this text. Returns why that failed, or null. With a login, `admin` asks for it. */
 export async function save(text: string | Buffer = ''): Promise<string | null> {
   fs.writeFileSync(path.join(host!.dataDir, 'console/note'), text);
-  expect((await callRoute(route.POST, 'POST', '')).body).toMatchObject({ isSaving: true });
+  expect((await callRoute(route.POST, 'POST', '', { headers: asUser('admin') })).body).toMatchObject({ isSaving: true });
   await until('the archive ends', () => !archiver().status().isSaving || undefined);
   return archiver().status().failure?.message ?? null;
 }

@@ -3,7 +3,6 @@ import path from 'node:path';
 import { randomBytes } from 'node:crypto';
 import { generateX25519Identity } from 'age-encryption';
 import { expect, test } from 'vitest';
-import type { Role } from '@/lib/access/roles';
 import type { ApiError } from '@/lib/api/errors';
 import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
@@ -14,6 +13,7 @@ import { accounts } from '@/lib/services/core/access/accounts';
 import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import type { Person } from '@/lib/services/core/access/person';
 import { Random } from '../sim/random';
+import { loginWith } from '../support/people';
 import { until } from '../support/wait';
 import { archiveScene, change, configure, flip, folder, key, names, save, start } from './archive-scene';
 
@@ -22,10 +22,8 @@ import { archiveScene, change, configure, flip, folder, key, names, save, start 
 archiveScene();
 
 function setAdministrators(who: readonly string[]): Promise<unknown> {
-  const { settings } = consoleHost();
-  const roles: Role[] = [{ name: 'admins', who, can: new Set(['settings']), clusters: null, paths: null }];
-  const login = { users: true } as never;
-  return setConfiguredSettings({ ...settings, access: { ...settings.access, login, roles } });
+  const access = loginWith([{ name: 'admins', who: ['user:admin', ...who], can: ['settings'] }]);
+  return setConfiguredSettings({ ...consoleHost().settings, access });
 }
 
 async function boot(data: string, who: readonly string[]): Promise<void> {
@@ -154,7 +152,7 @@ test('an administrator’s removal from the roles is archived at once', async ()
   await setAdministrators(['user:ann']);
   await until('another archive', () => succession().state.last!.sequence === 2 || undefined);
   expect([succession().state.access!.administrators, archiver().status().nextAt]).toEqual([
-    ['user:ann'],
+    ['user:admin', 'user:ann'],
     null,
   ]);
 });

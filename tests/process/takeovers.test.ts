@@ -6,7 +6,8 @@ import type { BackupsResponse } from '@/lib/api/backups';
 import { Random } from '../sim/random';
 import { startConsole, type RunningConsole } from '../support/console';
 import { ConsoleApi, zoodeck } from '../support/console-api';
-import { startInProcess } from '../support/in-process';
+import { startInProcess, type InProcessServer } from '../support/in-process';
+import { freePorts } from '../support/ports';
 import { startRelay } from '../support/relay';
 import { s3Keys, startSeaweedFs } from '../support/seaweedfs';
 import { removeDir, tempDir } from '../support/temp';
@@ -84,7 +85,7 @@ interface Machine extends Started {
 interface Stage {
   readonly destination: Destination;
   start(env?: Record<string, string>): Promise<Started>;
-  setClusterUp(isUp: boolean): void;
+  setClusterUp(isUp: boolean): Promise<void>;
 }
 
 /** Advances the console's clock until it sends such an alert about the cluster. */
@@ -196,14 +197,14 @@ class Story {
     const running = this.machines.filter((one) => one.running.child.running());
     expect(running).not.toEqual([]);
     for (const { hook } of running) hook.take();
-    this.stage.setClusterUp(false);
+    await this.stage.setClusterUp(false);
     await rehearsal?.running.advance(120_000);
     for (const machine of running) {
       const { text } = await nextAlert(machine, { status: 'firing', tone: 'danger' });
       const sender = new RegExp(`^From the replaced console on .*:${machine.running.port}: `);
       expect(sender.test(text), text).toBe(machine !== this.current);
     }
-    this.stage.setClusterUp(true);
+    await this.stage.setClusterUp(true);
     for (const machine of running) {
       await nextAlert(machine, { status: 'resolved', tone: 'danger' });
       await until('the console has a session', () => machine.api.get('node?path=/'));
@@ -281,22 +282,17 @@ test.each([
   async (_, destinationIn, seed) => {
     const home = await tempDir('takeovers');
     onTestFinished(() => removeDir(home));
-    const [destination, server] = await Promise.all([
-      destinationIn(home),
-      startInProcess(path.join(home, 'server')),
-    ]);
-    let isUp = true;
-    const relay = await startRelay(server.port, (socket, open) =>
-      isUp ? socket.pipe(open()).pipe(socket) : socket.destroy(),
-    );
-    onTestFinished(async () => void (await Promise.all([relay.stop(), server.close()])));
+    const [destination, [clientPort]] = await Promise.all([destinationIn(home), freePorts(1)]);
+    const startServer = () => startInProcess(path.join(home, 'server'), { clientPort: clientPort! });
+    let server: InProcessServer | null = await startServer();
+    onTestFinished(() => server?.close());
     const env = {
       KEY: zoodeck(['archive-key']),
       ID: s3Keys.admin.accessKeyId,
       SECRET: s3Keys.admin.secretAccessKey,
     };
     const config = JSON.stringify({
-      clusters: [{ id: 'local', connect: `127.0.0.1:${relay.port}` }],
+      clusters: [{ id: 'local', connect: `127.0.0.1:${clientPort}` }],
       alerts: [{ type: 'webhook', secretEnv: 'HOOK' }],
       ...destination.settings,
     });
@@ -309,9 +305,9 @@ test.each([
         onTestFinished(async () => void (await Promise.all([running.stop(), hook.stop()])));
         return { running, hook };
       },
-      setClusterUp(value) {
-        isUp = value;
-        relay.cut();
+      async setClusterUp(isUp) {
+        await server?.close();
+        server = isUp ? await startServer() : null;
       },
     });
     await story.begin();
