@@ -1,3 +1,4 @@
+import { markdownFenceReason, startsWithFence } from '@/lib/base/markdown-fence';
 import { PropertiesError, propertyLines, type PropertyLine } from '@/lib/base/properties';
 import { linesOf } from '../decode';
 import { importError, storeInsteadError, type ImportNode, type ParsedImport } from '../imported';
@@ -15,11 +16,12 @@ function parseLines(text: string): PropertyLine[] {
   }
 }
 
-/** Rejects INI sections and comments, which Java would read as keys. */
-function requireNoIni(lines: readonly PropertyLine[]): void {
+/** Rejects INI sections and comments, and Markdown fences, which Java would read as keys. */
+function requireOnlySettings(lines: readonly PropertyLine[]): void {
   for (const { key, value, line } of lines) {
     if (/^\[.*\]$/.test(key) && value === '')
       throw storeInsteadError(`${key.slice(0, 200)} begins a section, and .properties have none`, line);
+    if (startsWithFence(key) && value === '') throw storeInsteadError(markdownFenceReason, line);
     if (key.startsWith(';')) throw importError('comments in .properties must begin with #', line);
   }
 }
@@ -45,7 +47,7 @@ function pathNodes(lines: readonly PropertyLine[]): ImportNode[] | null {
 export function parseProperties(text: string): ParsedImport {
   const lines = parseLines(text);
   if (lines.length === 0) throw importError('it has no settings');
-  requireNoIni(lines);
+  requireOnlySettings(lines);
   const nodes = pathNodes(lines) ?? springNodes(documentsOf(text, lines));
   return { format: 'properties', nodes, deletes: [], unread: [] };
 }

@@ -28,6 +28,7 @@ test.each([
   ['a.csv', '/a,1\n/b,2'],
   ['a.env', 'A=1'],
   ['a.txt', 'a=1'],
+  ['a.properties', 'a=1'],
 ])('%s with %j is rejected inside a Markdown fence, with that cause', async (name, text) => {
   const cause = (line: number) => `line ${line}: the text is inside a Markdown code fence`;
   const fence = '```';
@@ -45,6 +46,7 @@ test('Markdown in a value stays a value, and is not blamed for another error', a
   expect(await read(`path,value\n/a,"${value}"\n`, 'a.csv')).toEqual({ '/a': value });
   expect(await faultOf(`b: [\n${block}`, 'a.yaml')).not.toMatch(/^read|Markdown/);
   expect(await faultOf(`path,value\n/a,1\n/a,"${value}"\n`, 'a.csv')).toContain('appears twice');
+  expect(await read('a=```sh\\n\\\nls\\n\\\n```\n', 'a.properties')).toEqual({ '/a': value });
   const { nodes } = await parseImport(Buffer.from(value), { name: 'a.md', asItIs: true });
   expect(nodes[0]!.data!.toString()).toBe(value);
 });
