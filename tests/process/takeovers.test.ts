@@ -312,7 +312,8 @@ test.each([
     });
     await story.begin();
     await story.steps.replace();
-    const waiting = [...Object.values(story.steps), ...Object.values(story.steps)];
+    const { clusterOutage, successorIsGone, ...repeated } = story.steps;
+    const waiting = [clusterOutage, successorIsGone, ...Object.values(repeated), ...Object.values(repeated)];
     while (waiting.length > 0) await waiting.splice(random.int(0, waiting.length - 1), 1)[0]!();
     await story.steps.replace();
     expect(story.pruned).toBeGreaterThan(0);
