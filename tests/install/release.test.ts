@@ -50,6 +50,7 @@ test('commits and tags a release with its data, and builds the same files again 
   const committed = await run('git', 'show', '--name-only', '--format=');
   for (const file of ['data/98.0.0.zip', 'stored/98.0.0-programs.json.gz', 'stored/98.0.0-chart.json.gz'])
     expect(committed).toContain(file);
+  expect(await readdir(path.join(folder, 'tests/releases/replay/answers'))).toEqual(['98.0.0']);
   const files = ['NOTES.md', 'SHA256SUMS', 'zoodeck-98.0.0.cdx.json', 'zoodeck-98.0.0.tgz'];
   expect((await readdir(path.join(folder, 'dist/release'))).sort()).toEqual(files);
   expect(
@@ -63,7 +64,7 @@ test('commits and tags a release with its data, and builds the same files again 
     'package/dist/release',
   );
   expect(await run('server/bin/zoodeck', '--version')).toBe('98.0.0\n');
-  await run('npm', 'test', '--', 'api/releases', 'rules/release');
+  await run('npm', 'test', '--', 'api/releases', 'rules/release', 'rules/replay');
 
   const sums = await read('dist/release/SHA256SUMS');
   await release('v98.0.0');

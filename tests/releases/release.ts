@@ -5,13 +5,16 @@ import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import path from 'node:path';
 import { root } from '../support/member';
 import { releaseNotes, withRelease } from './changelog';
+import { failures } from './replay/compare';
+import { scripts } from './replay/scripts';
+import { answersFolder, correctionsFile, storedAnswers, storedCorrections } from './replay/stored';
 import { isLater, parseVersion, versionPlaces, withVersion } from './version';
 
 const output = path.join(root, 'dist/release');
 
 const usage = `Usage: npm run release -- VERSION
 
-Sets the version, dates the changelog, stores the release's data and public surface for the upgrade tests, commits and tags.
+Sets the version, dates the changelog, stores the release's data, public surface and answers for the upgrade tests, commits and tags.
 It then writes the package, its SBOM, the release notes and their checksums to dist/release. It publishes nothing.`;
 
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
@@ -31,6 +34,20 @@ function storeSurface(): void {
   });
 }
 
+/** Replaces the previous release's answers. Fails if they differ in a way that is not listed as a correction. */
+function storeAnswers(previous: string, version: string): void {
+  node('tests/releases/replay/record.mjs', root);
+  const found = Object.entries(scripts)
+    .filter(([, { newerThan }]) => newerThan !== previous)
+    .flatMap(([name]) =>
+      failures(name, storedAnswers(previous, name) ?? {}, storedAnswers(version, name)!, storedCorrections()),
+    );
+  if (found.length > 0)
+    throw new Error(`Scripts get other answers than from ${previous}:\n${found.join('\n')}`);
+  rmSync(path.join(root, answersFolder, previous), { recursive: true });
+  writeFileSync(path.join(root, correctionsFile), '[]\n');
+}
+
 /** Leaves the work tree as it was if a step fails. */
 function commitRelease(version: string): void {
   const current = JSON.parse(read('package.json')).version;
@@ -39,7 +56,14 @@ function commitRelease(version: string): void {
   // Fails now, instead of after the build, if git does not know the author.
   git('var', 'GIT_AUTHOR_IDENT');
   const changelog = withRelease(read('CHANGELOG.md'), version, new Date().toISOString().slice(0, 10));
+  const changed = [
+    'CHANGELOG.md',
+    ...Object.keys(versionPlaces),
+    `${answersFolder}/${current}`,
+    correctionsFile,
+  ];
   const fixture = [
+    `${answersFolder}/${version}`,
     ...['zip', 'json'].map((type) => `tests/releases/data/${version}.${type}`),
     ...['programs', 'chart'].map((part) => `tests/releases/surface/stored/${version}-${part}.json.gz`),
   ];
@@ -49,13 +73,14 @@ function commitRelease(version: string): void {
       writeFileSync(path.join(root, file), withVersion(read(file), place, version));
     node('lib/launch/build.mjs');
     storeSurface();
+    storeAnswers(current, version);
     node('tests/releases/write.mjs', version, root);
-    git('add', 'CHANGELOG.md', ...Object.keys(versionPlaces), ...fixture);
+    git('add', ...changed, ...fixture);
     git('commit', '--message', `Release ${version}`);
   } catch (error) {
-    git('restore', '--staged', '--worktree', 'CHANGELOG.md', ...Object.keys(versionPlaces));
-    git('rm', '--quiet', '--cached', '--ignore-unmatch', ...fixture);
-    for (const file of fixture) rmSync(path.join(root, file), { force: true });
+    git('restore', '--staged', '--worktree', ...changed);
+    git('rm', '-r', '--quiet', '--cached', '--ignore-unmatch', ...fixture);
+    for (const file of fixture) rmSync(path.join(root, file), { recursive: true, force: true });
     throw error;
   }
   git('tag', '--annotate', '--message', `Zoodeck ${version}`, `v${version}`);

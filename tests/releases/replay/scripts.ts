@@ -1,0 +1,37 @@
+import type { Script } from './scene';
+import { access } from './scripts/access';
+import { alerts } from './scripts/alerts';
+import { audit } from './scripts/audit';
+import { editor } from './scripts/editor';
+import { failingJobs } from './scripts/failing-jobs';
+import { history } from './scripts/history';
+import { jobs } from './scripts/jobs';
+import { metrics } from './scripts/metrics';
+import { outages } from './scripts/outages';
+import { substitutions } from './scripts/substitutions';
+import { tree } from './scripts/tree';
+import { watches } from './scripts/watches';
+import { zkCli } from './scripts/zk-cli';
+import { zkData } from './scripts/zk-data';
+import { zkServer } from './scripts/zk-server';
+import { zoodeck } from './scripts/zoodeck';
+
+/** By the name of their file. */
+export const scripts: Readonly<Record<string, Script>> = {
+  access,
+  alerts,
+  audit,
+  editor,
+  'failing-jobs': failingJobs,
+  history,
+  jobs,
+  metrics,
+  outages,
+  substitutions,
+  tree,
+  watches,
+  'zk-cli': zkCli,
+  'zk-data': zkData,
+  'zk-server': zkServer,
+  zoodeck,
+};

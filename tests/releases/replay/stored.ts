@@ -1,0 +1,26 @@
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { root } from '../../support/member';
+import type { Answers } from './answers';
+import type { Correction } from './compare';
+
+/** Only the newest release has answers, because it gave those of the release before it. */
+export const answersFolder = 'tests/releases/replay/answers';
+export const correctionsFile = 'tests/releases/replay/corrections.json';
+
+const read = <Value>(file: string): Value => JSON.parse(readFileSync(file, 'utf8'));
+
+/** The version of a checkout is that of the last release before it. */
+export const versionOf = (checkout: string): string =>
+  read<{ version: string }>(path.join(checkout, 'package.json')).version;
+
+export const answersFile = (version: string, script: string): string =>
+  path.join(root, answersFolder, version, `${script}.json`);
+
+/** Returns null if the script was not recorded. */
+export function storedAnswers(version: string, script: string): Answers | null {
+  const file = answersFile(version, script);
+  return existsSync(file) ? read(file) : null;
+}
+
+export const storedCorrections = (): Correction[] => read(path.join(root, correctionsFile));
