@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Successor } from '@/lib/api/archive';
 import { isApiError } from '@/lib/api/errors';
 import { archivesAmong, isNewerThan, type StoredArchive } from './series';
-import { newClaim, retentionHold, type ArchiveState, type StateHolder } from './state';
+import { newClaim, type ArchiveState, type StateHolder } from './state';
 import type { ArchiveStore } from './store';
 
 /**
@@ -190,7 +190,7 @@ export class Generations {
           ...(abandoned === null ? [] : [abandoned.name]),
         ]),
       ],
-      ...(state.replacedBy !== null && retentionHold()),
+      ...(state.replacedBy !== null && { confirmedSchedules: [] }),
     });
   }
 }

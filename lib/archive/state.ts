@@ -64,8 +64,6 @@ const archiveState = z.object({
   access: archivedAccess.optional(),
   /** After a restore or a takeover, only these backup schedules delete files. Null means all. */
   confirmedSchedules: z.array(z.string()).nullable().default(null),
-  /** False if that was done by release 0.7.0, which held only the files of other consoles. */
-  holdsOwnBackups: z.boolean().default(false),
   restored: restoredArchive.extend({ isAudited: z.boolean() }).nullable(),
 });
 export type ArchiveState = z.infer<typeof archiveState>;
@@ -75,9 +73,6 @@ export interface StateHolder {
   /** Throws if the change cannot be stored. */
   update(change: Partial<ArchiveState>): void;
 }
-
-/** The change that makes retention wait for a confirmation. */
-export const retentionHold = (): Partial<ArchiveState> => ({ confirmedSchedules: [], holdsOwnBackups: true });
 
 export const newClaim = (): string => randomBytes(8).toString('hex');
 
@@ -95,7 +90,6 @@ export const newArchiveState = (): ArchiveState => ({
   takeover: null,
   replacedBy: null,
   confirmedSchedules: null,
-  holdsOwnBackups: false,
   restored: null,
 });
 

@@ -13,7 +13,7 @@ export const backups = {
     open: 'Apply retention…',
     title: 'Apply retention?',
     effect:
-      'This schedule keeps {keep, plural, one {# backup} other {# backups}}, so its next run deletes {count, plural, =0 {none} other {up to #}}. If that number was raised after the archive was saved, edit the schedule first.',
+      'This schedule keeps {keep, plural, one {# backup} other {# backups}}, so its next run deletes {count, plural, =0 {none} other {up to #}}. If that number was raised after the archive was saved, correct the schedule first.',
     confirm: 'Apply retention',
   },
   now: 'Back up now',

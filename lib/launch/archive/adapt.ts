@@ -2,7 +2,7 @@ import { closeSync, openSync, readFileSync, readSync, writeFileSync } from 'node
 import path from 'node:path';
 import { accountMigrations } from '@/lib/access/accounts/database';
 import type { RestoredArchive } from '@/lib/api/archive';
-import { newArchiveState, readArchiveState, retentionHold, writeArchiveState } from '@/lib/archive/state';
+import { newArchiveState, readArchiveState, writeArchiveState } from '@/lib/archive/state';
 import { escapeProperty } from '@/lib/base/properties';
 import { segmentMigrations } from '@/lib/data/history/segment';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
@@ -55,7 +55,7 @@ export function noteRestore(staging: string, restored: RestoredArchive, after: n
     pinned,
     extras,
     takeover: { after, isForced: !restored.isAtStart },
-    ...retentionHold(),
+    confirmedSchedules: [],
     restored: { ...restored, isAudited: false },
   });
 }

@@ -6,7 +6,6 @@ import { Generations, type Listing } from '@/lib/archive/generation';
 import {
   newArchiveState,
   readArchiveState,
-  retentionHold,
   writeArchiveState,
   type ArchiveState,
   type StateHolder,
@@ -161,7 +160,7 @@ class Succession implements StateHolder {
     if (isRehearsal === true || this.state.replacedBy === null) return requireActiveConsole();
     if (archive === undefined) {
       await approve?.(null);
-      return this.update({ replacedBy: null, ...retentionHold() });
+      return this.update({ replacedBy: null, confirmedSchedules: [] });
     }
     await this.run(archive, (one) => one.takeOver(approve)).catch((cause: Error) => {
       if (isRefusal(cause)) throw cause;

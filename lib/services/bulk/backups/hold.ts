@@ -6,11 +6,8 @@ import { succession } from '../archive/succession';
  * may have kept more backups.
  */
 
-/** `hasForeignFiles` matters only for a console that 0.7.0 restored, which has applied retention to its own files since. */
-export function isRetentionHeld(schedule: string, hasForeignFiles: boolean): boolean {
-  const { confirmedSchedules, holdsOwnBackups } = succession().state;
-  return confirmedSchedules?.includes(schedule) === false && (holdsOwnBackups || hasForeignFiles);
-}
+export const isRetentionHeld = (schedule: string): boolean =>
+  succession().state.confirmedSchedules?.includes(schedule) === false;
 
 /** Retention applies from the schedule's next backup on. */
 export function confirmRetention(schedule: string): void {

@@ -29,22 +29,8 @@ export function keptFilesOf({ id }: Schedule, files: readonly StoredBackup[]): M
 /** Why the last backup of a schedule deleted no old ones, by the schedule's id. */
 export const retentionFaults = singleton('backupRetentionFaults', () => new Map<string, string>());
 
-/** `made` is a new file, whose run is not stored yet. */
-export function isHeld(
-  { id, cluster, settings }: Schedule,
-  files: readonly StoredBackup[],
-  made?: string,
-): boolean {
-  const known = backupStore().contents(cluster.id, settings.name);
-  return isRetentionHeld(
-    id,
-    files.some(({ name }) => name !== made && !known.has(name)),
-  );
-}
-
 async function dropSurplus(
   schedule: Schedule,
-  made: string,
   list: () => Promise<readonly StoredBackup[]>,
   { open, remove }: Pick<BackupSeries, 'open' | 'remove'>,
 ): Promise<void> {
@@ -74,7 +60,7 @@ async function dropSurplus(
       },
     };
     // A held schedule still compares its two newest files, to report a loss of data.
-    await applyRetention(series, isHeld(schedule, files, made) ? Infinity : settings.keep);
+    await applyRetention(series, isRetentionHeld(id) ? Infinity : settings.keep);
     retentionFaults().delete(id);
   } catch (error) {
     const fields = { event: 'backupsNotDropped', cluster: cluster.id, schedule: settings.name, err: error };
@@ -83,9 +69,9 @@ async function dropSurplus(
   }
 }
 
-export async function dropSurplusFiles(schedule: Schedule, made: string): Promise<void> {
+export async function dropSurplusFiles(schedule: Schedule): Promise<void> {
   const { id, localFolder, destination } = schedule;
-  await dropSurplus(schedule, made, () => listBackups(localFolder, id), {
+  await dropSurplus(schedule, () => listBackups(localFolder, id), {
     open: (name) => createReadStream(path.join(localFolder, name)),
     async remove(name) {
       // No other console has the files that wait for an upload, and they must not fill the disk while the bucket is unreachable.
@@ -95,16 +81,12 @@ export async function dropSurplusFiles(schedule: Schedule, made: string): Promis
   });
 }
 
-export async function dropSurplusObjects(
-  schedule: Schedule,
-  made: string,
-  bucket: BucketFolder,
-): Promise<void> {
+export async function dropSurplusObjects(schedule: Schedule, bucket: BucketFolder): Promise<void> {
   const list = async () => {
     await bucket.list();
     return (bucket.files ?? []).filter(({ mark }) => mark === schedule.id);
   };
-  await dropSurplus(schedule, made, list, {
+  await dropSurplus(schedule, list, {
     open: (name) => bucket.read(name),
     async remove(name) {
       await succession().requireCurrent();

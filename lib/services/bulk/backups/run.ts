@@ -50,7 +50,7 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<S
   let wasUnreachable = false;
   try {
     made = await asPurpose(cluster.id, 'job', () => make(schedule, progress, () => signal.aborted));
-    if (destination === null) await dropSurplusFiles(schedule, made.name);
+    if (destination === null) await dropSurplusFiles(schedule);
     else await moveToBucket(schedule, destination, made, work);
   } catch (error) {
     fault = errorText(schedule, signal.aborted ? new BackupError(stopped) : error);

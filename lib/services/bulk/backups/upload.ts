@@ -28,7 +28,7 @@ export async function moveToBucket(
 ): Promise<void> {
   const { id, cluster, localFolder } = schedule;
   // Limits the files that wait during a long outage.
-  await dropSurplusFiles(schedule, made.name);
+  await dropSurplusFiles(schedule);
   const bucket = requireBucketFolder(cluster.id, destination);
   const move = async (file: StoredBackup): Promise<void> => {
     const local = path.join(localFolder, file.name);
@@ -45,5 +45,5 @@ export async function moveToBucket(
     consoleHost().log.warn(fields, 'earlier backups could not be uploaded');
     return;
   }
-  await dropSurplusObjects(schedule, made.name, bucket);
+  await dropSurplusObjects(schedule, bucket);
 }

@@ -19,7 +19,8 @@ import { dueAt, problemOf, type BackupRunHistory, type StoredBackupRun } from '.
 import { accessibleFiles } from './files';
 import { lastFolderListing, readFolder, type FolderListing } from './listings';
 import { mayAccessBackup } from './access';
-import { clusterReplacedAt, isHeld, keptFilesOf, retentionFaults } from './retention';
+import { isRetentionHeld } from './hold';
+import { clusterReplacedAt, keptFilesOf, retentionFaults } from './retention';
 import { bucketFolderOf } from './s3/bucket-folder';
 import { destinations, locationOf } from './s3/destinations';
 import { backupScheduler, type RunningBackup } from './scheduler';
@@ -116,8 +117,7 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
       missing: contents.get(file.name)?.missing.slice() ?? null,
       notUploaded: destination !== null && file.inBucket !== true,
     })),
-    // The file of a running backup is not known yet.
-    heldFiles: running !== null || isOnStandby() ? undefined : isHeld(schedule, files) ? files.length : 0,
+    heldFiles: running !== null || isOnStandby() ? undefined : isRetentionHeld(id) ? files.length : 0,
     // The folder need not exist before the first backup.
     folderFault:
       history.last === null && destination === null

@@ -1,11 +1,9 @@
-import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
-import path from 'node:path';
+import { mkdirSync, rmSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import * as retention from '@/app/api/clusters/[cluster]/backups/[id]/retention/route';
 import * as schedule from '@/app/api/clusters/[cluster]/backups/[id]/route';
 import * as backups from '@/app/api/clusters/[cluster]/backups/route';
 import type { BackupSchedule } from '@/lib/api/backups';
-import { retentionHold } from '@/lib/archive/state';
 import { alertEntry, alertTargetOf } from '@/lib/config/alert-targets';
 import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
@@ -47,7 +45,7 @@ async function backUp(): Promise<unknown> {
 
 test('no backup is deleted until somebody confirms, even if this console has made them all', async () => {
   const { id } = await add();
-  succession().update(retentionHold());
+  succession().update({ confirmedSchedules: [] });
   expect([await backUp(), await backUp()]).toEqual([
     [2, 2],
     [3, 3],
@@ -57,23 +55,14 @@ test('no backup is deleted until somebody confirms, even if this console has mad
 });
 
 test('a new schedule needs no confirmation, unless it continues the files of an earlier one', async () => {
-  succession().update(retentionHold());
+  succession().update({ confirmedSchedules: [] });
   const { id } = await add();
   expect(await backUp()).toEqual([1, 0]);
   await callRoute(schedule.DELETE, 'DELETE', 'a', { params: { id } });
-  succession().update(retentionHold());
+  succession().update({ confirmedSchedules: [] });
   await add();
   const { files, heldFiles } = await settled();
   expect(heldFiles).toBe(files.length);
-});
-
-test('a console that 0.7.0 restored goes on deleting, unless another one has made a backup', async () => {
-  await add();
-  succession().update({ confirmedSchedules: [] });
-  expect(await backUp()).toEqual([1, 0]);
-  const file = path.join(defaultBackupFolder(), (await settled()).files[0]!.name);
-  copyFileSync(file, file.replace(/\d{4}(?=-\d\d-\d\dT)/, '2020'));
-  expect(await backUp()).toEqual([3, 3]);
 });
 
 test('a replaced console does not report that a failed backup works again', async () => {
