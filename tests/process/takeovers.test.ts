@@ -226,8 +226,10 @@ class Story {
     },
     backUp: async () => {
       const { current, random } = this;
+      const before = current.keep;
       current.keep = random.int(1, 4);
-      await current.api.send('PUT', this.schedule, this.settings());
+      const change = () => current.api.send('PUT', this.schedule, this.settings());
+      await (current.keep > before ? this.archive(change) : change());
       for (let count = random.int(1, 3); count > 0; count -= 1) await this.backUp(current, true);
     },
     confirm: async () => {

@@ -46,6 +46,8 @@ class Archiver {
   private shortage: ArchiveShortage | null = null;
   private saving: Promise<void> | null = null;
   private isRequested = false;
+  /** How often a schedule's `keep` was raised, and how many of those changes are archived. */
+  private readonly raises = { made: 0, archived: 0 };
   /** The users and tokens that the newest archive may have. Null if they are unknown, as after a restart. */
   private archivedAccounts: Set<string> | null = null;
   private tasks: { readonly save: Task; readonly retention: Task; readonly loops: readonly Loop[] } | null =
@@ -83,8 +85,12 @@ class Archiver {
     this.tasks = this.failure = this.shortage = null;
   }
 
-  /** Compares the users, tokens and administrators with those in the last archive. A changed password or group counts as a removal. */
+  /**
+   * Compares the users, tokens and administrators with those in the last archive. A changed password or group, and
+   * raised retention, count as a removal.
+   */
   private accountsChange(): AccountsChange {
+    if (this.raises.made > this.raises.archived) return 'removed';
     const { checksum, entries } = accounts().marks();
     const isSame = checksum === this.holder.state.last?.accounts;
     if (isSame) this.archivedAccounts ??= entries;
@@ -136,9 +142,11 @@ class Archiver {
     this.stopper = new AbortController();
     let archived = this.archivedAccounts;
     const before = accounts().marks().entries;
+    const raises = this.raises.made;
     try {
       await saveArchive(settings, { signal: this.stopper.signal, cause });
       archived = new Set();
+      this.raises.archived = raises;
       this.failure = null;
       return true;
     } catch (error) {
@@ -169,6 +177,11 @@ class Archiver {
       throw new ApiError('BAD_REQUEST', 'The console saves no archives. Set "archive" in zoodeck.yaml.');
     this.isRequested = true;
     asActor(backgroundActor, () => this.startDue());
+  }
+
+  /** An earlier snapshot of the disk would delete the additional backups, unless a newer archive shows that it is outdated. */
+  noteRaisedRetention(): void {
+    this.raises.made += 1;
   }
 
   async takeOver(): Promise<void> {

@@ -14,7 +14,7 @@ import { encryptedArchive } from './writer-process';
 
 const attemptsKept = 20;
 
-/** `accounts`: only a change of users, tokens or administrators has made it due. */
+/** `accounts`: only a change of accounts or of retention has made it due. */
 export type ArchiveCause = 'schedule' | 'request' | 'accounts';
 
 export interface SaveOptions {

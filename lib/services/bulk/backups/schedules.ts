@@ -13,6 +13,7 @@ import { pathError } from '@/lib/protocol/path';
 import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
 import { awaitsItsRows } from '@/lib/services/core/databases/ensembles';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { archiver } from '../archive/archiver';
 import { BackupStore, type FileContent } from './backup-store';
 import { mayAccessBackup } from './access';
 import { confirmRetention } from './hold';
@@ -199,8 +200,9 @@ function editableSchedule(cluster: ClusterSettings, id: string): Schedule {
 
 /** The name cannot change, because it links the schedule to its files. */
 export function changeSchedule(cluster: ClusterSettings, id: string, settings: BackupSettings): void {
-  const { name } = editableSchedule(cluster, id).settings;
+  const { name, keep } = editableSchedule(cluster, id).settings;
   backupStore().put(cluster.id, validated(cluster, { ...settings, name }), clock.now());
+  if (settings.keep > keep) archiver().noteRaisedRetention();
 }
 
 /** The files are kept, and belong to the next schedule with this name. */
