@@ -53,11 +53,15 @@ async function readRecord(store: ArchiveStore, name: string): Promise<Generation
 }
 
 /**
- * The names alone show the generation. Only a takeover in progress depends on the record, which may be its own. A record
- * in cold storage is too old for that.
+ * The names alone show the generation. Only a takeover in progress depends on the record. It passes one in cold storage,
+ * unless that may be its own.
  */
-const needsRecord = ({ takeover }: ArchiveState, error: unknown): boolean =>
-  takeover !== null && !(isApiError(error, 'STORAGE_FAILED') && error.details['isCold'] === true);
+function needsRecord({ takeover }: ArchiveState, found: Omit<Listing, 'record'>, error: unknown): boolean {
+  if (takeover === null) return false;
+  const { generation, archives } = found;
+  const mayBeOwn = generation > (takeover.after ?? Infinity) && archives[0]?.generation !== generation;
+  return mayBeOwn || !(isApiError(error, 'STORAGE_FAILED') && error.details['isCold'] === true);
+}
 
 async function list(store: ArchiveStore, state: ArchiveState): Promise<Listing> {
   const { installation } = state;
@@ -74,7 +78,7 @@ async function list(store: ArchiveStore, state: ArchiveState): Promise<Listing> 
   const bytes = sizes.get(name) ?? 0;
   if (bytes === 0 || bytes > recordBytesMax) return { archives, generation, record: null };
   const record = await readRecord(store, name).catch((error: unknown) => {
-    if (needsRecord(state, error)) throw error;
+    if (needsRecord(state, { archives, generation }, error)) throw error;
     return null;
   });
   return { archives, generation, record };

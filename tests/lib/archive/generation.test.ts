@@ -214,17 +214,20 @@ test.each([inColdStorage, outage])('an unreadable record stops no check: %s', as
   ]);
 });
 
-test('a takeover passes a record in cold storage, and waits for its own', async () => {
-  const store = new Store();
-  await new Machine(store).save();
-  await (await restore(store)).save();
-  store.freezeRecords();
-  const third = await restore(store);
-  store.unreadable.set(`generation_${installation}_2.json`, outage);
-  for (const _ of ['creates it', 'finds it']) await expect(third.isCurrent()).rejects.toBe(outage);
-  store.unreadable.delete(`generation_${installation}_2.json`);
-  expect([await third.isCurrent(), third.state.generation]).toEqual([true, 2]);
-});
+test.each([inColdStorage, outage])(
+  'a takeover passes a record in cold storage, and waits for its own: %s',
+  async (error) => {
+    const store = new Store();
+    await new Machine(store).save();
+    await (await restore(store)).save();
+    store.freezeRecords();
+    const third = await restore(store);
+    store.unreadable.set(`generation_${installation}_2.json`, error);
+    for (const _ of ['creates it', 'finds it']) await expect(third.isCurrent()).rejects.toBe(error);
+    store.unreadable.delete(`generation_${installation}_2.json`);
+    expect([await third.isCurrent(), third.state.generation]).toEqual([true, 2]);
+  },
+);
 
 test('a console that 0.6.0 restored gets a generation after the upgrade, and the one that it replaced does not', async () => {
   const home = await tempDir('generation');
