@@ -16,6 +16,7 @@ import type { AlertsResponse, PastProblem } from '@/lib/api/alerts';
 import { isConsoleKind, subjectOf } from '@/lib/api/problem-kinds';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Problem } from '@/lib/api/problems';
+import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { covers, EndSilenceButton, SilenceMenu } from './silence-controls';
@@ -65,7 +66,8 @@ function CurrentProblem({ cluster, alerts, problem }: TabProps & { readonly prob
   const t = useTranslations('alerts.current');
   const { is, next } = useProblemText();
   const silence = alerts.silences?.find((one) => covers(one, problem));
-  const maySilence = alerts.silences !== null && (alerts.targets?.length ?? 0) > 0;
+  const isReadOnly = useCluster(cluster)?.standby !== undefined;
+  const maySilence = !isReadOnly && alerts.silences !== null && (alerts.targets?.length ?? 0) > 0;
   return (
     <li
       data-problem={problem.kind}
@@ -86,7 +88,7 @@ function CurrentProblem({ cluster, alerts, problem }: TabProps & { readonly prob
           {t('evidence')}
         </Link>
         <RecoveryLink cluster={cluster} problems={[problem]} />
-        {silence !== undefined && <EndSilenceButton cluster={cluster} silence={silence} />}
+        {silence !== undefined && !isReadOnly && <EndSilenceButton cluster={cluster} silence={silence} />}
         {silence === undefined && maySilence && <SilenceMenu cluster={cluster} problem={problem} />}
       </div>
     </li>

@@ -13,6 +13,7 @@ import type { BackupSchedule, BackupsResponse } from '@/lib/api/backups';
 import { backupNameMax } from '@/lib/api/limits';
 import { scheduleZoneOf } from '@/lib/base/backup-times';
 import { useBackups, useBackupStep, type RestoredFile } from '@/lib/queries/backups';
+import { useCluster } from '@/lib/queries/clusters';
 import { useHomePath, usePermissions } from '@/lib/queries/permissions';
 import { BucketPanels } from './bucket-panels';
 import { RecoveryPanel } from './recovery-panel';
@@ -49,6 +50,7 @@ export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
   const { zone } = useDisplay();
   const home = useHomePath(cluster);
   const mayBackUpAll = usePermissions(cluster).below('backups', '/');
+  const isReadOnly = useCluster(cluster)?.standby !== undefined;
   const schedule = typeof open === 'string' ? null : open;
   const formOf = (isManual: boolean): ScheduleForm => {
     const paths = path ?? home ?? '/';
@@ -65,6 +67,7 @@ export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
     <Button
       tone="primary"
       icon={Play}
+      disabled={isReadOnly}
       busy={step.isPending}
       onClick={() =>
         mayBackUpAll ? step.mutate({ step: 'add', settings: settingsOf(formOf(true)) }) : setEdited('manual')
@@ -74,7 +77,7 @@ export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
     </Button>
   );
   const add = (
-    <Button icon={Plus} onClick={() => setEdited('new')}>
+    <Button icon={Plus} disabled={isReadOnly} onClick={() => setEdited('new')}>
       {t('new')}
     </Button>
   );

@@ -16,6 +16,7 @@ import { useToast } from '@/components/ui/toast';
 import { Time } from '@/components/ui/time';
 import type { BackupSchedule } from '@/lib/api/backups';
 import { useBackupStep } from '@/lib/queries/backups';
+import { useCluster } from '@/lib/queries/clusters';
 import { FileTable, type FileTableProps } from './file-table';
 import { HeldFiles } from './held-files';
 import { ListingNote } from './listing-note';
@@ -31,6 +32,7 @@ export interface SchedulePanelProps {
 export function SchedulePanel({ cluster, schedule, onEdit, onRestore }: SchedulePanelProps) {
   const t = useTranslations('backups');
   const step = useBackupStep(cluster);
+  const isReadOnly = useCluster(cluster)?.standby !== undefined;
   const { id, name, origin, running, asked, problem, folderFault, loading } = schedule;
   return (
     <Panel
@@ -50,12 +52,15 @@ export function SchedulePanel({ cluster, schedule, onEdit, onRestore }: Schedule
           )}
           <Button
             icon={Play}
+            disabled={isReadOnly}
             busy={running !== null || asked || step.isPending}
             onClick={() => step.mutate({ step: 'run', id })}
           >
             {t('now')}
           </Button>
-          {origin === 'page' && <ScheduleActions cluster={cluster} schedule={schedule} onEdit={onEdit} />}
+          {origin === 'page' && !isReadOnly && (
+            <ScheduleActions cluster={cluster} schedule={schedule} onEdit={onEdit} />
+          )}
         </>
       }
     >

@@ -6,6 +6,7 @@ import { Button } from '@/components/ui/button';
 import { useToast } from '@/components/ui/toast';
 import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem, Silence } from '@/lib/api/problems';
+import { useCluster } from '@/lib/queries/clusters';
 import { useSilence } from '@/lib/queries/overview';
 
 const hours = 4;
@@ -22,6 +23,7 @@ export function SilenceButton({ cluster, problem, silences }: SilenceButtonProps
   const [kind, member] = [problem.kind, subjectOf(problem)];
   const toast = useToast();
   const change = useSilence(cluster);
+  if (useCluster(cluster)?.standby !== undefined) return null;
   const isSilenced = silences.some((one) => one.kind === kind && one.member === member);
   const label = isSilenced ? t('unsilence') : t('silence', { hours: String(hours) });
   const press = (): void =>

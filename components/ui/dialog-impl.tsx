@@ -163,6 +163,13 @@ export function AlertDialog(props: AlertDialogProps) {
   const t = useTranslations('common');
   const body = useRef<HTMLDivElement>(null);
   const { input, onOpenChange, question } = useCloseGuard(props, ['escape-key']);
+  const wasBusy = useRef(false);
+  useEffect(() => {
+    // The button was disabled while it was busy, and so lost the focus.
+    if (wasBusy.current && props.open && document.activeElement === document.body)
+      body.current?.parentElement?.focus();
+    wasBusy.current = props.busy === true;
+  }, [props.busy, props.open]);
   return (
     <BaseAlert.Root open={props.open} onOpenChange={onOpenChange}>
       <BaseAlert.Portal>

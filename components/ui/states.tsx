@@ -96,7 +96,14 @@ function WhyLink({ error }: { readonly error: unknown }) {
 }
 
 /** In a review, which names the znode, the server's message would only repeat these titles. */
-const selfExplanatory = ['NODE_EXISTS', 'NO_NODE', 'NO_AUTH', 'VERSION_CONFLICT', 'LOCKOUT'] as const;
+const selfExplanatory = [
+  'NODE_EXISTS',
+  'NO_NODE',
+  'NO_AUTH',
+  'VERSION_CONFLICT',
+  'LOCKOUT',
+  'TAKEOVER_DENIED',
+] as const;
 
 /** A compact `ErrorState`, for a form or above content that stays on screen. */
 export function ErrorNote({ error, subject, onRetry, actions, className }: ErrorStateProps) {

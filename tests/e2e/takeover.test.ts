@@ -220,10 +220,16 @@ backupFolders: ['${home}']
   expect(hook.take()).toEqual([]);
 
   const removed = (await openPageAs(browser, first, 'bob', {}, [/403/])).page;
+  await removed.goto(`${first.url}/c/local/alerts`);
+  await removed.locator('[data-problem=consoleReplaced]').waitFor();
+  expect(await removed.getByRole('button', { name: 'Silence' }).count()).toBe(0);
+  await removed.goto(`${first.url}/c/local/backups`);
+  await removed.getByRole('button', { name: 'Back up now', disabled: true }).waitFor();
   await removed.goto(`${first.url}/settings/clusters`);
   await removed.getByRole('button', { name: 'Take over…' }).click();
   await removed.getByRole('alertdialog').getByRole('button', { name: 'Take over' }).click();
   await removed.getByRole('alert').getByText('can run “zoodeck takeover”').waitFor();
+  await removed.locator('[role=alertdialog]:focus-within').waitFor();
 
   const { page } = await openPageAs(browser, first, 'ann');
   const confirm = async (name: string): Promise<void> => {

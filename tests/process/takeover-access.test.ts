@@ -115,7 +115,7 @@ test('a console that cannot tell refuses, says why, and names the command', asyn
   const expectRefusal = async (reason: string): Promise<void> => {
     const error = await takeOverAs(ann);
     expect(error).toMatchObject({ code: 'TAKEOVER_UNVERIFIED', message: expect.stringContaining(reason) });
-    expect([error!.message.includes('"zoodeck takeover"'), archiver().status().generation]).toEqual([
+    expect([error!.message.includes('"zoodeck takeover --data '), archiver().status().generation]).toEqual([
       true,
       0,
     ]);

@@ -34,7 +34,7 @@ export const errors: Translation<typeof source> = {
   },
   TAKEOVER_UNVERIFIED: {
     title: '无法核实当前账号',
-    next: '无法确认另一个控制台是否已删除此账号。可以请本机的运维人员运行“zoodeck takeover”。',
+    next: '无法确认另一个控制台是否已删除此账号。如果那边还在运行，请在那边点击“立即归档”后重试；否则请本机的运维人员运行“zoodeck takeover”。',
   },
   REASON_REQUIRED: { title: '此集群要求填写变更原因', next: `${unchanged}请在按钮上方填写原因后重试。` },
   APPROVAL_REQUIRED: { title: '此变更需要审批', next: `${unchanged}请提交申请，由他人审批。` },

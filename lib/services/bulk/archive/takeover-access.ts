@@ -11,7 +11,8 @@ import { storeOf, succession } from './succession';
 
 /** Decides who may take over. A replaced console has outdated accounts and roles, so its successor's newest archive must agree. */
 
-const advice = 'The operator of this machine can take over with the command "zoodeck takeover".';
+const advice = (): string =>
+  `The operator of this machine can run "zoodeck takeover --data ${consoleHost().settings.dataDir}".`;
 
 /** Returns the entries of `who` that have `settings` here. */
 export const administrators = (): string[] =>
@@ -37,7 +38,7 @@ function marksOf({ way, claims, facts }: Person): string[] {
 /** `listing` is null if the console has no location for archives. */
 export async function requireSuccessorsAdministrator(person: Person, listing: Listing | null): Promise<void> {
   const access = await successorsAccess(listing).catch((cause: Error) => {
-    const message = `This console cannot tell whether the other one has removed your account. ${cause.message} ${advice}`;
+    const message = `This console cannot tell whether the other one has removed your account. ${cause.message} ${advice()}`;
     throw new ApiError('TAKEOVER_UNVERIFIED', message, {}, { cause });
   });
   const role = { name: '', who: access.administrators, can: new Set<never>(), clusters: null, paths: null };
@@ -45,6 +46,6 @@ export async function requireSuccessorsAdministrator(person: Person, listing: Li
   if (isKnown && isAssignedTo(role, roleSubjectsOf(person.claims))) return;
   throw new ApiError(
     'TAKEOVER_DENIED',
-    `On the other console, your account is missing, has another password or other groups, or lacks the permission settings. ${advice}`,
+    `On the other console, your account is missing, has another password or other groups, or lacks the permission settings. ${advice()}`,
   );
 }
