@@ -77,7 +77,9 @@ export async function stop(): Promise<void> {
 /** Saves an archive with a file that has this text. Returns why that failed, or null. With a login, `admin` asks for it. */
 export async function save(text: string | Buffer = ''): Promise<string | null> {
   fs.writeFileSync(path.join(host!.dataDir, 'console/note'), text);
-  expect((await callRoute(route.POST, 'POST', '', { headers: asUser('admin') })).body).toMatchObject({ isSaving: true });
+  expect((await callRoute(route.POST, 'POST', '', { headers: asUser('admin') })).body).toMatchObject({
+    isSaving: true,
+  });
   await until('the archive ends', () => !archiver().status().isSaving || undefined);
   return archiver().status().failure?.message ?? null;
 }

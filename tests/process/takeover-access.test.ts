@@ -110,7 +110,7 @@ test('an account may take over exactly if the successor has it unchanged, and wi
   expect(archiver().status()).toMatchObject({ generation: 2, replacedBy: null });
 });
 
-test('a console that cannot tell refuses, says why, and names the command', async () => {
+test('a console without evidence refuses, says why, and names the command', async () => {
   const [ann, who] = [kinds.provider('ann'), ['user:ann']];
   const expectRefusal = async (reason: string): Promise<void> => {
     const error = await takeOverAs(ann);

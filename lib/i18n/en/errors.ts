@@ -46,7 +46,7 @@ export const errors = {
   },
   TAKEOVER_UNVERIFIED: {
     title: 'Your account cannot be verified',
-    next: 'This console cannot tell whether the other one has removed it. If that one runs, choose Save archive there, and try again. Otherwise the operator of this machine can run “zoodeck takeover”.',
+    next: 'This console cannot determine whether the other one has removed it. If that one runs, choose Save archive there, and try again. Otherwise the operator of this machine can run “zoodeck takeover”.',
   },
   REASON_REQUIRED: {
     title: 'This cluster requires a reason',

@@ -38,7 +38,7 @@ function marksOf({ way, claims, facts }: Person): string[] {
 /** `listing` is null if the console has no location for archives. */
 export async function requireSuccessorsAdministrator(person: Person, listing: Listing | null): Promise<void> {
   const access = await successorsAccess(listing).catch((cause: Error) => {
-    const message = `This console cannot tell whether the other one has removed your account. ${cause.message} ${advice()}`;
+    const message = `This console cannot determine whether the other one has removed your account. ${cause.message} ${advice()}`;
     throw new ApiError('TAKEOVER_UNVERIFIED', message, {}, { cause });
   });
   const role = { name: '', who: access.administrators, can: new Set<never>(), clusters: null, paths: null };

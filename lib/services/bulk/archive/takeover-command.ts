@@ -9,7 +9,7 @@ import { backgroundActor } from '@/lib/services/core/access/actor';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { succession } from './succession';
 
-/** Takes over if the machine's operator has run `zoodeck takeover`. Whoever can write to the data folder needs no account. */
+/** Takes over if the machine's operator has run `zoodeck takeover`. Write access to the data folder replaces an account. */
 export async function answerTakeoverCommand(): Promise<void> {
   const { dataDir } = consoleHost().settings;
   const request = readTakeoverRequest(dataDir);
