@@ -288,7 +288,7 @@ test('retention deletes the same files as a model does, among over 1,000 unrelat
       (one, index, files) =>
         index < keep || beforeLoss.includes(one) || index === files.findIndex((each) => each.complete),
     );
-    await dropSurplusObjects({ ...schedule, settings: { ...schedule.settings, keep } }, '', bucket);
+    await dropSurplusObjects({ ...schedule, settings: { ...schedule.settings, keep } }, bucket);
     const left = (await s3.bucket.listObjects('/', 'model/c/2020-'))!.map(({ Key }) =>
       Key.slice('model/c/'.length),
     );

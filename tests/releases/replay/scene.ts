@@ -98,11 +98,13 @@ export class Scene extends Transcript {
   /** Runs a program of server/bin, and keeps its exit code unless `step` is null. Returns its standard output. */
   async tool(step: string | null, command: readonly string[], options: ToolOptions = {}): Promise<string> {
     const [name = '', ...args] = command;
-    const settings = {
-      cwd: this.folder,
-      env: { ...process.env, ...consoleEnv, ZOO_LOG_DIR: this.folder, ZOODECK_REVERSE_DNS: '0', TZ: 'UTC' },
-      timeout: 300_000,
+    const env: Record<string, string | undefined> = {
+      ...consoleEnv,
+      ZOO_LOG_DIR: this.folder,
+      ZOODECK_REVERSE_DNS: '0',
+      TZ: 'UTC',
     };
+    const settings = { cwd: this.folder, env: { ...process.env, ...env }, timeout: 300_000 };
     const { exit, stdout } = await new Promise<{ exit: number | string; stdout: string }>((resolve) => {
       const child = execFile(path.join(this.checkout, 'server/bin', name), args, settings, (_, text) =>
         resolve({ exit: child.killed ? 'did not end' : (child.exitCode ?? child.signalCode!), stdout: text }),
