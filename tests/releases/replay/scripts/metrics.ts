@@ -11,8 +11,8 @@ interface Metrics {
   readonly members: { name: string; series: Record<string, Values> }[];
 }
 
-/** The console's own measurements, which it discards when the machine is too busy. */
-const probed = /probe|network|own|stall/i;
+/** These series exist only if the console has measured a value, which depends on timing. */
+const probed = /probe|network|own|stall|worst/i;
 
 /** The values are measurements, so this keeps which series exist, and the form of the time axis. */
 function outline({ from, to, times, members, marks: _marks, folders: _folders, ...rest }: Metrics): object {
