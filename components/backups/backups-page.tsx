@@ -85,13 +85,9 @@ export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
     <Page>
       <PageHeader title={t('title')}>{data !== undefined && hasBackups(data) && add}</PageHeader>
 
-      {data === undefined ? (
-        error === null ? (
-          <Skeleton className="h-48" />
-        ) : (
-          <ErrorState error={error} onRetry={() => void refetch()} />
-        )
-      ) : (
+      {data === undefined && error === null && <Skeleton className="h-48" />}
+      {data === undefined && error !== null && <ErrorState error={error} onRetry={() => void refetch()} />}
+      {data !== undefined && (
         <div className="flex flex-col gap-3">
           {error !== null && <ErrorNote error={error} onRetry={() => void refetch()} />}
           {step.error !== null && <ErrorNote error={step.error} />}
