@@ -38,6 +38,9 @@ async function add(folder = defaultBackupFolder()): Promise<BackupSchedule> {
 /** Returns the number of files, and of those that are held. */
 async function backUp(): Promise<unknown> {
   const before = await settled();
+  // Backups of the same second have the same name.
+  const nextSecond = Math.ceil(Date.now() / 1_000) * 1_000;
+  await until('the next second', () => Date.now() > nextSecond || undefined);
   await callRoute(schedule.POST, 'POST', 'a', { params: { id: before.id }, body: {} });
   const { files, heldFiles } = await settled(before);
   return [files.length, heldFiles];
