@@ -20,12 +20,14 @@ function formsOf(schema: Schema): Schema[] {
   if (schema instanceof z.ZodUnion) return schema.options.flatMap(formsOf);
   if (schema instanceof z.ZodPipe)
     return formsOf(schema.in instanceof z.ZodTransform ? schema.out : schema.in);
-  const { def } = schema._zod;
-  return 'innerType' in def ? formsOf(def.innerType as Schema) : [schema];
+  const wrappers = [z.ZodOptional, z.ZodNullable, z.ZodDefault, z.ZodPrefault, z.ZodReadonly];
+  const isWrapper = wrappers.some((wrapper) => schema instanceof wrapper);
+  return isWrapper ? formsOf((schema as z.ZodOptional).unwrap()) : [schema];
 }
 
 function takes(form: Schema, value: number | boolean): boolean {
-  return form instanceof z.ZodLiteral ? form.values.has(value) : form._zod.def.type === typeof value;
+  if (form instanceof z.ZodLiteral) return form.values.has(value);
+  return form instanceof (typeof value === 'number' ? z.ZodNumber : z.ZodBoolean);
 }
 
 function fieldSchemas(form: Schema, key: string): Schema[] {
