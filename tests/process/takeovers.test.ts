@@ -11,7 +11,7 @@ import { freePorts } from '../support/ports';
 import { startRelay } from '../support/relay';
 import { s3Keys, startSeaweedFs } from '../support/seaweedfs';
 import { removeDir, tempDir } from '../support/temp';
-import { until } from '../support/wait';
+import { nextSecond, until } from '../support/wait';
 import { startWebhook, type ReceivedAlert, type Webhook } from '../support/webhook';
 
 /**
@@ -172,9 +172,7 @@ class Story {
   /** Returns false if the console refuses. Either way, the destination must have exactly the backups of the model. */
   private async backUp(machine: Machine, mayPrune: boolean): Promise<boolean> {
     const { api, keep, isConfirmed } = machine;
-    // Backups of the same second have the same name.
-    const nextSecond = Math.ceil(Date.now() / 1_000) * 1_000;
-    await until('the next second', () => Date.now() > nextSecond || undefined);
+    await nextSecond();
     const refusal = await api.send('POST', this.schedule).then(() => null, String);
     if (refusal !== null) expect(refusal).toContain('READ_ONLY_CONSOLE');
     await api.when<BackupsResponse>(

@@ -24,3 +24,9 @@ export async function until<Value>(
     await new Promise((resolve) => setTimeout(resolve, everyMs ?? pauseAfter(waitedMs)));
   }
 }
+
+/** Backups of the same second have the same name, so a test waits for this between two of them. */
+export async function nextSecond(): Promise<void> {
+  const start = Math.ceil(Date.now() / 1_000) * 1_000;
+  await until('the next second', () => Date.now() > start || undefined);
+}

@@ -1,6 +1,6 @@
 import { mkdir, readdir, readFile, truncate } from 'node:fs/promises';
 import path from 'node:path';
-import { until } from '../../../support/wait';
+import { nextSecond } from '../../../support/wait';
 import { jsonLines } from '../http';
 import type { Scene, Script } from '../scene';
 import { ownerAcl, ownerLogin, type Application } from '../zookeeper';
@@ -53,10 +53,8 @@ async function backUp(scene: Scene, address: string, app: Application): Promise<
   const sessions = Array.from({ length: 120 }, (_, index) => `/sessions/s${index}`);
   for (const session of sessions) await app.create(session);
   await scene.tool('back up to a folder', nightly);
-  // Backups of the same second have the same name.
-  const nextSecond = Math.ceil(Date.now() / 1_000) * 1_000;
   for (const session of sessions.slice(2)) await app.remove(session);
-  await until('the next second', () => Date.now() > nextSecond || undefined);
+  await nextSecond();
   await scene.tool('back up after deletions', nightly);
   await scene.tool('check after deletions', ['zkData', 'check-backup', 'nightly']);
   await scene.tool('check, and fail on deletions', [

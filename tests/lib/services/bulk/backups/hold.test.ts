@@ -14,7 +14,7 @@ import { callRoute, cluster } from '../../../../support/console-host';
 import { replaceConsole } from '../../../../support/replacement';
 import { serviceScenePerTest } from '../../../../support/service-scene';
 import { installTestClock } from '../../../../support/test-clock.mjs';
-import { until } from '../../../../support/wait';
+import { nextSecond, until } from '../../../../support/wait';
 import { startWebhook } from '../../../../support/webhook';
 
 /** The backups of a console that was restored or replaced. process/takeovers has whole consoles. */
@@ -38,9 +38,7 @@ async function add(folder = defaultBackupFolder()): Promise<BackupSchedule> {
 /** Returns the number of files, and of those that are held. */
 async function backUp(): Promise<unknown> {
   const before = await settled();
-  // Backups of the same second have the same name.
-  const nextSecond = Math.ceil(Date.now() / 1_000) * 1_000;
-  await until('the next second', () => Date.now() > nextSecond || undefined);
+  await nextSecond();
   await callRoute(schedule.POST, 'POST', 'a', { params: { id: before.id }, body: {} });
   const { files, heldFiles } = await settled(before);
   return [files.length, heldFiles];
